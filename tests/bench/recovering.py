@@ -5,12 +5,12 @@ from __future__ import annotations
 import time
 from pathlib import Path
 
-from dragoman import assembly
-from dragoman.clock import SystemClock
-from dragoman.engine.recovery import Recovering
+from dragoman.aio.clock import SystemClock
+from dragoman.app import wiring
+from dragoman.config import Settings, load
 from dragoman.hooks import Hooks
-from dragoman.settings import Settings, load
-from dragoman.store.ledger import Ledger
+from dragoman.ledger.ledger import Ledger
+from dragoman.reconcile.recovery import Recovering
 from tests.bench import process
 from tests.bench.figures import Figure, middle
 from tests.bench.node import BenchNode, NotMeasured
@@ -71,9 +71,9 @@ async def recoveries(bench: BenchNode) -> list[Figure]:
 async def _recover(bench: BenchNode) -> float:
     """Recover in this process, on the ledger of the agent that has stopped; give the seconds."""
     settings = _settings(bench.node.settings_file)
-    hooks = Hooks(assembly.plugin_set(settings, bench.node.name), assembly.limits(settings))
-    outside = assembly.Outside.build(settings, bench.node.name, SystemClock())
-    ledger = Ledger.open(settings.paths.state_dir, assembly.boot_id(settings))
+    hooks = Hooks(wiring.plugin_set(settings, bench.node.name), wiring.limits(settings))
+    outside = wiring.Outside.build(settings, bench.node.name, SystemClock())
+    ledger = Ledger.open(settings.paths.state_dir, wiring.boot_id(settings))
     await hooks.start()
     try:
         if len(ledger.allocations()) != ROWS:

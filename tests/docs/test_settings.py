@@ -5,11 +5,11 @@ from __future__ import annotations
 import re
 from pathlib import Path
 
+from dragoman.config.layers import walk
+from dragoman.config.loading import check
 from dragoman.model.pools import PoolFilter
 from dragoman.schema import keys
 from dragoman.schema.types import dotted
-from dragoman.settings.layers import walk
-from dragoman.settings.loading import check
 
 PAGE = (Path(__file__).resolve().parents[2] / "docs" / "settings.md").read_text("utf-8")
 

@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 
-from dragoman.conversations import Conversations, stop_listening
+from dragoman.aio.connections import Conversations, stop_listening
 
 Streams = tuple[asyncio.StreamReader, asyncio.StreamWriter]
 

@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 
-from dragoman.patience import Patience
+from dragoman.aio.timeouts import Patience
 
 
 @pytest.mark.parametrize("attempt", range(5))

@@ -14,7 +14,7 @@ from typing import Any
 
 import grpc
 
-from dragoman.clock import SystemClock
+from dragoman.aio.clock import SystemClock
 from dragoman.kubelet._proto import registration_pb2
 from dragoman_testkit.sandbox.kubelet import FakeKubelet, Timings
 from tests.cluster import files

@@ -13,7 +13,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any, TypeVar
 
-from dragoman.clock import SystemClock
+from dragoman.aio.clock import SystemClock
 from dragoman_hookspecs import JsonObject
 from dragoman_testkit.sandbox.runtime import FakeRuntime, FakeSandbox, NriOptions, SandboxError
 from dragoman_testkit.sandbox.runtime_container import CreateContainerError, FakeContainer

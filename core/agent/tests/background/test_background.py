@@ -6,7 +6,7 @@ import asyncio
 
 import pytest
 
-from dragoman.background import LAST_PAUSE, Background, unless
+from dragoman.aio.tasks import LAST_PAUSE, Background, unless
 from dragoman_testkit.fakes.clock import VirtualClock
 
 

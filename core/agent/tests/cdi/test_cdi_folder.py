@@ -1,7 +1,7 @@
 import json
 from pathlib import Path
 
-from dragoman.cdi import CdiFolder, device_name
+from dragoman.host.cdi import CdiFolder, device_name
 from dragoman.model.records import AllocationKey
 from dragoman_hookspecs import ContainerEdits, Netns
 

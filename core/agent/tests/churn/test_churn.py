@@ -19,17 +19,17 @@ from pathlib import Path
 import pytest
 from loguru import logger
 
-from dragoman.cdi import CdiFolder
-from dragoman.engine.node import Engine
-from dragoman.engine.parts import Parts
-from dragoman.engine.reporting import Reporting
 from dragoman.hooks import Hooks
+from dragoman.host.cdi import CdiFolder
+from dragoman.ledger.ledger import Ledger
 from dragoman.model.claims import AllocationResult, Claim, Consumer
 from dragoman.model.parameters import Kind
 from dragoman.model.plan import Known
 from dragoman.model.sandboxes import Container, Sandbox
 from dragoman.plugins import Sections, contexts, load_descriptors
-from dragoman.store.ledger import Ledger
+from dragoman.reconcile.node import Engine
+from dragoman.reconcile.parts import Parts
+from dragoman.reconcile.reporting import Reporting
 from dragoman_hookspecs import (
     COMMON_PARAMETERS,
     AttachDevice,

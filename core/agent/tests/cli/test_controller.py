@@ -15,11 +15,11 @@ from typing import Any
 import pytest
 from click.testing import CliRunner
 
+from dragoman.app.controller import ControllerHost, NoControllers, NotServed
 from dragoman.cli.controller import Address
 from dragoman.cli.main import main
-from dragoman.controllers import ControllerHost, NoControllers, NotServed
-from dragoman.exposition import Readiness
 from dragoman.kube.access import Access
+from dragoman.monitoring.server import Readiness
 from dragoman.plugins import PluginSet, contexts
 from dragoman.plugins.loading import load_descriptors
 from dragoman.plugins.sections import Sections

@@ -10,7 +10,7 @@ from typing import Any
 
 import pytest
 
-from dragoman.exposition import Exposition, Metrics
+from dragoman.monitoring.server import Exposition, Metrics
 
 
 def has_newer_family() -> bool:

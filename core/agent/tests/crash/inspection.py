@@ -13,9 +13,9 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 from pathlib import Path
 from typing import Any
 
+from dragoman.ledger.ledger import Ledger
 from dragoman.model.records import AllocationRow, AttachmentRow
 from dragoman.model.states import AllocationState, AttachmentState
-from dragoman.store.ledger import Ledger
 from dragoman_hookspecs import Link
 from dragoman_kit.netlink import LinkInfo, Netlink
 from dragoman_kit.wire import Entry

@@ -6,23 +6,23 @@ import asyncio
 from dataclasses import dataclass, fields
 from typing import Any
 
-from dragoman.clock import SystemClock
-from dragoman.engine.gate import Gate
-from dragoman.engine.gated import GatedClaims, GatedSandboxes
-from dragoman.engine.handover import Handover, LifeLine
-from dragoman.engine.node import CurrentEngine, Engine
-from dragoman.engine.parts import Parts
-from dragoman.engine.reporting import Reporting
+from dragoman.aio.clock import SystemClock
+from dragoman.handover.coordinator import Handover, LifeLine
+from dragoman.handover.gate import Gate
+from dragoman.handover.services import GatedClaims, GatedSandboxes
 from dragoman.hooks import Limits
-from dragoman.links import HostLinks
+from dragoman.host.links import HostLinks
+from dragoman.ledger.ledger import Ledger
+from dragoman.ledger.lock import NodeLock
 from dragoman.model.claims import Claim, ClaimRef, PrepareAnswer
 from dragoman.model.errors import Unavailable
 from dragoman.model.parameters import Kind
 from dragoman.model.plan import Known
 from dragoman.model.sandboxes import Container, Sandbox
 from dragoman.plugins import PluginSet, Sections, contexts, load_descriptors
-from dragoman.store.ledger import Ledger
-from dragoman.store.lock import NodeLock
+from dragoman.reconcile.node import CurrentEngine, Engine
+from dragoman.reconcile.parts import Parts
+from dragoman.reconcile.reporting import Reporting
 from dragoman_dummy import plugin as dummy
 from dragoman_hookspecs import Context, Device, DeviceManager, Inventory, NoSettings
 from dragoman_kit.manager import NetdevManager

@@ -12,7 +12,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
-from dragoman.cdi import CdiFolder
+from dragoman.host.cdi import CdiFolder
 from dragoman.model.claims import AllocationResult, Claim, Consumer, OpaqueConfig
 from dragoman.model.sandboxes import Sandbox
 from dragoman_hookspecs import Route

@@ -8,10 +8,10 @@ from contextlib import asynccontextmanager
 from dataclasses import replace
 from typing import Any
 
-from dragoman.engine.advertised import Advertised
-from dragoman.engine.health import HealthBoard
-from dragoman.engine.inventory import NodeInventory, ScanTimes
-from dragoman.engine.publisher import Publisher
+from dragoman.inventory.advertised import Advertised
+from dragoman.inventory.health import HealthBoard
+from dragoman.inventory.publisher import Publisher
+from dragoman.inventory.scanner import NodeInventory, ScanTimes
 from dragoman.model.claims import ClaimRef
 from dragoman.model.pools import PoolConfig, PoolFilter
 from dragoman.model.publication import Publishing

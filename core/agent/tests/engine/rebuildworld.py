@@ -7,10 +7,10 @@ from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from typing import Any
 
-from dragoman.engine.reporting import SETTLE
 from dragoman.model.claims import Claim
 from dragoman.model.records import AllocationRow
 from dragoman.model.sandboxes import Sandbox
+from dragoman.reconcile.reporting import SETTLE
 from dragoman_testkit.fakes.node import FakeNode
 
 

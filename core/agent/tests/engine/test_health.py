@@ -8,8 +8,8 @@ from contextlib import asynccontextmanager
 
 import pytest
 
-from dragoman.engine.health import HealthBoard, HealthTimes
-from dragoman.engine.inventory import NodeInventory, ScanTimes
+from dragoman.inventory.health import HealthBoard, HealthTimes
+from dragoman.inventory.scanner import NodeInventory, ScanTimes
 from dragoman.model.claims import ClaimRef
 from dragoman.model.records import AllocationKey, AllocationRow
 from dragoman.model.states import AllocationState

@@ -10,7 +10,7 @@ from typing import Any, cast
 import pytest
 from loguru import logger
 
-from dragoman.engine.inventory import NodeInventory, ScanTimes
+from dragoman.inventory.scanner import NodeInventory, ScanTimes
 from dragoman.model.claims import ClaimRef
 from dragoman.model.records import AllocationKey, AllocationRow
 from dragoman.model.states import AllocationState

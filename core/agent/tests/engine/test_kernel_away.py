@@ -6,7 +6,7 @@ from collections.abc import Callable
 
 import pytest
 
-from dragoman.engine.orphans import Orphans
+from dragoman.reconcile.orphans import Orphans
 from dragoman_hookspecs import DeviceError, Netns
 from dragoman_testkit.fakes.links import MemoryLinks
 from dragoman_testkit.fakes.node import FakeNode

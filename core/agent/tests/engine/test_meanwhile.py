@@ -6,9 +6,9 @@ import asyncio
 
 import pytest
 
-from dragoman.engine.orphans import Orphans
-from dragoman.engine.returning import LAST_DELAY
 from dragoman.model.states import AllocationState
+from dragoman.reconcile.orphans import Orphans
+from dragoman.reconcile.returning import LAST_DELAY
 from dragoman_hookspecs import DeviceError
 from dragoman_testkit.fakes.node import FakeNode
 

@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from dragoman.engine.orphans import Orphans
+from dragoman.reconcile.orphans import Orphans
 from dragoman_hookspecs import DeviceError
 from dragoman_testkit.fakes.cluster import MemoryPodClaim
 from dragoman_testkit.fakes.node import DRIVER, POOL, FakeNode

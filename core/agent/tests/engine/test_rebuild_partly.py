@@ -7,8 +7,8 @@ from contextlib import closing
 
 import pytest
 
-from dragoman.engine.former import NotRebuilt
 from dragoman.model.claims import Claim
+from dragoman.reconcile.former import NotRebuilt
 from dragoman_testkit.fakes.node import FakeNode
 
 from .rebuildworld import attached, begin, is_empty, prepared, rows, telling

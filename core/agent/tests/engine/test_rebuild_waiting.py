@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import asyncio
 
-from dragoman.engine.rebuild import RUNTIME_WITHIN
+from dragoman.reconcile.rebuild import RUNTIME_WITHIN
 from dragoman_testkit.fakes.node import FakeNode
 
 from .rebuildworld import attached, begin, is_empty, prepared, rows

@@ -7,9 +7,9 @@ from pathlib import Path
 
 import pytest
 
-from dragoman.engine.recovery import Recovering
 from dragoman.hooks import PluginTimeout
 from dragoman.model.states import AllocationState, AttachmentState
+from dragoman.reconcile.recovery import Recovering
 from dragoman_hookspecs import DeviceError, Record, Recovered, Recovery
 from dragoman_testkit.fakes.node import FakeNode
 

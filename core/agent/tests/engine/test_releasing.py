@@ -7,9 +7,9 @@ from dataclasses import replace
 
 import pytest
 
-from dragoman.engine.releasing import Ambiguous, InUse, Released, Taken, uid_of
-from dragoman.engine.reporting import SETTLE
 from dragoman.model.states import AllocationState, AttachmentState
+from dragoman.reconcile.releasing import Ambiguous, InUse, Released, Taken, uid_of
+from dragoman.reconcile.reporting import SETTLE
 from dragoman_hookspecs import DeviceError
 from dragoman_testkit.fakes.node import FakeNode
 

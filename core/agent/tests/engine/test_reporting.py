@@ -5,10 +5,10 @@ from __future__ import annotations
 import asyncio
 from collections.abc import Awaitable, Callable
 
-from dragoman.engine.reporting import Reporting
 from dragoman.model.claims import ClaimRef
 from dragoman.model.errors import NotKept, Unavailable
 from dragoman.model.status import ClaimStatus
+from dragoman.reconcile.reporting import Reporting
 from dragoman_testkit.fakes.clock import VirtualClock
 
 

@@ -2,7 +2,7 @@
 
 import asyncio
 
-from dragoman.engine.reporting import SETTLE
+from dragoman.reconcile.reporting import SETTLE
 from dragoman_testkit.fakes.node import FakeNode
 
 from .sandboxworld import BUDGET, prepared, run

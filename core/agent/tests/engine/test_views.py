@@ -5,10 +5,10 @@ from __future__ import annotations
 import asyncio
 from dataclasses import replace
 
-from dragoman.engine.advertised import Advertised
-from dragoman.engine.health import HealthBoard
-from dragoman.engine.inventory import Degraded, NodeInventory
-from dragoman.engine.views import allocation_views, device_views, plugin_views
+from dragoman.app.views import allocation_views, device_views, plugin_views
+from dragoman.inventory.advertised import Advertised
+from dragoman.inventory.health import HealthBoard
+from dragoman.inventory.scanner import Degraded, NodeInventory
 from dragoman.model.publication import Publishing
 from dragoman.plugins import PluginState, PluginStatus
 from dragoman_hookspecs import Capacity, Device, DeviceError, Inventory, JsonObject

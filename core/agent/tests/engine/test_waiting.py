@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 from contextlib import AbstractAsyncContextManager
 
-from dragoman.engine.waiting import SharedLocks
+from dragoman.aio.locks import SharedLocks
 
 
 class Visitor:
@@ -34,8 +34,8 @@ async def is_inside(visitor: Visitor) -> bool:
 
 async def test_who_is_alone_for_a_key_holds_back_only_those_of_that_key() -> None:
     locks = SharedLocks()
-    recovering = Visitor(locks.alone("dummy"))
-    same, other, both = (Visitor(locks.together(keys)) for keys in ({"dummy"}, {"macvlan"}, {"macvlan", "dummy"}))
+    recovering = Visitor(locks.exclusive("dummy"))
+    same, other, both = (Visitor(locks.shared(keys)) for keys in ({"dummy"}, {"macvlan"}, {"macvlan", "dummy"}))
 
     assert await is_inside(recovering)
     assert [await is_inside(each) for each in (same, other, both)] == [False, True, False]
@@ -48,11 +48,11 @@ async def test_who_is_alone_for_a_key_holds_back_only_those_of_that_key() -> Non
 
 async def test_who_is_alone_waits_for_those_inside_and_comes_before_later_ones() -> None:
     locks = SharedLocks()
-    first = Visitor(locks.together({"dummy"}))
+    first = Visitor(locks.shared({"dummy"}))
     assert await is_inside(first)
-    alone = Visitor(locks.alone("dummy"))
+    alone = Visitor(locks.exclusive("dummy"))
     assert not await is_inside(alone)
-    later = Visitor(locks.together({"dummy"}))
+    later = Visitor(locks.shared({"dummy"}))
     assert not await is_inside(later)
 
     await first.leave()
@@ -64,14 +64,14 @@ async def test_who_is_alone_waits_for_those_inside_and_comes_before_later_ones()
 
 async def test_all_alone_waits_for_every_key_and_holds_back_every_key() -> None:
     locks = SharedLocks()
-    visitors = [Visitor(locks.together({"dummy"})), Visitor(locks.alone("macvlan")), Visitor(locks.together(()))]
+    visitors = [Visitor(locks.shared({"dummy"})), Visitor(locks.exclusive("macvlan")), Visitor(locks.shared(()))]
     assert [await is_inside(each) for each in visitors] == [True, True, True]
     alone = Visitor(locks.all_alone())
     for each in visitors:
         assert not await is_inside(alone)
         await each.leave()
     assert await is_inside(alone)
-    later = [Visitor(locks.together({"dummy"})), Visitor(locks.alone("other")), Visitor(locks.together(()))]
+    later = [Visitor(locks.shared({"dummy"})), Visitor(locks.exclusive("other")), Visitor(locks.shared(()))]
     assert [await is_inside(each) for each in later] == [False, False, False]
     await alone.leave()
     for each in later:

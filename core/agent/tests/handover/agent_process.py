@@ -16,16 +16,16 @@ from pathlib import Path
 from dragoman.control import forwarding, surroundings
 from dragoman.control import handover as wire
 from dragoman.control.server import Call, ControlServer, Handler
-from dragoman.engine.gate import Gate
-from dragoman.engine.gated import GatedClaims, GatedSandboxes, LocalServices
-from dragoman.engine.handover import Handover
-from dragoman.links import HostLinks
+from dragoman.handover.coordinator import Handover
+from dragoman.handover.gate import Gate
+from dragoman.handover.services import GatedClaims, GatedSandboxes, LocalServices
+from dragoman.host.links import HostLinks
+from dragoman.ledger.ledger import Ledger
+from dragoman.ledger.lock import NodeLock
 from dragoman.model.claims import ClaimRef, PrepareAnswer
 from dragoman.model.records import AllocationKey, AllocationRow, AttachmentKey, AttachmentRow
 from dragoman.model.sandboxes import Container, Sandbox
 from dragoman.model.states import AllocationState, AttachmentState
-from dragoman.store.ledger import Ledger
-from dragoman.store.lock import NodeLock
 from dragoman_hookspecs import Device, DragomanError
 
 

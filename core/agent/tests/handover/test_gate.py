@@ -6,7 +6,7 @@ import asyncio
 
 import pytest
 
-from dragoman.engine.gate import Gate, Mode, NotActive, StillRunning
+from dragoman.handover.gate import Gate, Mode, NotActive, StillRunning
 from dragoman_testkit.fakes.clock import VirtualClock
 
 

@@ -8,8 +8,8 @@ from dataclasses import dataclass, field
 
 import pytest
 
-from dragoman.engine.gate import Gate, NotActive
-from dragoman.engine.gated import GatedClaims, GatedSandboxes, LocalServices
+from dragoman.handover.gate import Gate, NotActive
+from dragoman.handover.services import GatedClaims, GatedSandboxes, LocalServices
 from dragoman.model.claims import ClaimRef, PrepareAnswer
 from dragoman.model.errors import Unavailable
 from dragoman.model.sandboxes import Container, Sandbox

@@ -6,11 +6,11 @@ import asyncio
 
 import pytest
 
-from dragoman.engine.course import TRANSITIONS, Course, State
-from dragoman.engine.gate import Mode
-from dragoman.engine.handover import ASK_AGAIN, DRAIN_WITHIN, LOCK_WITHIN
+from dragoman.handover.coordinator import ASK_AGAIN, DRAIN_WITHIN, LOCK_WITHIN
+from dragoman.handover.gate import Mode
+from dragoman.handover.state import TRANSITIONS, Course, State
+from dragoman.ledger.lock import NodeLock
 from dragoman.model.states import IllegalTransition
-from dragoman.store.lock import NodeLock
 
 from .twoagents import World
 

@@ -6,9 +6,9 @@ import asyncio
 
 import pytest
 
-from dragoman.engine.course import State
-from dragoman.engine.gate import Mode
-from dragoman.engine.handover import ASK_AGAIN, DRAIN_WITHIN, HandoverRefused
+from dragoman.handover.coordinator import ASK_AGAIN, DRAIN_WITHIN, HandoverRefused
+from dragoman.handover.gate import Mode
+from dragoman.handover.state import State
 from dragoman_hookspecs import DragomanError
 
 from .twoagents import Line, World

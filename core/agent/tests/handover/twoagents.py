@@ -8,11 +8,11 @@ from contextlib import asynccontextmanager
 from dataclasses import dataclass, field
 from pathlib import Path
 
-from dragoman.engine.course import State
-from dragoman.engine.gate import Gate, Mode
-from dragoman.engine.handover import Handover, HandoverRefused
+from dragoman.handover.coordinator import Handover, HandoverRefused
+from dragoman.handover.gate import Gate, Mode
+from dragoman.handover.state import State
+from dragoman.ledger.lock import NodeLock
 from dragoman.model.errors import Refused, Unavailable
-from dragoman.store.lock import NodeLock
 from dragoman_testkit.fakes.clock import VirtualClock
 
 HANGING = "attach_device for device eth1 of claim default/a (uid-a)"

@@ -4,11 +4,12 @@ import inspect
 
 import pytest
 
-from dragoman.engine.ports import ClaimSource, ClaimStatusSink, EventSink, SliceSink
+from dragoman.inventory.publisher import SliceSink
 from dragoman.kube.claims import ClaimReader
 from dragoman.kube.events import EventWriter
 from dragoman.kube.slices import SlicePublisher
 from dragoman.kube.status import StatusWriter
+from dragoman.reconcile.ports import ClaimSource, ClaimStatusSink, EventSink
 
 # Checked by mypy: each class satisfies its port.
 _READER: type[ClaimSource] = ClaimReader

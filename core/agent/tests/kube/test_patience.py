@@ -11,11 +11,11 @@ from pathlib import Path
 
 import pytest
 
+from dragoman.aio.timeouts import Patience
 from dragoman.kube.access import Access, api_client
 from dragoman.kube.connecting import connected
 from dragoman.kube.errors import ServerUnavailable
 from dragoman.model.errors import Refused
-from dragoman.patience import Patience
 
 from .execplugin import kubeconfig
 

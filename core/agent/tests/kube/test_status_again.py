@@ -5,12 +5,12 @@ from __future__ import annotations
 import asyncio
 import contextlib
 
-from dragoman.engine.reporting import Reporting
 from dragoman.kube.client import KubeClient
 from dragoman.kube.conditions import TransitionTimes
 from dragoman.kube.status import StatusWriter
 from dragoman.kube.versions import Versions
 from dragoman.model.status import ClaimStatus
+from dragoman.reconcile.reporting import Reporting
 from dragoman_testkit.fakes.clock import VirtualClock
 from dragoman_testkit.sandbox.apiserver import ApiServer
 

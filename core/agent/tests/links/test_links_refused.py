@@ -8,7 +8,7 @@ from contextlib import contextmanager
 
 import pytest
 
-from dragoman.links import HostLinks
+from dragoman.host.links import HostLinks
 from dragoman_hookspecs import DeviceError, Netns
 
 OWN = "/proc/self/ns/net"

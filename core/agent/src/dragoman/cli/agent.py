@@ -19,7 +19,7 @@ from dragoman.control.client import AgentUnreachable, Connection
 from dragoman.kubelet.environment import prepare_environment
 
 if TYPE_CHECKING:
-    from dragoman.settings import Settings  # imported when settings are loaded, not for every command
+    from dragoman.config import Settings  # imported when settings are loaded, not for every command
 
 
 @click.group("agent", invoke_without_command=True)
@@ -32,8 +32,8 @@ def agent(ctx: click.Context) -> None:
 
 
 async def _run(options: Options) -> None:
-    from dragoman import assembly  # noqa: PLC0415 - imports gRPC, which reads the environment prepared above
-    from dragoman.app import Agent  # noqa: PLC0415 - as above
+    from dragoman.app import wiring  # noqa: PLC0415 - imports gRPC, which reads the environment prepared above
+    from dragoman.app.agent import Agent  # noqa: PLC0415 - as above
 
     loaded = options.load()
     settings = loaded.settings
@@ -47,7 +47,7 @@ async def _run(options: Options) -> None:
     for warning in loaded.warnings:
         logger.warning(warning)
     node = settings.node_name or socket.gethostname().lower()
-    running = Agent(settings, assembly.plugin_set(settings, node), options.load, configure_logs)
+    running = Agent(settings, wiring.plugin_set(settings, node), options.load, configure_logs)
     stopped, loop = asyncio.Event(), asyncio.get_running_loop()
     reloads: set[asyncio.Task[None]] = set()
 
@@ -92,7 +92,7 @@ async def _runs(path: Path) -> bool:
 
 
 async def _withdraw(settings: Settings) -> None:
-    from dragoman.clock import SystemClock  # noqa: PLC0415 - with the next
+    from dragoman.aio.clock import SystemClock  # noqa: PLC0415 - with the next
     from dragoman.kube.access import Access  # noqa: PLC0415 - imports the official client
     from dragoman.kube.edge import KubeEdge  # noqa: PLC0415 - as above
 

@@ -10,7 +10,7 @@ from dragoman.control.client import call_now
 from dragoman_hookspecs import JsonObject
 
 if TYPE_CHECKING:
-    from dragoman.settings import Settings  # imported when settings are loaded, not for every command
+    from dragoman.config import Settings  # imported when settings are loaded, not for every command
 
 
 def socket_of(settings: Settings) -> Path:

@@ -13,13 +13,13 @@ import click
 from dragoman.cli import descriptors, manifests
 from dragoman.cli.main import Options
 from dragoman.cli.output import output_option, printable, show
+from dragoman.config import LayeredFault, Loaded, Settings, SettingsError
+from dragoman.config.environment import SECTIONS
+from dragoman.config.files import KIND, check_single, documents, spec
+from dragoman.config.layers import Layer, walk
+from dragoman.config.loading import DEFAULTS, check
 from dragoman.plugins.sections import Sections
 from dragoman.schema.types import dotted
-from dragoman.settings import LayeredFault, Loaded, Settings, SettingsError
-from dragoman.settings.environment import SECTIONS
-from dragoman.settings.files import KIND, check_single, documents, spec
-from dragoman.settings.layers import Layer, walk
-from dragoman.settings.loading import DEFAULTS, check
 from dragoman_hookspecs import Descriptor, Fault, InvalidConfig
 
 _PLAIN = re.compile(r"(?!(?:y|n|yes|no|on|off|true|false|null)\Z)[a-z][a-z0-9]*", re.IGNORECASE | re.ASCII)

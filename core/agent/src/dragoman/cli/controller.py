@@ -13,7 +13,7 @@ from dragoman import logs
 from dragoman.cli.main import Options
 
 if TYPE_CHECKING:
-    from dragoman.settings import Settings  # imported when settings are loaded, not for every command
+    from dragoman.config import Settings  # imported when settings are loaded, not for every command
 
 
 class Address(click.ParamType[tuple[str, int] | None]):
@@ -54,7 +54,7 @@ def controller(options: Options, listen: tuple[str, int] | None) -> None:
 
 
 async def _run(settings: Settings, listen: tuple[str, int] | None) -> None:
-    from dragoman.controllers import ControllerHost  # noqa: PLC0415 - imports the official client
+    from dragoman.app.controller import ControllerHost  # noqa: PLC0415 - imports the official client
     from dragoman.kube.access import Access  # noqa: PLC0415 - as above
     from dragoman.plugins import Sections, contexts, load  # noqa: PLC0415 - imports all plugins
     from dragoman_hookspecs import Context, Controller  # noqa: PLC0415 - as above

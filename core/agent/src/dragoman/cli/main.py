@@ -17,7 +17,7 @@ from dragoman.cli.output import FULL, complete, waiting
 from dragoman_hookspecs import Cluster, DragomanError
 
 if TYPE_CHECKING:
-    from dragoman.settings import Loaded, SectionSchemas  # imported when settings are loaded, not for every command
+    from dragoman.config import Loaded, SectionSchemas  # imported when settings are loaded, not for every command
 
 COMMANDS: Mapping[str, tuple[str, str]] = {
     "agent": ("dragoman.cli.agent:agent", "Run the node agent."),
@@ -46,7 +46,7 @@ class Options:
 
     def load(self, node_config: Mapping[str, Any] | None = None) -> Loaded:
         """Load the settings, with the schemas of the installed plugins. Raises ``SettingsError``."""
-        from dragoman.settings import DEFAULT_FILE, load  # noqa: PLC0415 - costs 0.3 s
+        from dragoman.config import DEFAULT_FILE, load  # noqa: PLC0415 - costs 0.3 s
 
         return load(
             self.config or DEFAULT_FILE,
@@ -133,9 +133,9 @@ def _configure_logs(*, debug: bool) -> None:
 def _connect(
     ctx: click.Context, kubeconfig: Path | None, context: str | None, request_timeout: float | None
 ) -> AbstractContextManager[Cluster]:
+    from dragoman.aio.timeouts import USUAL, Patience  # noqa: PLC0415 - with the others
     from dragoman.kube.access import Access  # noqa: PLC0415 - only for commands that ask for it
     from dragoman.kube.connecting import connected  # noqa: PLC0415 - imports the official client
-    from dragoman.patience import USUAL, Patience  # noqa: PLC0415 - with the others
 
     limit = request_timeout or USUAL.limit
     patience = Patience(limit=limit, tell=waiting(limit))

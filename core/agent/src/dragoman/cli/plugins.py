@@ -16,10 +16,10 @@ from dragoman.cli import descriptors
 from dragoman.cli.asking import ask
 from dragoman.cli.main import COMMANDS, Options
 from dragoman.cli.output import output_option, show
+from dragoman.config import Settings
 from dragoman.control.client import AgentUnreachable
 from dragoman.model.errors import Unavailable
 from dragoman.plugins import PluginStatus, Sections, StartupRefused, contexts, load
-from dragoman.settings import Settings
 from dragoman_hookspecs import Cluster, Context, json_key
 
 FIELDS = ("name", "distribution", "version", "api", "kind", "type", "settings_key", "hooks", "state", "reason")

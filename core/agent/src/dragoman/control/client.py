@@ -8,9 +8,9 @@ from pathlib import Path
 from types import TracebackType
 from typing import Any
 
+from dragoman.aio.timeouts import Patience
 from dragoman.control import messages
 from dragoman.model.errors import Unavailable
-from dragoman.patience import Patience
 from dragoman_hookspecs import JsonObject
 
 

@@ -11,8 +11,8 @@ from pathlib import Path
 
 from loguru import logger
 
+from dragoman.aio.connections import Conversations, stop_listening
 from dragoman.control import messages, sockets
-from dragoman.conversations import Conversations, stop_listening
 from dragoman_hookspecs import DragomanError, JsonObject
 
 

@@ -14,8 +14,8 @@ from typing import Any, Self
 from urllib3.connection import HTTPConnection
 from urllib3.exceptions import InsecureRequestWarning
 
+from dragoman.aio.timeouts import USUAL, Patience
 from dragoman.model.errors import Refused
-from dragoman.patience import USUAL, Patience
 from dragoman_kit import packages
 
 _IN_CLUSTER = "KUBERNETES_SERVICE_HOST"

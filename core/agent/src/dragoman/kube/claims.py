@@ -8,7 +8,7 @@ from typing import Any
 
 import msgspec
 
-from dragoman.clock import Clock
+from dragoman.aio.clock import Clock
 from dragoman.kube.client import KubeClient, decode
 from dragoman.kube.conditions import TransitionTimes, entry_key
 from dragoman.kube.errors import ApiError, ServerUnavailable

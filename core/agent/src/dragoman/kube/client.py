@@ -11,11 +11,11 @@ from typing import Any, Self, TypeVar
 import msgspec
 from urllib3.exceptions import HTTPError, ProtocolError
 
+from dragoman.aio.threads import DaemonThreads
 from dragoman.kube.access import Access, api_client
 from dragoman.kube.errors import ServerUnavailable, failure
 from dragoman.kube.reading import read
 from dragoman.kube.watch import WatchStream
-from dragoman.threads import DaemonThreads
 
 JSON = "application/json"
 MERGE_PATCH = "application/merge-patch+json"

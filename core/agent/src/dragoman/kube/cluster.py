@@ -9,11 +9,11 @@ from collections.abc import Callable, Coroutine, Sequence
 from concurrent.futures import Future
 from typing import Any, Final, TypeVar
 
-from dragoman.clock import Clock
+from dragoman.aio.clock import Clock
+from dragoman.aio.timeouts import USUAL, Patience
 from dragoman.kube.client import APPLY_PATCH, KubeClient, decode
 from dragoman.kube.collection import follow, read_all
 from dragoman.kube.errors import ApiError, ServerUnavailable
-from dragoman.patience import USUAL, Patience
 from dragoman_hookspecs import JsonObject
 
 _T = TypeVar("_T")

@@ -8,7 +8,7 @@ from typing import Any, Final
 
 import msgspec
 
-from dragoman.clock import Clock
+from dragoman.aio.clock import Clock
 from dragoman.kube.client import KubeClient, decode
 from dragoman.kube.errors import ApiError
 from dragoman.kube.follow import Follower, Position

@@ -7,7 +7,7 @@ import threading
 from collections.abc import Iterator
 from contextlib import contextmanager
 
-from dragoman.clock import SystemClock
+from dragoman.aio.clock import SystemClock
 from dragoman.kube.access import Access
 from dragoman.kube.client import KubeClient
 from dragoman.kube.cluster import KubeCluster

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from dragoman.clock import Clock
+from dragoman.aio.clock import Clock
 from dragoman.kube.access import Access
 from dragoman.kube.claims import ClaimReader
 from dragoman.kube.client import KubeClient

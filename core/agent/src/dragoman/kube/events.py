@@ -9,7 +9,7 @@ from typing import Any
 
 from loguru import logger
 
-from dragoman.clock import Clock
+from dragoman.aio.clock import Clock
 from dragoman.kube.client import MERGE_PATCH, KubeClient, decode
 from dragoman.kube.errors import ApiError
 from dragoman.kube.times import timestamp

@@ -9,7 +9,7 @@ from typing import Final, TypeAlias
 import msgspec
 from loguru import logger
 
-from dragoman.clock import Clock
+from dragoman.aio.clock import Clock
 from dragoman.kube.client import KubeClient
 from dragoman.kube.errors import ApiError, ServerUnavailable
 from dragoman.kube.watch import WatchEvent

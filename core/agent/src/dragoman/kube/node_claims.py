@@ -8,7 +8,7 @@ from typing import TypeAlias
 
 import msgspec
 
-from dragoman.clock import Clock
+from dragoman.aio.clock import Clock
 from dragoman.kube.claims import ClaimReader
 from dragoman.kube.client import KubeClient, decode
 from dragoman.kube.errors import ApiError, ServerUnavailable

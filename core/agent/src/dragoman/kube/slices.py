@@ -8,7 +8,7 @@ from collections.abc import Callable, Sequence
 
 from loguru import logger
 
-from dragoman.clock import Clock
+from dragoman.aio.clock import Clock
 from dragoman.kube.alarm import Alarm
 from dragoman.kube.client import KubeClient
 from dragoman.kube.follow import Follower, Position

@@ -7,7 +7,7 @@ from http import HTTPStatus
 
 from loguru import logger
 
-from dragoman.clock import Clock
+from dragoman.aio.clock import Clock
 from dragoman.kube.claims import ClaimObject, claim_path, get_claim
 from dragoman.kube.client import APPLY_PATCH, KubeClient, decode
 from dragoman.kube.conditions import TransitionTimes, entry_key

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import datetime as dt
 
-from dragoman.clock import Clock
+from dragoman.aio.clock import Clock
 
 
 def timestamp(clock: Clock) -> str:

@@ -9,7 +9,7 @@ from typing import TypeVar
 
 from loguru import logger
 
-from dragoman.clock import Clock
+from dragoman.aio.clock import Clock
 
 Answer = TypeVar("Answer")
 

@@ -10,7 +10,7 @@ from typing import Any, Final
 
 from loguru import logger
 
-from dragoman.clock import Clock
+from dragoman.aio.clock import Clock
 from dragoman.kubelet.calls import Calls
 from dragoman.kubelet.dra import DRA_VERSIONS, dra_services
 from dragoman.kubelet.health import HEALTH_VERSIONS, health_services

@@ -9,7 +9,7 @@ from typing import Any, Final
 
 from loguru import logger
 
-from dragoman.clock import Clock
+from dragoman.aio.clock import Clock
 from dragoman.kubelet._proto import health_v1_pb2, health_v1alpha1_pb2
 from dragoman.kubelet.observed import within
 from dragoman.kubelet.ports import HealthSource

@@ -6,7 +6,7 @@ import asyncio
 from collections.abc import Callable, Coroutine
 from typing import Any, Generic, TypeVar
 
-from dragoman.clock import Clock
+from dragoman.aio.clock import Clock
 
 Value = TypeVar("Value")
 

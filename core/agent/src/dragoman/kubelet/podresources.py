@@ -9,7 +9,7 @@ from typing import Any, Final
 
 import grpc
 
-from dragoman.clock import Clock
+from dragoman.aio.clock import Clock
 from dragoman.kubelet._proto import podresources_pb2
 from dragoman.kubelet.rpc import call
 from dragoman.model.errors import Unavailable

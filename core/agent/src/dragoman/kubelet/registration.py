@@ -9,7 +9,7 @@ from typing import Any, Final
 
 from loguru import logger
 
-from dragoman.clock import Clock
+from dragoman.aio.clock import Clock
 from dragoman.kubelet._proto import registration_pb2
 from dragoman.kubelet.listener import POLL_SECONDS, Listener
 from dragoman.kubelet.observed import Observed, within

@@ -9,7 +9,7 @@ from typing import Any
 
 from loguru import logger
 
-from dragoman.clock import Clock
+from dragoman.aio.clock import Clock
 from dragoman.nri import ttrpc
 from dragoman.nri.mux import MuxReader, frames
 from dragoman.nri.ttrpc import Call, CallError, Code

@@ -10,7 +10,7 @@ from pathlib import Path
 
 from loguru import logger
 
-from dragoman.clock import Clock
+from dragoman.aio.clock import Clock
 from dragoman.nri._proto.nri_pb2 import RegisterPluginRequest
 from dragoman.nri.connection import Connection
 from dragoman.nri.mux import PLUGIN_ID, RUNTIME_ID, MuxError

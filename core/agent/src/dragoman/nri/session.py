@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING
 from google.protobuf.message import DecodeError
 from loguru import logger
 
-from dragoman.clock import Clock
+from dragoman.aio.clock import Clock
 from dragoman.model.sandboxes import Container, Sandbox
 from dragoman.nri._proto import nri_pb2 as pb
 from dragoman.nri.ports import SandboxService

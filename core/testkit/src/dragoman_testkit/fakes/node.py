@@ -16,19 +16,19 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
-from dragoman.cdi import CdiFolder
-from dragoman.engine.claims import Claims
-from dragoman.engine.parts import Parts
-from dragoman.engine.rebuild import Rebuilding
-from dragoman.engine.recovery import Recovering
-from dragoman.engine.reporting import Reporting
-from dragoman.engine.sandboxes import Sandboxes
+from dragoman.host.cdi import CdiFolder
+from dragoman.ledger.ledger import Ledger
 from dragoman.model.claims import AllocationResult, Claim, Consumer, OpaqueConfig, PrepareAnswer
 from dragoman.model.parameters import Kind
 from dragoman.model.plan import Known
 from dragoman.model.records import AllocationRow
 from dragoman.model.sandboxes import Sandbox
-from dragoman.store.ledger import Ledger
+from dragoman.reconcile.claims import Claims
+from dragoman.reconcile.parts import Parts
+from dragoman.reconcile.rebuild import Rebuilding
+from dragoman.reconcile.recovery import Recovering
+from dragoman.reconcile.reporting import Reporting
+from dragoman.reconcile.sandboxes import Sandboxes
 from dragoman_hookspecs import Device, Inventory
 from dragoman_testkit.fakes.clock import VirtualClock
 from dragoman_testkit.fakes.cluster import MemoryClaims, MemoryEvents, MemoryPodResources, MemoryStatus

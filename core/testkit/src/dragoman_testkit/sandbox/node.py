@@ -13,7 +13,7 @@ from typing import Any, Self
 
 import yaml
 
-from dragoman.clock import SystemClock
+from dragoman.aio.clock import SystemClock
 from dragoman_hookspecs import DragomanError, JsonObject
 from dragoman_testkit.sandbox.agent_process import AgentProcess
 from dragoman_testkit.sandbox.apiserver import ApiFault, ApiServer

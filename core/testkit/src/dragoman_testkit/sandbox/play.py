@@ -12,9 +12,9 @@ from typing import Any
 import click
 import yaml
 
+from dragoman.config.loading import check_file
 from dragoman.control.server import Call, ControlServer, Handler
 from dragoman.kubelet.environment import prepare_environment
-from dragoman.settings.loading import check_file
 from dragoman_hookspecs import DragomanError, JsonObject
 from dragoman_testkit.sandbox import demo_objects, kernel, play_check
 from dragoman_testkit.sandbox.apiserver import ApiFault

@@ -13,7 +13,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from types import TracebackType
 
-from dragoman.clock import Clock
+from dragoman.aio.clock import Clock
 from dragoman.nri._proto import nri_pb2 as pb
 from dragoman.nri.ttrpc import CallError
 from dragoman_testkit.sandbox.cdi import CdiRegistry, Edits, Unresolvable

@@ -8,8 +8,8 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from dragoman.clock import Clock
-from dragoman.conversations import Conversations, stop_listening
+from dragoman.aio.clock import Clock
+from dragoman.aio.connections import Conversations, stop_listening
 from dragoman.nri._proto import nri_pb2 as pb
 from dragoman.nri.connection import Connection
 from dragoman.nri.mux import PLUGIN_ID, RUNTIME_ID, MuxError

@@ -7,7 +7,7 @@ import contextlib
 from collections.abc import AsyncIterator
 from pathlib import Path
 
-from dragoman.conversations import Conversations, Hold, stop_listening
+from dragoman.aio.connections import Conversations, Hold, stop_listening
 
 
 @contextlib.asynccontextmanager

@@ -12,7 +12,7 @@ from typing import Any, Self
 
 from aiohttp import web
 
-from dragoman.conversations import stop_listening
+from dragoman.aio.connections import stop_listening
 from dragoman_hookspecs import JsonObject
 from dragoman_testkit.sandbox.apiserver import protobuf, selectors, watching
 from dragoman_testkit.sandbox.apiserver.convert import to_stored, to_version

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from typing import Any, Final
 
-from dragoman.clock import Clock
+from dragoman.aio.clock import Clock
 
 STATES: Final = ("Unknown", "Healthy", "Unhealthy")
 UNKNOWN: Final = ("Unknown", "")

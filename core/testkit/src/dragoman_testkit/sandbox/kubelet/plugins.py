@@ -11,7 +11,7 @@ from typing import Any
 
 import grpc
 
-from dragoman.clock import Clock
+from dragoman.aio.clock import Clock
 from dragoman.kubelet._proto import registration_pb2
 from dragoman.kubelet.rpc import call
 from dragoman_testkit.sandbox.kubelet.connection import registration_channel

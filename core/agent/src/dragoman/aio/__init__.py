@@ -1,0 +1,1 @@
+"""Helpers for asyncio and threads: clock, timeouts, locks, background tasks."""

@@ -1,0 +1,1 @@
+"""The two processes, agent and controller: wiring, start-up and shutdown."""

@@ -1,0 +1,1 @@
+"""One active agent per node, and how it hands over to a new one."""

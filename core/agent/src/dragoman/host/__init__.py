@@ -1,0 +1,1 @@
+"""Adapters for the host: kernel links and CDI spec files."""

@@ -1,0 +1,1 @@
+"""Device discovery, health, and the ResourceSlices built from them."""
