@@ -1,0 +1,108 @@
+"""Facts about PCI functions from sysfs, and the standard Kubernetes attributes that describe them.
+
+``sysfs`` is where sysfs is mounted: pass ``context.host.sys``. An address is in the form ``0000:03:00.1``.
+"""
+
+from __future__ import annotations
+
+import os
+import re
+from dataclasses import dataclass
+from pathlib import Path
+
+from dragoman_hookspecs import AttributeValue
+
+PCI_BUS_ID = "resource.kubernetes.io/pciBusID"
+PCIE_ROOT = "resource.kubernetes.io/pcieRoot"
+NUMA_NODE = "resource.kubernetes.io/numaNode"
+
+_ADDRESS = re.compile(r"[0-9a-f]{4,8}:[0-9a-f]{2}:[0-9a-f]{2}\.[0-7]")
+_ROOT = re.compile(r"pci[0-9a-f]{4,8}:[0-9a-f]{2}")
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PciDevice:
+    """One PCI function. A fact that the kernel does not report is None.
+
+    ``vendor``, ``device``: IDs as sysfs prints them, such as ``0x8086``. ``pcie_root``: the root complex, such as
+    ``pci0000:00``. ``iommu_group`` may differ after a reboot. ``physical_function``: the address of a VF's PF.
+    """
+
+    address: str
+    vendor: str
+    device: str
+    driver: str | None = None
+    numa_node: int | None = None
+    pcie_root: str | None = None
+    iommu_group: int | None = None
+    physical_function: str | None = None
+
+    def standard_attributes(self) -> dict[str, AttributeValue]:
+        """Return the ``resource.kubernetes.io`` attributes, which ``matchAttribute`` compares across drivers."""
+        values = {PCI_BUS_ID: self.address, PCIE_ROOT: self.pcie_root, NUMA_NODE: self.numa_node}
+        return {name: value for name, value in values.items() if value is not None}
+
+
+def is_address(text: str) -> bool:
+    """Return whether ``text`` is a PCI address as sysfs spells it: with its domain, in lower case."""
+    return _ADDRESS.fullmatch(text) is not None
+
+
+def device_path(sysfs: Path, address: str) -> Path:
+    """Return the sysfs folder of a function, whether or not it exists."""
+    return sysfs / f"bus/pci/devices/{address}"
+
+
+def read(sysfs: Path, address: str) -> PciDevice:
+    """Read the facts of a function. Raises ``OSError`` if it does not exist or its IDs cannot be read."""
+    path = device_path(sysfs, address)
+    group = _link_target(path / "iommu_group")
+    return PciDevice(
+        address=address,
+        vendor=(path / "vendor").read_text().strip(),
+        device=(path / "device").read_text().strip(),
+        driver=_link_target(path / "driver"),
+        numa_node=_numa_node(path),
+        pcie_root=next(filter(_ROOT.fullmatch, path.readlink().parts), None),
+        iommu_group=None if group is None else int(group),
+        physical_function=_link_target(path / "physfn"),
+    )
+
+
+def driver(sysfs: Path, address: str) -> str | None:
+    """Return the driver that a function is bound to, or None."""
+    return _link_target(device_path(sysfs, address) / "driver")
+
+
+def address_of_link(sysfs: Path, name: str) -> str | None:
+    """Return the address of the function behind a host link; None if the link is missing or is not a PCI device."""
+    device = Path(os.path.realpath(sysfs / "class/net" / name / "device"))
+    if device.name.startswith("virtio"):
+        device = device.parent
+    return device.name if is_address(device.name) else None
+
+
+def link_names(sysfs: Path, address: str) -> list[str]:
+    """Return the sorted names of a function's links. Sysfs hides those in other network namespaces."""
+    path = device_path(sysfs, address)
+    try:
+        folder = path / "net"
+        links = folder.iterdir() if folder.is_dir() else path.glob("virtio*/net/*")
+        return sorted(link.name for link in links)
+    except FileNotFoundError:
+        return []
+
+
+def _link_target(path: Path) -> str | None:
+    try:
+        return path.readlink().name
+    except FileNotFoundError:
+        return None
+
+
+def _numa_node(path: Path) -> int | None:
+    try:
+        node = int((path / "numa_node").read_text())
+    except (FileNotFoundError, ValueError):
+        return None
+    return node if node >= 0 else None
