@@ -25,6 +25,7 @@ from dragoman_hookspecs.allocations import (
 )
 from dragoman_hookspecs.descriptors import (
     COMMON_PARAMETERS,
+    HOST_ONLY,
     Commands,
     Context,
     Controller,
@@ -87,6 +88,7 @@ from dragoman_hookspecs.results import Health, HealthReport, Recovered, Recovery
 
 __all__ = [
     "COMMON_PARAMETERS",
+    "HOST_ONLY",
     "PROJECT",
     "Allocation",
     "ApiRefused",

@@ -12,10 +12,17 @@ import logging
 from collections.abc import Callable
 from dataclasses import dataclass, field
 from pathlib import Path
+from types import MappingProxyType
 from typing import Any
 
 Schema = type[Any]
 """A frozen dataclass that describes a JSON object: settings or parameters."""
+
+HOST_ONLY = MappingProxyType({"host_only": True})
+"""Metadata of a settings field that names a host path, a program or a credential: ``field(metadata=HOST_ONLY)``.
+
+Only the node's settings files and environment can set it, never a NodeConfig. Fields of type ``Path`` always are.
+"""
 
 COMMON_PARAMETERS = frozenset(
     {

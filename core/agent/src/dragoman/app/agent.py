@@ -44,6 +44,7 @@ from dragoman.model.errors import Unavailable
 from dragoman.model.limits import Server
 from dragoman.model.publication import Publishing
 from dragoman.model.records import AllocationRow, AttachmentRow
+from dragoman.monitoring.problems import ReportedProblems
 from dragoman.nri.plugin import NriPlugin
 from dragoman.plugins import PluginSet
 from dragoman.reconcile.node import CurrentEngine, Engine
@@ -87,6 +88,7 @@ class Agent:
         self._outside = wiring.Outside.build(settings, self._node, self._clock)
         self._current = CurrentEngine()
         self._gate = Gate()
+        self.problems = ReportedProblems(self._node, self._outside.kube.events.emit)
         self._build_publishing()
         self._build_edges()
 
@@ -159,6 +161,7 @@ class Agent:
         return Answers(
             node=self._node,
             live=self._live,
+            problems=self.problems,
             handover=self._handover,
             gate=self._gate,
             current=self._current,

@@ -17,6 +17,7 @@ from dragoman.inventory.advertised import Advertised
 from dragoman.inventory.publisher import Publisher
 from dragoman.inventory.scanner import NodeInventory
 from dragoman.kubelet.edge import KubeletEdge
+from dragoman.monitoring.problems import ReportedProblems
 from dragoman.nri.plugin import NriPlugin
 from dragoman.reconcile.node import CurrentEngine
 from dragoman.reconcile.releasing import uid_of
@@ -29,6 +30,7 @@ class Answers:
 
     node: str
     live: LiveSettings
+    problems: ReportedProblems
     handover: Handover
     gate: Gate
     current: CurrentEngine
@@ -54,6 +56,7 @@ class Answers:
     async def _status(self, _: Call) -> JsonObject:
         registration, nri = self.kubelet.registration.value, self.nri.state
         problems = [
+            *(str(problem) for problem in self.problems.current() if problem.blocks_readiness),
             self.handover.reason,
             self.current.engine.rebuilding.reason,
             self.current.engine.recovering.reason,

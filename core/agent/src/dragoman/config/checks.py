@@ -56,6 +56,16 @@ def http_url(value: str) -> str | None:
     return None if parts.scheme in {"http", "https"} and parts.netloc else f"must be a http or https URL, is {value!r}"
 
 
+def listen_address(value: str) -> tuple[str, int] | None:
+    """Parse ``HOST:PORT`` or ``:PORT``; ``off`` is None. Raises ``ValueError``."""
+    if value == "off":
+        return None
+    host, colon, port = value.rpartition(":")
+    if not colon or not re.fullmatch("[0-9]{1,5}", port) or int(port) > 65535:
+        raise ValueError(f"{value!r} is neither HOST:PORT nor off")
+    return host.strip("[]"), int(port)
+
+
 def two_digits(value: str) -> str | None:
     """Check the index of a NRI plugin: the runtime takes two decimal digits and nothing else."""
     return None if re.fullmatch("[0-9]{2}", value) else f'must be two digits, such as "50", is {value!r}'

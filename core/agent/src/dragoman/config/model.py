@@ -1,5 +1,6 @@
 """The settings as one frozen object. It is the ``spec`` of a NodeConfig: field names in camelCase are the keys.
 
+The docstring under each field is its description in the CRDs, the JSON schema and the reference (``tools/docs.py``).
 Checks of single values raise ``InvalidConfig`` with paths relative to the object that holds them.
 """
 
@@ -12,7 +13,7 @@ from typing import Any
 
 from dragoman.config import checks
 from dragoman.model.pools import PoolConfig
-from dragoman_hookspecs import json_key
+from dragoman_hookspecs import HOST_ONLY, json_key
 
 Section = Mapping[str, Any]
 """The section of one plugin as it stands; the schema in the plugin's descriptor checks it."""
@@ -23,12 +24,19 @@ class Paths:
     """Where this process finds the host and keeps its own files. All are absolute."""
 
     kubelet_root: Path = Path("/var/lib/kubelet")
+    """The kubelet's root folder, with its registration, DRA and pod-resources sockets."""
     cdi_dir: Path = Path("/var/run/cdi")
+    """Folder from which the container runtime reads CDI specs."""
     nri_socket: Path = Path("/var/run/nri/nri.sock")
+    """The container runtime's NRI socket."""
     state_dir: Path = Path("/var/lib/dragoman")
+    """Holds the ledger, the last applied NodeConfig and a folder for each plugin. Must survive reboots."""
     run_dir: Path = Path("/run/dragoman")
+    """Holds the control socket and the lock that allows one active agent per driver."""
     sys: Path = Path("/sys")
+    """The host's sysfs."""
     proc: Path = Path("/proc")
+    """The host's procfs."""
 
     def __post_init__(self) -> None:
         checks.refuse((json_key(f.name), checks.absolute_path(getattr(self, f.name))) for f in fields(self))
@@ -36,10 +44,12 @@ class Paths:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class InventorySettings:
-    """``interval``: seconds between scans. ``settle``: how long a hint waits for further ones, in seconds."""
+    """When the device managers scan for devices."""
 
     interval: float = 60
+    """Seconds between scans."""
     settle: float = 2
+    """Seconds to wait for further changes before a change triggers a scan."""
 
     def __post_init__(self) -> None:
         checks.refuse(
@@ -52,7 +62,7 @@ class InventorySettings:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Limits:
-    """How long each hook may take, in seconds. Watches and controllers run for ever and have no limit."""
+    """Timeout of each plugin hook, in seconds. Watches and controllers have none."""
 
     start: float = 30
     stop: float = 10
@@ -79,10 +89,12 @@ class Limits:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class NriSettings:
-    """How this plugin presents itself to the runtime. Plugins are called in the order of their two-digit ``index``."""
+    """How the agent registers with the container runtime."""
 
     index: str = "50"
+    """Two digits, in quotes. The runtime calls its NRI plugins in this order."""
     name: str = "dragoman"
+    """Name among the runtime's NRI plugins."""
 
     def __post_init__(self) -> None:
         checks.refuse([("index", checks.two_digits(self.index)), ("name", checks.dns_label(self.name))])
@@ -90,13 +102,12 @@ class NriSettings:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class KubernetesSettings:
-    """How the API server is reached. Neither given: the service account of the pod.
-
-    ``server``: URL of a server without authentication, for tests and the sandbox.
-    """
+    """How to reach the API server."""
 
     kubeconfig: Path | None = None
+    """Path of a kubeconfig. By default the pod's service account is used."""
     server: str | None = None
+    """URL of an API server without authentication, for tests and the sandbox."""
 
     def __post_init__(self) -> None:
         both = self.kubeconfig is not None and self.server is not None
@@ -111,10 +122,12 @@ class KubernetesSettings:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class LoggingSettings:
-    """``level``: trace, debug, info, warning or error. ``format``: text for people, json for collectors."""
+    """What is written to standard error."""
 
     level: str = "info"
+    """``trace``, ``debug``, ``info``, ``warning`` or ``error``."""
     format: str = "text"
+    """``text`` for people, ``json`` for log collectors."""
 
     def __post_init__(self) -> None:
         checks.refuse(
@@ -127,19 +140,37 @@ class LoggingSettings:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class HealthSettings:
-    """``interval``: seconds after which health is sent to the kubelet again although nothing changed."""
+    """Device health reports to the kubelet."""
 
     interval: float = 10
+    """Seconds after which unchanged health is sent to the kubelet again."""
 
     def __post_init__(self) -> None:
         checks.refuse([("interval", checks.between(self.interval, 1, 3600, "seconds"))])
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class MonitoringSettings:
+    """Prometheus metrics and health endpoints."""
+
+    listen: str = field(default="127.0.0.1:9473", metadata=HOST_ONLY)
+    """Address of ``/metrics``, ``/healthz`` and ``/readyz``: ``HOST:PORT``, ``:PORT`` for all addresses, or ``off``."""
+    traffic_counters: bool = False
+    """Also export the traffic counters of each attached link, by pod and claim."""
+
+    def __post_init__(self) -> None:
+        try:
+            checks.listen_address(self.listen)
+        except ValueError as error:
+            checks.refuse([("listen", str(error))])
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class OrphanSettings:
-    """``grace_time``: seconds that a row waits, whose claim, sandbox and kubelet entry are gone, before it is freed."""
+    """Clean-up of devices that nothing refers to any more."""
 
     grace_time: float = 300
+    """Seconds before a device is freed whose claim, sandbox and kubelet entry are all gone."""
 
     def __post_init__(self) -> None:
         checks.refuse([("graceTime", checks.between(self.grace_time, 0, 604_800, "seconds"))])
@@ -147,31 +178,37 @@ class OrphanSettings:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Settings:
-    """All settings of a node.
-
-    ``dra_registration_*``: seconds between attempts, seconds for each attempt, number of attempts.
-    ``device_manager_configs`` and ``plugin_configs``: settings key to section, unchecked here: a section of a plugin
-    that is not installed is no error of the node. ``pools`` empty: every device is published, without a pool.
-    ``node_name`` empty: the name of the host. ``required_plugins``, ``blocked_plugins``: names of distributions.
-    """
+    """All settings of a node."""
 
     driver_name: str = "net.dragoman.dev"
-    node_name: str = ""
-    pod_uid: str = ""
+    """Name of the DRA driver in slices, classes and parameters. Cannot change while claims are prepared."""
+    node_name: str = field(default="", metadata=HOST_ONLY)
+    """Name of the Node object. By default the host name."""
+    pod_uid: str = field(default="", metadata=HOST_ONLY)
+    """UID of the agent's own pod, if it runs in one."""
     dra_registration_retry_interval: float = 1
+    """Seconds between attempts to register with the kubelet."""
     dra_registration_timeout: float = 5
+    """Seconds allowed for each attempt."""
     dra_registration_max_attempts: int = 10
+    """Attempts before the agent reports that it is not registered."""
     device_manager_configs: Mapping[str, Section] = field(default_factory=dict)
+    """One section per device manager. A section for a manager that is not installed is reported and ignored."""
     plugin_configs: Mapping[str, Section] = field(default_factory=dict)
-    required_plugins: tuple[str, ...] = ()
-    blocked_plugins: tuple[str, ...] = ()
+    """One section for each other plugin."""
+    required_plugins: tuple[str, ...] = field(default=(), metadata=HOST_ONLY)
+    """Distributions or entry points without which the agent does not start."""
+    blocked_plugins: tuple[str, ...] = field(default=(), metadata=HOST_ONLY)
+    """Distributions or entry points that are never imported."""
     pools: tuple[PoolConfig, ...] = ()
-    paths: Paths = field(default_factory=Paths)
+    """Which devices are published, under which ``pool`` attribute. Without pools, every device is published."""
+    paths: Paths = field(default_factory=Paths, metadata=HOST_ONLY)
     inventory: InventorySettings = field(default_factory=InventorySettings)
     limits: Limits = field(default_factory=Limits)
-    nri: NriSettings = field(default_factory=NriSettings)
-    kubernetes: KubernetesSettings = field(default_factory=KubernetesSettings)
+    nri: NriSettings = field(default_factory=NriSettings, metadata=HOST_ONLY)
+    kubernetes: KubernetesSettings = field(default_factory=KubernetesSettings, metadata=HOST_ONLY)
     logging: LoggingSettings = field(default_factory=LoggingSettings)
+    monitoring: MonitoringSettings = field(default_factory=MonitoringSettings)
     health: HealthSettings = field(default_factory=HealthSettings)
     orphans: OrphanSettings = field(default_factory=OrphanSettings)
 

@@ -17,21 +17,31 @@ class PoolFilter:
     """
 
     device_managers: tuple[str, ...] = ()
+    """Manager types, as in the MANAGER column of ``dragoman devices``."""
     if_names: tuple[str, ...] = ()
+    """Names of the device or its link. A name can be in one pool only."""
     pf_names: tuple[str, ...] = ()
+    """Interface names of a virtual function's physical function."""
     parent_if_names: tuple[str, ...] = ()
+    """Names of the link on which the device is created."""
     pci_addrs: tuple[str, ...] = ()
+    """PCI addresses, such as ``0000:03:00.1``."""
     vendor_ids: tuple[str, ...] = ()
+    """PCI vendor IDs."""
     device_ids: tuple[str, ...] = ()
+    """PCI device IDs."""
     drivers: tuple[str, ...] = ()
+    """Kernel drivers, such as ``mlx5_core``."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PoolConfig:
-    """One entry of ``pools`` of the settings. Without a filter it matches nothing."""
+    """A named group of devices."""
 
     name: str
+    """Value of the devices' ``pool`` attribute."""
     filter: PoolFilter | None = None
+    """A device must match one value of every field. An empty filter matches all devices, a missing filter none."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
