@@ -1,0 +1,34 @@
+"""The hardware behind a link, in sysfs. It stays visible there while the link is in another network namespace."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+from dragoman_kit.linkinfo import LinkInfo
+
+
+def device_of(sys: Path, link: LinkInfo) -> str | None:
+    """Return the folder of a host link's device relative to ``sys``, such as ``devices/pci0000:00/0000:00:03.0``.
+
+    None for a virtual link.
+    """
+    if link.kind is not None and link.parent_device is None and link.permanent_mac is None:
+        return None
+    if link.parent_bus and link.parent_device:
+        path = sys / "bus" / link.parent_bus / "devices" / link.parent_device
+    else:  # Netlink reports the parent since Linux 5.14.
+        path = sys / "class" / "net" / link.name / "device"
+    return str(path.resolve().relative_to(sys.resolve())) if path.exists() else None
+
+
+def has_link_elsewhere(sys: Path, device: str) -> bool:
+    """Return whether a device from ``device_of`` has a link outside the host's network namespace.
+
+    sysfs lists only the host's links in the device's ``net`` folder, but the folder's link count includes all of them.
+    The folder disappears when the device is unplugged or loses its network driver.
+    """
+    folder = sys / device / "net"
+    try:
+        return folder.stat().st_nlink - 2 > len(list(folder.iterdir()))
+    except FileNotFoundError:
+        return False

@@ -1,0 +1,50 @@
+"""RDMA discovery on a fake sysfs. Moves are tested in tests/lab."""
+
+import pytest
+
+from dragoman_kit import rdma
+
+
+@pytest.fixture
+def sys(tmp_path):
+    files = {
+        "class/infiniband/mlx5_0/ports/1/gid_attrs/ndevs/0": "ens1f0",
+        "class/infiniband/mlx5_1/node_type": "1: CA",
+        "class/infiniband/rxe0/parent": "eth1",
+        "bus/pci/devices/0000:3b:00.1/infiniband/mlx5_1/node_type": "1: CA",
+        "class/infiniband_verbs/uverbs0/ibdev": "mlx5_1",
+        "class/infiniband_verbs/uverbs1/ibdev": "mlx5_10",
+        "class/infiniband_mad/umad3/ibdev": "mlx5_1",
+        "class/infiniband_mad/issm3/ibdev": "mlx5_1",
+        "class/misc/rdma_cm/dev": "10:58",
+    }
+    for name, text in files.items():
+        (tmp_path / name).parent.mkdir(parents=True)
+        (tmp_path / name).write_text(text + "\n")
+    (tmp_path / "class/infiniband/mlx5_1/device").symlink_to(tmp_path / "bus/pci/devices/0000:3b:00.1")
+    return tmp_path
+
+
+def test_roce_infiniband_and_software_devices_are_found(sys):
+    assert [(device.name, device.parent, device.links) for device in rdma.devices(sys)] == [
+        ("mlx5_0", None, {"ens1f0"}),
+        ("mlx5_1", "0000:3b:00.1", set()),
+        ("rxe0", None, {"eth1"}),
+    ]
+    assert rdma.of_link(rdma.devices(sys), "ib0", "0000:3b:00.1") == ["mlx5_1"]
+    assert rdma.of_link(rdma.devices(sys), "eth1", None) == ["rxe0"]
+    assert rdma.of_link(rdma.devices(sys), "eth2", None) == []
+
+
+def test_a_device_with_two_ports_goes_with_neither_link(sys):
+    for port in "12":
+        (sys / "class/infiniband/mlx5_1/ports" / port).mkdir(parents=True)
+    assert rdma.of_link(rdma.devices(sys), "ib0", "0000:3b:00.1") == []
+
+
+def test_a_device_gets_only_its_own_nodes_and_the_connection_manager(sys):
+    assert rdma.character_devices(sys, "mlx5_1") == [f"/dev/infiniband/{n}" for n in ("rdma_cm", "umad3", "uverbs0")]
+
+
+def test_a_host_without_rdma_has_no_devices(tmp_path):
+    assert rdma.devices(tmp_path) == []
