@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import hashlib
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any
@@ -43,6 +44,7 @@ class Parameters:
     interface_sysctl_ipv4: Mapping[str, str] = field(default_factory=dict)
     interface_sysctl_ipv6: Mapping[str, str] = field(default_factory=dict)
     inherit: tuple[str, ...] = ()
+    address_from: Mapping[str, str] = field(default_factory=dict)
     own: Any = None
 
 
@@ -119,6 +121,44 @@ class Attached:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class AssignedAddresses:
+    """An address provider's answer. It is stored with the allocation and added to the device's parameters.
+
+    ``addresses`` have a prefix length (``192.0.2.17/24``). ``detect_conflicts`` turns the parameter ``detectConflicts``
+    on. ``needs_link``: the addresses can only be obtained over the link in the pod, so core calls ``attach_addresses``.
+    ``state`` is the provider's own JSON; it also appears in the claim's status, so it must hold no secret.
+    """
+
+    addresses: tuple[str, ...] = ()
+    routes: tuple[Route, ...] = ()
+    detect_conflicts: bool = False
+    needs_link: bool = False
+    state: JsonObject = field(default_factory=dict)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AddressLease:
+    """One allocation's hold on addresses. ``addressFrom: {pool: storage}`` has provider ``pool``, source ``storage``.
+
+    ``id`` is 32 hexadecimal digits, unique in the cluster and the same after a restart. ``assigned`` is None while no
+    answer is stored: ``assign_addresses`` may then have run completely, partly or not at all.
+    """
+
+    id: str
+    provider: str
+    source: str
+    assigned: AssignedAddresses | None = None
+
+    @classmethod
+    def of(cls, allocation: Allocation, assigned: AssignedAddresses | None = None) -> AddressLease:
+        """Return the lease of an allocation. Raises ``ValueError`` unless ``addressFrom`` has exactly one entry."""
+        ((provider, source),) = allocation.parameters.address_from.items()
+        key = (allocation.claim_uid, allocation.request, allocation.pool, allocation.device.name, allocation.share_id)
+        digest = hashlib.sha256(" ".join(part or "" for part in key).encode()).hexdigest()
+        return cls(id=digest[:32], provider=provider, source=source, assigned=assigned)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class Record:
     """A device that the ledger holds: everything its manager needs to go on, also after a restart.
 
@@ -134,6 +174,7 @@ class Record:
     state_version: str = ""
     snapshot: JsonObject | None = None
     attached: Attached | None = None
+    addresses: AssignedAddresses | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

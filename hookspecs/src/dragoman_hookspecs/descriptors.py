@@ -103,6 +103,17 @@ class DeviceManager(Descriptor):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class AddressProvider(Descriptor):
+    """Descriptor of a plugin that assigns IP addresses. A claim selects it with ``addressFrom: {<type>: <source>}``.
+
+    ``concurrent``: how many calls for different leases may overlap.
+    """
+
+    type: str
+    concurrent: int = 1
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class Writer(Descriptor):
     """Descriptor of a plugin that writes something for each prepared claim, such as metadata files."""
 
@@ -117,4 +128,4 @@ class Commands(Descriptor):
     """Descriptor of a plugin that only adds commands to the CLI."""
 
 
-Plugin = DeviceManager | Writer | Controller | Commands
+Plugin = DeviceManager | AddressProvider | Writer | Controller | Commands

@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any, Protocol
 
-from dragoman_hookspecs.allocations import Allocation, JsonObject, Netns, Record
+from dragoman_hookspecs.allocations import AddressLease, Allocation, JsonObject, Netns, Record
 from dragoman_hookspecs.devices import Device
 from dragoman_hookspecs.errors import DragomanError
 from dragoman_hookspecs.results import HealthReport
@@ -162,7 +162,7 @@ class Cluster(Protocol):
         """Read one object, or what a path with a query names, such as one page of a collection."""
 
     def list(self, path: str) -> Sequence[JsonObject]:
-        """Read all objects of a collection."""
+        """Read all objects of a collection. Here and in ``watch``, the path may carry selectors as a query."""
 
     def watch(self, path: str, changed: Callable[[str, JsonObject], None], stopped: threading.Event) -> None:
         """Follow a collection: ``changed(type, object)`` for each event, until ``stopped``.
@@ -175,11 +175,56 @@ class Cluster(Protocol):
     def apply(self, path: str, body: JsonObject) -> JsonObject:
         """Server-side apply with the controller's name as field manager."""
 
+    def create(self, path: str, body: JsonObject) -> JsonObject:
+        """Create an object in the collection at ``path``. Status 409 means that the name is taken."""
+
     def update(self, path: str, body: JsonObject) -> JsonObject:
         """Replace an object, or its status where ``path`` ends in ``/status``; its resourceVersion must still hold."""
 
     def delete(self, path: str, *, uid: str | None = None) -> None:
         """Delete an object, with a UID only that very one; an object that is gone is no error."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RecoverAddresses:
+    """All leases of this provider on this node. ``cluster`` has the agent's rights; None without an API server."""
+
+    leases: Sequence[AddressLease]
+    cluster: Cluster | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AssignAddresses:
+    """The lease to fill, its allocation, and the first pod that the claim is reserved for (empty if there is none)."""
+
+    lease: AddressLease
+    allocation: Allocation
+    pod_name: str = ""
+    pod_uid: str = ""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ReleaseAddresses:
+    """The lease that ends."""
+
+    lease: AddressLease
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AttachAddresses:
+    """The lease, the pod's network namespace, and the name of the interface there."""
+
+    lease: AddressLease
+    netns: Netns
+    interface: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DetachAddresses:
+    """The lease, and the pod's network namespace, or None once it is gone."""
+
+    lease: AddressLease
+    netns: Netns | None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -34,6 +34,7 @@ from dragoman.inventory.advertised import Advertised
 from dragoman.inventory.health import HealthBoard, HealthTimes
 from dragoman.inventory.publisher import Publisher
 from dragoman.inventory.scanner import NodeInventory
+from dragoman.kube.cluster import KubeCluster
 from dragoman.kube.versions import Api
 from dragoman.kubelet.edge import KubeletEdge
 from dragoman.ledger.ledger import Ledger
@@ -82,7 +83,7 @@ class Agent:
         self._runtime: Background | None = None
         self._serving = False
 
-        self.hooks = Hooks(plugins, wiring.limits(settings))
+        self.hooks = Hooks(plugins, wiring.limits(settings), cluster=self._plugin_cluster)
         self.hooks.on_late_start(lambda type_: self._work.begin(lambda: self._recover_manager(type_)))
         self._plugins = plugins
         self._outside = wiring.Outside.build(settings, self._node, self._clock)
@@ -353,6 +354,9 @@ class Agent:
         self._server = Server(minor=api.server[1])
         self._publisher.again()
         self._reporting.hurry()
+
+    def _plugin_cluster(self) -> KubeCluster:
+        return KubeCluster(self._outside.kube.client, self._clock, asyncio.get_running_loop(), manager="dragoman-agent")
 
     def _rows(self) -> Sequence[AllocationRow]:
         return self._ledger.allocations() if self._ledger else ()

@@ -77,6 +77,11 @@ class Limits:
     recover_devices: float = 60
     device_metadata: float = 2
     container_edits: float = 2
+    recover_addresses: float = 60
+    assign_addresses: float = 30
+    release_addresses: float = 30
+    attach_addresses: float = 30
+    detach_addresses: float = 30
     write_metadata: float = 10
     remove_metadata: float = 10
     register_commands: float = 5

@@ -13,7 +13,7 @@ from dragoman.hooks.results import result_faults
 from dragoman.hooks.workers import Call, Inline, NeverBegan, Runner, StillRunning, TimedOut, Worker
 from dragoman.plugins import LoadedPlugin
 from dragoman.schema.faults import described
-from dragoman_hookspecs import Allocation, DeviceManager, DragomanError, InvalidConfig
+from dragoman_hookspecs import AddressProvider, Allocation, DeviceManager, DragomanError, InvalidConfig
 
 _HARMLESS = frozenset({"stop", "check_config", "plan_device", "device_metadata", "container_edits"})
 """Hooks that change no device and no file, whenever they return. A scan does not either and has a thread apart."""
@@ -49,6 +49,11 @@ class Limits:
     recover_devices: float = 60.0
     device_metadata: float = 2.0
     container_edits: float = 2.0
+    recover_addresses: float = 60.0
+    assign_addresses: float = 30.0
+    release_addresses: float = 30.0
+    attach_addresses: float = 30.0
+    detach_addresses: float = 30.0
     write_metadata: float = 10.0
     remove_metadata: float = 10.0
 
@@ -88,7 +93,7 @@ class PluginCalls:
         self.plugin = plugin
         self.down = ""
         self._limits = limits
-        threads = plugin.descriptor.concurrent if isinstance(plugin.descriptor, DeviceManager) else 1
+        threads = plugin.descriptor.concurrent if isinstance(plugin.descriptor, DeviceManager | AddressProvider) else 1
         self._worker = _runner(plugin.status.name, threads, inline=inline)
         self._scanner = _runner(f"{plugin.status.name}-scan", 1, inline=inline)
 

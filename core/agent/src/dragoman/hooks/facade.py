@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 
+from dragoman.hooks.addresses import AddressHooks
 from dragoman.hooks.calls import NOTHING, About, Limits, PluginCalls, PluginFault, PluginMissing, PluginTimeout, about
 from dragoman.hooks.lifecycle import Applied, Lifecycle, RunRequest, Sleeper
 from dragoman.hooks.watches import WatchClock
@@ -17,6 +18,7 @@ from dragoman_hookspecs import (
     AttachDevice,
     Attached,
     CheckConfig,
+    Cluster,
     ContainerEdits,
     DescribeDevice,
     DetachDevice,
@@ -80,6 +82,7 @@ class Hooks:
         sleeper: Sleeper | None = None,
         watch_clock: WatchClock | None = None,
         controllers: RunRequest | None = None,
+        cluster: Callable[[], Cluster | None] = lambda: None,
     ) -> None:
         def calls(plugin: LoadedPlugin) -> PluginCalls:
             return PluginCalls(plugin, limits or Limits(), inline=inline)
@@ -87,6 +90,7 @@ class Hooks:
         self._life = Lifecycle(
             plugins, calls, inline=inline, sleeper=sleeper, watch_clock=watch_clock, controllers=controllers
         )
+        self.addresses = AddressHooks(lambda: self._life.served, cluster)
 
     def managers(self) -> Sequence[ManagerInfo]:
         """List the loaded device managers by name order of their distributions."""
@@ -180,11 +184,12 @@ class Hooks:
         calls = self._with(type_, "attach_device")
         request = AttachDevice(record=record, netns=netns)
         attached: Attached = await calls.call("attach_device", request, about=about(record.allocation))
-        return attached
+        return await self.addresses.attach(record, netns, attached)
 
     async def detach_device(self, type_: str, record: Record, netns: Netns | None) -> JsonObject:
         """Detach. Waits first for a call on this device that passed its limit."""
         calls = self._with(type_, "detach_device")
+        await self.addresses.detach(record, netns)
         request = DetachDevice(record=record, netns=netns)
         state: JsonObject = await calls.call("detach_device", request, about=about(record.allocation), patient=True)
         return state

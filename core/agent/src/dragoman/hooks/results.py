@@ -7,6 +7,7 @@ from typing import Any
 
 from dragoman.schema import json_faults, misfits
 from dragoman_hookspecs import (
+    AssignedAddresses,
     Attached,
     ContainerEdits,
     Fault,
@@ -30,6 +31,8 @@ _TYPES: dict[str, Any] = {
     "recover_devices": list[Recovered],
     "device_metadata": Metadata,
     "container_edits": ContainerEdits,
+    "assign_addresses": AssignedAddresses,
+    "attach_addresses": AssignedAddresses,
     "write_metadata": WrittenMetadata,
 }
 """What the hooks must return; the others return nothing, or are looked at apart."""
@@ -71,7 +74,7 @@ def _field_faults(expected: type, result: object) -> Iterator[Fault]:
 
 
 def _state_faults(path: str, result: object) -> Iterator[Fault]:
-    if isinstance(result, (Prepared, Attached)) and isinstance(result.state, dict):
+    if isinstance(result, (Prepared, Attached, AssignedAddresses)) and isinstance(result.state, dict):
         yield from _json_faults(f"{path}.state" if path else "state", result.state)
 
 

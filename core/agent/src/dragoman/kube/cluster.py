@@ -73,6 +73,10 @@ class KubeCluster:
         query = {"fieldManager": self._manager, "force": "true"}
         return self._object(path, self._client.request("PATCH", path, query=query, body=body, content_type=APPLY_PATCH))
 
+    def create(self, path: str, body: JsonObject) -> JsonObject:
+        """Create an object in a collection."""
+        return self._object(path, self._client.request("POST", path, query={"fieldManager": self._manager}, body=body))
+
     def update(self, path: str, body: JsonObject) -> JsonObject:
         """Replace an object or its status."""
         return self._object(path, self._client.request("PUT", path, query={"fieldManager": self._manager}, body=body))

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from http import HTTPStatus
 from typing import Any, Final
+from urllib.parse import parse_qsl
 
 import msgspec
 
@@ -39,10 +40,11 @@ class Page(msgspec.Struct):
 async def read_all(client: KubeClient, path: str) -> tuple[list[JsonObject], str]:
     """List a collection page by page; gives the objects and the version of the list. Raises as ``KubeClient.get``."""
     items: list[JsonObject] = []
+    path, selectors = _split_query(path)
     query = {"limit": str(PAGE)}
     while True:
         try:
-            page = decode(f"list {path}", await client.get(path, query), Page)
+            page = decode(f"list {path}", await client.get(path, selectors | query), Page)
         except ApiError as error:
             if error.status != HTTPStatus.GONE or "continue" not in query:
                 raise
@@ -88,7 +90,8 @@ class _Changes:
         if not self._synced:
             self._synced = True
             self._emit(SYNCED, {})
-        return self._path, watch_query(version)
+        path, selectors = _split_query(self._path)
+        return path, {**selectors, **watch_query(version)}
 
     def take(self, event: WatchEvent) -> None:
         self._see(event.type, read(event.object, dict[str, Any]))
@@ -107,6 +110,11 @@ class _Changes:
         if known is None or known["resourceVersion"] != stub["resourceVersion"]:
             self._known[key] = stub
             self._emit("ADDED" if known is None else "MODIFIED", item)
+
+
+def _split_query(path: str) -> tuple[str, dict[str, str]]:
+    path, _, query = path.partition("?")
+    return path, dict(parse_qsl(query))
 
 
 def _key(item: JsonObject) -> tuple[str, str]:

@@ -11,7 +11,7 @@ import inspect
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Any
 
-from dragoman_hookspecs import PROJECT, Commands, Controller, Descriptor, DeviceManager, Writer
+from dragoman_hookspecs import PROJECT, AddressProvider, Commands, Controller, Descriptor, DeviceManager, Writer
 from dragoman_hookspecs import hooks as specs
 
 _MARK = f"{PROJECT}_impl"
@@ -22,22 +22,27 @@ SPECS: Mapping[str, Callable[..., Any]] = {
 
 _COMMON = frozenset({"start", "stop", "apply_settings", "register_commands"})
 _WRITER = frozenset({"write_metadata", "remove_metadata"})
+_PROVIDER = frozenset({"recover_addresses", "assign_addresses", "release_addresses"})
+_PROVIDER_OPTIONAL = frozenset({"attach_addresses", "detach_addresses"})
 _CONTROLLER = frozenset({"run_controller"})
 
 KINDS: Mapping[type[Descriptor], str] = {
     DeviceManager: "manager",
+    AddressProvider: "provider",
     Writer: "writer",
     Controller: "controller",
     Commands: "commands",
 }
 ALLOWED: Mapping[str, frozenset[str]] = {
-    "manager": frozenset(SPECS) - _WRITER - _CONTROLLER,
+    "manager": frozenset(SPECS) - _WRITER - _CONTROLLER - _PROVIDER - _PROVIDER_OPTIONAL,
+    "provider": _COMMON | _PROVIDER | _PROVIDER_OPTIONAL,
     "writer": _COMMON | _WRITER,
     "controller": _COMMON | _CONTROLLER,
     "commands": _COMMON,
 }
 REQUIRED: Mapping[str, frozenset[str]] = {
     "manager": frozenset({"discover_devices", "setup_device", "free_device", "recover_devices"}),
+    "provider": _PROVIDER,
     "writer": _WRITER,
     "controller": _CONTROLLER,
     "commands": frozenset({"register_commands"}),

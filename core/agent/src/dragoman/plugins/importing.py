@@ -12,7 +12,7 @@ from dragoman.plugins.entrypoints import PluginState
 from dragoman.plugins.hookcheck import KINDS
 from dragoman.schema import UnusableSchema, check_schema, keys
 from dragoman.schema.faults import described
-from dragoman_hookspecs import COMMON_PARAMETERS, Descriptor, DeviceManager, DragomanError
+from dragoman_hookspecs import COMMON_PARAMETERS, AddressProvider, Descriptor, DeviceManager, DragomanError
 
 _NAME = re.compile(r"[A-Za-z0-9][A-Za-z0-9._-]*")
 _PARAMETERS = COMMON_PARAMETERS | {"vlan"}
@@ -88,15 +88,20 @@ def _faults(descriptor: Descriptor) -> Iterator[str]:
     if not callable(descriptor.create):
         yield f"create is {descriptor.create!r}, which cannot be called"
     yield from _schema_faults("settings", descriptor.settings, frozenset({RESERVED_KEY}))
+    if isinstance(descriptor, DeviceManager | AddressProvider):
+        yield from _type_faults(descriptor)
     if isinstance(descriptor, DeviceManager):
         yield from _manager_faults(descriptor)
 
 
+def _type_faults(descriptor: DeviceManager | AddressProvider) -> Iterator[str]:
+    if not isinstance(descriptor.type, str) or not _NAME.fullmatch(descriptor.type):
+        yield f"type is {descriptor.type!r}: it must be letters, digits, '.', '_' and '-'"
+    if type(descriptor.concurrent) is not int or descriptor.concurrent < 1:
+        yield f"concurrent is {descriptor.concurrent!r}: it must be a whole number from 1"
+
+
 def _manager_faults(manager: DeviceManager) -> Iterator[str]:
-    if not isinstance(manager.type, str) or not _NAME.fullmatch(manager.type):
-        yield f"type is {manager.type!r}: it must be letters, digits, '.', '_' and '-'"
-    if type(manager.concurrent) is not int or manager.concurrent < 1:
-        yield f"concurrent is {manager.concurrent!r}: it must be a whole number from 1"
     if unknown := sorted(set(manager.applies) - _PARAMETERS):
         yield f"applies names {', '.join(unknown)}: known are {', '.join(sorted(_PARAMETERS))}"
     if manager.parameters is not None:

@@ -20,7 +20,16 @@ from dragoman.plugins.entrypoints import PluginState, PluginStatus, in_name_orde
 from dragoman.plugins.hookcheck import KINDS, hook_faults, implemented
 from dragoman.plugins.importing import Rejected, bounded, check_descriptor, import_descriptors
 from dragoman.plugins.sections import Sections, section_path
-from dragoman_hookspecs import PROJECT, Context, Descriptor, DeviceManager, DragomanError, Fault, InvalidConfig
+from dragoman_hookspecs import (
+    PROJECT,
+    AddressProvider,
+    Context,
+    Descriptor,
+    DeviceManager,
+    DragomanError,
+    Fault,
+    InvalidConfig,
+)
 from dragoman_hookspecs import hooks as specs
 
 ContextFactory = Callable[[str], Context]
@@ -231,6 +240,8 @@ class _Loading:
             if status.type:
                 # Settings may be shared by the descriptors of one entry point, a type not even by these.
                 self._claim(descriptor, status, f"the device manager type {status.type}")
+            if isinstance(descriptor, AddressProvider):
+                self._claim(descriptor, status, f"the address provider type {descriptor.type}")
             self._descriptors.append(descriptor)
             plugin = _create(status, descriptor, self._sections, self._context, self._limit)
         except Rejected as error:

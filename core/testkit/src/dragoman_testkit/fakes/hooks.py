@@ -16,6 +16,7 @@ from dataclasses import dataclass, field
 from typing import TypeVar, cast
 
 from dragoman.hooks import Hooks, ManagerInfo, PluginMissing
+from dragoman.hooks.addresses import AddressHooks
 from dragoman_hookspecs import (
     COMMON_PARAMETERS,
     Allocation,
@@ -103,6 +104,7 @@ class FakeHooks(Hooks):
 
     def __init__(self, *managers: FakeManager) -> None:
         self.fakes: dict[str, FakeManager] = {fake.type: fake for fake in managers}
+        self.addresses = AddressHooks(tuple, lambda: None)
         self.calls: list[Call] = []
         self.set_up: set[World] = set()
         self.attached: dict[World, str] = {}

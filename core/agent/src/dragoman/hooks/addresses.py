@@ -1,0 +1,135 @@
+"""Calls to address providers. No provider assigns an address before it has seen every address in use."""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+from collections import defaultdict
+from collections.abc import Callable, Sequence
+from dataclasses import replace
+
+from dragoman.hooks.calls import PluginCalls, PluginFault, PluginMissing, about
+from dragoman_hookspecs import (
+    AddressLease,
+    AddressProvider,
+    Allocation,
+    AssignAddresses,
+    AssignedAddresses,
+    AttachAddresses,
+    Attached,
+    Cluster,
+    DetachAddresses,
+    DeviceError,
+    DragomanError,
+    Netns,
+    Record,
+    RecoverAddresses,
+    ReleaseAddresses,
+)
+
+
+class AddressHooks:
+    """Routes an allocation to the provider that its ``addressFrom`` names. Without that parameter nothing is called.
+
+    The leases are kept here as well as in the ledger, so that a provider which starts late or is recreated for new
+    settings can be recovered just before its next assignment.
+    """
+
+    def __init__(self, plugins: Callable[[], Sequence[PluginCalls]], cluster: Callable[[], Cluster | None]) -> None:
+        self._plugins = plugins
+        self._cluster = cluster
+        self._leases: dict[str, AddressLease] = {}
+        self._complete = False
+        self._recovered: dict[str, object] = {}
+        """Provider type to the plugin object (by its hook relay) that has seen the leases."""
+        self._recovering: defaultdict[str, asyncio.Lock] = defaultdict(asyncio.Lock)
+
+    async def recover(self, records: Sequence[Record], *, complete: bool) -> None:
+        """Show every provider its leases. ``complete`` is false while a lost ledger is being rebuilt. Never raises."""
+        leases = [_lease(record) for record in records if record.allocation.parameters.address_from]
+        # An assignment in progress has its answer here before it is in the ledger.
+        self._leases = {each.id: each if each.assigned else self._leases.get(each.id, each) for each in leases}
+        self._complete = complete
+        self._recovered.clear()
+        for type_, calls in self._providers().items() if complete else ():
+            with contextlib.suppress(DragomanError):  # logged by the call, and retried before the next assignment
+                await self._recover(type_, calls)
+
+    async def assign(
+        self, allocation: Allocation, *, pod_name: str = "", pod_uid: str = ""
+    ) -> AssignedAddresses | None:
+        """Return the addresses for an allocation whose ledger row is durable. Raises ``DragomanError``."""
+        if not allocation.parameters.address_from:
+            return None
+        lease = AddressLease.of(allocation)
+        calls = self._provider(lease.provider)
+        if not calls.plugin.enabled:
+            raise PluginMissing(f"address provider {lease.provider} is disabled: {calls.plugin.status.reason}")
+        if not self._complete:
+            raise DeviceError("no address is assigned until the node's ledger is rebuilt; the kubelet will retry")
+        await self._recover(lease.provider, calls)
+        self._leases.setdefault(lease.id, lease)
+        request = AssignAddresses(lease=lease, allocation=allocation, pod_name=pod_name, pod_uid=pod_uid)
+        assigned: AssignedAddresses = await calls.call("assign_addresses", request, about=about(allocation))
+        self._leases[lease.id] = replace(lease, assigned=assigned)
+        return assigned
+
+    async def release(self, record: Record) -> None:
+        """Release the addresses of a freed device. Raises ``DragomanError``."""
+        if not record.allocation.parameters.address_from:
+            return
+        lease = _lease(record)
+        # A missing provider must not block the claim. If it comes back, recovery releases what no lease names.
+        if calls := self._providers().get(lease.provider):
+            request = ReleaseAddresses(lease=lease)
+            await calls.call("release_addresses", request, about=about(record.allocation), patient=True)
+        self._leases.pop(lease.id, None)
+
+    async def attach(self, record: Record, netns: Netns, attached: Attached) -> Attached:
+        """Let a provider that needs the link in the pod configure it, and add its addresses to ``attached``."""
+        if record.addresses is None or not record.addresses.needs_link:
+            return attached
+        lease = _lease(record)
+        calls = self._provider(lease.provider)
+        if not calls.plugin.has("attach_addresses"):
+            raise PluginFault(f"{calls.plugin.status} set needs_link but has no attach_addresses")
+        request = AttachAddresses(lease=lease, netns=netns, interface=attached.interface)
+        assigned: AssignedAddresses = await calls.call("attach_addresses", request, about=about(record.allocation))
+        return replace(attached, ips=tuple(dict.fromkeys((*attached.ips, *assigned.addresses))))
+
+    async def detach(self, record: Record, netns: Netns | None) -> None:
+        """Undo ``attach`` while the link is still in the pod. Never raises: the device must return regardless."""
+        if record.addresses is None or not record.addresses.needs_link:
+            return
+        lease = _lease(record)
+        with contextlib.suppress(DragomanError):  # logged by the call; the release follows in any case
+            request = DetachAddresses(lease=lease, netns=netns)
+            calls = self._provider(lease.provider)
+            await calls.call("detach_addresses", request, about=about(record.allocation), patient=True)
+
+    async def _recover(self, type_: str, calls: PluginCalls) -> None:
+        async with self._recovering[type_]:
+            if self._recovered.get(type_) is not (instance := calls.plugin.relay):
+                leases = tuple(lease for lease in self._leases.values() if lease.provider == type_)
+                await calls.call("recover_addresses", RecoverAddresses(leases=leases, cluster=self._cluster()))
+                self._recovered[type_] = instance
+
+    def _providers(self) -> dict[str, PluginCalls]:
+        return {
+            calls.plugin.descriptor.type: calls
+            for calls in self._plugins()
+            if isinstance(calls.plugin.descriptor, AddressProvider)
+        }
+
+    def _provider(self, type_: str) -> PluginCalls:
+        providers = self._providers()
+        if type_ not in providers:
+            raise PluginMissing(
+                f"addressFrom names the address provider {type_!r}, which is not loaded on this node "
+                f"(loaded: {', '.join(sorted(providers)) or 'none'}); correct the name or install its distribution"
+            )
+        return providers[type_]
+
+
+def _lease(record: Record) -> AddressLease:
+    return AddressLease.of(record.allocation, record.addresses)
