@@ -1,33 +1,28 @@
-"""Objects of the Kubernetes API from files: YAML or JSON, single objects, lists, several documents, folders of them."""
+"""Kubernetes objects from files, folders and standard input. ``docs/manifests.md`` describes the accepted input."""
 
 from __future__ import annotations
 
-import json
-import math
 import re
+import sys
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from contextlib import AbstractContextManager, ExitStack, contextmanager
 from dataclasses import dataclass
 from pathlib import Path
-from typing import Any, Final
-
-import yaml
+from typing import Any, BinaryIO, Final
 
 from dragoman_hookspecs import Cluster, DragomanError, JsonObject
+from dragoman_kit import documents
+from dragoman_kit.documents.errors import type_name
+from dragoman_kit.terminal import printable, status_line
 
-SUFFIXES: Final = (".yaml", ".yml", ".json")
-LARGEST: Final = 5_000_000
-"""Values of one document with its aliases written out: what is larger was made to exhaust memory."""
+STDIN: Final = Path("-")
+SUFFIXES: Final = (".yaml", ".yml", ".json", ".jsonl", ".ndjson")
+"""Which files of a folder are read. The format is detected from the content."""
+LARGEST: Final = documents.MAX_ALIASED_VALUES
 
-_KINDS: Final = {
-    dict: "an object",
-    list: "a list",
-    str: "a text",
-    bool: "a truth value",
-    int: "an integer",
-    float: "a number",
-    type(None): "null",
-}
+_KIND: Final = re.compile(rb"""kind["']?\s*:\s*["']?(\w+?)(?:List)?\b""")
+_TEMPLATE: Final = re.compile(rb"\{\{|\{%")
+_CLUSTER_SCOPED: Final = frozenset({"ResourceSlice", "DeviceClass", "DeviceTaintRule", "Node", "Namespace"})
 
 
 class Unreadable(DragomanError):
@@ -40,37 +35,60 @@ class NoCluster(DragomanError):
 
 @dataclass(frozen=True, slots=True)
 class Manifest:
-    """One object and where it stands, for errors: ``file.yaml, document 2``."""
+    """One object, and its place for messages: ``file.yaml, document 2``."""
 
     source: str
     body: JsonObject
 
 
-def read(given: Iterable[Path]) -> Iterator[Manifest]:
-    """Read files, and folders with what is below them; lists give their items. Raises ``Unreadable``."""
-    for path in _files(given):
-        try:
-            text = path.read_bytes()
-        except OSError as error:
-            raise Unreadable(f"{path} cannot be read: {error.strerror or error}") from error
-        yield from parse(text, str(path))
+def read(given: Iterable[Path], kinds: Collection[str] | None = None) -> Iterator[Manifest]:
+    """Yield the objects in files, in folders (recursively) and on standard input (``-``), with lists flattened.
+
+    ``kinds`` are the kinds that the caller uses. With them, unrelated content of folders is skipped: documents that are
+    not Kubernetes objects, templates, and invalid files that mention none of the kinds. Raises ``Unreadable``.
+    """
+    for path in given:
+        if path == STDIN or not path.is_dir():
+            yield from parse(_content(path), source_name(path))
+            continue
+        for file in sorted(each for each in path.rglob("*") if each.suffix.lower() in SUFFIXES and each.is_file()):
+            yield from parse(_content(file), str(file)) if kinds is None else _related(file, kinds)
 
 
 def parse(text: bytes, source: str) -> Iterator[Manifest]:
-    """Read the text of one file; ``source`` names it in errors. Raises ``Unreadable``."""
-    number = 0
-    try:
-        documents = [_json(text)] if source.endswith(".json") else yaml.load_all(text, _Loader)
-        for number, document in enumerate(documents, start=1):
-            yield from _single(f"{source}, document {number}", document)
-    except (ValueError, yaml.YAMLError, RecursionError) as error:
-        what = "it is nested too deeply" if isinstance(error, RecursionError) else " ".join(str(error).split())
-        raise Unreadable(f"{source}, document {number + 1} cannot be read: {what}") from error
+    """Yield the objects in the content of one file; ``source`` names it in errors. Raises ``Unreadable``."""
+    for place, document in _documents(text, source):
+        yield from _flatten(place, document)
+
+
+def unique(found: Iterable[Manifest], namespace: str = "default") -> list[Manifest]:
+    """Return each object once; ``namespace`` is that of objects that name none.
+
+    Of two copies the one with the higher ``resourceVersion`` is kept, else the later one. Copies that differ cause a
+    warning on standard error.
+    """
+    kept: dict[object, Manifest] = {}
+    for manifest in found:
+        key = _identity(manifest.body, namespace) or object()
+        old, new = kept.setdefault(key, manifest), manifest
+        if old is new or _same(old.body, new.body):
+            continue
+        if _revision(old) > _revision(new) > 0:
+            old, new = new, old
+        kept[key] = new
+        name = f"{new.body['kind']} {new.body['metadata']['name']}"
+        _warn(f"{name} is given twice with different content: using {new.source}, not {old.source}")
+    return list(kept.values())
+
+
+def source_name(path: Path) -> str:
+    """Return what messages call an input."""
+    return "standard input" if path == STDIN else str(path)
 
 
 @contextmanager
 def or_files(connect: Callable[[], AbstractContextManager[Cluster]]) -> Iterator[Cluster]:
-    """Connect, for a command that takes manifests with ``-f`` as well. Raises ``NoCluster``, which says so."""
+    """Connect, for a command that also takes manifests with ``-f``. Raises ``NoCluster``, which suggests that."""
     with ExitStack() as stack:
         try:
             cluster = stack.enter_context(connect())
@@ -80,13 +98,13 @@ def or_files(connect: Callable[[], AbstractContextManager[Cluster]]) -> Iterator
 
 
 def none_of(given: Iterable[Path], kinds: Sequence[str], seen: Collection[str]) -> Unreadable:
-    """Give the error for files that hold no object of these kinds; ``seen``: the kinds of all that they hold.
+    """Return the error for files that hold no object of these kinds; ``seen`` are the kinds that they do hold.
 
-    Without it a mistyped path would look like a cluster where all is well.
+    Without it a mistyped path would look like a healthy cluster.
     """
     others = f", only {_listed(sorted(set(seen)), 'and')}" if seen else ", nor any other object"
     return Unreadable(
-        f"{', '.join(map(str, given))}: read, but no {_listed(kinds, 'or')} is in it{others}: "
+        f"{', '.join(map(source_name, given))}: read, but no {_listed(kinds, 'or')} is in it{others}: "
         "give manifests of a cluster, as kubectl get -o yaml writes them"
     )
 
@@ -96,142 +114,118 @@ def _listed(names: Sequence[str], word: str) -> str:
     return f"{', '.join(first)} {word} {last}" if first else last
 
 
-def _files(given: Iterable[Path]) -> Iterator[Path]:
-    for path in given:
-        if path.is_dir():
-            yield from sorted(each for each in path.rglob("*") if each.suffix in SUFFIXES and each.is_file())
-        else:
-            yield path
+def _content(path: Path) -> bytes:
+    try:
+        if path == STDIN:
+            return _read_limited(sys.stdin.buffer, path)
+        _check_size(path.stat().st_size, path)
+        with path.open("rb") as file:
+            return _read_limited(file, path)
+    except OSError as error:
+        raise Unreadable(f"{source_name(path)} cannot be read: {error.strerror or error}") from error
 
 
-def _single(source: str, document: Any) -> Iterator[Manifest]:
+def _read_limited(stream: BinaryIO, path: Path) -> bytes:
+    chunks, size = [], 0
+    while chunk := stream.read(1 << 24):
+        chunks.append(chunk)
+        size += len(chunk)
+        _check_size(size, path)
+    return b"".join(chunks)
+
+
+def _check_size(size: int, path: Path) -> None:
+    if size > documents.MAX_BYTES:
+        limit = f"{documents.MAX_BYTES >> 30} GiB"
+        raise Unreadable(f"{source_name(path)} is larger than the limit of {limit}: split it into several files")
+
+
+def _documents(text: bytes, source: str) -> Iterator[tuple[str, Any]]:
+    number = 0
+    try:
+        with status_line() as show:
+            parsed = documents.parse(text, progress=lambda done: show(f"reading {source}: {done:.0%}"))
+            for number, document in enumerate(parsed, start=1):
+                yield f"{source}, document {number}", document
+    except documents.DocumentError as error:
+        raise Unreadable(f"{source}, document {number + 1} cannot be read: {error}") from error
+
+
+def _related(path: Path, kinds: Collection[str]) -> list[Manifest]:
+    text = _content(path)
+    try:
+        return [
+            manifest
+            for place, document in _documents(text, str(path))
+            if isinstance(document, dict) or _is_object_array(document)
+            for manifest in _flatten(place, document)
+            if _is_object(manifest.body, kinds)
+        ]
+    except Unreadable as error:
+        # Dropping the zero bytes lets the patterns match UTF-16 too.
+        narrow = text.replace(b"\0", b"")
+        if any(found[1].decode() in kinds for found in _KIND.finditer(narrow)):
+            # Skipping a damaged dump would give a wrong answer, whatever templates its annotations contain.
+            if not _TEMPLATE.search(narrow) or b"resourceVersion" in narrow:
+                raise
+            _warn(f"skipped a file that looks like a template: {error}")
+        return []
+
+
+def _is_object(body: JsonObject, kinds: Collection[str]) -> bool:
+    """An object of a used kind counts even if its header is wrong, so that the caller can report that."""
+    if isinstance(body.get("kind"), str) and isinstance(body.get("apiVersion"), str):
+        return True
+    return any(key.lower() == "kind" and isinstance(value, str) and value in kinds for key, value in body.items())
+
+
+def _is_object_array(document: Any) -> bool:
+    """Such as the output of ``jq .items``."""
+    return isinstance(document, list) and all(isinstance(each, dict) and "kind" in each for each in document)
+
+
+def _flatten(source: str, document: Any) -> Iterator[Manifest]:
     if document is None:
         return
+    if _is_object_array(document):
+        document = {"kind": "List", "items": document}
     if not isinstance(document, dict):
-        raise Unreadable(f"{source} is {_kind(document)} where an object of the API is expected")
+        hint = "; use kubectl get -o yaml, not its table" if str(document).startswith("NAME") else ""
+        raise Unreadable(f"{source} is {type_name(document)} where an object of the API is expected{hint}")
     kind, items = document.get("kind"), document.get("items")
+    if kind is None and items and _is_object_array(items):
+        # kubectl writes the kind after the items.
+        raise Unreadable(f"{source} has items but no kind: is the file cut off?")
     if not (isinstance(kind, str) and kind.endswith("List")):
         yield Manifest(source, document)
         return
     if not isinstance(items, list | None):
-        raise Unreadable(f"{source}: items is {_kind(items)} where a list is expected")
+        raise Unreadable(f"{source}: items is {type_name(items)} where a list is expected")
     # Items of a typed list carry no kind of their own.
-    of = {"apiVersion": document.get("apiVersion"), "kind": kind.removesuffix("List")} if kind != "List" else {}
+    header = {"apiVersion": document.get("apiVersion"), "kind": kind.removesuffix("List")} if kind != "List" else {}
     for number, item in enumerate(items or ()):
-        yield from _single(f"{source}, item {number}", {**of, **item} if isinstance(item, dict) else item)
+        yield from _flatten(f"{source}, item {number}", {**header, **item} if isinstance(item, dict) else item)
 
 
-def _kind(value: Any) -> str:
-    return _KINDS.get(type(value), f"a {type(value).__name__}")
+def _identity(body: JsonObject, namespace: str) -> tuple[str, ...] | None:
+    match body:
+        case {"apiVersion": str(version), "kind": str(kind), "metadata": {"name": str(name)} as metadata} if name:
+            scope = "" if kind in _CLUSTER_SCOPED else str(metadata.get("namespace") or namespace)
+            return version.rpartition("/")[0], kind, scope, name
+    return None
 
 
-def _json(text: bytes) -> Any:
-    value = json.loads(text, parse_constant=_refuse, object_pairs_hook=_object)
-    if b"\\u" in text:
-        _check_texts(value)
-    return value
-
-
-def _object(members: list[tuple[str, Any]]) -> JsonObject:
-    found = dict(members)
-    if len(found) < len(members):
-        names = [name for name, _ in members]
-        raise ValueError(f"key {next(name for name in names if names.count(name) > 1)!r} stands twice in one object")
-    return found
-
-
-def _check_texts(value: Any) -> None:
-    """Raise ``ValueError`` for half of a surrogate pair: JSON may escape it, and no text in UTF-8 can hold it."""
+def _same(one: JsonObject, other: JsonObject) -> bool:
     try:
-        json.dumps(value, ensure_ascii=False).encode()
-    except UnicodeEncodeError as error:
-        half = ascii(error.object[error.start])
-        raise ValueError(f"{half} is half of a character") from None
+        return one == other
+    except RecursionError:
+        return False
 
 
-def _refuse(name: str) -> Any:
-    raise ValueError(f"{name} is no number of JSON")
+def _revision(manifest: Manifest) -> int:
+    text = str(manifest.body["metadata"].get("resourceVersion"))
+    return int(text) if re.fullmatch(r"[0-9]{1,20}", text) else 0
 
 
-class _Loader(getattr(yaml, "CSafeLoader", yaml.SafeLoader)):  # type: ignore[misc]  # the base is found at run time
-    """Reads what has a JSON form, as Kubernetes does: dates stay texts, keys become texts, aliases have a bound."""
-
-    yaml_implicit_resolvers: Final[dict[str, Any]] = {
-        first: [(tag, pattern) for tag, pattern in resolvers if not tag.endswith((":timestamp", ":int", ":float"))]
-        for first, resolvers in yaml.SafeLoader.yaml_implicit_resolvers.items()
-    }
-
-    def construct_document(self, node: yaml.Node) -> Any:
-        if _size(node, {}, set()) > LARGEST:
-            raise ValueError(f"it holds more than {LARGEST} values once aliases are written out")
-        return super().construct_document(node)
-
-
-def _size(node: yaml.Node, known: dict[int, int], above: set[int]) -> int:
-    """Count values with aliases written out. Raises ``ValueError`` for a value that holds itself."""
-    if isinstance(node, yaml.ScalarNode):
-        return 1
-    if id(node) in above:
-        raise ValueError("a value holds itself")
-    if id(node) not in known:
-        above.add(id(node))
-        parts = (part for entry in node.value for part in (entry if isinstance(entry, tuple) else (entry,)))
-        known[id(node)] = 1 + sum(_size(part, known, above) for part in parts)
-        above.discard(id(node))
-    return known[id(node)]
-
-
-def _map(loader: Any, node: yaml.MappingNode) -> JsonObject:
-    _check_keys(node)
-    loader.flatten_mapping(node)
-    return {
-        _key(loader.construct_object(key, deep=True)): loader.construct_object(value, deep=True)
-        for key, value in node.value
-    }
-
-
-def _check_keys(node: yaml.MappingNode) -> None:
-    """Raise ``ValueError`` for a key that stands twice, as kubectl does; a merged one may be written over."""
-    lines: dict[str, int] = {}
-    for key, _ in node.value:
-        if isinstance(key, yaml.ScalarNode) and key.value != "<<":
-            here = key.start_mark.line + 1
-            if key.value in lines:
-                raise ValueError(f"key {key.value!r} at line {here} stands at line {lines[key.value]} already")
-            lines[key.value] = here
-
-
-def _key(key: Any) -> str:
-    if isinstance(key, bool):
-        return str(key).lower()
-    if isinstance(key, str | int | float):
-        return str(key)
-    raise ValueError(f"a key is {_kind(key)} where a text is expected")
-
-
-def _float(loader: Any, node: yaml.ScalarNode) -> float:
-    number = float(loader.construct_scalar(node))
-    return number if math.isfinite(number) else _refuse(str(number))
-
-
-def _int(loader: Any, node: yaml.ScalarNode) -> int:
-    return int(loader.construct_scalar(node), 0)
-
-
-def _foreign(_loader: Any, node: yaml.Node) -> Any:
-    raise ValueError(f"{node.tag} at line {node.start_mark.line + 1} has no JSON form")
-
-
-_Loader.add_implicit_resolver(
-    "tag:yaml.org,2002:int", re.compile(r"[-+]?(?:0|[1-9][0-9]*|0x[0-9a-fA-F]+)\Z"), list("-+0123456789")
-)
-_Loader.add_implicit_resolver(
-    "tag:yaml.org,2002:float",
-    re.compile(r"[-+]?(?:\.[0-9]+|[0-9]+\.[0-9]*)(?:[eE][-+]?[0-9]+)?\Z"),
-    list("-+.0123456789"),
-)
-_Loader.add_constructor("tag:yaml.org,2002:map", _map)
-_Loader.add_constructor("tag:yaml.org,2002:float", _float)
-_Loader.add_constructor("tag:yaml.org,2002:int", _int)
-for _tag in ("timestamp", "binary", "set", "omap", "pairs"):
-    _Loader.add_constructor(f"tag:yaml.org,2002:{_tag}", _foreign)
+def _warn(text: str) -> None:
+    sys.stderr.write(f"Warning: {printable(text)}\n")
