@@ -65,6 +65,7 @@ from dragoman_hookspecs.errors import (
     LinkMissing,
 )
 from dragoman_hookspecs.hooks import PROJECT, hookimpl
+from dragoman_hookspecs.interface import Channels, Ethtool, Neighbour, Rings, Rule, Vrf
 from dragoman_hookspecs.naming import json_key
 from dragoman_hookspecs.requests import (
     ApplySettings,
@@ -110,6 +111,7 @@ __all__ = [
     "Attached",
     "AttributeValue",
     "Capacity",
+    "Channels",
     "CheckConfig",
     "Cluster",
     "Commands",
@@ -128,6 +130,7 @@ __all__ = [
     "DeviceManager",
     "DeviceNode",
     "DragomanError",
+    "Ethtool",
     "Fault",
     "FilterValue",
     "ForeignLink",
@@ -146,6 +149,7 @@ __all__ = [
     "MetadataClaim",
     "MetadataDevice",
     "Mount",
+    "Neighbour",
     "Netns",
     "NetworkData",
     "NoSettings",
@@ -165,12 +169,15 @@ __all__ = [
     "ReleaseAddresses",
     "RemoveMetadata",
     "RequestPolicy",
+    "Rings",
     "Route",
+    "Rule",
     "RunController",
     "SetupDevice",
     "Taint",
     "Target",
     "Version",
+    "Vrf",
     "WatchDevices",
     "WatchHealth",
     "WriteMetadata",

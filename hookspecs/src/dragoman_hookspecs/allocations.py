@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 import hashlib
+import ipaddress
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
 from dragoman_hookspecs.devices import AttributeValue, Device
+from dragoman_hookspecs.interface import Ethtool, Neighbour, Rule, Vrf
 
 JsonObject = dict[str, Any]
 """A JSON object: plain dicts, lists, strings, numbers, booleans and None, so that it survives the ledger."""
@@ -17,7 +19,8 @@ JsonObject = dict[str, Any]
 class Route:
     """A route of the device inside the pod; ``destination`` is a CIDR or ``default``.
 
-    ``gateway`` None means on-link. ``metric`` is the kernel's priority.
+    ``gateway`` None means on-link. ``metric`` is the kernel's priority. ``scope`` is ``global``, ``link`` or
+    ``host``; by default ``link`` without a gateway and ``global`` with one.
     """
 
     destination: str
@@ -25,6 +28,14 @@ class Route:
     source: str | None = None
     metric: int | None = None
     table: int | None = None
+    scope: str | None = None
+
+    @property
+    def network(self) -> ipaddress.IPv4Network | ipaddress.IPv6Network:
+        """The destination; ``default`` takes the family of the gateway or source. Raises ``ValueError``."""
+        if self.destination != "default":
+            return ipaddress.ip_network(self.destination)
+        return ipaddress.ip_network("::/0" if ":" in (self.gateway or self.source or "") else "0.0.0.0/0")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -45,6 +56,20 @@ class Parameters:
     interface_sysctl_ipv6: Mapping[str, str] = field(default_factory=dict)
     inherit: tuple[str, ...] = ()
     address_from: Mapping[str, str] = field(default_factory=dict)
+    rules: tuple[Rule, ...] = ()
+    vrf: Vrf | None = None
+    neighbours: tuple[Neighbour, ...] = ()
+    ethtool: Ethtool | None = None
+    gso_max_size: int | None = None
+    gro_max_size: int | None = None
+    gso_ipv4_max_size: int | None = None
+    gro_ipv4_max_size: int | None = None
+    tx_queue_length: int | None = None
+    forwarding: bool | None = None
+    dhcp: bool = False
+    detect_conflicts: bool = False
+    # The programs may enforce the node's network policy, and detaching them cannot be undone.
+    detach_ebpf: bool = field(default=False, metadata={"class_only": (True,)})
     own: Any = None
 
 

@@ -1,0 +1,65 @@
+"""The nested objects among the common parameters: policy rules, VRF, neighbours and ethtool settings."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Rule:
+    """A policy routing rule in the pod: packets from ``source`` to ``destination`` (CIDRs) use ``table``.
+
+    A rule with neither matches every packet. Lower priorities come first; the default is just before the main table.
+    """
+
+    table: int
+    source: str | None = None
+    destination: str | None = None
+    priority: int = 32765
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Vrf:
+    """A VRF in the pod, shared by all links that name it. Without ``table`` the number is derived from the name."""
+
+    name: str
+    table: int | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Neighbour:
+    """A permanent ARP or NDP entry on the link."""
+
+    address: str
+    mac: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Rings:
+    """Ring sizes in descriptors, as for ``ethtool -G``. None leaves a size unchanged."""
+
+    rx: int | None = None
+    rx_mini: int | None = None
+    rx_jumbo: int | None = None
+    tx: int | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Channels:
+    """Channel counts, as for ``ethtool -L``. None leaves a count unchanged."""
+
+    rx: int | None = None
+    tx: int | None = None
+    other: int | None = None
+    combined: int | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Ethtool:
+    """Driver settings. ``features`` takes the names of ``ethtool -K``, ``private_flags`` those of the driver."""
+
+    features: Mapping[str, bool] = field(default_factory=dict)
+    private_flags: Mapping[str, bool] = field(default_factory=dict)
+    rings: Rings | None = None
+    channels: Channels | None = None

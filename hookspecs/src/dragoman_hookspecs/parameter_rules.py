@@ -1,0 +1,203 @@
+"""Every check of the common parameters that needs only their text. Prepare and ``config check`` both run them."""
+
+from __future__ import annotations
+
+import dataclasses
+import re
+from collections.abc import Callable, Iterable, Iterator
+from ipaddress import ip_address, ip_interface, ip_network
+from typing import TypeVar
+
+from dragoman_hookspecs import rules
+from dragoman_hookspecs.allocations import Parameters, Route
+from dragoman_hookspecs.errors import Fault
+from dragoman_hookspecs.interface import Ethtool
+from dragoman_hookspecs.naming import json_key
+from dragoman_hookspecs.sysctl_rules import check_sysctl
+
+T = TypeVar("T")
+_Findings = Iterator[tuple[str, str | None]]
+
+MAX_ADDRESSES = 16
+"""Addresses of one link: the limit of ``networkData.ips`` in a claim's status."""
+
+MAX_ENTRIES = 1024
+"""Length of each list among the parameters."""
+
+_U32 = 0xFFFFFFFF
+_MAX_OFFLOAD_BYTES = 8 * 65535  # GSO_MAX_SIZE and GRO_MAX_SIZE in netdevice.h
+_MAIN_TABLE = 254
+_ETHTOOL_NAME = re.compile(r"[ -~]{1,32}")
+# Ethernet or InfiniBand. A neighbour may have a multicast MAC, as some load balancers do.
+_LINK_ADDRESS = re.compile(r"[0-9a-f]{2}((:[0-9a-f]{2}){5}|(:[0-9a-f]{2}){19})", re.ASCII | re.IGNORECASE)
+
+
+def check_parameters(parameters: Parameters) -> list[Fault]:
+    """Return every error with its path. Combinations are checked once each value is valid by itself."""
+    return _faults(_lengths(parameters)) or _faults(_values(parameters)) or _faults(_combinations(parameters))
+
+
+def _faults(findings: _Findings) -> list[Fault]:
+    return [Fault(path, message) for path, message in findings if message]
+
+
+def _optional(value: T | None, rule: Callable[[T], str | None]) -> str | None:
+    return None if value is None else rule(value)
+
+
+def _between(value: int | None, low: int, high: int) -> str | None:
+    return None if value is None or low <= value <= high else f"must be {low}–{high}, not {value}"
+
+
+def _one_of(value: str | None, *choices: str) -> str | None:
+    return None if value is None or value in choices else f"must be one of {', '.join(choices)}"
+
+
+def _lengths(parameters: Parameters) -> _Findings:
+    for key in ("addresses", "routes", "rules", "neighbours"):
+        if (length := len(getattr(parameters, key))) > MAX_ENTRIES:
+            yield key, f"has {length} entries; no list may have more than {MAX_ENTRIES}"
+
+
+def _values(parameters: Parameters) -> _Findings:
+    yield "podIfName", _optional(parameters.pod_if_name, rules.interface_name)
+    yield "vlan", _optional(parameters.vlan, rules.vlan_id)
+    yield "mtu", _optional(parameters.mtu, rules.mtu)
+    yield "mac", _optional(parameters.mac, rules.mac_address)
+    for index, address in enumerate(parameters.addresses):
+        yield f"addresses[{index}]", rules.interface_address(address) or _unicast(address.partition("/")[0])
+    yield from _routing_values(parameters)
+    for family, sysctls in (("IPv4", parameters.interface_sysctl_ipv4), ("IPv6", parameters.interface_sysctl_ipv6)):
+        for name, value in sysctls.items():
+            yield f"interfaceSysctl{family}.{name}", check_sysctl(family, name, value)
+    for index, what in enumerate(parameters.inherit):
+        yield f"inherit[{index}]", _one_of(what, "addresses", "neighbours", "routes")
+    for name in ("gso_max_size", "gro_max_size", "gso_ipv4_max_size", "gro_ipv4_max_size"):
+        yield json_key(name), _between(getattr(parameters, name), 1, _MAX_OFFLOAD_BYTES)
+    yield "txQueueLength", _between(parameters.tx_queue_length, 0, 1_000_000)
+    if parameters.ethtool:
+        yield from _ethtool_values(parameters.ethtool)
+
+
+def _routing_values(parameters: Parameters) -> _Findings:
+    for index, route in enumerate(parameters.routes):
+        yield f"routes[{index}].destination", rules.route_destination(route.destination)
+        yield f"routes[{index}].gateway", _optional(route.gateway, rules.ip_address)
+        yield f"routes[{index}].source", _optional(route.source, rules.ip_address)
+        yield f"routes[{index}].metric", _between(route.metric, 0, _U32)
+        yield f"routes[{index}].table", _between(route.table, 0, _U32)
+        yield f"routes[{index}].scope", _one_of(route.scope, "global", "link", "host")
+    for index, rule in enumerate(parameters.rules):
+        yield f"rules[{index}].source", _optional(rule.source, _network)
+        yield f"rules[{index}].destination", _optional(rule.destination, _network)
+        yield f"rules[{index}].table", _between(rule.table, 1, _U32)
+        yield f"rules[{index}].priority", _between(rule.priority, 0, _U32)
+    for index, neighbour in enumerate(parameters.neighbours):
+        yield f"neighbours[{index}].address", _unicast(neighbour.address)
+        if not _LINK_ADDRESS.fullmatch(neighbour.mac):
+            yield f"neighbours[{index}].mac", rules.mac_address(neighbour.mac)
+    if vrf := parameters.vrf:
+        yield "vrf.name", rules.interface_name(vrf.name)
+        yield "vrf.table", _between(vrf.table, 1, _U32)
+        if vrf.table in (253, 254, 255):
+            yield "vrf.table", "tables 253–255 are the kernel's default, main and local tables"
+
+
+def _ethtool_values(ethtool: Ethtool) -> _Findings:
+    for key, names in (("features", ethtool.features), ("privateFlags", ethtool.private_flags)):
+        for name in names:
+            if not _ETHTOOL_NAME.fullmatch(name):
+                yield f"ethtool.{key}", f"{name!r} is not an ethtool name: 1–32 ASCII characters"
+    for key, counts in (("rings", ethtool.rings), ("channels", ethtool.channels)):
+        for name, count in dataclasses.asdict(counts).items() if counts else ():
+            yield f"ethtool.{key}.{json_key(name)}", _between(count, 0, _U32)
+    if (channels := ethtool.channels) and channels.combined == 0 and 0 in (channels.rx, channels.tx):
+        yield "ethtool.channels", "a link needs at least one channel in each direction"
+
+
+def _network(text: str) -> str | None:
+    return rules.interface_address(text) or rules.route_destination(text)
+
+
+def _unicast(text: str) -> str | None:
+    if message := rules.ip_address(text):
+        return message
+    ip = ip_address(text)
+    unusable = ip.is_multicast or ip.is_unspecified or (ip.version == 6 and ip.is_loopback)
+    return f"{text} is not a unicast address that a link can have" if unusable else None
+
+
+def _combinations(parameters: Parameters) -> _Findings:
+    if (count := len(set(parameters.addresses)) + parameters.dhcp) > MAX_ADDRESSES:
+        yield "addresses", f"a link has at most {MAX_ADDRESSES} addresses (the limit of a claim's status), not {count}"
+    if parameters.dhcp and 4 in _versions(parameters.addresses):
+        yield "dhcp", "cannot be combined with IPv4 addresses; remove one of them"
+    if parameters.vrf and parameters.vrf.name == parameters.pod_if_name:
+        yield "vrf.name", "must differ from podIfName"
+    for index, rule in enumerate(parameters.rules):
+        if len(_versions((rule.source, rule.destination))) > 1:
+            yield f"rules[{index}]", "mixes IPv4 and IPv6"
+    macs: dict[object, str] = {}
+    for index, neighbour in enumerate(parameters.neighbours):
+        if macs.setdefault(ip_address(neighbour.address), neighbour.mac.lower()) != neighbour.mac.lower():
+            yield f"neighbours[{index}]", f"{neighbour.address} is listed before with another MAC"
+    yield from _sysctl_conflicts(parameters)
+    yield from _route_conflicts(parameters)
+
+
+def _versions(texts: Iterable[str | None]) -> set[int]:
+    return {6 if ":" in text else 4 for text in texts if text and text != "default"}
+
+
+def _sysctl_conflicts(parameters: Parameters) -> _Findings:
+    ipv6 = parameters.interface_sysctl_ipv6
+    in_routes = (text for route in parameters.routes for text in (route.destination, route.gateway, route.source))
+    uses_ipv6 = 6 in _versions((*parameters.addresses, *in_routes, *(each.address for each in parameters.neighbours)))
+    if (uses_ipv6 or ipv6) and parameters.mtu is not None and parameters.mtu < rules.MTU_MIN_IPV6:
+        yield "mtu", f"IPv6 needs {rules.MTU_MIN_IPV6} or more, not {parameters.mtu}"
+    if uses_ipv6 and ipv6.get("disable_ipv6", "0").strip() != "0":
+        yield "interfaceSysctlIPv6.disable_ipv6", "turns IPv6 off, but addresses, routes or neighbours use it"
+    if ipv6.get("mtu", "").isdecimal():
+        yield "interfaceSysctlIPv6.mtu", _between(int(ipv6["mtu"]), rules.MTU_MIN_IPV6, parameters.mtu or rules.MTU_MAX)
+    for family, sysctls in (("IPv4", parameters.interface_sysctl_ipv4), ("IPv6", ipv6)):
+        if "forwarding" in sysctls and parameters.forwarding == (sysctls["forwarding"].strip() == "0"):
+            yield "forwarding", f"contradicts interfaceSysctl{family}.forwarding"
+
+
+def _route_conflicts(parameters: Parameters) -> _Findings:
+    if not parameters.routes:
+        return
+    subnets = [ip_interface(address).network for address in parameters.addresses]
+    on_link = subnets + [route.network for route in parameters.routes if route.gateway is None]
+    # Without static addresses, or with others beside them, only the node knows which gateways are reachable.
+    subnets_known = subnets and not (parameters.dhcp or parameters.inherit)
+    # The kernel adds a route for each subnet, which can collide too.
+    gateways: dict[object, object] = {
+        (net, _MAIN_TABLE, 0 if net.version == 4 else 256): None for net in subnets if net.num_addresses > 1
+    }
+    for index, route in enumerate(parameters.routes):
+        if message := _route_error(route, parameters):
+            yield f"routes[{index}]", message
+            continue
+        gateway, network = ip_address(route.gateway) if route.gateway else None, route.network
+        key = (network, route.table or _MAIN_TABLE, route.metric or (0 if network.version == 4 else 1024))
+        if gateways.setdefault(key, gateway) != gateway:
+            yield f"routes[{index}]", f"the link already has another route to {network}; set a different metric"
+        if not subnets_known or gateway is None or gateway.is_unspecified:
+            continue
+        if not any(gateway in net for net in (*on_link, ip_network("fe80::/10"))):
+            advice = f"add a route to {ip_network(gateway)} without a gateway"
+            yield f"routes[{index}].gateway", f"{gateway} is in no subnet of the link's addresses; fix it, or {advice}"
+
+
+def _route_error(route: Route, parameters: Parameters) -> str | None:
+    if len(_versions((route.destination, route.gateway, route.source))) > 1:
+        return "mixes IPv4 and IPv6"
+    if route.gateway and route.scope in ("link", "host"):
+        return f"a route of scope {route.scope} cannot have a gateway"
+    if parameters.vrf and route.table and route.table != parameters.vrf.table:
+        return "routes of a link in a VRF go into the VRF's table; remove table"
+    if route.gateway and ":" in route.gateway:
+        own = (ip_interface(address).ip for address in parameters.addresses)
+        return "the gateway is the link's own address" if ip_address(route.gateway) in own else _unicast(route.gateway)
+    return None
