@@ -1,27 +1,31 @@
-"""What the kernel shows of a link, read straight from its message: lists of hundreds of links are read all the time."""
+"""``LinkInfo``, parsed directly from the kernel's message because hundreds of links are listed at a time."""
 
 from __future__ import annotations
 
 import struct
 import sys
-from collections.abc import Iterator
 from dataclasses import dataclass
 
-_IFF_UP = 0x1
-_NLA_TYPE_MASK = 0x3FFF
+from dragoman_kit import nlattr
+
+_IFF_UP, _IFF_LOWER_UP = 0x1, 0x10000
 
 # if_link.h
 _ADDRESS, _IFNAME, _MTU, _LINK, _MASTER, _TXQLEN, _LINKINFO, _IFALIAS, _GROUP = 1, 3, 4, 5, 10, 13, 18, 20, 27
 _LINK_NETNSID, _PROP_LIST, _ALT_IFNAME, _PERM_ADDRESS, _PARENT_NAME, _PARENT_BUS = 37, 52, 53, 54, 56, 57
-_INFO_KIND = 1
+_GSO_MAX_SIZE, _GRO_MAX_SIZE, _GSO_IPV4_MAX_SIZE, _GRO_IPV4_MAX_SIZE = 41, 58, 63, 64
+_INFO_KIND, _INFO_DATA = 1, 2
+_MACVLAN_MODE = _VLAN_ID = _VRF_TABLE = 1
+_VLAN_PROTOCOL = 5
+_MODE_PASSTHRU = 8
+_DOT1Q = b"\x81\x00"
 
 SETTABLE_FLAGS = 0x80 | 0x100 | 0x200 | 0x1000
-"""Flags of a link that are set by somebody (netdevice(7)): NOARP, PROMISC, ALLMULTI, MULTICAST."""
+"""Flags of a link that an administrator sets (netdevice(7)): NOARP, PROMISC, ALLMULTI, MULTICAST."""
 
 _INFO_OFFSET = 16
 _ATTRIBUTES_OFFSET = 32
 _INFO = struct.Struct("=BxHiII")
-_ATTRIBUTE = struct.Struct("=HH")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -32,6 +36,8 @@ class LinkInfo:
     ``parent_device`` and ``parent_bus`` are those of sysfs, e.g. ``0000:03:00.1`` and ``pci``. ``lower`` is the index
     of the link that this one is stacked on, or of its peer, in the same namespace; ``master`` that of the bridge, bond
     or VRF that it is a port of. ``flags`` are those of ``SETTABLE_FLAGS`` that are on, ``queue_length`` is in packets.
+    ``passthru`` marks a macvlan or macvtap link of that mode. ``vlan_id`` is set for an 802.1Q link, ``vrf_table`` for
+    a VRF. The GSO and GRO sizes are in bytes, and None on a kernel that lacks them.
     """
 
     index: int
@@ -50,16 +56,27 @@ class LinkInfo:
     flags: int = 0
     group: int = 0
     queue_length: int = 0
+    carrier: bool = False
+    passthru: bool = False
+    vlan_id: int | None = None
+    vrf_table: int | None = None
+    gso_max_size: int | None = None
+    gro_max_size: int | None = None
+    gso_ipv4_max_size: int | None = None
+    gro_ipv4_max_size: int | None = None
 
 
 def parse_link(message: bytes) -> LinkInfo:
     """Read an ``RTM_NEWLINK`` message, netlink header included."""
     _, _, index, flags, _ = _INFO.unpack_from(message, _INFO_OFFSET)
-    found = dict(_attributes(message, _ATTRIBUTES_OFFSET))
+    found = dict(nlattr.split(message, _ATTRIBUTES_OFFSET))
+    info = dict(nlattr.split(found.get(_LINKINFO, b"")))
+    kind = _text(info.get(_INFO_KIND))
+    data = dict(nlattr.split(info.get(_INFO_DATA, b""))) if kind in ("macvlan", "macvtap", "vlan", "vrf") else {}
     return LinkInfo(
         index=index,
         name=_text(found.get(_IFNAME)) or "",
-        kind=_text(dict(_attributes(found.get(_LINKINFO, b""))).get(_INFO_KIND)),
+        kind=kind,
         alias=_text(found.get(_IFALIAS)) or "",
         up=bool(flags & _IFF_UP),
         mtu=_number(found.get(_MTU)) or 0,
@@ -70,19 +87,20 @@ def parse_link(message: bytes) -> LinkInfo:
         lower=None if _LINK_NETNSID in found else _number(found.get(_LINK)),
         master=_number(found.get(_MASTER)),
         altnames=tuple(
-            _text(name) or "" for type_, name in _attributes(found.get(_PROP_LIST, b"")) if type_ == _ALT_IFNAME
+            _text(name) or "" for type_, name in nlattr.split(found.get(_PROP_LIST, b"")) if type_ == _ALT_IFNAME
         ),
         flags=flags & SETTABLE_FLAGS,
         group=_number(found.get(_GROUP)) or 0,
         queue_length=_number(found.get(_TXQLEN)) or 0,
+        carrier=bool(flags & _IFF_LOWER_UP),
+        passthru=kind in ("macvlan", "macvtap") and _number(data.get(_MACVLAN_MODE)) == _MODE_PASSTHRU,
+        vlan_id=_number(data.get(_VLAN_ID)) if kind == "vlan" and data.get(_VLAN_PROTOCOL) == _DOT1Q else None,
+        vrf_table=_number(data.get(_VRF_TABLE)) if kind == "vrf" else None,
+        gso_max_size=_number(found.get(_GSO_MAX_SIZE)),
+        gro_max_size=_number(found.get(_GRO_MAX_SIZE)),
+        gso_ipv4_max_size=_number(found.get(_GSO_IPV4_MAX_SIZE)),
+        gro_ipv4_max_size=_number(found.get(_GRO_IPV4_MAX_SIZE)),
     )
-
-
-def _attributes(data: bytes, offset: int = 0) -> Iterator[tuple[int, bytes]]:
-    while offset + _ATTRIBUTE.size <= len(data):
-        length, type_ = _ATTRIBUTE.unpack_from(data, offset)
-        yield type_ & _NLA_TYPE_MASK, data[offset + _ATTRIBUTE.size : offset + length]
-        offset += max(_ATTRIBUTE.size, (length + 3) & ~3)
 
 
 def _text(value: bytes | None) -> str | None:
