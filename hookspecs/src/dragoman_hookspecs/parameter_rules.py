@@ -170,7 +170,7 @@ def _route_conflicts(parameters: Parameters) -> _Findings:
     subnets = [ip_interface(address).network for address in parameters.addresses]
     on_link = subnets + [route.network for route in parameters.routes if route.gateway is None]
     # Without static addresses, or with others beside them, only the node knows which gateways are reachable.
-    subnets_known = subnets and not (parameters.dhcp or parameters.inherit)
+    subnets_known = subnets and not (parameters.dhcp or parameters.inherit or parameters.address_from)
     # The kernel adds a route for each subnet, which can collide too.
     gateways: dict[object, object] = {
         (net, _MAIN_TABLE, 0 if net.version == 4 else 256): None for net in subnets if net.num_addresses > 1

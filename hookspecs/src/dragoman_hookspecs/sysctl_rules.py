@@ -28,7 +28,8 @@ _NAMES = {
         proxy_ndp ra_defrtr_metric ra_honor_pio_life ra_honor_pio_pflag regen_max_retry regen_min_advance
         router_probe_interval router_solicitation_delay router_solicitation_interval
         router_solicitation_max_interval router_solicitations rpl_seg_enabled seg6_enabled stable_secret
-        mc_forwarding suppress_frag_ndisc temp_prefered_lft temp_valid_lft use_oif_addrs_only use_optimistic use_tempaddr
+        mc_forwarding suppress_frag_ndisc temp_prefered_lft temp_valid_lft use_oif_addrs_only
+        use_optimistic use_tempaddr
     """,
 }
 _KNOWN = {family: frozenset(names.split()) for family, names in _NAMES.items()}

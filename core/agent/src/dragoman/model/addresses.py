@@ -20,4 +20,5 @@ def with_addresses(parameters: Parameters, assigned: AssignedAddresses | None) -
         parameters,
         addresses=tuple(dict.fromkeys((*assigned.addresses, *parameters.addresses))),
         routes=(*routes, *parameters.routes),
+        detect_conflicts=parameters.detect_conflicts or assigned.detect_conflicts,
     )
