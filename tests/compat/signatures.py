@@ -1,0 +1,63 @@
+"""Lists the public API of the installed libraries. ``released/api.txt`` is its output for release 0.1.0."""
+
+import dataclasses
+import importlib
+import inspect
+import pkgutil
+import re
+import sys
+
+PACKAGES = ("dragoman_hookspecs", "dragoman_kit", "dragoman_allocator")
+MODULES = (
+    "dragoman_testkit.bench",
+    "dragoman_testkit.netns",
+    "dragoman_testkit.contract",
+    "dragoman_metadata.model",
+    "dragoman_metadata.reader",
+)
+
+
+def parameters(value):
+    """Return ``name`` for each parameter, with ``*`` in front if it is keyword-only and ``=`` after it if optional."""
+    if not (inspect.isroutine(value) or (inspect.isclass(value) and inspect.isfunction(value.__init__))):
+        return []
+    if inspect.isclass(value) and hasattr(value, "__members__"):
+        return []  # the constructor of an enum depends on the Python version
+    return [
+        "*" * (each.kind is each.KEYWORD_ONLY) + each.name + "=" * (each.default is not each.empty)
+        for each in inspect.signature(value).parameters.values()
+        if each.kind not in (each.VAR_POSITIONAL, each.VAR_KEYWORD)
+    ]
+
+
+def resolve(path):
+    """Return the object at ``module:name`` or ``module:Class.name``. Raises ``AttributeError`` or ``ImportError``."""
+    module, names = path.split(":")
+    value = importlib.import_module(module)
+    for name in names.split("."):
+        is_field = dataclasses.is_dataclass(value) and name in value.__dataclass_fields__
+        value = None if is_field else getattr(value, name)
+    return value
+
+
+def _modules():
+    yield from (*MODULES, *PACKAGES)
+    for package in PACKAGES:
+        # The allocator's subpackages export their API; the modules inside them are its implementation.
+        found = pkgutil.iter_modules(importlib.import_module(package).__path__)
+        yield from (f"{package}.{each.name}" for each in found if not each.name.startswith("_"))
+
+
+def _paths(module):
+    defined = re.findall(r"^(?:def |class )?([A-Za-z]\w+)(?:\(|:| =)", inspect.getsource(module), re.MULTILINE)
+    for name in getattr(module, "__all__", set(defined) & set(vars(module))):
+        yield f"{module.__name__}:{name}"
+        value = getattr(module, name)
+        if inspect.isclass(value) and value.__module__.startswith("dragoman"):
+            members = {*vars(value)} - {*getattr(value, "__dataclass_fields__", ())}
+            yield from (f"{module.__name__}:{name}.{member}" for member in members if not member.startswith("_"))
+
+
+if __name__ == "__main__":
+    for path in sorted(path for name in _modules() for path in _paths(importlib.import_module(name))):
+        sys.stdout.write(" ".join([path, *parameters(resolve(path))]) + "\n")

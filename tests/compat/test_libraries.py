@@ -1,0 +1,78 @@
+"""Code written against the released libraries still runs."""
+
+import json
+import os
+import shutil
+import subprocess
+import sys
+from importlib.metadata import version
+from pathlib import Path
+
+import pytest
+from packaging.specifiers import SpecifierSet
+
+from tests.compat.signatures import parameters, resolve
+
+RELEASED = Path(__file__).parent / "released"
+
+
+def accepts(new, old):
+    """Return whether every call that fits the old parameters fits the new ones."""
+    was, now = ([each.rstrip("=") for each in side if not each.startswith("*")] for side in (old, new))
+    names = [{each.strip("*=") for each in side} for side in (old, new)]
+    required = [{each.strip("*") for each in side if not each.endswith("=")} for side in (old, new)]
+    return now[: len(was)] == was and names[0] <= names[1] and required[1] <= required[0]
+
+
+@pytest.mark.parametrize("new", ["a b=", "b= a *c", "a b *c", "a *b= *c", "a b= *c *d"])
+def test_the_comparison_notices_a_removed_moved_or_newly_required_parameter(new):
+    assert not accepts(new.split(), ["a", "b=", "*c"])
+
+
+def test_every_released_name_exists_and_takes_the_released_arguments():
+    broken = []
+    for path, *old in map(str.split, (RELEASED / "api.txt").read_text().splitlines()):
+        try:
+            new = parameters(resolve(path))
+        except (AttributeError, ImportError):
+            broken.append(f"{path} is gone")
+            continue
+        # Plugins implement hook specifications instead of calling them, and may leave out the request.
+        if not accepts(new, old) and not (path.startswith("dragoman_hookspecs.hooks:") and new == ["request"]):
+            broken.append(f"{path} took {old} and takes {new}")
+    assert not broken, "\n".join(broken)
+
+
+@pytest.mark.parametrize("library", ["hookspecs", "kit", "testkit", "allocator"])
+def test_the_released_version_range_is_satisfied(library):
+    assert version(f"dragoman-{library}") in SpecifierSet(">=0.1,<0.2")
+
+
+@pytest.fixture(scope="module")
+def python(tmp_path_factory):
+    """Install the released manager; return a function that runs a module in its folder and returns the output."""
+    folder = tmp_path_factory.mktemp("bridged")
+    source = shutil.copytree(RELEASED / "bridged-plugin", folder / "source")
+    (folder / "settings.yaml").write_text("deviceManagerConfigs: {bridged: {bridge: br0}}")
+    env = {**os.environ, "PYTHONPATH": str(folder / "site"), "DRAGOMAN_CONFIG": str(folder / "settings.yaml")}
+    env["DRAGOMAN_PATHS__RUN_DIR"] = str(folder)
+
+    def run(*arguments):
+        command = [sys.executable, "-m", *arguments]
+        done = subprocess.run(command, cwd=source, env=env, capture_output=True, text=True, check=False)
+        assert done.returncode == 0, done.stdout + done.stderr
+        return done.stdout
+
+    run("pip", "install", "--no-index", "--no-deps", "--no-build-isolation", "--target", folder / "site", ".")
+    return run
+
+
+def test_the_released_manager_loads(python):
+    plugins = {each["name"]: each for each in json.loads(python("dragoman", "plugins", "-o", "json"))}
+    assert (plugins["bridged"]["state"], plugins["bridged"]["reason"]) == ("loaded", "")
+
+
+@pytest.mark.kernel
+def test_the_released_manager_passes_its_tests(python):
+    output = python("pytest", "--user-namespace", "-rp")
+    assert "PASSED tests/test_bridged.py::TestRouted::test_the_queue_is_as_long" in output
