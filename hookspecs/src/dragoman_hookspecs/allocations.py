@@ -95,14 +95,24 @@ class Allocation:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class Companion:
+    """Something that moves into the pod with a link, such as its RDMA device: ``kind="rdma", name="mlx5_0"``."""
+
+    kind: str
+    name: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class Link:
     """The prepared device is a host interface that will be moved into the pod.
 
     ``name`` is its name on the host now; ``identity`` is compared with the kernel before every move.
+    ``companions`` enter the pod after the link and return before it.
     """
 
     name: str
     identity: str
+    companions: tuple[Companion, ...] = ()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

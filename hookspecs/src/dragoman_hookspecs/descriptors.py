@@ -10,10 +10,13 @@ from __future__ import annotations
 
 import logging
 from collections.abc import Callable
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, fields
 from pathlib import Path
 from types import MappingProxyType
 from typing import Any
+
+from dragoman_hookspecs.allocations import Parameters
+from dragoman_hookspecs.naming import json_key
 
 Schema = type[Any]
 """A frozen dataclass that describes a JSON object: settings or parameters."""
@@ -36,7 +39,13 @@ COMMON_PARAMETERS = frozenset(
         "inherit",
     }
 )
-"""Parameters that apply to every link that is moved into a pod."""
+"""The basic link parameters, and the default of ``DeviceManager.applies``.
+
+This set never grows: a manager that configures links itself would silently ignore the additions.
+"""
+
+LINK_PARAMETERS = frozenset(json_key(each.name) for each in fields(Parameters)) - {"vlan", "own"}
+"""Every parameter that the kit applies to a moved link. It grows with the API; use it with ``NetdevManager``."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -92,7 +101,8 @@ class DeviceManager(Descriptor):
 
     ``type``: what the attribute ``deviceManager`` shows and the pool filter ``deviceManagers`` matches.
     ``applies``: the common parameters (JSON names, ``vlan`` among them) that this kind of device takes.
-    ``parameters``: a frozen dataclass with the parameters that this manager adds, or None.
+    ``parameters``: a frozen dataclass with the parameters that this manager adds, or None. Its keys cannot be
+    ``vlan`` or in ``COMMON_PARAMETERS``; they win over any other common parameter of the same name.
     ``concurrent``: how many calls on different devices may overlap; scans have a thread of their own in any case.
     """
 

@@ -9,6 +9,7 @@ from __future__ import annotations
 import enum
 from collections.abc import Mapping
 from dataclasses import dataclass, field
+from typing import Any
 
 
 @dataclass(frozen=True, slots=True)
@@ -107,6 +108,17 @@ class NodeAllocatable:
     overhead: NodeAllocatableOverhead | None = None
 
 
+class LinkSource(enum.Enum):
+    """Where the network link of a device comes from."""
+
+    HOST = "host"
+    """It exists on the host, is moved into the pod and returns afterwards: a NIC or a VF."""
+    CREATED = "created"
+    """It is created for the claim and deleted with it: a macvlan."""
+    NONE = "none"
+    """There is no link to move: a VF bound to vfio-pci, or a receive queue."""
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Device:
     """A device as its manager advertises it.
@@ -114,9 +126,14 @@ class Device:
     ``name``: DNS label, unique on the node; it need not be a kernel name.
     ``identity``: what survives rename and re-index (PCI address, permanent MAC, or the tag of a link that Dragoman
     makes). It is verified before every move and restore.
-    ``link``: the host interface that is moved into a pod when this device is attached, if that interface exists
-    already; None for a device whose link is made at setup or that is not moved. Core uses it to keep the uplink of a
-    default route, and the links it is made of, out of the published devices.
+    ``link``: the existing host interface that is moved into the pod, if any.
+    ``link_source``: defaults to ``HOST`` if ``link`` is set, otherwise to ``CREATED``.
+    ``takes_over``: host links besides ``link`` that nobody else can use while the device is in use, such as the parent
+    of a passthru macvlan. ``depends_on``: host links that must stay on the host, such as a PF or a parent. Core never
+    hands out a device that would take an uplink of the node, or a link that a device in use depends on.
+    ``unhealthy``: why the device cannot work now; empty if it can. An unhealthy device is published with a taint.
+    ``private``: a JSON object for the manager's own hooks, which get it back in ``allocation.device``. It is in no
+    ResourceSlice or metadata file, but is part of the recovery data in the claim's status, so keep secrets out of it.
     ``filter_values``: answers to the pool filter fields ``ifNames``, ``pfNames``, ``parentIfNames``, ``pciAddrs``,
     ``vendorIDs``, ``deviceIDs`` and ``drivers``; a field that is absent here never matches.
     ``node_allocatable``: node resource name (``cpu``, ``memory``, ...) to mapping and overhead.
@@ -136,6 +153,16 @@ class Device:
     binding_failure_conditions: tuple[str, ...] = ()
     filter_values: Mapping[str, FilterValue] = field(default_factory=dict)
     link: str | None = None
+    link_source: LinkSource | None = None
+    takes_over: tuple[str, ...] = ()
+    depends_on: tuple[str, ...] = ()
+    unhealthy: str = ""
+    private: Mapping[str, Any] = field(default_factory=dict)
+
+    @property
+    def effective_link_source(self) -> LinkSource:
+        """``link_source`` with its default applied."""
+        return self.link_source or (LinkSource.CREATED if self.link is None else LinkSource.HOST)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

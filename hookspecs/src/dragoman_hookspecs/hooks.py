@@ -29,7 +29,7 @@ hookimpl = pluggy.HookimplMarker(PROJECT)
 
 
 @hookspec
-def start() -> None:
+def start(request: req.Start) -> None:
     """Begin work: open handles, create what the settings ask for.
 
     When: after ``create``, before any other hook; in the name order of the plugins.

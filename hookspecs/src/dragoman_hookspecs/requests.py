@@ -16,11 +16,22 @@ from dragoman_hookspecs.results import HealthReport
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class Start:
+    """``records``: everything the ledger holds for this manager, finished or not. Empty for other plugin kinds.
+
+    After a lost ledger they are incomplete, so delete nothing before ``recover_devices`` is called with ``complete``.
+    """
+
+    records: Sequence[Record] = ()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class ApplySettings:
-    """Old and new settings, both of the descriptor's settings class."""
+    """Old and new settings, both of the descriptor's settings class, and the ``records`` as in ``Start``."""
 
     old: Any
     new: Any
+    records: Sequence[Record] = ()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -41,9 +52,14 @@ class CheckConfig:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PlanDevice:
-    """The allocation to plan for."""
+    """The allocation to plan for.
+
+    ``others``: this manager's other allocations, held or only planned so far (then ``prepared`` is None). A manager
+    plans one allocation at a time, so a resource that is in none of their plans is free.
+    """
 
     allocation: Allocation
+    others: Sequence[Record] = ()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

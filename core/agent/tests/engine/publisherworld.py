@@ -13,6 +13,7 @@ from dragoman.inventory.health import HealthBoard
 from dragoman.inventory.publisher import Publisher
 from dragoman.inventory.scanner import NodeInventory, ScanTimes
 from dragoman.model.claims import ClaimRef
+from dragoman.model.host_links import Topology
 from dragoman.model.pools import PoolConfig, PoolFilter
 from dragoman.model.publication import Publishing
 from dragoman.model.records import AllocationKey, AllocationRow
@@ -58,7 +59,7 @@ class Node:
         self.uplinks: frozenset[str] = frozenset()
         self.inventory = NodeInventory(
             hooks=self.hooks,
-            protected=self.protected,
+            topology=self.topology,
             rows=lambda: self.rows,
             clock=self.clock,
             times=ScanTimes(interval=60, settle=0.5, first=10),
@@ -77,8 +78,8 @@ class Node:
         self.inventory.on_change(self.publisher.poke)
         self.health.on_change(self.publisher.poke)
 
-    async def protected(self) -> frozenset[str]:
-        return self.uplinks
+    async def topology(self):
+        return Topology(uplinks=self.uplinks)
 
     @asynccontextmanager
     async def running(self) -> AsyncIterator[None]:

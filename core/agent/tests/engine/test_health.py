@@ -11,6 +11,7 @@ import pytest
 from dragoman.inventory.health import HealthBoard, HealthTimes
 from dragoman.inventory.scanner import NodeInventory, ScanTimes
 from dragoman.model.claims import ClaimRef
+from dragoman.model.host_links import Topology
 from dragoman.model.records import AllocationKey, AllocationRow
 from dragoman.model.states import AllocationState
 from dragoman_hookspecs import Device, DeviceError, DragomanError, Health, HealthReport, Inventory, Taint
@@ -34,7 +35,7 @@ class Node:
         self.rows: Sequence[AllocationRow] = ()
         self.inventory = NodeInventory(
             hooks=self.hooks,
-            protected=self.protected,
+            topology=self.topology,
             rows=lambda: self.rows,
             clock=self.clock,
             times=ScanTimes(interval=60),
@@ -58,8 +59,8 @@ class Node:
             raise DragomanError("the disk is full")
         self.kept = reports
 
-    async def protected(self) -> frozenset[str]:
-        return frozenset()
+    async def topology(self):
+        return Topology(uplinks=frozenset())
 
     @asynccontextmanager
     async def running(self) -> AsyncIterator[None]:

@@ -12,6 +12,7 @@ from loguru import logger
 
 from dragoman.inventory.scanner import NodeInventory, ScanTimes
 from dragoman.model.claims import ClaimRef
+from dragoman.model.host_links import Topology
 from dragoman.model.records import AllocationKey, AllocationRow
 from dragoman.model.states import AllocationState
 from dragoman_hookspecs import Device, DeviceError, Inventory
@@ -60,7 +61,7 @@ class Node:
         self.changes = 0
         self.inventory = NodeInventory(
             hooks=self.hooks,
-            protected=self.read_protected,
+            topology=self.topology,
             rows=lambda: self.rows,
             clock=self.clock,
             times=TIMES,
@@ -71,10 +72,10 @@ class Node:
     def count(self) -> None:
         self.changes += 1
 
-    async def read_protected(self) -> frozenset[str]:
+    async def topology(self):
         if isinstance(self.protected, Exception):
             raise self.protected
-        return self.protected
+        return Topology(uplinks=self.protected)
 
     @asynccontextmanager
     async def running(self) -> AsyncIterator[None]:

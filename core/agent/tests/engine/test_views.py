@@ -35,7 +35,7 @@ def test_a_manager_that_cannot_be_scanned_is_degraded_and_says_why() -> None:
 async def capacities(node: FakeNode, *found: Device) -> dict[str, JsonObject]:
     node.hooks.fakes["dummy"].inventory = Inventory(devices=found)
     inventory = NodeInventory(
-        hooks=node.hooks, protected=node.links.protected, rows=node.ledger.allocations, clock=node.clock
+        hooks=node.hooks, topology=node.links.topology, rows=node.ledger.allocations, clock=node.clock
     )
     scanning = asyncio.create_task(inventory.run())
     await node.clock.settle()

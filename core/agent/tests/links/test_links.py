@@ -95,9 +95,9 @@ async def test_alternative_names_inside_a_namespace_are_taken_names_too(links: H
 
 
 async def test_uplinks_are_protected(links: HostLinks, host: Netlink) -> None:
-    assert await links.protected() == frozenset()
+    assert (await links.topology()).uplinks == frozenset()
     host.add_route({"family": 2, "type": 1, "scope": 253, "table": 7, "oif": socket.if_nametoindex("eth1")})
-    assert await links.protected() == {"eth1", "switch"}
+    assert (await links.topology()).uplinks == {"eth1", "switch"}
 
 
 async def test_no_call_runs_on_the_thread_of_the_loop(host: Netlink, pod: Pod) -> None:

@@ -185,10 +185,6 @@ HOOK_FAULTS = {
         "    @hookimpl\n    def plan_device(self, reqest): return {}",
         "has plan_device(reqest) where the hook is plan_device(request)",
     ),
-    "parameter missing": (
-        "    @hookimpl\n    def plan_device(self): return {}",
-        "has plan_device() where the hook is plan_device(request)",
-    ),
     "parameter that pluggy would never fill": (
         "    @hookimpl\n    def plan_device(self, request=None): return {}",
         "has plan_device(request=None) where the hook is plan_device(request)",

@@ -4,13 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
-from typing import Generic, TypeVar
+from typing import Generic, Protocol, TypeVar
 
 from dragoman_hookspecs import (
     Allocation,
     AttachDevice,
     Attached,
     CheckConfig,
+    Companion,
     Context,
     DetachDevice,
     Device,
@@ -20,6 +21,8 @@ from dragoman_hookspecs import (
     Inventory,
     JsonObject,
     Link,
+    LinkSource,
+    Netns,
     PlanDevice,
     Prepared,
     Record,
@@ -39,25 +42,44 @@ from dragoman_kit.netlink import LinkInfo, Netlink
 S = TypeVar("S")
 
 
+class Mover(Protocol):
+    """Moves one kind of ``Companion`` along with a host link. All methods may raise ``DeviceError``."""
+
+    kind: str
+
+    def find(self, link: LinkInfo) -> Sequence[str]:
+        """Return the names of the companions that must move with a host link."""
+
+    def move_in(self, name: str, netns: Netns) -> None:
+        """Move a companion into the pod; do nothing if it is there already."""
+
+    def move_back(self, name: str, netns: Netns | None) -> None:
+        """Return a companion to the host; do nothing if it is not in the pod. ``netns`` is None once that is gone."""
+
+
 class NetdevManager(Generic[S]):
-    """Gives every hook; a subclass says which devices there are and, if it makes links, how.
+    """Implements the hooks of a manager. A subclass lists its devices and, if it creates links, says how.
 
-    A device whose ``link`` is set is a link of the host: it is known by its ``identity``, moved, and brought back. Any
-    other device has its link made by ``make_link`` when it is set up and deleted when it is freed; that link carries a
-    tag in its alias, and no link without it is ever taken over or deleted.
+    What happens depends on the device's ``LinkSource``. A host link is found by its ``identity``, moved and restored,
+    together with the companions that the ``movers`` find. A created link comes from ``make_link`` at setup and is
+    deleted at free; it carries a tag in its alias, and no link without that tag is ever deleted. For a device without
+    a link the hooks do nothing.
 
-    ``type`` is the manager's type, the same as in its descriptor: by it, too, the links of two managers are told apart.
+    ``type`` must be the type in the manager's descriptor. It is part of the tag.
     """
 
+    # Subclasses own every name that is not defined here yet, so additions must be name-mangled or module functions.
     type = ""
+    __movers: Sequence[Mover] = ()
 
-    def __init__(self, context: Context, settings: S) -> None:
+    def __init__(self, context: Context, settings: S, *, movers: Sequence[Mover] = ()) -> None:
         if not self.type:
             raise DeviceError(f"manager {type(self).__name__} has no type; give it that of its descriptor")
         self.context = context
         self.settings = settings
         self._owner = tags.owner(context.driver_name, self.type)
         self._set_up: set[str] = set()
+        self.__movers = movers
 
     def inventory(self) -> Inventory:
         """Give the complete list of devices. Override this."""
@@ -78,6 +100,8 @@ class NetdevManager(Generic[S]):
     def discover_devices(self) -> Inventory:
         """Give the devices, without those whose link could not be made because a foreign link has its name."""
         inventory = self.inventory()
+        if not any(map(_is_created, inventory.devices)):
+            return inventory
         with step(f"look for links that are in the way of {self.type} devices"), Netlink() as netlink:
             taken = made.by_name(netlink.links())
         usable = tuple(device for device in inventory.devices if not self._is_blocked(taken, device))
@@ -102,7 +126,7 @@ class NetdevManager(Generic[S]):
     def plan_device(self, request: PlanDevice) -> JsonObject:
         """Intend a name and a tag for a link that will be made; there is nothing to restore of one that is found."""
         allocation = request.allocation
-        if allocation.device.link is not None:
+        if not _is_created(allocation.device):
             return {}
         name = self.host_name(allocation.device)
         if allocation.share_id:
@@ -123,6 +147,8 @@ class NetdevManager(Generic[S]):
         assert isinstance(prepared.target, Link)
         former = record.snapshot or links.snapshot(prepared.target, host=self.context.host)
         attached = links.move_in(former, record.allocation.parameters, request.netns, host=self.context.host)
+        for mover, name in _companions(self.__movers, prepared):
+            mover.move_in(name, request.netns)
         return replace(attached, state=prepared.state)
 
     @hookimpl
@@ -131,13 +157,15 @@ class NetdevManager(Generic[S]):
         state = {key: value for key, value in _prepared(request.record).state.items() if key != "gone"}
         if request.record.snapshot is None:
             return state
+        for mover, name in reversed(_companions(self.__movers, _prepared(request.record))):
+            mover.move_back(name, request.netns)
         found = links.move_back(request.record.snapshot, request.netns, host=self.context.host)
         return state if found else {**state, "gone": True}
 
     @hookimpl
     def free_device(self, request: FreeDevice) -> None:
         """Delete the link if it was made for this allocation."""
-        if request.record.allocation.device.link is None:
+        if _is_created(request.record.allocation.device):
             tag = tags.tag(self._owner, request.record.allocation)
             made.remove(tag)
             self._set_up.discard(tag)
@@ -157,10 +185,10 @@ class NetdevManager(Generic[S]):
     def _prepare(self, allocation: Allocation, plan: JsonObject) -> tuple[Prepared, bool]:
         """Prepare a device; tell too whether a link had to be made."""
         device = allocation.device
-        if device.link is not None:
-            with step(f"look for link {device.link}"), Netlink() as netlink:
-                found = identity.require(netlink, device.identity, device.link)
-            return Prepared(target=Link(name=found.name, identity=device.identity)), False
+        if device.effective_link_source is LinkSource.NONE:
+            return Prepared(), False
+        if device.effective_link_source is LinkSource.HOST:
+            return Prepared(target=_find_host_link(device, self.__movers)), False
         plan = plan or self.plan_device(PlanDevice(allocation=allocation))
         name, tag = plan["name"], plan["tag"]
         self._set_up.add(tag)
@@ -170,7 +198,7 @@ class NetdevManager(Generic[S]):
     def _recover(self, record: Record, present: Mapping[str, LinkInfo]) -> Recovered:
         # One that is or may be inside a pod cannot be seen by this thread; core verifies that by itself.
         away = record.attached is not None or record.snapshot is not None
-        if away or _is_there(record, present):
+        if away or record.allocation.device.effective_link_source is LinkSource.NONE or _is_there(record, present):
             return Recovered(outcome=Recovery.INTACT)
         try:
             prepared, was_made = self._prepare(record.allocation, record.plan)
@@ -181,7 +209,7 @@ class NetdevManager(Generic[S]):
         return Recovered(outcome=Recovery.INTACT)
 
     def _is_blocked(self, taken: Mapping[str, LinkInfo], device: Device) -> bool:
-        if device.link is not None or device.allow_multiple_allocations:
+        if not _is_created(device) or device.allow_multiple_allocations:
             return False
         link = taken.get(self.host_name(device))
         if link is None or made.is_of(self._owner, link):
@@ -190,6 +218,23 @@ class NetdevManager(Generic[S]):
             "device %s is not offered: link %s exists and is not ours; rename it", device.name, self.host_name(device)
         )
         return True
+
+
+def _is_created(device: Device) -> bool:
+    return device.effective_link_source is LinkSource.CREATED
+
+
+def _find_host_link(device: Device, movers: Sequence[Mover]) -> Link:
+    name = device.link or tags.fitting_name(device.name)
+    with step(f"look for link {name}"), Netlink() as netlink:
+        link = identity.require(netlink, device.identity, name)
+    companions = tuple(Companion(kind=mover.kind, name=name) for mover in movers for name in mover.find(link))
+    return Link(name=link.name, identity=device.identity, companions=companions)
+
+
+def _companions(movers: Sequence[Mover], prepared: Prepared) -> list[tuple[Mover, str]]:
+    companions = prepared.target.companions if isinstance(prepared.target, Link) else ()
+    return [(mover, each.name) for each in companions for mover in movers if mover.kind == each.kind]
 
 
 def _is_there(record: Record, present: Mapping[str, LinkInfo]) -> bool:

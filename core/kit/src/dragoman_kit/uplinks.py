@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 
 from dragoman_kit.netlink import LinkInfo, Netlink
 from dragoman_kit.wire import Entry
@@ -18,9 +18,13 @@ def protected_links() -> frozenset[str]:
     Raises ``OSError`` or ``DumpInterrupted``: no answer is not an empty one.
     """
     with Netlink() as netlink:
-        links = netlink.links()
-        uplinks = {index for entry in netlink.default_routes() for index in _outgoing(entry)}
-    return frozenset(link.name for link in links if link.index in _with_lower(uplinks, links))
+        return protected_among(netlink, netlink.links())
+
+
+def protected_among(netlink: Netlink, links: Sequence[LinkInfo]) -> frozenset[str]:
+    """Like ``protected_links``, for a caller that has already listed all links."""
+    protected = _with_lower({index for entry in netlink.default_routes() for index in _outgoing(entry)}, links)
+    return frozenset(link.name for link in links if link.index in protected)
 
 
 def _outgoing(entry: Entry) -> set[int]:

@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
+import inspect
 import json
 import threading
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Any, TypeVar
@@ -31,6 +32,7 @@ from dragoman_hookspecs import (
     RecoverDevices,
     Recovered,
     SetupDevice,
+    Start,
 )
 from dragoman_kit import sysctl
 from dragoman_kit.links import snapshot
@@ -61,12 +63,14 @@ class Bench:
     limit: float
 
     @classmethod
-    def of(cls, descriptor: DeviceManager, settings: object, folder: Path, limit: float) -> Bench:
+    def of(
+        cls, descriptor: DeviceManager, settings: object, folder: Path, limit: float, *, records: Sequence[Record] = ()
+    ) -> Bench:
         """Make the manager's object and start it, as core does. An earlier life is not stopped: it was killed."""
         context = Context(node_name="node-1", driver_name="net.example.com", state_dir=folder, cdi_dir=folder)
         bench = cls(manager=descriptor.create(context, settings), limit=limit)
         if bench.has("start"):
-            bench.call("start")
+            bench.call("start", Start(records=records))
         return bench
 
     def has(self, hook: str) -> bool:
@@ -76,7 +80,8 @@ class Bench:
     def call(self, hook: str, *arguments: object) -> Any:
         """Call a hook on a thread of its own, within the limit; the thread must come home, the arguments stay."""
         given = repr(arguments)
-        result = within(self.limit, hook, getattr(self.manager, hook), *arguments)
+        method = getattr(self.manager, hook)
+        result = within(self.limit, hook, method, *(arguments if inspect.signature(method).parameters else ()))
         assert repr(arguments) == given, f"{hook} changed what it was given"
         return result
 
@@ -86,24 +91,26 @@ class Bench:
         assert isinstance(inventory, Inventory), f"discover_devices gave {type(inventory).__name__}, not an Inventory"
         return inventory
 
-    def plan(self, allocation: Allocation) -> JsonObject:
+    def plan(self, allocation: Allocation, others: Sequence[Record] = ()) -> JsonObject:
         """Plan; an empty object where the hook is absent."""
-        return durable(self.call("plan_device", PlanDevice(allocation=allocation))) if self.has("plan_device") else {}
+        request = PlanDevice(allocation=allocation, others=others)
+        return durable(self.call("plan_device", request)) if self.has("plan_device") else {}
 
     def setup(self, allocation: Allocation, plan: JsonObject) -> Prepared:
         """Set up; the state as the ledger gives it back."""
         prepared: Prepared = self.call("setup_device", SetupDevice(allocation=allocation, plan=plan))
         return replace(prepared, state=durable(prepared.state))
 
-    def prepare(self, allocation: Allocation) -> Record:
+    def prepare(self, allocation: Allocation, others: Sequence[Record] = ()) -> Record:
         """Plan and set up; what the ledger holds then."""
-        plan = self.plan(allocation)
+        plan = self.plan(allocation, others)
         return Record(allocation=allocation, plan=plan, prepared=self.setup(allocation, plan))
 
     def remember(self, record: Record) -> Record:
         """Take the snapshot, as before each attach; what the ledger holds then."""
         assert record.prepared is not None
-        assert isinstance(record.prepared.target, Link)
+        if not isinstance(record.prepared.target, Link):
+            return record
         return replace(record, snapshot=durable(within(self.limit, "snapshot", snapshot, record.prepared.target)))
 
     def attach(self, record: Record, netns: Netns) -> Record:

@@ -97,7 +97,7 @@ class Agent:
         settings = self._live.now
         self._inventory = NodeInventory(
             hooks=self.hooks,
-            protected=self._outside.links.protected,
+            topology=self._outside.links.topology,
             rows=self._rows,
             clock=self._clock,
             times=wiring.scan_times(settings),
@@ -226,6 +226,7 @@ class Agent:
             self._health.touch,
             self._inventory.returned,
         )
+        self.hooks.set_records(parts.records)
         self._reporting = Reporting(self._outside.kube.status, self._clock)
         self._current.set(
             Engine(

@@ -7,5 +7,6 @@ one call over ``workers``; ``watches`` runs the hooks that never return; ``resul
 from dragoman.hooks.calls import Limits, PluginFault, PluginTimeout
 from dragoman.hooks.facade import Hooks, ManagerInfo, PluginMissing
 from dragoman.hooks.lifecycle import Applied
+from dragoman.hooks.records import LazyRecords
 
-__all__ = ["Applied", "Hooks", "Limits", "ManagerInfo", "PluginFault", "PluginMissing", "PluginTimeout"]
+__all__ = ["Applied", "Hooks", "LazyRecords", "Limits", "ManagerInfo", "PluginFault", "PluginMissing", "PluginTimeout"]

@@ -109,6 +109,10 @@ class Hooks:
         """Name the calls of all plugins that nobody waits for any more and that may still change a device or file."""
         return [call for calls in self._life.served for call in calls.unfinished()]
 
+    def set_records(self, records: Callable[[str], Sequence[Record]]) -> None:
+        """Set the function that returns a manager's records for ``start`` and ``apply_settings``."""
+        self._life.records = records
+
     async def start(self) -> None:
         """Start every plugin and its watch threads; failures are recorded and retried, never raised."""
         await self._life.start()
@@ -160,12 +164,12 @@ class Hooks:
             return error
         return fault
 
-    async def plan_device(self, type_: str, allocation: Allocation) -> JsonObject:
+    async def plan_device(self, type_: str, allocation: Allocation, others: Sequence[Record] = ()) -> JsonObject:
         """Plan; an empty object where the hook is absent."""
         calls = self._of(type_)
         if not calls.plugin.has("plan_device"):
             return {}
-        request = PlanDevice(allocation=allocation)
+        request = PlanDevice(allocation=allocation, others=others)
         plan: JsonObject = await calls.call("plan_device", request, about=about(allocation))
         return plan
 

@@ -19,7 +19,9 @@ from dragoman_hookspecs import (
     ApplySettings,
     DragomanError,
     HealthReport,
+    Record,
     RunController,
+    Start,
     WatchDevices,
     WatchHealth,
 )
@@ -75,6 +77,7 @@ class Lifecycle:
         self.on_change: list[OnChange] = []
         self.on_late_start: list[OnChange] = []
         self.on_health: list[OnHealth] = []
+        self.records: Callable[[str], Sequence[Record]] = lambda _: ()
         self._plugins = plugins
         self._make_calls = make_calls
         self._inline = inline
@@ -146,7 +149,7 @@ class Lifecycle:
     async def _start_one(self, calls: PluginCalls) -> bool:
         if calls.plugin.has("start"):
             try:
-                await calls.call("start")
+                await calls.call("start", Start(records=self.records(calls.plugin.status.type)))
             except DragomanError as error:
                 calls.down = f"it is not started: {error}"
                 return False
@@ -193,7 +196,8 @@ class Lifecycle:
             await self._start_or_retry(calls)
             return "recreated"
         if settings != old.settings:
-            await calls.call("apply_settings", ApplySettings(old=old.settings, new=settings))
+            request = ApplySettings(old=old.settings, new=settings, records=self.records(old.status.type))
+            await calls.call("apply_settings", request)
         calls.plugin = self._plugins.resettle(old, enabled=enabled, settings=settings)
         return "changed"
 

@@ -7,8 +7,10 @@ from functools import partial
 from typing import ParamSpec, TypeVar
 
 from dragoman.aio.threads import DaemonThreads
+from dragoman.host.topology import read_topology
+from dragoman.model.host_links import Topology
 from dragoman_hookspecs import Attached, DeviceError, HostPaths, JsonObject, Link, Netns
-from dragoman_kit import links, netns, uplinks
+from dragoman_kit import links, netns
 from dragoman_kit.configure import step
 from dragoman_kit.netlink import Netlink
 
@@ -71,9 +73,9 @@ class HostLinks:
         """
         await self._run(links.move_back, snapshot, namespace, host=self._host)
 
-    async def protected(self) -> frozenset[str]:
-        """List the host links that must not be published as exclusive. Raises ``DeviceError``."""
-        return await self._run(_protected)
+    async def topology(self) -> Topology:
+        """Read the host's links and uplinks. Raises ``DeviceError``."""
+        return await self._run(read_topology)
 
     async def _run(self, function: Callable[P, T], *args: P.args, **kwargs: P.kwargs) -> T:
         return await self._threads.run(partial(function, *args, **kwargs))
@@ -105,8 +107,3 @@ def _interfaces(namespace: Netns) -> Sequence[str]:
         Netlink.inside(handle) as inside,
     ):
         return [name for link in inside.links() for name in (link.name, *link.altnames)]
-
-
-def _protected() -> frozenset[str]:
-    with step("look for the uplinks of this node"):
-        return uplinks.protected_links()

@@ -13,6 +13,7 @@ from loguru import logger
 from dragoman.aio.clock import Clock
 from dragoman.aio.wakeup import Once, Wakeup
 from dragoman.hooks import Hooks, PluginFault
+from dragoman.model.host_links import Topology
 from dragoman.model.records import AllocationRow
 from dragoman.model.stock import Stock, listing_fault, merge
 from dragoman_hookspecs import DragomanError, Inventory
@@ -56,14 +57,14 @@ class NodeInventory:
         self,
         *,
         hooks: Hooks,
-        protected: Callable[[], Awaitable[frozenset[str]]],
+        topology: Callable[[], Awaitable[Topology]],
         rows: Callable[[], Sequence[AllocationRow]],
         clock: Clock,
         times: ScanTimes | None = None,
         last: LastLists | None = None,
     ) -> None:
         self._hooks = hooks
-        self._read_protected = protected
+        self._read_topology = topology
         self._rows = rows
         self._clock = clock
         self._times = times or ScanTimes()
@@ -243,7 +244,7 @@ class NodeInventory:
     async def _refresh_protected(self) -> None:
         faults = []
         try:
-            self._protected = await self._read_protected()
+            self._protected = (await self._read_topology()).uplinks
         except (DragomanError, OSError) as error:
             faults.append(f"the links that the host needs could not be read, the last ones stand: {error}")
         self._faults.tell(faults)

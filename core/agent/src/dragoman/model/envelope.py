@@ -17,7 +17,18 @@ from dragoman.model.attribute_json import attribute_json, attribute_of_json
 from dragoman.model.claims import AllocationResult, Claim
 from dragoman.model.records import AllocationKey, AllocationRow, AttachmentKey, AttachmentRow
 from dragoman.model.states import AllocationState, AttachmentState
-from dragoman_hookspecs import Attached, Device, DragomanError, InPlace, JsonObject, Link, Prepared, Target, json_key
+from dragoman_hookspecs import (
+    Attached,
+    Companion,
+    Device,
+    DragomanError,
+    InPlace,
+    JsonObject,
+    Link,
+    Prepared,
+    Target,
+    json_key,
+)
 
 T = TypeVar("T")
 
@@ -40,6 +51,8 @@ _ADVERTISED = (
     "binding_conditions",
     "binding_failure_conditions",
 )
+_UNPUBLISHED = ("link_source", "takes_over", "depends_on", "private")
+"""Fields of the device that its hooks and the host-link rule need, so they are never cut."""
 
 
 class BadEnvelope(DragomanError):
@@ -138,6 +151,7 @@ def encode(row: AllocationRow, attachment: AttachmentRow | None = None, boot_id:
         "plan": row.plan,
         "config": row.parameters,
     }
+    data |= {json_key(name): _plain(value) for name in _UNPUBLISHED if (value := getattr(device, name))}
     if row.prepared is not None:
         data |= {"device": dict(row.prepared.state), "target": _target_json(row.prepared.target)}
     if row.logical_pool is not None:
@@ -195,7 +209,8 @@ def _of(value: object, type_: Any) -> Any:
 def _target_json(target: Target) -> JsonObject | None:
     match target:
         case Link():
-            return {"link": target.name, "identity": target.identity}
+            companions = {"companions": _plain(target.companions)} if target.companions else {}
+            return {"link": target.name, "identity": target.identity, **companions}
         case InPlace():
             return {"inPlace": target.name}
     return None
@@ -206,13 +221,18 @@ def _target(item: Any) -> Target:
         return None
     if "inPlace" in item:
         return InPlace(name=_of(item["inPlace"], str))
-    return Link(name=_of(item["link"], str), identity=_of(item["identity"], str))
+    companions = _of(_of(item, JsonObject).get("companions", ()), tuple[Companion, ...])
+    return Link(name=_of(item["link"], str), identity=_of(item["identity"], str), companions=companions)
 
 
 def _advertised(device: Device) -> JsonObject:
     told = {json_key(name): _short(getattr(device, name)) for name in _ADVERTISED}
     attributes = {name: attribute_json(value) for name, value in device.attributes.items()}
     return {name: value for name, value in {"attributes": attributes, **told}.items() if value}
+
+
+def _plain(value: object) -> Any:
+    return msgspec.json.decode(msgspec.json.encode(value))
 
 
 def _short(value: object) -> Any:
@@ -235,6 +255,7 @@ def _hints() -> Mapping[str, Any]:
 def _device(data: JsonObject, name: str) -> Device:
     told = _of(data.get("advertised", {}), JsonObject)
     known = {each: _of(told[json_key(each)], _hints()[each]) for each in _ADVERTISED if json_key(each) in told}
+    known |= {each: _of(data[json_key(each)], _hints()[each]) for each in _UNPUBLISHED if json_key(each) in data}
     attributes = _of(told.get("attributes", {}), dict[str, JsonObject])
     return Device(
         name=name,

@@ -95,7 +95,7 @@ def _misfit(key: str, kind: Kind) -> Fault:
 
 def decode(values: JsonObject, own: Schema | None) -> Parameters:
     """Decode effective parameters strictly. Raises ``InvalidConfig`` with every fault and its path."""
-    common, rest = _split(values)
+    common, rest = _split(values, own)
     faults: list[Fault] = []
     parameters = _decode(Parameters, common, faults)
     extra = _decode(own, rest, faults) if own else None
@@ -146,9 +146,11 @@ def check(parameters: Parameters) -> list[Fault]:
     return faults
 
 
-def _split(values: JsonObject) -> tuple[JsonObject, JsonObject]:
-    common = {key: value for key, value in values.items() if key in COMMON_KEYS}
-    return common, {key: value for key, value in values.items() if key not in COMMON_KEYS}
+def _split(values: JsonObject, own: Schema | None) -> tuple[JsonObject, JsonObject]:
+    # A manager's own parameter wins: the common one of that name may be newer than the manager.
+    keys = COMMON_KEYS.difference(schema.keys(own)) if own else COMMON_KEYS
+    common = {key: value for key, value in values.items() if key in keys}
+    return common, {key: value for key, value in values.items() if key not in keys}
 
 
 def _decode(class_: type[T], values: JsonObject, faults: list[Fault]) -> T | None:

@@ -94,8 +94,10 @@ def _parameters(claim: Claim, result: AllocationResult, kind: Kind | None) -> Js
 
 
 def _device(told: Envelope, known: Known | None) -> Device:
-    same = known is not None and known.device.identity == told.device.identity
-    return replace(known.device, link=told.device.link) if known is not None and same else told.device
+    device = told.device
+    if known is None or known.device.identity != device.identity:
+        return device
+    return replace(known.device, link=device.link, link_source=device.link_source, private=device.private)
 
 
 def _whereabouts(told: Envelope, boot_id: str) -> Whereabouts | None:

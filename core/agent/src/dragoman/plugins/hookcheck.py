@@ -47,6 +47,18 @@ REQUIRED: Mapping[str, frozenset[str]] = {
     "controller": _CONTROLLER,
     "commands": frozenset({"register_commands"}),
 }
+_RESERVED = frozenset(
+    {
+        *("start", "stop", "apply_settings", "register_commands", "run_controller"),
+        *("discover_devices", "watch_devices", "watch_health", "check_config", "plan_device", "setup_device"),
+        *("attach_device", "detach_device", "free_device", "recover_devices", "device_metadata", "container_edits"),
+        *("write_metadata", "remove_metadata"),
+    }
+)
+"""The hooks of API 0.1.0: an unmarked method with one of these names is a forgotten ``@hookimpl``.
+
+Never add to this set. An older plugin may use the name of a later hook for a helper method.
+"""
 _TOGETHER = frozenset({"attach_device", "detach_device"})
 
 
@@ -57,7 +69,7 @@ def hook_faults(plugin: object, kind: str) -> Sequence[str]:
     faults = [fault for name, method in marked.items() for fault in _method_faults(name, method, kind)]
     faults += [
         f"has a method {name} that is not marked @hookimpl: mark it, or give it another name"
-        for name in SPECS
+        for name in sorted(_RESERVED)
         if name not in marked and inspect.isroutine(inspect.getattr_static(plugin, name, None))
     ]
     if missing := sorted(REQUIRED[kind] - hooks):
@@ -96,7 +108,7 @@ def _method_faults(name: str, method: Callable[..., Any], kind: str) -> Iterator
     if _waits(method):
         yield f"has {name} as an async function or a generator: hooks are plain functions that may block"
     wanted, found = list(inspect.signature(SPECS[name]).parameters), _parameters(method)
-    if wanted != found:
+    if not set(found) <= set(wanted):
         yield f"has {name}({', '.join(found)}) where the hook is {name}({', '.join(wanted)})"
 
 

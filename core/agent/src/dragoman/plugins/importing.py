@@ -12,10 +12,17 @@ from dragoman.plugins.entrypoints import PluginState
 from dragoman.plugins.hookcheck import KINDS
 from dragoman.schema import UnusableSchema, check_schema, keys
 from dragoman.schema.faults import described
-from dragoman_hookspecs import COMMON_PARAMETERS, AddressProvider, Descriptor, DeviceManager, DragomanError
+from dragoman_hookspecs import (
+    COMMON_PARAMETERS,
+    LINK_PARAMETERS,
+    AddressProvider,
+    Descriptor,
+    DeviceManager,
+    DragomanError,
+)
 
 _NAME = re.compile(r"[A-Za-z0-9][A-Za-z0-9._-]*")
-_PARAMETERS = COMMON_PARAMETERS | {"vlan"}
+_PARAMETERS = LINK_PARAMETERS | {"vlan"}
 RESERVED_KEY = "enabled"
 """The key of every section that turns the plugin on and off; no settings class may use it."""
 
@@ -105,7 +112,7 @@ def _manager_faults(manager: DeviceManager) -> Iterator[str]:
     if unknown := sorted(set(manager.applies) - _PARAMETERS):
         yield f"applies names {', '.join(unknown)}: known are {', '.join(sorted(_PARAMETERS))}"
     if manager.parameters is not None:
-        yield from _schema_faults("parameters", manager.parameters, _PARAMETERS)
+        yield from _schema_faults("parameters", manager.parameters, COMMON_PARAMETERS | {"vlan"})
 
 
 def _schema_faults(what: str, cls: Any, taken: frozenset[str]) -> Iterator[str]:

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 from loguru import logger
 
 from dragoman.hooks import PluginMissing
+from dragoman.model.host_links import as_prepared
 from dragoman.model.records import AllocationKey, AllocationRow, AttachmentKey, AttachmentRow
 from dragoman.model.sandboxes import Sandbox
 from dragoman.model.states import AllocationState, AttachmentState
@@ -133,9 +134,7 @@ class Attaching:
         target = row.prepared.target if row.prepared else None
         if not isinstance(target, Link):
             return None
-        # It may have become the way of the host since it was published; a link of our own making cannot.
-        if row.device.link is not None and target.name in await self.parts.links.protected():
-            raise DeviceError(f"link {target.name} of {row.key} carries a default route of the host and is not moved")
+        await self.parts.check_host_links([as_prepared(row.device, target)])
         return await self.parts.links.snapshot(target)
 
     async def _undo(self, row: AllocationRow, intent: AttachmentRow, cause: DragomanError) -> None:

@@ -11,6 +11,7 @@ from dataclasses import replace
 from loguru import logger
 
 from dragoman.aio.locks import Joined
+from dragoman.hooks import LazyRecords
 from dragoman.model.claims import Claim, ClaimRef, PrepareAnswer
 from dragoman.model.errors import Unavailable
 from dragoman.model.plan import (
@@ -220,8 +221,12 @@ class Claims:
         async with self._parts.locks.hold_all(f"device {each.key.device}" for each in planned):
             await self._wait_for_devices(planned)
             async with self._parts.managers.shared(each.known.kind.type for each in planned):
-                rows = [await self._intend(claim, each) for each in planned]
-                self._parts.ledger.put_allocations(rows)
+                async with self._parts.locks.hold_all(f"plan {each.known.kind.type}" for each in planned):
+                    rows: list[AllocationRow] = []
+                    for each in planned:
+                        rows.append(await self._intend(claim, each, rows))
+                    await self._parts.check_host_links([row.device for row in rows if not row.admin_access])
+                    self._parts.ledger.put_allocations(rows)
                 self._parts.rows_changed()
                 return await self._set_up(self._parts.ledger.of_claim(claim.uid))
 
@@ -256,10 +261,14 @@ class Claims:
         replaced = (holder.claim.namespace, holder.claim.name) == (allocation.claim_namespace, allocation.claim_name)
         return holder.state is AllocationState.FREEING or holder.claim.uid in self._unpreparing or replaced
 
-    async def _intend(self, claim: Claim, each: Planned) -> AllocationRow:
+    async def _intend(self, claim: Claim, each: Planned, earlier: Sequence[AllocationRow]) -> AllocationRow:
         plan = {}
         if not each.allocation.admin_access:
-            plan = await self._parts.hooks.plan_device(each.known.kind.type, each.allocation)
+            manager, rows = each.known.kind.type, (*self._parts.ledger.allocations(), *earlier)
+            others = (row for row in rows if row.manager == manager and not row.admin_access)
+            plan = await self._parts.hooks.plan_device(
+                manager, each.allocation, LazyRecords(others, self._parts.record)
+            )
         return AllocationRow(
             key=each.key,
             claim=claim.ref,

@@ -11,10 +11,11 @@ from dragoman.aio.locks import Changes, KeyedLocks, SharedLocks
 from dragoman.hooks import Hooks, PluginMissing
 from dragoman.ledger.ledger import Ledger
 from dragoman.model import parameters
+from dragoman.model.host_links import conflict, needs_topology
 from dragoman.model.records import AllocationRow, AttachmentRow
 from dragoman.reconcile.former import FormerClaims
 from dragoman.reconcile.ports import CdiFiles, EventSink, Links
-from dragoman_hookspecs import Allocation, InvalidConfig, Parameters, Record
+from dragoman_hookspecs import Allocation, Device, DeviceError, InvalidConfig, Parameters, Record
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -70,6 +71,27 @@ class Parts:
             snapshot=deepcopy(attachment.snapshot) if attachment else None,
             attached=deepcopy(attachment.attached) if attachment else None,
         )
+
+    def records(self, manager: str) -> Sequence[Record]:
+        """Return the records of one manager."""
+        rows = [row for row in self.held() if row.manager == manager]
+        return [self.record(row, next(iter(self.ledger.attachments_of(row.key)), None)) for row in rows]
+
+    def held(self) -> list[AllocationRow]:
+        """Return the rows that hold their device; admin access holds nothing."""
+        return [row for row in self.ledger.allocations() if not row.admin_access]
+
+    async def check_host_links(self, devices: Sequence[Device]) -> None:
+        """Apply the host-link rule to devices that are about to be used. Raises ``DeviceError``."""
+
+        def in_use() -> list[Device]:
+            return [*devices, *(row.device for row in self.held())]
+
+        if any(needs_topology(device, in_use()) for device in devices):
+            topology = await self.links.topology()
+            for device in devices:
+                if reason := conflict(device, in_use(), topology):
+                    raise DeviceError(f"device {device.name} cannot be used: {reason}")
 
     def _parameters(self, row: AllocationRow) -> Parameters:
         try:

@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from typing import Protocol
 
 from dragoman.model.claims import Claim, ClaimRef, NodeClaimsRead
+from dragoman.model.host_links import Topology
 from dragoman.model.records import AllocationKey
 from dragoman.model.status import ClaimStatus, Event
 from dragoman_hookspecs import Attached, ContainerEdits, JsonObject, Link, Netns
@@ -115,11 +116,8 @@ class Links(Protocol):
         A link that is gone is success. Raises ``ForeignLink`` or ``DeviceError``.
         """
 
-    async def protected(self) -> frozenset[str]:
-        """List the host links that must not be published as exclusive.
-
-        They are the uplinks of default routes, in every table and family, and all links that these are made of.
-        """
+    async def topology(self) -> Topology:
+        """Read the host's links and uplinks."""
 
 
 class CdiFiles(Protocol):

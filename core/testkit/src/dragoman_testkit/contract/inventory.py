@@ -7,7 +7,7 @@ from __future__ import annotations
 from pathlib import Path
 from typing import Any
 
-from dragoman_hookspecs import COMMON_PARAMETERS, Record, hooks
+from dragoman_hookspecs import LINK_PARAMETERS, Record, hooks
 from dragoman_hookspecs.rules import dns_label
 from dragoman_testkit.bench import Bench, host_links
 from dragoman_testkit.contract.base import Ground
@@ -22,7 +22,7 @@ class Inventories(Ground):
     def test_the_descriptor_can_be_used(self) -> None:
         assert self.descriptor.type
         assert self.descriptor.settings_key
-        assert self.descriptor.applies <= COMMON_PARAMETERS | {"vlan"}
+        assert self.descriptor.applies <= LINK_PARAMETERS | {"vlan"}
         for schema in filter(None, (self.descriptor.settings, self.descriptor.parameters)):
             declared: Any = getattr(schema, "__dataclass_params__", None)
             assert declared, f"{schema.__name__} is no dataclass"

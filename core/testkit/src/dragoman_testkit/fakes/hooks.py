@@ -157,6 +157,9 @@ class FakeHooks(Hooks):
         """Give one manager, or raise ``PluginMissing``."""
         return self._fake(type_).info()
 
+    def set_records(self, records: Callable[[str], Sequence[Record]]) -> None:
+        """Do nothing: fake managers have no ``start`` hook."""
+
     async def start(self) -> None:
         """Start."""
         self.running = True
@@ -185,11 +188,11 @@ class FakeHooks(Hooks):
         """Find everything fine."""
         return await self._run("check_config", type_, device.name, lambda: None, device, allocation)
 
-    async def plan_device(self, type_: str, allocation: Allocation) -> JsonObject:
+    async def plan_device(self, type_: str, allocation: Allocation, others: Sequence[Record] = ()) -> JsonObject:
         """Plan to use the device's link, or a link of its name."""
         device = allocation.device
         return await self._run(
-            "plan_device", type_, device.name, lambda: {"link": device.link or device.name}, allocation
+            "plan_device", type_, device.name, lambda: {"link": device.link or device.name}, allocation, others
         )
 
     async def setup_device(self, type_: str, allocation: Allocation, plan: JsonObject) -> Prepared:

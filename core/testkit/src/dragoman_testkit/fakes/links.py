@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from dragoman.model.host_links import Topology
 from dragoman_hookspecs import Attached, DeviceError, ForeignLink, JsonObject, Link, LinkMissing, Netns
 
 
@@ -86,6 +87,6 @@ class MemoryLinks:
         del netns
         self.restored.append(snapshot)
 
-    async def protected(self) -> frozenset[str]:
-        """List the uplinks."""
-        return self.uplinks
+    async def topology(self) -> Topology:
+        """Return the uplinks."""
+        return Topology(uplinks=self.uplinks)

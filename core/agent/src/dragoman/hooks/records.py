@@ -1,0 +1,28 @@
+"""Ledger records for hook requests."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Sequence
+from functools import cached_property
+from typing import Any
+
+from dragoman.model.records import AllocationRow
+from dragoman_hookspecs import Record
+
+
+class LazyRecords(Sequence[Record]):
+    """Converts rows on first use, on the plugin's thread. A node has hundreds, and most managers read none."""
+
+    def __init__(self, rows: Iterable[AllocationRow], to_record: Callable[[AllocationRow], Record]) -> None:
+        self._rows = tuple(rows)
+        self._to_record = to_record
+
+    @cached_property
+    def _records(self) -> tuple[Record, ...]:
+        return tuple(map(self._to_record, self._rows))
+
+    def __len__(self) -> int:
+        return len(self._rows)
+
+    def __getitem__(self, index: int | slice) -> Any:
+        return self._records[index]

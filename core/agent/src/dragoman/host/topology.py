@@ -1,0 +1,36 @@
+"""Reads the host's links for the host-link rule."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+
+from dragoman.model.host_links import HostLink, Topology
+from dragoman_kit import identity, uplinks
+from dragoman_kit.configure import step
+from dragoman_kit.netlink import Netlink
+
+
+def read_topology() -> Topology:
+    """Return the links of the calling thread's namespace. Raises ``DeviceError``."""
+    with step("list the links and default routes of the host"), Netlink() as netlink:
+        links = netlink.links()
+        protected = uplinks.protected_among(netlink, links)
+    by_index = {link.index: link for link in links}
+    built_on: defaultdict[int, list[str]] = defaultdict(list)
+    for link in links:
+        if link.master is not None:
+            built_on[link.master].append(link.name)
+        lower = by_index.get(link.lower or 0)
+        if lower is not None and lower.lower != link.index:  # the ends of a veth pair point at each other
+            built_on[link.index].append(lower.name)
+    by_name = {
+        name: HostLink(
+            name=link.name,
+            identity=identity.identify(link),
+            up=link.up,
+            built_on=tuple(built_on[link.index]),
+        )
+        for link in links
+        for name in (link.name, *link.altnames)
+    }
+    return Topology(links=by_name, uplinks=protected)

@@ -1,0 +1,125 @@
+"""The host-link rule, the same for every manager: when devices are published, prepared and attached.
+
+A device *takes* the host link that it moves into a pod and those in ``takes_over``. It *needs* the links in
+``depends_on`` and ``takes_over``, and everything these are built on. No device may take an uplink of the node, and two
+devices cannot be in use together if one takes a link that the other needs.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass, field, replace
+
+from dragoman_hookspecs import Device, Link, LinkSource, Target
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class HostLink:
+    """A link on the host. ``built_on`` names its ports, or the link that it is stacked on."""
+
+    name: str
+    identity: str = ""
+    up: bool = True
+    carrier: bool = True
+    built_on: tuple[str, ...] = ()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Topology:
+    """The host's links by name and alternative name, and the names of those that default routes rely on."""
+
+    links: Mapping[str, HostLink] = field(default_factory=dict)
+    uplinks: frozenset[str] = frozenset()
+
+    def primary_name(self, name: str) -> str:
+        """Resolve an alternative name."""
+        return self.links[name].name if name in self.links else name
+
+    def with_lower(self, names: Iterable[str]) -> set[str]:
+        """Return these links and everything that they are built on."""
+        found: set[str] = set()
+        todo = [self.primary_name(name) for name in names]
+        while todo:
+            if (name := todo.pop()) not in found:
+                found.add(name)
+                todo += self.links[name].built_on if name in self.links else ()
+        return found
+
+
+class LinkUsage:
+    """The host links that the devices in use take and need."""
+
+    def __init__(self, in_use: Iterable[Device], topology: Topology) -> None:
+        self._topology = topology
+        self._taken_by: dict[str, set[str]] = {}
+        self._needed_by: dict[str, set[str]] = {}
+        for device in in_use:
+            for name in _taken_over(device) if _name_was_reused(device, topology) else taken(device):
+                self._taken_by.setdefault(topology.primary_name(name), set()).add(device.name)
+            for name in topology.with_lower(_needed(device)):
+                self._needed_by.setdefault(name, set()).add(device.name)
+
+    def conflict(self, device: Device) -> str:
+        """Return why the device cannot be used now, or ""."""
+        for name in map(self._topology.primary_name, taken(device)):
+            if name in self._topology.uplinks:
+                return f"link {name} carries a default route of the host, or is part of a link that does"
+            if users := self._needed_by.get(name, set()) - {device.name}:
+                return f"it would take link {name} from device {min(users)}, which is in use"
+        for name in sorted(self._topology.with_lower(_needed(device))):
+            if users := self._taken_by.get(name, set()) - {device.name}:
+                return f"it needs link {name}, which is taken by device {min(users)}"
+        return ""
+
+
+def conflict(device: Device, in_use: Iterable[Device], topology: Topology) -> str:
+    """Return why the device cannot be used beside those in use, or ""."""
+    return LinkUsage(in_use, topology).conflict(device)
+
+
+def needs_topology(device: Device, in_use: Iterable[Device]) -> bool:
+    """Return False if there can be no conflict whatever the topology is, which saves reading it."""
+    return bool(taken(device)) or (bool(_needed(device)) and any(map(taken, in_use)))
+
+
+def as_prepared(device: Device, target: Target) -> Device:
+    """Return the device with the host link that attach will really move, whatever its manager declared."""
+    if not isinstance(target, Link) or (device.link is None and target.identity.startswith("tag:")):
+        return device
+    return replace(device, link=target.name, link_source=LinkSource.HOST, allow_multiple_allocations=False)
+
+
+def moved_link(device: Device) -> str | None:
+    """Return the host link that the device moves into a pod. The link of a shareable device stays."""
+    moves = device.effective_link_source is LinkSource.HOST and not device.allow_multiple_allocations
+    return device.link if moves else None
+
+
+def taken(device: Device) -> tuple[str, ...]:
+    """Return the host links that nobody else can use while the device is in use."""
+    link = moved_link(device)
+    return _taken_over(device) if link is None else (link, *_taken_over(device))
+
+
+def dependencies(device: Device) -> tuple[str, ...]:
+    """Return ``depends_on``. Managers and ledgers of API 0.1.0 lack it, but name the parent for pool filters."""
+    values = (device.filter_values.get(key) for key in ("parentIfNames", "pfNames"))
+    return device.depends_on or tuple(name for name in values if isinstance(name, str) and name != moved_link(device))
+
+
+def _taken_over(device: Device) -> tuple[str, ...]:
+    # In API 0.1.0, which has no takes_over, this attribute is the only sign of a macvlan that takes its parent.
+    return device.takes_over or (dependencies(device) if device.attributes.get("mode") == "passthru" else ())
+
+
+def _needed(device: Device) -> tuple[str, ...]:
+    staying = (device.link,) if device.link and not moved_link(device) else ()
+    return (*dependencies(device), *device.takes_over, *staying)
+
+
+def _name_was_reused(device: Device, topology: Topology) -> bool:
+    """Return whether another link got the name of the device's link while that is in a pod."""
+    link = topology.links.get(device.link or "")
+    if link is None or link.identity == device.identity:
+        return False
+    return link.identity.partition(":")[0] == device.identity.partition(":")[0]
