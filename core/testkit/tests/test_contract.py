@@ -300,6 +300,40 @@ class Opening(Good):
         return super().inventory()
 
 
+class ReadsSettings(Good):
+    @hookimpl
+    def container_edits(self, request):
+        return ContainerEdits(env={"LENGTH": str(self.settings.length)})
+
+
+class Loopback(Good):
+    def inventory(self):
+        return Inventory(devices=(Device(name="queue", identity="x", link_source=LinkSource.NONE),))
+
+    def assign_addresses(self):
+        "A helper with the name of a later hook."
+
+    @hookimpl
+    def start(self, request):
+        self.held = len(request.records)
+
+    @hookimpl
+    def setup_device(self):
+        return Prepared(target=InPlace(name="lo"))
+
+    @hookimpl
+    def attach_device(self, request):
+        if not netns.same(request.netns):
+            raise DeviceError("the pod is gone")
+        return Attached(interface="lo")
+
+
+class Unchecked(Loopback, Good):
+    @hookimpl
+    def attach_device(self):
+        return Attached(interface="lo")
+
+
 @dataclass(frozen=True)
 class Queue:
     length: int = 7
@@ -321,12 +355,12 @@ class Tuned(Good):
 
 for manager in (Good, Bare, *Good.__subclasses__()):
     own = {Tuned: Queue, Loose: Changeable}.get(manager)
-    descriptor = DeviceManager(type="broken", settings_key="broken", create=manager, parameters=own)
+    descriptor = DeviceManager(type="broken", settings_key="broken", create=manager, settings=Queue, parameters=own)
     body = {"descriptor": descriptor, "limit": 3.0 if manager is Stubborn else 30.0}
     globals()[f"Test{manager.__name__}"] = type(f"Test{manager.__name__}", (ManagerContract,), body)
 """
 
-KEEPING = ("Good", "Bare", "Tuned", "Opening")
+KEEPING = ("Good", "Bare", "Tuned", "Opening", "Loopback")
 
 EXPECTED: Mapping[str, str] = {
     "Restless": "test_two_scans_of_the_same_host_give_the_same_and_change_nothing",
@@ -357,6 +391,8 @@ EXPECTED: Mapping[str, str] = {
     "Mistaken": "test_into_the_pod_and_back",
     "Misnamed": "test_the_manager_has_the_type_of_its_descriptor",
     "Loose": "test_the_descriptor_can_be_used",
+    "ReadsSettings": "test_describing_reads_the_record_and_not_the_settings",
+    "Unchecked": "test_an_in_place_device_is_not_attached_through_a_stale_path",
     "Hasty": "test_a_recovery_that_died_is_finished_by_the_next_one",
 }
 

@@ -27,6 +27,19 @@ PROJECT = "dragoman"
 hookspec = pluggy.HookspecMarker(PROJECT)
 hookimpl = pluggy.HookimplMarker(PROJECT)
 
+RESERVED_NAMES = frozenset(
+    {
+        *("start", "stop", "apply_settings", "register_commands", "run_controller"),
+        *("discover_devices", "watch_devices", "watch_health", "check_config", "plan_device", "setup_device"),
+        *("attach_device", "detach_device", "free_device", "recover_devices", "device_metadata", "container_edits"),
+        *("write_metadata", "remove_metadata"),
+    }
+)
+"""The hooks of API 0.1.0: an unmarked method with one of these names is a forgotten ``@hookimpl``.
+
+Never add to this set. An older plugin may use the name of a later hook for a helper method.
+"""
+
 
 @hookspec
 def start(request: req.Start) -> None:

@@ -64,13 +64,12 @@ class Bench:
 
     @classmethod
     def of(
-        cls, descriptor: DeviceManager, settings: object, folder: Path, limit: float, *, records: Sequence[Record] = ()
+        cls, descriptor: DeviceManager, settings: object, folder: Path, limit: float, *, host: HostPaths | None = None
     ) -> Bench:
         """Make the manager's object and start it, as core does. An earlier life is not stopped: it was killed."""
-        context = Context(node_name="node-1", driver_name="net.example.com", state_dir=folder, cdi_dir=folder)
-        bench = cls(manager=descriptor.create(context, settings), limit=limit)
+        bench = cls(manager=descriptor.create(context(folder, host), settings), limit=limit)
         if bench.has("start"):
-            bench.call("start", Start(records=records))
+            bench.call("start", Start())
         return bench
 
     def has(self, hook: str) -> bool:
@@ -138,6 +137,13 @@ class Bench:
     def describe(self, hook: str, record: Record) -> object:
         """Call one of the pure describing hooks."""
         return self.call(hook, DescribeDevice(record=record))
+
+
+def context(folder: Path, host: HostPaths | None = None) -> Context:
+    """Return the context of a manager under test, with its state and CDI files in ``folder``."""
+    return Context(
+        node_name="node-1", driver_name="net.example.com", state_dir=folder, cdi_dir=folder, host=host or HostPaths()
+    )
 
 
 def allocate(device: Device, parameters: Parameters, number: int = 0) -> Allocation:

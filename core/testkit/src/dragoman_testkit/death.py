@@ -33,8 +33,8 @@ class _Life:
 def dies(changes: int, function: Callable[..., object], *arguments: object) -> bool:
     """Run a function that may make so many changes and no more; False if that was enough for it.
 
-    Changes are the requests of ``dragoman_kit.netlink`` and sysctls that are opened for writing. Raises what the
-    function raises.
+    Changes are the requests of ``dragoman_kit.netlink`` and the sysctls and sysfs files that are opened for writing.
+    Raises what the function raises.
     """
     life = _life()
     life.left = changes
@@ -59,4 +59,4 @@ def _changes(event: str, arguments: tuple[object, ...]) -> bool:
         return isinstance(arguments[0], int) and arguments[0] % _MESSAGE_KINDS != _GET
     if event != "open" or not isinstance(arguments[2], int):
         return False
-    return bool(arguments[2] & os.O_ACCMODE) and str(arguments[0]).startswith("/proc/sys/")
+    return bool(arguments[2] & os.O_ACCMODE) and str(arguments[0]).startswith(("/proc/sys/", "/sys/"))

@@ -47,18 +47,6 @@ REQUIRED: Mapping[str, frozenset[str]] = {
     "controller": _CONTROLLER,
     "commands": frozenset({"register_commands"}),
 }
-_RESERVED = frozenset(
-    {
-        *("start", "stop", "apply_settings", "register_commands", "run_controller"),
-        *("discover_devices", "watch_devices", "watch_health", "check_config", "plan_device", "setup_device"),
-        *("attach_device", "detach_device", "free_device", "recover_devices", "device_metadata", "container_edits"),
-        *("write_metadata", "remove_metadata"),
-    }
-)
-"""The hooks of API 0.1.0: an unmarked method with one of these names is a forgotten ``@hookimpl``.
-
-Never add to this set. An older plugin may use the name of a later hook for a helper method.
-"""
 _TOGETHER = frozenset({"attach_device", "detach_device"})
 
 
@@ -69,7 +57,7 @@ def hook_faults(plugin: object, kind: str) -> Sequence[str]:
     faults = [fault for name, method in marked.items() for fault in _method_faults(name, method, kind)]
     faults += [
         f"has a method {name} that is not marked @hookimpl: mark it, or give it another name"
-        for name in sorted(_RESERVED)
+        for name in sorted(specs.RESERVED_NAMES)
         if name not in marked and inspect.isroutine(inspect.getattr_static(plugin, name, None))
     ]
     if missing := sorted(REQUIRED[kind] - hooks):

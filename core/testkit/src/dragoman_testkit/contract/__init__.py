@@ -16,6 +16,7 @@ import pytest
 from dragoman_testkit.contract.attaching import Attaching
 from dragoman_testkit.contract.describing import Describing
 from dragoman_testkit.contract.dying import Dying
+from dragoman_testkit.contract.in_place import InPlaceDevices
 from dragoman_testkit.contract.inventory import Inventories
 from dragoman_testkit.contract.preparing import Preparing
 from dragoman_testkit.contract.restarting import Restarting
@@ -24,5 +25,5 @@ __all__ = ["ManagerContract"]
 
 
 @pytest.mark.kernel
-class ManagerContract(Inventories, Preparing, Attaching, Restarting, Dying, Describing):
+class ManagerContract(Inventories, Preparing, Attaching, InPlaceDevices, Restarting, Dying, Describing):
     """What core relies on, whatever the device is. ``limit`` is the time that each hook may take, in seconds."""

@@ -10,9 +10,8 @@ from dataclasses import replace
 
 import pytest
 
-from dragoman_hookspecs import DeviceError, Link, Record, Recovered, Recovery
+from dragoman_hookspecs import DeviceError, Link, LinkSource, Record, Recovered, Recovery
 from dragoman_kit.netlink import Netlink
-from dragoman_testkit import netns as namespaces
 from dragoman_testkit.bench import Bench, allocate, host_links
 from dragoman_testkit.contract.base import Ground, target, target_link, without_index
 from dragoman_testkit.descriptors import held
@@ -72,7 +71,7 @@ class Attaching(Ground):
 
     def test_attaching_to_one_pod_after_another(self, bench: Bench, movable: Record, pod: Pod) -> None:
         first = bench.detach(bench.attach(movable, pod.netns), pod.netns)
-        with namespaces.pod() as second:
+        with self.new_pod() as second:
             bench.detach(bench.attach(first, second.netns), second.netns)
 
     def test_detaching_after_the_namespace_is_gone_succeeds_and_recovery_tells_what_became_of_the_device(
@@ -83,17 +82,19 @@ class Attaching(Ground):
         gone = bench.detach(attached, None)
         answer = self.recovered(bench, gone)
         if answer.outcome is Recovery.LOST:
-            assert movable.allocation.device.link is not None, "a link that is made can be made again"
+            assert movable.allocation.device.effective_link_source is LinkSource.HOST, (
+                "a link that is made can be made again"
+            )
             assert answer.message
             return
-        with namespaces.pod() as second:
+        with self.new_pod() as second:
             bench.attach(replace(gone, prepared=answer.prepared or gone.prepared), second.netns)
 
     def recovered(self, bench: Bench, record: Record) -> Recovered:
         """Recover, and again as core would: the kernel ends a namespace, and what its links held, in the background."""
         for _ in range(round(_GONE_SECONDS / _AGAIN_SECONDS)):
             (answer,) = bench.recover(record)
-            if answer.outcome is not Recovery.LOST or record.allocation.device.link is not None:
+            if answer.outcome is not Recovery.LOST or record.allocation.device.effective_link_source is LinkSource.HOST:
                 break
             threading.Event().wait(_AGAIN_SECONDS)
         return answer
@@ -109,7 +110,7 @@ class Attaching(Ground):
         self, bench: Bench, movable: Record, pod: Pod
     ) -> None:
         before = host_links()
-        with namespaces.pod() as other:
+        with self.new_pod() as other:
             stale = replace(pod.netns, path=other.netns.path)
             with pytest.raises(DeviceError):
                 bench.attach(movable, stale)

@@ -1,17 +1,18 @@
-"""What the parts of the contract suite share: the host, a life of the manager on it, records, and pods."""
+"""Fixtures of the contract suite, and the methods that adapt it to a manager."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
+from contextlib import AbstractContextManager, contextmanager
 from pathlib import Path
 from typing import Any, ClassVar
 
 import pytest
 
-from dragoman_hookspecs import DeviceManager, Link, Parameters, Record
+from dragoman_hookspecs import DeviceManager, HostPaths, Link, Parameters, Record
 from dragoman_kit.netlink import Netlink
 from dragoman_testkit import netns as namespaces
-from dragoman_testkit.bench import Bench, allocate
+from dragoman_testkit.bench import Bench, allocate, host_links
 from dragoman_testkit.netns import Pod
 
 FOREIGN_MAC = "02:00:00:00:f0:01"
@@ -30,6 +31,28 @@ class Ground:
     def prepare_host(self, netlink: Netlink) -> None:
         """Make what the manager needs on the host, such as a parent link. Override where it needs something."""
 
+    def prepare_pod(self, pod: Pod) -> None:
+        """Create what an ``InPlace`` device needs in a new pod, such as its ``eth0``."""
+
+    def host_namespace(self) -> AbstractContextManager[object]:
+        """Enter the namespace that plays the host. Return ``nullcontext()`` for hardware on a disposable machine."""
+        return namespaces.private_host()
+
+    def host_paths(self) -> HostPaths:
+        """Return where the manager finds sysfs and procfs. Override for a fake sysfs tree."""
+        return HostPaths()
+
+    def device_state(self) -> object:
+        """Return what else the manager changes and must restore, such as VF settings, drivers or queue leases."""
+        return None
+
+    def lose_link(self, record: Record) -> None:
+        """Make the prepared link disappear. Override for hardware, which cannot be deleted: unbind its driver."""
+        with Netlink() as netlink:
+            link = netlink.link(target_link(record).name)
+            assert link is not None
+            netlink.delete_link(link.index)
+
     def parameters(self) -> Parameters:
         """Give parameters that the devices take: those of their own as they are by default. Override for others."""
         own = self.descriptor.parameters() if self.descriptor.parameters else None
@@ -38,7 +61,7 @@ class Ground:
     @pytest.fixture
     def bench(self, tmp_path: Path) -> Iterator[Bench]:
         """A life of the manager on a private host."""
-        with namespaces.private_host(), Netlink() as netlink:
+        with self.host_namespace(), Netlink() as netlink:
             self.prepare_host(netlink)
             yield self.life(tmp_path)
 
@@ -46,8 +69,19 @@ class Ground:
     def pod(self, bench: Bench) -> Iterator[Pod]:
         """A namespace that is a pod's."""
         del bench
-        with namespaces.pod() as made:
+        with self.new_pod() as made:
             yield made
+
+    @contextmanager
+    def new_pod(self) -> Iterator[Pod]:
+        """Create a pod's namespace."""
+        with namespaces.pod() as made:
+            self.prepare_pod(made)
+            yield made
+
+    def host_state(self) -> tuple[object, object]:
+        """Return everything that must be as before once a device is freed. Rebinding a driver renumbers its link."""
+        return without_index(host_links()), self.device_state()
 
     @pytest.fixture
     def prepared(self, bench: Bench) -> Record:
@@ -63,18 +97,16 @@ class Ground:
 
     def life(self, folder: Path) -> Bench:
         """Begin a new life of the manager, as after a restart of the agent: made anew and started."""
-        return Bench.of(self.descriptor, self.settings(), folder, self.limit)
+        return Bench.of(self.descriptor, self.settings(), folder, self.limit, host=self.host_paths())
 
     def two(self, bench: Bench) -> tuple[Record, Record]:
         """Prepare two devices, or two shares of one."""
         devices = bench.scan().devices
         if len(devices) < 2 and not devices[0].allow_multiple_allocations:
             pytest.skip("there is one device only")
-        allocations = (
-            allocate(device, self.parameters(), number) for number, device in zip((0, 1), devices * 2, strict=False)
-        )
-        first, second = (bench.prepare(allocation) for allocation in allocations)
-        return first, second
+        first = bench.prepare(allocate(devices[0], self.parameters()))
+        other = devices[1] if len(devices) > 1 else devices[0]
+        return first, bench.prepare(allocate(other, self.parameters(), 1), [first])
 
 
 def target(record: Record) -> object:

@@ -6,13 +6,15 @@ from __future__ import annotations
 
 import threading
 from collections.abc import Callable
+from pathlib import Path
 from typing import Any
 
 import pytest
 
 from dragoman_hookspecs import ContainerEdits, Metadata, Record, WatchDevices, WatchHealth
-from dragoman_testkit.bench import Bench, host_links
+from dragoman_testkit.bench import Bench, context, host_links
 from dragoman_testkit.contract.base import Ground
+from dragoman_testkit.contract.variations import variations
 
 _TRIES, _HEAD_START = 5, 0.1
 
@@ -29,6 +31,33 @@ class Describing(Ground):
         assert isinstance(first, Metadata if hook == "device_metadata" else ContainerEdits)
         assert bench.describe(hook, prepared) == first
         assert host_links() == before
+
+    @pytest.mark.parametrize("hook", ["device_metadata", "container_edits"])
+    def test_describing_reads_the_record_and_not_the_settings(
+        self, bench: Bench, prepared: Record, tmp_path: Path, hook: str
+    ) -> None:
+        if not bench.has(hook):
+            pytest.skip(f"the manager has no {hook}")
+        expected = bench.describe(hook, prepared)
+
+        # Never started: with invented settings, start could reconfigure the hardware.
+        def create(settings: object) -> Bench:
+            return Bench(self.descriptor.create(context(tmp_path, self.host_paths()), settings), self.limit)
+
+        def described(other: Bench) -> object:
+            try:
+                return other.describe(hook, prepared)
+            except Exception as error:  # noqa: BLE001 - shown by the assertion
+                return error
+
+        if described(create(self.settings())) != expected:
+            pytest.skip(f"{hook} works only after start")
+        for settings in variations(self.settings()):
+            try:
+                other = create(settings)
+            except Exception:  # noqa: BLE001, S112 - a manager may reject invented settings in any way
+                continue
+            assert described(other) == expected, f"{hook} of a prepared device changes with the settings {settings}"
 
     @pytest.mark.parametrize("hook", ["watch_devices", "watch_health"])
     def test_a_watch_ends_within_a_second_of_being_told(self, bench: Bench, hook: str) -> None:

@@ -10,11 +10,9 @@ from pathlib import Path
 
 import pytest
 
-from dragoman_hookspecs import AttachDevice, Record, Recovery
-from dragoman_kit.netlink import Netlink
-from dragoman_testkit import netns as namespaces
+from dragoman_hookspecs import AttachDevice, LinkSource, Record, Recovery
 from dragoman_testkit.bench import Bench, allocate, host_links
-from dragoman_testkit.contract.base import Ground, target_link, without_index
+from dragoman_testkit.contract.base import Ground, without_index
 from dragoman_testkit.death import dies
 
 
@@ -23,7 +21,7 @@ class Dying(Ground):
 
     @pytest.mark.parametrize("rest", ["undone", "finished"])
     def test_a_setup_that_died_leaves_nothing_behind_once_it_is(self, bench: Bench, tmp_path: Path, rest: str) -> None:
-        before = host_links()
+        before = self.host_state()
         allocation = allocate(bench.scan().devices[0], self.parameters())
         plan = bench.plan(allocation)
         for changes in itertools.count():
@@ -33,18 +31,18 @@ class Dying(Ground):
                 record = Record(allocation=allocation, plan=plan, prepared=later.setup(allocation, plan))
                 assert later.recover(record, complete=True)[0].outcome is Recovery.INTACT
             later.free(Record(allocation=allocation, plan=plan))
-            assert host_links() == before, f"died after {changes} changes"
+            assert self.host_state() == before, f"died after {changes} changes"
             if not died:
                 return
 
     def test_a_free_that_died_is_finished_by_the_next_one(self, bench: Bench, tmp_path: Path) -> None:
-        before = host_links()
+        before = self.host_state()
         allocation = allocate(bench.scan().devices[0], self.parameters())
         for changes in itertools.count():
             record = bench.prepare(allocation)
             died = dies(changes, bench.free, record)
             self.life(tmp_path).free(record)
-            assert host_links() == before, f"died after {changes} changes"
+            assert self.host_state() == before, f"died after {changes} changes"
             if not died:
                 return
 
@@ -53,12 +51,11 @@ class Dying(Ground):
     ) -> None:
         record = movable
         for changes in itertools.count():
-            with Netlink() as netlink:
-                netlink.delete_link(int(str(host_links()[target_link(record).name][0])))
+            self.lose_link(record)
             died = dies(changes, bench.recover, record)
             later = self.life(tmp_path)
             (answer,) = later.recover(record, complete=True)
-            if record.allocation.device.link is not None:
+            if record.allocation.device.effective_link_source is LinkSource.HOST:
                 return
             assert answer.outcome is not Recovery.LOST, f"died after {changes} changes: {answer.message}"
             record = replace(record, prepared=answer.prepared or record.prepared)
@@ -69,7 +66,7 @@ class Dying(Ground):
     def test_an_attach_that_died_is_undone_by_detaching(self, bench: Bench, movable: Record, tmp_path: Path) -> None:
         before, record = without_index(host_links()), movable
         for changes in itertools.count():
-            with namespaces.pod() as pod:
+            with self.new_pod() as pod:
                 half = bench.remember(record)
                 died = dies(changes, bench.call, "attach_device", AttachDevice(record=half, netns=pod.netns))
                 later = self.life(tmp_path)
@@ -84,7 +81,7 @@ class Dying(Ground):
     ) -> None:
         before, record = without_index(host_links()), movable
         for changes in itertools.count():
-            with namespaces.pod() as pod:
+            with self.new_pod() as pod:
                 attached = bench.attach(record, pod.netns)
                 died = dies(changes, bench.detach, attached, pod.netns)
                 record = self.life(tmp_path).detach(attached, pod.netns)

@@ -9,7 +9,7 @@ from typing import Any
 
 from dragoman_hookspecs import LINK_PARAMETERS, Record, hooks
 from dragoman_hookspecs.rules import dns_label
-from dragoman_testkit.bench import Bench, host_links
+from dragoman_testkit.bench import Bench, durable, host_links
 from dragoman_testkit.contract.base import Ground
 
 REQUIRED = ("discover_devices", "setup_device", "free_device", "recover_devices")
@@ -37,7 +37,7 @@ class Inventories(Ground):
         marked = {name for name in dir(bench.manager) if hasattr(getattr(bench.manager, name), f"{hooks.PROJECT}_impl")}
         assert set(REQUIRED) <= marked
         assert marked <= known
-        assert {name for name in known if bench.has(name)} == marked, "a hook that is not marked is never called"
+        assert set(filter(bench.has, hooks.RESERVED_NAMES)) <= marked, "a hook that is not marked is never called"
 
     def test_devices_have_names_identities_and_attributes_that_can_be_published(self, bench: Bench) -> None:
         devices = bench.scan().devices
@@ -48,6 +48,7 @@ class Inventories(Ground):
             assert device.identity
             assert not {"pool", "deviceManager"} & set(device.attributes), "core owns these attributes"
             assert set(device.filter_values) <= FILTER_FIELDS
+            durable(dict(device.private))
             assert device.capacity or not device.allow_multiple_allocations
 
     def test_two_scans_of_the_same_host_give_the_same_and_change_nothing(self, bench: Bench) -> None:

@@ -40,24 +40,24 @@ class Preparing(Ground):
         assert name in host_links()
 
     def test_freeing_leaves_the_host_as_it_was_and_freeing_again_is_nothing(self, bench: Bench) -> None:
-        before = host_links()
+        before = self.host_state()
         record = bench.prepare(allocate(bench.scan().devices[0], self.parameters()))
         for _ in range(2):
             bench.free(record)
-            assert host_links() == before
+            assert self.host_state() == before
 
     def test_freeing_what_was_never_set_up_is_nothing(self, bench: Bench) -> None:
-        before = host_links()
+        before = self.host_state()
         allocation = allocate(bench.scan().devices[0], self.parameters())
         bench.free(Record(allocation=allocation, plan=bench.plan(allocation)))
         bench.free(Record(allocation=allocation))
-        assert host_links() == before
+        assert self.host_state() == before
 
     def test_freeing_with_only_the_plan_undoes_a_setup_that_never_answered(self, bench: Bench, tmp_path: Path) -> None:
-        before = host_links()
+        before = self.host_state()
         record = bench.prepare(allocate(bench.scan().devices[0], self.parameters()))
         self.life(tmp_path).free(replace(record, prepared=None))
-        assert host_links() == before
+        assert self.host_state() == before
 
     def test_freeing_one_allocation_leaves_another_alone(self, bench: Bench) -> None:
         first, second = self.two(bench)

@@ -9,10 +9,10 @@ from pathlib import Path
 
 import pytest
 
-from dragoman_hookspecs import ApplySettings, Link, LinkMissing, Record, Recovery
+from dragoman_hookspecs import ApplySettings, Link, LinkMissing, Record, Recovery, Start
 from dragoman_kit.netlink import Netlink
 from dragoman_testkit.bench import Bench, host_links
-from dragoman_testkit.contract.base import FOREIGN_MAC, Ground, target, target_link, without_index
+from dragoman_testkit.contract.base import FOREIGN_MAC, Ground, target, without_index
 from dragoman_testkit.netns import Pod
 
 
@@ -50,8 +50,7 @@ class Restarting(Ground):
     def test_a_device_whose_link_was_lost_is_restored_or_called_lost_with_a_reason(
         self, bench: Bench, movable: Record, pod: Pod, tmp_path: Path
     ) -> None:
-        with Netlink() as netlink:
-            netlink.delete_link(int(str(host_links()[target_link(movable).name][0])))
+        self.lose_link(movable)
         with pytest.raises(LinkMissing):
             bench.attach(movable, pod.netns)
         (answer,) = self.life(tmp_path).recover(movable)
@@ -80,8 +79,7 @@ class Restarting(Ground):
         first, second = self.two(bench)
         if not isinstance(target(second), Link):
             pytest.skip("no link of this manager is moved into a pod")
-        with Netlink() as netlink:
-            netlink.delete_link(int(str(host_links()[target_link(second).name][0])))
+        self.lose_link(second)
         lost, intact = (answer.outcome for answer in self.life(tmp_path).recover(second, first))
         assert lost is not Recovery.INTACT
         assert intact is Recovery.INTACT
@@ -90,7 +88,7 @@ class Restarting(Ground):
         before = host_links()
         for hook in ("stop", "start", "stop", "start"):
             if bench.has(hook):
-                bench.call(hook)
+                bench.call(hook, Start(records=[prepared]))
             assert before.items() <= host_links().items()
         assert bench.recover(prepared)[0].outcome is Recovery.INTACT
 
@@ -98,7 +96,7 @@ class Restarting(Ground):
         if not bench.has("apply_settings"):
             pytest.skip("the manager has no apply_settings")
         before, devices = host_links(), bench.scan()
-        bench.call("apply_settings", ApplySettings(old=self.settings(), new=self.settings()))
+        bench.call("apply_settings", ApplySettings(old=self.settings(), new=self.settings(), records=[prepared]))
         assert host_links() == before
         assert bench.scan() == devices
         assert bench.recover(prepared)[0].outcome is Recovery.INTACT

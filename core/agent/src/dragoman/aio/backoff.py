@@ -1,0 +1,20 @@
+"""Exponential backoff."""
+
+from __future__ import annotations
+
+
+class Backoff:
+    """Delays in seconds that double from ``first`` up to ``maximum``."""
+
+    def __init__(self, first: float = 1.0, maximum: float = 60.0) -> None:
+        self.maximum = maximum
+        self._first = self._delay = min(first, maximum)
+
+    def next(self) -> float:
+        """Return the delay before the next attempt."""
+        delay, self._delay = self._delay, min(2 * self._delay, self.maximum)
+        return delay
+
+    def reset(self) -> None:
+        """Start again at the first delay."""
+        self._delay = self._first

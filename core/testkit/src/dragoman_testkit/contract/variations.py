@@ -1,0 +1,34 @@
+"""Generates settings that differ from given ones in a single value."""
+
+from __future__ import annotations
+
+import contextlib
+from collections.abc import Iterator, Mapping
+from dataclasses import fields, is_dataclass, replace
+from typing import Any
+
+
+def variations(value: Any) -> Iterator[Any]:
+    """Yield copies of a value with one leaf changed or one collection emptied, except those that its class rejects."""
+    if isinstance(value, bool):
+        yield not value
+    elif isinstance(value, int | float):
+        yield from (value + 1, value - 1)
+    elif isinstance(value, str):
+        yield value[:-1] + ("2" if value.endswith("1") else "1")
+    elif isinstance(value, tuple | list):
+        yield value[:0]
+        for index, item in enumerate(value):
+            yield from (type(value)([*value[:index], other, *value[index + 1 :]]) for other in variations(item))
+    elif isinstance(value, Mapping):
+        yield {}
+        yield from ({**value, key: other} for key, item in value.items() for other in variations(item))
+    elif is_dataclass(value):
+        yield from _field_variations(value)
+
+
+def _field_variations(value: Any) -> Iterator[Any]:
+    for field in fields(value):
+        for other in variations(getattr(value, field.name)):
+            with contextlib.suppress(Exception):
+                yield replace(value, **{field.name: other})
