@@ -13,7 +13,6 @@ from tests.cluster.node import Node
 from tests.cluster.shared import kubelets, runtimes
 from tests.cluster.shared.embedded import embedded
 from tests.cluster.shared.kubelets import Kubelet
-from tests.cluster.shared.marks import Marks
 from tests.cluster.shared.real import real as real_server
 from tests.cluster.shared.runtimes import OLD, RealSide, Runtime, Sandbox
 from tests.cluster.shared.wire import SLICES, Wire, unique
@@ -52,17 +51,9 @@ def real(session_node: Node) -> Iterator[Wire]:
         yield wire
 
 
-@pytest.fixture(scope="session")
-def marks(real: Wire) -> Marks:
-    """A watch that lasts while other tests run."""
-    return Marks(real)
-
-
 @pytest.fixture(params=["embedded", "real"])
 def server(request: pytest.FixtureRequest) -> Wire:
     """Each of them in turn."""
-    if request.param == "real":
-        request.getfixturevalue("marks")
     wire: Wire = request.getfixturevalue({"embedded": "stand_in", "real": "real"}[request.param])
     return wire
 

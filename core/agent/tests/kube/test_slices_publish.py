@@ -13,7 +13,7 @@ from dragoman.model.errors import Refused, Unavailable
 from dragoman.model.slices import PoolSpec, SliceSpec
 from dragoman_hookspecs import Capacity, CounterConsumption, CounterSet, Device, JsonObject, Taint
 from dragoman_testkit.fakes.clock import VirtualClock
-from dragoman_testkit.sandbox.apiserver import ApiServer
+from dragoman_testkit.sandbox.apiserver import ApiServer, Cause
 
 DRIVER, NODE = "net.dragoman.dev", "n1"
 WRITES = {"create", "update", "delete"}
@@ -282,6 +282,23 @@ async def test_list_attributes_are_left_out_where_the_server_knows_none(
     assert "DRAListTypeAttributes" in warning
     assert names(server) == [["a"], ["b"]]
     assert stored(server)[0]["spec"]["devices"][0]["attributes"] == {"ifName": {"string": "a"}}
+
+
+@pytest.mark.parametrize(
+    "causes",
+    [
+        [],
+        [Cause("spec.devices[1].attributes[numaNode]", "FieldValueInvalid", "another device's scalar")],
+        [Cause("spec.devices[0].attributes[numaNode]", "FieldValueForbidden", "by policy")],
+    ],
+)
+async def test_an_unrelated_422_does_not_strip_list_attributes(server, publisher, causes):
+    devices = [device("a", attributes={"numaNode": (0, 1)}), device("b", attributes={"numaNode": 0})]
+    server.faults.fail(422, reason="Invalid", message="no", causes=causes, verb="create")
+    with pytest.raises(Refused):
+        await publisher.publish(pool(devices))
+    assert not await publisher.publish(pool(devices[:1]))
+    assert stored(server)[0]["spec"]["devices"][0]["attributes"] == {"numaNode": {"ints": [0, 1]}}
 
 
 async def test_counter_sets_and_devices_are_one_pool(server: ApiServer, publisher: SlicePublisher) -> None:

@@ -25,7 +25,7 @@ def writer(client: KubeClient, versions: Versions, clock: VirtualClock) -> Statu
 async def test_a_server_whose_apply_needs_share_ids_is_written_by_read_and_replace(
     server: ApiServer, writer: StatusWriter
 ) -> None:
-    server.faults.needs_share_id = True
+    server.server_version, server.faults.needs_share_id = (1, 33), True
     ref = make_claim(server, result("a"), result("b"))
     await writer.write(ClaimStatus(claim=ref, devices=(device("a"), device("b"))))
     await writer.write(ClaimStatus(claim=ref, devices=(device("b"),)))
@@ -34,7 +34,7 @@ async def test_a_server_whose_apply_needs_share_ids_is_written_by_read_and_repla
 
 
 async def test_read_and_replace_starts_anew_after_a_conflict(server: ApiServer, writer: StatusWriter) -> None:
-    server.faults.needs_share_id = True
+    server.server_version, server.faults.needs_share_id = (1, 33), True
     ref = make_claim(server, result("a"))
     server.faults.fail(409, verb="update", reason="Conflict")
     await writer.write(ClaimStatus(claim=ref, devices=(device("a"),)))
@@ -44,7 +44,7 @@ async def test_read_and_replace_starts_anew_after_a_conflict(server: ApiServer, 
 async def test_read_and_replace_does_not_write_a_claim_of_the_same_name(
     server: ApiServer, writer: StatusWriter
 ) -> None:
-    server.faults.needs_share_id = True
+    server.server_version, server.faults.needs_share_id = (1, 33), True
     old = make_claim(server, result("a"))
     await writer.write(ClaimStatus(claim=old, devices=(device("a"),)))
     server.delete("resourceclaims", "c", "ns")
@@ -56,7 +56,7 @@ async def test_read_and_replace_does_not_write_a_claim_of_the_same_name(
 async def test_read_and_replace_that_loses_to_other_writers_each_time_is_tried_again_later(
     server: ApiServer, writer: StatusWriter
 ) -> None:
-    server.faults.needs_share_id = True
+    server.server_version, server.faults.needs_share_id = (1, 33), True
     ref = make_claim(server, result("a"))
     server.faults.fail(409, verb="update", reason="Conflict", count=5)
     with pytest.raises(Unavailable, match="ns/c was changed"):
@@ -126,7 +126,7 @@ async def test_such_a_claim_keeps_the_time_of_a_condition(
 async def test_read_and_replace_of_a_claim_that_is_gone_is_nobodys_concern(
     server: ApiServer, writer: StatusWriter
 ) -> None:
-    server.faults.needs_share_id = True
+    server.server_version, server.faults.needs_share_id = (1, 33), True
     ref = make_claim(server, result("a"))
     await writer.write(ClaimStatus(claim=ref, devices=(device("a"),)))
     server.delete("resourceclaims", "c", "ns")
@@ -146,7 +146,7 @@ async def test_why_a_read_before_a_replacement_is_refused_is_told_in_words(
 
 
 async def test_read_and_replace_finds_a_version_that_is_served(server: ApiServer, writer: StatusWriter) -> None:
-    server.faults.needs_share_id = True
+    server.server_version, server.faults.needs_share_id = (1, 33), True
     server.serve_versions(("v1beta1",))
     ref = make_claim(server, result("a"))
     await writer.write(ClaimStatus(claim=ref, devices=(device("a"),)))

@@ -21,9 +21,6 @@ SYNCED: Final = "SYNCED"
 PAGE: Final = 500
 """Objects of one answer of a list."""
 
-_SILENCE: Final = 900.0
-"""Seconds without a byte after which a watch is dead: more than it lasts, as a server may send no bookmarks and a list
-costs much here. A peer that is gone without a word is noticed by the kernel in a minute: see ``access``."""
 _FINAL: Final = frozenset({401, 403, 404, 405})
 """Answers that the caller has to know of: no right to it, or no such kind."""
 
@@ -64,9 +61,7 @@ async def follow(client: KubeClient, clock: Clock, path: str, emit: Emit) -> Non
     Goes on until cancelled. Raises ``ApiError`` where the collection may not be read, or is not served.
     """
     changes = _Changes(client, path, emit)
-    await Follower(
-        client, clock, path, position=changes.position, take=changes.take, silence=_SILENCE, final=_FINAL
-    ).run()
+    await Follower(client, clock, path, position=changes.position, take=changes.take, final=_FINAL).run()
 
 
 class _Changes:

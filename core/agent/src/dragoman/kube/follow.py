@@ -12,7 +12,7 @@ from loguru import logger
 from dragoman.aio.clock import Clock
 from dragoman.kube.client import KubeClient
 from dragoman.kube.errors import ApiError, ServerUnavailable
-from dragoman.kube.watch import WatchEvent
+from dragoman.kube.watch import IDLE_TIMEOUT, WatchEvent
 from dragoman_hookspecs import DragomanError
 
 FIRST_PAUSE: Final = 1.0
@@ -42,7 +42,7 @@ class Follower:
         *,
         position: Callable[[], Awaitable[Position]],
         take: Callable[[WatchEvent], None],
-        silence: float,
+        silence: float = IDLE_TIMEOUT,
         ended: Callable[[], None] = lambda: None,
         final: Container[int] = (),
     ) -> None:

@@ -6,12 +6,13 @@ import re
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, field
 
+from dragoman.kube import slice_legacy
 from dragoman.kube.errors import ApiError, Cause
 from dragoman.kube.slice_compare import comparable, dropped, flat, within
 from dragoman.kube.slice_json import LIST_MEMBERS, content_json
 from dragoman.kube.slice_plan import StoredSlice
 from dragoman.kube.versions import Api
-from dragoman.model.slices import PoolSpec
+from dragoman.model.slices import PoolSpec, SliceSpec
 from dragoman_hookspecs import JsonObject
 
 _LIST_GATE = "DRAListTypeAttributes"
@@ -41,7 +42,7 @@ class WantedSlices:
         self._contents: dict[int, JsonObject] = {}
         self._forms: dict[int, JsonObject] = {}
         self.learnt: Learnt = previous.learnt if previous else Learnt()
-        self._list_warnings: list[str] = []
+        self._omissions: list[str] = []
         self._refused: dict[int, str] = {}
 
     def speak(self, api: Api) -> None:
@@ -52,8 +53,11 @@ class WantedSlices:
         if self.learnt.epoch != api.epoch:
             self.learnt = Learnt(api.epoch)
         self._refused.clear()
-        self._list_warnings.clear()
-        self._contents = {index: content_json(spec, api.version) for index, spec in enumerate(self.pool.slices)}
+        slices: Sequence[SliceSpec] = self.pool.slices
+        self._omissions = []
+        if api.server <= slice_legacy.LAST_RELEASE:
+            slices, self._omissions = slice_legacy.rearrange(slices)
+        self._contents = {index: content_json(spec, api.version) for index, spec in enumerate(slices)}
         if self.learnt.lists_off:
             self._strip_lists()
         self._compare()
@@ -112,7 +116,7 @@ class WantedSlices:
 
     def warnings(self) -> Sequence[str]:
         """Give a sentence for each field that the server dropped."""
-        return [*self._list_warnings, *self._drops()]
+        return [*self._omissions, *self._drops()]
 
     def _drops(self) -> Iterator[str]:
         for index, (wanted, stored) in sorted(self.learnt.adopted.items()):
@@ -133,7 +137,7 @@ class WantedSlices:
                 attributes: JsonObject = device.get("basic", device).get("attributes") or {}
                 for name in [name for name, value in attributes.items() if _is_list(value)]:
                     del attributes[name]
-                    self._list_warnings.append(
+                    self._omissions.append(
                         f"device {device['name']}: attribute {name} is a list and is left out: "
                         f"feature gate {_LIST_GATE} is off at the API server"
                     )
@@ -158,11 +162,12 @@ def _is_list(attribute: JsonObject) -> bool:
 
 
 def _about_lists(error: ApiError, content: JsonObject) -> bool:
-    """A server that drops lists finds attributes without a value and says so."""
+    """Return whether the server dropped the lists: it then reports each of them as an attribute without a value."""
     lists = {
-        f".attributes[{name}]"
-        for device in content.get("devices") or ()
+        f"spec.devices[{index}].attributes[{name}]"
+        for index, device in enumerate(content.get("devices") or ())
         for name, attribute in (flat(device).get("attributes") or {}).items()
         if _is_list(attribute)
     }
-    return any(cause.field.endswith(tuple(lists)) for cause in error.causes)
+    valueless = (cause for cause in error.causes if cause.reason in ("FieldValueRequired", "FieldValueInvalid"))
+    return bool(lists) and lists <= {cause.field.replace("].basic.", "].") for cause in valueless}

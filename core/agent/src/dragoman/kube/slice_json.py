@@ -27,7 +27,7 @@ def content_json(spec: SliceSpec, version: str) -> JsonObject:
     content: JsonObject = {}
     if spec.counter_sets:
         content["sharedCounters"] = [_counter_set(counter_set) for counter_set in spec.counter_sets]
-    else:
+    if spec.devices or not spec.counter_sets:
         content["devices"] = [device_json(device, version) for device in spec.devices]
     if spec.partition_type_attribute:
         content["partitionTypeAttribute"] = spec.partition_type_attribute

@@ -59,7 +59,7 @@ class SliceSync:
 
     async def _make_equal(self, api: Api, wanted: WantedSlices) -> None:
         wanted.speak(api)
-        for _ in range(_ROUNDS + 2 * len(wanted.pool.slices)):
+        for _ in range(_ROUNDS + 2 * len(wanted.indices())):
             if self._listed is None or self._listed[0] != api:
                 await self._list(api)
             try:

@@ -18,7 +18,7 @@ from dragoman.kube.slice_content import WantedSlices
 from dragoman.kube.slice_sync import SliceSync
 from dragoman.kube.slice_writer import SliceWriter, collection
 from dragoman.kube.versions import Versions
-from dragoman.kube.watch import WatchEvent, watch_query
+from dragoman.kube.watch import IDLE_TIMEOUT, WatchEvent, watch_query
 from dragoman.model.errors import Refused, Unavailable
 from dragoman.model.slices import PoolSpec
 
@@ -50,7 +50,7 @@ class SlicePublisher:
         driver: str,
         node: str,
         soon: Callable[[], float] = _soon,
-        silence: float = 90.0,
+        silence: float = IDLE_TIMEOUT,
     ) -> None:
         self._soon = soon
         self._lock = asyncio.Lock()

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import functools
+import re
 from http import HTTPStatus
 
 from loguru import logger
@@ -22,8 +23,8 @@ from dragoman.model.status import ClaimStatus, DeviceStatus
 from dragoman_hookspecs import JsonObject
 
 GATE = "DRAResourceClaimDeviceStatus"
-_NOT_ALLOCATED = "must be an allocated device"
-_NEEDS_KEY = 'omits key field "shareID"'
+_ENTRY = re.compile(r"status\.devices\[\d+\]")
+"""The field of the cause for an entry whose device is not allocated; other errors name a part of the entry."""
 
 _NODES_OWN = "associated-node:patch and associated-node:update"
 _BOUND = "and a token that is bound to the node (arbitrary-node:… without one, or where the device is not local)"
@@ -76,7 +77,7 @@ class StatusWriter:
         try:
             answer = await self._send(api, claim, devices)
         except ApiError as error:
-            if not any(_NOT_ALLOCATED in cause.message for cause in error.causes):
+            if not any(c.reason == "FieldValueInvalid" and _ENTRY.fullmatch(c.field) for c in error.causes):
                 raise
             devices = await self._still_allocated(api, status)
             answer = await self._send(api, claim, devices)
@@ -88,8 +89,8 @@ class StatusWriter:
             try:
                 return await self._apply(api, claim, entries)
             except (ApiError, ServerUnavailable) as error:
-                if _NEEDS_KEY in str(error):
-                    # Servers before 1.34 cannot apply an entry without its optional key.
+                if error.status == HTTPStatus.INTERNAL_SERVER_ERROR and api.server < (1, 34):
+                    # They may fail to apply an entry without the optional key shareID, and report no cause.
                     self._put = api.epoch
                 elif takes_it_for_another_allocation(error):
                     self._loose.add(claim.uid)

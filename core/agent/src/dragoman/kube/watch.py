@@ -19,6 +19,9 @@ from dragoman_hookspecs import DragomanError
 
 PERIOD = (300, 600)
 """A watch is ended by the server after so many seconds, and the list that follows repairs what was ever missed."""
+IDLE_TIMEOUT = PERIOD[1] + 60.0
+"""Seconds without data before a watch counts as dead. It exceeds the period because bookmarks are optional; TCP
+keepalive finds a dead peer much sooner."""
 
 
 def watch_query(version: str) -> dict[str, str]:
