@@ -1,4 +1,4 @@
-"""What of the official client is imported, and what becomes of a kubeconfig that gives no access."""
+"""Errors of unusable kubeconfigs, and what a connection imports."""
 
 from __future__ import annotations
 
@@ -8,34 +8,23 @@ from pathlib import Path
 
 import pytest
 
-from dragoman.kube.access import Access, api_client
+from dragoman.kube.access import Access, open_transport
 from dragoman.model.errors import Refused
 
+SECRET = "s3cr3t-value"
 PROGRAM = """
 import asyncio, sys
-from dragoman.kube.access import Access, api_client
-from dragoman.model.errors import Refused
-try:
-    asyncio.run(api_client(Access(server={server!r}), connections=1)).rest_client.close()
-except Refused as error:
-    assert "service" in str(error).lower(), error  # a cluster's files are not here
+from dragoman.kube.access import Access, open_transport
+asyncio.run(open_transport(Access(kubeconfig=sys.argv[1]), connections=1)).close()
 print(*sys.modules)
 """
 
 
-@pytest.mark.parametrize(
-    ("server", "needed"),
-    [("http://127.0.0.1:1", "kubernetes.client.api_client"), (None, "kubernetes.config.incluster_config")],
-)
-def test_with_a_url_and_in_a_cluster_only_what_is_needed_is_imported(
-    server: str | None, needed: str, tmp_path: Path
-) -> None:
-    environ = {"KUBERNETES_SERVICE_HOST": "192.0.2.1", "KUBERNETES_SERVICE_PORT": "443", "HOME": str(tmp_path)}
-    program = PROGRAM.format(server=server)
-    done = subprocess.run([sys.executable, "-c", program], env=environ, capture_output=True, text=True, check=True)
-    imported = set(done.stdout.split())
-    assert needed in imported
-    assert imported.isdisjoint({"kubernetes.dynamic", "kubernetes.watch", "websocket", "oauthlib", "requests"})
+def test_only_the_connection_pool_of_the_official_client_is_imported(tmp_path):
+    (tmp_path / "config").write_text(kubeconfig())
+    imported = set(subprocess.check_output([sys.executable, "-c", PROGRAM, tmp_path / "config"], text=True).split())
+    assert "kubernetes.client.rest" in imported
+    assert imported.isdisjoint({"kubernetes.client.api_client", "pydantic", "websocket", "oauthlib", "requests"})
 
 
 def kubeconfig(user: str = "{token: t}", server: str = '"http://127.0.0.1:1"') -> str:
@@ -57,7 +46,7 @@ async def refusal(folder: Path, text: str | bytes) -> str:
     file = folder / "kubeconfig"
     file.write_bytes(text.encode() if isinstance(text, str) else text)
     with pytest.raises(Refused) as refused:
-        await api_client(Access(kubeconfig=file), connections=1)
+        await open_transport(Access(kubeconfig=file), connections=1)
     assert str(refused.value).startswith("no access to a Kubernetes API server: ")
     assert str(refused.value).endswith(f": check {file}")
     return str(refused.value)
@@ -70,9 +59,8 @@ async def refusal(folder: Path, text: str | bytes) -> str:
         "[1]",
         b"\x8c\xff",
         kubeconfig(server="5"),
-        kubeconfig(user="{auth-provider: {name: gcp, config: {}}}"),
     ],
-    ids=["cut off", "list", "binary", "server is a number", "provider of former times"],
+    ids=["cut off", "list", "binary", "server is a number"],
 )
 async def test_a_kubeconfig_of_the_wrong_shape_is_refused_as_such(text: str | bytes, tmp_path: Path) -> None:
     assert "the kubeconfig cannot be read: " in await refusal(tmp_path, text)
@@ -81,8 +69,8 @@ async def test_a_kubeconfig_of_the_wrong_shape_is_refused_as_such(text: str | by
 @pytest.mark.parametrize(
     ("script", "why"),
     [
-        ("echo token expired >&2; exit 3", "no credentials: exec: process returned 3. token expired"),
-        ("echo hello", "no credentials: exec: failed to decode process output"),
+        ("echo token expired >&2; exit 3", "exec plugin sh exited with 3. token expired"),
+        ("echo hello", "exec plugin sh printed no ExecCredential"),
     ],
 )
 async def test_after_an_exec_plugin_that_fails_nobody_goes_on_as_an_anonymous_user(
@@ -93,7 +81,7 @@ async def test_after_an_exec_plugin_that_fails_nobody_goes_on_as_an_anonymous_us
 
 
 async def test_a_server_without_a_scheme_is_refused(tmp_path: Path) -> None:
-    assert "its address 'example.com' is no URL" in await refusal(tmp_path, kubeconfig(server="example.com"))
+    assert "address 'example.com' is not a valid" in await refusal(tmp_path, kubeconfig(server="example.com"))
 
 
 @pytest.mark.parametrize("name", ["absent", "loop"])
@@ -101,32 +89,35 @@ async def test_a_kubeconfig_that_cannot_be_opened_is_named(name: str, tmp_path: 
     file = tmp_path / name
     (tmp_path / "loop").symlink_to("loop")
     with pytest.raises(Refused, match=rf"{file} cannot be read: .*: check {file}$"):
-        await api_client(Access(kubeconfig=file), connections=1)
+        await open_transport(Access(kubeconfig=file), connections=1)
+
+
+async def test_a_missing_file_in_the_environment_is_named(tmp_path, monkeypatch):
+    monkeypatch.delenv("KUBERNETES_SERVICE_HOST", raising=False)
+    monkeypatch.setenv("KUBECONFIG", str(tmp_path / "absent"))
+    with pytest.raises(Refused, match="absent cannot be read: No such file or directory: check KUBECONFIG"):
+        await open_transport(Access(), connections=1)
 
 
 @pytest.mark.parametrize(
-    ("named", "said"),
+    ("text", "why"),
     [
-        ("{absent}", "{absent} cannot be read: No such file or directory: check KUBECONFIG"),
-        ("{absent}:{there}", "http://127.0.0.1:1"),
-        ("", "set KUBECONFIG or kubernetes.kubeconfig"),
+        (kubeconfig(f'{{token: "{SECRET}\\nmore"}}'), "must be one line of ASCII"),
+        (kubeconfig(f"{{token: [{SECRET}]}}"), "Expected `str`"),
+        (kubeconfig(f"{{token: *{SECRET}}}"), "not valid YAML"),
+        (kubeconfig(f'{{token: "{SECRET}}}'), "not valid YAML"),
+        (kubeconfig(f"{{tokenFile: {SECRET * 8}}}"), "token file cannot be read"),
+        (kubeconfig(f"{{client-certificate-data: {SECRET}}}"), "not base64"),
+        (kubeconfig(f"{{auth-provider: {{name: oidc, config: {{client-secret: {SECRET}}}}}}}"), "auth-provider"),
+        (kubeconfig(exec_plugin(f"echo {SECRET}")), "printed no ExecCredential"),
+        (kubeconfig(exec_plugin(f"echo bad token {SECRET * 3} >&2; exit 1")), "bad token [redacted]"),
+        (kubeconfig(server=f'"http://me:{SECRET}@127.0.0.1:x"'), "the server's address '127.0.0.1:x'"),
+        (kubeconfig(server=f'"http://127.0.0.1:1", proxy-url: "ftp://me:{SECRET}@p"'), "the proxy's address 'p'"),
+        (kubeconfig(f"{{token: {SECRET}, as-groups: [a]}}"), "need a user name"),
+        (kubeconfig(f'{{token: {SECRET}, as: "a\\nb"}}'), "control character"),
     ],
 )
-def test_of_several_kubeconfigs_in_the_environment_one_has_to_be_there(named: str, said: str, tmp_path: Path) -> None:
-    places = {"there": tmp_path / "there", "absent": tmp_path / "absent"}
-    places["there"].write_text(kubeconfig())
-    environ = {"KUBECONFIG": named.format(**places), "HOME": str(tmp_path)}
-    done = subprocess.run([sys.executable, "-c", HOST], env=environ, capture_output=True, text=True, check=True)
-    assert done.stdout.strip().endswith(said.format(**places))
-
-
-HOST = """
-import asyncio
-from dragoman.kube.access import Access, api_client
-from dragoman.model.errors import Refused
-try:
-    client = asyncio.run(api_client(Access(), connections=1))
-    print(client.configuration.host)
-except Refused as error:
-    print(error)
-"""
+async def test_an_error_names_the_cause_and_never_the_credential(text, why, tmp_path):
+    message = await refusal(tmp_path, text)
+    assert why in message
+    assert SECRET not in message

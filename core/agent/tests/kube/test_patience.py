@@ -12,7 +12,7 @@ from pathlib import Path
 import pytest
 
 from dragoman.aio.timeouts import Patience
-from dragoman.kube.access import Access, api_client
+from dragoman.kube.access import Access, open_transport
 from dragoman.kube.connecting import connected
 from dragoman.kube.errors import ServerUnavailable
 from dragoman.model.errors import Refused
@@ -65,7 +65,7 @@ async def test_an_exec_plugin_that_hangs_is_told_of_given_up_and_ended_with_what
     file = kubeconfig(tmp_path, f'sh -c "sleep 1000 & echo begun; wait" > {pipe}; true')
     access = Access(kubeconfig=file, patience=Patience(limit=0.2, quiet=0.0, tell=tell))
     with pytest.raises(Refused, match=r"the kubeconfig's exec plugin gave no credentials within 0\.2 s"):
-        await api_client(access, connections=1)
+        await open_transport(access, connections=1)
     assert said == ["the kubeconfig's exec plugin to give credentials"]
     assert select.select([reader], [], [], 60)[0], "nobody holds the pipe any more"
     assert os.read(reader, 1) == b""

@@ -3,18 +3,23 @@
 from __future__ import annotations
 
 import asyncio
+import json
 import threading
 from collections.abc import Mapping
+from functools import partial
 from types import TracebackType
 from typing import Any, Self, TypeVar
+from urllib.parse import urlencode
 
 import msgspec
+from urllib3 import Timeout
 from urllib3.exceptions import HTTPError, ProtocolError
 
 from dragoman.aio.threads import DaemonThreads
-from dragoman.kube.access import Access, api_client
-from dragoman.kube.errors import ServerUnavailable, failure
+from dragoman.kube.access import Access, open_transport
+from dragoman.kube.errors import AccessError, ServerUnavailable
 from dragoman.kube.reading import read
+from dragoman.kube.transport import Transport
 from dragoman.kube.watch import WatchStream
 
 JSON = "application/json"
@@ -35,7 +40,7 @@ class KubeClient:
 
     def __init__(self, access: Access, *, timeout: float = 10.0, threads: int = 8) -> None:
         self._access = access
-        self._api: Any = None
+        self._transport: Transport | None = None
         self._timeout = timeout
         self._connections = threads
         self._threads = DaemonThreads("kube", threads)
@@ -46,7 +51,7 @@ class KubeClient:
 
     async def connect(self) -> None:
         """Find the API server and load the credentials. Raises ``Refused`` without a usable configuration."""
-        self._api = await api_client(self._access, connections=self._connections)
+        self._transport = await open_transport(self._access, connections=self._connections)
 
     async def __aenter__(self) -> Self:
         await self.connect()
@@ -63,8 +68,8 @@ class KubeClient:
         for stream in tuple(self._streams):
             stream.stop()
         self._threads.close()
-        if self._api is not None:
-            self._api.rest_client.close()
+        if self._transport is not None:
+            self._transport.close()
 
     async def get(self, path: str, query: Mapping[str, str] | None = None) -> bytes:
         """GET; a kept connection that the server closed meanwhile is replaced once."""
@@ -83,12 +88,13 @@ class KubeClient:
         """Send one request and give the body of the answer."""
         if self._closed:
             raise ServerUnavailable(f"{method} {path}: the connection to the API server was closed")
-        timeout = (min(_CONNECT_SECONDS, self._timeout), self._timeout)
+        timeout = Timeout(connect=min(_CONNECT_SECONDS, self._timeout), read=self._timeout)
         what = f"{method} {path}"
+        headers = {"Accept": accept} | ({} if body is None else {"Content-Type": content_type})
 
         def call() -> bytes:
-            response = self._open(method, path, query, body, (content_type, accept), timeout)
-            return _read(what, response)
+            encoded = json.dumps(body, default=dict).encode() if isinstance(body, Mapping) else body
+            return _read(what, self._send(method, path, query, headers, encoded, timeout))
 
         try:
             async with asyncio.timeout(self._timeout + _CONNECT_SECONDS):
@@ -97,79 +103,45 @@ class KubeClient:
             raise ServerUnavailable(f"{what}: no answer within {self._timeout:g} s") from error
 
     def watch(self, path: str, query: Mapping[str, str], *, silence: float) -> WatchStream:
-        """Follow a collection; ``silence`` is how long, in seconds, no byte may come before the connection is dead.
-
-        Iterate over it within ``async with``; it ends when the server ends it.
-        """
-
-        def connect() -> Any:
-            response = self._open("GET", path, query, None, (JSON, JSON), (_CONNECT_SECONDS, silence))
-            if response.status != 200:
-                raise failure(f"watch {path}", response.status, response.headers, response.data)
-            return response
-
+        """Return a watch to iterate over within ``async with``. It fails after ``silence`` seconds without data."""
+        timeout = Timeout(connect=_CONNECT_SECONDS, read=silence)
+        connect = partial(self._send, "GET", path, query, {"Accept": JSON}, None, timeout)
         return WatchStream(f"watch {path}", connect, self._streams)
 
-    def _open(
+    def _send(
         self,
         method: str,
         path: str,
         query: Mapping[str, str] | None,
-        body: Mapping[str, Any] | bytes | None,
-        types: tuple[str, str],
-        timeout: tuple[float, float],
+        headers: Mapping[str, str],
+        body: bytes | None,
+        timeout: Timeout,
     ) -> Any:
-        """Send the request, in a thread; gives the urllib3 response with its body unread.
-
-        ``types``: of the body that is sent, and of the one that is wanted.
-        """
+        """Block until the response headers arrive, and return the urllib3 response with its body unread."""
+        assert self._transport is not None, "connect() comes first"
+        target = f"{path}{'&' if '?' in path else '?'}{urlencode(query)}" if query else path
         tries = 2 if method == "GET" else 1
         while True:
             tries -= 1
+            with self._lock:
+                self.requests += 1
             try:
-                return self._open_once(method, path, query, body, types, timeout)
+                return self._transport.send(method, target, headers, body, timeout)
             except ProtocolError as error:
                 if not tries:
                     raise ServerUnavailable(f"{method} {path}: the connection broke: {error}") from error
-            except Exception as error:
-                # The official client hides failures of TLS in an exception of its own.
-                cause = error if isinstance(error, (HTTPError, OSError)) else error.__context__
-                if not isinstance(cause, (HTTPError, OSError)):
-                    raise
-                raise ServerUnavailable(f"{method} {path}: the API server cannot be reached: {cause}") from error
-
-    def _open_once(
-        self,
-        method: str,
-        path: str,
-        query: Mapping[str, str] | None,
-        body: Mapping[str, Any] | bytes | None,
-        types: tuple[str, str],
-        timeout: tuple[float, float],
-    ) -> Any:
-        content_type, accept = types
-        headers = {"Accept": accept} | ({"Content-Type": content_type} if body is not None else {})
-        verb, url, sent_headers, sent_body, _ = self._api.param_serialize(
-            method,
-            path,
-            query_params=list((query or {}).items()),
-            header_params=headers,
-            body=body,
-            auth_settings=["BearerToken"],
-        )
-        with self._lock:
-            self.requests += 1
-        return self._api.call_api(verb, url, sent_headers, sent_body, _request_timeout=timeout).response
+            except (HTTPError, OSError) as error:
+                raise ServerUnavailable(f"{method} {path}: the API server cannot be reached: {error}") from error
+            except AccessError as error:
+                why = f"the credentials were rejected and cannot be renewed: {error}"
+                raise ServerUnavailable(f"{method} {path}: {why}", status=401) from None
 
 
 def _read(what: str, response: Any) -> bytes:
     try:
-        body: bytes = response.data
+        return response.data or b""
     except (HTTPError, OSError) as error:
         raise ServerUnavailable(f"{what}: the answer broke off: {error}") from error
-    if 200 <= response.status < 300:
-        return body
-    raise failure(what, response.status, response.headers, body)
 
 
 def decode(what: str, body: bytes, kind: type[T]) -> T:

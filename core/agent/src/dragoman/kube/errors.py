@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from http import HTTPStatus
 from typing import Any
 
@@ -18,6 +18,28 @@ REPLACED = "Replaced"
 
 _GATEWAY = frozenset({HTTPStatus.BAD_GATEWAY, HTTPStatus.SERVICE_UNAVAILABLE, HTTPStatus.GATEWAY_TIMEOUT})
 """What a load balancer answers that finds no API server behind it; the server's own such answer is a ``Status``."""
+
+
+REDACTED = "[redacted]"
+_SHORTEST_SECRET = 8
+_UNAUTHORIZED = (
+    "the credentials are wrong, expired or revoked; a token bound to a Node is revoked when that Node is deleted"
+)
+
+
+class AccessError(Exception):
+    """The kubeconfig or the credentials are unusable. The message never contains a credential."""
+
+    def __init__(self, reason: str) -> None:
+        super().__init__(" ".join(reason.split()).rstrip("."))
+
+
+def redact(text: bytes, secrets: Iterable[str]) -> bytes:
+    """Replace secrets in another program's output. Very short values are kept: they match ordinary words."""
+    for secret in secrets:
+        if len(secret) >= _SHORTEST_SECRET:
+            text = text.replace(secret.encode(errors="replace"), REDACTED.encode())
+    return text
 
 
 class Cause(msgspec.Struct, frozen=True, kw_only=True):
@@ -97,6 +119,8 @@ def failure(what: str, status: int, headers: Mapping[str, Any], body: bytes) -> 
         who = "what stands before the API server" if is_away else "the API server"
         sentence = ": ".join(filter(None, [what, f"{who} answered {status}", message]))
         return ServerUnavailable(sentence, status=None if is_away else status, retry_after=_retry_after(headers))
+    if status == HTTPStatus.UNAUTHORIZED:
+        message = f"{message} ({_UNAUTHORIZED})".lstrip()
     details = parsed.details or _Details()
     kind = details.kind or ""
     # Only what is about an object or a kind names it itself.

@@ -1,0 +1,181 @@
+"""What a server receives for each kind of kubeconfig user, and how credentials are renewed."""
+
+import asyncio
+import base64
+import contextlib
+import json
+import ssl
+import subprocess
+import threading
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+
+import pytest
+
+from dragoman.kube.access import Access
+from dragoman.kube.client import KubeClient
+from dragoman.kube.errors import ApiError, ServerUnavailable
+
+EXEC = "client.authentication.k8s.io/v1"
+
+
+class Handler(BaseHTTPRequestHandler):
+    def do_GET(self):
+        self.server.seen.append(self.headers)
+        authorization = self.headers["Authorization"]
+        self.send_response(401 if authorization in self.server.revoked else 200)
+        self.end_headers()
+        self.wfile.write(f"{authorization}".encode())
+
+
+@contextlib.contextmanager
+def serving(tls=None):
+    with ThreadingHTTPServer(("127.0.0.1", 0), Handler) as server:
+        server.seen, server.revoked = [], set()
+        server.url = f"{'https' if tls else 'http'}://127.0.0.1:{server.server_port}"
+        if tls:
+            server.socket = tls.wrap_socket(server.socket, server_side=True)
+        threading.Thread(target=server.serve_forever, args=(0.01,)).start()
+        try:
+            yield server
+        finally:
+            server.shutdown()
+
+
+@pytest.fixture
+def echo():
+    """A server that answers with the Authorization header."""
+    with serving() as server:
+        yield server
+
+
+@pytest.fixture
+def tls(tmp_path):
+    """A server context. ca.crt and tls.key are its self-signed identity, which it also accepts from clients."""
+    command = "openssl req -x509 -newkey ed25519 -nodes -keyout tls.key -out ca.crt -subj /CN=test -addext"
+    subprocess.run([*command.split(), "subjectAltName=IP:127.0.0.1"], cwd=tmp_path, check=True, capture_output=True)
+    context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+    context.load_cert_chain(tmp_path / "ca.crt", tmp_path / "tls.key")
+    context.load_verify_locations(tmp_path / "ca.crt")
+    return context
+
+
+def write_config(folder, server, user, cluster=(), name="x"):
+    config = {
+        "current-context": name,
+        "contexts": [{"name": name, "context": {"cluster": name, "user": name}}],
+        "clusters": [{"name": name, "cluster": {"server": server.url, **dict(cluster)}}],
+        "users": [{"name": name, "user": user}],
+    }
+    (folder / name).write_text(json.dumps(config))
+    return folder / name
+
+
+def connect(*args):
+    return KubeClient(Access(kubeconfig=write_config(*args)), timeout=60)
+
+
+def plugin(folder, **status):
+    """Return a user whose plugin appends its input to the file "runs"."""
+    (folder / "output").write_text(json.dumps({"apiVersion": EXEC, "kind": "ExecCredential", "status": status}))
+    (folder / "plugin").write_text('#!/bin/sh\ncd "$DIR"; echo "$KUBERNETES_EXEC_INFO" >> runs; cat output')
+    (folder / "plugin").chmod(0o755)
+    env = [{"name": "DIR", "value": str(folder)}]
+    return {"exec": {"apiVersion": EXEC, "command": "./plugin", "args": None, "env": env, "provideClusterInfo": True}}
+
+
+async def test_a_token_file_is_trimmed_preferred_and_read_again_after_a_401(echo, tmp_path):
+    (tmp_path / "token").write_text("first\n")
+    async with connect(tmp_path, echo, {"tokenFile": "token", "token": "inline"}) as client:
+        assert await client.get("/") == b"Bearer first"
+        (tmp_path / "token").write_text("second\r\n")
+        echo.revoked.add("Bearer first")
+        assert await client.get("/") == b"Bearer second"
+
+
+async def test_an_exec_plugin_runs_once_more_for_many_rejected_requests(echo, tmp_path):
+    async with connect(tmp_path, echo, plugin(tmp_path, token="first")) as client:
+        plugin(tmp_path, token="second")
+        assert await client.get("/") == b"Bearer first"
+        echo.revoked.add("Bearer first")
+        assert await asyncio.gather(*(client.get("/") for _ in range(4))) == [b"Bearer second"] * 4
+    runs = [json.loads(line) for line in (tmp_path / "runs").read_text().splitlines()]
+    assert [run["spec"]["cluster"]["server"] for run in runs] == [echo.url] * 2
+
+
+async def test_expired_credentials_are_renewed_and_kept_while_that_fails(echo, tmp_path):
+    expired = {"expirationTimestamp": "2001-01-01T00:00:00Z"}
+    async with connect(tmp_path, echo, plugin(tmp_path, token="first", **expired)) as client:
+        plugin(tmp_path, token="second", **expired)
+        assert await client.get("/") == b"Bearer second"
+        plugin(tmp_path)
+        assert await client.get("/") == b"Bearer second"
+        echo.revoked.add("Bearer second")
+        with pytest.raises(ServerUnavailable, match=r"cannot be renewed: .* neither a token"):
+            await client.get("/")
+
+
+async def test_a_401_is_explained_without_the_token_that_the_server_echoed(echo, tmp_path):
+    echo.revoked.add("Bearer s3cr3t-value")
+    async with connect(tmp_path, echo, {"token": "s3cr3t-value"}) as client:
+        with pytest.raises(ApiError, match=r"401: Bearer \[redacted\] .* bound to a Node"):
+            await client.get("/")
+    assert len(echo.seen) == 1
+
+
+async def test_impersonation_becomes_headers(echo, tmp_path):
+    user = {"as": "žofie", "as-uid": "7", "as-groups": ["a", "b"], "as-user-extra": {"example.com/team": ["net"]}}
+    async with connect(tmp_path, echo, user) as client:
+        await client.get("/")
+    (headers,) = echo.seen
+    assert headers["Impersonate-User"].encode("latin-1") == "žofie".encode()
+    assert headers.get_all("Impersonate-Group") == ["a", "b"]
+    assert (headers["Impersonate-Uid"], headers["Impersonate-Extra-example.com%2Fteam"]) == ("7", "net")
+
+
+async def test_the_first_file_chooses_the_context_and_missing_files_are_skipped(echo, tmp_path, monkeypatch):
+    files = [tmp_path / "absent", *(write_config(tmp_path, echo, {"token": name}, name=name) for name in "ab")]
+    monkeypatch.setenv("KUBECONFIG", ":".join(map(str, files)))
+    async with KubeClient(Access()) as first, KubeClient(Access(context="b")) as second:
+        assert (await first.get("/"), await second.get("/")) == (b"Bearer a", b"Bearer b")
+
+
+async def test_a_legacy_oidc_provider_supplies_its_id_token(echo, tmp_path):
+    async with connect(
+        tmp_path, echo, {"auth-provider": {"name": "oidc", "config": {"id-token": "a.e30.c"}}}
+    ) as client:
+        assert await client.get("/") == b"Bearer a.e30.c"
+
+
+async def test_loopback_is_proxied_only_by_proxy_url(echo, tmp_path, monkeypatch):
+    with serving() as proxy:
+        monkeypatch.setenv("HTTP_PROXY", proxy.url)
+        for no_proxy, cluster in (("a.test", {}), ("*", {"proxy-url": proxy.url.replace("//", "//me:p%40ss@")})):
+            monkeypatch.setenv("NO_PROXY", no_proxy)
+            async with connect(tmp_path, echo, {}, cluster) as client:
+                await client.get("/")
+    assert len(echo.seen) == 1
+    assert [each["Proxy-Authorization"] for each in proxy.seen] == [f"Basic {base64.b64encode(b'me:p@ss').decode()}"]
+
+
+async def test_a_pod_uses_its_service_account(tls, tmp_path, monkeypatch):
+    (tmp_path / "token").write_text("of-the-pod\n")
+    with serving(tls) as server:
+        monkeypatch.setenv("KUBECONFIG", str(tmp_path / "absent"))
+        monkeypatch.setenv("KUBERNETES_SERVICE_HOST", "127.0.0.1")
+        monkeypatch.setenv("KUBERNETES_SERVICE_PORT", str(server.server_port))
+        async with KubeClient(Access(service_account=tmp_path)) as client:
+            assert await client.get("/") == b"Bearer of-the-pod"
+
+
+async def test_client_certificates_come_from_files_data_or_a_plugin(tls, tmp_path):
+    tls.verify_mode = ssl.CERT_REQUIRED
+    certificate, key = ((tmp_path / name).read_text() for name in ("ca.crt", "tls.key"))
+    mixed = {"client-certificate": "ca.crt", "client-key-data": base64.b64encode(key.encode()).decode()}
+    with serving(tls) as server:
+        for user in (mixed, plugin(tmp_path, clientCertificateData=certificate, clientKeyData=key)):
+            async with connect(tmp_path, server, user, {"certificate-authority": "ca.crt"}) as client:
+                await client.get("/")
+        async with connect(tmp_path, server, mixed) as client:
+            with pytest.raises(ServerUnavailable, match="CERTIFICATE_VERIFY_FAILED"):
+                await client.get("/")
+    assert len(server.seen) == 2
