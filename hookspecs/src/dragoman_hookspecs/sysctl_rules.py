@@ -49,6 +49,11 @@ def check_sysctl(family: str, name: str, value: str) -> str | None:
     return None if _INTEGER.fullmatch(value) else f"must be a whole number such as '0' or '1', not {value!r}"
 
 
+def check_sysctl_name(family: str, name: str) -> str | None:
+    """Return what is wrong with the name of a sysctl of ``family``, or None."""
+    return None if name in _KNOWN[family] else rules.sysctl_leaf(name) or _mistaken_name(family, name)
+
+
 def _mistaken_name(family: str, name: str) -> str | None:
     for other, known in _KNOWN.items():
         if name in known:

@@ -6,8 +6,9 @@ from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
+from dragoman.model import policy
 from dragoman.model.claims import OpaqueConfig
-from dragoman.model.parameters import COMMON_KEYS, LOCKED, Kind, effective
+from dragoman.model.parameters import COMMON_KEYS, Kind, effective
 from dragoman.schema.types import below, unknown_key
 from dragoman_hookspecs import Fault, InvalidConfig
 
@@ -131,7 +132,7 @@ def parameter_faults(entry: Entry, kinds: Sequence[Kind]) -> list[Fault]:
 
 def _faults(config: OpaqueConfig, kind: Kind, kinds: Sequence[Kind]) -> list[Fault]:
     try:
-        effective([config], config.driver, "", kind, kinds)
+        effective([config], config.driver, "", kind, kinds, class_known=False)
     except InvalidConfig as error:
         return list(error.faults)
     return []
@@ -140,7 +141,7 @@ def _faults(config: OpaqueConfig, kind: Kind, kinds: Sequence[Kind]) -> list[Fau
 def _unknown(fault: Fault, known: frozenset[str]) -> Fault:
     """Say once of a key that no kind of device takes what else each kind would say of it."""
     is_key = fault.path and fault.path == _key(fault)
-    if not is_key or fault.path in known | COMMON_KEYS | {LOCKED}:
+    if not is_key or fault.path in known | COMMON_KEYS | policy.KEYS:
         return fault
     return Fault(fault.path, unknown_key(fault.path, sorted(known)))
 

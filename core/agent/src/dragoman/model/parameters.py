@@ -12,15 +12,13 @@ from dataclasses import dataclass, replace
 from typing import Any, TypeVar
 
 from dragoman import schema
+from dragoman.model import policy
 from dragoman.model.claims import OpaqueConfig, base_request
 from dragoman.schema.types import close_keys
 from dragoman_hookspecs import Fault, InvalidConfig, JsonObject, Parameters, rules
 from dragoman_hookspecs.descriptors import Schema
 
 T = TypeVar("T")
-
-LOCKED = "locked"
-"""Key of class parameters: the list of keys that a claim cannot change."""
 
 COMMON_KEYS = frozenset(schema.keys(Parameters)) - {"own"}
 
@@ -47,36 +45,49 @@ def covers(config: OpaqueConfig, request: str) -> bool:
 def merge(configs: Sequence[OpaqueConfig], driver: str, request: str) -> JsonObject:
     """Merge the entries that reach a request of this driver into one object.
 
-    Raises ``InvalidConfig`` where a claim changes a locked key, uses ``locked`` itself, ``locked`` is no list, or an
-    entry has a fault.
+    Raises ``InvalidConfig`` if an entry is malformed or a claim uses a key of the class's policy.
     """
     merged: JsonObject = {}
-    locked: set[str] = set()
     ours = [config for config in configs if config.driver == driver and covers(config, request)]
     for config in sorted(ours, key=lambda config: config.source != "FromClass"):
         if config.fault:
             raise InvalidConfig.at("", config.fault)
-        values = dict(config.parameters)
-        if config.source == "FromClass":
-            locked |= _locked(values.pop(LOCKED, []))
-        else:
-            _refuse_locked(values, merged, locked)
+        if config.source != "FromClass" and (keys := policy.KEYS & config.parameters.keys()):
+            raise InvalidConfig(Fault(key, "belongs to the parameters of a device class") for key in sorted(keys))
+        values = {key: value for key, value in config.parameters.items() if key not in policy.KEYS}
         merged = _overlay(merged, values)
     return merged
 
 
 def effective(
-    configs: Sequence[OpaqueConfig], driver: str, request: str, kind: Kind, others: Collection[Kind] = ()
+    configs: Sequence[OpaqueConfig],
+    driver: str,
+    request: str,
+    kind: Kind,
+    others: Collection[Kind] = (),
+    *,
+    class_known: bool = True,
 ) -> tuple[JsonObject, Parameters]:
     """Give the parameters of a device of ``kind``, as JSON and decoded.
 
     ``others`` are the kinds of the claim's other devices: an entry may cover several kinds, and each takes the keys
     that apply to it. A key that applies to none of them is refused with the list of those that do.
+    Without ``class_known``, a class or a claim is checked alone: the policy must be valid, but is not enforced.
     Raises ``InvalidConfig`` with every fault and its path.
     """
     merged = merge(configs, driver, request)
+    of_class = [
+        each for each in configs if (each.source, each.driver) == ("FromClass", driver) and covers(each, request)
+    ]
     known = kind.keys.union(*(other.keys for other in others))
     faults = [_misfit(key, kind) for key in sorted(merged.keys() - known)]
+    try:
+        policies = policy.parse(
+            (each.parameters for each in of_class), [each.own for each in (kind, *others) if each.own]
+        )
+        faults += policy.violations(policies, merge(of_class, driver, request), merged, kind.own) if class_known else []
+    except InvalidConfig as error:
+        faults += error.faults
     own = {key: value for key, value in merged.items() if key in kind.keys}
     try:
         parameters = decode(own, kind.own)
@@ -172,21 +183,3 @@ def _overlay(base: Mapping[str, Any], top: Mapping[str, Any]) -> JsonObject:
         old = out.get(key)
         out[key] = _overlay(old, value) if isinstance(old, dict) and isinstance(value, dict) else value
     return out
-
-
-def _locked(value: Any) -> set[str]:
-    if not isinstance(value, list) or not all(isinstance(key, str) for key in value):
-        raise InvalidConfig.at(LOCKED, "must be a list of parameter names")
-    return set(value)
-
-
-def _refuse_locked(values: Mapping[str, Any], merged: Mapping[str, Any], locked: Collection[str]) -> None:
-    faults = [
-        Fault(key, "is locked by the device class and cannot be changed by the claim")
-        for key in values
-        if key in locked and values[key] != merged.get(key)
-    ]
-    if LOCKED in values:
-        faults.append(Fault(LOCKED, "belongs to the parameters of a device class"))
-    if faults:
-        raise InvalidConfig(faults)

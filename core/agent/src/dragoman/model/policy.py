@@ -1,0 +1,244 @@
+"""What a DeviceClass lets a claim ask for: the class parameters ``locked`` and ``allowed``.
+
+Rules are checked on the merged parameters, against the class's own. So a claim cannot get around a rule with ``null``
+or by replacing the enclosing object. A rule names a parameter by a dotted path, which steps through lists.
+"""
+
+from __future__ import annotations
+
+import dataclasses
+import functools
+import ipaddress
+import json
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
+from typing import Any
+
+from dragoman import schema
+from dragoman.schema import types
+from dragoman_hookspecs import Fault, InvalidConfig, JsonObject, Parameters, json_key
+from dragoman_hookspecs.sysctl_rules import check_sysctl_name
+
+KEYS = frozenset({"locked", "allowed"})
+"""Keys that only a class may have."""
+EVERYTHING = "*"
+"""In ``locked``: every parameter that ``allowed`` does not name."""
+CLASS_ONLY = "class_only"
+"""Metadata of a parameter's field: the values that a claim gets only if the class sets or allows them."""
+
+_ALTERNATIVES = (
+    ("addresses", "addressFrom", "dhcp"),
+    ("forwarding", "interfaceSysctlIPv4.forwarding"),
+    ("forwarding", "interfaceSysctlIPv6.forwarding"),
+)
+"""Parameters with the same effect. A rule for one locks the other, unless that has a rule of its own."""
+_SYSCTLS = {"interfaceSysctlIPv4": "IPv4", "interfaceSysctlIPv6": "IPv6"}
+_LOCKED = "is locked by the device class and cannot be changed by the claim"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Limit:
+    """The values that a claim may choose: those in ``values``, from ``min`` to ``max``, or ``within`` a prefix.
+
+    Without any of these, every value. ``required``: class or claim must set the parameter.
+    """
+
+    values: tuple[Any, ...] | None = None
+    min: int | None = None
+    max: int | None = None
+    within: tuple[str, ...] | None = None
+    required: bool = False
+
+    def __post_init__(self) -> None:
+        if self.min is not None and self.max is not None and self.min > self.max:
+            raise InvalidConfig.at("min", f"is greater than max ({self.max})")
+        for index, prefix in enumerate(self.within or ()):
+            if not _is_prefix(prefix):
+                raise InvalidConfig.at(f"within[{index}]", f"{prefix!r} is not a prefix such as 192.0.2.0/24")
+
+    @property
+    def has_range(self) -> bool:
+        """Whether ``min`` or ``max`` is set."""
+        return self.min is not None or self.max is not None
+
+    def admits(self, value: Any) -> bool:
+        """Return whether a claim may choose the value."""
+        if self.values is None and self.within is None and not self.has_range:
+            return True
+        return value in (self.values or ()) or self._in_range(value) or _is_within(value, self.within or ())
+
+    def _in_range(self, value: Any) -> bool:
+        if not self.has_range or not isinstance(value, int | float):
+            return False
+        return (self.min is None or value >= self.min) and (self.max is None or value <= self.max)
+
+    def __str__(self) -> str:
+        choices = [json.dumps(value) for value in self.values or ()]
+        if self.min is not None:
+            choices.append(f"at least {self.min}" if self.max is None else f"{self.min} to {self.max}")
+        elif self.max is not None:
+            choices.append(f"at most {self.max}")
+        return " or ".join([*choices, *(f"addresses within {prefix}" for prefix in self.within or ())]) or "no value"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Policy:
+    """The rules in one config entry of a class. A claim must satisfy every entry."""
+
+    locked: tuple[str, ...] = ()
+    allowed: Mapping[str, Limit] = field(default_factory=dict)
+
+
+def parse(entries: Iterable[Mapping[str, Any]], schemas: Collection[type]) -> list[Policy]:
+    """Read the rules in a class's entries; ``schemas`` are the managers' own parameters. Raises ``InvalidConfig``."""
+    found = [{key: entry[key] for key in KEYS & entry.keys()} for entry in entries]
+    policies = [schema.decode(Policy, rules) for rules in found if rules]
+    if faults := [fault for policy in policies for fault in _mistakes(policy, [Parameters, *schemas])]:
+        raise InvalidConfig(faults)
+    return policies
+
+
+def violations(policies: Sequence[Policy], of_class: JsonObject, merged: JsonObject, own: type | None) -> list[Fault]:
+    """Return what the claim may not ask for. ``of_class`` and ``merged``: the parameters without and with the claim."""
+    limits = [item for policy in policies for item in policy.allowed.items()]
+    locked = {name for policy in policies for name in policy.locked}
+    allowed = {name for name, _ in limits}
+    changed = list(_changes(of_class, merged)) if policies else []
+    faults = [Fault(name, _LOCKED) for name in sorted(locked) if _values(merged, name) != _values(of_class, name)]
+    unruled = [name for name in changed if not _covered(name, allowed | locked)]
+    faults += [Fault(name, reason) for name in unruled if (reason := _implied_lock(name, allowed | locked))]
+    for name, limit in limits:
+        faults += _outside(name, limit, _values(of_class, name), _values(merged, name))
+    for name, reserved in (*_class_only(Parameters), *(_class_only(own) if own else ())):
+        faults += [
+            Fault(path, f"can be {json.dumps(value)} only if the device class sets it or lists {name} under allowed")
+            for path, value in _values(merged, name).items()
+            if value in reserved and name not in allowed and value not in _values(of_class, name).values()
+        ]
+    return faults
+
+
+def _implied_lock(name: str, ruled: Collection[str]) -> str | None:
+    if EVERYTHING in ruled:
+        return _LOCKED
+    for group in _ALTERNATIVES:
+        rules = sorted(rule for rule in ruled if _covered(rule, group) or any(_covered(each, [rule]) for each in group))
+        if rules and _covered(name, group):
+            return f"is locked because the device class restricts {rules[0]}; the class can list it under allowed"
+    return None
+
+
+def _outside(name: str, limit: Limit, of_class: JsonObject, merged: JsonObject) -> Iterator[Fault]:
+    if not merged and limit.required:
+        yield Fault(name, "is required by the device class")
+    elif not merged and of_class and not limit.admits(None):
+        yield Fault(name, f"cannot be unset: the device class allows {limit}")
+    for path, value in merged.items():
+        # The prefix length of an interface address describes the link, which may be wider than the tenant's range.
+        host = str(value).partition("/")[0] if name == "addresses" else value
+        if value not in of_class.values() and not limit.admits(value) and not limit.admits(host):
+            yield Fault(path, f"is {json.dumps(value)}, but the device class allows {limit}")
+
+
+def _values(parameters: JsonObject, name: str) -> JsonObject:
+    """Return the values that a dotted name reaches, by their full paths."""
+
+    def walk(value: Any, rest: Sequence[str], path: tuple[types.Segment, ...]) -> Iterator[tuple[str, Any]]:
+        if isinstance(value, list):
+            for index, item in enumerate(value):
+                yield from walk(item, rest, (*path, index))
+        elif rest and isinstance(value, Mapping):
+            yield from walk(value.get(rest[0]), rest[1:], (*path, rest[0]))
+        elif not rest and value is not None:
+            yield types.dotted(path), value
+
+    return dict(walk(parameters, name.split("."), ()))
+
+
+def _changes(before: JsonObject, after: JsonObject) -> Iterator[str]:
+    """Yield the dotted names of the innermost values that differ."""
+
+    def leaves(value: Any, name: str, path: tuple[types.Segment, ...]) -> Iterator[tuple[str, object, str]]:
+        if isinstance(value, list):
+            for index, item in enumerate(value):
+                yield from leaves(item, name, (*path, index))
+        elif isinstance(value, Mapping) and (value or not path):
+            for key, item in value.items():
+                yield from leaves(item, types.below(name, str(key)), (*path, key))
+        elif value is not None:
+            yield name, path, repr(value)
+
+    yield from sorted({name for name, _, _ in set(leaves(before, "", ())) ^ set(leaves(after, "", ()))})
+
+
+def _covered(name: str, rules: Iterable[str]) -> bool:
+    return any(name == rule or name.startswith(f"{rule}.") for rule in rules)
+
+
+def _mistakes(policy: Policy, schemas: Sequence[type]) -> Iterator[Fault]:
+    for index, name in enumerate(policy.locked):
+        if name != EVERYTHING and isinstance(found := _resolve(name, schemas), str):
+            yield Fault(f"locked[{index}]", found)
+    for name, limit in policy.allowed.items():
+        path, found = types.dotted(["allowed", name]), _resolve(name, schemas)
+        if isinstance(found, str):
+            yield Fault(path, found)
+        elif _covered(name, policy.locked):
+            yield Fault(path, "is also in locked: remove one of the two")
+        elif limit.has_range and not {int, float, Any} & set(found):
+            yield Fault(path, f"min and max need a number, which {name} is not: use values")
+        elif limit.within is not None and not {str, Any} & set(found):
+            yield Fault(path, f"within needs an address, which {name} is not")
+        elif set(found) <= {bool, int, str, type(None)}:
+            wrong = [value for value in limit.values or () if type(value) not in found]
+            yield from (Fault(f"{path}.values", f"{json.dumps(value)} has the wrong type") for value in wrong)
+
+
+def _resolve(name: str, schemas: Sequence[type]) -> list[Any] | str:
+    """Return the types of the parameter with this dotted name, or why there is none."""
+    hints: list[Any] = list(schemas)
+    for key in name.split("."):
+        children = [child for hint in hints for child in types.at(hint, [key])]
+        if not children or key in {"", "own", EVERYTHING}:
+            known = sorted({each for hint in hints for each in types.known_keys(hint, [])} - {"own"})
+            return f"{name!r} names no parameter: {key!r} {types.unknown_key(key, known)}"
+        hints = [item for child in children for item in _items(child)]
+    parent, _, leaf = name.partition(".")
+    if leaf and parent in _SYSCTLS and (mistake := check_sysctl_name(_SYSCTLS[parent], leaf)):
+        return f"{name!r} names no parameter: {leaf!r} {mistake}"
+    return hints
+
+
+def _items(hint: Any) -> list[Any]:
+    """Return the item types of a list type, and any other type as it is."""
+    is_mapping = bool(types.at(hint, ["key"]))
+    return [hint] if is_mapping else types.at(hint, [0]) or [hint]
+
+
+@functools.cache
+def _class_only(cls: type, parents: tuple[type, ...] = ()) -> tuple[tuple[str, Collection[Any]], ...]:
+    found = []
+    for each in dataclasses.fields(cls):
+        key = json_key(each.name)
+        if CLASS_ONLY in each.metadata:
+            found.append((key, tuple(each.metadata[CLASS_ONLY])))
+        for inner in (item for hint in types.at(cls, [key]) for item in _items(hint)):
+            if types.is_object(inner) and inner not in parents:
+                found += [(f"{key}.{name}", values) for name, values in _class_only(inner, (*parents, cls))]
+    return tuple(found)
+
+
+def _is_prefix(text: str) -> bool:
+    try:
+        ipaddress.ip_network(text)
+    except ValueError:
+        return False
+    return text.partition("/")[2].isdecimal()
+
+
+def _is_within(value: Any, prefixes: Iterable[str]) -> bool:
+    try:
+        network = ipaddress.ip_network(str(value), strict=False)
+    except ValueError:
+        return False
+    return any(network[0] in prefix and network[-1] in prefix for prefix in map(ipaddress.ip_network, prefixes))

@@ -1,0 +1,114 @@
+"""What a class's ``locked`` and ``allowed`` let a claim ask for."""
+
+from dataclasses import dataclass, field
+
+import pytest
+
+from dragoman.model.claims import OpaqueConfig
+from dragoman.model.parameters import COMMON_KEYS, Kind, effective
+from dragoman_hookspecs import InvalidConfig
+
+
+@dataclass(frozen=True, kw_only=True)
+class Own:
+    trust: bool | None = field(default=None, metadata={"class_only": (True,)})
+
+
+KIND = Kind(type="vf", applies=COMMON_KEYS, own=Own)
+V4 = "interfaceSysctlIPv4"
+VLANS = {"vlan": 10, "allowed": {"vlan": {"min": 100, "max": 199, "values": [300]}}}
+RANGE = {"allowed": {"addresses": {"within": ["192.0.2.64/26", "2001:db8::/64"]}}}
+ROUTES = {"allowed": {"routes.destination": {"within": ["10.0.0.0/16"]}}}
+POOLS = {"allowed": {"addressFrom.pool": {"values": ["red"]}}}
+NO_FORWARDING = {V4: {"forwarding": "0"}, "locked": [f"{V4}.forwarding"]}
+ONLY = {"mtu": 9000, "locked": ["*"], "allowed": {"podIfName": {}, f"{V4}.arp_filter": {}}}
+
+
+def faults(*entries, **options):
+    """The last entry is the claim's."""
+    sources = ["FromClass"] * (len(entries) - 1) + ["FromClaim"]
+    configs = [OpaqueConfig(source=s, driver="d", parameters=p) for s, p in zip(sources, entries, strict=True)]
+    try:
+        effective(configs, "d", "net", KIND, **options)
+    except InvalidConfig as error:
+        return {fault.path: fault.message for fault in error.faults}
+    return {}
+
+
+@pytest.mark.parametrize(
+    ("of_class", "of_claim"),
+    [
+        *((VLANS, {"vlan": vlan}) for vlan in (10, 100, 199, 300)),
+        (VLANS, {}),
+        (RANGE, {"addresses": ["192.0.2.64/24", "192.0.2.127/32", "2001:DB8::1/64"]}),
+        (ROUTES, {"routes": [{"destination": "10.0.5.0/24"}]}),
+        (POOLS, {"addressFrom": {"pool": "red"}}),
+        (NO_FORWARDING, {V4: {"forwarding": "0", "arp_filter": "1"}}),
+        (ONLY, {"podIfName": "net1", "mtu": 9000, V4: {"arp_filter": "1"}}),
+        ({"locked": ["addresses"], "allowed": {"dhcp": {}}}, {"dhcp": True}),
+        ({}, {"trust": False}),
+        ({"trust": True}, {"trust": True}),
+        ({"allowed": {"trust": {"values": [True, False]}}}, {"trust": True}),
+    ],
+)
+def test_a_claim_within_the_rules_is_accepted(of_class, of_claim):
+    assert faults(of_class, of_claim) == {}
+
+
+@pytest.mark.parametrize(
+    ("of_class", "of_claim", "path", "text"),
+    [
+        *((VLANS, {"vlan": vlan}, "vlan", "300 or 100 to 199") for vlan in (0, 99, 200)),
+        (VLANS, {"vlan": None}, "vlan", "cannot be unset"),
+        ({"allowed": {"vlan": {"min": 100, "required": True}}}, {}, "vlan", "required"),
+        ({"allowed": {"mtu": {"max": 1500}}}, {"mtu": 1501}, "mtu", "at most 1500"),
+        (RANGE, {"addresses": ["192.0.2.65/24", "192.0.2.128/24"]}, "addresses[1]", "within 192.0.2.64/26"),
+        (RANGE, {"addresses": ["::c000:241/128"]}, "addresses[0]", "within"),
+        (RANGE, {"dhcp": True}, "dhcp", "restricts addresses"),
+        (ROUTES, {"routes": [{"destination": "10.0.0.0/8"}]}, "routes[0].destination", "within"),
+        (ROUTES, {"routes": [{"destination": "default"}]}, "routes[0].destination", "within"),
+        (POOLS, {"addressFrom": {"pool": "blue"}}, "addressFrom.pool", '"red"'),
+        (POOLS, {"addressFrom": {"cni": "blue"}}, "addressFrom.cni", "restricts addressFrom.pool"),
+        (POOLS, {"addresses": ["192.0.2.1/24"]}, "addresses", "restricts addressFrom.pool"),
+        (NO_FORWARDING, {V4: {"forwarding": "1"}}, f"{V4}.forwarding", "locked"),
+        ({"locked": [V4]}, {"forwarding": True}, "forwarding", f"restricts {V4}"),
+        ({"vrf": {"name": "red"}, "locked": ["vrf.name"]}, {"vrf": None}, "vrf.name", "locked"),
+        (ONLY, {"mtu": None}, "mtu", "locked"),
+        (ONLY, {V4: {"rp_filter": "0"}}, f"{V4}.rp_filter", "locked"),
+        ({}, {"trust": True}, "trust", "only if the device class"),
+        ({"trust": False}, {"trust": True}, "trust", "only if the device class"),
+        ({"allowed": {"trust": {"values": [False]}}}, {"trust": True}, "trust", "allows false"),
+        ({}, {"trust": True, "allowed": {"trust": {}}}, "allowed", "device class"),
+    ],
+)
+def test_a_claim_outside_the_rules_is_refused(of_class, of_claim, path, text):
+    found = faults(of_class, of_claim)
+    assert list(found) == [path]
+    assert text in found[path]
+
+
+@pytest.mark.parametrize(
+    ("of_class", "path", "text"),
+    [
+        ({"locked": ["mtu", "address"]}, "locked[1]", "did you mean addresses"),
+        ({"locked": [f"{V4}.forwardng"]}, "locked[0]", "did you mean forwarding"),
+        *(({"locked": [name]}, "locked[0]", "no parameter") for name in ("", "own", "mtu.x", "routes.0", f"{V4}.*")),
+        ({"allowed": {"vlans": {}}}, "allowed.vlans", "did you mean vlan"),
+        ({"allowed": {"vlan": {"maximum": 1}}}, "allowed.vlan.maximum", "max"),
+        ({"allowed": {"vlan": {"min": 2, "max": 1}}}, "allowed.vlan.min", "greater"),
+        ({"allowed": {"vlan": {"values": ["100"]}}}, "allowed.vlan.values", "wrong type"),
+        ({"allowed": {"mac": {"max": 1}}}, "allowed.mac", "number"),
+        ({"allowed": {"addresses": {"within": ["10.0.0.1/8"]}}}, "allowed.addresses.within[0]", "not a prefix"),
+        ({"locked": ["mtu"], "allowed": {"mtu": {}}}, "allowed.mtu", "also in locked"),
+    ],
+)
+def test_a_mistake_in_the_rules_is_refused(of_class, path, text):
+    assert text in faults(of_class, {}, class_known=False)[path]
+
+
+def test_a_later_entry_of_the_class_does_not_widen_an_earlier_one():
+    assert "vlan" in faults(VLANS, {"allowed": {"vlan": {}}}, {"vlan": 200})
+
+
+def test_a_claim_checked_without_its_class_may_have_values_that_need_permission():
+    assert faults({"trust": True}, class_known=False) == {}
