@@ -88,8 +88,11 @@ class NodeAllocatableMapping:
     """
 
     capacity_key: str | None = None
+    """Name of the device capacity that is counted, such as ``rxQueues``."""
     capacity_multiplier: str | None = None
+    """Quantity for each consumed unit of that capacity."""
     device_multiplier: str | None = None
+    """Quantity for each allocated device."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -97,7 +100,9 @@ class NodeAllocatableOverhead:
     """What using the device costs on the node beside it. At least one is set; quantities are strings."""
 
     per_pod: str | None = None
+    """Quantity for each pod that uses the claim."""
     per_container: str | None = None
+    """Quantity for each container that references the claim."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -105,7 +110,9 @@ class NodeAllocatable:
     """One entry of ``nodeAllocatableResources``; at least one of mapping and overhead is set."""
 
     mapping: NodeAllocatableMapping | None = None
+    """The amount that the claim itself consumes: by device or by consumed capacity."""
     overhead: NodeAllocatableOverhead | None = None
+    """The amount that each user of the claim consumes."""
 
 
 class LinkSource(enum.Enum):

@@ -27,6 +27,11 @@ class TestDummy(ManagerContract):
         assert device.attributes == {"ifName": "dummy1", "kernelIfName": "dummy1"}
         assert device.filter_values == {"ifNames": "dummy1", "pfNames": Match.ALWAYS}
 
+    def test_devices_are_unhealthy_if_the_kernel_lacks_their_kind_of_link(self, bench, tmp_path):
+        (device,) = Bench.of(plugin, DummySettings(count=1, link_kind="nosuch"), tmp_path, 60).scan().devices
+        assert "cannot create nosuch links" in device.unhealthy
+        assert not bench.scan().devices[0].unhealthy
+
     def test_the_link_has_the_name_of_the_device(self, bench: Bench) -> None:
         bench.prepare(allocate(bench.scan().devices[1], self.parameters()))
         assert host_links()["dummy1"][1] == "ifb"

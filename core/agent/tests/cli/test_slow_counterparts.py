@@ -24,7 +24,8 @@ def start(folder: Path, *arguments: str, **more: str) -> subprocess.Popen[str]:
     paths = ", ".join(f"{key}: {folder / name}" for key, name in names.items())
     kubernetes = ", ".join(f"{name}: {value}" for name, value in more.items())
     settings.write_text(f"driverName: a.b\npaths: {{{paths}}}\nkubernetes: {{{kubernetes}}}\n")
-    command = [sys.executable, "-m", "dragoman", "--config", str(settings), *arguments]
+    # A shell starts background jobs with SIGINT ignored, and children inherit that.
+    command = ["env", "--default-signal=INT", sys.executable, "-m", "dragoman", "--config", str(settings), *arguments]
     environ = {**os.environ, "KUBECONFIG": str(folder / "none")}
     return subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True, env=environ)
 

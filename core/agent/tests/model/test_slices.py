@@ -8,12 +8,9 @@ from hypothesis import strategies as st
 
 from dragoman.model.slices import (
     COUNTER_SETS_PER_SLICE,
-    DEVICES_PER_SLICE,
-    FEATURED_DEVICES_PER_SLICE,
     Placed,
     PoolSpec,
     SliceSpec,
-    is_featured,
     split,
 )
 from dragoman_hookspecs import CounterConsumption, CounterSet, Device, Taint
@@ -68,8 +65,7 @@ def test_no_device_and_no_counter_set_is_lost_or_doubled_and_no_limit_is_broken(
     assert sorted(d.name for spec in pool.slices for d in spec.devices) == sorted(p.device.name for p in devices)
     assert sorted(s.name for spec in pool.slices for s in spec.counter_sets) == sorted(s.name for s in sets)
     for spec in pool.slices:
-        featured = any(is_featured(device) for device in spec.devices)
-        assert len(spec.devices) <= (FEATURED_DEVICES_PER_SLICE if featured else DEVICES_PER_SLICE)
+        assert len(spec.devices) <= 64
         assert len(spec.counter_sets) <= COUNTER_SETS_PER_SLICE
         assert not (spec.devices and spec.counter_sets)
         assert list(spec.devices) == sorted(spec.devices, key=lambda device: device.name)
@@ -96,27 +92,18 @@ def test_the_slices_do_not_depend_on_the_order_of_what_is_given(
     assert split("node", mixed, mixed_sets) == split("node", devices, sets)
 
 
-@settings(derandomize=True, max_examples=60, deadline=None)
-@given(st.integers(65, 600), st.integers(0, 1000), st.booleans())
-def test_one_device_more_changes_one_slice_or_splits_it(count: int, new: int, featured: bool) -> None:
-    make = tainted if featured else plain
-    before = split("node", [make(name) for name in names(count)])
-    after = split("node", [make(name) for name in [*names(count), f"new{new}"]])
-    assert len(set(map(by_name, before.slices)) - set(map(by_name, after.slices))) == 1
-    assert len(set(map(by_name, after.slices)) - set(map(by_name, before.slices))) >= 1
-
-
-def by_name(spec: SliceSpec) -> tuple[str, ...]:
-    return tuple(device.name for device in spec.devices)
+@pytest.mark.parametrize("count", [128, 1000, 1280])
+def test_adding_tainting_or_removing_one_device_changes_one_slice(count):
+    devices = [plain(name) for name in names(count)]
+    before = split("node", devices).slices
+    for index in range(0, count, count // 20):
+        rest = devices[:index] + devices[index + 1 :]
+        for after in (rest, [*rest, tainted(f"d{index}")], [*devices, plain(f"new{index}")]):
+            assert sum(old != new for old, new in zip(before, split("node", after).slices, strict=True)) == 1
 
 
 def test_a_pool_without_devices_is_one_empty_slice() -> None:
     assert split("node", []) == PoolSpec(name="node", slices=(SliceSpec(),))
-
-
-@pytest.mark.parametrize(("count", "slices"), [(1, 1), (128, 1), (129, 2)])
-def test_128_plain_devices_fill_a_slice_and_one_more_makes_two(count: int, slices: int) -> None:
-    assert len(sizes(split("node", map(plain, names(count))))) == slices
 
 
 @pytest.mark.parametrize(("count", "slices"), [(64, 1), (65, 2)])
@@ -124,17 +111,8 @@ def test_64_tainted_devices_fill_a_slice_and_one_more_makes_two(count: int, slic
     assert len(sizes(split("node", map(tainted, names(count))))) == slices
 
 
-def test_one_tainted_device_leaves_the_plain_ones_their_full_slice() -> None:
-    assert sizes(split("node", [*map(plain, names(128)), tainted("t")])) == [128, 1]
-
-
 def test_a_small_pool_stays_one_slice_when_a_taint_comes() -> None:
     assert sizes(split("node", [*map(plain, names(63)), tainted("t")])) == [64]
-
-
-def test_a_list_attribute_halves_the_limit() -> None:
-    listed = [Placed(device=Device(name=name, identity=name, attributes={"l": (1,)})) for name in names(65)]
-    assert len(split("node", listed).slices) == 2
 
 
 def test_counter_sets_are_in_slices_of_their_own_by_eight() -> None:

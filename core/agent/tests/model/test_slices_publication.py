@@ -5,10 +5,10 @@ from typing import Any
 
 import pytest
 
+from dragoman.model.inventory import MergedInventory, NodeDevice
 from dragoman.model.limits import Server
 from dragoman.model.pools import PoolConfig, PoolFilter
 from dragoman.model.publication import Publication, Publishing, publication
-from dragoman.model.stock import Stock, Stocked
 from dragoman_hookspecs import CounterConsumption, CounterSet, Device, Taint
 
 RULES = Publishing(node="node-a", driver="net.example.org")
@@ -19,8 +19,8 @@ def device(name: str = "dummy0", **fields: Any) -> Device:
     return replace(Device(name=name, identity=name), **fields)
 
 
-def known(*devices: Device, manager: str = "dummy") -> Stock:
-    return Stock(devices=tuple(Stocked(device=item, manager=manager) for item in devices))
+def known(*devices: Device, manager: str = "dummy") -> MergedInventory:
+    return MergedInventory(devices=tuple(NodeDevice(device=item, manager=manager) for item in devices))
 
 
 def published(result: Publication) -> dict[str, Device]:
@@ -79,13 +79,13 @@ def test_a_device_of_two_pools_is_published_in_the_first_with_a_warning() -> Non
 
 
 def test_a_withheld_device_is_named_with_its_reason_beside_the_one_that_took_its_name() -> None:
-    stock = Stock(
+    merged = MergedInventory(
         devices=(
-            Stocked(device=device(), manager="dummy"),
-            Stocked(device=device(), manager="macvlan", withheld="the name is taken by dummy"),
+            NodeDevice(device=device(), manager="dummy"),
+            NodeDevice(device=device(), manager="macvlan", withheld="the name is taken by dummy"),
         )
     )
-    result = publication(RULES, stock)
+    result = publication(RULES, merged)
     assert published(result)["dummy0"].attributes["deviceManager"] == "dummy"
     assert [(d.manager, d.refusal) for d in result.decisions] == [
         ("dummy", ""),
@@ -113,16 +113,16 @@ def test_health_taints_the_devices_it_names() -> None:
 
 
 def test_shareable_devices_are_left_out_below_kubernetes_1_34_and_the_others_are_published() -> None:
-    stock = known(device(), device("queues", allow_multiple_allocations=True))
-    result = publication(replace(RULES, server=Server(minor=33)), stock)
+    merged = known(device(), device("queues", allow_multiple_allocations=True))
+    result = publication(replace(RULES, server=Server(minor=33)), merged)
     assert published(result).keys() == {"dummy0"}
     assert any("1.34" in str(warning) for warning in result.warnings)
 
 
-def partitioned(attribute: str, **fields: Any) -> Stock:
+def partitioned(attribute: str, **fields: Any) -> MergedInventory:
     counters = (CounterConsumption(counter_set="lanes", counters={"free": "1"}),)
-    return Stock(
-        devices=(Stocked(device=device(counters=counters, **fields), manager="dummy"),),
+    return MergedInventory(
+        devices=(NodeDevice(device=device(counters=counters, **fields), manager="dummy"),),
         counter_sets={"dummy": (CounterSet(name="lanes", counters={"free": "4"}),)},
         partition_types={"dummy": attribute},
     )
@@ -149,14 +149,14 @@ def test_a_partition_type_that_names_no_attribute_is_dropped_with_a_warning() ->
 def test_a_manager_cannot_consume_from_the_counter_set_of_another() -> None:
     counters = (CounterConsumption(counter_set="lanes", counters={"free": "1"}),)
     sets = (CounterSet(name="lanes", counters={"free": "4"}),)
-    stock = Stock(
+    merged = MergedInventory(
         devices=(
-            Stocked(device=device("a", counters=counters), manager="a"),
-            Stocked(device=device("b", counters=counters), manager="b"),
+            NodeDevice(device=device("a", counters=counters), manager="a"),
+            NodeDevice(device=device("b", counters=counters), manager="b"),
         ),
         counter_sets={"b": sets, "a": sets},
     )
-    result = publication(RULES, stock)
+    result = publication(RULES, merged)
     assert published(result).keys() == {"a"}
     assert [spec.counter_sets for spec in result.pool.slices if spec.counter_sets] == [sets]
 

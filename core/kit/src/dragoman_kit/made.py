@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Iterable
 
 from dragoman_hookspecs import DeviceError, ForeignLink
-from dragoman_kit import identity, tags
+from dragoman_kit import identity, tags, uplinks
 from dragoman_kit.configure import step
 from dragoman_kit.netlink import LinkInfo, Netlink
 
@@ -73,12 +73,23 @@ def _make(
     link = netlink.link(staging)
     if link is None:
         raise DeviceError(f"link {name} was not made: there is no link {staging} that would become it")
+    if link.passthru:
+        _refuse_uplink(netlink, link, name)
     try:
         netlink.set_link(link.index, ifalias=identity.alias_of(tag), ifname=name)
     except OSError:
         netlink.delete_link(link.index)
         _refuse_foreign(netlink.link(name), name)
         raise
+
+
+def _refuse_uplink(netlink: Netlink, link: LinkInfo, name: str) -> None:
+    """Protect the node from a manager that does not declare ``takes_over``: a passthru link gets all traffic."""
+    links = netlink.links()
+    parent = next((each.name for each in links if each.index == link.lower), None)
+    if parent in uplinks.protected_among(netlink, links):
+        netlink.delete_link(link.index)
+        raise DeviceError(f"passthru link {name} would take over {parent}, which carries a default route of the host")
 
 
 def _staged(links: Iterable[LinkInfo], tag: str) -> LinkInfo | None:

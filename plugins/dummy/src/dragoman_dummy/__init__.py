@@ -2,19 +2,33 @@
 
 from __future__ import annotations
 
+import os
 from dataclasses import dataclass
 
-from dragoman_hookspecs import Allocation, Device, DeviceManager, InvalidConfig, Inventory, Match
+from dragoman_hookspecs import (
+    LINK_PARAMETERS,
+    Allocation,
+    Device,
+    DeviceManager,
+    InvalidConfig,
+    Inventory,
+    Match,
+    WatchDevices,
+    hookimpl,
+)
+from dragoman_kit import netns
 from dragoman_kit.manager import NetdevManager
 from dragoman_kit.netlink import Netlink
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DummySettings:
-    """``count``: how many devices. ``linkKind``: the kind of link, for kernels that have no dummy links."""
+    """Settings of the dummy manager."""
 
     count: int = 0
+    """Number of devices."""
     link_kind: str = "dummy"
+    """Kind of link to create; ``ifb`` works on kernels without dummy links."""
 
     def __post_init__(self) -> None:
         if self.count < 0:
@@ -25,23 +39,48 @@ class Dummy(NetdevManager[DummySettings]):
     """The devices are fixed by the settings; only their links come and go."""
 
     type = "dummy"
+    _kind_works = False
 
     def inventory(self) -> Inventory:
-        """Give ``count`` devices."""
-        return Inventory(devices=tuple(_device(f"dummy{index}") for index in range(self.settings.count)))
+        """Return ``count`` devices, which are unhealthy if the kernel cannot create their links."""
+        problem = self._probe() if self.settings.count and not self._kind_works else ""
+        return Inventory(devices=tuple(_device(f"dummy{index}", problem) for index in range(self.settings.count)))
 
     def make_link(self, netlink: Netlink, name: str, allocation: Allocation) -> None:
         """Add a link of the configured kind."""
         netlink.add_link(name, self.settings.link_kind)
 
+    def _probe(self) -> str:
+        """Create a link in a throwaway namespace. A failure is tried again at each scan: a module may get loaded."""
+        kind, handle = self.settings.link_kind, netns.fresh()
+        try:
+            with Netlink.inside(handle) as netlink:
+                netlink.add_link("probe", kind)
+        except OSError as error:
+            return f"the kernel cannot create {kind} links ({error.strerror}); load its module or set linkKind to ifb"
+        finally:
+            os.close(handle)
+        self._kind_works = True
+        return ""
 
-def _device(name: str) -> Device:
+    @hookimpl
+    def watch_devices(self, request: WatchDevices) -> None:
+        """Watch links only if there are devices whose names they could take."""
+        if self.settings.count:
+            super().watch_devices(request)
+        request.stopped.wait()
+
+
+def _device(name: str, problem: str) -> Device:
     return Device(
         name=name,
         identity=f"tag:{Dummy.type}/{name}",
         attributes={"ifName": name, "kernelIfName": name},
         filter_values={"ifNames": name, "pfNames": Match.ALWAYS},
+        unhealthy=problem,
     )
 
 
-plugin = DeviceManager(type=Dummy.type, settings_key="dummy", settings=DummySettings, create=Dummy)
+plugin = DeviceManager(
+    type=Dummy.type, settings_key="dummy", settings=DummySettings, create=Dummy, applies=LINK_PARAMETERS
+)

@@ -16,6 +16,13 @@ FIRST_PAUSE, LAST_PAUSE = 1.0, 60.0
 Work = Callable[[], Coroutine[Any, Any, None]]
 
 
+async def cancel_and_wait(*tasks: asyncio.Future[Any]) -> None:
+    """Cancel tasks and wait until they have finished, ignoring their errors."""
+    for task in tasks:
+        task.cancel()
+    await asyncio.gather(*tasks, return_exceptions=True)
+
+
 async def unless(stopped: asyncio.Event, work: Coroutine[Any, Any, None]) -> bool:
     """Do work, and give False where ``stopped`` was set before its end: it is cancelled then. Raises what it raises."""
     working, stopping = asyncio.create_task(work), asyncio.create_task(stopped.wait())
@@ -25,9 +32,7 @@ async def unless(stopped: asyncio.Event, work: Coroutine[Any, Any, None]) -> boo
             working.result()
         return working.done()
     finally:
-        for task in (working, stopping):
-            task.cancel()
-        await asyncio.gather(working, stopping, return_exceptions=True)
+        await cancel_and_wait(working, stopping)
 
 
 class Background:
@@ -46,10 +51,7 @@ class Background:
 
     async def end(self) -> None:
         """Cancel all and wait for their ends."""
-        tasks = tuple(self._tasks)
-        for task in tasks:
-            task.cancel()
-        await asyncio.gather(*tasks, return_exceptions=True)
+        await cancel_and_wait(*self._tasks)
 
     async def _keep(self, work: Work) -> None:
         pause = FIRST_PAUSE

@@ -28,6 +28,7 @@ def read_topology() -> Topology:
             name=link.name,
             identity=identity.identify(link),
             up=link.up,
+            carrier=link.carrier or link.kind == "bridge",  # a bridge gets its carrier from the ports that pods add
             built_on=tuple(built_on[link.index]),
         )
         for link in links

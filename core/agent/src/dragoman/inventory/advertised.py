@@ -1,4 +1,4 @@
-"""What this node advertises at this moment: the inventory, the ledger, the settings and the health in one view."""
+"""Combines inventory, ledger, settings and health into what this node advertises."""
 
 from __future__ import annotations
 
@@ -19,10 +19,7 @@ from dragoman_hookspecs import Device, Health
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DeviceView:
-    """A device as a person wants to see it.
-
-    ``refusal`` says why it is not published, ``degraded`` why its manager's list may be old; both "" where all is well.
-    """
+    """A row of ``dragoman devices``. ``refusal``: why it is not published. ``degraded``: why it may be stale."""
 
     device: Device
     manager: str
@@ -34,7 +31,7 @@ class DeviceView:
 
 
 class Advertised:
-    """Computes from memory and never waits. ``rules`` gives the settings as they are now."""
+    """Computes from memory. ``rules`` returns the current settings."""
 
     def __init__(
         self,
@@ -51,20 +48,17 @@ class Advertised:
         self._rows = rows
         self._rules = rules
 
-    def publication(self, *, lists: bool = True) -> Publication:
-        """Decide for every device; ``lists`` False leaves list attributes out whatever the server's version."""
-        rules = self._rules()
-        if not lists:
-            rules = replace(rules, server=replace(rules.server, lists=False))
-        return publication(rules, self._inventory.stock(), pinned=pins(self._rows()), taints=self._health.taints())
+    def publication(self) -> Publication:
+        """Decide for every device whether and how it is published."""
+        merged = self._inventory.merged()
+        return publication(self._rules(), merged, pinned=pins(self._rows()), taints=self._health.taints())
 
     def find(self, name: str) -> Known | None:
-        """Find a device to prepare, as it is advertised but without what core added to it.
+        """Find a device to prepare, without the attributes that core adds.
 
-        A device that no pool wants any more is found too: the scheduler gave it away while it was published, and a pod
-        waits for it. One that is withheld, or that the API would not take, is not.
+        A device that no longer matches a pool is found too: it was allocated while published, and a pod waits for it.
         """
-        alone = self._inventory.stock(name)
+        alone = self._inventory.lookup(name)
         rules, pinned = self._rules(), pins(row for row in self._rows() if row.key.device == name)
         for pools in (pinned, {name: frozenset({None})}):
             for decision in publication(rules, alone, pinned=pools).decisions:

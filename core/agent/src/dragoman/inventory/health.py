@@ -1,69 +1,52 @@
-"""Health of devices: what managers report, how long it counts, and what the kubelet and the scheduler hear of it.
+"""Device health, for the kubelet's health stream and for taints.
 
-- Bad news are passed on at once, good news after they have stood for a while: a device that flaps stays unhealthy.
-- A report counts for its time-out. Then, or when the manager's watch has failed, the health is unknown.
-- A manager that does not watch health vouches for its devices by scanning: those that its last scan saw are healthy,
-  and while its scans fail they are unknown. A device that only the ledger knows (inside a pod, out of the manager's
-  sight) is unknown: nobody has looked at it.
-- An unhealthy device is tainted so that no new pod gets it; an unknown one is not.
-- Over a restart an unhealthy device stays so until its manager reports again, or its last report would have expired.
-- The kubelet looks at a pod again when a report about one of its devices differs from the last: that is how a pod whose
-  device came late starts at once (see ``touch``).
+A device is unhealthy if its pod lost it or its scan says so. Otherwise its manager's ``watch_health`` decides, until
+the report times out. Without that hook, a device is healthy while scans list it and the links it depends on work.
+Only unhealthy devices are tainted. Recovery is reported after a delay, so a flapping device stays unhealthy.
 """
 
 from __future__ import annotations
 
+import math
 from collections.abc import AsyncIterator, Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
-from typing import Protocol
+from typing import NamedTuple, Protocol
 
 from loguru import logger
 
 from dragoman.aio.clock import Clock
 from dragoman.aio.wakeup import Wakeup
 from dragoman.hooks import Hooks, PluginMissing
-from dragoman.inventory.scanner import NodeInventory
-from dragoman.model.stock import Stocked
+from dragoman.inventory.scanner import Degraded, NodeInventory
+from dragoman.model.inventory import NodeDevice
 from dragoman_hookspecs import DragomanError, Health, HealthReport, Taint
 
 DEFAULT_TIMEOUT = 30.0
-"""Seconds that a report counts where it does not say (the kubelet's default)."""
+"""Seconds for which a report without a timeout is valid (the kubelet's default)."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class HealthTimes:
-    """Seconds: how long good news must stand, and how long a scan vouches for devices without a health watch.
-
-    ``lease`` should be twice the time between scans. ``resend``: until all is told again although nothing changed.
-    """
+    """Seconds until a recovery is reported, between unchanged reports, and for which a scan's verdict is valid."""
 
     settle: float = 10.0
     resend: float = 10.0
     lease: float = 120.0
 
 
-class LastReports(Protocol):
-    """Keeps the reports of unhealthy devices over a restart."""
+class ReportStore(Protocol):
+    """Persists the reports of unhealthy devices, so that a restart does not lift their taints."""
 
     def load(self) -> Sequence[tuple[str, HealthReport]]:
-        """Give those that were saved last, by manager."""
+        """Return the saved reports, each with its manager."""
 
     def save(self, reports: Sequence[tuple[str, HealthReport]]) -> None:
-        """Keep them."""
+        """Save them. Raises ``DragomanError``."""
 
 
-@dataclass(slots=True)
-class _Entry:
-    """The last report of a device, when it came, what was passed on, and until when good news are held back."""
-
+class _Entry(NamedTuple):
     report: HealthReport
-    at: float
-    shown: Health
-    held_until: float | None = None
-
-    @property
-    def expires(self) -> float:
-        return self.at + self.report.timeout
+    expires: float
 
 
 class HealthBoard:
@@ -77,191 +60,165 @@ class HealthBoard:
         clock: Clock,
         driver: str,
         times: HealthTimes | None = None,
-        last: LastReports | None = None,
+        last: ReportStore | None = None,
     ) -> None:
         self._hooks = hooks
         self._inventory = inventory
         self._clock = clock
         self._times = times or HealthTimes()
-        self._last = last
-        self._kept: frozenset[tuple[str, str]] = frozenset()
+        self._store = last
+        self._saved: frozenset[tuple[str, str]] = frozenset()
         self._taint = Taint(key=f"{driver}/unhealthy", value="true", effect="NoSchedule")
         self._entries: dict[tuple[str, str], _Entry] = {}
         self._failed: set[str] = set()
+        self._lost: Mapping[str, str] = {}
+        self._unhealthy_until: dict[str, float] = {}
         self._shown: dict[str, Health] = {}
         self._touched: frozenset[str] = frozenset()
-        self._bell = Wakeup()
+        self._changed = Wakeup()
         self._watchers: set[Wakeup] = set()
         self._listeners: list[Callable[[], None]] = []
         hooks.on_health(self.receive)
-        inventory.on_change(self._bell.set)
+        inventory.on_change(self._changed.set)
 
     def on_change(self, callback: Callable[[], None]) -> None:
-        """Have ``callback()`` called on the event loop when the health of a device changed."""
+        """Call back on the event loop when the health of a device changes."""
         self._listeners.append(callback)
 
     async def run(self) -> None:
-        """Let reports expire and good news pass, until cancelled."""
-        self._recall()
+        """Notify watchers of changes, expired reports and recoveries, until cancelled."""
+        for manager, report in self._store.load() if self._store else ():
+            self._entries.setdefault((manager, report.device), _Entry(report, self._clock.monotonic() + report.timeout))
         while True:
-            self._pass_time()
-            self._compare()
-            await self._bell.wait(self._clock, self._until_next())
+            self._update()
+            now = self._clock.monotonic()
+            deadlines = (*self._unhealthy_until.values(), *(entry.expires for entry in self._entries.values()))
+            await self._changed.wait(
+                self._clock, min((at - now for at in deadlines if now < at < math.inf), default=None)
+            )
 
     def receive(self, manager: str, reports: Sequence[HealthReport] | None) -> None:
-        """Take reports of a manager, or None when its watch has failed: then nothing that it said counts any more."""
+        """Record a manager's reports. None means that its watch failed, which voids the earlier ones."""
+        self._failed.discard(manager)
         if reports is None:
             self._failed.add(manager)
             self._entries = {key: entry for key, entry in self._entries.items() if key[0] != manager}
-        else:
-            self._failed.discard(manager)
-            for report in reports:
-                self._enter(manager, report)
-        self._bell.set()
+        for given in reports or ():
+            report = given if given.timeout > 0 else replace(given, timeout=DEFAULT_TIMEOUT)
+            self._entries[manager, report.device] = _Entry(report, self._clock.monotonic() + report.timeout)
+        self._changed.set()
+
+    def set_lost(self, lost: Mapping[str, str]) -> None:
+        """Set the devices that are missing from their running pods, each with the reason."""
+        if lost != self._lost:
+            self._lost = dict(lost)
+            self._changed.set()
 
     def reports(self) -> tuple[HealthReport, ...]:
-        """Give the health of every device, as it is passed on at this moment, by name."""
-        self._pass_time()
+        """Return the current health of every device that is not withheld, sorted by name."""
         degraded = self._inventory.degraded()
-        items = self._inventory.stock().devices
+        items = (item for item in self._inventory.merged().devices if not item.withheld)
         return tuple(
-            self._judge(item, degraded[item.manager].reason if item.manager in degraded else "")
+            self._unhealthy(item, self._lost[item.device.name])
+            if item.device.name in self._lost
+            else self._debounce(self._observe(item, degraded.get(item.manager)))
             for item in items
-            if not item.withheld
         )
 
     def taints(self) -> Mapping[str, Taint]:
-        """Give the taint of each unhealthy device, by name."""
+        """Return the taint of each unhealthy device, by name."""
         return {report.device: self._taint for report in self.reports() if report.health is Health.UNHEALTHY}
 
     def touch(self, devices: Iterable[str]) -> None:
-        """Have the kubelet look at the pods with these devices at once: their devices came late.
+        """Make the kubelet sync the pods of devices that were attached late, instead of retrying in 10 to 15 s.
 
-        By itself it tries a container that the runtime has refused every 10 to 15 s. A time-out that is a second
-        longer, or shorter again, is a change to it (1.36 and later), and tells nobody anything else.
+        Since 1.36 it does so when a report changes. Toggling the timeout by a second is a change that nobody else sees.
         """
         self._touched ^= frozenset(devices)
-        self._ring()
+        self._wake_watchers()
 
     async def watch(self) -> AsyncIterator[Sequence[HealthReport]]:
-        """Yield a complete list at once, on each change, and again within a third of the shortest time-out."""
-        bell = Wakeup()
-        self._watchers.add(bell)
+        """Yield a complete list at once, on each change, and again within a third of the shortest timeout."""
+        changed = Wakeup()
+        self._watchers.add(changed)
         try:
             while True:
                 reports = self.reports()
                 self._touched &= {report.device for report in reports}
-                yield [self._marked(report) for report in reports]
+                yield [replace(r, timeout=max(r.timeout, 1) + 1) if r.device in self._touched else r for r in reports]
                 shortest = min((report.timeout for report in reports), default=DEFAULT_TIMEOUT)
-                await bell.wait(self._clock, min(shortest / 3, self._times.resend))
+                await changed.wait(self._clock, min(shortest / 3, self._times.resend))
         finally:
-            self._watchers.discard(bell)
+            self._watchers.discard(changed)
 
-    def _marked(self, report: HealthReport) -> HealthReport:
-        if report.device not in self._touched:
-            return report
-        return replace(report, timeout=max(report.timeout, 1.0) + 1.0)
+    def _wake_watchers(self) -> None:
+        for watcher in self._watchers:
+            watcher.set()
 
-    def _ring(self) -> None:
-        for bell in self._watchers:
-            bell.set()
-
-    # --- one report --------------------------------------------------------------------------------------------
-
-    def _enter(self, manager: str, report: HealthReport) -> None:
-        if report.timeout <= 0:
-            report = replace(report, timeout=DEFAULT_TIMEOUT)
-        now = self._clock.monotonic()
-        entry = self._entries.get((manager, report.device))
-        if entry is None or now >= entry.expires:
-            self._entries[manager, report.device] = _Entry(report, now, report.health)
-            return
-        entry.report, entry.at = report, now
-        if report.health is not Health.HEALTHY or entry.shown is not Health.UNHEALTHY:
-            entry.shown, entry.held_until = report.health, None
-        elif entry.held_until is None:
-            entry.held_until = now + self._times.settle
-
-    def _pass_time(self) -> None:
-        now = self._clock.monotonic()
-        for entry in self._entries.values():
-            if entry.held_until is not None and now >= entry.held_until:
-                entry.shown, entry.held_until = entry.report.health, None
-
-    def _until_next(self) -> float | None:
-        """Give the seconds until a report expires or good news pass; None where nothing is pending."""
-        now = self._clock.monotonic()
-        moments = [entry.expires for entry in self._entries.values() if entry.expires > now]
-        moments += [entry.held_until for entry in self._entries.values() if entry.held_until is not None]
-        return max(0.0, min(moments) - now) if moments else None
-
-    # --- what is passed on -------------------------------------------------------------------------------------
-
-    def _judge(self, item: Stocked, degraded: str) -> HealthReport:
+    def _observe(self, item: NodeDevice, degraded: Degraded | None) -> HealthReport:
         name, manager = item.device.name, item.manager
         try:
-            if not self._hooks.has_health(manager):
-                return self._judge_unwatched(item, degraded)
+            watched = self._hooks.has_health(manager)
         except PluginMissing as error:
             return _unknown(name, str(error))
-        entry = self._entries.get((manager, name))
-        if entry is None:
-            failed = manager in self._failed
-            return _unknown(
-                name, f"the health watch of manager {manager} {'has failed' if failed else 'has not reported it yet'}"
-            )
-        if self._clock.monotonic() >= entry.expires:
-            return _unknown(name, f"manager {manager} has not reported its health for {entry.report.timeout:g} s")
-        if entry.held_until is not None:
-            return replace(entry.report, health=entry.shown, message="healthy again, but not yet for long enough")
-        return entry.report
-
-    def _judge_unwatched(self, item: Stocked, degraded: str) -> HealthReport:
-        name, manager = item.device.name, item.manager
+        if reason := item.device.unhealthy or ("" if watched else item.link_problem):
+            return self._unhealthy(item, reason)
+        if watched:
+            return self._last_report(manager, name)
         if degraded:
-            return _unknown(name, f"manager {manager} cannot be scanned: {degraded}")
+            return _unknown(name, f"manager {manager} cannot be scanned: {degraded.reason}")
         if not item.seen:
             return _unknown(name, f"it is inside a pod, where manager {manager} does not see it")
         return HealthReport(device=name, health=Health.HEALTHY, timeout=self._times.lease)
 
-    def _recall(self) -> None:
-        now = self._clock.monotonic()
-        for manager, report in self._last.load() if self._last else ():
-            self._entries.setdefault((manager, report.device), _Entry(report, now, report.health))
+    def _unhealthy(self, item: NodeDevice, reason: str) -> HealthReport:
+        return HealthReport(device=item.device.name, health=Health.UNHEALTHY, message=reason, timeout=self._times.lease)
 
-    def _keep(self) -> None:
-        now = self._clock.monotonic()
-        bad = {k: e.report for k, e in self._entries.items() if e.shown is Health.UNHEALTHY and now < e.expires}
-        if self._last is None or bad.keys() == self._kept:
-            return
-        try:
-            self._last.save(
-                [(manager, report) for (manager, _), report in sorted(bad.items(), key=lambda item: item[0])]
-            )
-            self._kept = frozenset(bad)
-        except DragomanError as error:
-            # What this costs is only a taint in the first moments of the next life.
-            logger.warning("the unhealthy devices are not kept over a restart: {}", error)
+    def _last_report(self, manager: str, name: str) -> HealthReport:
+        entry = self._entries.get((manager, name))
+        if entry is None:
+            state = "has failed" if manager in self._failed else "has not reported it yet"
+            return _unknown(name, f"the health watch of manager {manager} {state}")
+        if self._clock.monotonic() >= entry.expires:
+            return _unknown(name, f"manager {manager} has not reported its health for {entry.report.timeout:g} s")
+        return entry.report
 
-    def _compare(self) -> None:
-        """Wake those who listen if the health of a device changed; another message alone waits for the next time."""
-        self._keep()
-        reports = self.reports()
+    def _debounce(self, report: HealthReport) -> HealthReport:
+        now, until = self._clock.monotonic(), self._unhealthy_until.pop(report.device, -math.inf)
+        if report.health is Health.UNHEALTHY:
+            self._unhealthy_until[report.device] = math.inf
+        elif report.health is Health.HEALTHY and now < (until := min(until, now + self._times.settle)):
+            self._unhealthy_until[report.device] = until
+            return replace(report, health=Health.UNHEALTHY, message="healthy again, but not yet for long enough")
+        return report
+
+    def _update(self) -> None:
+        """Notify if a device's health changed. A new message alone waits for the next resend."""
+        reports, now = self.reports(), self._clock.monotonic()
         shown = {report.device: report.health for report in reports}
-        self._forget_gone(set(shown))
+        self._entries = {key: entry for key, entry in self._entries.items() if key[1] in shown or now < entry.expires}
+        self._unhealthy_until = {name: until for name, until in self._unhealthy_until.items() if name in shown}
+        self._save({key: entry.report for key, entry in self._entries.items() if now < entry.expires})
         if shown == self._shown:
             return
         for report in reports:
             if report.health is Health.UNHEALTHY and self._shown.get(report.device) is not Health.UNHEALTHY:
                 logger.bind(device=report.device).warning("device {} is unhealthy: {}", report.device, report.message)
         self._shown = shown
-        self._ring()
+        self._wake_watchers()
         for callback in self._listeners:
             callback()
 
-    def _forget_gone(self, devices: set[str]) -> None:
-        now = self._clock.monotonic()
-        self._entries = {key: entry for key, entry in self._entries.items() if key[1] in devices or now < entry.expires}
+    def _save(self, reports: Mapping[tuple[str, str], HealthReport]) -> None:
+        bad = {
+            key for key, each in reports.items() if each.health is Health.UNHEALTHY or key[1] in self._unhealthy_until
+        }
+        if self._store and bad != self._saved:
+            try:
+                self._store.save([(key[0], reports[key]) for key in sorted(bad)])
+                self._saved = frozenset(bad)
+            except DragomanError as error:
+                logger.warning("cannot save which devices are unhealthy: {}", error)
 
 
 def _unknown(device: str, message: str) -> HealthReport:

@@ -8,12 +8,14 @@ from typing import Protocol
 
 from loguru import logger
 
+from dragoman.aio.backoff import Backoff
 from dragoman.aio.clock import Clock
 from dragoman.aio.wakeup import Once, Wakeup
 from dragoman.model.errors import Refused, Unavailable
 from dragoman.model.publication import Publication
-from dragoman.model.slice_attributes import has_lists
 from dragoman.model.slices import PoolSpec
+
+_DEBOUNCE_SECONDS = 0.1
 
 
 class SliceSink(Protocol):
@@ -27,27 +29,11 @@ class SliceSink(Protocol):
         """
 
 
-class Source(Protocol):
-    """Gives what is to be published now; ``lists`` False leaves list attributes out."""
-
-    def __call__(self, *, lists: bool) -> Publication:
-        """Compute it."""
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class PublishTimes:
-    """Seconds: from a change to its publication, and the first and the longest pause after a failure."""
-
-    settle: float = 0.1
-    first_pause: float = 1.0
-    longest_pause: float = 60.0
-
-
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PublishState:
-    """How publishing stands, for readiness and the command line.
+    """The state of publishing, for readiness and the command line.
 
-    ``published_at`` is when the server last took everything (seconds since the epoch), None before the first time.
+    ``published_at`` is when the server last accepted everything (seconds since the epoch), None before the first time.
     ``error`` is "" or why the newest pool is not (wholly) published. ``warnings`` are those that are true now.
     """
 
@@ -68,35 +54,31 @@ class Publisher:
     def __init__(
         self,
         *,
-        source: Source,
+        source: Callable[[], Publication],
         sink: SliceSink,
         first: Callable[[], Awaitable[None]],
         clock: Clock,
-        times: PublishTimes | None = None,
     ) -> None:
         self._source = source
         self._sink = sink
         self._first = first
         self._clock = clock
-        self._times = times or PublishTimes()
-        self._bell = Wakeup()
-        self._hurry = Wakeup()
-        self._lists = True
-        self._settled: PoolSpec | None = None
+        self._changed = Wakeup()
+        self._retry_now = Wakeup()
+        self._published: PoolSpec | None = None
         self._dropped: tuple[str, ...] = ()
         self._warn = Once(logger.warning)
         self.state = PublishState()
 
     def poke(self) -> None:
-        """Say that something changed: the inventory, the ledger, the settings or the health."""
-        self._bell.set()
+        """Request a publication because the inventory, the ledger, the settings or the health changed."""
+        self._changed.set()
 
     def again(self) -> None:
-        """Say that the server may hold something else than it took, or is back: ask it now although nothing changed."""
-        self._settled = None
-        self._lists = True
-        self._bell.set()
-        self._hurry.set()
+        """Publish at once even if nothing changed here: the server is back, or its slices were changed."""
+        self._published = None
+        self._changed.set()
+        self._retry_now.set()
 
     def fail(self, error: str) -> None:
         """Note and log why the newest pool is not published."""
@@ -106,67 +88,36 @@ class Publisher:
 
     async def run(self) -> None:
         """Publish at first and after each change, until cancelled."""
-        self._settled = None  # between two runs another agent may have published
+        self._published = None  # between two runs another agent may have published
         await self._first()
         while True:
-            await self._bring_up_to_date()
-            await self._bell.wait(self._clock)
-            await self._clock.sleep(self._times.settle)
-
-    async def _bring_up_to_date(self) -> None:
-        pause = self._times.first_pause
-        self._hurry.clear()
-        while not await self._publish():
-            await self._hurry.wait(self._clock, pause)
-            pause = min(pause * 2, self._times.longest_pause)
+            backoff = Backoff()
+            self._retry_now.clear()
+            while not await self._publish():
+                await self._retry_now.wait(self._clock, backoff.next())
+            await self._changed.wait(self._clock)
+            await self._clock.sleep(_DEBOUNCE_SECONDS)
 
     async def _publish(self) -> bool:
-        """Publish what is true now; give False where another try may help."""
-        wanted = self._source(lists=self._lists)
-        if wanted.pool == self._settled:
-            self._tell(wanted)
-            return True
-        # Until the server has answered, what it holds may be anything between the last pool and this one.
-        self._settled = None
+        """Publish the current pool. Return False if a retry may help."""
+        wanted = self._source()
         try:
-            wanted = await self._offer(wanted)
+            if wanted.pool != self._published:
+                await self._write(wanted.pool)
         except Unavailable as error:
-            self._tell(wanted)
             self.fail(str(error))
             return False
         except Refused as error:
-            self._tell(wanted)
             self.fail(f"the API server refused a slice, which is tried again after a change: {error}")
-        else:
-            self._succeed(wanted)
-        self._settled = wanted.pool
+        finally:
+            self.state = replace(self.state, warnings=(*map(str, wanted.warnings), *self._dropped))
+            self._warn.tell(self.state.warnings)
+        self._published = wanted.pool
         return True
 
-    async def _offer(self, wanted: Publication) -> Publication:
-        """Give what the server took."""
-        try:
-            self._dropped = tuple(await self._sink.publish(wanted.pool))
-        except Refused:
-            # A server with list attributes switched off drops the list and then refuses an attribute without value.
-            # It does not say so beforehand. If it takes the pool without them, they are left out from now on.
-            if not _has_lists(wanted.pool):
-                raise
-            wanted = self._source(lists=False)
-            self._dropped = tuple(await self._sink.publish(wanted.pool))
-            self._lists = False
-        return wanted
-
-    def _succeed(self, taken: Publication) -> None:
-        devices = sum(len(spec.devices) for spec in taken.pool.slices)
-        self.state = PublishState(published_at=self._clock.now(), devices=devices, slices=len(taken.pool.slices))
-        self._tell(taken)
-        logger.info("pool {} is published: {} devices", taken.pool.name, devices)
-
-    def _tell(self, wanted: Publication) -> None:
-        warnings = (*map(str, wanted.warnings), *self._dropped)
-        self.state = replace(self.state, warnings=warnings)
-        self._warn.tell(warnings)
-
-
-def _has_lists(pool: PoolSpec) -> bool:
-    return any(has_lists(device.attributes) for spec in pool.slices for device in spec.devices)
+    async def _write(self, pool: PoolSpec) -> None:
+        self._published = None  # if the write fails, the server may hold anything between the last pool and this one
+        self._dropped = tuple(await self._sink.publish(pool))
+        devices = sum(len(spec.devices) for spec in pool.slices)
+        self.state = PublishState(published_at=self._clock.now(), devices=devices, slices=len(pool.slices))
+        logger.info("pool {} is published: {} devices", pool.name, devices)

@@ -1,27 +1,29 @@
-"""The inventory: the last complete list of every device manager, kept fresh by time and by hints."""
+"""Scans each device manager, on a timer and on its hints, and keeps its last complete list."""
 
 from __future__ import annotations
 
 import asyncio
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 from copy import deepcopy
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field
 from typing import Protocol
 
 from loguru import logger
 
+from dragoman.aio.backoff import Backoff
 from dragoman.aio.clock import Clock
+from dragoman.aio.tasks import cancel_and_wait
 from dragoman.aio.wakeup import Once, Wakeup
 from dragoman.hooks import Hooks, PluginFault
 from dragoman.model.host_links import Topology
+from dragoman.model.inventory import MergedInventory, listing_error, merge, merge_one
 from dragoman.model.records import AllocationRow
-from dragoman.model.stock import Stock, listing_fault, merge
 from dragoman_hookspecs import DragomanError, Inventory
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ScanTimes:
-    """Seconds: between scans, from a hint to its scan (more hints meanwhile are one), and for the first scans."""
+    """Seconds between scans, from a hint to its scan, and until start-up stops waiting for the first scans."""
 
     interval: float = 60.0
     settle: float = 0.5
@@ -30,28 +32,34 @@ class ScanTimes:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Degraded:
-    """Why the list of a manager may be old, and since when (seconds since the epoch)."""
+    """Why a manager's list may be stale, and since when (seconds since the epoch)."""
 
     reason: str
     since: float
 
 
-class LastLists(Protocol):
-    """Keeps the last list of each manager over a restart, so that a failed first scan withdraws nothing either."""
+class ListStore(Protocol):
+    """Persists each manager's list, so that a failed first scan after a restart withdraws nothing."""
 
     def load(self, manager: str) -> Inventory | None:
-        """Give the list that was saved last, or None."""
+        """Return the saved list, if any."""
 
     def save(self, manager: str, listing: Inventory) -> None:
-        """Keep a list."""
+        """Save a list. Raises ``DragomanError``."""
+
+
+@dataclass(slots=True)
+class _Manager:
+    type: str
+    listing: Inventory | None
+    degraded: Degraded | None = None
+    scanned: bool = False
+    returned: dict[str, AllocationRow] = field(default_factory=dict)
+    hint: Wakeup = field(default_factory=Wakeup)
 
 
 class NodeInventory:
-    """What the managers of this node see.
-
-    A failed scan changes nothing but the manager's mark: its last list stands until a scan succeeds. ``protected``
-    lists the links that the host needs (``Links.protected``). Reads are from memory and never wait.
-    """
+    """The devices of all managers. A failed scan keeps the last list and marks the manager as degraded."""
 
     def __init__(
         self,
@@ -61,211 +69,173 @@ class NodeInventory:
         rows: Callable[[], Sequence[AllocationRow]],
         clock: Clock,
         times: ScanTimes | None = None,
-        last: LastLists | None = None,
+        last: ListStore | None = None,
     ) -> None:
         self._hooks = hooks
         self._read_topology = topology
         self._rows = rows
         self._clock = clock
         self._times = times or ScanTimes()
-        self._last = last
-        self._lists: dict[str, Inventory] = {}
-        self._degraded: dict[str, Degraded] = {}
-        self._scanned: set[str] = set()
-        self._returned: dict[str, AllocationRow] = {}
-        self._protected: frozenset[str] | None = None
-        self._faults = Once(logger.warning)
-        self._bells: dict[str, Wakeup] = {}
-        self._tasks: dict[str, asyncio.Task[None]] = {}
-        self._managers = Wakeup()
-        self._complete = asyncio.Event()
+        self._store = last
+        self._managers: dict[str, _Manager] = {}
+        self._topology: Topology | None = None
+        self._topology_errors = Once(logger.warning)
+        self._cache: tuple[object, MergedInventory] = (None, MergedInventory())
+        self._reconfigured = Wakeup()
+        self._first_scans_done = asyncio.Event()
         self._listeners: list[Callable[[], None]] = []
         hooks.on_change(self.hint)
 
     def on_change(self, callback: Callable[[], None]) -> None:
-        """Have ``callback()`` called on the event loop when a list, a mark or the protected links changed."""
+        """Call back on the event loop when a scan changes ``merged`` or ``degraded``."""
         self._listeners.append(callback)
 
     async def run(self) -> None:
-        """Scan until cancelled. Every manager is followed by a task of its own, so that none waits for another."""
-        limit = asyncio.create_task(self._end_first())
+        """Scan until cancelled. Each manager has its own task, so a slow one delays no other."""
+        timeout = asyncio.create_task(self._time_out_first_scans())
+        tasks: dict[str, asyncio.Task[None]] = {}
         try:
             while True:
-                self._follow_managers()
-                await self._managers.wait(self._clock)
+                enabled = [info.type for info in self._hooks.managers() if info.enabled]
+                self._managers = {type_: self._managers.get(type_) or self._load(type_) for type_ in enabled}
+                for type_ in tasks.keys() - enabled:
+                    tasks.pop(type_).cancel()
+                    self._notify()
+                for type_ in sorted(enabled - tasks.keys()):
+                    tasks[type_] = asyncio.create_task(self._scan_loop(self._managers[type_]), name=f"scan {type_}")
+                self._check_first_scans()
+                await self._reconfigured.wait(self._clock)
         finally:
-            tasks = (limit, *self._tasks.values())
-            for task in tasks:
-                task.cancel()
-            await asyncio.gather(*tasks, return_exceptions=True)
-            self._tasks.clear()  # an agent that takes its lock back runs this again
+            await cancel_and_wait(timeout, *tasks.values())
 
     async def wait_first(self) -> None:
-        """Wait until every manager was scanned with success, or the time for the first scans is over."""
-        await self._complete.wait()
+        """Wait until every manager has been scanned once, or ``ScanTimes.first`` has passed."""
+        await self._first_scans_done.wait()
 
     def hint(self, manager: str) -> None:
-        """Say that a scan of the manager is due."""
-        if manager in self._bells:
-            self._bells[manager].set()
+        """Request a scan."""
+        if manager in self._managers:
+            self._managers[manager].hint.set()
 
     def managers_changed(self) -> None:
-        """Say that managers were loaded, enabled, disabled or have other settings.
-
-        The list of one that is off goes away, the others are scanned again soon.
-        """
-        for bell in self._bells.values():
-            bell.set()
-        self._managers.set()
+        """After a settings change, drop the lists of disabled managers and rescan the others."""
+        for manager in self._managers:
+            self.hint(manager)
+        self._reconfigured.set()
 
     def returned(self, rows: Sequence[AllocationRow]) -> None:
-        """Say that devices have come back from pods.
+        """Keep freed devices available to ``lookup``: another claim may get one before a scan lists it again."""
+        for row in rows:
+            if row.manager in self._managers and not row.admin_access:
+                self._managers[row.manager].returned[row.key.device] = row
 
-        Inside a pod most are out of their manager's sight, and another claim may have one before the next scan lists it
-        again: until then it can be asked for by name.
-        """
-        self._returned |= {row.key.device: row for row in rows if row.manager in self._bells and not row.admin_access}
+    def merged(self) -> MergedInventory:
+        """Return the last lists, merged with the current ledger."""
+        inputs = (self._lists(), tuple(self._rows()), self._topology)
+        if inputs != self._cache[0]:
+            self._cache = (inputs, merge(*inputs))
+        return self._cache[1]
 
-    def stock(self, device: str | None = None) -> Stock:
-        """Give what the node has, or one device of it, with what the ledger holds at this moment.
-
-        One device is also found where it has just come back (see ``returned``).
-        """
-        order = [info.type for info in self._hooks.managers() if info.type in self._lists]
-        lists, rows = {type_: self._lists[type_] for type_ in order}, self._rows()
-        if device is not None:
-            lists = {type_: _only(device, listing) for type_, listing in lists.items()}
-            rows = [row for row in rows if row.key.device == device]
-            if not rows and not any(listing.devices for listing in lists.values()) and device in self._returned:
-                rows = [self._returned[device]]
-        return merge(lists, rows, self._protected)
+    def lookup(self, name: str) -> MergedInventory:
+        """Return an inventory with only the device of that name, for prepare."""
+        found = merge_one(name, self._lists(), self._rows())
+        returned = (each.returned[name] for each in self._managers.values() if name in each.returned)
+        return found if found.devices else merge_one(name, self._lists(), returned)
 
     def degraded(self) -> Mapping[str, Degraded]:
-        """Give the managers whose list may be old."""
-        return dict(self._degraded)
+        """Return the managers whose list may be stale."""
+        return {type_: each.degraded for type_, each in self._managers.items() if each.degraded}
 
-    def owner(self, device: str) -> str | None:
-        """Give the type of the manager that a device belongs to."""
-        return self.stock(device).owners().get(device)
+    def _lists(self) -> dict[str, Inventory]:
+        return {type_: each.listing for type_, each in self._managers.items() if each.listing}
 
-    # --- following the managers --------------------------------------------------------------------------------
+    def _load(self, type_: str) -> _Manager:
+        listing = self._store.load(type_) if self._store else None
+        stale = Degraded(reason="not scanned yet since the start", since=self._clock.now())
+        return _Manager(type_, listing, stale if listing else None)
 
-    def _follow_managers(self) -> None:
-        enabled = {info.type for info in self._hooks.managers() if info.enabled}
-        for type_ in self._tasks.keys() - enabled:
-            self._tasks.pop(type_).cancel()
-            self._forget(type_)
-        for type_ in sorted(enabled - self._tasks.keys()):
-            self._bells[type_] = Wakeup()
-            self._recall(type_)
-            self._tasks[type_] = asyncio.create_task(self._follow(type_), name=f"inventory of {type_}")
-        self._check_complete()
-
-    def _forget(self, type_: str) -> None:
-        for known in (self._bells, self._lists, self._degraded):
-            known.pop(type_, None)
-        self._scanned.discard(type_)
-        self._seen_again(self._returned_of(type_))
-        self._changed()
-
-    def _recall(self, type_: str) -> None:
-        if self._last is not None and (listing := self._last.load(type_)) is not None:
-            self._lists[type_] = listing
-            self._degraded[type_] = Degraded(reason="not scanned yet since the start", since=self._clock.now())
-
-    async def _follow(self, type_: str) -> None:
-        failures = 0
+    async def _scan_loop(self, manager: _Manager) -> None:
+        backoff = Backoff(maximum=self._times.interval)
         while True:
-            failures = 0 if await self._scan(type_) else failures + 1
-            # A manager that fails is asked again soon, ever more slowly, and no later than by the timer.
-            pause = min(self._times.interval, 2.0 ** (failures - 1)) if failures else self._times.interval
-            if await self._bells[type_].wait(self._clock, pause):
+            await self._scan(manager)
+            if not manager.degraded:
+                backoff.reset()
+            if await manager.hint.wait(self._clock, backoff.next() if manager.degraded else self._times.interval):
                 await self._clock.sleep(self._times.settle)
-                self._bells[type_].clear()
+                manager.hint.clear()
 
-    async def _scan(self, type_: str) -> bool:
-        before = (self._lists.get(type_), self._degraded.get(type_), self._protected)
-        back = self._returned_of(type_)
+    async def _scan(self, manager: _Manager) -> None:
+        returned = dict(manager.returned)
+        result = await self._discover(manager.type)
+        unused = result == Inventory(devices=()) and all(row.manager != manager.type for row in self._rows())
+        topology = None if unused else await self._try_read_topology()
+        before = (self.merged(), manager.degraded)
+        self._topology = topology or self._topology
+        if isinstance(result, str):
+            self._degrade(manager, result)
+        else:
+            self._accept(manager, result)
+            # A device that returned during the scan may be missing from it.
+            manager.returned = {name: row for name, row in manager.returned.items() if returned.get(name) is not row}
+        if (self.merged(), manager.degraded) != before:
+            self._notify()
+        self._check_first_scans()
+
+    async def _discover(self, type_: str) -> Inventory | str:
+        """Return the manager's list, or why there is none."""
         try:
             listing = await self._hooks.discover_devices(type_)
-            if fault := listing_fault(listing):
-                raise PluginFault(f"device manager {type_} gave a list that cannot be used: {fault}")
-            self._accept(type_, listing)
-            self._seen_again(back)
-            succeeded = True
+            if reason := listing_error(listing):
+                raise PluginFault(f"device manager {type_} returned an unusable list: {reason}")
+            previous = self._managers[type_].listing
+            # Copied, or a manager that changes its list in place would never seem to have changed it.
+            return previous if previous and previous == listing else deepcopy(listing)
         except DragomanError as error:
-            self._mark(type_, str(error))
-            succeeded = False
+            return str(error)
         except Exception as error:  # noqa: BLE001 - without its task the manager would never be scanned again
-            logger.bind(plugin=type_).opt(exception=error).error("the scan of manager {} met a fault", type_)
-            self._mark(type_, f"internal error of Dragoman ({error!r}); its log has the details")
-            succeeded = False
-        await self._refresh_protected()
-        if (self._lists.get(type_), self._degraded.get(type_), self._protected) != before:
-            self._changed()
-        self._check_complete()
-        return succeeded
+            logger.bind(plugin=type_).opt(exception=error).error("internal error in the scan of manager {}", type_)
+            return f"internal error of Dragoman ({error!r}); its log has the details"
 
-    def _accept(self, type_: str, listing: Inventory) -> None:
-        if listing != self._lists.get(type_):
-            self._save(type_, listing)
-            # A manager may go on changing what it handed out, and the next list would then equal this one.
-            self._lists[type_] = deepcopy(listing)
-        self._scanned.add(type_)
-        if self._degraded.pop(type_, None) is not None:
-            logger.bind(plugin=type_).info("manager {} was scanned: {} devices", type_, len(listing.devices))
+    def _accept(self, manager: _Manager, listing: Inventory) -> None:
+        bound = logger.bind(plugin=manager.type)
+        if self._store and listing is not manager.listing:
+            try:
+                self._store.save(manager.type, listing)
+            except DragomanError as error:
+                bound.warning("cannot save the device list of manager {}: {}", manager.type, error)
+        if manager.degraded:
+            bound.info("manager {} was scanned: {} devices", manager.type, len(listing.devices))
+        manager.listing, manager.degraded, manager.scanned = listing, None, True
 
-    def _returned_of(self, type_: str) -> Sequence[AllocationRow]:
-        return [row for row in self._returned.values() if row.manager == type_]
+    def _degrade(self, manager: _Manager, reason: str) -> None:
+        previous = manager.degraded
+        manager.degraded = Degraded(reason=reason, since=previous.since if previous else self._clock.now())
+        if manager.degraded != previous:
+            count = len(manager.listing.devices) if manager.listing else 0
+            logger.bind(plugin=manager.type).warning(
+                "manager {} could not be scanned, keeping its last {} devices: {}", manager.type, count, reason
+            )
 
-    def _seen_again(self, rows: Sequence[AllocationRow]) -> None:
-        for row in rows:
-            if self._returned.get(row.key.device) is row:  # and not back once more since
-                del self._returned[row.key.device]
-
-    def _save(self, type_: str, listing: Inventory) -> None:
+    async def _try_read_topology(self) -> Topology | None:
         try:
-            if self._last is not None:
-                self._last.save(type_, listing)
-        except DragomanError as error:
-            # What this costs is only a list for the case that the first scan of the next life fails.
-            logger.bind(plugin=type_).warning("the list of manager {} is not kept over a restart: {}", type_, error)
-
-    def _mark(self, type_: str, reason: str) -> None:
-        former = self._degraded.get(type_)
-        if former is not None and former.reason == reason:
-            return
-        self._degraded[type_] = Degraded(reason=reason, since=former.since if former else self._clock.now())
-        count = len(self._lists[type_].devices) if type_ in self._lists else 0
-        logger.bind(plugin=type_).warning(
-            "manager {} could not be scanned, its last list of {} devices stands: {}", type_, count, reason
-        )
-
-    async def _refresh_protected(self) -> None:
-        faults = []
-        try:
-            self._protected = (await self._read_topology()).uplinks
+            topology = await self._read_topology()
         except (DragomanError, OSError) as error:
-            faults.append(f"the links that the host needs could not be read, the last ones stand: {error}")
-        self._faults.tell(faults)
+            self._topology_errors.tell([f"cannot read the host's links, keeping the last known ones: {error}"])
+            return None
+        self._topology_errors.tell([])
+        return topology
 
-    # --- the first scans ---------------------------------------------------------------------------------------
-
-    async def _end_first(self) -> None:
+    async def _time_out_first_scans(self) -> None:
         await self._clock.sleep(self._times.first)
-        if not self._complete.is_set():
-            missing = ", ".join(sorted(self._tasks.keys() - self._scanned))
+        if not self._first_scans_done.is_set():
+            missing = ", ".join(each.type for each in self._managers.values() if not each.scanned)
             logger.warning("the first scan of {} has not succeeded in {} s", missing, self._times.first)
-            self._complete.set()
+            self._first_scans_done.set()
 
-    def _check_complete(self) -> None:
-        if self._tasks.keys() <= self._scanned:
-            self._complete.set()
+    def _check_first_scans(self) -> None:
+        if all(each.scanned for each in self._managers.values()):
+            self._first_scans_done.set()
 
-    def _changed(self) -> None:
+    def _notify(self) -> None:
         for callback in self._listeners:
             callback()
-
-
-def _only(device: str, listing: Inventory) -> Inventory:
-    return replace(listing, devices=tuple(item for item in listing.devices if item.name == device))

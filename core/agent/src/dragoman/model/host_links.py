@@ -66,7 +66,7 @@ class LinkUsage:
                 return f"link {name} carries a default route of the host, or is part of a link that does"
             if users := self._needed_by.get(name, set()) - {device.name}:
                 return f"it would take link {name} from device {min(users)}, which is in use"
-        for name in sorted(self._topology.with_lower(_needed(device))):
+        for name in sorted(self._topology.with_lower(_needed(device))) if self._taken_by else ():
             if users := self._taken_by.get(name, set()) - {device.name}:
                 return f"it needs link {name}, which is taken by device {min(users)}"
         return ""
@@ -80,6 +80,17 @@ def conflict(device: Device, in_use: Iterable[Device], topology: Topology) -> st
 def needs_topology(device: Device, in_use: Iterable[Device]) -> bool:
     """Return False if there can be no conflict whatever the topology is, which saves reading it."""
     return bool(taken(device)) or (bool(_needed(device)) and any(map(taken, in_use)))
+
+
+def dependency_problem(device: Device, topology: Topology) -> str:
+    """Return why a link in ``depends_on`` cannot carry the device's traffic, or ""."""
+    for name in device.depends_on:
+        link = topology.links.get(name)
+        if link is None:
+            return f"host link {name} does not exist"
+        if not (link.up and link.carrier):
+            return f"host link {name} {'has no carrier' if link.up else 'is down'}"
+    return ""
 
 
 def as_prepared(device: Device, target: Target) -> Device:

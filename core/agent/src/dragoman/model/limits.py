@@ -56,15 +56,14 @@ class SliceWarning:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Server:
-    """What is known of the API server. ``minor`` None is a current one; ``lists`` False: list attributes are off."""
+    """What is known of the API server. ``minor`` None is a current one."""
 
     minor: int | None = None
-    lists: bool = True
 
     @property
     def takes_lists(self) -> bool:
         """Whether list attributes can be published."""
-        return self.lists and (self.minor is None or self.minor >= LISTS_SINCE)
+        return self.minor is None or self.minor >= LISTS_SINCE
 
     @property
     def takes_shareable(self) -> bool:

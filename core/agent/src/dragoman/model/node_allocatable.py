@@ -23,8 +23,8 @@ def fit_node_allocatable(
     return good
 
 
-def node_allocatable_fault(resource: str, entry: NodeAllocatable, capacity: Collection[str]) -> str:
-    """Say why the API would refuse the entry, or ""."""
+def node_allocatable_fault(resource: str, entry: NodeAllocatable, capacity: Collection[str] | None) -> str:
+    """Return why the API would reject the entry, or "". With ``capacity`` None, any capacity key is accepted."""
     if resource not in {"cpu", "memory"} and not resource.startswith("hugepages-"):
         return "only cpu, memory and hugepages-… are node-allocatable"
     if entry.mapping is None and entry.overhead is None:
@@ -37,12 +37,12 @@ def node_allocatable_fault(resource: str, entry: NodeAllocatable, capacity: Coll
         return str(error)
 
 
-def _mapping_fault(mapping: NodeAllocatableMapping, capacity: Collection[str]) -> str:
+def _mapping_fault(mapping: NodeAllocatableMapping, capacity: Collection[str] | None) -> str:
     if (mapping.capacity_key is None) != (mapping.capacity_multiplier is None):
         return "a capacity key and its multiplier need each other"
     if (mapping.capacity_key is None) == (mapping.device_multiplier is None):
         return "a mapping has either a capacity key with its multiplier or a device multiplier"
-    if mapping.capacity_key is not None and mapping.capacity_key not in capacity:
+    if mapping.capacity_key is not None and capacity is not None and mapping.capacity_key not in capacity:
         return f"the device has no capacity of the name {mapping.capacity_key}, spelt exactly so"
     if amount(mapping.capacity_multiplier or mapping.device_multiplier or "").sign <= 0:
         return "a multiplier must be larger than 0"

@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
-from dataclasses import dataclass, fields
+from dataclasses import dataclass, field, fields
 
+from dragoman.model.node_allocatable import node_allocatable_fault
 from dragoman.model.records import AllocationRow
-from dragoman_hookspecs import Device, FilterValue, Match, json_key
+from dragoman_hookspecs import Device, Fault, FilterValue, InvalidConfig, Match, NodeAllocatable, json_key
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -42,6 +43,17 @@ class PoolConfig:
     """Value of the devices' ``pool`` attribute."""
     filter: PoolFilter | None = None
     """A device must match one value of every field. An empty filter matches all devices, a missing filter none."""
+    node_allocatable_resources: Mapping[str, NodeAllocatable] = field(default_factory=dict)
+    """What each device costs of the node's ``cpu``, ``memory`` or ``hugepages-<size>`` (Kubernetes 1.37)."""
+
+    def __post_init__(self) -> None:
+        faults = [
+            Fault(f"nodeAllocatableResources.{resource}", error)
+            for resource, entry in self.node_allocatable_resources.items()
+            if (error := node_allocatable_fault(resource, entry, None))
+        ]
+        if faults:
+            raise InvalidConfig(faults)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -62,7 +74,7 @@ def matches(pool_filter: PoolFilter | None, device: Device, manager: str) -> boo
     if pool_filter is None:
         return False
     answers: Mapping[str, FilterValue] = {**device.filter_values, "deviceManagers": manager}
-    return all(_answers(answers.get(field, Match.NEVER), wanted) for field, wanted in _asked(pool_filter))
+    return all(_answers(answers.get(key, Match.NEVER), wanted) for key, wanted in _asked(pool_filter))
 
 
 def pins(rows: Iterable[AllocationRow]) -> dict[str, frozenset[str | None]]:
@@ -96,10 +108,10 @@ def assign(
 
 
 def _asked(pool_filter: PoolFilter) -> Iterable[tuple[str, tuple[str, ...]]]:
-    for field in fields(pool_filter):
-        wanted: tuple[str, ...] = getattr(pool_filter, field.name)
+    for each in fields(pool_filter):
+        wanted: tuple[str, ...] = getattr(pool_filter, each.name)
         if wanted:
-            yield json_key(field.name), wanted
+            yield json_key(each.name), wanted
 
 
 def _answers(value: FilterValue, wanted: Collection[str]) -> bool:

@@ -6,11 +6,11 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
 from dragoman.model.fitting import fit_counter_sets, fit_device
+from dragoman.model.inventory import MergedInventory, NodeDevice
 from dragoman.model.limits import Server, SliceWarning, is_qualified_name
 from dragoman.model.pools import PoolConfig, assign
 from dragoman.model.slice_attributes import with_core_attributes
 from dragoman.model.slices import Placed, PoolSpec, split
-from dragoman.model.stock import Stock, Stocked
 from dragoman_hookspecs import CounterSet, Device, Taint
 
 
@@ -45,14 +45,14 @@ class Publishing:
 
 def publication(
     rules: Publishing,
-    stock: Stock,
+    merged: MergedInventory,
     *,
     pinned: Mapping[str, frozenset[str | None]] | None = None,
     taints: Mapping[str, Taint] | None = None,
 ) -> Publication:
     """Decide for every device. ``pinned`` are the pools of allocated devices, ``taints`` those of health, by name."""
-    build = _Build(rules, stock, pinned or {}, taints or {})
-    decisions = [build.decide(item) for item in stock.devices]
+    build = _Build(rules, merged, pinned or {}, taints or {})
+    decisions = [build.decide(item) for item in merged.devices]
     placed = [build.place(decision) for decision in decisions if not decision.refusal]
     sets = [item for of_manager in build.sets.values() for item in of_manager.values()]
     return Publication(
@@ -64,7 +64,7 @@ class _Build:
     def __init__(
         self,
         rules: Publishing,
-        stock: Stock,
+        merged: MergedInventory,
         pinned: Mapping[str, frozenset[str | None]],
         taints: Mapping[str, Taint],
     ) -> None:
@@ -72,21 +72,21 @@ class _Build:
         self._pinned = pinned
         self._taints = taints
         self.warnings: list[SliceWarning] = []
-        self.sets = self._counter_sets(stock)
+        self.sets = self._counter_sets(merged)
         self._partition_types = {
             manager: name
-            for manager, given in sorted(stock.partition_types.items())
+            for manager, given in sorted(merged.partition_types.items())
             if (name := self._partition_type(manager, given))
         }
 
-    def decide(self, item: Stocked) -> Decision:
+    def decide(self, item: NodeDevice) -> Decision:
         try:
             return self._decide(item)
         except (TypeError, ValueError, AttributeError) as error:
             # Types are the plugin's promise; breaking it must cost that device only.
             return self._refuse(item, f"its manager gave a value of a wrong type: {error}")
 
-    def _decide(self, item: Stocked) -> Decision:
+    def _decide(self, item: NodeDevice) -> Decision:
         device, rules = item.device, self._rules
         if item.withheld:
             return self._refuse(item, item.withheld)
@@ -104,8 +104,9 @@ class _Build:
             driver=rules.driver,
             warn=lambda what, why: self._warn(device.name, what, why),
         )
+        costs = next((pool.node_allocatable_resources for pool in rules.pools if pool.name == assignment.pool), {})
         fitted = fit_device(
-            replace(device, attributes=attributes),
+            replace(device, attributes=attributes, node_allocatable={**device.node_allocatable, **costs}),
             driver=rules.driver,
             server=rules.server,
             sets=self.sets.get(item.manager, {}),
@@ -129,9 +130,9 @@ class _Build:
         self._warn(device.name, "partition type", f"the device has no string attribute {wanted}")
         return Placed(device=device)
 
-    def _counter_sets(self, stock: Stock) -> dict[str, dict[str, CounterSet]]:
+    def _counter_sets(self, merged: MergedInventory) -> dict[str, dict[str, CounterSet]]:
         found: dict[str, dict[str, CounterSet]] = {}
-        for manager, sets in sorted(stock.counter_sets.items()):
+        for manager, sets in sorted(merged.counter_sets.items()):
             taken = {name for of_manager in found.values() for name in of_manager}
 
             def warn(what: str, why: str, manager: str = manager) -> None:
@@ -155,7 +156,7 @@ class _Build:
         domain, _, bare = name.rpartition("/")
         return (name, bare) if domain == self._rules.driver else (name,)
 
-    def _refuse(self, item: Stocked, why: str, *, tell: bool = True) -> Decision:
+    def _refuse(self, item: NodeDevice, why: str, *, tell: bool = True) -> Decision:
         if tell:
             self._warn(item.device.name, f"not published ({item.manager})", why)
         return Decision(device=item.device, manager=item.manager, refusal=why)

@@ -69,11 +69,6 @@ def fit_attributes(
     return dict(sorted(kept.items()))
 
 
-def has_lists(attributes: Mapping[str, AttributeValue]) -> bool:
-    """Tell whether any value is a list."""
-    return any(isinstance(value, tuple) for value in attributes.values())
-
-
 def _name_fault(name: str, attributes: Mapping[str, AttributeValue], driver: str) -> str:
     if not is_qualified_name(name):
         return "the name is not a C identifier of at most 32 characters, with or without a domain"

@@ -3,16 +3,18 @@
 from __future__ import annotations
 
 import hashlib
+from collections import Counter
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 
-from dragoman.model.slice_attributes import has_lists
 from dragoman_hookspecs import CounterSet, Device
 
 DEVICES_PER_SLICE = 128
-"""Limit of the API for a slice whose devices have no taints, counters or list attributes."""
-FEATURED_DEVICES_PER_SLICE = 64
-"""Limit where any device of the slice has taints, counters or list attributes (Kubernetes 1.35)."""
+"""The API's limit for plain devices."""
+_MAX_DEVICES = 64
+"""The API's limit once any device of the slice has taints, counters or list attributes. Any device may get a taint."""
+_AVERAGE_DEVICES = 36
+"""The highest average per slice in a pool of several. Hashing then almost never overfills one."""
 COUNTER_SETS_PER_SLICE = 8
 """Limit of shared counter sets in one slice."""
 
@@ -48,9 +50,8 @@ class Placed:
 def split(name: str, devices: Iterable[Placed], counter_sets: Iterable[CounterSet] = ()) -> PoolSpec:
     """Spread a pool over slices within the limits of the API; nothing at all gives one empty slice.
 
-    The slices depend on what is in them and on nothing else: not on the order of the arguments, and not on an earlier
-    split, so a restarted agent finds what it wrote. Devices that halve the limit of a slice are kept together while
-    there are more than fit one slice; a small pool stays one slice even when a taint comes and goes.
+    The result depends neither on the order of the arguments nor on an earlier split, so a restarted agent finds what
+    it wrote. Adding, changing or removing a device changes one slice, unless the number of slices doubles or halves.
     """
     ordered = sorted(devices, key=lambda placed: placed.device.name)
     sets = sorted(counter_sets, key=lambda item: item.name)
@@ -58,37 +59,23 @@ def split(name: str, devices: Iterable[Placed], counter_sets: Iterable[CounterSe
     for partition_type in sorted({placed.partition_type for placed in ordered}, key=lambda key: key or ""):
         group = [placed.device for placed in ordered if placed.partition_type == partition_type]
         slices += [
-            SliceSpec(devices=tuple(bucket), partition_type_attribute=partition_type) for bucket in _buckets_of(group)
+            SliceSpec(devices=tuple(bucket), partition_type_attribute=partition_type) for bucket in _buckets(group)
         ]
     return PoolSpec(name=name, slices=tuple(slices) or (SliceSpec(),))
 
 
-def is_featured(device: Device) -> bool:
-    """Tell whether the device halves the limit of its slice."""
-    return bool(device.taints or device.counters) or has_lists(device.attributes)
-
-
-def _buckets_of(devices: Sequence[Device]) -> list[Sequence[Device]]:
-    if len(devices) <= FEATURED_DEVICES_PER_SLICE:
-        return [devices] if devices else []
-    plain = [device for device in devices if not is_featured(device)]
-    featured = [device for device in devices if is_featured(device)]
-    return _buckets(plain, DEVICES_PER_SLICE) + _buckets(featured, FEATURED_DEVICES_PER_SLICE)
-
-
-def _buckets(devices: Sequence[Device], limit: int, depth: int = 0) -> list[Sequence[Device]]:
-    """Halve by the bits of a hash of the name until each part fits.
-
-    Filling slices in name order would shift every later slice when a device comes or goes. By hash, one device more
-    changes the one slice that it falls into, or splits that one.
-    """
-    if len(devices) <= limit:
-        return [devices] if devices else []
-    halves: tuple[list[Device], list[Device]] = ([], [])
-    for device in devices:
-        digest = int.from_bytes(hashlib.sha256(device.name.encode()).digest())
-        halves[digest >> depth & 1].append(device)
-    return _buckets(halves[0], limit, depth + 1) + _buckets(halves[1], limit, depth + 1)
+def _buckets(devices: Sequence[Device]) -> Sequence[Sequence[Device]]:
+    """Distribute devices by a hash of their names. In name order, one new device would shift every later slice."""
+    if len(devices) <= _MAX_DEVICES:
+        return [devices]
+    hashes = [int.from_bytes(hashlib.sha256(device.name.encode()).digest()) for device in devices]
+    count = 2
+    while len(devices) > count * _AVERAGE_DEVICES or max(Counter(h % count for h in hashes).values()) > _MAX_DEVICES:
+        count *= 2
+    buckets: list[list[Device]] = [[] for _ in range(count)]
+    for device, number in zip(devices, hashes, strict=True):
+        buckets[number % count].append(device)
+    return buckets
 
 
 def _chunks(items: Sequence[CounterSet], size: int) -> Iterable[Sequence[CounterSet]]:

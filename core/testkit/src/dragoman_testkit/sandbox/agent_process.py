@@ -25,11 +25,12 @@ class AgentFailed(DragomanError):
 class AgentProcess:
     """One agent at a time, with one settings file and one log, which grows over its lives.
 
-    ``environ``: variables that it gets beside those of this process.
+    ``environ``: variables that it gets beside those of this process. ``python``: the interpreter that runs it.
     """
 
     def __init__(self, *, settings: Path, log: Path, control: Path) -> None:
         self.log = log
+        self.python = sys.executable
         self.environ: dict[str, str] = {}
         self._settings = settings
         self._control = control
@@ -48,7 +49,7 @@ class AgentProcess:
     async def launch(self) -> None:
         """Start it, ready or not."""
         assert self.pid is None, "the agent runs already"
-        command = [sys.executable, "-m", "dragoman", "--config", str(self._settings), "agent"]
+        command = [self.python, "-m", "dragoman", "--config", str(self._settings), "agent"]
         if setpriv := shutil.which("setpriv"):
             # It must not outlive a sandbox that is killed.
             command = [setpriv, "--pdeathsig", "KILL", "--", *command]

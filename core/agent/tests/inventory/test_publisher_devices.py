@@ -66,7 +66,6 @@ async def test_an_uplink_of_a_default_route_is_not_published_and_the_views_say_w
     node.uplinks = frozenset({"eth0"})
     async with node.running():
         assert list(node.sink.devices()) == ["eth1"]
-        assert node.advertised.find("eth0") is None
         reasons = {view.device.name: view.refusal for view in node.advertised.views()}
         assert reasons["eth1"] == ""
         assert "default route" in reasons["eth0"]
@@ -114,3 +113,15 @@ async def test_a_device_that_the_api_would_not_take_is_not_found() -> None:
         assert node.advertised.find("nic") is not None
         await node.change(server=Server(minor=33))
         assert node.advertised.find("nic") is None
+
+
+async def test_a_scan_taints_a_device_at_once_and_lifts_the_taint_after_ten_healthy_seconds():
+    node = Node(device("dummy0", unhealthy="no firmware"))
+    node.manager.health = False
+    async with node.running():
+        assert node.advertised.views()[0].message == "no firmware"
+        await node.discover(device("dummy0"))
+        await node.clock.advance(8)
+        assert node.sink.devices()["dummy0"].taints
+        await node.clock.advance(3)
+        assert not node.sink.devices()["dummy0"].taints

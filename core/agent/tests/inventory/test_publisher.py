@@ -134,20 +134,9 @@ async def test_a_pool_is_published_again_when_a_refused_one_is_taken_back() -> N
         assert node.publisher.state.error == ""
 
 
-async def test_where_the_server_refuses_list_attributes_the_devices_are_published_without_them() -> None:
-    node = Node(device("dummy0", attributes={"numa": (0, 1), "mtu": 1500}))
-    node.sink.errors = [Refused("422: attributes[numa]: must specify one of")]
-    async with node.running():
-        assert node.sink.devices()["dummy0"].attributes == {"deviceManager": "dummy", "mtu": 1500}
-        assert node.publisher.state.error == ""
-        assert any("attribute numa" in warning for warning in node.publisher.state.warnings)
-        await node.discover(device("dummy1", attributes={"numa": (1,)}))
-        assert node.sink.attempts == 3
-
-
-async def test_a_refusal_that_list_attributes_did_not_cause_is_shown_and_they_are_tried_again_later() -> None:
+async def test_a_refusal_is_shown_and_strips_no_list_attributes() -> None:
     node = Node(device("dummy0", attributes={"numa": (0, 1)}))
-    node.sink.errors = [Refused("422"), Refused("422")]
+    node.sink.errors = [Refused("422")]
     async with node.running():
         assert "422" in node.publisher.state.error
         await node.discover(device("dummy1", attributes={"numa": (1,)}))

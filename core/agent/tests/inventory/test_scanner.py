@@ -8,7 +8,6 @@ from contextlib import asynccontextmanager
 from typing import Any, cast
 
 import pytest
-from loguru import logger
 
 from dragoman.inventory.scanner import NodeInventory, ScanTimes
 from dragoman.model.claims import ClaimRef
@@ -86,18 +85,13 @@ class Node:
         await asyncio.wait([task])
 
     def names(self) -> list[str]:
-        return list(self.inventory.stock().owners())
+        return [item.device.name for item in self.inventory.merged().devices if not item.withheld]
+
+    def owner(self, name):
+        return next((item.manager for item in self.inventory.lookup(name).devices), None)
 
     def scans(self) -> int:
         return len(self.hooks.called("discover_devices"))
-
-
-@pytest.fixture
-def said() -> Any:
-    messages: list[str] = []
-    sink = logger.add(lambda message: messages.append(message.record["message"]), level="WARNING")
-    yield messages
-    logger.remove(sink)
 
 
 async def first_is_over(node: Node) -> bool:
@@ -185,7 +179,7 @@ async def test_a_reason_is_logged_once_however_often_the_scan_fails(said: list[s
     async with node.running():
         await node.clock.advance(8)
     assert [message for message in said if "no netlink" in message] == [
-        "manager dummy could not be scanned, its last list of 0 devices stands: no netlink"
+        "manager dummy could not be scanned, keeping its last 0 devices: no netlink"
     ]
 
 
@@ -282,23 +276,20 @@ async def test_a_device_that_came_back_from_a_pod_is_found_before_its_manager_ha
         await node.clock.advance(60)
         node.inventory.returned(node.rows)
         node.rows = []
-        assert node.inventory.owner("nic0") == "dummy"
+        assert node.owner("nic0") == "dummy"
         assert node.names() == ["nic1"]
         node.hooks.fail("discover_devices", DeviceError("no netlink"))
         await node.clock.advance(60)
-        assert node.inventory.owner("nic0") == "dummy"
+        assert node.owner("nic0") == "dummy"
         await node.clock.advance(60)
-        assert node.inventory.owner("nic0") is None
+        assert node.owner("nic0") is None
 
 
 async def test_what_a_manager_lists_of_a_device_that_came_back_counts_more_than_what_is_remembered() -> None:
     node = Node(FakeManager(inventory=listing("nic0", link="nic0")))
     async with node.running():
-        node.inventory.returned([row(Device(name="nic0", identity="id-nic0", link="nic0"))])
-        node.protected = frozenset({"nic0"})
-        await node.clock.advance(60)
-        node.inventory.returned([row(Device(name="nic0", identity="id-nic0", link="nic0"))])
-        assert node.inventory.owner("nic0") is None
+        node.inventory.returned([row(Device(name="nic0", identity="id-nic0", link="old"))])
+        assert [item.device.link for item in node.inventory.lookup("nic0").devices] == ["nic0"]
 
 
 async def test_a_device_that_came_back_is_found_only_while_its_manager_is_enabled() -> None:
@@ -306,13 +297,13 @@ async def test_a_device_that_came_back_is_found_only_while_its_manager_is_enable
     back = [row(Device(name="nic0", identity="id-nic0"))]
     async with node.running():
         node.inventory.returned(back)
-        assert node.inventory.owner("nic0") == "dummy"
+        assert node.owner("nic0") == "dummy"
         node.hooks.fakes["dummy"].enabled = False
         node.inventory.managers_changed()
         await node.clock.settle()
-        assert node.inventory.owner("nic0") is None
+        assert node.owner("nic0") is None
         node.inventory.returned(back)
-        assert node.inventory.owner("nic0") is None
+        assert node.owner("nic0") is None
 
 
 async def test_a_manager_that_is_enabled_later_is_scanned_at_once() -> None:
@@ -322,8 +313,8 @@ async def test_a_manager_that_is_enabled_later_is_scanned_at_once() -> None:
         node.inventory.managers_changed()
         await node.clock.settle()
         assert node.names() == ["dummy0"]
-        assert node.inventory.owner("dummy0") == "dummy"
-        assert node.inventory.owner("other") is None
+        assert node.owner("dummy0") == "dummy"
+        assert node.owner("other") is None
 
 
 async def test_managers_that_have_other_settings_are_scanned_soon() -> None:
@@ -361,10 +352,10 @@ async def test_a_change_of_what_the_manager_handed_out_is_found_by_the_next_scan
     node = Node(FakeManager(inventory=listing("dummy0", attributes=attributes)))
     async with node.running():
         attributes["speed"] = 25
-        assert [item.device.attributes for item in node.inventory.stock().devices] == [{"speed": 10}]
+        assert [item.device.attributes for item in node.inventory.merged().devices] == [{"speed": 10}]
         before = node.changes
         await node.clock.advance(TIMES.interval)
-        assert [item.device.attributes for item in node.inventory.stock().devices] == [{"speed": 25}]
+        assert [item.device.attributes for item in node.inventory.merged().devices] == [{"speed": 25}]
         assert node.changes == before + 1
 
 

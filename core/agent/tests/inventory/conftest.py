@@ -1,0 +1,10 @@
+import pytest
+from loguru import logger
+
+
+@pytest.fixture
+def said():
+    messages: list[str] = []
+    sink = logger.add(lambda message: messages.append(message.record["message"]), level="WARNING")
+    yield messages
+    logger.remove(sink)

@@ -1,0 +1,59 @@
+"""The host-link rule, default health and slice writes, with the whole agent and real links."""
+
+import subprocess
+
+from dragoman_kit.netlink import Netlink
+from tests.e2e.trial import UPLINK, eventually
+
+
+def ip(command):
+    subprocess.run(["ip", *command.split()], check=True)
+
+
+async def test_passthru_on_an_uplink_is_refused_at_prepare_and_withdrawn_by_the_next_scan(make_trial):
+    trial = await make_trial(
+        deviceManagerConfigs={"macvlan": {"ifaces": [{"parentIfName": UPLINK, "mode": "passthru"}]}},
+        inventory={"interval": 3000, "settle": 2000},
+    )
+    await trial.start()
+    ip(f"route add default dev {UPLINK}")
+    with Netlink() as host:
+        before = host.link(UPLINK)
+        trial.start_pod("tenant", {"mac": "02:00:00:00:00:77"})
+        await trial.until(lambda: trial.events("tenant", "FailedPrepare"), "the claim is refused")
+        assert f"link {UPLINK} carries a default route" in trial.events("tenant", "FailedPrepare")[0]
+        assert host.link(UPLINK) == before
+    await trial.agent.terminate()
+    await trial.start()
+    assert trial.published() == {}
+
+
+async def test_a_device_is_unhealthy_while_its_parent_cannot_carry_traffic(make_trial):
+    trial = await make_trial(deviceManagerConfigs={"macvlan": {"ifaces": [{"parentIfName": UPLINK}]}})
+    await trial.start()
+    for link, reason in ((f"{UPLINK}-wire", "has no carrier"), (UPLINK, "is down")):
+        ip(f"link set {link} down")
+
+        async def is_shown(reason=reason):
+            return f"{UPLINK} {reason}" in str(await trial.agent.ask("devices"))
+
+        await eventually(is_shown, reason)
+        await trial.until(lambda: trial.published()[f"{UPLINK}-mv0"].get("taints"), "the device is tainted")
+
+
+async def test_one_change_among_a_thousand_devices_writes_one_slice(make_trial):
+    trial = await make_trial()
+    trial.configure(deviceManagerConfigs={"dummy": trial.dummies(1000)})
+    await trial.start()
+    # A foreign link with its name withdraws a device.
+    for command, count in ((f"link add dummy500 type {trial.link_kind}", 999), ("link delete dummy500", 1000)):
+        before, state = trial.slice_versions(), (await trial.agent.ask("status"))["published"]
+        assert state["devices"] != count
+        ip(command)
+
+        async def is_written(count=count):
+            return (await trial.agent.ask("status"))["published"]["devices"] == count
+
+        await eventually(is_written, f"{count} devices are published")
+        assert trial.slice_versions().keys() == before.keys()
+        assert len(trial.slice_versions().items() - before.items()) == 1
