@@ -1,0 +1,50 @@
+"""Usage: python -m tests.lab build | test [PYTEST ARGUMENT...] | exec COMMAND...
+
+build  download and build the virtual machine, unless it is cached
+test   run the lab's tests in it
+exec   run any command in it
+"""
+
+from __future__ import annotations
+
+import os
+import sys
+from collections.abc import Sequence
+
+from tests.cluster import cache
+from tests.cluster.tools import Failed, run
+from tests.lab.vm import build, qemu
+
+_TIMEOUT = 2700
+"""Seconds after which a guest counts as hung."""
+_ENVIRONMENT = {
+    "PYTHONPYCACHEPREFIX": str(cache.home() / "lab-bytecode"),
+    "PYTHONDONTWRITEBYTECODE": "",
+    "COLUMNS": "120",
+    "CI": "true",
+}
+
+
+def main(arguments: Sequence[str]) -> int | str | None:
+    if os.geteuid() != 0:
+        return "the lab needs root: it builds a kernel module in a chroot"
+    match arguments:
+        case ["build"]:
+            build.tools()
+            build.kernel()
+            return 0
+        case ["test", *options]:
+            session = [sys.executable, "-m", "tests.lab.session", *options]
+            # Collecting on the host compiles what the guest will import, and finds mistakes without a boot.
+            run([*session, "--collect-only"], env=os.environ | _ENVIRONMENT)
+            return qemu.run(session, _ENVIRONMENT, _TIMEOUT)
+        case ["exec", *command] if command:
+            return qemu.run(command, _ENVIRONMENT, _TIMEOUT)
+    return __doc__
+
+
+if __name__ == "__main__":
+    try:
+        sys.exit(main(sys.argv[1:]))
+    except Failed as error:
+        sys.exit(str(error))

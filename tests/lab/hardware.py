@@ -1,0 +1,111 @@
+"""The guest's network cards, and the commands with which tests change and inspect them."""
+
+from __future__ import annotations
+
+import json
+import subprocess
+import time
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Any
+
+GUEST_MARK = "dragoman.lab"
+"""On the kernel command line of the guest."""
+_NETDEVSIM = Path("/sys/bus/netdevsim")
+
+
+@dataclass(frozen=True, slots=True)
+class Nic:
+    """An emulated card. ``root`` 1 is the second PCIe root, ``pci0000:80`` on NUMA node 1."""
+
+    name: str
+    model: str
+    address: str
+    mac: str
+    root: int = 0
+
+    @property
+    def path(self) -> Path:
+        """Its folder in sysfs."""
+        return Path("/sys/bus/pci/devices", self.address)
+
+    def link_name(self) -> str | None:
+        """Return the current name of its link; None while it is in another namespace."""
+        return next((link.name for pattern in ("net/*", "virtio*/net/*") for link in self.path.glob(pattern)), None)
+
+
+NICS = {
+    nic.name: nic
+    for nic in (
+        Nic("pf0", "igb", "0000:01:00.0", "52:54:00:00:00:01"),
+        Nic("pf1", "igb", "0000:02:00.0", "52:54:00:00:00:02"),
+        Nic("pf2", "igb", "0000:81:00.0", "52:54:00:00:00:03", root=1),
+        Nic("virt0", "virtio-net-pci", "0000:03:00.0", "52:54:00:00:00:04"),
+        Nic("virt1", "virtio-net-pci", "0000:04:00.0", "52:54:00:00:00:05"),
+    )
+}
+"""All are on one Ethernet hub that leads nowhere else. An igb card has up to 7 VFs."""
+
+
+def in_guest() -> bool:
+    """Return whether this process runs in the lab's virtual machine."""
+    return GUEST_MARK in Path("/proc/cmdline").read_text().split()
+
+
+def sh(script: str, netns: Path | None = None) -> str:
+    """Run shell commands that must succeed, on the node or in a network namespace, and return their output."""
+    assert in_guest(), "lab tests change links: run them with `tox run -e lab`"
+    enter = ["nsenter", f"--net={netns}"] if netns else []
+    done = subprocess.run([*enter, "sh", "-ec", script], capture_output=True, text=True, check=False)
+    assert done.returncode == 0, f"{script}: exit code {done.returncode}: {done.stderr or done.stdout}"
+    return done.stdout
+
+
+def ip(arguments: str, netns: Path | None = None) -> Any:
+    """Return the parsed output of ``ip -json -details ARGUMENTS``."""
+    return json.loads(sh(f"ip -json -details {arguments}", netns))
+
+
+def add_netdevsim(name: str, queues: int = 4) -> int:
+    """Create a simulated card whose link is up, and return its number on the netdevsim bus."""
+    number = max(_netdevsims(), default=0) + 1
+    (_NETDEVSIM / "new_device").write_text(f"{number} 1 {queues}")
+    [link] = (_NETDEVSIM / f"devices/netdevsim{number}/net").iterdir()
+    sh(f"ip link set {link.name} name {name} up")
+    return number
+
+
+def reset() -> None:
+    """Leave only the cards of ``NICS``: up, under their names, without VFs, addresses or RDMA links."""
+    sh("ip -all netns delete")
+    for link in Path("/sys/class/infiniband").glob("*"):
+        sh(f"rdma link delete {link.name}")
+    for number in _netdevsims():
+        (_NETDEVSIM / "del_device").write_text(str(number))
+    for link in ip("link"):
+        # Deleting a link also deletes its peer and the links on top of it.
+        if "info_kind" in link.get("linkinfo", {}) and Path("/sys/class/net", link["ifname"]).exists():
+            sh(f"ip link delete {link['ifname']}")
+    commands = []
+    for nic in NICS.values():
+        if nic.model == "igb":
+            (nic.path / "sriov_numvfs").write_text("0")
+        commands += [
+            f"link set {_wait_for_link(nic)} name {nic.name} address {nic.mac} mtu 1500 up",
+            f"address flush dev {nic.name} scope global",
+            f"route flush dev {nic.name}",
+        ]
+    sh("ip -batch - <<END\n" + "\n".join(commands) + "\nEND")
+
+
+def _netdevsims() -> list[int]:
+    return [int(device.name.removeprefix("netdevsim")) for device in _NETDEVSIM.glob("devices/*")]
+
+
+def _wait_for_link(nic: Nic) -> str:
+    """The kernel returns the cards of a deleted namespace in the background."""
+    deadline = time.monotonic() + 60
+    while not (name := nic.link_name()):
+        assert time.monotonic() < deadline, f"{nic.name} did not return to the host"
+        time.sleep(0.1)
+    return name

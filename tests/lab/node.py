@@ -1,0 +1,134 @@
+"""The sandbox node of the lab: one agent for the whole session, on the guest's own links."""
+
+from __future__ import annotations
+
+import asyncio
+import inspect
+import signal
+import tempfile
+import time
+from collections.abc import AsyncIterator, Callable
+from contextlib import asynccontextmanager
+from dataclasses import fields
+from pathlib import Path
+from typing import Any
+
+import yaml
+
+from dragoman.config.model import Limits
+from dragoman_hookspecs import JsonObject, json_key
+from dragoman_kit.files import write_atomic
+from dragoman_testkit.sandbox.agent_process import AgentProcess
+from dragoman_testkit.sandbox.kubelet import Timings
+from dragoman_testkit.sandbox.node import SandboxNode
+from dragoman_testkit.sandbox.pod_life import Pauses
+from dragoman_testkit.sandbox.runtime import NriOptions
+from tests.e2e import objects
+from tests.e2e.trial import Condition, Output, Trial
+from tests.lab import forkserver, hardware
+
+TIMEOUT = 120.0
+"""Seconds that a test waits for any one state."""
+_FOLDER = Path("/run/node")
+_SETTINGS = {
+    "deviceManagerConfigs": {},
+    "draRegistrationTimeout": TIMEOUT,
+    "inventory": {"settle": 0.3},
+    "limits": {json_key(hook.name): TIMEOUT for hook in fields(Limits)},
+}
+
+
+class ForkedAgent(AgentProcess):
+    """The agent, started by the fork server; see ``forkserver.spawn`` for ``prelude``."""
+
+    prelude = ""
+
+    async def launch(self) -> None:
+        assert self.pid is None, "the agent runs already"
+        arguments = ["--config", str(self._settings), "agent"]
+        self._process = await forkserver.spawn(
+            arguments, stdout=self.log, stderr=self.log, environ=self.environ, prelude=self.prelude
+        )
+
+    async def start(self, limit: float = TIMEOUT) -> JsonObject:
+        return await super().start(limit)
+
+
+class Lab(Trial):
+    """The end-to-end tests' ``Trial`` with live settings, longer timeouts, and commands in pods."""
+
+    def __init__(self, node: SandboxNode) -> None:
+        super().__init__(node, "dummy")
+        self._initial_settings = self.settings()
+
+    async def offer(self, *devices: str, **settings: Any) -> None:
+        """Replace top-level settings of the running agent, and wait until it publishes at least these devices."""
+        self._reload(self.settings() | settings)
+        await self.until(lambda: set(devices) <= set(self.published()), f"{', '.join(devices)} are published")
+
+    async def until(self, condition: Callable[[], bool], what: str, limit: float = TIMEOUT) -> None:
+        await self.node.until(condition, what, limit)
+
+    async def sh(self, script: str, pod: str | None = None) -> str:
+        """Run shell commands that must succeed, on the node or in a pod's network namespace."""
+        return await asyncio.to_thread(hardware.sh, script, self.node.pods.netns(pod) if pod else None)
+
+    async def ip(self, arguments: str, pod: str | None = None) -> Any:
+        """Return the parsed output of ``ip -json -details ARGUMENTS``, on the node or in a pod."""
+        return await asyncio.to_thread(hardware.ip, arguments, self.node.pods.netns(pod) if pod else None)
+
+    async def pings(self, pod: str | None, address: str) -> bool:
+        """Return whether an address answers a pod, or the node, within two seconds."""
+        return "bytes from" in await self.sh(f"ping -n -c 1 -i 0.3 -w 2 {address} || true", pod)
+
+    async def run(self, *arguments: str, **environ: str) -> Output:
+        with tempfile.TemporaryDirectory() as folder:
+            out, err = (Path(folder, name) for name in ("out", "err"))
+            environ = {"DRAGOMAN_CONFIG": str(self.node.settings_file), **environ}
+            process = await forkserver.spawn(arguments, stdout=out, stderr=err, environ=environ)
+            return Output(code=await process.wait(), out=out.read_text(), err=err.read_text())
+
+    async def clean(self) -> None:
+        """Delete what a test created, check that the agent freed everything, and reset settings and hardware."""
+        self.api.faults.clear()
+        self.agent.prelude = ""
+        if self.agent.pid is None:
+            await self.agent.start()
+        try:
+            await self.node.drain(TIMEOUT)
+            assert await self.agent.ask("allocations") == []
+            assert list(self.node.cdi_dir.rglob("*.json")) == []
+        finally:
+            for plural in ("resourceclaims", "resourceclaimtemplates", "deviceclasses", "events"):
+                for each in self.api.list(plural):
+                    self.api.delete(plural, each["metadata"]["name"], each["metadata"].get("namespace", ""))
+            self.apply(objects.device_class())
+            self._reload(self._initial_settings)
+            await self.until(lambda: not self.published(), "the test's settings are withdrawn")
+            await asyncio.to_thread(hardware.reset)
+
+    def _reload(self, settings: JsonObject) -> None:
+        write_atomic(self.node.settings_file, yaml.safe_dump(settings).encode(), durable=False)
+        self.agent.send(signal.SIGHUP)
+
+
+@asynccontextmanager
+async def running_lab() -> AsyncIterator[Lab]:
+    """Yield the node with a ready agent that publishes nothing, and the class ``devices`` of all its devices."""
+    timings = Timings(reconcile=0.5, dial=TIMEOUT, get_info=TIMEOUT, notify=TIMEOUT, call=TIMEOUT, wipe=3600)
+    nri = NriOptions(request_timeout=TIMEOUT, registration_timeout=TIMEOUT)
+    node = SandboxNode(_FOLDER, settings=_SETTINGS, pauses=Pauses(prepare=2, container=1), timings=timings, nri=nri)
+    node.agent = ForkedAgent(settings=node.settings_file, log=node.agent.log, control=_FOLDER / "run/control.sock")
+    async with node:
+        lab = Lab(node)
+        lab.apply(objects.device_class())
+        await lab.agent.start()
+        yield lab
+
+
+async def eventually(condition: Condition, what: str) -> None:
+    """Poll a plain or async condition, slowly enough to leave the guest's only CPU to the agent."""
+    deadline = time.monotonic() + TIMEOUT
+    while not (await result if inspect.isawaitable(result := condition()) else result):
+        assert time.monotonic() < deadline, f"not within {TIMEOUT:g} s: {what}"
+        await asyncio.sleep(0.3)

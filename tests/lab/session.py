@@ -1,0 +1,14 @@
+"""``python -m tests.lab.session ARGUMENTS``: pytest and the fork server, sharing one round of imports."""
+
+import sys
+from pathlib import Path
+
+import pytest
+
+from tests.lab import forkserver, hardware
+
+if __name__ == "__main__":
+    forkserver.preload()
+    if hardware.in_guest():
+        forkserver.start()
+    sys.exit(pytest.main(["-c", str(Path(__file__).with_name("lab.ini")), "--rootdir", ".", *sys.argv[1:]]))

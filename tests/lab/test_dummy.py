@@ -1,0 +1,15 @@
+"""Real dummy links, which many kernels that run the other tests lack."""
+
+
+async def test_a_dummy_link_stays_in_its_pod_while_the_agent_restarts(lab):
+    await lab.offer("dummy0", deviceManagerConfigs={"dummy": {"count": 1}})
+    lab.start_pod("app", {"podIfName": "net1", "addresses": ["192.0.2.1/24"]})
+    await lab.running("app")
+
+    await lab.agent.kill()
+    await lab.agent.start()
+
+    [link] = await lab.ip("link show net1", "app")
+    assert link["linkinfo"]["info_kind"] == "dummy"
+    assert await lab.pings("app", "192.0.2.1")
+    assert [row["device"] for row in await lab.show("allocations")] == ["dummy0"]

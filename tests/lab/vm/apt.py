@@ -1,0 +1,63 @@
+"""Download Debian packages with their dependencies, and unpack them without installing anything."""
+
+from __future__ import annotations
+
+import os
+import shutil
+import tempfile
+from collections.abc import Iterator
+from contextlib import contextmanager
+from pathlib import Path
+
+from tests.cluster import debian
+from tests.cluster.tools import again, run
+
+_KEYS = "/usr/share/keyrings/debian-archive-keyring.gpg"
+
+
+class Apt:
+    """A private apt state for one Debian release and its backports."""
+
+    def __init__(self, folder: Path, release: str) -> None:
+        self._folder = folder
+        self._backports = f"{release}-backports"
+        self._archives = folder / "cache/archives"
+        self._env = dict(os.environ, APT_CONFIG=str(folder / "apt.conf"))
+        for part in ("lists/partial", "cache/archives/partial", "empty"):
+            (folder / part).mkdir(parents=True)
+        (folder / "status").touch()
+        (folder / "apt.conf").write_text(debian._CONFIG.format(apt=folder))
+        source = f"deb [signed-by={_KEYS}] {debian._archive()}"
+        (folder / "sources.list").write_text(f"{source} {release} main\n{source} {self._backports} main\n")
+        self._get("update")
+
+    def assume_host_packages(self) -> None:
+        """Skip dependencies that are installed on this machine."""
+        shutil.copy("/var/lib/dpkg/status", self._folder / "status")
+
+    def names(self, prefix: str) -> list[str]:
+        """Return the names of the packages that start with ``prefix``."""
+        return run(["apt-cache", "pkgnames", prefix], env=self._env).split()
+
+    def unpack(self, root: Path, *packages: str, dependencies: bool = True) -> None:
+        """Unpack packages into ``root``, with a merged ``/usr`` so that it can be overlaid on this machine's root."""
+        install = ("install", "--yes", "--download-only", "--reinstall", "--no-install-recommends")
+        self._get("--target-release", self._backports, *(install if dependencies else ("download",)), *packages)
+        for name in ("bin", "sbin", "lib", "lib64"):
+            if not (root / name).exists():
+                (root / "usr" / name).mkdir(parents=True)
+                (root / name).symlink_to(f"usr/{name}")
+        script = 'dpkg-deb --fsys-tarfile "$0" | tar --extract --keep-directory-symlink --exclude=./usr/share/doc'
+        for package in sorted(self._archives.glob("*.deb")):
+            run(["bash", "-o", "pipefail", "-c", script, package], cwd=root)
+            package.unlink()
+
+    def _get(self, *arguments: str) -> None:
+        again(lambda: run(["apt-get", "--quiet", *arguments], env=self._env, cwd=self._archives))
+
+
+@contextmanager
+def repository(release: str) -> Iterator[Apt]:
+    """Yield the packages of a release, from the archive that this machine's apt uses."""
+    with tempfile.TemporaryDirectory(prefix="apt-") as folder:
+        yield Apt(Path(folder), release)

@@ -1,0 +1,112 @@
+"""The cached parts of the virtual machine: the emulator and tools, and the kernel with its modules."""
+
+from __future__ import annotations
+
+import os
+import platform
+import re
+import stat
+import subprocess
+import tempfile
+from pathlib import Path
+
+from tests.cluster import cache
+from tests.cluster.tools import Failed, run
+from tests.lab.vm.apt import Apt, repository
+
+_REVISION = "1"
+"""Part of the cache keys: raise it when the steps below produce something different."""
+_KERNEL_SUITE = "trixie"
+"""Its backported kernel has RX queue leasing."""
+_KERNEL = ("linux-base-", "linux-binary-unsigned-", "linux-modules-")
+"""The signed kernel reaches the archive days after its modules."""
+_TOOLS = (
+    *("qemu-system-x86", "qemu-system-common", "qemu-system-data", "seabios", "busybox-static", "kmod", "zstd"),
+    *("iproute2", "ethtool", "iputils-ping", "dnsmasq-base", "containernetworking-plugins"),
+)
+_COMPILER = (
+    *("make", "bash", "coreutils", "dash", "sed", "grep", "mawk", "findutils", "tar", "xz-utils", "perl-base"),
+    "binutils",
+)
+_ZSTD_MAGIC = b"\x28\xb5\x2f\xfd"
+
+
+def tools() -> Path:
+    """Return a root file system layer with QEMU and the guest's tools, built for this machine's Debian release."""
+    release = platform.freedesktop_os_release()["VERSION_CODENAME"]
+
+    def fetch(root: Path, _: Path) -> None:
+        with repository(release) as apt:
+            apt.assume_host_packages()
+            apt.unpack(root, *_TOOLS)
+
+    return cache.kept(f"lab-tools-{release}-{cache.digest(_REVISION, *_TOOLS)}", fetch)
+
+
+def tool_environment() -> dict[str, str]:
+    """Return the environment in which the programs of ``tools`` run on the host."""
+    root = tools()
+    libraries = root / "usr/lib/x86_64-linux-gnu"
+    return {
+        "PATH": f"{root}/usr/bin:{os.environ['PATH']}",
+        "LD_LIBRARY_PATH": str(libraries),
+        "QEMU_MODULE_DIR": str(libraries / "qemu"),
+    }
+
+
+def kernel() -> Path:
+    """Return a root file system layer with all kernel modules, and the kernel as ``boot/image``."""
+    return cache.kept(f"lab-kernel-{_KERNEL_SUITE}-{cache.digest(_REVISION)}", _fetch_kernel)
+
+
+def _fetch_kernel(root: Path, _: Path) -> None:
+    with repository(_KERNEL_SUITE) as apt:
+        release = _newest_release(apt)
+        apt.unpack(root, *(prefix + release for prefix in _KERNEL), dependencies=False)
+        image = next(path for path in root.rglob("vmlinuz*") if not path.is_symlink())
+        (root / "boot").mkdir(exist_ok=True)
+        (root / "boot/image").write_bytes(_decompress(image.read_bytes()))
+        (root / "usr/lib/modules" / release / "netdevsim.ko").write_bytes(_build_netdevsim(apt, release))
+    # kmod chooses what it does by the name under which it is called.
+    run(["bash", "-c", 'exec -a depmod kmod --basedir "$0" "$1"', root, release], env=tool_environment())
+
+
+def _newest_release(apt: Apt) -> str:
+    """Old kernels leave the archive, so none can be pinned. The cloud flavour has no igbvf."""
+    names = set.intersection(*({name.removeprefix(prefix) for name in apt.names(prefix)} for prefix in _KERNEL))
+    releases = [name for name in names if re.fullmatch(r"[\d.]+\+deb\d+-amd64", name)]
+    if not releases:
+        raise Failed(f"{_KERNEL_SUITE}-backports has no complete kernel for amd64")
+    return max(releases, key=lambda name: [int(number) for number in re.findall(r"\d+", name)])
+
+
+def _build_netdevsim(apt: Apt, release: str) -> bytes:
+    """Debian does not ship this module. It needs the kernel's own compiler, hence the chroot."""
+    source = "linux-source-" + ".".join(re.findall(r"\d+", release)[:2])
+    script = f"""
+        ln -sf mawk /usr/bin/awk
+        tar --extract --strip-components=3 --file /usr/src/{source}.tar.xz {source}/drivers/net/netdevsim
+        sed -i 's/obj-$(CONFIG_NETDEVSIM)/obj-m/' /netdevsim/Makefile
+        make --silent --jobs=2 -C /usr/src/linux-headers-{release} M=/netdevsim modules
+        x86_64-linux-gnu-strip --strip-debug /netdevsim/netdevsim.ko
+    """
+    with tempfile.TemporaryDirectory(prefix=".lab-compiler-", dir=cache.home()) as folder:
+        root = Path(folder)
+        apt.unpack(root, f"linux-headers-{release}", *_COMPILER)
+        apt.unpack(root, source, dependencies=False)
+        for name in ("proc", "dev", "tmp"):
+            (root / name).mkdir(exist_ok=True)
+        os.mknod(root / "dev/null", stat.S_IFCHR | 0o666, os.makedev(1, 3))
+        run(["unshare", f"--root={root}", "--mount-proc", "sh", "-ec", script], env={"PATH": "/usr/bin:/usr/sbin"})
+        return (root / "netdevsim/netdevsim.ko").read_bytes()
+
+
+def _decompress(image: bytes) -> bytes:
+    """Return the ELF kernel inside a bzImage, which saves decompressing it under emulation; else the bzImage."""
+    for match in re.finditer(re.escape(_ZSTD_MAGIC), image):
+        # zstd fails on the bytes after the stream, when it has already written the kernel.
+        stream = image[match.start() :]
+        done = subprocess.run(["zstd", "-dc"], input=stream, env=tool_environment(), capture_output=True, check=False)
+        if done.stdout.startswith(b"\x7fELF"):
+            return done.stdout
+    return image

@@ -1,0 +1,93 @@
+"""Boot the virtual machine, run one command in it, and power it off."""
+
+from __future__ import annotations
+
+import shlex
+import subprocess
+import sys
+import tempfile
+from collections.abc import Mapping, Sequence
+from pathlib import Path
+
+from tests.cluster.tools import Failed
+from tests.lab import hardware
+from tests.lab.vm import build, initramfs
+
+_KERNEL_ARGUMENTS = (
+    f"{hardware.GUEST_MARK} console=ttyS0 quiet panic=-1 intel_iommu=on iommu=pt net.ifnames=0 "
+    "dummy.numdummies=0 ifb.numifbs=0 bonding.max_bonds=0 "
+    # These only save time under emulation.
+    "mitigations=off nokaslr audit=0 apparmor=0 no_timer_check tsc=reliable nowatchdog random.trust_cpu=1 "
+    "rcupdate.rcu_expedited=1 cryptomgr.notests randomize_kstack_offset=off init_on_alloc=0"
+)
+# With more than 2.75 GiB of memory, QEMU maps the registers of igb's VFs at the wrong address.
+_MACHINE = """
+    -machine q35 -accel tcg,tb-size=512 -cpu max,la57=off -smp 1 -m 2560
+    -nodefaults -no-user-config -display none -no-reboot
+    -object memory-backend-ram,id=memory0,size=2304M -numa node,nodeid=0,memdev=memory0,cpus=0
+    -object memory-backend-ram,id=memory1,size=256M -numa node,nodeid=1,memdev=memory1
+    -device intel-iommu,aw-bits=48
+    -device pxb-pcie,id=pcie.1,bus=pcie.0,bus_nr=128,numa_node=1
+    -chardev stdio,id=output,signal=off -device virtio-serial-pci,bus=pcie.0 -device virtconsole,chardev=output
+"""
+
+
+def run(command: Sequence[str], environment: Mapping[str, str], timeout: float) -> int:
+    """Run a command in the guest, in the current folder, and return its exit code.
+
+    Raises ``Failed`` if the guest crashes or still runs after ``timeout`` seconds.
+    """
+    tools, kernel = build.tools(), build.kernel()
+    with tempfile.TemporaryDirectory(prefix="lab-") as folder:
+        job = Path(folder)
+        (job / "initramfs").write_bytes(initramfs.create(tools, kernel))
+        (job / "job.sh").write_text(_script(command, environment))
+        (job / "console").touch()
+        # A session of its own gets its own share of a busy CPU; it must still end with this process.
+        qemu = ["setpriv", "--pdeathsig", "KILL", "qemu-system-x86_64", *_arguments(tools, kernel, job)]
+        try:
+            _relay_output(qemu, timeout)
+            return int((job / "status").read_text())
+        except (subprocess.TimeoutExpired, FileNotFoundError) as error:
+            console = "\n".join((job / "console").read_text(errors="replace").splitlines()[-40:])
+            raise Failed(f"the guest crashed or did not finish in {timeout:g} s; its console:\n{console}") from error
+
+
+def _relay_output(qemu: Sequence[str], timeout: float) -> None:
+    """QEMU makes its output non-blocking, which would affect everything that shares ours: give it a pipe."""
+    with subprocess.Popen(["cat"], stdin=subprocess.PIPE) as relay:
+        subprocess.run(
+            qemu,
+            env=build.tool_environment(),
+            stdin=subprocess.DEVNULL,
+            stdout=relay.stdin,
+            start_new_session=True,
+            timeout=timeout,
+            check=False,
+        )
+
+
+def _script(command: Sequence[str], environment: Mapping[str, str]) -> str:
+    variables = {"PATH": f"/usr/sbin:/usr/bin:{Path(sys.executable).parent}", "LANG": "C.UTF-8", **environment}
+    lines = [
+        ["export", *(f"{name}={value}" for name, value in variables.items())],
+        ["modprobe", "--all", "igb", "igbvf", "virtio_net", "vfio_pci", "vfio_iommu_type1", "netdevsim"],
+        ["cd", str(Path.cwd())],
+        ["exec", *command],
+    ]
+    return "".join(f"{shlex.join(line)}\n" for line in lines)
+
+
+def _arguments(tools: Path, kernel: Path, job: Path) -> list[str]:
+    arguments = [*_MACHINE.split(), "-L", f"{tools}/usr/share/qemu", "-L", f"{tools}/usr/share/seabios"]
+    arguments += ["-kernel", f"{kernel}/boot/image", "-initrd", f"{job}/initramfs", "-append", _KERNEL_ARGUMENTS]
+    arguments += ["-serial", f"file:{job}/console"]
+    for tag, path in {"host": "/", "tools": tools, "kernel": kernel, "job": job}.items():
+        access = "" if tag == "job" else ",readonly=on"
+        arguments += ["-fsdev", f"local,id={tag},path={path},security_model=none,multidevs=remap{access}"]
+        arguments += ["-device", f"virtio-9p-pci,bus=pcie.0,fsdev={tag},mount_tag={tag}"]
+    for slot, nic in enumerate(hardware.NICS.values(), 1):
+        arguments += ["-device", f"pcie-root-port,id=port{slot},bus=pcie.{nic.root},chassis={slot},slot={slot}"]
+        arguments += ["-netdev", f"hubport,id={nic.name},hubid=0"]
+        arguments += ["-device", f"{nic.model},bus=port{slot},netdev={nic.name},mac={nic.mac},romfile="]
+    return arguments
