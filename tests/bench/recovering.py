@@ -10,7 +10,7 @@ from dragoman.app import wiring
 from dragoman.config import Settings, load
 from dragoman.hooks import Hooks
 from dragoman.ledger.ledger import Ledger
-from dragoman.reconcile.recovery import Recovering
+from dragoman.reconcile.engine import Engine
 from tests.bench import process
 from tests.bench.figures import Figure, middle
 from tests.bench.node import BenchNode, NotMeasured
@@ -78,11 +78,9 @@ async def _recover(bench: BenchNode) -> float:
     try:
         if len(ledger.allocations()) != ROWS:
             raise NotMeasured(f"the ledger has {len(ledger.allocations())} rows instead of {ROWS}")
-        recovering = Recovering(
-            outside.parts(ledger, hooks, bench.node.name, lambda: None, lambda _: None, lambda _: None)
-        )
+        engine = Engine(outside.engine_context(ledger, hooks, bench.node.name, lambda _: None), orphan_grace=300)
         began = time.perf_counter()
-        await recovering.recover()
+        await engine.recovery.recover()
         return time.perf_counter() - began
     finally:
         await hooks.stop()

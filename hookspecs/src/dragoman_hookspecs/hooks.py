@@ -312,6 +312,18 @@ def remove_metadata(request: req.RemoveMetadata) -> None:
 
 
 @hookspec
+def prune_metadata(request: req.PruneMetadata) -> None:
+    """Remove what ``write_metadata`` wrote for every claim that is not in ``request.keep``. Optional.
+
+    When: at start, and after a lost ledger was rebuilt.
+    How often: any number of times.
+    May already be true: claims ended while this writer was not loaded, or were lost with the ledger.
+    Never: touch the files of a claim in ``request.keep``.
+    Raises: anything is logged.
+    """
+
+
+@hookspec
 def run_controller(request: req.RunController) -> None:
     """Run a cluster controller until ``request.stopped``.
 

@@ -160,6 +160,13 @@ class WriteMetadata:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class PruneMetadata:
+    """``keep`` has the UIDs of all claims on this node."""
+
+    keep: frozenset[str]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class RemoveMetadata:
     """The claim whose files go away."""
 

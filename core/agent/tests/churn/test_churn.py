@@ -27,9 +27,9 @@ from dragoman.model.parameters import Kind
 from dragoman.model.plan import Known
 from dragoman.model.sandboxes import Container, Sandbox
 from dragoman.plugins import Sections, contexts, load_descriptors
-from dragoman.reconcile.node import Engine
-from dragoman.reconcile.parts import Parts
-from dragoman.reconcile.reporting import Reporting
+from dragoman.reconcile.context import EngineContext
+from dragoman.reconcile.engine import Engine
+from dragoman.reconcile.status_queue import StatusQueue
 from dragoman_hookspecs import (
     COMMON_PARAMETERS,
     AttachDevice,
@@ -151,8 +151,8 @@ class Node:
         base = Context(node_name=POOL, driver_name=DRIVER, state_dir=folder / "state", cdi_dir=self.cdi)
         self.hooks = Hooks(load_descriptors(PLUGINS, Sections(), context=contexts(base)), inline=inline)
         self.ledger = Ledger.open(folder / "state", "boot-1")
-        self.reporting = Reporting(self.status, self.clock)
-        parts = Parts(
+        self.reporting = StatusQueue(self.status, self.clock)
+        context = EngineContext(
             driver=DRIVER,
             pool=POOL,
             ledger=self.ledger,
@@ -161,16 +161,13 @@ class Node:
             cdi=CdiFolder(self.cdi, DRIVER),
             clock=self.clock,
             events=self.events,
-        )
-        self.engine = Engine(
-            parts,
-            source=self.source,
+            claims=self.source,
             node_claims=self.source,
             find=find,
-            reporting=self.reporting,
+            status=self.reporting,
             pod_resources=self.pod_resources,
-            orphan_grace=GRACE,
         )
+        self.engine = Engine(context, orphan_grace=GRACE)
 
     async def churn(self, numbers: range) -> None:
         """Have one claim for each number come and go, as many at once as there are devices."""
@@ -278,7 +275,7 @@ def quiet() -> Iterator[None]:
 async def running(folder: Path, *, inline: bool) -> AsyncIterator[Node]:
     node = Node(folder, inline=inline)
     await node.hooks.start()
-    tasks = [asyncio.create_task(work) for work in (node.reporting.run(), node.engine.orphans.run())]
+    tasks = [asyncio.create_task(work) for work in (node.reporting.run(), node.engine.sweeper.run())]
     yield node
     for task in tasks:
         task.cancel()

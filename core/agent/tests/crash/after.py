@@ -22,8 +22,8 @@ class After:
 
     async def go_on(self) -> None:
         """Synchronise, repeat what the kubelet and the runtime asked for, and give everything back."""
+        await self._life.synchronize()
         self._look("after recovery")
-        await self._life.sandboxes.synchronize(self._world.sandboxes())
         going = [claim for claim in self._world.all_claims if claim.name in self._scenario.going]
         staying = [claim for claim in self._world.all_claims if claim.name not in self._scenario.going]
         for claim in staying:

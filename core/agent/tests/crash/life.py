@@ -20,9 +20,9 @@ from dragoman.model.parameters import Kind
 from dragoman.model.plan import Known
 from dragoman.model.sandboxes import Container, Sandbox
 from dragoman.plugins import PluginSet, Sections, contexts, load_descriptors
-from dragoman.reconcile.node import CurrentEngine, Engine
-from dragoman.reconcile.parts import Parts
-from dragoman.reconcile.reporting import Reporting
+from dragoman.reconcile.context import EngineContext
+from dragoman.reconcile.engine import CurrentEngine, Engine
+from dragoman.reconcile.status_queue import StatusQueue
 from dragoman_dummy import plugin as dummy
 from dragoman_hookspecs import Context, Device, DeviceManager, Inventory, NoSettings
 from dragoman_kit.manager import NetdevManager
@@ -131,7 +131,7 @@ class Life:
     async def open_ledger(self) -> None:
         """Open the ledger and build the engine on it."""
         self.ledger = Ledger.open(self.world.state, "boot-1", self.boundaries.commit)
-        parts = Parts(
+        context = EngineContext(
             driver=DRIVER,
             pool=POOL,
             ledger=self.ledger,
@@ -140,22 +140,18 @@ class Life:
             cdi=self.world.cdi,
             clock=self.clock,
             events=MemoryEvents(),
-        )
-        engine = Engine(
-            parts,
-            source=self.world.claims,
+            claims=self.world.claims,
             node_claims=self.world.claims,
             find=self._devices.get,
-            reporting=Reporting(MemoryStatus(), self.clock),
+            status=StatusQueue(MemoryStatus(), self.clock),
             pod_resources=MemoryPodResources(),
-            orphan_grace=3600.0,
         )
-        self.current.set(engine)
+        self.current.set(Engine(context, orphan_grace=3600.0))
 
     async def recover(self) -> None:
         """Start the plugins and bring the node in order."""
         await self.hooks.start()
-        await self.current.engine.recovering.recover()
+        await self.current.engine.recovery.recover()
 
     async def take_calls(self) -> None:
         """Nobody hands on."""
@@ -196,6 +192,15 @@ class Life:
     async def unprepare(self, ref: ClaimRef) -> str:
         """Unprepare one claim as the kubelet does; gives the error."""
         return (await self.claims.unprepare([ref]))[ref.uid]
+
+    async def synchronize(self) -> None:
+        """List the sandboxes as the runtime does, and wait for what follows from that."""
+        await self.sandboxes.synchronize(self.world.sandboxes())
+        await self.settled()
+
+    async def settled(self) -> None:
+        """Wait for the passes that are queued."""
+        await asyncio.gather(*(task for worker in self.current.engine.workers.values() for task in worker.passes))
 
     async def run_sandbox(self, claim: Claim) -> None:
         """Tell that the pod of the claim runs."""

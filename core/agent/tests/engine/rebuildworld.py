@@ -10,17 +10,17 @@ from typing import Any
 from dragoman.model.claims import Claim
 from dragoman.model.records import AllocationRow
 from dragoman.model.sandboxes import Sandbox
-from dragoman.reconcile.reporting import SETTLE
+from dragoman.reconcile.status_queue import WRITE_DELAY
 from dragoman_testkit.fakes.node import FakeNode
 
 
 @asynccontextmanager
 async def telling(node: FakeNode) -> AsyncIterator[None]:
     """Claim status is written while the block runs."""
-    reporting = asyncio.create_task(node.reporting.run())
+    reporting = asyncio.create_task(node.status_queue.run())
     try:
         yield
-        await node.clock.advance(SETTLE)
+        await node.clock.advance(WRITE_DELAY)
     finally:
         reporting.cancel()
 
@@ -47,7 +47,7 @@ async def begin(node: FakeNode, *sandboxes: Sandbox) -> asyncio.Task[None]:
     """Start as the agent does: recovery, then the runtime tells its sandboxes, then the rebuild in the background."""
     await node.recover()
     await node.sandboxes.synchronize(sandboxes)
-    task = asyncio.create_task(node.rebuilding.run())
+    task = asyncio.create_task(node.engine.rebuild.run())
     await node.clock.settle()
     return task
 
@@ -57,8 +57,8 @@ async def lost(node: FakeNode, *sandboxes: Sandbox, boot: str = "b1", gone: bool
     node = node.restart(boot, lost=not gone, gone=gone)
     assert node.ledger.rebuilt
     task = await begin(node, *sandboxes)
-    assert task.done(), node.rebuilding.reason
-    assert (node.ledger.rebuilt, node.rebuilding.reason) == (False, "")
+    assert task.done(), node.engine.rebuild.reason
+    assert (node.ledger.rebuilt, node.engine.rebuild.reason) == (False, "")
     return node
 
 

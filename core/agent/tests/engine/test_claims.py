@@ -115,7 +115,7 @@ async def test_a_caller_that_goes_away_does_not_stop_the_prepare(node: FakeNode)
     await node.clock.settle()
     call.cancel()
     gate.set()
-    await node.claims.drain()
+    await node.engine.drain()
     (row,) = node.ledger.allocations()
     assert row.state is AllocationState.PREPARED
 
@@ -298,7 +298,7 @@ async def test_waiting_for_a_device_ends_before_the_kubelet_gives_up(node: FakeN
     assert "default/a" in (await coming).error
     leaving.cancel()
     node.hooks.hold("free_device").set()
-    await node.claims.drain()
+    await node.engine.drain()
 
 
 async def test_the_same_name_with_a_new_uid_waits_for_the_old_claim(node: FakeNode) -> None:

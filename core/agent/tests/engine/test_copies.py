@@ -31,7 +31,7 @@ async def test_a_plan_that_setup_uses_up_is_there_for_free(node: FakeNode, manag
         seen.append(dict(record.plan))
         record.plan.clear()
 
-    manager.answers |= {"plan_device": lambda _: former, "setup_device": setup, "free_device": free}
+    manager.answers |= {"plan_device": lambda *_: former, "setup_device": setup, "free_device": free}
     claim = await prepared(node)
     assert [row.plan for row in node.restart().ledger.allocations()] == [{"link": "dummy0", "former": {"mtu": 1500}}]
     node = node.restart()

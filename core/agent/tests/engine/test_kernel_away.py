@@ -6,7 +6,7 @@ from collections.abc import Callable
 
 import pytest
 
-from dragoman.reconcile.orphans import Orphans
+from dragoman.reconcile.sweep import Sweeper
 from dragoman_hookspecs import DeviceError, Netns
 from dragoman_testkit.fakes.links import MemoryLinks
 from dragoman_testkit.fakes.node import FakeNode
@@ -21,10 +21,10 @@ class Blind(MemoryLinks):
         super().__init__()
         self.closed: set[str] = set()
 
-    async def same_netns(self, netns: Netns) -> bool:
-        if netns.path in self.closed:
-            raise DeviceError(f"cannot look at the network namespace {netns.path}: Too many open files")
-        return await super().same_netns(netns)
+    def find_netns(self, path: str) -> Netns | None:
+        if path in self.closed:
+            raise DeviceError(f"cannot look at the network namespace {path}: Too many open files")
+        return super().find_netns(path)
 
 
 @pytest.fixture
@@ -60,5 +60,5 @@ async def test_other_claims_are_swept(node: FakeNode, links: Blind) -> None:
     links.closed.add(hidden.netns_path)
     for claim in claims:
         node.source.delete(claim.ref)
-    await Orphans(node.parts, node.claims, node.source, node.pod_resources, interval=60, grace=0).sweep()
+    await Sweeper(node.context, node.engine.workers, grace=0).sweep()
     assert [row.claim.name for row in node.ledger.allocations()] == ["a"]

@@ -7,8 +7,8 @@ import asyncio
 import pytest
 
 from dragoman.model.states import AllocationState
-from dragoman.reconcile.orphans import Orphans
-from dragoman.reconcile.returning import LAST_DELAY
+from dragoman.reconcile.sweep import Sweeper
+from dragoman.reconcile.worker import LAST_RETRY
 from dragoman_hookspecs import DeviceError
 from dragoman_testkit.fakes.node import FakeNode
 
@@ -28,7 +28,7 @@ async def test_a_sweep_that_met_a_failed_free_does_not_free_what_was_prepared_me
     hold = node.hooks.hold("free_device")
     preparing = asyncio.create_task(node.prepare(claim))
     await node.clock.settle()
-    sweeper = Orphans(node.parts, node.claims, node.source, node.pod_resources, interval=60, grace=300)
+    sweeper = Sweeper(node.context, node.engine.workers, grace=300)
     sweeping = asyncio.create_task(sweeper.sweep())
     await node.clock.settle()
     hold.set()
@@ -39,9 +39,9 @@ async def test_a_sweep_that_met_a_failed_free_does_not_free_what_was_prepared_me
 
 async def test_a_sweep_of_a_claim_that_is_gone_does_not_free_it_when_it_came_back_meanwhile(node: FakeNode) -> None:
     claim = await prepared(node)
-    sweeper = Orphans(node.parts, node.claims, node.source, node.pod_resources, interval=60, grace=0)
+    sweeper = Sweeper(node.context, node.engine.workers, grace=0)
     node.source.delete(claim.ref)
-    async with node.parts.locks.hold(claim.uid):
+    async with node.context.managers.exclusive("dummy"):
         sweeping = asyncio.create_task(sweeper.sweep())
         await node.clock.settle()
         asked = asyncio.create_task(node.unprepare(claim))
@@ -104,7 +104,7 @@ async def test_a_claim_that_was_unprepared_while_the_api_server_is_away_is_not_a
 ) -> None:
     claim = await prepared(node)
     node.source.away = True
-    async with node.parts.managers.all_alone():
+    async with node.context.managers.exclusive("dummy"):
         unpreparing = asyncio.create_task(node.unprepare(claim))
         await node.clock.settle()
         preparing = asyncio.create_task(node.prepare(claim))
@@ -137,5 +137,5 @@ async def test_a_device_that_does_not_come_back_is_tried_by_one_however_often_it
     await node.clock.advance(60)
     before = len(node.hooks.called("detach_device"))
     await node.clock.advance(100)
-    assert len(node.hooks.called("detach_device")) - before == 100 / LAST_DELAY
-    await node.sandboxes.drain()
+    assert len(node.hooks.called("detach_device")) - before == 100 / LAST_RETRY
+    await node.engine.drain()

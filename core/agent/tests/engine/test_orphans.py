@@ -4,16 +4,16 @@ from dataclasses import replace
 
 import pytest
 
-from dragoman.reconcile.orphans import Orphans
+from dragoman.model.claims import PodDevice
+from dragoman.reconcile.sweep import Sweeper
 from dragoman_hookspecs import DeviceError
-from dragoman_testkit.fakes.cluster import MemoryPodClaim
 from dragoman_testkit.fakes.node import DRIVER, POOL, FakeNode
 
 GRACE = 300.0
 
 
-def orphans(node: FakeNode) -> Orphans:
-    return Orphans(node.parts, node.claims, node.source, node.pod_resources, interval=60, grace=GRACE)
+def orphans(node: FakeNode) -> Sweeper:
+    return Sweeper(node.context, node.engine.workers, grace=GRACE)
 
 
 async def sweep_twice(node: FakeNode) -> None:
@@ -67,7 +67,7 @@ async def test_a_claim_that_the_kubelet_knows_is_kept(node: FakeNode) -> None:
     await node.prepare(claim)
     node.source.delete(claim.ref)
     node.pod_resources.pods["default", "a-pod"] = [
-        MemoryPodClaim(claim_namespace="default", claim_name="a", driver=DRIVER, pool=POOL, device="dummy0")
+        PodDevice(claim_namespace="default", claim_name="a", driver=DRIVER, pool=POOL, device="dummy0")
     ]
     await sweep_twice(node)
     assert len(node.ledger.allocations()) == 1

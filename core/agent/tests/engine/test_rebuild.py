@@ -122,6 +122,6 @@ async def test_claims_of_a_plugin_that_is_gone_are_known_again_too(node: FakeNod
 
 async def test_a_ledger_that_was_not_lost_is_not_rebuilt(node: FakeNode) -> None:
     await prepared(node)
-    await node.rebuilding.run()
-    await node.rebuilding.done()
+    await node.engine.rebuild.run()
+    await node.engine.rebuild.done()
     assert [row.state for row in rows(node)] == [AllocationState.PREPARED]

@@ -144,7 +144,7 @@ async def test_a_kernel_that_does_not_answer_is_asked_again(node: FakeNode) -> N
     node.links.faults.append(DeviceError("the kernel is busy"))
     node = node.restart(lost=True)
     task = await begin(node, sandbox)
-    assert "the kernel is busy" in node.rebuilding.reason
+    assert "the kernel is busy" in node.engine.rebuild.reason
     assert node.hooks.called("recover_devices") == []
     await node.clock.advance(5)
     assert task.done()

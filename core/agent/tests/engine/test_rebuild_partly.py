@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
+import asyncio
 import sqlite3
 from contextlib import closing
 
 import pytest
 
 from dragoman.model.claims import Claim
-from dragoman.reconcile.former import NotRebuilt
 from dragoman_testkit.fakes.node import FakeNode
 
 from .rebuildworld import attached, begin, is_empty, prepared, rows, telling
@@ -46,7 +46,7 @@ async def test_a_damaged_row_is_known_again_and_the_other_rows_stand(node: FakeN
     node = node.restart()
     assert [row.key.device for row in rows(node)] == ["dummy0", "dummy2"]
     task = await begin(node, node.sandbox(claim))
-    assert task.done(), node.rebuilding.reason
+    assert task.done(), node.engine.rebuild.reason
     assert rows(node) == before
     assert whereabouts(node) == inside
     assert [call for call in node.hooks.calls if call.hook == "detach_device"] == []
@@ -61,8 +61,9 @@ async def test_a_claim_that_lost_a_row_is_not_unprepared_by_half(node: FakeNode)
     node.source.unreadable = {"a"}
     node = node.restart()
     task = await begin(node)
-    with pytest.raises(NotRebuilt, match="default/a"):
-        await node.parts.former.known(node.ledger, node.clock, claim.ref, 0)
+    early = asyncio.create_task(node.unprepare(claim))
+    await node.clock.advance(11)
+    assert "still being rebuilt" in await early
     node.source.unreadable = set()
     await node.clock.advance(30)
     assert task.done()

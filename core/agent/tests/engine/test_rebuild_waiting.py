@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import asyncio
 
-from dragoman.reconcile.rebuild import RUNTIME_WITHIN
+from dragoman.reconcile.rebuild import RUNTIME_TIMEOUT
 from dragoman_testkit.fakes.node import FakeNode
 
 from .rebuildworld import attached, begin, is_empty, prepared, rows
@@ -18,7 +18,7 @@ async def test_while_the_api_server_is_away_nothing_unknown_is_touched_and_forme
     node = node.restart(lost=True)
     task = await begin(node, sandbox)
     assert not task.done()
-    assert "API server does not answer" in node.rebuilding.reason
+    assert "API server does not answer" in node.engine.rebuild.reason
     assert node.hooks.called("recover_devices") == []
     assert await node.cdi.present() == files
 
@@ -56,7 +56,7 @@ async def test_new_claims_are_served_while_a_former_one_cannot_be_read(node: Fak
     node.source.unreadable = {"former"}
     node = node.restart(lost=True)
     task = await begin(node)
-    assert "claim default/former cannot be read" in node.rebuilding.reason
+    assert "claim default/former cannot be read" in node.engine.rebuild.reason
     new = node.claim("new", "dummy2")
     assert (await node.prepare(new)).error == ""
     assert {row.claim.name for row in rows(node)} == {"other", "new"}
@@ -84,7 +84,7 @@ async def test_a_device_that_is_being_set_up_is_not_taken_for_unclaimed(node: Fa
     new = node.claim("new", "dummy1")
     call = asyncio.create_task(node.prepare(new))
     await node.clock.settle()
-    task = asyncio.create_task(node.rebuilding.run())
+    task = asyncio.create_task(node.engine.rebuild.run())
     await node.clock.settle()
     assert node.hooks.called("recover_devices") == []
     hold.set()
@@ -112,8 +112,8 @@ async def test_a_runtime_that_tells_nothing_does_not_hold_the_rebuild_for_ever(n
     await prepared(node)
     node = node.restart(lost=True)
     await node.recover()
-    task = asyncio.create_task(node.rebuilding.run())
-    await node.clock.advance(RUNTIME_WITHIN - 1)
+    task = asyncio.create_task(node.engine.rebuild.run())
+    await node.clock.advance(RUNTIME_TIMEOUT - 1)
     assert rows(node) == []
     await node.clock.advance(1)
     assert task.done()

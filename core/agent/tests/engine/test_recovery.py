@@ -9,7 +9,6 @@ import pytest
 
 from dragoman.hooks import PluginTimeout
 from dragoman.model.states import AllocationState, AttachmentState
-from dragoman.reconcile.recovery import Recovering
 from dragoman_hookspecs import DeviceError, Record, Recovered, Recovery
 from dragoman_testkit.fakes.node import FakeNode
 
@@ -31,7 +30,6 @@ async def test_an_attached_device_stays_and_its_guard_is_opened_again(node: Fake
     sandbox = node.sandbox(claim)
     await node.sandboxes.run_sandbox(sandbox, 1)
     assert sandbox.netns_path is not None
-    node.links.namespaces[sandbox.netns_path].append("dummy0")
     files = await node.cdi.present()
     for name in files:
         await node.cdi.remove_file(name)
@@ -50,7 +48,6 @@ async def test_a_folder_of_specs_that_cannot_be_used_does_not_keep_the_node_from
     sandbox = node.sandbox(claim)
     await node.sandboxes.run_sandbox(sandbox, 1)
     assert sandbox.netns_path is not None
-    node.links.namespaces[sandbox.netns_path] += ["dummy0", "dummy1"]
     folder = tmp_path / "cdi"
     folder.rename(tmp_path / "away")
     folder.touch()
@@ -94,7 +91,8 @@ async def test_a_guard_is_not_opened_for_a_device_that_is_not_in_its_pod(node: F
     claim = node.claim("a", "dummy0")
     await node.prepare(claim)
     await node.sandboxes.run_sandbox(node.sandbox(claim), 1)
-    node = node.restart()  # its interface is not in the namespace any more
+    node.links.take_out("tag:dummy0")
+    node = node.restart()
     await node.recover()
     assert await node.guards() == []
     assert node.ledger.attachments() == []
@@ -110,6 +108,8 @@ async def test_an_attachment_whose_namespace_died_is_brought_back(node: FakeNode
     node.links.remove_namespace(sandbox.netns_path)
     node = node.restart()
     await node.recover()
+    await node.sandboxes.synchronize([])
+    await node.clock.settle()
     assert (await node.guards(), node.ledger.attachments(), node.hooks.attached) == ([], [], {})
 
 
@@ -233,6 +233,8 @@ async def test_rows_of_a_plugin_that_is_gone_stay_and_their_links_come_back(node
     fake = node.hooks.fakes.pop("dummy")
     node = node.restart()
     await node.recover()
+    await node.sandboxes.synchronize([])
+    await node.clock.settle()
     assert node.links.restored == [{"name": "dummy0", "identity": "tag:dummy0"}]
     assert len(node.ledger.allocations()) == 1
     node.hooks.fakes["dummy"] = fake
@@ -244,7 +246,7 @@ async def test_a_manager_that_could_not_recover_is_asked_again_and_shown_until_t
     node.hooks.set_up.clear()
     node.hooks.fail("recover_devices", DeviceError("the bus is busy"), times=2)
     node = node.restart()
-    recovering = Recovering(node.parts)
+    recovering = node.engine.recovery
     await recovering.recover()
     assert "the bus is busy" in recovering.reason
     again = asyncio.create_task(recovering.run())
@@ -256,7 +258,7 @@ async def test_a_manager_that_could_not_recover_is_asked_again_and_shown_until_t
 
 async def test_a_manager_that_hangs_in_recovery_is_not_asked_again(node: FakeNode) -> None:
     node.hooks.fail("recover_devices", PluginTimeout("recover_devices of dummy takes longer than 60 s"))
-    recovering = Recovering(node.parts)
+    recovering = node.engine.recovery
     await recovering.recover()
     again = asyncio.create_task(recovering.run())
     await node.clock.advance(3600)

@@ -7,9 +7,10 @@ from dataclasses import replace
 
 import pytest
 
+from dragoman.model.errors import ClaimInUse
 from dragoman.model.states import AllocationState, AttachmentState
-from dragoman.reconcile.releasing import Ambiguous, InUse, Released, Taken, uid_of
-from dragoman.reconcile.reporting import SETTLE
+from dragoman.reconcile.claims import AmbiguousClaim, Released, Taken
+from dragoman.reconcile.status_queue import WRITE_DELAY
 from dragoman_hookspecs import DeviceError
 from dragoman_testkit.fakes.node import FakeNode
 
@@ -22,7 +23,7 @@ async def test_a_device_in_a_running_pod_is_not_taken_and_the_refusal_names_clai
     claim = await prepared(node, "a", "dummy0", "dummy1")
     await run(node, node.sandbox(claim))
     guards = await node.guards()
-    with pytest.raises(InUse) as refused:
+    with pytest.raises(ClaimInUse) as refused:
         await node.claims.release(claim.uid)
     assert all(
         word in str(refused.value)
@@ -98,7 +99,7 @@ async def test_a_device_on_its_way_into_a_pod_is_waited_for_and_then_the_pods(no
     await node.clock.settle()
     assert not releasing.done()
     attach.set()
-    with pytest.raises(InUse, match="device dummy0 is attached to pod default/a-pod"):
+    with pytest.raises(ClaimInUse, match="device dummy0 is attached to pod default/a-pod"):
         await releasing
     await starting
     assert [each.state for each in node.ledger.attachments()] == [AttachmentState.ATTACHED]
@@ -110,34 +111,32 @@ async def test_the_kubelet_is_not_refused_because_a_person_is(node: FakeNode) ->
     released, error = await asyncio.gather(
         node.claims.release(claim.uid), node.unprepare(claim), return_exceptions=True
     )
-    assert isinstance(released, InUse)
+    assert isinstance(released, ClaimInUse)
     assert error == ""
     assert list(node.ledger.allocations()) == []
 
 
 async def test_the_status_of_a_claim_that_was_given_up_is_taken_back(node: FakeNode) -> None:
-    reporting = asyncio.create_task(node.reporting.run())
+    reporting = asyncio.create_task(node.status_queue.run())
     claim = await prepared(node)
     await run(node, node.sandbox(claim))
-    await node.clock.advance(SETTLE)
+    await node.clock.advance(WRITE_DELAY)
     await node.claims.release(claim.uid, from_pods=True)
-    await node.clock.advance(SETTLE)
+    await node.clock.advance(WRITE_DELAY)
     assert [len(status.devices) for status in node.status.writes] == [1, 0]
     assert node.status.writes[-1].claim == claim.ref
     reporting.cancel()
 
 
 async def test_a_claim_is_meant_by_its_uid_or_its_name(node: FakeNode) -> None:
-    claim = await prepared(node)
-    assert uid_of(node.ledger, claim.uid) == claim.uid
-    assert uid_of(node.ledger, "default/a") == claim.uid
-    assert uid_of(node.ledger, "other/a") == "other/a"
+    await prepared(node)
     assert await node.claims.release("other/a") == Released()
+    assert (await node.claims.release("default/a")).devices == ("dummy0",)
 
 
 async def test_a_name_that_two_claims_have_is_refused_with_their_uids(node: FakeNode) -> None:
     # The former claim of that name is stuck, and the next one is there already.
     await prepared(node, "a", "dummy0", uid="older")
     await prepared(node, "a", "dummy1", uid="newer")
-    with pytest.raises(Ambiguous, match=r"claim default/a .*: newer, older$"):
-        uid_of(node.ledger, "default/a")
+    with pytest.raises(AmbiguousClaim, match=r"claim default/a .*: newer, older$"):
+        await node.claims.release("default/a")

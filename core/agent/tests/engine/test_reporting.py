@@ -8,7 +8,7 @@ from collections.abc import Awaitable, Callable
 from dragoman.model.claims import ClaimRef
 from dragoman.model.errors import NotKept, Unavailable
 from dragoman.model.status import ClaimStatus
-from dragoman.reconcile.reporting import Reporting
+from dragoman.reconcile.status_queue import StatusQueue
 from dragoman_testkit.fakes.clock import VirtualClock
 
 
@@ -34,7 +34,7 @@ def status(uid: str, namespace: str) -> Callable[[], Awaitable[ClaimStatus]]:
 
 async def test_what_may_not_be_written_goes_behind_the_others_and_is_written_later() -> None:
     clock, sink = VirtualClock(), Sink()
-    reporting = Reporting(sink, clock)
+    reporting = StatusQueue(sink, clock)
     task = asyncio.create_task(reporting.run())
     for uid, namespace in (("first", "closed"), ("second", "open"), ("third", "open")):
         reporting.report(uid, status(uid, namespace))
@@ -48,13 +48,13 @@ async def test_what_may_not_be_written_goes_behind_the_others_and_is_written_lat
 
 async def test_what_waits_is_written_at_once_when_the_server_is_said_to_be_back() -> None:
     clock, sink = VirtualClock(), Sink()
-    reporting = Reporting(sink, clock)
+    reporting = StatusQueue(sink, clock)
     task = asyncio.create_task(reporting.run())
     for uid in ("first", "second"):
         reporting.report(uid, status(uid, "closed"))
     await clock.advance(300)
     sink.closed.clear()
-    reporting.hurry()
+    reporting.retry_now()
     await clock.settle()
     assert (sorted(sink.written), reporting.pending) == (["first", "second"], 0)
     task.cancel()
@@ -62,7 +62,7 @@ async def test_what_waits_is_written_at_once_when_the_server_is_said_to_be_back(
 
 async def test_a_status_that_meets_a_fault_of_the_program_does_not_keep_the_others_waiting() -> None:
     clock, sink = VirtualClock(), Sink()
-    reporting = Reporting(sink, clock)
+    reporting = StatusQueue(sink, clock)
 
     async def broken() -> ClaimStatus:
         raise RuntimeError("a fault")
@@ -96,7 +96,7 @@ class Dropping:
 
 async def test_what_a_server_does_not_keep_waits_for_another_one_unless_the_claim_is_forgotten() -> None:
     clock, sink = VirtualClock(), Dropping()
-    reporting = Reporting(sink, clock)
+    reporting = StatusQueue(sink, clock)
     task = asyncio.create_task(reporting.run())
     for uid in ("first", "second", "third"):
         reporting.report(uid, status(uid, "open"))
@@ -104,10 +104,10 @@ async def test_what_a_server_does_not_keep_waits_for_another_one_unless_the_clai
     assert (sink.asked, reporting.pending) == (3, 0)
     reporting.forget("second")
     sink.keeps = True
-    reporting.hurry()
+    reporting.retry_now()
     await clock.settle()
     assert sink.written == ["first", "third"]
-    reporting.hurry()
+    reporting.retry_now()
     await clock.advance(600)
     assert sink.written == ["first", "third"]
     task.cancel()
@@ -115,13 +115,13 @@ async def test_what_a_server_does_not_keep_waits_for_another_one_unless_the_clai
 
 async def test_what_the_former_server_did_not_keep_while_another_was_met_is_told_to_that() -> None:
     clock, sink = VirtualClock(), Dropping()
-    reporting = Reporting(sink, clock)
+    reporting = StatusQueue(sink, clock)
     task = asyncio.create_task(reporting.run())
 
     def meet() -> None:
         if not sink.keeps:
             sink.keeps = True
-            reporting.hurry()
+            reporting.retry_now()
 
     sink.during = meet
     reporting.report("first", status("first", "open"))

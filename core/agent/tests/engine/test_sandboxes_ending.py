@@ -161,7 +161,7 @@ async def test_an_agent_ends_although_a_device_cannot_be_brought_back_and_the_ne
     stop = asyncio.create_task(node.sandboxes.stop_sandbox(sandbox, BUDGET))
     await node.clock.advance(BUDGET)
     await stop
-    draining = asyncio.create_task(node.sandboxes.drain())
+    draining = asyncio.create_task(node.engine.drain())
     await node.clock.settle()
     assert draining.done()
     assert [row.state for row in node.ledger.attachments()] == [AttachmentState.DETACHING]
@@ -181,7 +181,7 @@ async def test_an_agent_that_ends_waits_for_the_attach_of_a_sandbox_that_was_sto
     running = asyncio.create_task(node.sandboxes.run_sandbox(sandbox, BUDGET))
     await node.clock.settle()
     stopping = asyncio.create_task(node.sandboxes.stop_sandbox(sandbox, BUDGET))
-    draining = asyncio.create_task(node.sandboxes.drain())
+    draining = asyncio.create_task(node.engine.drain())
     await node.clock.settle()
     assert not draining.done()
     hold.set()
@@ -194,7 +194,7 @@ async def test_an_agent_that_hands_over_leaves_devices_in_their_pods(node: FakeN
     hold = node.hooks.hold("attach_device")
     running = asyncio.create_task(node.sandboxes.run_sandbox(node.sandbox(claim), BUDGET))
     await node.clock.settle()
-    draining = asyncio.create_task(node.sandboxes.drain())
+    draining = asyncio.create_task(node.engine.drain())
     await node.clock.settle()
     hold.set()
     await asyncio.gather(running, draining)

@@ -1,19 +1,15 @@
 """Pods that have a claim together: who has its device, and how a further pod is found."""
 
 import asyncio
-from collections.abc import Callable
 from dataclasses import replace
 
 import pytest
 
-from dragoman_hookspecs import DeviceError, Inventory
-from dragoman_testkit.fakes.cluster import MemoryPodClaim
-from dragoman_testkit.fakes.hooks import FakeManager
-from dragoman_testkit.fakes.node import DRIVER, POOL, FakeNode, devices, pod_consumer
+from dragoman.model.claims import PodDevice
+from dragoman_hookspecs import DeviceError
+from dragoman_testkit.fakes.node import DRIVER, POOL, FakeNode, pod_consumer
 
 from .sandboxworld import BUDGET, gate, prepared, run
-
-SHARE = "aaaaaaaa-0000-0000-0000-000000000000"
 
 
 async def test_a_new_sandbox_of_the_same_pod_takes_the_device_over(node: FakeNode) -> None:
@@ -101,66 +97,65 @@ async def test_a_dead_namespace_gives_its_device_to_the_next_pod(node: FakeNode)
     assert node.hooks.attached == {("dummy", "dummy0", ""): two.netns_path}
 
 
-async def test_a_further_pod_of_a_direct_claim_is_found_through_pod_resources(node: FakeNode) -> None:
+GROUP = replace(pod_consumer("group"), resource="podgroups")
+
+
+@pytest.mark.parametrize(
+    "kind", [{"pod_claim_name": None}, {"reserved_for": (GROUP,)}, {}], ids=["named", "pod group", "another pod's"]
+)
+async def test_a_later_pod_gets_a_claim_that_pod_resources_does_not_list(node, kind):
+    claim = await prepared(node, **kind)
+    node.source.pods = {"a-late": {"a"}, "a-stranger": {"other"}}
+    stranger, late = node.sandbox(claim, "stranger"), node.sandbox(claim, "late")
+    await run(node, stranger)
+    await run(node, late)
+    assert node.hooks.attached == {("dummy", "dummy0", ""): late.netns_path}
+    assert [await gate(node, stranger), await gate(node, late)] == [None, None]
+
+
+async def test_a_claim_of_the_same_name_in_another_namespace_is_not_attached(node):
     claim = await prepared(node, pod_claim_name=None)
+    node.source.pods["a-late"] = {"a"}
+    await run(node, replace(node.sandbox(claim, "late"), pod_namespace="other"))
+    assert node.hooks.attached == {}
+
+
+async def test_a_leftover_claim_is_not_attached_to_the_pod_of_its_replacement(node):
+    await prepared(node, "a", "dummy0", uid="old", pods=("gone",), pod_claim_name=None)
+    claim = await prepared(node, "a", "dummy1", pod_claim_name=None)
+    node.source.pods["a-pod"] = {"a"}
+    await run(node, node.sandbox(claim))
+    assert node.hooks.called("attach_device") == ["dummy1"]
+
+
+async def test_without_the_api_server_a_later_pod_is_found_through_pod_resources(node):
+    claim = await prepared(node, pod_claim_name=None)
+    node.source.away = True
     node.pod_resources.pods["default", "a-late"] = [
-        MemoryPodClaim(claim_namespace="default", claim_name="a", driver=DRIVER, pool=POOL, device="dummy0")
+        PodDevice(claim_namespace="default", claim_name="a", driver=DRIVER, pool=POOL, device="dummy0")
     ]
     late = node.sandbox(claim, "late")
     await run(node, late)
     assert node.hooks.attached == {("dummy", "dummy0", ""): late.netns_path}
-    assert await gate(node, late) is None
 
 
-@pytest.mark.parametrize("told", [SHARE, ""], ids=["told", "not-told-before-1.36"])
-async def test_a_further_pod_of_a_share_is_found_whether_the_kubelet_tells_which_share_or_not(
-    node_of: Callable[..., FakeNode], told: str
-) -> None:
-    node = node_of(FakeManager(inventory=Inventory(devices=devices("eth9", shareable=True))))
-    claim = await prepared(node, "a", f"eth9@{SHARE}", pod_claim_name=None)
-
-    def of(name: str) -> list[MemoryPodClaim]:
-        place = {"driver": DRIVER, "pool": POOL, "device": "eth9"}
-        return [MemoryPodClaim(claim_namespace="default", claim_name=name, share_id=told, **place)]
-
-    node.pod_resources.pods["default", "a-late"] = of("other")
-    await run(node, node.sandbox(claim, "late", 1))
-    assert node.hooks.attached == {}, "the pod's share is one of another claim"
-    node.pod_resources.pods["default", "a-late"] = of("a")
-    late = node.sandbox(claim, "late", 2)
-    await run(node, late)
-    assert node.hooks.attached == {("dummy", "eth9", SHARE): late.netns_path}
-
-
-async def test_a_further_pod_is_found_once_the_kubelet_answers_again(node: FakeNode) -> None:
+async def test_a_later_pod_is_found_once_the_api_server_answers_again(node):
     claim = await prepared(node, pod_claim_name=None)
-    node.pod_resources.pods["default", "a-late"] = [
-        MemoryPodClaim(claim_namespace="default", claim_name="a", driver=DRIVER, pool=POOL, device="dummy0")
-    ]
-    node.pod_resources.away = True
+    node.source.pods["a-late"] = {"a"}
+    node.source.away = node.pod_resources.away = True
     late = node.sandbox(claim, "late")
     await run(node, late)
-    assert node.hooks.attached == {}
-    assert node.events.events == []  # nobody knows yet whether the pod has a device
-    node.pod_resources.away = False
+    assert (node.hooks.attached, node.events.events) == ({}, [])
+    node.source.away = False
     await node.clock.advance(1)
     assert node.hooks.attached == {("dummy", "dummy0", ""): late.netns_path}
 
 
-async def test_what_is_known_of_a_pod_is_attached_while_the_kubelet_does_not_answer(node: FakeNode) -> None:
+async def test_the_first_pod_of_a_claim_needs_neither_api_server_nor_kubelet(node):
     claim = await prepared(node, pod_claim_name=None)
-    node.pod_resources.away = True
+    await prepared(node, "b", "dummy1", pod_claim_name=None)
+    node.source.away = node.pod_resources.away = True
     sandbox = node.sandbox(claim)
     await run(node, sandbox)
     assert await gate(node, sandbox) is None
     assert len(await node.guards()) == 1
-
-
-async def test_a_claim_of_a_pod_group_finds_its_pods_through_pod_resources(node: FakeNode) -> None:
-    group = replace(pod_consumer("group"), resource="podgroups")
-    claim = await prepared(node, reserved_for=(group,))
-    node.pod_resources.pods["default", "a-member"] = [
-        MemoryPodClaim(claim_namespace="default", claim_name="a", driver=DRIVER, pool=POOL, device="dummy0")
-    ]
-    await run(node, node.sandbox(claim, "member"))
-    assert len(node.hooks.attached) == 1

@@ -80,7 +80,7 @@ async def test_why_a_device_is_not_in_its_pod_yet_is_the_failure_of_its_allocati
     await run(node, node.sandbox(claim))
 
     def failures() -> list[str | None]:
-        return [view["failure"] for view in allocation_views(node.ledger, node.sandboxes.problems())]
+        return [view["failure"] for view in allocation_views(node.ledger, node.engine.problems())]
 
     waiting, other = failures()
     assert waiting is not None

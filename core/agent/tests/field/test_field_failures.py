@@ -73,7 +73,7 @@ async def test_a_stop_whose_namespace_is_gone_brings_every_device_back_without_i
 
 async def test_a_status_that_cannot_be_written_costs_no_device_and_is_written_later(node: FakeNode) -> None:
     node.status.errors = [Unavailable("internal error (500)")] * 2
-    writing = asyncio.create_task(node.reporting.run())
+    writing = asyncio.create_task(node.status_queue.run())
     claim = node.claim("a", "dummy0", "dummy1")
     answer = await node.prepare(claim)
     await node.clock.advance(1)

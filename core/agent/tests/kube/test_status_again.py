@@ -10,7 +10,7 @@ from dragoman.kube.conditions import TransitionTimes
 from dragoman.kube.status import StatusWriter
 from dragoman.kube.versions import Versions
 from dragoman.model.status import ClaimStatus
-from dragoman.reconcile.reporting import Reporting
+from dragoman.reconcile.status_queue import StatusQueue
 from dragoman_testkit.fakes.clock import VirtualClock
 from dragoman_testkit.sandbox.apiserver import ApiServer
 
@@ -25,8 +25,8 @@ async def test_what_was_dropped_while_the_gate_was_off_is_written_to_the_next_se
     server.update_status({**claim, "status": {"allocation": claim["status"]["allocation"]}})
     server.faults.off.add("DRAResourceClaimDeviceStatus")
     writer = StatusWriter(client, versions, clock, TransitionTimes(), driver=DRIVER)
-    reporting = Reporting(writer, clock)
-    versions.on_other(lambda _api: reporting.hurry())
+    reporting = StatusQueue(writer, clock)
+    versions.on_other(lambda _api: reporting.retry_now())
     running = asyncio.create_task(reporting.run())
 
     async def make() -> ClaimStatus:

@@ -45,14 +45,13 @@ def links(host: Netlink) -> Iterator[HostLinks]:
 
 async def test_it_is_what_the_engine_asks_for(links: HostLinks, pod: Pod) -> None:
     wanted: Links = links
-    assert await wanted.netns(pod.netns.path) == pod.netns
+    assert wanted.find_netns(pod.netns.path) == pod.netns
 
 
 async def test_a_namespace_is_named_compared_and_missed(links: HostLinks, pod: Pod) -> None:
     assert await links.same_netns(pod.netns)
     assert not await links.same_netns(Netns(path=pod.netns.path, cookie="1:1"))
-    with pytest.raises(FileNotFoundError):
-        await links.netns("/run/netns/none")
+    assert links.find_netns("/run/netns/none") is None
     pod.end()
     with pytest.raises(DeviceError, match="list the interfaces"):
         await links.interfaces(pod.netns)
@@ -103,8 +102,8 @@ async def test_uplinks_are_protected(links: HostLinks, host: Netlink) -> None:
 async def test_no_call_runs_on_the_thread_of_the_loop(host: Netlink, pod: Pod) -> None:
     """The loop's thread is in another namespace meanwhile, which tells where the call ran."""
     links = HostLinks(threads=1)
-    home = await links.netns("/proc/thread-self/ns/net")
+    home = await links.own_netns()
     with pod.entered():
-        assert await links.netns("/proc/thread-self/ns/net") == home
+        assert await links.own_netns() == home
     assert home.cookie != pod.netns.cookie
     links.close()

@@ -35,11 +35,10 @@ def no_descriptors() -> Iterator[None]:
 async def test_a_namespace_that_cannot_be_opened_is_neither_there_nor_gone(links: HostLinks) -> None:
     with no_descriptors():
         with pytest.raises(DeviceError, match=f"{OWN}: Too many open files"):
-            await links.netns(OWN)
+            links.find_netns(OWN)
         with pytest.raises(DeviceError, match=f"{OWN}: Too many open files"):
             await links.same_netns(Netns(path=OWN, cookie="4:1"))
 
 
 async def test_a_namespace_that_is_not_there_is_missed(links: HostLinks) -> None:
-    with pytest.raises(FileNotFoundError):
-        await links.netns("/run/netns/none")
+    assert links.find_netns("/run/netns/none") is None

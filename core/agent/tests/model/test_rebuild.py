@@ -11,7 +11,7 @@ from dragoman.model import envelope
 from dragoman.model.claims import AllocationResult, Claim, OpaqueConfig, StatusEntry
 from dragoman.model.parameters import Kind
 from dragoman.model.plan import Known
-from dragoman.model.rebuild import Node, know_again, own_entries
+from dragoman.model.rebuild import Node, own_entries, rebuild_claim
 from dragoman.model.records import AllocationKey, AllocationRow, AttachmentKey, AttachmentRow
 from dragoman.model.states import AllocationState, AttachmentState
 from dragoman_hookspecs import COMMON_PARAMETERS, Device, JsonObject, Link, Prepared
@@ -79,44 +79,44 @@ def attached(of: AllocationRow, snapshot: JsonObject) -> AttachmentRow:
 
 def test_devices_come_back_in_the_order_of_the_allocation() -> None:
     rows = [row("a"), row("b", 1)]
-    found = know_again(claim(result("a"), result("b"), entries=tuple(map(entry, reversed(rows)))), node())
+    found = rebuild_claim(claim(result("a"), result("b"), entries=tuple(map(entry, reversed(rows)))), node())
     assert [former.row for former in found.devices] == rows
     assert found.problems == ()
 
 
 def test_a_bad_entry_is_the_problem_of_its_device_alone() -> None:
     entries = (entry(row("a"), data={"apiVersion": "other"}), entry(row("b", 1)), entry(row("c", 2), data=7))
-    found = know_again(claim(result("a"), result("b"), result("c"), entries=entries), node())
+    found = rebuild_claim(claim(result("a"), result("b"), result("c"), entries=entries), node())
     assert [former.row for former in found.devices] == [row("b", 1)]
     assert ["device a" in found.problems[0], "device c" in found.problems[1]] == [True, True]
     assert all("claim ns/c" in problem for problem in found.problems)
 
 
 def test_a_device_without_an_entry_is_left_out_and_named() -> None:
-    found = know_again(claim(result("a")), node())
+    found = rebuild_claim(claim(result("a")), node())
     assert found.devices == ()
     assert "device a of claim ns/c" in found.problems[0]
 
 
 @pytest.mark.parametrize("foreign", [{"driver": "gpu.example.com"}, {"pool": "node-2"}])
 def test_devices_of_other_nodes_and_drivers_are_nobodys_concern(foreign: dict[str, str]) -> None:
-    found = know_again(claim(result("a", **foreign), entries=(entry(row("a"), **foreign),)), node())
+    found = rebuild_claim(claim(result("a", **foreign), entries=(entry(row("a"), **foreign),)), node())
     assert (found.devices, found.problems) == ((), ())
 
 
-def test_a_claim_without_an_allocation_has_nothing_to_know_again() -> None:
-    found = know_again(replace(claim(entries=(entry(row("a")),)), results=None), node())
+def test_a_claim_without_an_allocation_has_nothing_to_rebuild_claim() -> None:
+    found = rebuild_claim(replace(claim(entries=(entry(row("a")),)), results=None), node())
     assert (found.devices, found.problems) == ((), ())
 
 
 def test_an_entry_of_another_share_is_not_taken() -> None:
     one = row("a", key=replace(row("a").key, share_id="s1"))
-    found = know_again(claim(result("a", share_id="s2"), entries=(entry(one),)), node())
+    found = rebuild_claim(claim(result("a", share_id="s2"), entries=(entry(one),)), node())
     assert found.devices == ()
 
 
 def test_an_admin_result_gets_its_row_and_nothing_that_is_set_up() -> None:
-    found = know_again(claim(result("a", admin_access=True), entries=(entry(row("a")),)), node())
+    found = rebuild_claim(claim(result("a", admin_access=True), entries=(entry(row("a")),)), node())
     (former,) = found.devices
     assert former.row.admin_access
     assert (former.row.prepared, former.row.plan) == (Prepared(), {})
@@ -125,7 +125,7 @@ def test_an_admin_result_gets_its_row_and_nothing_that_is_set_up() -> None:
 def test_parameters_that_were_cut_are_those_of_the_claim_that_apply() -> None:
     config = (OpaqueConfig(source="FromClaim", driver=DRIVER, parameters={"mtu": 9000, "rings": 4}),)
     entries = (entry(row("a"), data=cut(envelope.encode(row("a")), "config")),)
-    found = know_again(claim(result("a"), entries=entries, config=config), node())
+    found = rebuild_claim(claim(result("a"), entries=entries, config=config), node())
     assert found.devices[0].row.parameters == {"mtu": 9000}
 
 
@@ -133,18 +133,18 @@ def test_what_was_cut_of_a_device_is_what_is_seen_of_it_now() -> None:
     seen = Device(name="a", identity="mac:a", attributes={"speed": 25})
     known = Known(device=seen, kind=Kind(type="host-device", applies=frozenset()), distribution="d", version="2")
     entries = (entry(row("a"), data=cut(envelope.encode(row("a")), "advertised")),)
-    found = know_again(claim(result("a"), entries=entries), node(known))
+    found = rebuild_claim(claim(result("a"), entries=entries), node(known))
     assert found.devices[0].row.device == replace(seen, link="eth-a")
     other = replace(known, device=replace(seen, identity="mac:other"))
-    found = know_again(claim(result("a"), entries=entries), node(other))
+    found = rebuild_claim(claim(result("a"), entries=entries), node(other))
     assert found.devices[0].row.device.attributes == {}
 
 
 def test_whereabouts_of_an_earlier_boot_or_of_another_link_are_not_believed() -> None:
     def whereabouts(snapshot: JsonObject, boot: str) -> object:
         data = envelope.encode(row("a"), attached(row("a"), snapshot), boot)
-        (former,) = know_again(claim(result("a"), entries=(entry(row("a"), data=data),)), node()).devices
-        return former.whereabouts
+        (former,) = rebuild_claim(claim(result("a"), entries=(entry(row("a"), data=data),)), node()).devices
+        return former.attachment
 
     assert whereabouts({"identity": "mac:a"}, BOOT) is not None
     assert whereabouts({"identity": "mac:a"}, "boot-0") is None

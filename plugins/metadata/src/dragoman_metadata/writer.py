@@ -15,6 +15,7 @@ from dragoman_hookspecs import (
     MetadataClaim,
     MetadataDevice,
     Mount,
+    PruneMetadata,
     RemoveMetadata,
     WriteMetadata,
     Writer,
@@ -97,6 +98,14 @@ class MetadataWriter:
             files.remove(path)
         if folder.is_dir():
             folder.rmdir()
+
+    @hookimpl
+    def prune_metadata(self, request: PruneMetadata) -> None:
+        """Remove the specs and files of all other claims."""
+        uids = {path.name for path in self._claims.glob("*")}
+        uids |= {path.stem.partition("-metadata_")[2] for path in self._context.cdi_dir.glob(self._spec("*").name)}
+        for uid in uids - request.keep:
+            self.remove_metadata(RemoveMetadata(claim_uid=uid))
 
     def _write(self, claim: MetadataClaim, request: str, devices: Sequence[MetadataDevice]) -> Path:
         path = self._claims / claim.uid / f"{request}.json"

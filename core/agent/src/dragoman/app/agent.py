@@ -12,6 +12,7 @@ import contextlib
 import gc
 import socket
 from collections.abc import Callable, Sequence
+from dataclasses import replace
 from importlib.metadata import version
 
 from loguru import logger
@@ -48,8 +49,7 @@ from dragoman.model.records import AllocationRow, AttachmentRow
 from dragoman.monitoring.problems import ReportedProblems
 from dragoman.nri.plugin import NriPlugin
 from dragoman.plugins import PluginSet
-from dragoman.reconcile.node import CurrentEngine, Engine
-from dragoman.reconcile.reporting import Reporting
+from dragoman.reconcile.engine import CurrentEngine, Engine
 from dragoman_hookspecs import DragomanError
 
 NRI_WITHIN = 5.0
@@ -123,6 +123,7 @@ class Agent:
         self._outside.kube.slices.on_change(self._publisher.again)
         self._outside.kube.versions.on_other(self._meet_server)
         self._inventory.on_change(self._publisher.poke)
+        self._inventory.on_change(self._current.retry_now)
         self._health.on_change(self._publisher.poke)
 
     def _build_edges(self) -> None:
@@ -172,7 +173,7 @@ class Agent:
             inventory=self._inventory,
             advertised=self._advertised,
             publisher=self._publisher,
-            pending=lambda: self._reporting.pending,
+            pending=lambda: self._status_queue.pending,
             requests=lambda: self._outside.kube.client.requests,
         )
 
@@ -218,27 +219,17 @@ class Agent:
                 "set it back, or drain the node first"
             )
         self._ledger.set_meta(DRIVER_KEY, settings.driver_name)
-        parts = self._outside.parts(
-            self._ledger,
-            self.hooks,
-            self._node,
-            self._publisher.poke,
-            self._health.touch,
-            self._inventory.returned,
+        context = replace(
+            self._outside.engine_context(self._ledger, self.hooks, self._node, self._advertised.find),
+            on_rows_changed=self._publisher.poke,
+            on_freed=self._inventory.returned,
+            on_late_attach=self._health.touch,
+            on_lost=self._health.set_lost,
+            resync_runtime=self._nri.resync,
         )
-        self.hooks.set_records(parts.records)
-        self._reporting = Reporting(self._outside.kube.status, self._clock)
-        self._current.set(
-            Engine(
-                parts,
-                source=self._outside.kube.claims,
-                node_claims=self._outside.kube.node_claims,
-                find=self._advertised.find,
-                reporting=self._reporting,
-                pod_resources=self._outside.pod_resources,
-                orphan_grace=settings.orphans.grace_time,
-            )
-        )
+        self.hooks.set_records(context.records)
+        self._status_queue = context.status
+        self._current.set(Engine(context, orphan_grace=settings.orphans.grace_time))
 
     async def _has_specs(self) -> bool:
         """Tell whether devices may be prepared here: each has a spec until it is freed or the host is started anew."""
@@ -250,7 +241,7 @@ class Agent:
     async def recover(self) -> None:
         """Start the plugins and bring the node in order."""
         await self.hooks.start()
-        await self._current.engine.recovering.recover()
+        await self._current.engine.recovery.recover()
 
     async def take_calls(self) -> None:
         """Answer at the control socket."""
@@ -258,7 +249,7 @@ class Agent:
 
     async def become_active(self) -> None:
         """Serve: the runtime first (bounded), then the kubelet, then publishing."""
-        self._work.begin(self._inventory.run, self._health.run, self._reporting.run)
+        self._work.begin(self._inventory.run, self._health.run, self._status_queue.run)
         if self._runtime is None:
             self._runtime = Background(self._clock)
             self._runtime.begin(self._nri.run)
@@ -273,9 +264,7 @@ class Agent:
         self._kubelet.register()
         self._serving = True
         engine = self._current.engine
-        self._work.begin(
-            lambda: self._publish(engine), engine.orphans.run, engine.rebuilding.run, engine.recovering.run
-        )
+        self._work.begin(lambda: self._publish(engine), *engine.background())
         gc.collect()
         gc.freeze()  # what start-up made lives as long as the process; collecting it costs 100 ms each time
         logger.info("node {} is served as driver {}", self._node, self._live.now.driver_name)
@@ -330,11 +319,11 @@ class Agent:
         """Recover the devices of a manager that was made anew, or that could not start before."""
         with contextlib.suppress(Unavailable):  # an agent that is not active recovers all when it becomes so
             async with self._gate.operation(f"recover the devices of {type_}"):
-                await self._current.engine.recovering.recover_manager(type_)
+                await self._current.engine.recovery.recover_manager(type_)
 
     async def _publish(self, engine: Engine) -> None:
         """Publish, as soon as the ledger tells which devices are in pods: they must not be withdrawn."""
-        await engine.rebuilding.done()
+        await engine.rebuild.done()
         await self._learn_server()
         await self._publisher.run()
 
@@ -354,7 +343,7 @@ class Agent:
         """Take up what waits for an API server that was away, or for one of another release."""
         self._server = Server(minor=api.server[1])
         self._publisher.again()
-        self._reporting.hurry()
+        self._status_queue.retry_now()
 
     def _plugin_cluster(self) -> KubeCluster:
         return KubeCluster(self._outside.kube.client, self._clock, asyncio.get_running_loop(), manager="dragoman-agent")

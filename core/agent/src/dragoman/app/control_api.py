@@ -19,8 +19,7 @@ from dragoman.inventory.scanner import NodeInventory
 from dragoman.kubelet.edge import KubeletEdge
 from dragoman.monitoring.problems import ReportedProblems
 from dragoman.nri.plugin import NriPlugin
-from dragoman.reconcile.node import CurrentEngine
-from dragoman.reconcile.releasing import uid_of
+from dragoman.reconcile.engine import CurrentEngine
 from dragoman_hookspecs import JsonObject, json_key
 
 
@@ -58,8 +57,8 @@ class Answers:
         problems = [
             *(str(problem) for problem in self.problems.current() if problem.blocks_readiness),
             self.handover.reason,
-            self.current.engine.rebuilding.reason,
-            self.current.engine.recovering.reason,
+            self.current.engine.rebuild.reason,
+            self.current.engine.recovery.reason,
             "" if registration.registered else f"not registered with the kubelet: {registration.reason}",
             "" if nri.connected else f"not connected to the runtime: {nri.reason}",
         ]
@@ -83,11 +82,11 @@ class Answers:
         return plugin_views(self.hooks.statuses(), self.inventory.degraded())
 
     async def _devices(self, _: Call) -> Sequence[JsonObject]:
-        return device_views(self.advertised, self.current.engine.parts.ledger)
+        return device_views(self.advertised, self.current.engine.context.ledger)
 
     async def _allocations(self, _: Call) -> Sequence[JsonObject]:
         engine = self.current.engine
-        return allocation_views(engine.parts.ledger, engine.sandboxes.problems())
+        return allocation_views(engine.context.ledger, engine.problems())
 
     async def _release(self, call: Call) -> JsonObject:
         """Release the claim that ``uid`` names, as UID or ``namespace/name``.
@@ -97,7 +96,7 @@ class Answers:
         named, force = str(call.params.get("uid", "")), call.params.get("force") is True
         async with self.gate.operation(f"release {named}"):
             engine = self.current.engine
-            released = await engine.claims.release(uid_of(engine.parts.ledger, named), from_pods=force)
+            released = await engine.claims.release(named, from_pods=force)
         taken = [asdict(each) for each in released.taken]
         return {"claim": released.claim, "released": list(released.devices), "taken": taken}
 

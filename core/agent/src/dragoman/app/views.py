@@ -8,7 +8,8 @@ from dataclasses import asdict
 from dragoman.inventory.advertised import Advertised, DeviceView
 from dragoman.inventory.scanner import Degraded
 from dragoman.ledger.ledger import Ledger
-from dragoman.model.records import AllocationRow, AttachmentRow
+from dragoman.model.records import AllocationKey, AllocationRow, AttachmentRow
+from dragoman.model.states import AllocationState
 from dragoman.plugins import PluginState, PluginStatus
 from dragoman_allocator.quantity import InvalidQuantity, parse
 from dragoman_hookspecs import JsonObject
@@ -24,10 +25,10 @@ def device_views(advertised: Advertised, ledger: Ledger) -> Sequence[JsonObject]
     return [_device(view, ledger.of_device(view.device.name)) for view in advertised.views()]
 
 
-def allocation_views(ledger: Ledger, problems: Mapping[str, str]) -> Sequence[JsonObject]:
+def allocation_views(ledger: Ledger, problems: Mapping[AllocationKey, str]) -> Sequence[JsonObject]:
     """List everything that is prepared, being prepared or being freed.
 
-    ``problems``: why devices are not in their pod yet, by the UID of the pod.
+    ``problems``: why devices are not where they should be.
     """
     return [_allocation(row, ledger.attachments_of(row.key), problems) for row in ledger.allocations()]
 
@@ -76,7 +77,9 @@ def _consumed(row: AllocationRow, name: str) -> str | None:
     return None
 
 
-def _allocation(row: AllocationRow, attachments: Sequence[AttachmentRow], problems: Mapping[str, str]) -> JsonObject:
+def _allocation(
+    row: AllocationRow, attachments: Sequence[AttachmentRow], problems: Mapping[AllocationKey, str]
+) -> JsonObject:
     attachment = attachments[0] if attachments else None
     pods = [consumer.name for consumer in row.reserved_for]
     return {
@@ -93,12 +96,10 @@ def _allocation(row: AllocationRow, attachments: Sequence[AttachmentRow], proble
         "interface": attachment.attached.interface if attachment and attachment.attached else None,
         "prepared": dict(row.prepared.state) if row.prepared else None,
         "adminAccess": row.admin_access,
-        "failure": row.failure or _not_in(row, attachment, problems) or None,
+        "failure": _failure(row, attachment, problems.get(row.key, "")) or None,
     }
 
 
-def _not_in(row: AllocationRow, attachment: AttachmentRow | None, problems: Mapping[str, str]) -> str:
-    """Say why a device is not in a pod that waits for it, or not back from one."""
-    if attachment is not None:
-        return attachment.failure
-    return "; ".join(problems[pod.uid] for pod in row.reserved_for if pod.uid in problems)
+def _failure(row: AllocationRow, attachment: AttachmentRow | None, problem: str) -> str:
+    recorded = row.failure or (attachment.failure if attachment else "")
+    return recorded or problem if row.state is AllocationState.FREEING else problem or recorded

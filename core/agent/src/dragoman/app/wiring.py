@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable
 from dataclasses import dataclass, fields
 from pathlib import Path
 
@@ -19,10 +19,11 @@ from dragoman.kubelet.edge import KubeletOptions
 from dragoman.kubelet.podresources import PodResourcesClient
 from dragoman.kubelet.registration import Retry
 from dragoman.ledger.ledger import Ledger
-from dragoman.model.records import AllocationRow
+from dragoman.model.plan import Known
 from dragoman.plugins import PluginSet, contexts, load
 from dragoman.plugins.sections import Sections
-from dragoman.reconcile.parts import Parts
+from dragoman.reconcile.context import EngineContext
+from dragoman.reconcile.status_queue import StatusQueue
 from dragoman_hookspecs import Context, HostPaths
 
 
@@ -50,17 +51,11 @@ class Outside:
             pod_resources=PodResourcesClient(settings.paths.kubelet_root / "pod-resources" / "kubelet.sock", clock),
         )
 
-    def parts(
-        self,
-        ledger: Ledger,
-        hooks: Hooks,
-        node: str,
-        rows_changed: Callable[[], None],
-        came_late: Callable[[Iterable[str]], None],
-        returned: Callable[[Sequence[AllocationRow]], None],
-    ) -> Parts:
-        """Give the surroundings of an engine over this ledger."""
-        return Parts(
+    def engine_context(
+        self, ledger: Ledger, hooks: Hooks, node: str, find: Callable[[str], Known | None]
+    ) -> EngineContext:
+        """Return the dependencies of an engine over this ledger, without listeners."""
+        return EngineContext(
             driver=self.settings.driver_name,
             pool=node,
             ledger=ledger,
@@ -69,9 +64,11 @@ class Outside:
             cdi=self.cdi,
             clock=self.clock,
             events=self.kube.events,
-            rows_changed=rows_changed,
-            came_late=came_late,
-            returned=returned,
+            status=StatusQueue(self.kube.status, self.clock),
+            claims=self.kube.claims,
+            node_claims=self.kube.node_claims,
+            pod_resources=self.pod_resources,
+            find=find,
         )
 
 

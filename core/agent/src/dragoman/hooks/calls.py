@@ -56,6 +56,7 @@ class Limits:
     detach_addresses: float = 30.0
     write_metadata: float = 10.0
     remove_metadata: float = 10.0
+    prune_metadata: float = 60.0
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

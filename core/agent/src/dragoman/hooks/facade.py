@@ -36,6 +36,7 @@ from dragoman_hookspecs import (
     Netns,
     PlanDevice,
     Prepared,
+    PruneMetadata,
     Record,
     RecoverDevices,
     Recovered,
@@ -254,6 +255,12 @@ class Hooks:
                 failures.append(error)
         if failures:
             raise failures[0]
+
+    async def prune_metadata(self, keep: Callable[[], set[str]]) -> None:
+        """Have the writers remove the files of all other claims. ``keep`` is read right before each call."""
+        for calls in self._writers():
+            if calls.plugin.has("prune_metadata"):
+                await calls.call("prune_metadata", PruneMetadata(keep=frozenset(keep())))
 
     def _writers(self) -> list[PluginCalls]:
         return [calls for calls in self._life.served if calls.plugin.has("write_metadata")]

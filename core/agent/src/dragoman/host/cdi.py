@@ -12,7 +12,7 @@ container can need one.
 from __future__ import annotations
 
 import hashlib
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from contextlib import contextmanager
 from pathlib import Path
 
@@ -82,6 +82,11 @@ class CdiFolder:
         with _told(self._folder, "listed"):
             names = [path.name for path in self._folder.iterdir()] if self._folder.is_dir() else []
         return sorted(name for name in names if name.startswith(prefixes))
+
+    async def prune(self, keep: Collection[AllocationKey]) -> None:
+        """Remove the specs of all other allocations."""
+        for name in set(await self.present()).difference(*map(self.file_names, keep)):
+            await self.remove_file(name)
 
     async def remove_file(self, name: str) -> None:
         """Remove one file that ``present`` listed."""

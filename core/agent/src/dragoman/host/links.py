@@ -7,6 +7,7 @@ from functools import partial
 from typing import ParamSpec, TypeVar
 
 from dragoman.aio.threads import DaemonThreads
+from dragoman.host.link_events import Removed, watch_removed_links
 from dragoman.host.topology import read_topology
 from dragoman.model.host_links import Topology
 from dragoman_hookspecs import Attached, DeviceError, HostPaths, JsonObject, Link, Netns
@@ -35,9 +36,18 @@ class HostLinks:
         """Let the threads end after what they do now."""
         self._threads.close()
 
-    async def netns(self, path: str) -> Netns:
-        """Name the namespace behind a path, with its cookie. Raises ``FileNotFoundError`` or ``DeviceError``."""
-        return await self._run(_identify, path)
+    def find_netns(self, path: str) -> Netns | None:
+        """Return the namespace behind a path, or None. Takes no kernel lock, so it needs no thread."""
+        try:
+            return netns.identify(path)
+        except FileNotFoundError:
+            return None
+        except OSError as error:
+            raise DeviceError(f"cannot look at the network namespace {path}: {error.strerror}") from error
+
+    async def watch(self, removed: Removed) -> None:
+        """Call ``removed`` whenever a link may have left a pod, until cancelled."""
+        await watch_removed_links(removed)
 
     async def own_netns(self) -> Netns:
         """Name the namespace that all this is done in; the path is good for nothing. Raises ``DeviceError``."""
@@ -45,7 +55,7 @@ class HostLinks:
 
     async def same_netns(self, namespace: Netns) -> bool:
         """Tell whether the path still names the namespace with that cookie. Raises ``DeviceError``."""
-        return await self._run(_same, namespace)
+        return self.find_netns(namespace.path) == namespace
 
     async def snapshot(self, link: Link) -> JsonObject:
         """Read the host side of a link. Raises ``LinkMissing``, ``ForeignLink`` or ``DeviceError``."""
@@ -81,23 +91,9 @@ class HostLinks:
         return await self._threads.run(partial(function, *args, **kwargs))
 
 
-def _identify(path: str) -> Netns:
-    try:
-        return netns.identify(path)
-    except FileNotFoundError:
-        raise
-    except OSError as error:
-        raise DeviceError(f"cannot look at the network namespace {path}: {error.strerror}") from error
-
-
 def _own() -> Netns:
     with step("look at the network namespace of this agent"):
         return netns.own()
-
-
-def _same(namespace: Netns) -> bool:
-    with step(f"look at the network namespace {namespace.path}"):
-        return netns.same(namespace)
 
 
 def _interfaces(namespace: Netns) -> Sequence[str]:

@@ -1,4 +1,4 @@
-"""The claims of all pods of this node: read once, where the ledger that knew them was lost."""
+"""The claims that the pods of this node name."""
 
 from __future__ import annotations
 
@@ -15,8 +15,10 @@ from dragoman.kube.errors import ApiError, ServerUnavailable
 from dragoman.kube.retry import patiently
 from dragoman.model.claims import Claim, NodeClaimsRead
 from dragoman.model.errors import ClaimNotFound, Refused, Unavailable
+from dragoman.model.sandboxes import Sandbox
 
 _PODS = "/api/v1/pods"
+_POD_TIMEOUT = 5.0
 
 Name: TypeAlias = tuple[str, str]
 """Namespace and name of a claim."""
@@ -45,6 +47,7 @@ class Meta(msgspec.Struct):
     """``metadata``."""
 
     namespace: str = ""
+    uid: str = ""
 
 
 class Pod(msgspec.Struct):
@@ -101,6 +104,18 @@ class NodeClaimReader:
             unreadable=tuple(each for each in found if isinstance(each, str)),
         )
 
+    async def of_pod(self, sandbox: Sandbox) -> set[str]:
+        """Return the names of one pod's claims; none if it is gone. Raises ``Unavailable`` or ``Refused``."""
+        # A list by name is as cheap as a get, and needs no further RBAC verb.
+        path = f"/api/v1/namespaces/{sandbox.pod_namespace}/pods"
+        query = {"fieldSelector": f"spec.nodeName={self._node},metadata.name={sandbox.pod_name}"}
+        try:
+            async with asyncio.timeout(_POD_TIMEOUT):
+                page = await self._page(query, path)
+        except TimeoutError:
+            raise Unavailable(f"the API server did not answer within {_POD_TIMEOUT:g} s") from None
+        return {name for pod in page.items or () if pod.metadata.uid == sandbox.pod_uid for _, name in pod.claims()}
+
     async def _read(self, name: Name) -> Claim | str | None:
         try:
             return await self._claims.find(*name)
@@ -120,13 +135,13 @@ class NodeClaimReader:
                 return list(names)
             query = {**query, "continue": page.metadata.continue_}
 
-    async def _page(self, query: dict[str, str]) -> PodList:
+    async def _page(self, query: dict[str, str], path: str = _PODS) -> PodList:
         try:
-            body = await patiently(self._clock, lambda: self._client.get(_PODS, query))
+            body = await patiently(self._clock, lambda: self._client.get(path, query))
         except ApiError as error:
             what = f"the pods of node {self._node} cannot be listed: {error.message}"
             if error.status == 403:
                 raise Refused(f"{what}; allow list on pods to the agent's account") from error
             # 410 among them: the list is begun again.
             raise ServerUnavailable(what, status=error.status) from error
-        return decode(_PODS, body, PodList)
+        return decode(path, body, PodList)

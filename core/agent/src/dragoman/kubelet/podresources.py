@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import dataclass
 from pathlib import Path
 from typing import Any, Final
 
@@ -12,27 +11,13 @@ import grpc
 from dragoman.aio.clock import Clock
 from dragoman.kubelet._proto import podresources_pb2
 from dragoman.kubelet.rpc import call
+from dragoman.model.claims import PodDevice
 from dragoman.model.errors import Unavailable
 
 FIRST_PAUSE: Final = 0.02
 LONGEST_PAUSE: Final = 0.2
 PASSING: Final = (grpc.StatusCode.UNAVAILABLE, grpc.StatusCode.RESOURCE_EXHAUSTED)
 """The socket is missing or the kubelet restarts; and its limit of 100 calls a second for all who ask."""
-
-
-@dataclass(slots=True, kw_only=True, unsafe_hash=True)
-class PodDevice:
-    """A device of one of a pod's claims; ``share_id`` is "" without a share.
-
-    The CDI ids that the kubelet adds are left out: a device's list there holds the ids of the devices before it too.
-    """
-
-    claim_namespace: str
-    claim_name: str
-    driver: str
-    pool: str
-    device: str
-    share_id: str
 
 
 class PodResourcesClient:

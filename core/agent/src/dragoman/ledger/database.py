@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 import sqlite3
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
@@ -31,6 +32,7 @@ class Database:
     def __init__(self, path: Path, on_commit: FaultPoint) -> None:
         self._path = path
         self._on_commit = on_commit
+        self._durable = True
         with self._translated():
             self._connection = sqlite3.connect(path, isolation_level=None)
 
@@ -66,10 +68,12 @@ class Database:
     def transaction(self, label: str, *, durable: bool = True) -> Iterator[None]:
         """Commit what the block does, or undo all of it. Raises ``LedgerDamaged`` or ``LedgerFault``.
 
-        What is not ``durable`` outlives this process all the same, but not the power: the disk is not waited for.
+        A commit that is not ``durable`` survives a crash of the process, and a power loss only after ``sync``.
         """
         with self._translated():
-            self._connection.execute(_DURABLE if durable else _UNTIL_POWER_FAILS)
+            if durable != self._durable:
+                self._connection.execute(_DURABLE if durable else _UNTIL_POWER_FAILS)
+                self._durable = durable
             self._connection.execute("BEGIN IMMEDIATE")
             try:
                 yield
@@ -80,6 +84,18 @@ class Database:
                     self._connection.execute("ROLLBACK")
                 raise
         self._on_commit(f"after {label}")
+
+    def sync(self) -> None:
+        """Make all commits so far durable, as ``synchronous=FULL`` does after each one. Raises ``LedgerFault``."""
+        try:
+            # SQLite holds no lock on the log, so closing this descriptor releases none.
+            descriptor = os.open(f"{self._path}-wal", os.O_RDONLY)
+            try:
+                os.fdatasync(descriptor)
+            finally:
+                os.close(descriptor)
+        except OSError as error:
+            raise LedgerFault(f"ledger {self._path} cannot be synced to disk: {error}") from error
 
     @contextmanager
     def _translated(self) -> Iterator[None]:

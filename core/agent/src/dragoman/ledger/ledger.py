@@ -1,12 +1,13 @@
-"""The ledger: allocations and attachments in SQLite. Each method is one durable transaction unless it only reads.
+"""The ledger: allocations and attachments in SQLite, used from one thread.
 
-Everything runs in the thread that opened the ledger (SQLite refuses another one): there are no locks. A write takes
-an fsync, a few milliseconds on common disks. Attachments do without: they end with the boot, as the namespaces do, so
-they need to outlive the process, but not the power.
+Each write is one transaction that is visible at once and survives a crash of the process. Allocations must also survive
+a power loss, so their writer awaits ``flush`` before it acts; concurrent claims share that fsync (group commit).
+Attachments need none, because they end with the boot.
 """
 
 from __future__ import annotations
 
+import asyncio
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
 from pathlib import Path
@@ -78,6 +79,10 @@ class Ledger:
     def __init__(self, path: Path, boot_id: str, on_commit: FaultPoint) -> None:
         self._path = path
         self._closed = False
+        self._sorted: Sequence[AllocationRow] | None = None
+        self._freed_while_rebuilding: set[str] = set()
+        self.unsynced = False
+        """Whether a change of allocations is waiting for ``flush``."""
         self._allocations: Table[AllocationKey, AllocationRow, AllocationState] = Table(
             ALLOCATIONS,
             check_allocation,
@@ -184,11 +189,14 @@ class Ledger:
             written = self._allocations.write(self._database, allocations)
             attached = self._attachments.write(self._database, attachments)
         self._allocations.take(written)
+        self._sorted = None
         self._attachments.take(attached)
         self._partial -= {row.key.claim_uid for row in allocations}
 
     def knows(self, claim_uid: str) -> bool:
-        """Tell whether the rows of a claim are there, and none of them was lost."""
+        """Return whether a rebuild has nothing to add: the claim has all its rows, or was freed in this run."""
+        if claim_uid in self._freed_while_rebuilding:
+            return True
         return bool(self.of_claim(claim_uid)) and claim_uid not in self._partial
 
     def finish_rebuild(self) -> None:
@@ -202,7 +210,9 @@ class Ledger:
     def allocations(self) -> Sequence[AllocationRow]:
         """List all rows, ordered by claim UID and position."""
         self._usable()
-        return _ordered(self._allocations.rows())
+        if self._sorted is None:
+            self._sorted = _ordered(self._allocations.rows())
+        return list(self._sorted)
 
     def of_claim(self, claim_uid: str) -> Sequence[AllocationRow]:
         """List the rows of a claim by position."""
@@ -231,7 +241,18 @@ class Ledger:
         ``LedgerFault``; then nothing is written either.
         """
         self._usable()
-        self._allocations.put(self._database, rows)
+        if any(row != self._allocations.get(row.key) for row in rows):
+            self._allocations.put(self._database, rows)
+            self._sorted, self.unsynced = None, True
+
+    async def flush(self) -> None:
+        """Make all changes of allocations durable. Raises ``LedgerFault``."""
+        if self.unsynced:
+            await asyncio.sleep(0)  # lets the other runnable claims write first
+        if self.unsynced:
+            self._usable()
+            self._database.sync()
+            self.unsynced = False
 
     def delete_allocations(self, keys: Sequence[AllocationKey]) -> None:
         """Delete rows in one transaction; absent is success. Raises ``IllegalTransition``, also for attached rows."""
@@ -240,6 +261,9 @@ class Ledger:
             if self._attachments.group("allocation", key):
                 raise IllegalTransition(f"{key}: an allocation cannot be deleted while it has an attachment")
         self._allocations.delete(self._database, keys)
+        self._sorted, self.unsynced = None, True
+        if self.rebuilt:
+            self._freed_while_rebuilding |= {key.claim_uid for key in keys}
 
     def attachments(self) -> Sequence[AttachmentRow]:
         """List all rows, in the order in which they were attached."""
@@ -250,6 +274,14 @@ class Ledger:
         """List the attachments of an allocation (at most one by rule; more only while one is on its way back)."""
         self._usable()
         return self._attachments.group("allocation", key)
+
+    def attachment(self, key: AllocationKey) -> AttachmentRow | None:
+        """Return the attachment of an allocation, in any state."""
+        return next(iter(self.attachments_of(key)), None)
+
+    def attached(self, key: AllocationKey) -> AttachmentRow | None:
+        """Return the attachment of an allocation if it is ATTACHED."""
+        return next((each for each in self.attachments_of(key) if each.state is AttachmentState.ATTACHED), None)
 
     def attachments_in(self, sandbox_id: str) -> Sequence[AttachmentRow]:
         """List the attachments of a sandbox, in the order in which they were attached."""

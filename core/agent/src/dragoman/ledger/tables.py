@@ -60,7 +60,7 @@ class Table(Generic[K, R, S]):
             states[key] = new
         if not rows:
             return
-        with database.transaction(f"put {self._layout.table}", durable=self._layout.durable):
+        with database.transaction(f"put {self._layout.table}", durable=False):
             written = self.write(database, rows)
         self.take(written)
 
@@ -88,7 +88,7 @@ class Table(Generic[K, R, S]):
             self._permit(key, self._state_of(key), None)
         if not present:
             return
-        with database.transaction(f"delete {self._layout.table}", durable=self._layout.durable):
+        with database.transaction(f"delete {self._layout.table}", durable=False):
             for key in present:
                 self._layout.delete(database, key)
         for key in present:

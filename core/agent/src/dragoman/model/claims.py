@@ -19,6 +19,11 @@ class ClaimRef:
         return f"claim {self.namespace}/{self.name}"
 
     @property
+    def path(self) -> str:
+        """The claim as ``namespace/name``."""
+        return f"{self.namespace}/{self.name}"
+
+    @property
     def label(self) -> str:
         """Name and UID, as every record of the log has them."""
         return f"{self.namespace}/{self.name} ({self.uid})"
@@ -123,6 +128,18 @@ class PrepareAnswer:
 
     devices: tuple[PreparedDevice, ...] = ()
     error: str = ""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PodDevice:
+    """A device of a pod as the kubelet's pod-resources socket shows it; ``share_id`` is "" without a share."""
+
+    claim_namespace: str
+    claim_name: str
+    driver: str
+    pool: str
+    device: str
+    share_id: str = ""
 
 
 def base_request(request: str) -> str:

@@ -18,6 +18,7 @@ from dragoman.model.claims import AllocationResult, Claim
 from dragoman.model.records import AllocationKey, AllocationRow, AttachmentKey, AttachmentRow
 from dragoman.model.states import AllocationState, AttachmentState
 from dragoman_hookspecs import (
+    AssignedAddresses,
     Attached,
     Companion,
     Device,
@@ -105,6 +106,7 @@ class Envelope:
     plan: JsonObject = field(default_factory=dict)
     parameters: JsonObject = field(default_factory=dict)
     logical_pool: str | None = None
+    addresses: AssignedAddresses | None = None
     whereabouts: Whereabouts | None = None
     cut: frozenset[str] = frozenset()
 
@@ -134,6 +136,7 @@ class Envelope:
             pod_claim_name=claim.pod_claim_name,
             plan=self.plan,
             prepared=self.prepared,
+            addresses=self.addresses,
         )
 
 
@@ -154,6 +157,8 @@ def encode(row: AllocationRow, attachment: AttachmentRow | None = None, boot_id:
     data |= {json_key(name): _plain(value) for name in _UNPUBLISHED if (value := getattr(device, name))}
     if row.prepared is not None:
         data |= {"device": dict(row.prepared.state), "target": _target_json(row.prepared.target)}
+    if row.addresses is not None:
+        data["addresses"] = _plain(row.addresses)
     if row.logical_pool is not None:
         data["pool"] = row.logical_pool
     if row.key.share_id:
@@ -198,6 +203,7 @@ def _decode(data: JsonObject, device: str) -> Envelope:
         parameters=_of(data.get("config", {}), JsonObject),
         logical_pool=_of(data.get("pool"), str | None),
         whereabouts=None if attachment is None else _whereabouts(attachment, _of(snapshot, JsonObject | None)),
+        addresses=_of(data.get("addresses"), AssignedAddresses | None),
         cut=cut,
     )
 

@@ -2,6 +2,11 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
+
+from dragoman.model.claims import ClaimRef
+from dragoman.model.records import AttachmentRow
 from dragoman_hookspecs import DragomanError
 
 
@@ -27,3 +32,47 @@ class OtherSurroundings(DragomanError):
 
 class NotKept(DragomanError):
     """The counterpart took what was sent and kept nothing of it; the next one that is met may keep it."""
+
+
+class ClaimInUse(DragomanError):
+    """Freeing the claim would take devices from a running pod."""
+
+    def __init__(self, claim: ClaimRef, attachments: Sequence[AttachmentRow], *, reallocated: bool) -> None:
+        where = ", ".join(f"device {each.key.allocation.device} is attached to {each.sandbox}" for each in attachments)
+        super().__init__(
+            f"{claim} is recorded with other devices than it has now, and {where}; delete that pod first"
+            if reallocated
+            else f"{claim} is in use: {where}; delete the pod first, or give --force to take the device away from the "
+            "running pod"
+        )
+
+
+@dataclass(frozen=True, slots=True)
+class Failure:
+    """An error and the device that it concerns, kept apart: a view that names the device shows only the reason."""
+
+    error: Exception
+    device: str = ""
+
+    @property
+    def is_bug(self) -> bool:
+        """Whether nothing was meant to raise this error."""
+        return not isinstance(self.error, DragomanError)
+
+    @property
+    def reason(self) -> str:
+        """What went wrong."""
+        return (
+            f"internal error of Dragoman ({self.error!r}); its log has the details" if self.is_bug else str(self.error)
+        )
+
+    def __str__(self) -> str:
+        return summarize([self])
+
+
+def summarize(failures: Iterable[Failure]) -> str:
+    """Return one message in which each reason appears once, after the devices that it concerns."""
+    devices: dict[str, dict[str, None]] = {}
+    for failure in failures:
+        devices.setdefault(failure.reason, {}).update({failure.device: None} if failure.device else {})
+    return "; ".join(f"device {', '.join(names)}: {reason}" if names else reason for reason, names in devices.items())

@@ -11,7 +11,8 @@ from dataclasses import dataclass
 from dragoman.model.claims import AllocationResult, Claim
 from dragoman.model.parameters import Kind, effective
 from dragoman.model.records import AllocationKey, AllocationRow
-from dragoman_hookspecs import Allocation, Device, DragomanError, InvalidConfig, JsonObject, Parameters
+from dragoman.model.states import AllocationState
+from dragoman_hookspecs import Allocation, Device, DragomanError, InvalidConfig, JsonObject, Parameters, rules
 
 
 class UnusableClaim(DragomanError):
@@ -47,6 +48,26 @@ class Planned:
     allocation: Allocation
     parameters_json: JsonObject
 
+    def row(self, claim: Claim, plan: JsonObject) -> AllocationRow:
+        """Return the PREPARING row."""
+        return AllocationRow(
+            key=self.key,
+            claim=claim.ref,
+            position=self.position,
+            state=AllocationState.PREPARING,
+            manager=self.known.kind.type,
+            distribution=self.known.distribution,
+            plugin_version=self.known.version,
+            device=self.known.device,
+            parameters=self.parameters_json,
+            consumed_capacity=self.allocation.consumed_capacity,
+            admin_access=self.allocation.admin_access,
+            logical_pool=self.known.logical_pool,
+            reserved_for=claim.reserved_for,
+            pod_claim_name=claim.pod_claim_name,
+            plan=plan,
+        )
+
 
 def own_results(claim: Claim, driver: str) -> list[AllocationResult]:
     """Give this driver's results. Raises ``UnusableClaim`` where the claim is not allocated."""
@@ -67,11 +88,21 @@ def key_of(claim: Claim, result: AllocationResult) -> AllocationKey:
     )
 
 
+def allocated_keys(claim: Claim, driver: str) -> frozenset[AllocationKey]:
+    """Return the keys of this driver's results. Raises ``UnusableClaim`` if the claim is not allocated."""
+    return frozenset(key_of(claim, result) for result in own_results(claim, driver))
+
+
 def plan_claim(claim: Claim, driver: str, pool: str, find: Callable[[str], Known | None]) -> list[Planned]:
     """Plan the devices of a claim in the order of its allocation.
 
     Raises ``UnusableClaim`` naming a device that this node does not have, or ``InvalidConfig`` naming the fields.
     """
+    # Anyone may set this annotation, and it becomes part of a path.
+    if claim.pod_claim_name is not None and (message := rules.dns_label(claim.pod_claim_name)):
+        raise UnusableClaim(
+            f"annotation resource.kubernetes.io/pod-claim-name of {claim.ref} is {claim.pod_claim_name!r}: {message}"
+        )
     results = own_results(claim, driver)
     known = [_find(claim, result, pool, find) for result in results]
     kinds = [each.kind for each in known]

@@ -10,23 +10,23 @@ from dragoman.model.claims import AllocationResult, Claim, StatusEntry
 from dragoman.model.envelope import BadEnvelope, Envelope, Whereabouts
 from dragoman.model.parameters import Kind, merge
 from dragoman.model.plan import Known
-from dragoman.model.records import AllocationRow
+from dragoman.model.records import AllocationRow, AttachmentRow
 from dragoman_hookspecs import Device, InvalidConfig, JsonObject, Link, Prepared
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Former:
+class RebuiltDevice:
     """A device as a former life had prepared it. ``whereabouts`` is where it was then, which need not be so now."""
 
     row: AllocationRow
-    whereabouts: Whereabouts | None = None
+    attachment: AttachmentRow | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Found:
+class RebuiltClaim:
     """What is known again of a claim. ``problems``: a sentence for each device that is not."""
 
-    devices: tuple[Former, ...] = ()
+    devices: tuple[RebuiltDevice, ...] = ()
     problems: tuple[str, ...] = ()
 
 
@@ -46,7 +46,7 @@ def own_entries(claim: Claim, driver: str) -> Sequence[StatusEntry]:
     return [entry for entry in claim.entries if entry.driver == driver and entry.data is not None]
 
 
-def know_again(claim: Claim, node: Node) -> Found:
+def rebuild_claim(claim: Claim, node: Node) -> RebuiltClaim:
     """Give the devices of a claim that this node had prepared. A bad entry is the problem of its device alone.
 
     A device without an entry is left out: either it was never prepared, or the agent died before that was told.
@@ -61,10 +61,10 @@ def know_again(claim: Claim, node: Node) -> Found:
             problems.append(f"device {result.device} of {claim.ref} has no status entry that tells how it was prepared")
             continue
         try:
-            devices.append(_know_again(claim, result, position, entry, node))
+            devices.append(_rebuild_device(claim, result, position, entry, node))
         except BadEnvelope as error:
             problems.append(f"{claim.ref}: {error}")
-    return Found(devices=tuple(devices), problems=tuple(problems))
+    return RebuiltClaim(devices=tuple(devices), problems=tuple(problems))
 
 
 def _entry(claim: Claim, result: AllocationResult) -> StatusEntry | None:
@@ -73,7 +73,9 @@ def _entry(claim: Claim, result: AllocationResult) -> StatusEntry | None:
     return next((entry for entry in entries if (entry.driver, entry.pool, entry.device, entry.share_id) == key), None)
 
 
-def _know_again(claim: Claim, result: AllocationResult, position: int, entry: StatusEntry, node: Node) -> Former:
+def _rebuild_device(
+    claim: Claim, result: AllocationResult, position: int, entry: StatusEntry, node: Node
+) -> RebuiltDevice:
     told = envelope.decode(entry.data, result.device)
     if "config" in told.cut:
         told = replace(told, parameters=_parameters(claim, result, node.kind(told.manager)))
@@ -81,8 +83,9 @@ def _know_again(claim: Claim, result: AllocationResult, position: int, entry: St
         told = replace(told, device=_device(told, node.find(result.device)))
     row = told.row(claim, result, position)
     if result.admin_access:  # nothing is set up for it, and the entry may be that of a result that holds the device
-        return Former(row=replace(row, parameters={}, plan={}, prepared=Prepared()))
-    return Former(row=row, whereabouts=_whereabouts(told, node.boot_id))
+        return RebuiltDevice(row=replace(row, parameters={}, plan={}, prepared=Prepared(), addresses=None))
+    last = _whereabouts(told, node.boot_id)
+    return RebuiltDevice(row=row, attachment=last.attachment(row.key) if last else None)
 
 
 def _parameters(claim: Claim, result: AllocationResult, kind: Kind | None) -> JsonObject:

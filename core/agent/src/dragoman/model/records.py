@@ -3,11 +3,22 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 
 from dragoman.model.claims import ClaimRef, Consumer
+from dragoman.model.sandboxes import Sandbox
 from dragoman.model.states import AllocationState, AttachmentState
-from dragoman_hookspecs import Attached, Device, JsonObject, Netns, Prepared
+from dragoman_hookspecs import (
+    AssignedAddresses,
+    Attached,
+    Device,
+    JsonObject,
+    Netns,
+    Prepared,
+    Recovered,
+    Recovery,
+    Target,
+)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True, order=True)
@@ -32,7 +43,8 @@ class AllocationRow:
 
     ``manager`` is the manager's type, ``distribution`` and ``plugin_version`` the distribution that wrote the state.
     ``device`` is the advertised device at prepare time, ``parameters`` the effective parameters as JSON.
-    ``position`` orders the rows of a claim as the allocation does. ``failure`` is the last failed free or detach.
+    ``position`` orders the rows of a claim as the allocation does. ``failure`` is why the device is lost or,
+    in a FREEING row, why it is not free yet.
     """
 
     key: AllocationKey
@@ -51,7 +63,34 @@ class AllocationRow:
     pod_claim_name: str | None = None
     plan: JsonObject = field(default_factory=dict)
     prepared: Prepared | None = None
+    addresses: AssignedAddresses | None = None
     failure: str = ""
+
+    @property
+    def target(self) -> Target:
+        """What is attached to a sandbox. A device without a target has no guard either."""
+        return self.prepared.target if self.prepared and not self.admin_access else None
+
+    @property
+    def interface(self) -> str:
+        """The name that the target is to have in the pod."""
+        return self.parameters.get("podIfName") or (self.target.name if self.target else "")
+
+    @property
+    def wants_sandbox(self) -> bool:
+        """Whether the device is ready to be attached."""
+        return self.state is AllocationState.PREPARED and self.target is not None
+
+    @property
+    def expects_more_pods(self) -> bool:
+        """Whether the claim is a PodGroup's, or was not generated from a template."""
+        return self.pod_claim_name is None or any(consumer.resource != "pods" for consumer in self.reserved_for)
+
+    def recovered(self, answer: Recovered) -> AllocationRow:
+        """Return the row after its manager's answer to ``recover_devices``."""
+        if answer.outcome is Recovery.LOST:
+            return replace(self, failure=answer.message or "its manager gives no reason")
+        return replace(self, prepared=answer.prepared or self.prepared, failure="")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True, order=True)
@@ -79,6 +118,38 @@ class AttachmentRow:
     snapshot: JsonObject | None = None
     attached: Attached | None = None
     failure: str = ""
+
+    @classmethod
+    def of(
+        cls, key: AllocationKey, sandbox: Sandbox, netns: Netns, snapshot: JsonObject | None = None
+    ) -> AttachmentRow:
+        """Return a new row, ATTACHING."""
+        return cls(
+            key=AttachmentKey(allocation=key, sandbox_id=sandbox.id),
+            state=AttachmentState.ATTACHING,
+            pod_uid=sandbox.pod_uid,
+            pod_namespace=sandbox.pod_namespace,
+            pod_name=sandbox.pod_name,
+            netns_path=netns.path,
+            netns_cookie=netns.cookie,
+            snapshot=snapshot,
+        )
+
+    @property
+    def sandbox(self) -> Sandbox:
+        """The sandbox as it was at the attach."""
+        return Sandbox(
+            id=self.key.sandbox_id,
+            pod_uid=self.pod_uid,
+            pod_namespace=self.pod_namespace,
+            pod_name=self.pod_name,
+            netns_path=self.netns_path,
+        )
+
+    @property
+    def interface(self) -> str | None:
+        """The name that the link got in the pod."""
+        return self.attached.interface if self.attached else None
 
     @property
     def netns(self) -> Netns:

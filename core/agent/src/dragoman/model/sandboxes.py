@@ -1,4 +1,4 @@
-"""Pods and sandboxes as the container runtime tells them."""
+"""Pods and sandboxes as the container runtime reports them."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ class Sandbox:
 
     @property
     def label(self) -> str:
-        """Name of the pod, as every record of the log has it."""
+        """The pod as ``namespace/name``."""
         return f"{self.pod_namespace}/{self.pod_name}"
 
 

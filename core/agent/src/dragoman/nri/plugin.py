@@ -11,6 +11,7 @@ from pathlib import Path
 from loguru import logger
 
 from dragoman.aio.clock import Clock
+from dragoman.aio.wakeup import Wakeup
 from dragoman.nri._proto.nri_pb2 import RegisterPluginRequest
 from dragoman.nri.connection import Connection
 from dragoman.nri.mux import PLUGIN_ID, RUNTIME_ID, MuxError
@@ -58,6 +59,11 @@ class NriPlugin:
         self._clock = clock
         self._board = Board(clock)
         self._queues = Queues()
+        self._resync = Wakeup()
+
+    def resync(self) -> None:
+        """Reconnect, which is the only way to get the runtime's list of sandboxes again."""
+        self._resync.set()
 
     @property
     def state(self) -> NriState:
@@ -119,6 +125,7 @@ class NriPlugin:
 
     async def _steer(self, connection: Connection, identity: _Identity) -> str:
         """Register, then watch the socket; give the reason to leave."""
+        self._resync.clear()
         request = self._registration.SerializeToString()
         try:
             await connection.call(RUNTIME_SERVICE, "RegisterPlugin", request, REGISTRATION_LIMIT)
@@ -127,7 +134,8 @@ class NriPlugin:
             return f"the runtime did not register plugin {full}: {error}"
         asked = self._clock.monotonic()
         while not _replaced(self._socket, identity):
-            await self._clock.sleep(LOOK_EVERY)
+            if await self._resync.wait(self._clock, LOOK_EVERY):
+                return "reconnecting to list the sandboxes again, because a prepared claim has none"
             if self._clock.monotonic() - asked >= ASK_EVERY:
                 if not await _knows_us(connection):
                     return f"the runtime gave no answer within {ASK_WITHIN:g} s"

@@ -202,7 +202,10 @@ def _has_ended(pod: pb.PodSandbox) -> bool:
     host's network, and one that runs without a process of its own has a namespace.
     """
     path = sandbox_of(pod).netns_path
-    return not pod.pid and (path is None or not Path(path).exists())
+    if pod.pid or path is None:
+        return not pod.pid
+    # Without the folder, the agent lacks the mount and knows nothing about the namespace.
+    return not Path(path).exists() and (path.startswith("/proc/") or Path(path).parent.exists())
 
 
 def _log(sandbox: Sandbox) -> Logger:

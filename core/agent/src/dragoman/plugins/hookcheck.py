@@ -22,6 +22,7 @@ SPECS: Mapping[str, Callable[..., Any]] = {
 
 _COMMON = frozenset({"start", "stop", "apply_settings", "register_commands"})
 _WRITER = frozenset({"write_metadata", "remove_metadata"})
+_WRITER_OPTIONAL = frozenset({"prune_metadata"})
 _PROVIDER = frozenset({"recover_addresses", "assign_addresses", "release_addresses"})
 _PROVIDER_OPTIONAL = frozenset({"attach_addresses", "detach_addresses"})
 _CONTROLLER = frozenset({"run_controller"})
@@ -34,9 +35,9 @@ KINDS: Mapping[type[Descriptor], str] = {
     Commands: "commands",
 }
 ALLOWED: Mapping[str, frozenset[str]] = {
-    "manager": frozenset(SPECS) - _WRITER - _CONTROLLER - _PROVIDER - _PROVIDER_OPTIONAL,
+    "manager": frozenset(SPECS) - _WRITER - _WRITER_OPTIONAL - _CONTROLLER - _PROVIDER - _PROVIDER_OPTIONAL,
     "provider": _COMMON | _PROVIDER | _PROVIDER_OPTIONAL,
-    "writer": _COMMON | _WRITER,
+    "writer": _COMMON | _WRITER | _WRITER_OPTIONAL,
     "controller": _COMMON | _CONTROLLER,
     "commands": _COMMON,
 }

@@ -1,1 +1,1 @@
-"""The life of a device: inventory, prepare, attach, detach, free, recovery, publishing, health. Async, no sockets."""
+"""The reconcile loop. Start at ``decide`` (what happens next) and ``worker`` (the loop itself)."""

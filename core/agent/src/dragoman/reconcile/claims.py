@@ -1,334 +1,170 @@
-"""Claims prepared and unprepared: what the kubelet asks for."""
+"""The calls of the kubelet and of ``allocations release``. Each requests a pass and waits for it."""
 
 from __future__ import annotations
 
 import asyncio
-from collections.abc import AsyncIterator, Callable, Mapping, Sequence
-from contextlib import asynccontextmanager
-from copy import deepcopy
-from dataclasses import replace
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, replace
 
 from loguru import logger
 
-from dragoman.aio.locks import Joined
-from dragoman.hooks import LazyRecords
 from dragoman.model.claims import Claim, ClaimRef, PrepareAnswer
-from dragoman.model.errors import Unavailable
-from dragoman.model.plan import (
-    DeviceHeld,
-    Known,
-    Planned,
-    UnusableClaim,
-    check_held,
-    key_of,
-    own_results,
-    plan_claim,
-)
+from dragoman.model.errors import Failure, Unavailable, summarize
+from dragoman.model.plan import DeviceHeld, allocated_keys
 from dragoman.model.rebuild import own_entries
 from dragoman.model.records import AllocationRow, are_prepared
 from dragoman.model.states import AllocationState
 from dragoman.model.status import ClaimStatus
-from dragoman.reconcile.attaching import Attaching
-from dragoman.reconcile.describing import Describing
-from dragoman.reconcile.freeing import Freeing
-from dragoman.reconcile.parts import Parts
-from dragoman.reconcile.ports import ClaimSource
-from dragoman.reconcile.releasing import Released, Releasing
-from dragoman.reconcile.reporting import Reporting
-from dragoman_hookspecs import DragomanError, Prepared, rules
+from dragoman.reconcile import describe
+from dragoman.reconcile.context import EngineContext
+from dragoman.reconcile.decide import Action, Goal, Step
+from dragoman.reconcile.rebuild import LedgerRebuild
+from dragoman.reconcile.worker import Outcome, Request, Workers
+from dragoman_hookspecs import DeviceError, DragomanError
 
-Find = Callable[[str], Known | None]
-"""Finds an advertised device by name."""
-
-PREPARE_SECONDS = 40.0
-"""The kubelet gives up after 45 s and asks again only after 60 to 90 s, so waiting for a device has to end before."""
-
-FORMER_SECONDS = 10.0
-"""A call for a claim of a lost ledger waits so long for it to be known again; a handover has to outwait such calls."""
+DEVICE_TIMEOUT = 40.0
+"""Seconds to wait for a device that is being freed. The kubelet gives up after 45 s and retries 60 to 90 s later."""
 
 
-class Claims:
-    """Answers prepare and unprepare. Every claim gets its own answer; one bad claim does not touch the others."""
+class AmbiguousClaim(DragomanError):
+    """The ledger has several claims of that name."""
 
-    def __init__(self, parts: Parts, source: ClaimSource, find: Find, reporting: Reporting) -> None:
-        self._parts = parts
-        self._source = source
-        self._find = find
-        self._reporting = reporting
-        self._describing = Describing(parts)
-        self._freeing = Freeing(parts, Attaching(parts))
-        self._preparing: Joined[PrepareAnswer] = Joined()
-        self._unpreparing: Joined[bool] = Joined()
-        self._releasing: Joined[Released] = Joined()
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Taken:
+    """A device that a release took from a running pod, given as ``namespace/name``."""
+
+    device: str
+    pod: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Released:
+    """What a release freed. ``claim`` is ``namespace/name``, or "" if the ledger does not have it."""
+
+    claim: str = ""
+    devices: tuple[str, ...] = ()
+    taken: tuple[Taken, ...] = ()
+
+
+class ClaimService:
+    """Every claim of a batch gets its own answer. A caller that goes away does not interrupt the pass."""
+
+    def __init__(self, context: EngineContext, workers: Workers, rebuild: LedgerRebuild) -> None:
+        self._context = context
+        self._workers = workers
+        self._rebuild = rebuild
 
     async def prepare(self, claims: Sequence[ClaimRef]) -> Mapping[str, PrepareAnswer]:
-        """Prepare a batch; exactly one answer for each UID."""
+        """Return one answer for each UID."""
         refs = {ref.uid: ref for ref in claims}
-        answers = await asyncio.gather(*(self._answer(ref) for ref in refs.values()))
-        return dict(zip(refs, answers, strict=True))
+        return dict(zip(refs, await asyncio.gather(*map(self._prepare, refs.values())), strict=True))
 
     async def unprepare(self, claims: Sequence[ClaimRef]) -> Mapping[str, str]:
-        """Unprepare a batch; UID to error text, "" for success."""
+        """Return an error text for each UID, "" for success."""
         refs = {ref.uid: ref for ref in claims}
-        errors = await asyncio.gather(*(self._unprepared(ref) for ref in refs.values()))
-        return dict(zip(refs, errors, strict=True))
+        return dict(zip(refs, await asyncio.gather(*map(self._unprepare, refs.values())), strict=True))
 
-    async def release(self, claim_uid: str, *, from_pods: bool = False) -> Released:
-        """Give the devices of a claim up, also those of a plugin that is gone; tells what was given up.
+    async def release(self, name: str, *, from_pods: bool = False) -> Released:
+        """Free the claim with this UID or ``namespace/name``, even if its plugin is gone.
 
-        Raises ``InUse`` where a running pod has a device, unless it is to be taken ``from_pods``, and ``FreeFailed``.
-        Not joined with what the kubelet asks for, which is not refused.
+        Raises ``AmbiguousClaim``, ``DeviceError``, or ``ClaimInUse`` unless devices may be taken ``from_pods``.
         """
-        return await self._releasing.run((claim_uid, from_pods), lambda: self._release(claim_uid, from_pods=from_pods))
+        ledger = self._context.ledger
+        rows = ledger.of_claim(name) or [row for row in ledger.allocations() if row.claim.path == name]
+        if not rows:
+            return Released()
+        if len(uids := sorted({row.claim.uid for row in rows})) > 1:
+            raise AmbiguousClaim(
+                f"claim {name} is prepared under {len(uids)} UIDs on this node; name one: {', '.join(uids)}"
+            )
+        claim = rows[0].claim
+        outcome = await self._free(claim, Request(Goal.FREE if from_pods else Goal.FREE_IF_UNUSED, manual=True))
 
-    async def let_go(self, rows: Sequence[AllocationRow]) -> bool:
-        """Free a claim unasked, unless its rows are others now; tells whether it was freed. Raises ``FreeFailed``.
+        async def no_devices() -> ClaimStatus:
+            return ClaimStatus(claim=claim, devices=())
 
-        Not joined with what the kubelet asks for, which frees the claim in any case.
-        """
-        uid = rows[0].claim.uid
-        return await self._unpreparing.run(("unasked", uid), lambda: self._unprepare(uid, seen=rows))
-
-    async def drain(self) -> None:
-        """Wait until no prepare and no unprepare runs."""
-        await self._preparing.drain()
-        await self._unpreparing.drain()
-        await self._releasing.drain()
-
-    async def _answer(self, ref: ClaimRef) -> PrepareAnswer:
-        about = logger.bind(claim=ref.label)
-        try:
-            answer = await self._preparing.run(ref.uid, lambda: self._prepare(ref))
-        except DragomanError as error:
-            about.error("{} is not prepared: {}", ref, error)
-            return PrepareAnswer(error=str(error))
-        except Exception as error:  # noqa: BLE001 - a fault of one claim must not take the batch down
-            about.opt(exception=error).error("{} is not prepared: internal error", ref)
-            return PrepareAnswer(error=f"{ref}: internal error of Dragoman ({error!r}); its log has the details")
-        about.info("{} is prepared: {}", ref, ", ".join(device.device for device in answer.devices) or "no devices")
-        return answer
-
-    async def _unprepared(self, ref: ClaimRef) -> str:
-        about = logger.bind(claim=ref.label)
-        try:
-            await self._unpreparing.run(ref.uid, lambda: self._asked_to_unprepare(ref))
-        except DragomanError as error:
-            about.error("{} is not unprepared: {}", ref, error)
-            return str(error)
-        except Exception as error:  # noqa: BLE001 - a fault of one claim must not take the batch down
-            about.opt(exception=error).error("{} is not unprepared: internal error", ref)
-            return f"{ref}: internal error of Dragoman ({error!r}); its log has the details"
-        about.info("{} is unprepared", ref)
-        return ""
-
-    async def _asked_to_unprepare(self, ref: ClaimRef) -> bool:
-        await self._known_again(ref)
-        return await self._unprepare(ref.uid)
-
-    async def _unprepare(self, uid: str, *, seen: Sequence[AllocationRow] | None = None) -> bool:
-        async with self._parts.locks.hold(uid), self._settled(uid) as rows:
-            if seen is not None and rows != seen:
-                return False
-            await self._free(uid, rows)
-        return True
-
-    async def _release(self, uid: str, *, from_pods: bool) -> Released:
-        async with self._parts.locks.hold(uid), self._settled(uid):
-            rows, taken = await Releasing(self._parts).begin(uid, from_pods=from_pods)
-            if not rows:
-                return Released()
-            await self._free(uid, rows, force=True)
-            claim = rows[0].claim
-            # The cluster takes entries back with the allocation, which a claim that is given up by hand may keep.
-            self._reporting.report(uid, lambda: _nothing(claim))
-        devices = tuple(row.key.device for row in rows)
-        return Released(claim=f"{claim.namespace}/{claim.name}", devices=devices, taken=taken)
-
-    async def _free(self, uid: str, rows: Sequence[AllocationRow], *, force: bool = False) -> None:
-        self._reporting.forget(uid)
-        await self._freeing.free(rows, force=force)
-        self._parts.former.give_up(self._parts.ledger, uid)
-        self._reporting.forget(uid)
-
-    @asynccontextmanager
-    async def _settled(self, uid: str) -> AsyncIterator[Sequence[AllocationRow]]:
-        """Give the rows of a claim, that is held, as they are once no recovery changes them any more."""
-        rows = self._parts.ledger.of_claim
-        async with self._parts.managers.shared(row.manager for row in rows(uid)):
-            yield rows(uid)
-
-    async def _known_again(self, ref: ClaimRef) -> None:
-        await self._parts.former.known(self._parts.ledger, self._parts.clock, ref, FORMER_SECONDS)
+        # Kubernetes clears status entries on deallocation, but this claim may stay allocated.
+        self._context.status.report(claim.uid, no_devices)
+        taken = tuple(Taken(device=each.key.allocation.device, pod=each.sandbox.label) for each in outcome.taken)
+        return Released(claim=claim.path, devices=tuple(row.key.device for row in rows), taken=taken)
 
     async def _prepare(self, ref: ClaimRef) -> PrepareAnswer:
-        claim = await self._read(ref)
-        if claim is not None and own_entries(claim, self._parts.driver):
-            await self._known_again(ref)
-        async with self._parts.locks.hold(ref.uid):
-            rows = self._parts.ledger.of_claim(ref.uid)
-            if claim is None and not are_prepared(rows):
-                raise Unavailable(f"{ref} was unprepared meanwhile, and cannot be read now")
-            if claim is None or self._is_prepared(claim, rows):
-                return await self._again(rows, claim)
-            async with self._settled(ref.uid) as rows:
-                await self._refuse_in_use(claim, rows)
-                await self._freeing.free(rows)
-            rows, metadata = await self._fresh(claim)
-            return self._done(rows, metadata)
+        try:
+            outcome = await self._until_prepared(ref, await self._read(ref))
+            devices = describe.answer(self._context, outcome.rows, outcome.files or {})
+        except Exception as error:  # noqa: BLE001 - one claim must not fail the batch
+            return PrepareAnswer(error=_log_failure(ref, "prepared", error))
+        names = ", ".join(device.device for device in devices)
+        logger.bind(claim=ref.label).info("{} is prepared: {}", ref, names or "no devices")
+        return PrepareAnswer(devices=devices)
 
     async def _read(self, ref: ClaimRef) -> Claim | None:
-        """Read the claim; None where the API server is away and the ledger has the claim prepared."""
+        """Return the claim, or None if the API server is unavailable and the ledger can answer."""
         try:
-            return await self._source.read(ref)
+            claim = await self._context.claims.read(ref)
         except Unavailable:
-            if are_prepared(self._parts.ledger.of_claim(ref.uid)):
+            if are_prepared(self._context.ledger.of_claim(ref.uid)):
                 return None
             raise
+        allocated_keys(claim, self._context.driver)  # refuses a claim that is not allocated
+        if own_entries(claim, self._context.driver):
+            await self._rebuild.wait_for(ref)
+        return claim
 
-    def _is_prepared(self, claim: Claim, rows: Sequence[AllocationRow]) -> bool:
-        wanted = {key_of(claim, result) for result in own_results(claim, self._parts.driver)}
-        return {row.key for row in rows} == wanted and all(row.state is AllocationState.PREPARED for row in rows)
+    async def _until_prepared(self, ref: ClaimRef, claim: Claim | None) -> Outcome:
+        context, clock = self._context, self._context.clock
+        deadline = clock.monotonic() + DEVICE_TIMEOUT
+        while True:
+            worker = self._workers[ref.uid]
+            worker.observer.files = None
+            outcome = await asyncio.shield(worker.request(Request(Goal.PREPARE, claim) if claim else Request()))
+            failure = outcome.failed.get(Step(Action.PREPARE))
+            if failure is None:
+                break
+            if not isinstance(failure.error, DeviceHeld) or clock.monotonic() >= deadline:
+                raise DeviceError(failure.reason)
+            if holder := context.ledger.allocation(failure.error.holder.key):
+                if not self._is_leaving(holder, ref):
+                    raise failure.error
+                await context.freed.wait(clock, deadline - clock.monotonic())
+        # A device that cannot be attached does not fail the prepare: its guard holds the containers back.
+        if any(step.device is None or not are_prepared(outcome.rows) for step in outcome.failed):
+            raise DeviceError(summarize(outcome.failed.values()))
+        if claim is None and not outcome.rows:
+            raise Unavailable(f"{ref} was unprepared meanwhile, and cannot be read now")
+        if claim is not None and any(row.reserved_for != claim.reserved_for for row in outcome.rows):
+            rows = context.ledger.of_claim(ref.uid)
+            context.ledger.put_allocations([replace(row, reserved_for=claim.reserved_for) for row in rows])
+            return await self._until_prepared(ref, None)
+        await context.ledger.flush()
+        return outcome
 
-    async def _refuse_in_use(self, claim: Claim, rows: Sequence[AllocationRow]) -> None:
-        """Refuse to take a device from a running pod because the claim's other devices are not as recorded.
+    def _is_leaving(self, holder: AllocationRow, ref: ClaimRef) -> bool:
+        unpreparing = Goal.FREE in self._workers[holder.claim.uid].passes.values()
+        return unpreparing or holder.state is AllocationState.FREEING or holder.claim.path == ref.path
 
-        They may not be known any more, where the ledger was lost and a status entry could not be understood.
-        """
-        if any(row.state is not AllocationState.PREPARED for row in rows):
-            return
-        for attachment in (each for row in rows for each in self._parts.ledger.attachments_of(row.key)):
-            if await self._parts.links.same_netns(attachment.netns):
-                raise UnusableClaim(
-                    f"{claim.ref} is recorded with other devices than it has now, and device "
-                    f"{attachment.key.allocation.device} of it is in pod {attachment.pod_namespace}/"
-                    f"{attachment.pod_name}; delete that pod, and the claim is prepared anew"
-                )
-
-    async def _again(self, rows: Sequence[AllocationRow], claim: Claim | None) -> PrepareAnswer:
-        """Give the same answer again. Files are re-asserted, except guards; further pods of the claim are noted."""
-        if claim is not None and rows and rows[0].reserved_for != claim.reserved_for:
-            rows = [replace(row, reserved_for=claim.reserved_for) for row in rows]
-            self._parts.ledger.put_allocations(rows)
-        metadata = await self._describing.write_files(rows) if rows else {}
-        return PrepareAnswer(devices=self._describing.answer(rows, metadata))
-
-    async def _fresh(self, claim: Claim) -> tuple[list[AllocationRow], Mapping[str, tuple[str, ...]]]:
-        planned = plan_claim(claim, self._parts.driver, self._parts.pool, self._find)
-        if not planned:
-            return [], {}
-        _check_names(claim)
-        await self._check(planned)
-        async with self._parts.locks.hold_all(f"device {each.key.device}" for each in planned):
-            await self._wait_for_devices(planned)
-            async with self._parts.managers.shared(each.known.kind.type for each in planned):
-                async with self._parts.locks.hold_all(f"plan {each.known.kind.type}" for each in planned):
-                    rows: list[AllocationRow] = []
-                    for each in planned:
-                        rows.append(await self._intend(claim, each, rows))
-                    await self._parts.check_host_links([row.device for row in rows if not row.admin_access])
-                    self._parts.ledger.put_allocations(rows)
-                self._parts.rows_changed()
-                return await self._set_up(self._parts.ledger.of_claim(claim.uid))
-
-    async def _check(self, planned: Sequence[Planned]) -> None:
-        """Have every device's manager check its parameters, before any side effect."""
-        for each in planned:
-            if each.allocation.admin_access:
-                continue
-            fault = await self._parts.hooks.check_config(each.known.kind.type, each.known.device, each.allocation)
-            if fault is not None:
-                raise UnusableClaim(
-                    f"the parameters of request {each.key.request} do not fit device {each.key.device} "
-                    f"({each.known.kind.type}): {fault}"
-                )
-
-    async def _wait_for_devices(self, planned: Sequence[Planned]) -> None:
-        deadline = self._parts.clock.monotonic() + PREPARE_SECONDS
-        for each in planned:
-            while True:
-                try:
-                    check_held(each, self._parts.ledger.of_device(each.key.device))
-                    break
-                except DeviceHeld as error:
-                    left = deadline - self._parts.clock.monotonic()
-                    if left <= 0 or not self._is_leaving(error.holder, each):
-                        raise
-                    await self._parts.freed.wait(self._parts.clock, left)
-
-    def _is_leaving(self, holder: AllocationRow, each: Planned) -> bool:
-        """Tell whether the device will be free soon: it is being freed, or its claim was replaced by this one."""
-        allocation = each.allocation
-        replaced = (holder.claim.namespace, holder.claim.name) == (allocation.claim_namespace, allocation.claim_name)
-        return holder.state is AllocationState.FREEING or holder.claim.uid in self._unpreparing or replaced
-
-    async def _intend(self, claim: Claim, each: Planned, earlier: Sequence[AllocationRow]) -> AllocationRow:
-        plan = {}
-        if not each.allocation.admin_access:
-            manager, rows = each.known.kind.type, (*self._parts.ledger.allocations(), *earlier)
-            others = (row for row in rows if row.manager == manager and not row.admin_access)
-            plan = await self._parts.hooks.plan_device(
-                manager, each.allocation, LazyRecords(others, self._parts.record)
-            )
-        return AllocationRow(
-            key=each.key,
-            claim=claim.ref,
-            position=each.position,
-            state=AllocationState.PREPARING,
-            manager=each.known.kind.type,
-            distribution=each.known.distribution,
-            plugin_version=each.known.version,
-            device=each.known.device,
-            parameters=each.parameters_json,
-            consumed_capacity=each.allocation.consumed_capacity,
-            admin_access=each.allocation.admin_access,
-            logical_pool=each.known.logical_pool,
-            reserved_for=claim.reserved_for,
-            pod_claim_name=claim.pod_claim_name,
-            plan=plan,
-        )
-
-    async def _set_up(self, rows: Sequence[AllocationRow]) -> tuple[list[AllocationRow], Mapping[str, tuple[str, ...]]]:
-        """Set the devices up in order; any failure frees all of them again, in reverse."""
-        ready = list(rows)
+    async def _unprepare(self, ref: ClaimRef) -> str:
         try:
-            for index, row in enumerate(rows):
-                prepared = Prepared()
-                if not row.admin_access:
-                    allocation = self._parts.allocation(row)
-                    prepared = await self._parts.hooks.setup_device(row.manager, allocation, deepcopy(row.plan))
-                ready[index] = replace(row, prepared=prepared)
-            metadata = await self._describing.write_files(ready)
-            ready = [replace(row, state=AllocationState.PREPARED) for row in ready]
-            self._parts.ledger.put_allocations(ready)
-        except BaseException:
-            await self._give_back(ready)
-            raise
-        return ready, metadata
+            await self._rebuild.wait_for(ref)
+            await self._free(ref, Request(Goal.FREE))
+        except Exception as error:  # noqa: BLE001 - one claim must not fail the batch
+            return _log_failure(ref, "unprepared", error)
+        logger.bind(claim=ref.label).info("{} is unprepared", ref)
+        return ""
 
-    async def _give_back(self, rows: Sequence[AllocationRow]) -> None:
-        try:
-            await self._freeing.free(rows)
-        except DragomanError as error:
-            logger.bind(claim=rows[0].claim.label).error("a failed prepare is not undone yet: {}", error)
-
-    def _done(self, rows: Sequence[AllocationRow], metadata: Mapping[str, tuple[str, ...]]) -> PrepareAnswer:
-        if rows:
-            uid = rows[0].claim.uid
-            self._reporting.report(uid, lambda: self._status(uid))
-        return PrepareAnswer(devices=self._describing.answer(rows, metadata))
-
-    async def _status(self, uid: str) -> ClaimStatus | None:
-        rows = self._parts.ledger.of_claim(uid)
-        return await self._describing.status(rows) if rows else None
+    async def _free(self, ref: ClaimRef, request: Request) -> Outcome:
+        outcome = await asyncio.shield(self._workers[ref.uid].request(request))
+        if refusal := outcome.failed.get(Step(Action.REFUSE)):
+            raise refusal.error
+        if outcome.failed:
+            raise DeviceError(summarize(outcome.failed.values()))
+        return outcome
 
 
-async def _nothing(claim: ClaimRef) -> ClaimStatus:
-    return ClaimStatus(claim=claim, devices=())
-
-
-def _check_names(claim: Claim) -> None:
-    """Refuse a pod claim name that is no DNS label: anyone may set the annotation, and it becomes part of a path."""
-    if claim.pod_claim_name is not None and (message := rules.dns_label(claim.pod_claim_name)):
-        raise UnusableClaim(
-            f"annotation resource.kubernetes.io/pod-claim-name of {claim.ref} is {claim.pod_claim_name!r}: {message}"
-        )
+def _log_failure(ref: ClaimRef, what: str, error: Exception) -> str:
+    failure = Failure(error)
+    logger.bind(claim=ref.label).opt(exception=error if failure.is_bug else None).error(
+        "{} is not {}: {}", ref, what, failure
+    )
+    return failure.reason

@@ -1,207 +1,139 @@
-"""A ledger that was lost is rebuilt: from the claims of this node's pods, and from where the kernel has their links.
+"""Rebuilds a lost ledger from the status of this node's claims and from the links in their pods.
 
-Until that has succeeded the agent serves degraded: new claims are prepared, calls for former ones wait, nothing that
-looks unclaimed is removed, and managers are not told that their records are complete.
+This only restores rows; the loop then verifies them like any others. Until it has finished, new claims are served,
+calls for earlier claims wait, and nothing that looks unclaimed is removed.
 """
 
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Sequence
-from dataclasses import dataclass, replace
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
 
 from loguru import logger
 
-from dragoman.aio.locks import finished
+from dragoman.aio.backoff import Backoff
+from dragoman.aio.locks import Changes, finished
 from dragoman.aio.wakeup import Once
-from dragoman.hooks import PluginMissing
-from dragoman.model.claims import Claim
-from dragoman.model.envelope import Whereabouts
+from dragoman.model.claims import Claim, ClaimRef
 from dragoman.model.errors import Unavailable
-from dragoman.model.parameters import Kind
-from dragoman.model.rebuild import Former, Node, know_again
-from dragoman.model.records import AllocationRow, AttachmentKey, AttachmentRow
-from dragoman.model.sandboxes import Sandbox
+from dragoman.model.rebuild import Node, RebuiltDevice, rebuild_claim
+from dragoman.model.records import AllocationRow, AttachmentRow
 from dragoman.model.states import AttachmentState
-from dragoman.reconcile.claims import Find
-from dragoman.reconcile.describing import needs_attach
-from dragoman.reconcile.parts import Parts
-from dragoman.reconcile.ports import NodeClaims
-from dragoman.reconcile.recovery import Recovering
-from dragoman.reconcile.sandboxes import Sandboxes
-from dragoman_hookspecs import Attached, DragomanError, ForeignLink, JsonObject, Link, Netns
+from dragoman.reconcile.context import EngineContext
+from dragoman.reconcile.recovery import NodeRecovery
+from dragoman.reconcile.sandboxes import SandboxService
+from dragoman_hookspecs import DragomanError, ForeignLink, Link
 
-FIRST_DELAY, LAST_DELAY = 1.0, 30.0
-"""Seconds between attempts: doubled from the first to the last."""
-RUNTIME_WITHIN = 30.0
-"""Seconds that the runtime gets to tell its sandboxes. Without them, devices are where the status entries say."""
-
-
-@dataclass(frozen=True, slots=True)
-class Locating:
-    """Finds the devices of former claims in the sandboxes that run now."""
-
-    parts: Parts
-    sandboxes: Sequence[Sandbox]
-
-    async def attachment(self, former: Former) -> AttachmentRow | None:
-        """Give the attachment in which the device is, or from which it has to be brought back; None for none.
-
-        Raises ``DeviceError`` where the kernel cannot be asked.
-        """
-        row, told = former.row, former.whereabouts
-        target = row.prepared.target if row.prepared and needs_attach(row) else None
-        if isinstance(target, Link):
-            return await self._of_link(row, target, told)
-        # Recovery verifies it. Without news the attach runs again, which moves nothing.
-        return told.attachment(row.key) if target is not None and told is not None else None
-
-    async def _of_link(self, row: AllocationRow, link: Link, told: Whereabouts | None) -> AttachmentRow | None:
-        candidates = [told.attachment(row.key)] if told is not None else []
-        for candidate in [*candidates, *await self._entitled(row)]:
-            if (inside := await self._inside(link, candidate.netns)) is not None:
-                former, attached = inside
-                state = told.attached.state if told and told.attached else row.prepared.state if row.prepared else {}
-                snapshot = told.snapshot if told and told.snapshot else former
-                return replace(candidate, snapshot=snapshot, attached=replace(attached, state=state))
-        if told is None or told.snapshot is None:
-            return None
-        # It was in a pod and is in none that runs: it may be on the host, under the name and settings of the pod.
-        return replace(told.attachment(row.key), state=AttachmentState.DETACHING)
-
-    async def _entitled(self, row: AllocationRow) -> list[AttachmentRow]:
-        """Give the attachments that could be: to the pods that the claim is reserved for. No other pod is believed."""
-        pods = {consumer.uid for consumer in row.reserved_for if consumer.resource == "pods"}
-        groups = any(consumer.resource != "pods" for consumer in row.reserved_for)
-        found = []
-        for sandbox in self.sandboxes:
-            member = groups and sandbox.pod_namespace == row.claim.namespace
-            if sandbox.netns_path is None or not (member or sandbox.pod_uid in pods):
-                continue
-            try:
-                netns = await self.parts.links.netns(sandbox.netns_path)
-            except FileNotFoundError:
-                continue
-            found.append(_attachment(row, sandbox, netns))
-        return found
-
-    async def _inside(self, link: Link, netns: Netns) -> tuple[JsonObject, Attached] | None:
-        try:
-            return await self.parts.links.find_inside(link, netns)
-        except ForeignLink as error:
-            logger.error("link {} is not taken for found: {}", link.name, error)
-            return None
+FIRST_RETRY, LAST_RETRY = 1.0, 30.0
+RUNTIME_TIMEOUT = 30.0
+"""Seconds to wait for the runtime's sandboxes. Without them, devices are looked for where claim status has them."""
+CALL_TIMEOUT = 10.0
+"""Seconds that a kubelet call waits for its claim to be restored; a handover has to outwait such calls."""
+_REASON = "the ledger was lost, or a part of it, and is being rebuilt"
 
 
-class Rebuilding:
-    """Rebuilds the ledger in the background; ``reason`` says why that has not succeeded yet, "" once it has."""
+class LedgerRebuild:
+    """``reason`` says why the rebuild has not finished, and is "" once it has."""
 
-    def __init__(
-        self, parts: Parts, source: NodeClaims, find: Find, sandboxes: Sandboxes, recovering: Recovering
-    ) -> None:
-        self._parts = parts
-        self._source = source
-        self._find = find
+    def __init__(self, context: EngineContext, sandboxes: SandboxService, recovery: NodeRecovery) -> None:
+        self._context = context
         self._sandboxes = sandboxes
-        self._recovering = recovering
+        self._recovery = recovery
         self._problems = Once(logger.error)
-        self._done = asyncio.Event()
-        self.reason = ""
-        if parts.ledger.rebuilt:
-            self.reason = "the ledger was lost, or a part of it, and is being rebuilt"
-        else:
-            self._done.set()
+        self._progress = Changes()
+        self.reason = _REASON if context.ledger.rebuilt else ""
 
     async def done(self) -> None:
-        """Wait until the ledger knows all that it can know again."""
-        await self._done.wait()
+        """Wait until the rebuild has finished."""
+        while self.reason:
+            await self._progress.wait(self._context.clock, LAST_RETRY)
+
+    async def wait_for(self, ref: ClaimRef) -> None:
+        """Wait until it is known whether the claim was prepared before. Raises ``Unavailable``."""
+        ledger, clock = self._context.ledger, self._context.clock
+        deadline = clock.monotonic() + CALL_TIMEOUT
+        while ledger.rebuilt and not ledger.knows(ref.uid):
+            if not await self._progress.wait(clock, deadline - clock.monotonic()):
+                raise Unavailable(
+                    f"{ref} may have been prepared before the ledger of this node was lost, and the ledger is still "
+                    "being rebuilt; 'dragoman agent status' shows what that waits for"
+                )
 
     async def run(self) -> None:
-        """Try until it succeeds; at once where there is nothing to rebuild."""
-        if self._done.is_set():
-            return
-        await self._wait_for_runtime()
-        delay = FIRST_DELAY
-        while not await self._succeeds():
-            await self._parts.clock.sleep(delay)
-            delay = min(delay * 2, LAST_DELAY)
-        logger.info("the ledger is rebuilt")
-
-    async def _wait_for_runtime(self) -> None:
-        waiter = asyncio.ensure_future(self._sandboxes.synchronized.wait())
+        """Retry until the ledger is complete."""
+        clock, backoff = self._context.clock, Backoff(FIRST_RETRY, LAST_RETRY)
+        listed = asyncio.ensure_future(self._sandboxes.synchronized.wait())
         try:
-            if not await finished(self._parts.clock, RUNTIME_WITHIN, waiter):
-                logger.warning("the ledger is rebuilt without the sandboxes of the runtime, which does not tell them")
+            if self.reason and not await finished(clock, RUNTIME_TIMEOUT, listed):
+                logger.warning("the runtime has not listed its sandboxes; the ledger is rebuilt without them")
         finally:
-            waiter.cancel()
-
-    async def _succeeds(self) -> bool:
-        try:
-            await self._rebuild()
-        except Exception as error:  # noqa: BLE001 - without another attempt the node would stay degraded
-            reason = f"the ledger was lost, or a part of it, and is being rebuilt: {error}"
-            if reason != self.reason:
-                logger.opt(exception=None if isinstance(error, DragomanError) else error).error(reason)
-            self.reason = reason
-            return False
-        finally:
-            self._parts.former.tell()
-        self.reason = ""
-        self._done.set()
-        self._sandboxes.again()
-        return True
+            listed.cancel()
+        while self.reason:
+            try:
+                await self._rebuild()
+            except DragomanError as error:
+                if self.reason != (reason := f"{_REASON}: {error}"):
+                    logger.error("{}", reason)
+                self.reason = reason
+                await clock.sleep(backoff.next())
 
     async def _rebuild(self) -> None:
-        read = await self._source.of_node()
-        async with self._parts.managers.all_alone():
-            if self._parts.ledger.rebuilt:
-                await self._restore(read.claims)
-                if read.unreadable:
-                    raise Unavailable("; ".join(read.unreadable))
-                # First the fact, then what follows from it: a crash in between leaves an ordinary start.
-                self._parts.ledger.finish_rebuild()
-            await self._recovering.recover_alone()
+        context = self._context
+        if context.ledger.rebuilt:
+            read = await context.node_claims.of_node()
+            await self._restore(read.claims)
+            if read.unreadable:
+                raise Unavailable("; ".join(read.unreadable))
+            context.ledger.finish_rebuild()
+        for running in context.sandboxes.running.values():
+            self._sandboxes.lookup.start(running)
+        await self._recovery.recover()
+        self.reason = ""
+        self._progress.notify()
+        logger.info("the ledger is rebuilt")
 
     async def _restore(self, claims: Sequence[Claim]) -> None:
-        ledger = self._parts.ledger
-        known = [
-            (claim, know_again(claim, self._node()))
-            for claim in claims
-            if not ledger.knows(claim.uid) and not self._parts.former.is_given_up(claim.uid)
-        ]
-        self._problems.tell([f"not known again: {problem}" for _, found in known for problem in found.problems])
-        # Of a claim that lost some of its rows, the others stand as they are.
-        devices = [each for _, found in known for each in found.devices if ledger.allocation(each.row.key) is None]
-        locating = Locating(self._parts, self._sandboxes.running())
-        attachments = [attachment for each in devices if (attachment := await locating.attachment(each)) is not None]
-        ledger.restore([each.row for each in devices], attachments)
-        self._parts.rows_changed()
-        for claim, found in known:
-            if found.devices:
-                names = ", ".join(each.row.key.device for each in found.devices)
-                logger.bind(claim=claim.ref.label).info("{} is known again: {}", claim.ref, names)
-
-    def _node(self) -> Node:
-        parts = self._parts
-        return Node(
-            driver=parts.driver, pool=parts.pool, boot_id=parts.ledger.boot_id, find=self._find, kind=self._kind
+        context, ledger = self._context, self._context.ledger
+        node = Node(
+            driver=context.driver, pool=context.pool, boot_id=ledger.boot_id, find=context.find, kind=context.kind
         )
+        found = [rebuild_claim(claim, node) for claim in claims if not ledger.knows(claim.uid)]
+        self._problems.tell([f"cannot be restored: {problem}" for claim in found for problem in claim.problems])
+        devices = [each for claim in found for each in claim.devices if ledger.allocation(each.row.key) is None]
+        attachments = [attachment for each in devices if (attachment := await self._locate(each))]
+        ledger.restore([each.row for each in devices], attachments)
+        context.on_rows_changed()
+        self._progress.notify()
+        for row in (each.row for each in devices):
+            logger.bind(claim=row.claim.label).info("device {} of {} is restored", row.key.device, row.claim)
 
-    def _kind(self, type_: str) -> Kind | None:
-        try:
-            info = self._parts.hooks.manager(type_)
-        except PluginMissing:
-            return None
-        return Kind(type=info.type, applies=info.applies, own=info.parameters)
+    async def _locate(self, device: RebuiltDevice) -> AttachmentRow | None:
+        """Return the attachment that the device is in, or has to be returned from."""
+        row, last = device.row, device.attachment
+        if row.prepared is None or not isinstance(row.target, Link):
+            return last if row.target else None
+        for candidate in filter(None, (last, *self._candidates(row))):
+            try:
+                inside = await self._context.links.find_inside(row.target, candidate.netns)
+            except ForeignLink as error:
+                logger.error("link {} cannot be identified: {}", row.target.name, error)
+                continue
+            if inside is not None:
+                snapshot, attached = inside
+                return replace(
+                    candidate,
+                    state=AttachmentState.ATTACHED,
+                    snapshot=last.snapshot if last and last.snapshot else snapshot,
+                    attached=replace(attached, state=(last.attached if last and last.attached else row.prepared).state),
+                )
+        return last if last and last.snapshot else None
 
-
-def _attachment(row: AllocationRow, sandbox: Sandbox, netns: Netns) -> AttachmentRow:
-    return AttachmentRow(
-        key=AttachmentKey(allocation=row.key, sandbox_id=sandbox.id),
-        state=AttachmentState.ATTACHED,
-        pod_uid=sandbox.pod_uid,
-        pod_namespace=sandbox.pod_namespace,
-        pod_name=sandbox.pod_name,
-        netns_path=netns.path,
-        netns_cookie=netns.cookie,
-    )
+    def _candidates(self, row: AllocationRow) -> Iterator[AttachmentRow]:
+        """Yield attachments to the pods that the claim is reserved for. Any other pod could forge the link's tag."""
+        pods = {consumer.uid for consumer in row.reserved_for}
+        group = any(consumer.resource != "pods" for consumer in row.reserved_for)
+        for sandbox in self._sandboxes.running():
+            entitled = sandbox.pod_uid in pods or (group and sandbox.pod_namespace == row.claim.namespace)
+            if entitled and sandbox.netns_path and (netns := self._context.links.find_netns(sandbox.netns_path)):
+                yield AttachmentRow.of(row.key, sandbox, netns)

@@ -4,10 +4,11 @@ from __future__ import annotations
 
 import json
 from collections.abc import Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 
-from dragoman.model.claims import Claim, ClaimRef, NodeClaimsRead, StatusEntry
+from dragoman.model.claims import Claim, ClaimRef, NodeClaimsRead, PodDevice, StatusEntry
 from dragoman.model.errors import ClaimNotFound, ClaimReplaced, Unavailable
+from dragoman.model.sandboxes import Sandbox
 from dragoman.model.status import ClaimStatus, Event
 
 
@@ -20,6 +21,8 @@ class MemoryClaims:
 
     def __init__(self, *claims: Claim) -> None:
         self._claims = {(claim.namespace, claim.name): claim for claim in claims}
+        self.pods: dict[str, set[str]] = {}
+        """The names of the claims that pods name, by pod name."""
         self.reads = 0
         self.away = False
         self.unreadable: set[str] = set()
@@ -51,6 +54,12 @@ class MemoryClaims:
         readable = tuple(claim for claim in self._claims.values() if claim.name not in self.unreadable)
         unreadable = tuple(f"{c.ref} cannot be read" for c in self._claims.values() if c.name in self.unreadable)
         return NodeClaimsRead(claims=readable, unreadable=unreadable)
+
+    async def of_pod(self, sandbox: Sandbox) -> set[str]:
+        """Return the pod's entry of ``pods``."""
+        if self.away:
+            raise Unavailable(f"{sandbox} cannot be read: the API server does not answer")
+        return self.pods.get(sandbox.pod_name, set())
 
     def apply(self, status: ClaimStatus) -> None:
         """Take the entries of one driver, as the API server does; they are JSON from here on."""
@@ -100,32 +109,20 @@ class MemoryEvents:
     def __init__(self) -> None:
         self.events: list[Event] = []
 
-    async def emit(self, event: Event) -> None:
+    def enqueue(self, event: Event) -> None:
         """Take an event."""
         self.events.append(event)
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class MemoryPodClaim:
-    """Satisfies ``PodClaim``."""
-
-    claim_namespace: str
-    claim_name: str
-    driver: str
-    pool: str
-    device: str
-    share_id: str = ""
 
 
 class MemoryPodResources:
     """Satisfies ``PodResources``; ``asked`` lists the pods that were asked for."""
 
     def __init__(self) -> None:
-        self.pods: dict[tuple[str, str], list[MemoryPodClaim]] = {}
+        self.pods: dict[tuple[str, str], list[PodDevice]] = {}
         self.asked: list[tuple[str, str]] = []
         self.away = False
 
-    async def devices_of(self, namespace: str, pod: str) -> Sequence[MemoryPodClaim]:
+    async def devices_of(self, namespace: str, pod: str) -> Sequence[PodDevice]:
         """List the devices of a pod."""
         self.asked.append((namespace, pod))
         if self.away:

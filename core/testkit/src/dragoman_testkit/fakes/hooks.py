@@ -39,6 +39,7 @@ from dragoman_hookspecs import (
     WrittenMetadata,
 )
 from dragoman_hookspecs.descriptors import Schema
+from dragoman_testkit.fakes.links import MemoryLinks
 
 _T = TypeVar("_T")
 
@@ -105,6 +106,8 @@ class FakeHooks(Hooks):
     def __init__(self, *managers: FakeManager) -> None:
         self.fakes: dict[str, FakeManager] = {fake.type: fake for fake in managers}
         self.addresses = AddressHooks(tuple, lambda: None)
+        self.links: MemoryLinks | None = None
+        """Where attach and detach move the links, if set."""
         self.calls: list[Call] = []
         self.set_up: set[World] = set()
         self.attached: dict[World, str] = {}
@@ -200,7 +203,8 @@ class FakeHooks(Hooks):
 
         def effect() -> Prepared:
             self.set_up.add(_world(type_, allocation))
-            link = Link(name=str(plan.get("link", allocation.device.name)), identity=allocation.device.identity)
+            identity = allocation.device.identity + (allocation.share_id or "")
+            link = Link(name=str(plan.get("link", allocation.device.name)), identity=identity)
             return Prepared(state={"link": link.name}, target=link)
 
         return await self._run("setup_device", type_, allocation.device.name, effect, allocation, plan)
@@ -213,6 +217,8 @@ class FakeHooks(Hooks):
             parameters = record.allocation.parameters
             name = parameters.pod_if_name or record.allocation.device.name
             state = record.prepared.state if record.prepared else {}
+            if self.links and record.snapshot and netns.path in self.links.namespaces:
+                self.links.put_inside(netns.path, name, record.snapshot["identity"])
             return Attached(interface=name, mac=parameters.mac, ips=parameters.addresses, state=state)
 
         return await self._run("attach_device", type_, record.allocation.device.name, effect, record, netns)
@@ -222,6 +228,8 @@ class FakeHooks(Hooks):
 
         def effect() -> JsonObject:
             self.attached.pop(_world(type_, record.allocation), None)
+            if self.links and record.snapshot:
+                self.links.take_out(record.snapshot["identity"])
             return dict(record.prepared.state) if record.prepared else {}
 
         return await self._run("detach_device", type_, record.allocation.device.name, effect, record, netns)
@@ -275,6 +283,11 @@ class FakeHooks(Hooks):
             self.written.pop(claim_uid, None)
 
         await self._run("remove_metadata", "", claim_uid, effect)
+
+    async def prune_metadata(self, keep: Callable[[], set[str]]) -> None:
+        """Forget all other claims."""
+        for uid in self.written.keys() - keep():
+            del self.written[uid]
 
     # --- mechanism ---------------------------------------------------------------------------------------------
 

@@ -5,7 +5,8 @@ The kernel itself is tested elsewhere; here a link is a name and an identity, an
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+import asyncio
+from collections.abc import Callable, Sequence
 
 from dragoman.model.host_links import Topology
 from dragoman_hookspecs import Attached, DeviceError, ForeignLink, JsonObject, Link, LinkMissing, Netns
@@ -29,6 +30,8 @@ class MemoryLinks:
         self.uplinks: frozenset[str] = frozenset()
         self.restored: list[JsonObject] = []
         self.auto = True
+        self.blind = False
+        self._watchers: list[Callable[[Callable[[str], bool]], None]] = []
         self._made = 0
 
     def add_namespace(self, path: str) -> Netns:
@@ -45,18 +48,35 @@ class MemoryLinks:
 
     def put_inside(self, path: str, name: str, identity: str) -> None:
         """Have a link of that identity inside a namespace: it is not on the host then."""
+        if before := self.inside.get(identity):
+            self.namespaces[before[0]].remove(before[1])
         self.namespaces[path].append(name)
         self.inside[identity] = (path, name)
 
-    async def netns(self, path: str) -> Netns:
-        """Name the namespace behind a path."""
-        if path not in self.cookies:
-            raise FileNotFoundError(path)
-        return Netns(path=path, cookie=self.cookies[path])
+    def take_out(self, identity: str) -> None:
+        """Remove a link from its namespace and notify the watchers, as the kernel does."""
+        if identity in self.inside:
+            path, name = self.inside.pop(identity)
+            self.namespaces[path].remove(name)
+            for removed in self._watchers:
+                removed(identity.__eq__)
+
+    async def watch(self, removed: Callable[[Callable[[str], bool]], None]) -> None:
+        """Report what ``take_out`` removes, until cancelled."""
+        self._watchers.append(removed)
+        try:
+            removed(lambda _: True)
+            await asyncio.Event().wait()
+        finally:
+            self._watchers.remove(removed)
+
+    def find_netns(self, path: str) -> Netns | None:
+        """Return the namespace behind a path, unless the agent is ``blind``."""
+        return Netns(path=path, cookie=self.cookies[path]) if path in self.cookies and not self.blind else None
 
     async def same_netns(self, netns: Netns) -> bool:
         """Tell whether the path still names that namespace."""
-        return self.cookies.get(netns.path) == netns.cookie
+        return self.find_netns(netns.path) == netns
 
     async def snapshot(self, link: Link) -> JsonObject:
         """Read the host side of a link; while ``auto`` is set, every link exists."""
@@ -71,6 +91,8 @@ class MemoryLinks:
 
     async def interfaces(self, netns: Netns) -> Sequence[str]:
         """List the interfaces inside a namespace."""
+        if self.faults:
+            raise self.faults.pop(0)
         return list(self.namespaces[netns.path])
 
     async def find_inside(self, link: Link, netns: Netns) -> tuple[JsonObject, Attached] | None:
@@ -85,6 +107,7 @@ class MemoryLinks:
     async def restore(self, snapshot: JsonObject, netns: Netns | None) -> None:
         """Remember that core brought the link back."""
         del netns
+        self.take_out(snapshot["identity"])
         self.restored.append(snapshot)
 
     async def topology(self) -> Topology:

@@ -23,12 +23,9 @@ from dragoman.model.parameters import Kind
 from dragoman.model.plan import Known
 from dragoman.model.records import AllocationRow
 from dragoman.model.sandboxes import Sandbox
-from dragoman.reconcile.claims import Claims
-from dragoman.reconcile.parts import Parts
-from dragoman.reconcile.rebuild import Rebuilding
-from dragoman.reconcile.recovery import Recovering
-from dragoman.reconcile.reporting import Reporting
-from dragoman.reconcile.sandboxes import Sandboxes
+from dragoman.reconcile.context import EngineContext
+from dragoman.reconcile.engine import Engine
+from dragoman.reconcile.status_queue import StatusQueue
 from dragoman_hookspecs import Device, Inventory
 from dragoman_testkit.fakes.clock import VirtualClock
 from dragoman_testkit.fakes.cluster import MemoryClaims, MemoryEvents, MemoryPodResources, MemoryStatus
@@ -61,7 +58,11 @@ class FakeNode:
         self.ledgers.append(self.ledger)
         self.late: list[str] = []
         self.returned: list[AllocationRow] = []
-        self.parts = Parts(
+        self.lost: Mapping[str, str] = {}
+        self.resyncs: list[float] = []
+        self.hooks.links = self.links
+        self.status_queue = StatusQueue(self.status, self.clock)
+        self.context = EngineContext(
             driver=DRIVER,
             pool=POOL,
             ledger=self.ledger,
@@ -70,20 +71,29 @@ class FakeNode:
             cdi=self.cdi,
             clock=self.clock,
             events=self.events,
-            came_late=self.late.extend,
-            returned=self.returned.extend,
+            status=self.status_queue,
+            claims=self.source,
+            node_claims=self.source,
+            pod_resources=self.pod_resources,
+            find=self.find,
+            on_late_attach=self.late.extend,
+            on_freed=self.returned.extend,
+            on_lost=lambda lost: setattr(self, "lost", lost),
+            resync_runtime=lambda: self.resyncs.append(self.clock.monotonic()),
         )
-        self.reporting = Reporting(self.status, self.clock)
-        self.claims = Claims(self.parts, self.source, self.find, self.reporting)
-        self.sandboxes = Sandboxes(self.parts, self.reporting, self.pod_resources)
-        self.recovering = Recovering(self.parts)
-        self.rebuilding = Rebuilding(self.parts, self.source, self.find, self.sandboxes, self.recovering)
+        self.engine = Engine(self.context, orphan_grace=300)
+        self.claims, self.sandboxes = self.engine.claims, self.engine.sandboxes
 
     def restart(self, boot: str = "b1", *, lost: bool = False, gone: bool = False) -> FakeNode:
-        """Begin another life; nothing of this one is told to stop, as after SIGKILL.
+        """Kill this run wherever it is, and start another.
 
         ``lost``: the ledger is broken, ``gone``: its file was removed.
         """
+        for worker in self.engine.workers.values():
+            for task in filter(None, (worker.retry, *worker.passes)):
+                task.cancel()
+        for sandbox in self.sandboxes.running():
+            self.sandboxes.lookup.cancel(sandbox)
         self.ledger.close()
         if lost:
             (self.folder / "state" / "ledger.db").write_bytes(b"this is no database any more" * 100)
@@ -98,7 +108,7 @@ class FakeNode:
 
     async def recover(self) -> None:
         """Recover as the agent does at start."""
-        await self.recovering.recover()
+        await self.engine.recovery.recover()
 
     def find(self, name: str) -> Known | None:
         """Find a device by name, as the inventory does."""

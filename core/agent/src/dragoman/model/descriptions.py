@@ -1,0 +1,85 @@
+"""What metadata files and claim status say about a prepared device."""
+
+from __future__ import annotations
+
+from dragoman.model import envelope
+from dragoman.model.attribute_json import attribute_json
+from dragoman.model.records import AllocationRow, AttachmentRow
+from dragoman.model.status import Condition, DeviceStatus
+from dragoman_hookspecs import InPlace, JsonObject, Metadata, MetadataClaim, MetadataDevice, NetworkData
+
+
+def metadata_claim(row: AllocationRow) -> MetadataClaim:
+    """Return the row's claim as writers see it."""
+    return MetadataClaim(
+        uid=row.claim.uid,
+        namespace=row.claim.namespace,
+        name=row.claim.name,
+        pod_claim_name=row.pod_claim_name,
+        shared=len(row.reserved_for) > 1,
+    )
+
+
+def metadata_device(row: AllocationRow, attachment: AttachmentRow | None, metadata: Metadata) -> MetadataDevice:
+    """Return the device as writers see it; ``metadata`` is its manager's."""
+    published = {**row.device.attributes, "deviceManager": row.manager}
+    if row.logical_pool is not None:
+        published["pool"] = row.logical_pool
+    return MetadataDevice(
+        request=row.key.request,
+        driver=row.key.driver,
+        pool=row.key.pool,
+        device=row.key.device,
+        share_id=row.key.share_id or None,
+        attributes={name: attribute_json(value) for name, value in {**published, **metadata.attributes}.items()},
+        network_data=_network_json(_network_data(row, attachment, metadata)),
+    )
+
+
+def device_status(
+    row: AllocationRow, attachment: AttachmentRow | None, metadata: Metadata, boot_id: str, *, problem: str, lost: bool
+) -> DeviceStatus:
+    """Return the status entry. ``problem`` is why the device is not in its pod; ``lost`` means that it was before."""
+    conditions = [Condition(type="Ready", status="True", reason="Prepared", message="the device is prepared")]
+    if row.failure:
+        conditions = [Condition(type="Ready", status="False", reason="Failed", message=row.failure)]
+    if row.target is not None:
+        conditions.append(_network_ready(attachment, problem, lost=lost))
+    return DeviceStatus(
+        driver=row.key.driver,
+        pool=row.key.pool,
+        device=row.key.device,
+        share_id=row.key.share_id or None,
+        conditions=tuple(conditions),
+        data=envelope.encode(row, attachment, boot_id),
+        network_data=_network_data(row, attachment, metadata) if attachment else None,
+    )
+
+
+def _network_ready(attachment: AttachmentRow | None, problem: str, *, lost: bool) -> Condition:
+    if attachment is not None:
+        message = f"attached to {attachment.sandbox}"
+        return Condition(type="NetworkReady", status="True", reason="Attached", message=message)
+    reason = "LinkLost" if lost else "AttachFailed" if problem else "NotAttached"
+    return Condition(type="NetworkReady", status="False", reason=reason, message=problem or "the device is in no pod")
+
+
+def _network_data(row: AllocationRow, attachment: AttachmentRow | None, metadata: Metadata) -> NetworkData | None:
+    """Return what the pod sees. Before the attach only the configured name is known."""
+    if metadata.network_data is not None:
+        return metadata.network_data
+    if attachment is not None and (seen := attachment.attached) is not None:
+        return NetworkData(interface_name=seen.interface, hardware_address=seen.mac, ips=seen.ips)
+    name = row.interface if isinstance(row.target, InPlace) else row.parameters.get("podIfName")
+    return NetworkData(interface_name=name) if name else None
+
+
+def _network_json(network: NetworkData | None) -> JsonObject | None:
+    if network is None:
+        return None
+    values = {
+        "interfaceName": network.interface_name,
+        "hardwareAddress": network.hardware_address,
+        "ips": list(network.ips),
+    }
+    return {key: value for key, value in values.items() if value}

@@ -1,0 +1,130 @@
+"""The steps that prepare, restore and free devices. A row is durable before the side effect that it announces."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+
+from dragoman.hooks import LazyRecords, PluginMissing
+from dragoman.model.claims import Claim
+from dragoman.model.errors import Failure, summarize
+from dragoman.model.plan import Planned, UnusableClaim, check_held, plan_claim
+from dragoman.model.records import AllocationKey, AllocationRow
+from dragoman.model.states import AllocationState
+from dragoman.reconcile import describe
+from dragoman.reconcile.context import EngineContext
+from dragoman_hookspecs import DeviceError, DragomanError, Prepared
+
+
+async def prepare(context: EngineContext, claim: Claim) -> Mapping[str, tuple[str, ...]]:
+    """Prepare all devices of a claim and return the metadata's CDI ids. A failure may leave PREPARING rows."""
+    planned = plan_claim(claim, context.driver, context.pool, context.find)
+    for each in planned:
+        await _check_config(context, each)
+    managers = {each.known.kind.type for each in planned}
+    async with context.managers.shared(managers):
+        async with context.planning.hold_all(managers):
+            context.ledger.put_allocations(await _plan(context, claim, planned))
+        context.on_rows_changed()
+        await context.ledger.flush()
+        rows = list(context.ledger.of_claim(claim.uid))
+        try:
+            for index, row in enumerate(rows):
+                rows[index] = await _assign_addresses(context, row)
+                rows[index] = await _set_up(context, rows[index])
+            files = await describe.write_files(context, rows)
+        except Exception:
+            context.ledger.put_allocations(rows)  # free_device gets the results so far
+            raise
+        context.ledger.put_allocations([replace(row, state=AllocationState.PREPARED) for row in rows])
+    return files
+
+
+async def _check_config(context: EngineContext, planned: Planned) -> None:
+    manager, allocation = planned.known.kind.type, planned.allocation
+    if not allocation.admin_access and (
+        error := await context.hooks.check_config(manager, allocation.device, allocation)
+    ):
+        raise UnusableClaim(
+            f"the parameters of request {allocation.request} do not fit device {planned.key.device} "
+            f"({manager}): {error}"
+        )
+
+
+async def _plan(context: EngineContext, claim: Claim, planned: Sequence[Planned]) -> list[AllocationRow]:
+    rows: list[AllocationRow] = []
+    for each in planned:
+        check_held(each, context.ledger.of_device(each.key.device))
+        manager, plan = each.known.kind.type, {}
+        if not each.allocation.admin_access:
+            others = [row for row in (*context.held(), *rows) if row.manager == manager and not row.admin_access]
+            plan = await context.hooks.plan_device(manager, each.allocation, LazyRecords(others, context.record))
+        rows.append(each.row(claim, plan))
+    # Last, so that no other manager's rows can appear between this check and the write.
+    await context.check_host_links([row.device for row in rows if not row.admin_access])
+    return rows
+
+
+async def _assign_addresses(context: EngineContext, row: AllocationRow) -> AllocationRow:
+    if "addressFrom" not in row.parameters:
+        return row
+    name, uid = next(((each.name, each.uid) for each in row.reserved_for if each.resource == "pods"), ("", ""))
+    assigned = await context.hooks.addresses.assign(context.record(row).allocation, pod_name=name, pod_uid=uid)
+    return replace(row, addresses=assigned)
+
+
+async def _set_up(context: EngineContext, row: AllocationRow) -> AllocationRow:
+    if row.admin_access:
+        return replace(row, prepared=Prepared())
+    record = context.record(row)
+    return replace(row, prepared=await context.hooks.setup_device(row.manager, record.allocation, record.plan))
+
+
+async def restore(context: EngineContext, row: AllocationRow) -> None:
+    """Have the manager recreate or find a missing device. Raises ``DeviceError`` if it is lost."""
+    record = context.record(row, context.ledger.attachment(row.key))
+    (answer,) = await context.hooks.recover_devices(row.manager, [record])
+    row = row.recovered(answer)
+    context.ledger.put_allocations([row])
+    if row.failure:
+        raise DeviceError(f"it is lost: {row.failure}")
+
+
+async def free(context: EngineContext, rows: Sequence[AllocationRow], *, manual: bool) -> None:
+    """Free the detached devices of a claim. Those that fail keep their rows, and the error names each of them."""
+    ledger = context.ledger
+    await ledger.flush()
+    rows = [row for row in rows if ledger.attachment(row.key) is None]
+    failures: dict[AllocationKey, Failure] = {}
+    for row in reversed(rows):
+        try:
+            await _free_device(context, row, manual=manual)
+        except DragomanError as error:
+            failures[row.key] = Failure(error, row.key.device)
+    try:
+        await context.hooks.remove_metadata(rows[0].claim.uid)
+    except DragomanError as error:
+        failures.setdefault(rows[0].key, Failure(error))  # one row stays, so that the step is retried
+    ledger.put_allocations([replace(row, failure=failures[row.key].reason) for row in rows if row.key in failures])
+    if freed := [row for row in rows if row.key not in failures]:
+        context.on_freed(freed)
+        ledger.delete_allocations([row.key for row in freed])
+        context.on_rows_changed()
+        context.freed.notify()
+    if failures:
+        raise DeviceError(summarize(failures.values()))
+
+
+async def _free_device(context: EngineContext, row: AllocationRow, *, manual: bool) -> None:
+    if not row.admin_access:
+        record = context.record(row)
+        try:
+            await context.hooks.free_device(row.manager, record)
+        except PluginMissing as error:
+            if not manual:
+                raise PluginMissing(
+                    f"it was prepared by {row.distribution} {row.plugin_version}, which is not running; install "
+                    f"or enable it, or give the device up with 'dragoman allocations release {row.claim.uid}'"
+                ) from error
+        await context.hooks.addresses.release(record)
+    await context.cdi.remove(row.key)

@@ -1,0 +1,109 @@
+"""The steps that move a device into a sandbox, look for it there, and return it."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from loguru import logger
+
+from dragoman.hooks import PluginMissing
+from dragoman.model.host_links import as_prepared
+from dragoman.model.records import AllocationRow, AttachmentRow
+from dragoman.model.sandboxes import Sandbox
+from dragoman.model.states import AttachmentState
+from dragoman.reconcile.context import EngineContext
+from dragoman_hookspecs import DeviceError, DragomanError, InPlace, Link, Netns, Prepared
+
+
+async def attach(context: EngineContext, row: AllocationRow, sandbox: Sandbox, *, check_names: bool) -> None:
+    """Attach a device. The guard stays closed. A failure may leave an ATTACHING row."""
+    netns, snapshot = _netns(context, sandbox), None
+    if check_names:
+        await _check_names(context, row.claim.uid, sandbox, netns)
+    if isinstance(row.target, Link):
+        await context.check_host_links([as_prepared(row.device, row.target)])
+        snapshot = await context.links.snapshot(row.target)
+    attachment = AttachmentRow.of(row.key, sandbox, netns, snapshot)
+    context.ledger.put_attachments([attachment])
+    attached = await context.hooks.attach_device(row.manager, context.record(row, attachment), netns)
+    context.ledger.put_attachments([replace(attachment, state=AttachmentState.ATTACHED, attached=attached)])
+    _log(row, sandbox, f"is in {sandbox} as {attached.interface}")
+
+
+async def _check_names(context: EngineContext, claim_uid: str, sandbox: Sandbox, netns: Netns) -> None:
+    """Check the interface names of all devices of the claim before the first one moves."""
+    ledger = context.ledger
+    taken = dict.fromkeys(await context.links.interfaces(netns), f"{sandbox} has an interface of that name")
+    for row in ledger.of_pod(sandbox.pod_uid):
+        if row.claim.uid != claim_uid and isinstance(row.target, Link):
+            taken[row.interface] = f"device {row.key.device} of {row.claim} is to have that name too"
+    for row in ledger.of_claim(claim_uid):
+        if isinstance(row.target, InPlace) and row.target.name not in taken:
+            raise DeviceError(
+                f"request {row.key.request} uses interface {row.target.name}, which {sandbox} does not have"
+            )
+        if isinstance(row.target, Link) and ledger.attachment(row.key) is None:
+            if row.interface in taken:
+                raise DeviceError(
+                    f"the interface of request {row.key.request} is to be named {row.interface}, but "
+                    f"{taken[row.interface]}; choose another podIfName"
+                )
+            taken[row.interface] = f"device {row.key.device} is to have that name too"
+
+
+async def is_present(context: EngineContext, row: AllocationRow, attachment: AttachmentRow) -> bool:
+    """Return whether the link is in the pod. Its name or its identity is enough: the pod may change either."""
+    netns = _netns(context, attachment.sandbox)
+    if not isinstance(row.target, Link):
+        return True  # the pod's own interface, which has no identity to follow through a rename
+    if attachment.interface in await context.links.interfaces(netns):
+        return True
+    return await context.links.find_inside(row.target, netns) is not None
+
+
+async def detach(context: EngineContext, row: AllocationRow, attachment: AttachmentRow) -> None:
+    """Return a device to the host. After a failure the row keeps its snapshot, however late the link comes back."""
+    ledger = context.ledger
+    await context.cdi.close_guard(row.key)
+    attachment = replace(attachment, state=AttachmentState.DETACHING)
+    ledger.put_attachments([attachment])
+    try:
+        netns = attachment.netns if context.links.find_netns(attachment.netns_path) == attachment.netns else None
+        await _move_back(context, row, attachment, netns)
+    except DragomanError as error:
+        ledger.put_attachments([replace(attachment, failure=str(error))])
+        raise
+    ledger.delete_attachments([attachment.key])
+    _log(row, attachment.sandbox, f"is detached {'from its pod' if netns else 'after its network namespace had ended'}")
+
+
+async def _move_back(
+    context: EngineContext, row: AllocationRow, attachment: AttachmentRow, netns: Netns | None
+) -> None:
+    try:
+        state = await context.hooks.detach_device(row.manager, context.record(row, attachment), netns)
+    except PluginMissing:
+        if attachment.snapshot is not None:
+            await context.links.restore(attachment.snapshot, netns)
+    else:
+        context.ledger.put_allocations([replace(row, prepared=Prepared(state=state, target=row.target))])
+
+
+def _netns(context: EngineContext, sandbox: Sandbox) -> Netns:
+    if sandbox.netns_path is None:
+        raise DeviceError(
+            f"{sandbox} has no network namespace of its own (it uses hostNetwork, or its runtime does not report one), "
+            "so no device can be moved into it"
+        )
+    netns = context.links.find_netns(sandbox.netns_path)
+    if netns is None:
+        raise DeviceError(
+            f"the agent cannot see the network namespace {sandbox.netns_path} of {sandbox} and changes nothing; "
+            "mount that folder of the host into the agent with mountPropagation: HostToContainer"
+        )
+    return netns
+
+
+def _log(row: AllocationRow, sandbox: Sandbox, what: str) -> None:
+    bound = logger.bind(claim=row.claim.label, device=row.key.device, plugin=row.distribution, pod=sandbox.label)
+    bound.info("device {} of {} {}", row.key.device, row.claim, what)

@@ -1,0 +1,86 @@
+"""The dependencies that all parts of the reconcile loop share."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from dataclasses import dataclass, field
+
+from dragoman.aio.clock import Clock
+from dragoman.aio.locks import Changes, KeyedLocks, SharedLocks
+from dragoman.hooks import Hooks, PluginMissing
+from dragoman.ledger.ledger import Ledger
+from dragoman.model.hook_records import to_record
+from dragoman.model.host_links import conflict, needs_topology
+from dragoman.model.parameters import Kind
+from dragoman.model.placement import SandboxTable
+from dragoman.model.plan import Known
+from dragoman.model.records import AllocationRow, AttachmentRow
+from dragoman.reconcile.ports import CdiFiles, ClaimSource, EventSink, Links, NodeClaims, PodResources
+from dragoman.reconcile.status_queue import StatusQueue
+from dragoman_hookspecs import Device, DeviceError, Record
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class EngineContext:
+    """``pool`` is the node's name. ``find`` looks up an advertised device."""
+
+    driver: str
+    pool: str
+    ledger: Ledger
+    hooks: Hooks
+    links: Links
+    cdi: CdiFiles
+    clock: Clock
+    events: EventSink
+    status: StatusQueue
+    claims: ClaimSource
+    node_claims: NodeClaims
+    pod_resources: PodResources
+    find: Callable[[str], Known | None]
+
+    on_rows_changed: Callable[[], None] = lambda: None
+    on_freed: Callable[[Sequence[AllocationRow]], None] = lambda _: None
+    on_late_attach: Callable[[Iterable[str]], None] = lambda _: None
+    """Gets the devices whose containers may have been refused and can start now."""
+    on_lost: Callable[[Mapping[str, str]], None] = lambda _: None
+    """Gets all lost devices, each with the reason."""
+    resync_runtime: Callable[[], None] = lambda: None
+
+    sandboxes: SandboxTable = field(default_factory=SandboxTable)
+    freed: Changes = field(default_factory=Changes)
+    planning: KeyedLocks = field(default_factory=KeyedLocks)
+    """Held by manager from ``plan_device`` until the rows are visible, so that each plan sees all earlier ones."""
+    managers: SharedLocks = field(default_factory=SharedLocks)
+    """Steps share their managers' locks. Recovering a whole manager, which prunes unknown devices, is exclusive."""
+
+    def kind(self, manager: str) -> Kind | None:
+        """Return the parameters that a manager takes, or None if it is not loaded."""
+        try:
+            info = self.hooks.manager(manager)
+        except PluginMissing:
+            return None
+        return Kind(type=info.type, applies=info.applies, own=info.parameters)
+
+    def record(self, row: AllocationRow, attachment: AttachmentRow | None = None) -> Record:
+        """Return a row as hooks see it."""
+        return to_record(row, attachment, self.kind(row.manager))
+
+    def records(self, manager: str) -> Sequence[Record]:
+        """Return the records of one manager."""
+        return [self.record(row, self.ledger.attachment(row.key)) for row in self.held() if row.manager == manager]
+
+    def held(self) -> list[AllocationRow]:
+        """Return the rows that hold their device; admin access holds nothing."""
+        return [row for row in self.ledger.allocations() if not row.admin_access]
+
+    async def check_host_links(self, devices: Sequence[Device]) -> None:
+        """Apply the host-link rule to devices that are about to be used. Raises ``DeviceError``."""
+
+        def in_use() -> list[Device]:
+            return [*devices, *(row.device for row in self.held())]
+
+        if any(needs_topology(device, in_use()) for device in devices):
+            topology = await self.links.topology()
+            for device in devices:
+                if reason := conflict(device, in_use(), topology):
+                    raise DeviceError(f"device {device.name} cannot be used: {reason}")

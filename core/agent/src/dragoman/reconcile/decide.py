@@ -1,0 +1,232 @@
+"""The one place that decides what happens to a claim next. Pure; docs/states.md is generated from ``RULES``."""
+
+from __future__ import annotations
+
+import enum
+from collections.abc import Callable, Container
+from dataclasses import dataclass
+from typing import NamedTuple
+
+from dragoman.model.records import AllocationKey
+from dragoman.model.states import AllocationState, AttachmentState
+
+
+class Goal(enum.Enum):
+    """What the caller of a reconcile wants. Events and timers ask for ``KEEP``."""
+
+    KEEP = enum.auto()
+    PREPARE = enum.auto()
+    FREE = enum.auto()
+    FREE_IF_UNUSED = enum.auto()
+
+
+class Presence(enum.Enum):
+    """What the kernel shows of an attachment."""
+
+    PRESENT = enum.auto()
+    UNCHECKED = enum.auto()
+    LINK_GONE = enum.auto()
+    NAMESPACE_GONE = enum.auto()
+    NAMESPACE_HIDDEN = enum.auto()
+    """The agent cannot open the namespace, but nothing shows that it has ended."""
+
+
+class Action(enum.StrEnum):
+    """What a worker can do."""
+
+    REFUSE = "refuse"
+    """Fail the request and change nothing."""
+    MARK_FREEING = "mark freeing"
+    """Set all rows of the claim to `FREEING`."""
+    DETACH = "detach"
+    """Close the guard, write `DETACHING`, call `detach_device`, delete the attachment."""
+    FREE = "free"
+    """Call `free_device` for detached devices in reverse order, release addresses, remove files, delete the rows."""
+    PREPARE = "prepare"
+    """Check and plan, write `PREPARING`, assign addresses, call `setup_device`, write the files, write `PREPARED`."""
+    VERIFY = "verify"
+    """Look for the link in the pod, by name or by identity."""
+    RESTORE = "restore"
+    """Call `recover_devices` for the device."""
+    ATTACH = "attach"
+    """Write `ATTACHING` with a snapshot of the host side, call `attach_device`, write `ATTACHED`."""
+    WRITE_FILES = "write files"
+    """Write the devices' CDI specs and metadata."""
+    OPEN_GUARD = "open guard"
+    """Write the CDI spec that lets containers start."""
+    CLOSE_GUARD = "close guard"
+    """Remove that spec."""
+
+
+class Step(NamedTuple):
+    """An action on one device, or on the whole claim."""
+
+    action: Action
+    device: AllocationKey | None = None
+
+
+@dataclass(slots=True, kw_only=True)
+class DeviceState:
+    """One device, as ledger, kernel and files show it."""
+
+    key: AllocationKey
+    allocation: AllocationState = AllocationState.PREPARED
+    attachable: bool = True
+    missing: bool = False
+    attachment: AttachmentState | None = None
+    presence: Presence | None = None
+    misplaced: bool = False
+    """It is attached to another sandbox than the one that should have the claim."""
+    guard_open: bool | None = False
+    """None: unknown."""
+
+    @property
+    def in_use(self) -> bool:
+        """Whether a pod may be running with the device."""
+        return self.attachment is AttachmentState.ATTACHED and self.presence is not Presence.NAMESPACE_GONE
+
+
+@dataclass(slots=True, kw_only=True)
+class ClaimState:
+    """The desired state of a claim (the first three fields) and its observed state."""
+
+    goal: Goal = Goal.KEEP
+    allocated: frozenset[AllocationKey] = frozenset()
+    """With ``Goal.PREPARE``, the devices that the claim has in the API."""
+    has_sandbox: bool = False
+    devices: tuple[DeviceState, ...] = ()
+    files_written: bool = True
+
+    def all_are(self, state: AllocationState) -> bool:
+        """Return whether the claim has rows, and all of them in this state."""
+        return {device.allocation for device in self.devices} == {state}
+
+    @property
+    def prepared(self) -> bool:
+        """Whether every row is ``PREPARED``."""
+        return self.all_are(AllocationState.PREPARED)
+
+    @property
+    def unwanted(self) -> bool:
+        """Whether the goal needs the present rows freed."""
+        if self.goal is Goal.PREPARE:
+            return self.allocated != {device.key for device in self.devices}
+        return self.goal is not Goal.KEEP
+
+
+class ClaimRule(NamedTuple):
+    """When an action on the whole claim is due."""
+
+    action: Action
+    when: str
+    applies: Callable[[ClaimState], bool]
+
+
+class DeviceRule(NamedTuple):
+    """When an action on one device is due."""
+
+    action: Action
+    when: str
+    applies: Callable[[ClaimState, DeviceState], bool]
+
+
+def _refused(claim: ClaimState) -> bool:
+    return claim.unwanted and claim.goal is not Goal.FREE and claim.prepared and any(d.in_use for d in claim.devices)
+
+
+RULES: tuple[ClaimRule | DeviceRule, ...] = (
+    ClaimRule(
+        Action.REFUSE,
+        "a release without `--force`, the orphan sweep or a changed allocation would take a device from a running pod",
+        _refused,
+    ),
+    ClaimRule(
+        Action.MARK_FREEING,
+        "the claim is unprepared, released, orphaned or allocated other devices",
+        lambda c: c.unwanted and c.prepared and not _refused(c),
+    ),
+    ClaimRule(
+        Action.MARK_FREEING,
+        "a prepare failed or was interrupted",
+        lambda c: bool(c.devices) and not c.prepared and not c.all_are(AllocationState.FREEING),
+    ),
+    DeviceRule(
+        Action.DETACH,
+        "an attached device is being freed, or its sandbox has stopped or was replaced",
+        lambda _, d: d.attachment is not None and (d.misplaced or d.allocation is AllocationState.FREEING),
+    ),
+    DeviceRule(
+        Action.DETACH,
+        "the link or its namespace is gone",
+        lambda _, d: d.presence in (Presence.LINK_GONE, Presence.NAMESPACE_GONE),
+    ),
+    DeviceRule(
+        Action.DETACH,
+        "an attach or detach failed or was interrupted, unless the namespace is hidden",
+        lambda _, d: d.attachment not in (None, AttachmentState.ATTACHED) and d.presence != Presence.NAMESPACE_HIDDEN,
+    ),
+    ClaimRule(
+        Action.FREE,
+        "a `FREEING` device is in no pod",
+        lambda c: any(d.allocation is AllocationState.FREEING and d.attachment is None for d in c.devices),
+    ),
+    ClaimRule(
+        Action.PREPARE,
+        "the kubelet asks for a claim that has no rows",
+        lambda c: c.goal is Goal.PREPARE and bool(c.allocated) and not c.devices,
+    ),
+    DeviceRule(
+        Action.VERIFY,
+        "an attached link was not checked since the agent started, the kernel deleted a link like it, or 5 minutes",
+        lambda _, d: d.presence is Presence.UNCHECKED and d.in_use,
+    ),
+    DeviceRule(
+        Action.VERIFY,
+        "the namespace of a running sandbox is hidden (the step fails, which reports it)",
+        lambda c, d: d.presence is Presence.NAMESPACE_HIDDEN and c.has_sandbox,
+    ),
+    DeviceRule(
+        Action.RESTORE,
+        "a prepared device is missing",
+        lambda c, d: d.missing and (d.attachment is None or d.presence is Presence.PRESENT) and c.prepared,
+    ),
+    DeviceRule(
+        Action.ATTACH,
+        "a running sandbox should have a prepared device that is in no pod",
+        lambda c, d: c.has_sandbox and d.attachable and d.attachment is None and not d.missing and c.prepared,
+    ),
+    DeviceRule(
+        Action.CLOSE_GUARD,
+        "the guard of a device that is in no pod may be open",
+        lambda _, d: d.attachable and d.attachment is None and d.guard_open is not False,
+    ),
+    ClaimRule(
+        Action.WRITE_FILES,
+        "the files of a prepared claim may be out of date",
+        lambda c: not c.files_written and c.prepared,
+    ),
+    DeviceRule(
+        Action.OPEN_GUARD,
+        "the link is in the right pod and the files are written",
+        lambda c, d: (
+            d.presence is Presence.PRESENT and not d.guard_open and not d.misplaced and c.files_written and c.prepared
+        ),
+    ),
+)
+"""In order of priority."""
+
+
+def next_step(claim: ClaimState, failed: Container[Step] = ()) -> Step | None:
+    """Return the step of the first rule that applies, or None if nothing can be done now.
+
+    Steps that have ``failed`` in this pass are skipped, so one broken device does not hold up the others.
+    """
+    for rule in RULES:
+        if isinstance(rule, ClaimRule):
+            if rule.applies(claim) and Step(rule.action) not in failed:
+                return Step(rule.action)
+            continue
+        for device in reversed(claim.devices) if rule.action is Action.DETACH else claim.devices:
+            if rule.applies(claim, device) and Step(rule.action, device.key) not in failed:
+                return Step(rule.action, device.key)
+    return None

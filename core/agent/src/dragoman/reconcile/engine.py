@@ -1,0 +1,113 @@
+"""The reconcile loop and its inputs over one open ledger. It exists while this agent is the active one."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+
+from dragoman.aio.tasks import Work
+from dragoman.model.claims import ClaimRef, PrepareAnswer
+from dragoman.model.errors import Unavailable
+from dragoman.model.records import AllocationKey
+from dragoman.model.sandboxes import Container, Sandbox
+from dragoman.reconcile.claims import ClaimService
+from dragoman.reconcile.context import EngineContext
+from dragoman.reconcile.rebuild import LedgerRebuild
+from dragoman.reconcile.recovery import NodeRecovery
+from dragoman.reconcile.sandboxes import SandboxService
+from dragoman.reconcile.sweep import Sweeper
+from dragoman.reconcile.worker import Workers
+from dragoman_hookspecs import Link
+
+
+class Engine:
+    """Connects the workers to everything that can request a pass."""
+
+    def __init__(self, context: EngineContext, *, orphan_grace: float) -> None:
+        self.context = context
+        self.workers = Workers(context)
+        self.sandboxes = SandboxService(context, self.workers)
+        self.recovery = NodeRecovery(context, self.workers)
+        self.rebuild = LedgerRebuild(context, self.sandboxes, self.recovery)
+        self.claims = ClaimService(context, self.workers, self.rebuild)
+        self.sweeper = Sweeper(context, self.workers, orphan_grace)
+
+    def background(self) -> Sequence[Work]:
+        """Return the tasks to run while the agent is active."""
+        return self.watch_links, self.sweeper.run, self.rebuild.run, self.recovery.run, self.sandboxes.resync_missed
+
+    async def watch_links(self) -> None:
+        """Reconcile the claims whose links the kernel removes from pods, until cancelled."""
+        await self.context.links.watch(self._link_removed)
+
+    def _link_removed(self, matches: Callable[[str], bool]) -> None:
+        for row in self.context.ledger.allocations():
+            if (
+                isinstance(row.target, Link)
+                and matches(row.target.identity)
+                and self.context.ledger.attachment(row.key)
+            ):
+                worker = self.workers[row.claim.uid]
+                worker.observer.links.pop(row.key, None)
+                worker.request()
+
+    def problems(self) -> dict[AllocationKey, str]:
+        """Return why devices are not where they should be."""
+        return {key: why for worker in self.workers.values() for key, why in worker.reporter.problems.items()}
+
+    async def drain(self) -> None:
+        """Wait for the queued passes and start no others. ``recovery.recover`` resumes."""
+        for sandbox in self.sandboxes.running():
+            self.sandboxes.lookup.cancel(sandbox)
+        await self.workers.drain()
+        self.context.sandboxes.clear()
+
+
+class CurrentEngine:
+    """Forwards to the current engine, for callers that outlive a handover. Raises ``Unavailable`` without one."""
+
+    def __init__(self) -> None:
+        self._engine: Engine | None = None
+
+    @property
+    def engine(self) -> Engine:
+        """The current engine."""
+        if self._engine is None:
+            raise Unavailable("this agent has not opened the ledger; it is starting or another agent is active")
+        return self._engine
+
+    def set(self, engine: Engine | None) -> None:
+        """Use another engine from now on."""
+        self._engine = engine
+
+    def retry_now(self) -> None:
+        """Skip the back-off of claims with lost devices, because the inventory has changed."""
+        if self._engine is not None and not (workers := self._engine.workers).draining:
+            workers.request(uid for uid, worker in workers.items() if worker.retry and worker.reporter.unhealthy)
+
+    async def prepare(self, claims: Sequence[ClaimRef]) -> Mapping[str, PrepareAnswer]:
+        """Prepare a batch."""
+        return await self.engine.claims.prepare(claims)
+
+    async def unprepare(self, claims: Sequence[ClaimRef]) -> Mapping[str, str]:
+        """Unprepare a batch."""
+        return await self.engine.claims.unprepare(claims)
+
+    async def synchronize(self, sandboxes: Sequence[Sandbox]) -> None:
+        """Learn all running sandboxes."""
+        await self.engine.sandboxes.synchronize(sandboxes)
+
+    async def run_sandbox(self, sandbox: Sandbox, budget: float) -> None:
+        """Attach the pod's devices."""
+        await self.engine.sandboxes.run_sandbox(sandbox, budget)
+
+    async def stop_sandbox(self, sandbox: Sandbox, budget: float) -> None:
+        """Detach the devices of the sandbox."""
+        await self.engine.sandboxes.stop_sandbox(sandbox, budget)
+
+    async def remove_sandbox(self, sandbox: Sandbox, budget: float) -> None:
+        """Forget the sandbox."""
+        await self.engine.sandboxes.remove_sandbox(sandbox, budget)
+
+    async def create_container(self, sandbox: Sandbox, container: Container) -> str | None:
+        """Return why the container must not be created yet, or None."""
+        return await self.engine.sandboxes.create_container(sandbox, container)

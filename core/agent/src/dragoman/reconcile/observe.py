@@ -1,0 +1,109 @@
+"""Collects the state that ``decide`` needs from the ledger, the runtime's sandboxes and the kernel."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+
+from dragoman.model.placement import Candidate, choose_sandbox
+from dragoman.model.records import AllocationKey, AllocationRow, AttachmentRow
+from dragoman.model.sandboxes import Sandbox
+from dragoman.model.states import AttachmentState
+from dragoman.reconcile.context import EngineContext
+from dragoman.reconcile.decide import ClaimState, DeviceState, Goal, Presence
+from dragoman_hookspecs import DeviceError, Netns
+
+
+class Observer:
+    """Observes one claim. Steps record here what is slow to read; after a restart all of that is unknown."""
+
+    def __init__(self, context: EngineContext, uid: str) -> None:
+        self._context = context
+        self._uid = uid
+        self._namespaces: dict[str, Netns] = {}
+        self.sandbox: Sandbox | None = None
+        """The sandbox that should have the claim's devices."""
+        self.stopped: set[str] = set()
+        self.links: dict[AllocationKey, Presence] = {}
+        self.missing: set[AllocationKey] = set()
+        self.guards: dict[AllocationKey, bool] = {}
+        self.files: Mapping[str, tuple[str, ...]] | None = None
+        """The metadata's CDI ids by request; None while the files may be out of date."""
+
+    def forget_files(self) -> None:
+        """Have the next pass write files and guards again."""
+        self.files = None
+        self.guards.clear()
+
+    def observe(self, goal: Goal, allocated: frozenset[AllocationKey]) -> ClaimState:
+        """Return the claim's state. Never yields to the event loop, so the result is consistent."""
+        ledger, table = self._context.ledger, self._context.sandboxes
+        rows = ledger.of_claim(self._uid)
+        attachments = {row.key: each for row in rows if (each := ledger.attachment(row.key))}
+        # An attachment's sandbox counts even if the runtime has not listed it: it may be newer than the list.
+        sandboxes = {each.key.sandbox_id: each.sandbox for each in attachments.values()}
+        self.stopped &= sandboxes.keys()
+        sandboxes |= {each.sandbox.id: each.sandbox for each in table.users(rows)}
+        if self.sandbox is not None and self.sandbox.id in table.running:
+            sandboxes.setdefault(self.sandbox.id, self.sandbox)
+        self._namespaces = {id_: netns for id_, netns in self._namespaces.items() if id_ in sandboxes}
+        namespaces, candidates = {}, []
+        for id_, sandbox in sandboxes.items():
+            inside = [each for each in attachments.values() if each.key.sandbox_id == id_]
+            namespaces[id_] = self._namespace(sandbox, inside)
+            if candidate := self._candidate(sandbox, inside, namespaces[id_]):
+                candidates.append(candidate)
+        self.sandbox = choose_sandbox(candidates)
+        return ClaimState(
+            goal=goal,
+            allocated=allocated,
+            has_sandbox=self.sandbox is not None and self.sandbox.id in table.running,
+            devices=tuple(self._device(row, attachments.get(row.key), namespaces) for row in rows),
+            files_written=self.files is not None,
+        )
+
+    def _namespace(self, sandbox: Sandbox, inside: Sequence[AttachmentRow]) -> Presence:
+        table = self._context.sandboxes
+        path = inside[0].netns_path if inside else sandbox.netns_path
+        try:
+            netns = self._context.links.find_netns(path) if path else None
+        except DeviceError:
+            return Presence.NAMESPACE_HIDDEN
+        if netns is not None:
+            expected = self._namespaces.setdefault(sandbox.id, inside[0].netns if inside else netns)
+            return Presence.PRESENT if netns == expected else Presence.NAMESPACE_GONE
+        # A missing path alone proves nothing: the agent's container may lack the mount.
+        unlisted = table.complete and sandbox.id not in table.running
+        return Presence.NAMESPACE_GONE if unlisted or sandbox.id in self._namespaces else Presence.NAMESPACE_HIDDEN
+
+    def _candidate(self, sandbox: Sandbox, inside: Sequence[AttachmentRow], namespace: Presence) -> Candidate | None:
+        running = self._context.sandboxes.running.get(sandbox.id)
+        if namespace is Presence.NAMESPACE_GONE or (running is None and sandbox.id in self.stopped):
+            return None
+        states = {each.state for each in inside}
+        return Candidate(
+            sandbox=sandbox,
+            visible=namespace is Presence.PRESENT,
+            started=running.started if running else 0,
+            holds=AttachmentState.ATTACHED in states,
+            chosen=self.sandbox is not None and self.sandbox.id == sandbox.id,
+            leaving=AttachmentState.DETACHING in states,
+        )
+
+    def _device(
+        self, row: AllocationRow, attachment: AttachmentRow | None, namespaces: Mapping[str, Presence]
+    ) -> DeviceState:
+        device = DeviceState(
+            key=row.key,
+            allocation=row.state,
+            attachable=row.target is not None,
+            missing=bool(row.failure) or row.key in self.missing,
+            guard_open=self.guards.get(row.key),
+        )
+        if attachment is not None:
+            device.attachment = attachment.state
+            device.misplaced = self.sandbox is None or self.sandbox.id != attachment.key.sandbox_id
+            device.presence = namespaces[attachment.key.sandbox_id]
+            if device.presence is Presence.PRESENT:
+                checked = self.links.get(row.key) if attachment.state is AttachmentState.ATTACHED else None
+                device.presence = checked or Presence.UNCHECKED
+        return device

@@ -1,0 +1,221 @@
+"""The loop: one worker per claim observes, decides and runs one step, until no step is left."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass, field, replace
+
+from dragoman.aio.backoff import Backoff
+from dragoman.model.claims import Claim
+from dragoman.model.errors import ClaimInUse, Failure
+from dragoman.model.plan import allocated_keys
+from dragoman.model.records import AllocationKey, AllocationRow, AttachmentRow
+from dragoman.model.states import AllocationState
+from dragoman.reconcile import allocation_steps, attachment_steps, describe
+from dragoman.reconcile.context import EngineContext
+from dragoman.reconcile.decide import Action, ClaimState, Goal, Presence, Step, next_step
+from dragoman.reconcile.observe import Observer
+from dragoman.reconcile.report import Reporter
+from dragoman_hookspecs import LinkMissing
+
+FIRST_RETRY, LAST_RETRY = 0.5, 10.0
+"""Seconds until a pass with failed steps is repeated; the delay doubles from the first to the last."""
+
+
+@dataclass(frozen=True, slots=True)
+class Request:
+    """Asks for one pass. ``claim`` comes with ``Goal.PREPARE``; ``manual`` also frees rows whose plugin is missing."""
+
+    goal: Goal = Goal.KEEP
+    claim: Claim | None = None
+    manual: bool = False
+
+
+@dataclass(slots=True)
+class Outcome:
+    """What a pass did, and the claim's rows and metadata CDI ids at its end."""
+
+    done: set[Step] = field(default_factory=set)
+    failed: dict[Step, Failure] = field(default_factory=dict)
+    taken: list[AttachmentRow] = field(default_factory=list)
+    """Attachments that were in use when the claim was marked FREEING."""
+    rows: tuple[AllocationRow, ...] = ()
+    files: Mapping[str, tuple[str, ...]] | None = None
+
+
+KEEP = Request()
+
+
+class Worker:
+    """Runs the passes of one claim, one at a time. An idle worker has no task and no timer."""
+
+    def __init__(self, context: EngineContext, uid: str, pool: Workers) -> None:
+        self._context = context
+        self._uid = uid
+        self._pool = pool
+        self._lock = asyncio.Lock()
+        self._joinable: tuple[Request, asyncio.Task[Outcome]] | None = None
+        self._backoff = Backoff(FIRST_RETRY, LAST_RETRY)
+        self.retry: asyncio.Task[None] | None = None
+        self.passes: dict[asyncio.Task[Outcome], Goal] = {}
+        self.observer = Observer(context, uid)
+        self.reporter = Reporter(context, uid, pool.publish_lost)
+
+    def request(self, request: Request = KEEP) -> asyncio.Task[Outcome]:
+        """Queue a pass, or join the last one if it is the same. Callers must not cancel the task."""
+        if self._joinable is None or self._joinable[0] != request:
+            task = asyncio.create_task(self._run(request))
+            self.passes[task] = request.goal
+            self._joinable = request, task
+        return self._joinable[1]
+
+    async def _run(self, request: Request) -> Outcome:
+        # Joining a running pass loses no event: its last observation and its end have no await between them.
+        outcome, task = Outcome(), asyncio.current_task()
+        assert task is not None
+        try:
+            async with self._lock:
+                await self._reconcile(request, outcome)
+                self._schedule_retry(outcome)
+        finally:
+            del self.passes[task]
+            if not self.passes:
+                self._joinable = None
+        if not self.passes and not outcome.rows:
+            del self._pool[self._uid]
+        return outcome
+
+    async def _reconcile(self, request: Request, outcome: Outcome) -> None:
+        context = self._context
+        allocated = allocated_keys(request.claim, context.driver) if request.claim else frozenset()
+        while step := next_step(state := self.observer.observe(request.goal, allocated), outcome.failed):
+            try:
+                async with context.managers.shared(row.manager for row in context.ledger.of_claim(self._uid)):
+                    if step.device is None:
+                        await self._claim_step(step.action, state, request, outcome)
+                    else:
+                        await self._device_step(step.action, step.device, outcome)
+                await context.ledger.flush()
+                outcome.done.add(step)
+            except Exception as error:  # noqa: BLE001 - a bug in one step must not end the retries
+                outcome.failed[step] = Failure(error, step.device.device if step.device else "")
+        outcome.rows, outcome.files = tuple(context.ledger.of_claim(self._uid)), self.observer.files
+        self.reporter.report(self.observer.sandbox, outcome.failed)
+
+    async def _claim_step(self, action: Action, state: ClaimState, request: Request, outcome: Outcome) -> None:
+        context, ledger = self._context, self._context.ledger
+        rows = ledger.of_claim(self._uid)
+        in_use = [each for device in state.devices if device.in_use and (each := ledger.attachment(device.key))]
+        match action:
+            case Action.REFUSE:
+                raise ClaimInUse(rows[0].claim, in_use, reallocated=request.goal is Goal.PREPARE)
+            case Action.MARK_FREEING:
+                ledger.put_allocations([replace(row, state=AllocationState.FREEING) for row in rows])
+                context.on_rows_changed()
+                context.status.forget(self._uid)
+                outcome.taken = in_use
+            case Action.FREE:
+                await allocation_steps.free(context, rows, manual=request.manual)
+            case Action.PREPARE:
+                assert request.claim is not None
+                self.observer.files = await allocation_steps.prepare(context, request.claim)
+            case Action.WRITE_FILES:
+                self.observer.files = await describe.write_files(context, rows)
+
+    async def _device_step(self, action: Action, key: AllocationKey, outcome: Outcome) -> None:
+        context, observer = self._context, self.observer
+        row, attachment = context.ledger.allocation(key), context.ledger.attachment(key)
+        assert row is not None
+        match action, attachment:
+            case Action.ATTACH, None:
+                await self._attach(row, outcome)
+            case Action.DETACH, AttachmentRow():
+                observer.guards[key] = False
+                await attachment_steps.detach(context, row, attachment)
+            case Action.VERIFY, AttachmentRow():
+                await self._verify(row, attachment)
+            case Action.RESTORE, _:
+                await allocation_steps.restore(context, row)
+                observer.missing.discard(key)
+                observer.files = None
+            case Action.OPEN_GUARD, AttachmentRow():
+                await context.cdi.open_guard(key, attachment.netns)
+                observer.guards[key] = True
+                running = context.sandboxes.running.get(attachment.key.sandbox_id)
+                if running is not None and not running.runtime_waits:
+                    context.on_late_attach([key.device])
+            case Action.CLOSE_GUARD, None:
+                await context.cdi.close_guard(key)
+                observer.guards[key] = False
+
+    async def _attach(self, row: AllocationRow, outcome: Outcome) -> None:
+        observer = self.observer
+        assert observer.sandbox is not None
+        # Set first, so that a link event during the step invalidates it.
+        observer.links[row.key] = Presence.PRESENT
+        checked = any(step.action is Action.ATTACH for step in outcome.done)
+        try:
+            await attachment_steps.attach(self._context, row, observer.sandbox, check_names=not checked)
+        except LinkMissing:
+            observer.missing.add(row.key)
+            if Step(Action.RESTORE, row.key) in outcome.done:
+                raise
+        else:
+            observer.files = None
+
+    async def _verify(self, row: AllocationRow, attachment: AttachmentRow) -> None:
+        observer = self.observer
+        observer.links[row.key] = Presence.PRESENT
+        try:
+            present = await attachment_steps.is_present(self._context, row, attachment)
+        except Exception:
+            observer.links.pop(row.key, None)
+            raise
+        if not present:
+            observer.links[row.key] = Presence.LINK_GONE
+            self.reporter.link_lost(row, attachment)
+
+    def _schedule_retry(self, outcome: Outcome) -> None:
+        if self.retry is not None:
+            self.retry.cancel()
+        if outcome.failed and outcome.rows and not self._pool.draining:
+            self.retry = asyncio.create_task(self._retry_later())
+        else:
+            self.retry = None
+            self._backoff.reset()
+
+    async def _retry_later(self) -> None:
+        await self._context.clock.sleep(self._backoff.next())
+        self.request()
+
+
+class Workers(dict[str, Worker]):
+    """The workers by claim UID. One is created on first use and removes itself when its claim has no rows."""
+
+    def __init__(self, context: EngineContext) -> None:
+        super().__init__()
+        self._context = context
+        self.draining = False
+
+    def __missing__(self, uid: str) -> Worker:
+        return self.setdefault(uid, Worker(self._context, uid, self))
+
+    def request(self, uids: Iterable[str]) -> list[asyncio.Task[Outcome]]:
+        """Request a pass for each claim."""
+        return [self[uid].request() for uid in dict.fromkeys(uids)]
+
+    def publish_lost(self) -> None:
+        """Pass the lost devices of all claims on."""
+        self._context.on_lost(
+            {name: why for worker in self.values() for name, why in worker.reporter.unhealthy.items()}
+        )
+
+    async def drain(self) -> None:
+        """Stop retrying and wait for the passes that are queued. The next agent finishes what is left."""
+        self.draining = True
+        for worker in self.values():
+            if worker.retry is not None:
+                worker.retry.cancel()
+        while passes := [task for worker in self.values() for task in worker.passes]:
+            await asyncio.wait(passes)
