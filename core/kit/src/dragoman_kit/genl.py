@@ -4,10 +4,9 @@ from __future__ import annotations
 
 import errno
 import functools
+import importlib
 import socket
 from typing import Any, Self
-
-from pyroute2.netlink import CTRL_CMD_GETFAMILY, GENL_ID_CTRL, NETLINK_GENERIC, ctrlmsg
 
 from dragoman_kit import wire
 from dragoman_kit.rtnl import Rtnl
@@ -23,6 +22,8 @@ class GenericNetlink:
     """
 
     def __init__(self, family: str) -> None:
+        from pyroute2.netlink import CTRL_CMD_GETFAMILY, GENL_ID_CTRL, NETLINK_GENERIC, ctrlmsg  # noqa: PLC0415 - lazy
+
         self._socket = Rtnl(connection=open_socket(NETLINK_GENERIC))
         self._id, self._version = GENL_ID_CTRL, 1
         try:
@@ -66,6 +67,11 @@ class GenericNetlink:
 def _prefixed(kind: wire.MessageClass) -> wire.MessageClass:
     """``wire.encode`` needs an attribute prefix, which pyroute2's generic netlink classes lack."""
     return kind if kind.prefix else type(kind.__name__, (kind,), {"prefix": "_"})
+
+
+def messages() -> Any:
+    """Return the module ``extra_messages``. An agent that never needs it does not pay for pyroute2's memory."""
+    return importlib.import_module("dragoman_kit.extra_messages")
 
 
 def nested(**attributes: Any) -> wire.Entry:

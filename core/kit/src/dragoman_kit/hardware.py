@@ -21,14 +21,19 @@ def device_of(sys: Path, link: LinkInfo) -> str | None:
     return str(path.resolve().relative_to(sys.resolve())) if path.exists() else None
 
 
-def has_link_elsewhere(sys: Path, device: str) -> bool:
-    """Return whether a device from ``device_of`` has a link outside the host's network namespace.
+def link_count(sys: Path, device: str) -> int:
+    """Return how many links a device from ``device_of`` has in all network namespaces together.
 
-    sysfs lists only the host's links in the device's ``net`` folder, but the folder's link count includes all of them.
-    The folder disappears when the device is unplugged or loses its network driver.
+    sysfs lists only the host's links in the device's ``net`` folder, but the folder's hard link count includes all of
+    them. The folder disappears when the device is unplugged or loses its network driver.
     """
     folder = sys / device / "net"
     try:
-        return folder.stat().st_nlink - 2 > len(list(folder.iterdir()))
+        return max(folder.stat().st_nlink - 2, len(list(folder.iterdir())))
     except FileNotFoundError:
-        return False
+        return 0
+
+
+def has_link_elsewhere(sys: Path, device: str) -> bool:
+    """Return whether a device from ``device_of`` has a link outside the host's network namespace."""
+    return link_count(sys, device) > len(list((sys / device).glob("net/*")))

@@ -11,28 +11,17 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from pathlib import Path
 
-from pyroute2.netlink import nlmsg
-
 from dragoman_hookspecs import DeviceError, DeviceNode, Netns
-from dragoman_kit import netns, pci, wire
+from dragoman_kit import netns as namespaces
+from dragoman_kit import pci, wire
 from dragoman_kit.configure import step
-from dragoman_kit.genl import open_socket
+from dragoman_kit.genl import messages, open_socket
 from dragoman_kit.linkinfo import LinkInfo
 from dragoman_kit.rtnl import Rtnl
 
 # rdma_netlink.h: a message type is the client (RDMA_NL_NLDEV) in the upper bits and the command in the lower ten.
 _NETLINK_RDMA = 20
 _GET, _SET, _SYS_GET = (5 << 10 | command for command in (1, 2, 6))
-
-
-class _Message(nlmsg):  # type: ignore[misc]  # pyroute2 has no types
-    prefix = "RDMA_"
-    nla_map = (
-        (1, "RDMA_INDEX", "uint32"),
-        (2, "RDMA_NAME", "asciiz"),
-        (66, "RDMA_SHARED", "uint8"),
-        (68, "RDMA_NET_NS_FD", "uint32"),
-    )
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -106,29 +95,29 @@ class RdmaMover:
         paths = {path for name in names for path in character_devices(self._sys, name)}
         return tuple(DeviceNode(path=path, permissions="rw") for path in sorted(paths))
 
-    def move_in(self, name: str, namespace: Netns, /) -> None:
+    def move_in(self, name: str, netns: Netns) -> None:
         """Move a device into a pod. Does nothing in shared mode or if it is there. Raises ``DeviceError``."""
-        with step(f"move RDMA device {name} into the pod"), _open() as host, netns.opened(namespace) as handle:
+        with step(f"move RDMA device {name} into the pod"), _open() as host, namespaces.opened(netns) as handle:
             if not _is_shared(host) and _move(host, name, handle):
                 return
-            with netns.entered(handle), _open() as pod:
+            with namespaces.entered(handle), _open() as pod:
                 if _index(pod, name) is None:
                     raise DeviceError(f"RDMA device {name} is not on the host; check `rdma dev` on the node")
 
-    def move_back(self, name: str, namespace: Netns | None, /) -> None:
+    def move_back(self, name: str, netns: Netns | None) -> None:
         """Return a device to the calling thread's namespace. Raises ``DeviceError``.
 
         Does nothing in shared mode, if the device is not in the pod, or if the pod's namespace is gone: the kernel
         then returns the device itself.
         """
-        if namespace is None:
+        if netns is None:
             return
         with step(f"move RDMA device {name} back to the host"), contextlib.ExitStack() as stack:
             try:
-                handle = stack.enter_context(netns.opened(namespace))
+                handle = stack.enter_context(namespaces.opened(netns))
             except FileNotFoundError:
                 return
-            with netns.opened(netns.own()) as home, netns.entered(handle), _open() as pod:
+            with namespaces.opened(namespaces.own()) as home, namespaces.entered(handle), _open() as pod:
                 if not _is_shared(pod):
                     _move(pod, name, home)
 
@@ -138,11 +127,13 @@ def _open() -> Rtnl:
 
 
 def _is_shared(socket: Rtnl) -> bool:
-    return bool(wire.decode(_Message, socket.request(_Message, _SYS_GET, {})[0]).get_attr("RDMA_SHARED"))
+    kind = messages().RdmaDevice
+    return bool(wire.decode(kind, socket.request(kind, _SYS_GET, {})[0]).get_attr("RDMA_SHARED"))
 
 
 def _index(socket: Rtnl, name: str) -> int | None:
-    listed = (wire.decode(_Message, reply) for reply in socket.dump(_Message, _GET, {}))
+    kind = messages().RdmaDevice
+    listed = (wire.decode(kind, reply) for reply in socket.dump(kind, _GET, {}))
     return next((device.get_attr("RDMA_INDEX") for device in listed if device.get_attr("RDMA_NAME") == name), None)
 
 
@@ -150,7 +141,7 @@ def _move(socket: Rtnl, name: str, destination: int) -> bool:
     """Return False if the socket's namespace has no such device."""
     index = _index(socket, name)
     if index is not None:
-        socket.request(_Message, _SET, {"RDMA_INDEX": index, "RDMA_NET_NS_FD": destination})
+        socket.request(messages().RdmaDevice, _SET, {"RDMA_INDEX": index, "RDMA_NET_NS_FD": destination})
     return index is not None
 
 

@@ -1,0 +1,122 @@
+"""The contract on veth links, and discovery on a fake sysfs. tests/lab runs the manager on emulated hardware."""
+
+import pytest
+
+from dragoman_hookspecs import InvalidConfig
+from dragoman_kit.netlink import LinkInfo
+from dragoman_netdev import plugin
+from dragoman_netdev.discovery import discover
+from dragoman_netdev.settings import NetdevSettings, Selector
+from dragoman_testkit.bench import Bench
+from dragoman_testkit.contract import ManagerContract
+
+EVERYTHING = [Selector(if_names=("*",))]
+MAC = "02:00:00:00:00:01"
+
+
+class TestNetdev(ManagerContract):
+    descriptor = plugin
+
+    def settings(self):
+        return NetdevSettings(selectors=(Selector(if_names=("data0", "data1")),))
+
+    def prepare_host(self, netlink):
+        for number in range(2):
+            netlink.add_link(f"data{number}", "veth", peer=f"switch{number}")
+
+    def test_only_selected_links_are_offered(self, bench, tmp_path):
+        assert [device.name for device in bench.scan().devices] == ["nic-data0", "nic-data1"]
+        assert Bench.of(plugin, NetdevSettings(), tmp_path, self.limit).scan().devices == ()
+
+
+@pytest.fixture
+def add_nic(tmp_path):
+    """Add a link as a kernel before 5.14 shows it: only sysfs knows its PCI function."""
+
+    def add(name, address="0000:3b:00.0", mac=MAC, port="p0"):
+        function = tmp_path / "devices/pci0000:3a" / address
+        folder = function / "net" / name
+        folder.mkdir(parents=True)
+        (folder / "phys_port_name").write_text(port)
+        (folder / "speed").write_text("-1\n")
+        (function / "vendor").write_text("0x15b3\n")
+        (function / "device").write_text("0x101d\n")
+        for path, target in {
+            function / "driver": "../mlx5_core",
+            folder / "device": function,
+            tmp_path / "class/net" / name: folder,
+            tmp_path / "bus/pci/devices" / address: function,
+        }.items():
+            path.parent.mkdir(parents=True, exist_ok=True)
+            path.unlink(missing_ok=True)
+            path.symlink_to(target)
+        return LinkInfo(index=2, name=name, mac=mac, permanent_mac=mac, altnames=(f"alt-{name}",), up=True)
+
+    return add
+
+
+@pytest.mark.parametrize(
+    ("fields", "selected"),
+    [
+        ({"if_names": ("e*",)}, ["ens1"]),
+        ({"if_names": ("alt-ens?",)}, ["ens1"]),
+        ({"if_names": ("eni7",)}, ["eni7"]),
+        ({"if_names": ("e*",), "drivers": ("veth",)}, ["eni7"]),
+        ({"drivers": ("veth", "mlx5_core")}, ["ens1"]),
+        ({"vendor_ids": ("15B3",), "device_ids": ("0x101d",), "pci_addrs": ("3B:00.0",)}, ["ens1"]),
+        ({"vendor_ids": ("15b3",), "device_ids": ("0x1021",)}, []),
+        ({"if_names": ("ens1", "eni7"), "vendor_ids": ("8086",)}, []),
+        ({"pci_addrs": ("0000:3b:00.1",)}, []),
+    ],
+)
+def test_selectors(tmp_path, add_nic, fields, selected):
+    links = [add_nic("ens1"), LinkInfo(index=3, name="eni7", kind="veth", mac="02:00:00:00:00:02")]
+    devices, problems = discover(tmp_path, [Selector(**fields)], links)
+    assert ([device.link for device in devices], problems) == (selected, [])
+
+
+@pytest.mark.parametrize(
+    ("fields", "message"),
+    [({}, "at least one"), ({"vendor_ids": ("intel",)}, r"vendorIDs\[0\]"), ({"pci_addrs": ("3b",)}, r"pciAddrs\[0\]")],
+)
+def test_an_empty_or_misspelt_selector_is_refused(fields, message):
+    with pytest.raises(InvalidConfig, match=message):
+        Selector(**fields)
+
+
+def test_an_unplugged_cable_makes_the_nic_unhealthy_and_its_speed_unknown(tmp_path, add_nic):
+    (device,), _ = discover(tmp_path, EVERYTHING, [add_nic("ens1")])
+    assert (device.name, device.unhealthy) == ("nic-0000-3b-00-0", "link ens1 has no carrier")
+    assert "speed" not in device.attributes
+
+
+def test_ports_of_one_function_are_separate_devices(tmp_path, add_nic):
+    devices, _ = discover(tmp_path, EVERYTHING, [add_nic("ens1"), add_nic("ens1d1", mac="02:00:00:00:00:02")])
+    assert [device.name for device in devices] == ["nic-020000000001", "nic-020000000002"]
+
+
+def test_a_vf_depends_on_its_pf_and_its_representor_is_not_offered(tmp_path, add_nic):
+    links = [
+        add_nic("pf"),
+        add_nic("rep", mac="02:00:00:00:00:02", port="pf0vf0"),
+        add_nic("vf", "0000:3b:00.2", "02:00:00:00:00:03"),
+    ]
+    (tmp_path / "bus/pci/devices/0000:3b:00.2/physfn").symlink_to("../0000:3b:00.0")
+    devices, _ = discover(tmp_path, EVERYTHING, links)
+    assert {device.link: device.depends_on for device in devices} == {"pf": (), "vf": ("pf",)}
+
+
+def test_a_link_that_cannot_be_offered_is_reported_and_affects_no_other(tmp_path, add_nic):
+    links = [
+        add_nic("ens1"),
+        add_nic("broken", "0000:3c:00.0", "02:00:00:00:00:02"),
+        LinkInfo(index=4, name="ens1.7", kind="vlan", mac=MAC),
+        LinkInfo(index=5, name="br0", kind="bridge", mac="02:00:00:00:00:03"),
+        LinkInfo(index=1, name="lo", mac="00:00:00:00:00:00"),
+        LinkInfo(index=6, name="ours", kind="macvlan", mac="02:00:00:00:00:04", alias="dragoman:x"),
+    ]
+    (tmp_path / "bus/pci/devices/0000:3c:00.0/vendor").unlink()
+    devices, problems = discover(tmp_path, [Selector(if_names=tuple(link.name for link in links))], links)
+    assert [device.link for device in devices] == ["ens1"]
+    for problem, reason in zip(problems, ("vendor", "ens1 also has", "a bridge", "nor a MAC"), strict=True):
+        assert reason in problem

@@ -1,0 +1,47 @@
+"""Creates the lease on a pod's interface, and explains the kernel's refusals."""
+
+from __future__ import annotations
+
+import errno
+
+from dragoman_hookspecs import DeviceError
+from dragoman_kit import netns, queues
+from dragoman_kit.netlink import LinkInfo, Netlink
+from dragoman_rxqueue.nic import Nic
+
+_ADVICE = {
+    errno.EBUSY: "another pod or program holds the queue and has to end first",
+    errno.ERANGE: "the NIC has fewer queues than when the claim was prepared; add them again or recreate the claim",
+    errno.EOPNOTSUPP: "the pod must have the peer end of the netkit pair, and all its queues must come from one NIC",
+    errno.EINVAL: "the NIC's driver must support leasing, and the netkit interface needs a spare queue (numrxqueues)",
+}
+
+
+def pod_interface(pod: int, name: str) -> LinkInfo:
+    """Return a netkit interface of the namespace behind the descriptor. Raises ``DeviceError`` or ``OSError``."""
+    with Netlink.inside(pod) as netlink:
+        link = netlink.link(name)
+    if link is None:
+        raise DeviceError(f"the pod has no interface {name}; set podIfName to its netkit interface")
+    if link.kind != "netkit":
+        raise DeviceError(
+            f"the pod's interface {name} is a {link.kind or 'physical'} link, but an RX queue can only be leased to "
+            "netkit; switch the CNI plugin to netkit"
+        )
+    return link
+
+
+def ensure_lease(nic: Nic, queue: int, pod: int, interface: LinkInfo) -> int:
+    """Lease the queue unless the interface has it already; return its id there. Raises ``DeviceError``, ``OSError``."""
+    if problem := nic.problem(count=0):
+        raise DeviceError(problem)
+    held = nic.lease_of(queue)
+    if held and (held.index, held.netns_id) == (interface.index, queues.netns_id(pod)):
+        return held.queue
+    with netns.opened(netns.own()) as host, netns.entered(pod):
+        try:
+            return queues.lease(interface.index, nic.link.index, queue, queues.netns_id(host))
+        except OSError as error:
+            if error.errno is None or error.errno not in _ADVICE:
+                raise
+            raise OSError(error.errno, f"{error.strerror}; {_ADVICE[error.errno]}") from error

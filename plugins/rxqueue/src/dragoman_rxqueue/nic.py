@@ -1,0 +1,98 @@
+"""The state of a NIC's queues, the device published for it, and the choice of a queue."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping
+from dataclasses import dataclass
+from pathlib import Path
+
+from dragoman_hookspecs import AttributeValue, Capacity, Device, DeviceError, ForeignLink, LinkSource, RequestPolicy
+from dragoman_kit import identity, pci, queues, tags
+from dragoman_kit.configure import step
+from dragoman_kit.netlink import LinkInfo, Netlink
+from dragoman_rxqueue.settings import Iface
+
+CAPACITY = "rxQueues"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Nic:
+    """A link and its active RX queues by id. ``can_lease``: the kernel has queue leasing."""
+
+    link: LinkInfo
+    rx_queues: Mapping[int, queues.RxQueue]
+    can_lease: bool = True
+
+    @classmethod
+    def read(cls, link: LinkInfo) -> Nic:
+        """Ask the kernel. Raises ``DeviceError``."""
+        with step(f"read the RX queues of {link.name}"):
+            can_lease = queues.can_lease()
+            return cls(link=link, rx_queues=queues.rx_queues(link.index) if can_lease else {}, can_lease=can_lease)
+
+    @classmethod
+    def of(cls, device: Device) -> Nic:
+        """Read the NIC behind a device, even if it was renamed or replaced. Raises ``LinkMissing``, ``DeviceError``."""
+        name = device.private["name"]
+        with step(f"look for link {name}"), Netlink() as netlink:
+            try:
+                return cls.read(identity.require(netlink, device.private["identity"], name))
+            except ForeignLink:
+                if replacement := netlink.link(name):
+                    return cls.read(replacement)
+                raise
+
+    def problem(self, count: int) -> str:
+        """Return why ``count`` queues cannot be reserved, or ""."""
+        name, active = self.link.name, len(self.rx_queues)
+        if not self.can_lease:
+            return "this kernel cannot lease RX queues; Linux 7.1 or later is needed"
+        if self.link.parent_device is None:
+            return f"{name} is a virtual link; only a physical interface can lease RX queues"
+        if not self.link.up:
+            return f"{name} is down; bring it up"
+        if active <= count:
+            return (
+                f"{name} needs {count + 1} active RX queues to reserve {count} but has {active}; "
+                "lower count or add queues with ethtool -L"
+            )
+        return ""
+
+    def choose_queue(self, count: int, taken: Collection[int]) -> int:
+        """Return the highest of the top ``count`` queues that is neither taken nor busy. Raises ``DeviceError``."""
+        if problem := self.problem(count):
+            raise DeviceError(problem)
+        reserved = sorted(self.rx_queues, reverse=True)[:count]
+        for queue in reserved:
+            if queue not in taken and not self.rx_queues[queue].busy:
+                return queue
+        raise DeviceError(
+            f"the reserved RX queues {reserved[-1]} to {reserved[0]} of {self.link.name} are all in use, by claims or "
+            "by another program (a lease, AF_XDP, io_uring)"
+        )
+
+    def lease_of(self, queue: int) -> queues.Lease | None:
+        """Return the lease that the kernel shows on a queue."""
+        return self.rx_queues[queue].lease if queue in self.rx_queues else None
+
+    def device(self, iface: Iface, sys: Path) -> Device:
+        """Return the shareable device. Raises ``OSError`` if its PCI function cannot be read."""
+        link = self.link
+        attributes: dict[str, AttributeValue] = {"ifName": iface.if_name, "kernelIfName": link.name}
+        if link.mac:
+            attributes["mac"] = link.mac
+        if link.parent_device and (address := pci.address_of_link(sys, link.name)):
+            attributes |= pci.read(sys, address).standard_attributes()
+        one_per_claim = RequestPolicy(default="1", valid_values=("1",))
+        return Device(
+            name=tags.device_name(iface.if_name),
+            identity=f"rxqueue:{identity.identify(link)}",
+            link_source=LinkSource.NONE,
+            depends_on=(link.name,),
+            allow_multiple_allocations=True,
+            capacity={CAPACITY: Capacity(value=str(iface.count), policy=one_per_claim)},
+            attributes=attributes,
+            filter_values={"ifNames": frozenset({iface.if_name, link.name})},
+            private={"name": link.name, "identity": identity.identify(link), "count": iface.count},
+            unhealthy=self.problem(iface.count),
+        )
