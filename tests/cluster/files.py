@@ -28,6 +28,7 @@ def gates() -> dict[str, bool]:
     wanted = {"ResourceHealthStatus": 31, "DRADeviceTaints": 33, "DRAConsumableCapacity": 34} if minor < 36 else {}
     # Alpha as of 1.37: the cluster's own answers to requests for the status of pools, with types of partitions.
     wanted |= {"DRAResourcePoolStatus": 36, "DRAPartitionableDevicesType": 37}
+    wanted |= {"DRANodeAllocatableResources": 37}
     return {name: True for name, since in wanted.items() if since <= minor}
 
 

@@ -1,4 +1,4 @@
-"""What happens to a device that a claim was given: parameters, allocation, prepared device, attachment."""
+"""The life of an allocated device: parameters, allocation, prepared state and attachment."""
 
 from __future__ import annotations
 
@@ -77,9 +77,9 @@ class Parameters:
 class Allocation:
     """One device of one claim, as the scheduler allocated it.
 
-    Whether it is a share is told by ``share_id`` alone, never by the device's present sharing flag: the flag may have
-    changed since. ``request`` is the full reference (``request`` or ``request/subrequest``). ``device`` is the device
-    as it was last known when the claim was prepared. ``consumed_capacity`` maps qualified names to quantities.
+    Use ``share_id`` to recognise a share: the device's sharing flag may have changed since. ``request`` is ``request``
+    or ``request/subrequest``. ``device`` is the device as it was at prepare. ``consumed_capacity`` maps qualified names
+    to quantities.
     """
 
     claim_uid: str
@@ -223,7 +223,7 @@ class NetworkData:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Metadata:
-    """What a workload is told of a device beside its published attributes."""
+    """What a workload can read about a device besides its published attributes."""
 
     attributes: Mapping[str, AttributeValue] = field(default_factory=dict)
     network_data: NetworkData | None = None

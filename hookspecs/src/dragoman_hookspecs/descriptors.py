@@ -55,7 +55,7 @@ class NoSettings:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class HostPaths:
-    """Where this process finds the host: all are settings, so that tests and containers can move them."""
+    """Where the host's sysfs and procfs are mounted for this process."""
 
     sys: Path = Path("/sys")
     proc: Path = Path("/proc")

@@ -1,4 +1,4 @@
-"""Errors that plugins raise and core understands. Any other exception is a fault of the plugin and shown as such."""
+"""Errors that plugins raise and core understands. Any other exception is reported as a bug in the plugin."""
 
 from __future__ import annotations
 
@@ -7,12 +7,12 @@ from dataclasses import dataclass
 
 
 class DragomanError(Exception):
-    """Base of the errors that carry a sentence for a person: what, which device, what to do."""
+    """Base of errors whose message is meant for users: what failed, for which device, and what to do."""
 
 
 @dataclass(frozen=True, slots=True)
 class Fault:
-    """One fault in configuration: ``path`` such as ``routes[0].gateway`` (empty for the whole), and what is wrong."""
+    """One configuration error: its ``path``, such as ``routes[0].gateway`` (empty for the root), and a message."""
 
     path: str
     message: str
@@ -33,7 +33,7 @@ class InvalidConfig(DragomanError, ValueError):
 
     @classmethod
     def at(cls, path: str, message: str) -> InvalidConfig:
-        """Make one with a single fault."""
+        """Create the exception for a single error."""
         return cls([Fault(path, message)])
 
 
@@ -54,4 +54,4 @@ class LinkMissing(DeviceError):
 
 
 class ForeignLink(DeviceError):
-    """A link of that name exists but is not ours, or another device took the identity: it is reported and left."""
+    """Another link has the expected name or identity. It is reported and not touched."""

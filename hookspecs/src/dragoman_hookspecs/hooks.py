@@ -1,14 +1,11 @@
-"""The hooks. Each docstring answers in one order: when, how often, what may already be true, what must never happen,
-what is raised.
+"""The hook specifications. ``docs/hooks.md`` is generated from their docstrings.
 
-Rules for all of them:
+Hooks are ordinary blocking methods that run on the plugin's own threads. An implementation may leave out ``request``.
+Every call has a timeout. While a timed-out call is still running, other calls for its device fail at once, except
+detach and free, which wait for it.
 
-- Hooks are plain functions: netlink, sysfs and setns block. Each plugin has a worker thread of its own (more if its
-  descriptor says so), and scans have another, so one plugin never waits for a second one.
-- A call has a time limit. One that passes it is *unknown*: until it has really returned, other calls for its device
-  fail at once, and detaching and freeing wait for it.
-- Everything that a hook returns as state is JSON and lives in the ledger.
-- An exception other than those of ``dragoman_hookspecs.errors`` is a fault of the plugin and shown by its name.
+Plans and states must be JSON, because they are stored in the ledger. An exception that is not from
+``dragoman_hookspecs.errors`` is reported as a bug in the plugin.
 """
 
 from __future__ import annotations
@@ -43,187 +40,186 @@ Never add to this set. An older plugin may use the name of a later hook for a he
 
 @hookspec
 def start(request: req.Start) -> None:
-    """Begin work: open handles, create what the settings ask for.
+    """Open handles and create what the settings ask for. Optional.
 
-    When: after ``create``, before any other hook; in the name order of the plugins.
-    How often: once; again with back-off while it raises, and after a ``stop`` where the agent becomes active again.
-    May already be true: what it creates exists from an earlier life of the agent.
-    Never: block for longer than the limit; touch devices that the ledger holds.
-    Raises: anything marks the plugin degraded; it is tried again.
+    When: after ``create`` and before any other hook. Plugins start in name order.
+    How often: once; retried with backoff while it raises, and called again if the agent resumes after ``stop``.
+    May already be true: a previous run of the agent created the same things, and pods are using them.
+    Never: disturb a device in ``request.records``.
+    Raises: any error marks the plugin as degraded until a retry succeeds.
     """
 
 
 @hookspec
 def stop() -> None:
-    """End work: close handles. Prepared devices stay as they are.
+    """Close handles. Prepared devices keep working. Optional.
 
-    When: in reverse order at shutdown and before another agent of the node takes over; before the object is made anew
-    for other settings.
-    How often: once for each successful ``start``.
-    May already be true: a watch hook is still returning.
+    When: at shutdown, before a handover to another agent, and before the plugin is recreated with new settings.
+    How often: once per successful ``start``.
+    May already be true: a watch hook has not returned yet.
     Never: free, detach or withdraw a device.
-    Raises: anything is logged.
+    Raises: any error is logged.
     """
 
 
 @hookspec
 def apply_settings(request: req.ApplySettings) -> None:
-    """Take other settings without being made anew. Optional: without it core stops, creates and recovers.
+    """Switch to new settings. Optional: without it, core stops, recreates and recovers the plugin.
 
-    When: the section of the plugin changed and the new one was checked.
-    How often: once for each change.
-    May already be true: devices that the new settings no longer name are prepared; they stay served until free.
-    Never: apply half: raise before the first effect, or finish.
-    Raises: anything keeps the old settings and is reported.
+    When: the plugin's section has changed and passed validation.
+    How often: once per change.
+    May already be true: ``request.records`` has devices that the new settings drop. They must work until they are
+    freed.
+    Never: apply part of a change. Either raise before the first side effect or finish.
+    Raises: any error is reported, and the old settings stay in force.
     """
 
 
 @hookspec
 def discover_devices() -> Inventory:  # type: ignore[empty-body]
-    """List every device of this manager that exists now, completely.
+    """Return all devices that this manager has now.
 
-    When: at start, on a timer, after a hint of ``watch_devices``, and when the settings were loaded again.
-    How often: at any time; on the scan thread, beside calls on devices.
-    May already be true: some devices are inside pods and not visible; core keeps those that the ledger holds.
-    Never: return a partial list as if it were complete (raise instead); change anything.
-    Raises: anything keeps the last list, marked degraded. A failed scan withdraws nothing.
+    When: at start, on a timer, after a hint from ``watch_devices``, and after a settings change.
+    How often: any number of times, on a separate thread, concurrently with other hooks.
+    May already be true: some devices are in pods and cannot be seen. Core keeps publishing those.
+    Never: change anything, or return a partial list. Raise instead.
+    Raises: any error marks the manager as degraded. Its last list stays published.
     """
 
 
 @hookspec
 def watch_devices(request: req.WatchDevices) -> None:
-    """Watch for changes and call ``request.changed()``. Optional. A hint only: the scan is the truth.
+    """Call ``request.changed()`` whenever a new scan is needed. Optional.
 
-    When: from start on, in a thread of its own.
-    How often: once; again with back-off when it returns early or raises.
-    May already be true: changes happened before the watch began; core scans after starting it.
-    Never: outlive ``request.stopped`` by more than a second.
-    Raises: anything is logged and the watch is started again.
+    When: after ``start``, on its own thread.
+    How often: once; restarted with backoff if it returns early or raises.
+    May already be true: devices changed before the watch began. Core scans after starting it.
+    Never: keep running for more than a second after ``request.stopped`` is set.
+    Raises: any error is logged.
     """
 
 
 @hookspec
 def check_config(request: req.CheckConfig) -> InvalidConfig | None:
-    """Say whether the device can take these parameters. Pure: nothing is read from or written to the node. Optional.
+    """Validate the parameters for a device; return None if they are fine. Optional.
 
-    When: before any side effect of a prepare, for all devices of the claim.
-    How often: any number of times, same answer for the same request.
+    When: during prepare, for every device of the claim, before any side effect.
+    How often: any number of times. The same request must get the same result.
     May already be true: nothing.
-    Never: touch the node.
-    Raises: return the fault, or raise ``InvalidConfig``; both are permanent and shown to the user.
+    Never: read or change the state of the node.
+    Raises: ``InvalidConfig``, raised or returned, fails the claim and is shown to the user.
     """
 
 
 @hookspec
 def plan_device(request: req.PlanDevice) -> JsonObject:  # type: ignore[empty-body]
-    """Read what setup will change and say what it intends: intended names, former settings to restore. Optional.
+    """Return what setup will do and what is needed to undo it, such as the previous settings. Optional.
 
-    When: after all checks, before the ledger row. The result is durable before ``setup_device`` runs.
-    How often: once for each prepare that is not a repetition.
-    May already be true: left-overs of an earlier, freed allocation.
+    When: after validation. The plan is stored durably before ``setup_device`` runs.
+    How often: once per prepare attempt.
+    May already be true: allocations in ``request.others`` are planned but not set up, so the kernel does not show them.
     Never: change anything.
-    Raises: ``DeviceError`` or anything else fails the claim; nothing needs to be undone.
+    Raises: any error fails the claim.
     """
 
 
 @hookspec
 def setup_device(request: req.SetupDevice) -> Prepared:  # type: ignore[empty-body]
-    """Make the device ready for this allocation and say what attach will move.
+    """Make the device ready for this allocation, and return what to attach.
 
     When: during prepare, in the order of the allocation results.
-    How often: once; again after ``free_device`` if the first attempt was interrupted.
-    May already be true: an interrupted earlier setup left its effects: finish them (idempotent).
-    Never: take over or delete a link that this plugin did not make; choose the share; change another allocation.
-    Raises: anything fails the claim; core then calls ``free_device`` with the plan.
+    How often: once; again after ``free_device`` if the attempt was interrupted.
+    May already be true: an interrupted setup did part of the work. Complete it.
+    Never: adopt or delete a link that belongs to someone else, or change another allocation.
+    Raises: any error fails the claim. Core then calls ``free_device`` with the plan.
     """
 
 
 @hookspec
 def attach_device(request: req.AttachDevice) -> Attached:  # type: ignore[empty-body]
-    """Bring the prepared device into the pod's network namespace, under its final name, configured.
+    """Make the prepared device available in the pod's network namespace, and configure it.
 
-    When: the sandbox is started (NRI RunPodSandbox) or found by a repair; the snapshot of the host side is durable.
-    How often: once for each sandbox; again after ``detach_device`` if an attempt failed.
+    When: the pod's sandbox starts, or is found without its device. A moved link's snapshot is already stored.
+    How often: once per sandbox; again after ``detach_device`` if an attempt failed.
     May already be true: an interrupted attempt moved or renamed the link.
-    Never: move a link whose identity differs from the record; wait for the network.
-    Raises: ``LinkMissing`` makes core recover the device and try once more; anything else undoes this device, leaves
-    the guard closed and is tried again.
+    Never: move a link whose identity differs from the record.
+    Raises: after ``LinkMissing``, core recovers the device and retries. After any other error it detaches and retries.
+    The pod's containers wait meanwhile.
     """
 
 
 @hookspec
 def detach_device(request: req.DetachDevice) -> JsonObject:  # type: ignore[empty-body]
-    """Bring the device back to the host as the snapshot says, and return the new state.
+    """Return the device to the host as the snapshot describes it, and return its new state.
 
-    When: the sandbox stops, an attach failed or was interrupted, the claim is unprepared while attached, or the
-    namespace is gone (then ``request.netns`` is None).
+    When: the sandbox stops, an attach failed or was interrupted, or the claim is unprepared while attached.
+    ``request.netns`` is None if the namespace is gone.
     How often: until it succeeds.
-    May already be true: the link is back already, was never moved, or vanished with the namespace.
-    Never: touch a link of another identity; raise because the link is gone.
-    Raises: anything keeps the row; it is tried again, and freeing waits.
+    May already be true: the link is back, was never moved, or was destroyed with the namespace.
+    Never: touch a link with another identity, or raise because the link is gone for good.
+    Raises: any error keeps the record and its snapshot for a retry. The device is not freed before.
     """
 
 
 @hookspec
 def free_device(request: req.FreeDevice) -> None:
-    """Undo ``setup_device``: former settings back, made links deleted.
+    """Undo ``setup_device``: restore the previous settings and delete created links.
 
-    When: unprepare, a failed prepare, or an interrupted one found at start.
-    How often: until it succeeds; absent is success.
-    May already be true: setup never ran (``record.prepared`` is None), or was freed before.
-    Never: delete a link that does not carry this allocation's tag.
-    Raises: anything keeps the record; it is tried again.
+    When: at unprepare, and after a failed or interrupted prepare.
+    How often: until it succeeds.
+    May already be true: setup did not run or finish (``record.prepared`` is None), or the device is free or gone.
+    Never: delete a link without this allocation's tag.
+    Raises: any error keeps the record for a retry.
     """
 
 
 @hookspec
 def recover_devices(request: req.RecoverDevices) -> Sequence[Recovered]:  # type: ignore[empty-body]
-    """Say for each record, in order, whether its device is intact, make it again where it is not, or call it lost.
+    """Check each record, recreate its device if needed, and return the outcomes in the same order.
 
-    When: at start, after a start that came late and after the object was made anew, with all prepared records
-    (``request.complete``; also with none: time to prune what no record names); on demand when an attach missed its
-    link. While a lost ledger is being rebuilt the records are not complete.
+    When: after ``start`` with all prepared records, and with single records when a link is missing. Only if
+    ``request.complete`` is set may the manager delete leftovers that no record names.
     How often: any number of times.
-    May already be true: a reboot took every link; a device is inside a pod, or could not be brought back from one yet
-    (the record has a snapshot or what attach answered), and is not visible: to make it again would make it twice.
-    Never: change the logical allocation (same device, same share, same parameters).
-    Raises: anything is logged, and the claims are kept as they are.
+    May already be true: a reboot removed every link. A record with ``snapshot`` or ``attached`` may be in a pod, where
+    it cannot be seen; recreating it would duplicate it.
+    Never: switch to another device, share or parameters.
+    Raises: any error is logged, and the records are kept.
     """
 
 
 @hookspec
 def watch_health(request: req.WatchHealth) -> None:
-    """Report the health of devices, again within each report's time-out. Optional.
+    """Report device health, and repeat each report before its timeout. Optional: the default uses the scan.
 
-    When: from start on, in a thread of its own.
-    How often: once; again with back-off when it returns early or raises.
-    May already be true: nothing.
-    Never: report from memory while the probe hangs; outlive ``request.stopped`` by more than a second.
-    Raises: anything makes the devices of this manager unknown.
+    When: after ``start``, on its own thread.
+    How often: once; restarted with backoff if it returns early or raises.
+    May already be true: devices are in pods.
+    Never: repeat old results while a probe hangs, or run for more than a second after ``request.stopped`` is set.
+    Raises: any error makes the health of this manager's devices unknown.
     """
 
 
 @hookspec
 def device_metadata(request: req.DescribeDevice) -> Metadata:  # type: ignore[empty-body]
-    """Say what the workload is told beside the published attributes. Pure. Optional.
+    """Return what the workload can read about the device besides its published attributes. Optional.
 
-    When: at prepare, and again after attach, when ``record.attached`` is set.
-    How often: any number of times, same answer for the same record.
-    May already be true: nothing.
-    Never: touch the node.
-    Raises: anything fails the claim.
+    When: at prepare, and after attach with ``record.attached`` set.
+    How often: any number of times. The same record must get the same result.
+    May already be true: the settings have changed since the device was prepared.
+    Never: change the node, or read the settings instead of the record.
+    Raises: any error fails the claim.
     """
 
 
 @hookspec
 def container_edits(request: req.DescribeDevice) -> ContainerEdits:  # type: ignore[empty-body]
-    """Say which device nodes, variables and mounts the container gets. Pure. Optional.
+    """Return the device nodes, environment variables and mounts for the container. Optional.
 
-    When: at prepare, when the CDI spec is written, and when it is written again.
-    How often: any number of times, same answer for the same record.
-    May already be true: nothing.
-    Never: touch the node.
-    Raises: anything fails the claim.
+    When: whenever the device's CDI spec is written, at prepare and later.
+    How often: any number of times. The same record must get the same result.
+    May already be true: the settings have changed since the device was prepared.
+    Never: change the node, or read the settings instead of the record.
+    Raises: any error fails the claim.
     """
 
 
@@ -289,13 +285,13 @@ def detach_addresses(request: req.DetachAddresses) -> None:
 
 @hookspec
 def write_metadata(request: req.WriteMetadata) -> WrittenMetadata:  # type: ignore[empty-body]
-    """Write files for the claim and name the CDI devices that expose them.
+    """Write files for the claim, and return the CDI devices that expose them.
 
-    When: at the end of prepare, after each attach, and at start for what is prepared.
-    How often: any number of times; writing the same again changes nothing.
-    May already be true: files of an earlier preparation exist; the CDI folder was emptied.
+    When: at the end of prepare, after each attach, and at start for prepared claims.
+    How often: any number of times. Writing the same data again must change nothing.
+    May already be true: older files exist, or a reboot emptied the CDI directory.
     Never: leave a half-written file under its final name.
-    Raises: anything fails the claim (a claim without its files would be a silent loss).
+    Raises: any error fails the claim.
     """
 
 
@@ -342,7 +338,7 @@ def register_commands(request: req.RegisterCommands) -> None:
 
     When: the program starts.
     How often: once.
-    May already be true: a command of that name exists; the second is refused and both plugins are named.
-    Never: do work at registration.
-    Raises: anything leaves the command out and is shown by ``dragoman plugins``.
+    May already be true: another plugin has a command of that name. The second is rejected, and both plugins are named.
+    Never: do slow work during registration.
+    Raises: any error leaves the command out and is shown by ``dragoman plugins``.
     """

@@ -7,6 +7,6 @@ _WORDS = {"ids": "IDs", "ipv4": "IPv4", "ipv6": "IPv6"}
 
 
 def json_key(name: str) -> str:
-    """Give the JSON name of a settings or parameters field: ``vendor_ids`` -> ``vendorIDs``."""
+    """Return the JSON key of a settings or parameters field: ``vendor_ids`` -> ``vendorIDs``."""
     first, *rest = name.split("_")
     return first + "".join(_WORDS.get(word, word.capitalize()) for word in rest)

@@ -1,4 +1,4 @@
-"""The one frozen argument of each hook. They can grow: a hook reads the fields that it knows."""
+"""The frozen argument of each hook. Later versions may add fields."""
 
 from __future__ import annotations
 
@@ -64,7 +64,7 @@ class PlanDevice:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SetupDevice:
-    """The allocation, and the plan as ``plan_device`` gave it (an empty object where the hook is absent)."""
+    """The allocation, and the result of ``plan_device`` (empty without that hook)."""
 
     allocation: Allocation
     plan: JsonObject
@@ -88,17 +88,14 @@ class DetachDevice:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class FreeDevice:
-    """The record; ``record.prepared`` is None where setup never answered."""
+    """The record; ``record.prepared`` is None if setup did not finish."""
 
     record: Record
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RecoverDevices:
-    """Prepared records of this manager: all at start, some on demand.
-
-    ``complete`` tells that these are all: what the manager made and no record names may be deleted.
-    """
+    """Prepared records of this manager. If ``complete``, there are no others, and leftovers may be deleted."""
 
     records: Sequence[Record]
     complete: bool = False

@@ -28,14 +28,14 @@ class HealthReport:
 
 
 class Recovery(enum.Enum):
-    """What became of a prepared device."""
+    """The outcome of recovering a prepared device."""
 
     INTACT = "intact"
-    """It is as the record says."""
+    """It matches the record."""
     RESTORED = "restored"
-    """It was made again, for the same logical allocation; ``prepared`` holds the new state."""
+    """It was recreated for the same allocation; ``prepared`` holds the new state."""
     LOST = "lost"
-    """It cannot be had again; ``message`` says why."""
+    """It cannot be restored; ``message`` says why."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

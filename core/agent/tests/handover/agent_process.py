@@ -95,7 +95,7 @@ def rows(path: str, cookie: str) -> tuple[AllocationRow, AttachmentRow]:
 class LockRequest(wire.LockRequest):
     """Prints that it got no answer."""
 
-    async def ask(self) -> wire.LifeLine:
+    async def ask(self) -> wire.OldAgent:
         try:
             return await super().ask()
         except DragomanError:
@@ -120,7 +120,7 @@ class Agent:
             node=self,
             gate=gate,
             lock=NodeLock(folder, clock),
-            asker=LockRequest(path, "0.1.0", links, answer_within=1.0),
+            asker=LockRequest(path, "0.1.0", links, response_timeout=1.0),
             clock=clock,
         )
         handlers = {

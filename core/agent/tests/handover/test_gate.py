@@ -90,7 +90,7 @@ async def test_elsewhere_refuses_new_ones_and_those_that_wait() -> None:
     clock, gate = VirtualClock(), Gate()
     waiting = Work(gate)
     await clock.settle()
-    gate.elsewhere()
+    gate.forward()
     for work in (waiting, Work(gate)):
         with pytest.raises(NotActive, match="prepare claim default/c1: another agent"):
             await work.task

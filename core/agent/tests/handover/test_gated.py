@@ -94,13 +94,13 @@ async def test_the_active_agent_prepares_itself() -> None:
 
 async def test_a_passive_agent_has_it_done_by_the_active_one() -> None:
     agent = Agent()
-    agent.gate.elsewhere()
+    agent.gate.forward()
     assert await agent.claims.prepare(CLAIMS) == {"u1": PrepareAnswer(error="there")}
     assert await agent.claims.unprepare(CLAIMS) == {"u1": "there"}
     assert agent.here.asked == []
 
 
-@pytest.mark.parametrize(("settle", "who"), [(Gate.open, "here"), (Gate.elsewhere, "there")])
+@pytest.mark.parametrize(("settle", "who"), [(Gate.open, "here"), (Gate.forward, "there")])
 async def test_a_call_in_between_waits_until_it_is_settled_who_is_active(
     settle: Callable[[Gate], None], who: str
 ) -> None:
@@ -114,7 +114,7 @@ async def test_a_call_in_between_waits_until_it_is_settled_who_is_active(
 
 async def test_a_call_that_the_active_agent_does_not_answer_is_tried_again() -> None:
     agent = Agent()
-    agent.gate.elsewhere()
+    agent.gate.forward()
     agent.there.failures = 3
     call = asyncio.create_task(agent.claims.unprepare(CLAIMS))
     await agent.clock.advance(1.4)
@@ -125,7 +125,7 @@ async def test_a_call_that_the_active_agent_does_not_answer_is_tried_again() -> 
 
 async def test_a_call_whose_active_agent_died_is_done_here_once_this_one_is_active_again() -> None:
     agent = Agent()
-    agent.gate.elsewhere()
+    agent.gate.forward()
     agent.there.failures = 10**6
     call = asyncio.create_task(agent.claims.unprepare(CLAIMS))
     await agent.clock.advance(3)
@@ -147,7 +147,7 @@ async def test_a_caller_that_gives_up_ends_its_wait() -> None:
 
 async def test_what_was_handed_on_once_is_not_handed_on_again() -> None:
     agent = Agent()
-    agent.gate.elsewhere()
+    agent.gate.forward()
     with pytest.raises(NotActive, match="prepare claim default/c1"):
         await agent.local.prepare(CLAIMS)
     with pytest.raises(NotActive):
@@ -159,7 +159,7 @@ async def test_what_was_handed_on_once_is_not_handed_on_again() -> None:
     assert await agent.local.container_gate(sandbox("s1"), CONTAINER) == "here"
 
 
-@pytest.mark.parametrize("settle", [Gate.close, Gate.elsewhere])
+@pytest.mark.parametrize("settle", [Gate.close, Gate.forward])
 async def test_an_event_of_a_sandbox_is_handed_on_to_an_active_agent_or_not_at_all(
     settle: Callable[[Gate], None],
 ) -> None:
@@ -206,16 +206,14 @@ async def test_the_active_agent_moves_devices_within_the_budget_it_is_given() ->
 
 async def test_a_passive_agent_hands_on_what_the_runtime_tells() -> None:
     agent = Agent()
-    agent.gate.elsewhere()
+    agent.gate.forward()
     await agent.sandboxes.run_sandbox(sandbox("s1"), 1.5)
     await agent.sandboxes.stop_sandbox(sandbox("s1"), 1.5)
     await agent.sandboxes.remove_sandbox(sandbox("s1"), 1.5)
     assert (agent.here.asked, agent.there.asked) == ([], ["run s1 1.5", "stop s1 1.5", "remove s1 1.5"])
 
 
-@pytest.mark.parametrize(
-    ("settle", "here", "there"), [(Gate.open, ["run s1 1"], []), (Gate.elsewhere, [], ["run s1 1"])]
-)
+@pytest.mark.parametrize(("settle", "here", "there"), [(Gate.open, ["run s1 1"], []), (Gate.forward, [], ["run s1 1"])])
 async def test_a_sandbox_in_between_gets_its_devices_in_what_is_left_of_its_budget_once_it_is_settled_who_is_active(
     settle: Callable[[Gate], None], here: Sequence[str], there: Sequence[str]
 ) -> None:
@@ -228,7 +226,7 @@ async def test_a_sandbox_in_between_gets_its_devices_in_what_is_left_of_its_budg
     assert (agent.here.asked, agent.there.asked) == (here, there)
 
 
-@pytest.mark.parametrize("settle", [Gate.close, Gate.elsewhere])
+@pytest.mark.parametrize("settle", [Gate.close, Gate.forward])
 async def test_the_runtime_waits_no_longer_than_the_budget_for_who_does_not_answer(
     settle: Callable[[Gate], None],
 ) -> None:
@@ -242,7 +240,7 @@ async def test_the_runtime_waits_no_longer_than_the_budget_for_who_does_not_answ
     await running
 
 
-@pytest.mark.parametrize("settle", [Gate.close, Gate.elsewhere])
+@pytest.mark.parametrize("settle", [Gate.close, Gate.forward])
 async def test_what_nobody_did_meanwhile_is_made_up_for_later(settle: Callable[[Gate], None]) -> None:
     agent = Agent()
     agent.there.failures = 3
@@ -266,19 +264,19 @@ async def test_what_nobody_did_meanwhile_is_made_up_for_later(settle: Callable[[
 
 async def test_a_passive_agent_asks_the_active_one_about_a_container() -> None:
     agent = Agent()
-    agent.gate.elsewhere()
+    agent.gate.forward()
     assert await agent.sandboxes.create_container(sandbox("s1"), CONTAINER) == "there"
 
 
 async def test_a_container_waits_where_the_active_agent_cannot_be_asked() -> None:
     agent = Agent()
-    agent.gate.elsewhere()
+    agent.gate.forward()
     agent.there.failures = 1
     answer = await agent.sandboxes.create_container(sandbox("s1"), CONTAINER)
     assert answer == "pod default/s1: the active agent cannot be asked about container main: nobody answers"
 
 
-@pytest.mark.parametrize("settle", [Gate.close, Gate.elsewhere])
+@pytest.mark.parametrize("settle", [Gate.close, Gate.forward])
 async def test_a_container_waits_where_no_answer_comes_in_the_time_the_runtime_gives(
     settle: Callable[[Gate], None],
 ) -> None:

@@ -6,9 +6,9 @@ import asyncio
 
 import pytest
 
-from dragoman.handover.coordinator import ASK_AGAIN, DRAIN_WITHIN, LOCK_WITHIN
+from dragoman.handover.coordinator import DRAIN_TIMEOUT, LOCK_TIMEOUT, RETRY_DELAY
 from dragoman.handover.gate import Mode
-from dragoman.handover.state import TRANSITIONS, Course, State
+from dragoman.handover.state import TRANSITIONS, AgentState, State
 from dragoman.ledger.lock import NodeLock
 from dragoman.model.states import IllegalTransition
 
@@ -18,14 +18,14 @@ from .twoagents import World
 @pytest.mark.parametrize("new", State)
 @pytest.mark.parametrize("old", State)
 def test_an_agent_goes_only_where_the_table_says(old: State, new: State) -> None:
-    course = Course()
+    course = AgentState()
     course.state = old
     if new in TRANSITIONS[old]:
-        course.go(new, "because")
+        course.transition(new, "because")
         assert (course.state, course.reason) == (new, "because")
     else:
         with pytest.raises(IllegalTransition, match=f"from {old} to {new}"):
-            course.go(new)
+            course.transition(new)
 
 
 async def test_an_agent_that_is_alone_takes_the_lock_recovers_and_serves(world: World) -> None:
@@ -48,7 +48,7 @@ async def test_the_holder_gives_up_everything_before_the_newcomer_opens_the_ledg
     assert steps == ["become_passive", "close_ledger", "open_ledger", "recover", "take_calls", "become_active"]
     assert (old.state, new.state) == (State.PASSIVE, State.ACTIVE)
     assert (old.lock.held, new.lock.held) == (False, True)
-    assert (old.gate.mode, new.gate.mode) == (Mode.ELSEWHERE, Mode.OPEN)
+    assert (old.gate.mode, new.gate.mode) == (Mode.FORWARD, Mode.OPEN)
     assert old.handover.reason == "another agent is the active one of this node"
 
 
@@ -68,7 +68,7 @@ async def test_the_holder_hands_calls_on_before_the_newcomer_has_met_the_runtime
     new.node.hangs = "become_active"
     async with world.taking(new):
         assert (new.state, new.node.steps[-2:]) == (State.RECOVERING, ["take_calls", "become_active"])
-        assert (old.gate.mode, new.gate.mode) == (Mode.ELSEWHERE, Mode.OPEN)
+        assert (old.gate.mode, new.gate.mode) == (Mode.FORWARD, Mode.OPEN)
 
 
 async def test_operations_that_run_end_before_the_lock_is_given_up(world: World) -> None:
@@ -82,7 +82,7 @@ async def test_operations_that_run_end_before_the_lock_is_given_up(world: World)
 
     operation = asyncio.create_task(operate())
     async with world.taking(new) as taking:
-        await world.clock.advance(DRAIN_WITHIN - 1)
+        await world.clock.advance(DRAIN_TIMEOUT - 1)
         assert (old.state, old.node.ledger_open, new.lock.held) == (State.DRAINING, True, False)
         release.set()
         await world.clock.advance(1)
@@ -102,11 +102,11 @@ async def test_a_newcomer_asks_again_and_gets_the_lock_once_the_operation_has_en
 
     operation = asyncio.create_task(operate())
     async with world.taking(new) as taking:
-        await world.clock.advance(DRAIN_WITHIN + ASK_AGAIN / 2)
+        await world.clock.advance(DRAIN_TIMEOUT + RETRY_DELAY / 2)
         assert (old.state, new.state) == (State.ACTIVE, State.ASKING)
         release.set()
         await operation
-        await world.clock.advance(ASK_AGAIN)
+        await world.clock.advance(RETRY_DELAY)
         await taking
     assert (old.state, new.state, new.asker.asked) == (State.PASSIVE, State.ACTIVE, 2)
 
@@ -141,9 +141,9 @@ async def test_a_frozen_holder_is_waited_for_with_a_reason_until_the_kernel_free
         assert (new.state, new.lock.held) == (State.ASKING, False)
         assert new.handover.reason.startswith("the lock of the node is held by process ")
         assert new.handover.reason.endswith("did not answer within 60 s")
-        assert new.asker.asked == 600 / ASK_AGAIN + 1
+        assert new.asker.asked == 600 / RETRY_DELAY + 1
         old.die()
-        await world.clock.advance(ASK_AGAIN)
+        await world.clock.advance(RETRY_DELAY)
         await taking
     assert new.state is State.ACTIVE
 
@@ -154,10 +154,10 @@ async def test_a_lock_that_was_given_up_but_taken_by_another_is_asked_for_again(
     new.asker.thief = thief = NodeLock(world.folder, world.clock)
     async with world.taking(new) as taking:
         assert new.state is State.LOCKING
-        await world.clock.advance(LOCK_WITHIN + 0.1)
+        await world.clock.advance(LOCK_TIMEOUT + 0.1)
         assert (new.state, new.asker.lines[0].lost) == (State.ASKING, True)
         thief.release()
-        await world.clock.advance(2 * ASK_AGAIN)
+        await world.clock.advance(2 * RETRY_DELAY)
         await taking
     assert (old.state, new.state) == (State.PASSIVE, State.ACTIVE)
 

@@ -6,7 +6,7 @@ import asyncio
 
 import pytest
 
-from dragoman.handover.coordinator import ASK_AGAIN, DRAIN_WITHIN, HandoverRefused
+from dragoman.handover.coordinator import DRAIN_TIMEOUT, RETRY_DELAY, HandoverRefused
 from dragoman.handover.gate import Mode
 from dragoman.handover.state import State
 from dragoman_hookspecs import DragomanError
@@ -18,7 +18,7 @@ async def test_an_operation_that_does_not_end_keeps_the_holder_active_and_the_ne
     old = await world.active()
     new = world.agent(old)
     async with old.gate.operation("prepare claim default/c1"), world.taking(new):
-        await world.clock.advance(DRAIN_WITHIN)
+        await world.clock.advance(DRAIN_TIMEOUT)
         assert (old.state, old.gate.mode, new.state) == (State.ACTIVE, Mode.OPEN, State.ASKING)
         assert "not ended within 20 s: prepare claim default/c1" in new.handover.reason
     # What the runtime told meanwhile met a closed gate.
@@ -34,7 +34,7 @@ async def test_background_work_that_does_not_end_keeps_the_holder_active(world: 
     else:
         old.node.fails["become_passive"] = DragomanError("the publisher does not stop")
     async with world.taking(new):
-        await world.clock.advance(DRAIN_WITHIN)
+        await world.clock.advance(DRAIN_TIMEOUT)
         assert (old.state, old.gate.mode, old.lock.held) == (State.ACTIVE, Mode.OPEN, True)
         assert new.state is State.ASKING
         assert "is not handed over" in new.handover.reason
@@ -64,10 +64,10 @@ async def test_a_holder_that_cannot_go_on_after_a_failed_handover_frees_the_lock
         await old.handover.hand_over(line, "process 9")
     assert (old.lock.held, old.node.ledger_open) == (False, False)
     assert (old.state, old.handover.reason) == (State.PASSIVE, "recovery failed: a plugin does not start again")
-    await world.clock.advance(10 * ASK_AGAIN)
+    await world.clock.advance(10 * RETRY_DELAY)
     assert old.state is State.PASSIVE
     old.node.fails.clear()
-    await world.clock.advance(ASK_AGAIN)
+    await world.clock.advance(RETRY_DELAY)
     assert (old.state, old.gate.mode, old.lock.held) == (State.ACTIVE, Mode.OPEN, True)
 
 
@@ -80,7 +80,7 @@ async def test_a_handover_that_is_interrupted_by_the_end_of_the_agent_keeps_the_
         assert old.state is State.DRAINING
         await old.handover.interrupt()
         assert (old.state, old.gate.mode, old.lock.held) == (State.DRAINING, Mode.CLOSED, True)
-        await world.clock.advance(ASK_AGAIN)
+        await world.clock.advance(RETRY_DELAY)
         assert (new.lock.held, new.state) == (False, State.ASKING)
         assert "this agent ends" in new.handover.reason
     assert old.node.steps == ["open_ledger", "recover", "take_calls", "become_active"]
@@ -120,7 +120,7 @@ async def test_a_cut_line_alone_does_not_make_two_active_agents(world: World) ->
         await taking
     new.asker.lines[0].close()
     await world.clock.advance(60)
-    assert (old.state, old.node.ledger_open, old.gate.mode) == (State.PASSIVE, False, Mode.ELSEWHERE)
+    assert (old.state, old.node.ledger_open, old.gate.mode) == (State.PASSIVE, False, Mode.FORWARD)
     assert (new.state, new.lock.held) == (State.ACTIVE, True)
 
 
@@ -152,7 +152,7 @@ async def test_a_holder_that_cannot_take_back_tries_again_and_leaves_the_lock_fr
     assert (old.state, old.lock.held) == (State.PASSIVE, False)
     assert old.handover.reason == "recovery failed: ledger has schema 2.0"
     old.node.fails.clear()
-    await world.clock.advance(ASK_AGAIN)
+    await world.clock.advance(RETRY_DELAY)
     assert (old.state, old.lock.held) == (State.ACTIVE, True)
 
 
@@ -181,7 +181,7 @@ async def test_operations_that_came_in_end_before_a_failed_start_closes_the_ledg
     await world.clock.settle()
     assert (old.state, old.lock.held, old.node.ledger_open) == (State.PASSIVE, False, False)
     old.node.fails.clear()
-    await world.clock.advance(ASK_AGAIN)
+    await world.clock.advance(RETRY_DELAY)
     assert old.state is State.ACTIVE
 
 
@@ -204,8 +204,8 @@ async def test_a_lock_that_cannot_be_used_when_it_is_taken_back_is_tried_again(w
     lock.rename(world.folder / "aside")
     lock.mkdir()
     new.die()
-    await world.clock.advance(10 * ASK_AGAIN)
+    await world.clock.advance(10 * RETRY_DELAY)
     assert old.state is State.PASSIVE
     lock.rmdir()
-    await world.clock.advance(ASK_AGAIN)
+    await world.clock.advance(RETRY_DELAY)
     assert (old.state, old.lock.held) == (State.ACTIVE, True)

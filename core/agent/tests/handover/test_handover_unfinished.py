@@ -6,7 +6,7 @@ from contextlib import AsyncExitStack
 
 import pytest
 
-from dragoman.handover.coordinator import ASK_AGAIN
+from dragoman.handover.coordinator import RETRY_DELAY
 from dragoman.handover.gate import Mode
 from dragoman.handover.state import State
 from dragoman_hookspecs import DragomanError
@@ -19,12 +19,12 @@ async def test_a_newcomer_waits_for_a_call_that_hangs_and_nothing_else_notices(w
     new = world.agent(old)
     old.node.left_behind = [HANGING]
     async with world.taking(new) as taking:
-        await world.clock.advance(10 * ASK_AGAIN)
+        await world.clock.advance(10 * RETRY_DELAY)
         assert (old.state, old.gate.mode, old.lock.held, new.state) == (State.ACTIVE, Mode.OPEN, True, State.ASKING)
         assert f"{HANGING} has not returned" in new.handover.reason
         assert old.node.steps == ["open_ledger", "recover", "take_calls", "become_active"]
         old.node.left_behind = []
-        await world.clock.advance(ASK_AGAIN)
+        await world.clock.advance(RETRY_DELAY)
         await taking
     assert (old.state, new.state, new.lock.held) == (State.PASSIVE, State.ACTIVE, True)
 
@@ -48,7 +48,7 @@ async def test_a_call_that_background_work_left_behind_keeps_the_lock_here(world
     async with world.taking(new):
         assert (old.state, old.gate.mode, old.lock.held, new.lock.held) == (State.ACTIVE, Mode.OPEN, True, False)
         assert old.node.steps[-4:] == ["become_passive", "recover", "take_calls", "become_active"]
-        await world.clock.advance(10 * ASK_AGAIN)
+        await world.clock.advance(10 * RETRY_DELAY)
         assert old.node.steps.count("become_passive") == 1
 
 
@@ -59,10 +59,10 @@ async def test_an_agent_that_stops_beside_such_a_call_leaves_the_lock_to_the_end
     await old.handover.stop()
     assert not old.node.ledger_open
     async with world.taking(new) as taking:
-        await world.clock.advance(10 * ASK_AGAIN)
+        await world.clock.advance(10 * RETRY_DELAY)
         assert new.state is State.ASKING
         old.die()
-        await world.clock.advance(ASK_AGAIN)
+        await world.clock.advance(RETRY_DELAY)
         await taking
 
 

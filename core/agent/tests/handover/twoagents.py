@@ -93,14 +93,14 @@ class Line:
     async def serving(self) -> None:
         if self._broken:
             raise Unavailable("the line is broken")
-        await self._holder.newcomer_serves(self)
+        await self._holder.new_agent_serves(self)
 
     def close(self) -> None:
         self._cut.set()
 
 
 @dataclass
-class Asker:
+class LockRequester:
     """Reaches the agent that it is pointed to; ``answers`` False is a frozen one."""
 
     holder: Handover | None = None
@@ -132,7 +132,7 @@ class Agent:
         self.gate = Gate()
         self.lock = NodeLock(folder, clock)
         self.node = Node(self.gate, self.lock)
-        self.asker = Asker(holder.handover if holder else None)
+        self.asker = LockRequester(holder.handover if holder else None)
         self.handover: Handover = Handover(
             node=self.node,
             gate=self.gate,

@@ -64,7 +64,7 @@ async def test_a_start_that_raises_is_tried_again_with_growing_pauses_and_the_ot
     make: Any, alloc: Any
 ) -> None:
     sleeper = Sleeper()
-    node = make(bad="full", good="full", sleeper=sleeper)
+    node = make(bad="full", good="full", clock=sleeper)
     changed: asyncio.Queue[str] = asyncio.Queue()
     late: list[str] = []
     node.hooks.on_change(changed.put_nowait)
@@ -94,7 +94,7 @@ async def test_a_start_that_raises_is_tried_again_with_growing_pauses_and_the_ot
 
 async def test_a_plugin_that_never_started_is_not_stopped_nor_tried_again_after_stop(make: Any) -> None:
     sleeper = Sleeper()
-    node = make(bad="full", sleeper=sleeper)
+    node = make(bad="full", clock=sleeper)
 
     def start(_request: Any) -> None:
         raise OSError
@@ -227,7 +227,7 @@ def cls(request: pytest.FixtureRequest) -> Any:
     return request.param
 
 
-def hooks_of(cls: type, sections: Sections, *, sleeper: Sleeper | None = None) -> Hooks:
+def hooks_of(cls: type, sections: Sections, *, clock: Sleeper | None = None) -> Hooks:
     none = Path("/nonexistent")
     plugins = load_descriptors(
         [
@@ -237,7 +237,7 @@ def hooks_of(cls: type, sections: Sections, *, sleeper: Sleeper | None = None) -
         sections,
         context=lambda _: Context(node_name="n", driver_name="d", state_dir=none, cdi_dir=none),
     )
-    return Hooks(plugins, Limits(), inline=True, sleeper=sleeper)
+    return Hooks(plugins, Limits(), inline=True, clock=clock)
 
 
 async def test_other_settings_go_through_the_hook_where_there_is_one() -> None:
@@ -303,7 +303,7 @@ async def test_other_settings_before_the_start_begin_nothing(cls: Any) -> None:
 
 async def test_a_plugin_that_could_not_start_is_made_anew_for_other_settings(cls: Any) -> None:
     sleeper = Sleeper()
-    hooks = hooks_of(cls, section(66), sleeper=sleeper)
+    hooks = hooks_of(cls, section(66), clock=sleeper)
     await hooks.start()
     applied = await hooks.apply_settings(section(2))
     assert applied.recreated == ("m",)
@@ -316,7 +316,7 @@ async def test_a_plugin_that_could_not_start_is_made_anew_for_other_settings(cls
 async def test_an_object_made_anew_that_does_not_start_is_tried_again() -> None:
     Recreated.log = []
     sleeper = Sleeper()
-    hooks = hooks_of(Recreated, section(1), sleeper=sleeper)
+    hooks = hooks_of(Recreated, section(1), clock=sleeper)
     await hooks.start()
     applied = await hooks.apply_settings(section(66))
     assert applied.recreated == ("m",)

@@ -21,7 +21,7 @@ from dragoman_hookspecs import Netns, Prepared
 NETNS = Netns(path="/run/netns/x", cookie="1:2")
 
 
-async def left_behind(node: Any, gate: Any, allocation: Any, plugin: str = "dummy") -> None:
+async def abandoned_calls(node: Any, gate: Any, allocation: Any, plugin: str = "dummy") -> None:
     """Have a setup of the device hang past its limit."""
     node.script(plugin, "setup_device", gate)
     with pytest.raises(PluginTimeout):
@@ -42,7 +42,7 @@ async def test_the_device_of_a_call_that_hangs_takes_no_other_call(
     make: Any, gate: Any, alloc: Any, record: Any
 ) -> None:
     node = make(dummy="full", concurrent=2, setup_device=0.05)
-    await left_behind(node, gate, alloc("dev0"))
+    await abandoned_calls(node, gate, alloc("dev0"))
     calls = node.objects["dummy"].calls
     before = len(calls)
     for call in (
@@ -60,7 +60,7 @@ async def test_other_devices_of_a_concurrent_plugin_are_served_beside_a_call_tha
     make: Any, gate: Any, alloc: Any
 ) -> None:
     node = make(dummy="full", concurrent=2, setup_device=0.05)
-    await left_behind(node, gate, alloc("dev0"))
+    await abandoned_calls(node, gate, alloc("dev0"))
     assert await node.hooks.plan_device("dummy", alloc("dev1")) == {"planned": True}
     assert await node.hooks.plan_device("dummy", alloc("dev0", share_id="s1")) == {"planned": True}
 
@@ -69,7 +69,7 @@ async def test_other_devices_of_a_plugin_with_one_thread_are_told_what_it_is_bus
     make: Any, gate: Any, alloc: Any
 ) -> None:
     node = make(dummy="full", setup_device=0.05, queue=0.05)
-    await left_behind(node, gate, alloc("dev0"))
+    await abandoned_calls(node, gate, alloc("dev0"))
     with pytest.raises(
         PluginTimeout, match=r"did not begin within 0\.05 s: the plugin is busy with setup_device for device dev0"
     ):
@@ -82,7 +82,7 @@ async def test_other_devices_of_a_plugin_with_one_thread_are_told_what_it_is_bus
 
 async def test_another_plugin_does_not_notice_one_that_hangs(make: Any, gate: Any, alloc: Any) -> None:
     node = make(bad="plain", good="full", setup_device=0.05)
-    await left_behind(node, gate, alloc("dev0"), "bad")
+    await abandoned_calls(node, gate, alloc("dev0"), "bad")
     assert await node.hooks.plan_device("good", alloc("dev0")) == {"planned": True}
 
 
@@ -103,7 +103,7 @@ async def test_free_and_detach_wait_until_the_call_that_hangs_has_returned(
     concurrent: int, make: Any, gate: Any, alloc: Any, record: Any
 ) -> None:
     node = make(dummy="plain", concurrent=concurrent, setup_device=0.05)
-    await left_behind(node, gate, alloc("dev0"))
+    await abandoned_calls(node, gate, alloc("dev0"))
     waiting = [
         asyncio.create_task(node.hooks.detach_device("dummy", record("dev0"), None)),
         asyncio.create_task(node.hooks.free_device("dummy", record("dev0"))),
@@ -120,7 +120,7 @@ async def test_free_gives_up_when_the_call_that_hangs_does_not_return(
     make: Any, gate: Any, alloc: Any, record: Any
 ) -> None:
     node = make(dummy="plain", setup_device=0.05, free_device=0.05)
-    await left_behind(node, gate, alloc("dev0"))
+    await abandoned_calls(node, gate, alloc("dev0"))
     with pytest.raises(PluginTimeout, match=r"free_device .* must wait: setup_device"):
         await node.hooks.free_device("dummy", record("dev0"))
 
@@ -131,7 +131,7 @@ async def test_a_call_that_returned_late_sets_its_device_free_and_is_logged(
     lines: list[str] = []
     sink = logger.add(lambda message: lines.append(message.record["message"]), level="WARNING")
     node = make(dummy="full", setup_device=0.05)
-    await left_behind(node, gate, alloc("dev0"))
+    await abandoned_calls(node, gate, alloc("dev0"))
     gate.open()
     await node.hooks.free_device("dummy", record("dev0"))
     assert await node.hooks.plan_device("dummy", alloc("dev0")) == {"planned": True}
@@ -143,7 +143,7 @@ async def test_a_plugin_shows_as_degraded_with_the_call_that_hangs_until_it_retu
     make: Any, gate: Any, alloc: Any, record: Any
 ) -> None:
     node = make(dummy="plain", setup_device=0.05)
-    await left_behind(node, gate, alloc("dev0"))
+    await abandoned_calls(node, gate, alloc("dev0"))
     (status,) = node.hooks.statuses()
     assert status.state is PluginState.DEGRADED
     assert status.reason == "setup_device for device dev0 of claim ns/claim (uid-1) has not returned yet"
@@ -249,7 +249,7 @@ async def test_the_time_in_the_queue_does_not_count_toward_the_limit_of_a_call(
 
 async def test_calls_that_were_given_up_leave_no_thread_behind(make: Any, gate: Any, alloc: Any) -> None:
     node = make(dummy="full", setup_device=0.05, queue=0.01)
-    await left_behind(node, gate, alloc("dev0"))
+    await abandoned_calls(node, gate, alloc("dev0"))
     before = set(threading.enumerate())
     for number in range(20):
         with pytest.raises(PluginTimeout):

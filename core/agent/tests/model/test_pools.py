@@ -2,11 +2,12 @@ from __future__ import annotations
 
 import pytest
 
+from dragoman import schema
 from dragoman.model.claims import ClaimRef
 from dragoman.model.pools import Assignment, PoolConfig, PoolFilter, assign, matches, pins
 from dragoman.model.records import AllocationKey, AllocationRow
 from dragoman.model.states import AllocationState
-from dragoman_hookspecs import Device, FilterValue, Match
+from dragoman_hookspecs import Device, FilterValue, InvalidConfig, Match
 
 VF = Device(
     name="0000-03-00-1",
@@ -136,3 +137,17 @@ def test_a_pool_and_no_pool_are_a_conflict_too() -> None:
 
 def test_admin_access_pins_nothing() -> None:
     assert pins([row(VF, "b", admin=True)]) == {}
+
+
+@pytest.mark.parametrize(
+    ("resource", "entry", "message"),
+    [
+        ("gpu", {"overhead": {"perPod": "1"}}, "only cpu, memory"),
+        ("memory", {}, "needs a mapping or an overhead"),
+        ("memory", {"overhead": {"perPod": "1 GB"}}, "1 GB"),
+        ("memory", {"mapping": {"capacityKey": "links"}}, "multiplier"),
+    ],
+)
+def test_an_invalid_node_allocatable_resource_is_rejected_with_its_path(resource, entry, message):
+    with pytest.raises(InvalidConfig, match=f"nodeAllocatableResources.{resource}: .*{message}"):
+        schema.decode(PoolConfig, {"name": "a", "nodeAllocatableResources": {resource: entry}})

@@ -92,10 +92,10 @@ def test_two_plugins_that_share_a_wrong_section_are_both_loaded_when_it_is_good(
     site.install("dragoman-files", source)
     plugins = load(site.entry_points(), Sections(others={"files": {"count": "1"}}), context=context)
     assert [status.state for status in plugins.statuses] == [PluginState.INVALID_SETTINGS] * 2
-    assert plugins.revive(Sections(others={"files": {"count": "2"}})) == []
-    assert len(plugins.revive(Sections(others={"files": {"count": 1}}))) == 2
+    assert plugins.retry_rejected(Sections(others={"files": {"count": "2"}})) == []
+    assert len(plugins.retry_rejected(Sections(others={"files": {"count": 1}}))) == 2
     assert [status.state for status in plugins.statuses] == [PluginState.LOADED] * 2
-    assert plugins.revive(Sections()) == []
+    assert plugins.retry_rejected(Sections()) == []
 
 
 def test_a_settings_check_of_the_plugin_that_breaks_is_a_fault_of_the_plugin(site: Any, context: Any) -> None:

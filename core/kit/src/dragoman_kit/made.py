@@ -1,7 +1,7 @@
-"""Links that Dragoman makes: made once, known by their tag, and nothing else ever deleted.
+"""Creates and deletes tagged links. A link without the tag is never deleted.
 
-A link is made under a staging name that only its tag gives, then given its tag and its own name in one step. Whoever
-dies in between leaves a link that the next attempt knows for its own.
+A link is created under a staging name derived from its tag, then tagged and renamed in one step. After a crash in
+between, the next attempt recognises it by that name.
 """
 
 from __future__ import annotations
@@ -15,9 +15,9 @@ from dragoman_kit.netlink import LinkInfo, Netlink
 
 
 def ensure(name: str, tag: str, make: Callable[[Netlink, str], None]) -> bool:
-    """Have a link with that tag on the host; ``make(netlink, name)`` makes it. True if it was not there before.
+    """Create the link with ``make(netlink, name)`` unless one has that tag. Return whether it was created.
 
-    Raises ``ForeignLink`` when another link has the name, ``DeviceError`` when the kernel refuses.
+    Raises ``ForeignLink`` if another link has the name, or ``DeviceError`` if the kernel refuses.
     """
     with step(f"make link {name}"), Netlink() as netlink:
         links = netlink.links()
@@ -31,7 +31,7 @@ def ensure(name: str, tag: str, make: Callable[[Netlink, str], None]) -> bool:
 
 
 def remove(tag: str) -> None:
-    """Delete the link with that tag from the host, half-made or whole; absent is success."""
+    """Delete the link with that tag, or its staging link, if there is one."""
     with step(f"delete the link with tag {tag}"), Netlink() as netlink:
         links = netlink.links()
         for link in (find(links, tag), _staged(links, tag)):
@@ -45,12 +45,12 @@ def find(links: Iterable[LinkInfo], tag: str) -> LinkInfo | None:
 
 
 def by_name(links: Iterable[LinkInfo]) -> dict[str, LinkInfo]:
-    """Give links by all of their names, alternative ones too."""
+    """Return links by all of their names, alternative ones too."""
     return {name: link for link in links for name in (link.name, *link.altnames)}
 
 
 def prune(owner: str, keep: Collection[str]) -> list[str]:
-    """Delete the owner's links on the host whose tag is not to be kept; give their names."""
+    """Delete the owner's host links whose tag is not in ``keep``, and return their names."""
     with step(f"delete links of {owner} that nobody claims"), Netlink() as netlink:
         stale = [link for link in netlink.links() if is_of(owner, link) and identity.tag_of(link) not in keep]
         for link in stale:
@@ -59,7 +59,7 @@ def prune(owner: str, keep: Collection[str]) -> list[str]:
 
 
 def is_of(owner: str, link: LinkInfo) -> bool:
-    """Tell whether the link carries a tag of that owner."""
+    """Return whether the link carries a tag of that owner."""
     return (identity.tag_of(link) or "").startswith(f"{owner}/")
 
 

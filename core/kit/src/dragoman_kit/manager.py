@@ -82,23 +82,23 @@ class NetdevManager(Generic[S]):
         self.__movers = movers
 
     def inventory(self) -> Inventory:
-        """Give the complete list of devices. Override this."""
+        """Return all devices. Override this."""
         raise NotImplementedError(f"manager {self.type} has no inventory")
 
     def make_link(self, netlink: Netlink, name: str, allocation: Allocation) -> None:
-        """Make the link of a device on the host, under exactly that name. Override this if links are made.
+        """Create a device's link on the host under exactly that name. Override this if the manager creates links.
 
-        It is tagged and given its own name afterwards. What the kernel raises may pass.
+        The link is tagged and renamed afterwards. Kernel errors (``OSError``) need not be caught.
         """
         raise DeviceError(f"manager {self.type} has no make_link and makes no link for device {allocation.device.name}")
 
     def host_name(self, device: Device) -> str:
-        """Give the name that a made link has on the host: the attribute ``kernelIfName``, else the device's name."""
+        """Return the host-side name of a created link: the attribute ``kernelIfName``, or the device's name."""
         return str(device.attributes.get("kernelIfName") or tags.fitting_name(device.name))
 
     @hookimpl
     def discover_devices(self) -> Inventory:
-        """Give the devices, without those whose link could not be made because a foreign link has its name."""
+        """Return the devices, except those whose link name is taken by a foreign link."""
         inventory = self.inventory()
         if not any(map(_is_created, inventory.devices)):
             return inventory
@@ -109,7 +109,7 @@ class NetdevManager(Generic[S]):
 
     @hookimpl
     def watch_devices(self, request: WatchDevices) -> None:
-        """Hint at every change of links."""
+        """Request a scan whenever links change."""
         watch_links(request.changed, request.stopped)
 
     @hookimpl
@@ -124,7 +124,7 @@ class NetdevManager(Generic[S]):
 
     @hookimpl
     def plan_device(self, request: PlanDevice) -> JsonObject:
-        """Intend a name and a tag for a link that will be made; there is nothing to restore of one that is found."""
+        """Choose the name and tag of a link that will be created."""
         allocation = request.allocation
         if not _is_created(allocation.device):
             return {}
@@ -135,7 +135,7 @@ class NetdevManager(Generic[S]):
 
     @hookimpl
     def setup_device(self, request: SetupDevice) -> Prepared:
-        """Make the link, or find it."""
+        """Create or find the link."""
         prepared, _ = self._prepare(request.allocation, request.plan)
         return prepared
 
@@ -153,7 +153,7 @@ class NetdevManager(Generic[S]):
 
     @hookimpl
     def detach_device(self, request: DetachDevice) -> JsonObject:
-        """Bring the link back. ``gone`` in the state tells that it ended with the pod; it is made again when missed."""
+        """Return the link to the host. ``gone`` in the state means that it was destroyed with the pod."""
         state = {key: value for key, value in _prepared(request.record).state.items() if key != "gone"}
         if request.record.snapshot is None:
             return state
@@ -164,7 +164,7 @@ class NetdevManager(Generic[S]):
 
     @hookimpl
     def free_device(self, request: FreeDevice) -> None:
-        """Delete the link if it was made for this allocation."""
+        """Delete the link if it was created for this allocation."""
         if _is_created(request.record.allocation.device):
             tag = tags.tag(self._owner, request.record.allocation)
             made.remove(tag)
@@ -172,7 +172,7 @@ class NetdevManager(Generic[S]):
 
     @hookimpl
     def recover_devices(self, request: RecoverDevices) -> Sequence[Recovered]:
-        """Make missing links again; at start, delete those of ours that no record names."""
+        """Recreate missing links. With complete records, also delete this manager's leftover links."""
         if request.complete:
             self._set_up |= {tags.tag(self._owner, record.allocation) for record in request.records}
             # The set itself, which grows before a link is made: another call may set one up now.
@@ -183,7 +183,7 @@ class NetdevManager(Generic[S]):
         return [self._recover(record, present) for record in request.records]
 
     def _prepare(self, allocation: Allocation, plan: JsonObject) -> tuple[Prepared, bool]:
-        """Prepare a device; tell too whether a link had to be made."""
+        """Prepare a device, and also return whether a link was created."""
         device = allocation.device
         if device.effective_link_source is LinkSource.NONE:
             return Prepared(), False
@@ -238,7 +238,7 @@ def _companions(movers: Sequence[Mover], prepared: Prepared) -> list[tuple[Mover
 
 
 def _is_there(record: Record, present: Mapping[str, LinkInfo]) -> bool:
-    """Tell whether the link is on the host under the name that was prepared."""
+    """Return whether the link is on the host under the name that was prepared."""
     prepared = record.prepared
     if prepared is None or not isinstance(prepared.target, Link) or "gone" in prepared.state:
         return False

@@ -1,4 +1,4 @@
-"""Tags and names of links that Dragoman makes."""
+"""Tags and names of the links that Dragoman creates."""
 
 from __future__ import annotations
 
@@ -13,17 +13,17 @@ _ALIAS_BYTES = 255
 
 
 def digest(text: str, length: int) -> str:
-    """Give a stable hash of ``length`` hex digits."""
+    """Return a stable hash of ``length`` hex digits."""
     return hashlib.sha256(text.encode(errors="surrogateescape")).hexdigest()[:length]
 
 
 def owner(driver_name: str, manager: str) -> str:
-    """Give the first part of the tags of one manager of one driver; two drivers on a node tell their links apart."""
+    """Return the tag prefix of one manager of one driver, so that two drivers can share a node."""
     return f"{manager}-{digest(f'{driver_name}/{manager}', 8)}"
 
 
 def tag(owner_: str, allocation: Allocation) -> str:
-    """Give the tag of an allocation's link: owner, claim UID, request, device and, of a shareable device, share."""
+    """Return the tag of an allocation's link: owner, claim UID, request, device and, of a shareable device, share."""
     parts = [owner_, allocation.claim_uid, allocation.request, allocation.device.name, allocation.share_id or ""]
     text = "/".join(parts).rstrip("/")
     if len(ALIAS_PREFIX) + len(text) <= _ALIAS_BYTES:
@@ -32,15 +32,12 @@ def tag(owner_: str, allocation: Allocation) -> str:
 
 
 def staging_name(tag_: str) -> str:
-    """Give the name under which a link is made, before it has its tag: whoever finds it knows whose it is."""
+    """Return the temporary name of a link that is not tagged yet."""
     return f"drg{digest(tag_, INTERFACE_NAME_BYTES - 3)}"
 
 
 def fitting_name(stem: str, suffix: str = "") -> str:
-    """Give an interface name of stem and suffix; one that the kernel would not take is shortened, with a hash.
-
-    A suffix that leaves no room, or cannot stand in a name, is shortened too.
-    """
+    """Join stem and suffix to an interface name. An invalid or long result is shortened and gets a hash."""
     name = stem + suffix
     if interface_name(name) is None:
         return name
@@ -51,10 +48,7 @@ def fitting_name(stem: str, suffix: str = "") -> str:
 
 
 def device_name(stem: str, suffix: str = "") -> str:
-    """Give a device name, a DNS label, of stem and suffix; a stem that is none is spelt anew, with a hash.
-
-    A suffix that leaves no room, or cannot stand in a label, is spelt anew too.
-    """
+    """Join stem and suffix to a DNS label. An invalid or long result is rewritten and gets a hash."""
     label = _label(stem)
     room = 63 - len(suffix)
     if label and label == stem and len(label) <= room:

@@ -11,7 +11,7 @@ _TYPE_UNICAST = 1
 
 
 def protected_links() -> frozenset[str]:
-    """Give the names of the links that must not go into a pod, in the calling thread's namespace.
+    """Return the names of the links that must not go into a pod, in the calling thread's namespace.
 
     Default routes of all tables and both families count, however they were learnt. A link is made of the ports of it
     (bond, bridge, team, VRF) and of what it is stacked on (VLAN, macvlan; the other end of a veth pair), and so on.

@@ -1,4 +1,4 @@
-"""A work bench for device managers: hooks called as core calls them, records as the ledger gives them back."""
+"""Calls a manager's hooks as core does, and returns records as the ledger would."""
 
 from __future__ import annotations
 
@@ -57,7 +57,7 @@ class Strayed(AssertionError):
 
 @dataclass(frozen=True, slots=True)
 class Bench:
-    """One life of a manager, with its limit for each call in seconds."""
+    """One run of a manager. ``limit`` is the timeout of each call in seconds."""
 
     manager: Any
     limit: float
@@ -66,18 +66,21 @@ class Bench:
     def of(
         cls, descriptor: DeviceManager, settings: object, folder: Path, limit: float, *, host: HostPaths | None = None
     ) -> Bench:
-        """Make the manager's object and start it, as core does. An earlier life is not stopped: it was killed."""
+        """Create and start the manager. An earlier instance is not stopped, as if it had been killed."""
         bench = cls(manager=descriptor.create(context(folder, host), settings), limit=limit)
         if bench.has("start"):
             bench.call("start", Start())
         return bench
 
     def has(self, hook: str) -> bool:
-        """Tell whether the manager has an optional hook."""
+        """Return whether the manager has an optional hook."""
         return hasattr(self.manager, hook)
 
     def call(self, hook: str, *arguments: object) -> Any:
-        """Call a hook on a thread of its own, within the limit; the thread must come home, the arguments stay."""
+        """Call a hook on its own thread.
+
+        It must return in time, in the same namespace, with its arguments unchanged.
+        """
         given = repr(arguments)
         method = getattr(self.manager, hook)
         result = within(self.limit, hook, method, *(arguments if inspect.signature(method).parameters else ()))
@@ -147,7 +150,7 @@ def context(folder: Path, host: HostPaths | None = None) -> Context:
 
 
 def allocate(device: Device, parameters: Parameters, number: int = 0) -> Allocation:
-    """Give the allocation that a scheduler could make: of a shareable device a share, else the whole device."""
+    """Return the allocation that a scheduler could make: of a shareable device a share, else the whole device."""
     shared = device.allow_multiple_allocations
     amounts = {name: (value.policy and value.policy.default) or value.value for name, value in device.capacity.items()}
     return Allocation(
@@ -164,14 +167,14 @@ def allocate(device: Device, parameters: Parameters, number: int = 0) -> Allocat
 
 
 def durable(value: Any) -> Any:
-    """Give what the ledger would give back, after seeing that it is the same."""
+    """Assert that a value survives JSON, and return the copy."""
     kept = json.loads(json.dumps(value))
     assert kept == value, f"state must survive JSON unchanged: {value!r} became {kept!r}"
     return kept
 
 
 def host_links() -> Mapping[str, tuple[object, ...]]:
-    """Give the links of the calling thread's namespace with what a manager must not change of foreign ones.
+    """Return the links of the calling thread's namespace with what a manager must not change of foreign ones.
 
     Index, kind, MAC, MTU, whether it is up, alias, master, and then what else there is of it. The policy rules stand
     with the loopback link.

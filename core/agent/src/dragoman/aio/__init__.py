@@ -1,1 +1,1 @@
-"""Helpers for asyncio and threads: clock, timeouts, locks, background tasks."""
+"""Helpers for asyncio and threads: clock, backoff, timeouts, locks, background tasks."""

@@ -10,8 +10,10 @@ class Backoff:
         self.maximum = maximum
         self._first = self._delay = min(first, maximum)
 
-    def next(self) -> float:
-        """Return the delay before the next attempt."""
+    def next(self, ran_for: float = 0.0) -> float:
+        """Return the delay before the next attempt. An attempt that ran for longer than ``maximum`` resets it."""
+        if ran_for > self.maximum:
+            self.reset()
         delay, self._delay = self._delay, min(2 * self._delay, self.maximum)
         return delay
 

@@ -1,20 +1,23 @@
-"""Time: what every room may ask of it, and time as it passes. Tests give a virtual one."""
+"""The clock that all timers use, so that tests can run in virtual time."""
 
 from __future__ import annotations
 
 import asyncio
 import time
-from typing import Protocol
+from collections.abc import Awaitable
+from typing import Protocol, TypeVar
+
+T = TypeVar("T")
 
 
 class Clock(Protocol):
     """Time."""
 
     def now(self) -> float:
-        """Give seconds since the epoch."""
+        """Return seconds since the epoch."""
 
     def monotonic(self) -> float:
-        """Give seconds of a clock that never goes back."""
+        """Return seconds of a clock that never goes back."""
 
     async def sleep(self, seconds: float) -> None:
         """Wait."""
@@ -24,13 +27,26 @@ class SystemClock:
     """Satisfies ``Clock``."""
 
     def now(self) -> float:
-        """Give seconds since the epoch."""
+        """Return seconds since the epoch."""
         return time.time()
 
     def monotonic(self) -> float:
-        """Give seconds of a clock that never goes back."""
+        """Return seconds of a clock that never goes back."""
         return time.monotonic()
 
     async def sleep(self, seconds: float) -> None:
         """Wait."""
         await asyncio.sleep(seconds)
+
+
+async def wait_for(clock: Clock, seconds: float, work: Awaitable[T]) -> T:
+    """Like ``asyncio.wait_for``, on that clock. Cancels the work and raises ``TimeoutError`` if it takes too long."""
+    task, timer = asyncio.ensure_future(work), asyncio.ensure_future(clock.sleep(seconds))
+    try:
+        await asyncio.wait({task, timer}, return_when=asyncio.FIRST_COMPLETED)
+        if not task.done():
+            raise TimeoutError(f"timed out after {seconds:g} s")
+        return task.result()
+    finally:
+        task.cancel()
+        timer.cancel()

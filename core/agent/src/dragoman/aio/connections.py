@@ -1,4 +1,4 @@
-"""The connections of a server, and their end."""
+"""Closes an asyncio server and its connections without leaking sockets."""
 
 from __future__ import annotations
 
@@ -6,14 +6,14 @@ import asyncio
 from collections.abc import Callable, Coroutine
 
 Hold = Callable[[asyncio.StreamReader, asyncio.StreamWriter], Coroutine[object, object, None]]
-"""Holds one conversation; when it returns or raises, the connection is closed once all that it wrote is sent."""
+"""Serves one connection, which is flushed and closed when it returns or raises."""
 
 
 async def stop_listening(server: asyncio.Server) -> None:
-    """Let nobody in any more, and close the sockets on which a server listens.
+    """Stop accepting and close the listening sockets.
 
-    A connection that was just accepted still gets its transport: asyncio loses it, open, where a server is closed in
-    between (https://github.com/python/cpython/issues/109564).
+    A connection that was just accepted still gets its transport. asyncio would leak it if the server closed first
+    (https://github.com/python/cpython/issues/109564).
     """
     for listener in server.sockets:
         asyncio.get_running_loop().remove_reader(listener)
@@ -23,10 +23,9 @@ async def stop_listening(server: asyncio.Server) -> None:
 
 
 class Conversations:
-    """Each connection that ``accept`` is given has a task of its own that holds the conversation.
+    """Runs one task per connection.
 
-    The connection is closed beside the task and not in it: one that is cancelled before its first step runs nothing
-    of its body, so no ``finally`` of it either, and asyncio's own tasks for connections leave theirs open then.
+    A done callback closes the connection, because a task that is cancelled before its first step runs no ``finally``.
     """
 
     def __init__(self, hold: Hold) -> None:
@@ -36,7 +35,7 @@ class Conversations:
         self._ended = False
 
     def accept(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
-        """Begin one; it is what ``asyncio.start_server`` and ``asyncio.start_unix_server`` ask for."""
+        """The callback for ``asyncio.start_server`` and ``asyncio.start_unix_server``."""
         if self._ended:
             writer.transport.abort()  # It was on its way in when the server stopped listening.
             return
@@ -45,7 +44,7 @@ class Conversations:
         task.add_done_callback(self._close)
 
     async def end(self) -> None:
-        """Cancel all, wait until nothing of them runs and their connections are closed, and begin no more."""
+        """Cancel all tasks, wait until their connections are closed, and reject new ones."""
         self._ended = True
         held = set(self._held)
         for writer in (*self._held.values(), *self._unsent):

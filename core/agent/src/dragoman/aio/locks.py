@@ -121,7 +121,7 @@ class Joined(Generic[T]):
         self._running: dict[Hashable, asyncio.Task[T]] = {}
 
     async def run(self, key: Hashable, work: Callable[[], Coroutine[Any, Any, T]]) -> T:
-        """Give the result of the work under this key, started now unless it runs already."""
+        """Return the result of the work under this key, started now unless it runs already."""
         task = self._running.get(key)
         if task is None:
             task = asyncio.create_task(work())

@@ -1,4 +1,4 @@
-"""Work that goes on beside the rest for as long as it is wanted, and begins again where it fails unexpectedly."""
+"""Background tasks and their cancellation."""
 
 from __future__ import annotations
 
@@ -8,10 +8,8 @@ from typing import Any
 
 from loguru import logger
 
+from dragoman.aio.backoff import Backoff
 from dragoman.aio.clock import Clock
-
-FIRST_PAUSE, LAST_PAUSE = 1.0, 60.0
-"""Seconds before work that failed begins again: doubled from the first to the last; what held longer begins anew."""
 
 Work = Callable[[], Coroutine[Any, Any, None]]
 
@@ -24,7 +22,7 @@ async def cancel_and_wait(*tasks: asyncio.Future[Any]) -> None:
 
 
 async def unless(stopped: asyncio.Event, work: Coroutine[Any, Any, None]) -> bool:
-    """Do work, and give False where ``stopped`` was set before its end: it is cancelled then. Raises what it raises."""
+    """Run work until it finishes (return True) or ``stopped`` is set (cancel it and return False)."""
     working, stopping = asyncio.create_task(work), asyncio.create_task(stopped.wait())
     try:
         await asyncio.wait({working, stopping}, return_when=asyncio.FIRST_COMPLETED)
@@ -36,32 +34,31 @@ async def unless(stopped: asyncio.Event, work: Coroutine[Any, Any, None]) -> boo
 
 
 class Background:
-    """Tasks that end by themselves or with ``end``. Used from one event loop."""
+    """Long-running tasks that are restarted with backoff if they raise."""
 
     def __init__(self, clock: Clock) -> None:
         self._clock = clock
         self._tasks: set[asyncio.Task[None]] = set()
 
     def begin(self, *works: Work) -> None:
-        """Start each. A fault of the program is logged, and the work begins again: a node without it is not served."""
+        """Start a task for each function."""
         for work in works:
-            task = asyncio.create_task(self._keep(work))
+            task = asyncio.create_task(self._supervise(work))
             self._tasks.add(task)
             task.add_done_callback(self._tasks.discard)
 
     async def end(self) -> None:
-        """Cancel all and wait for their ends."""
+        """Cancel all tasks and wait for them."""
         await cancel_and_wait(*self._tasks)
 
-    async def _keep(self, work: Work) -> None:
-        pause = FIRST_PAUSE
+    async def _supervise(self, work: Work) -> None:
+        backoff = Backoff()
         while True:
             began = self._clock.monotonic()
             try:
                 return await work()
             except Exception as error:  # noqa: BLE001 - whatever it is, the work has to go on
-                pause = FIRST_PAUSE if self._clock.monotonic() - began > LAST_PAUSE else pause
+                pause = backoff.next(ran_for=self._clock.monotonic() - began)
                 about = logger.opt(exception=error)
-                about.critical("background work of the agent failed and begins again in {:g} s: {}", pause, error)
+                about.critical("a background task failed and restarts in {:g} s: {}", pause, error)
             await self._clock.sleep(pause)
-            pause = min(2 * pause, LAST_PAUSE)

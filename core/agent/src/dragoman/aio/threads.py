@@ -28,7 +28,7 @@ class DaemonThreads:
         self._started = 0
 
     async def run(self, call: Callable[[], T]) -> T:
-        """Run a call in a thread and give its result. A cancelled wait leaves a running call to its end."""
+        """Run a call on a thread and return its result. Cancelling does not interrupt a call that has started."""
         future: Future[T] = Future()
         self._jobs.put((call, future))
         if not self._idle.acquire(blocking=False) and self._started < self._size:
@@ -37,7 +37,7 @@ class DaemonThreads:
         return await asyncio.wrap_future(future)
 
     def close(self) -> None:
-        """Let the threads end after what they do now."""
+        """Let the threads exit after their current calls."""
         for _ in range(self._started):
             self._jobs.put(None)
 

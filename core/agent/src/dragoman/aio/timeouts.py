@@ -80,7 +80,7 @@ def _signal(processes: set[int], number: int) -> None:
 
 
 def _descendants(children: Path) -> Iterator[int]:
-    """Give the processes that a thread started, and theirs after each; none where /proc does not tell."""
+    """Return the processes that a thread started, and theirs after each; none where /proc does not tell."""
     with contextlib.suppress(OSError):
         for process in map(int, children.read_text().split()):
             yield process

@@ -1,51 +1,48 @@
-"""A bell for one listener, and messages that are said once."""
+"""An auto-reset event, and a filter for repeated log messages."""
 
 from __future__ import annotations
 
 import asyncio
 from collections.abc import Callable, Iterable
+from contextlib import suppress
 
-from dragoman.aio.clock import Clock
-from dragoman.aio.locks import finished
+from dragoman.aio.clock import Clock, wait_for
 
 
 class Wakeup:
-    """A bell that rings until it is heard: nothing is lost that happens while the listener is busy."""
+    """An auto-reset event for one waiter: a ``set`` while the waiter is busy is not lost."""
 
     def __init__(self) -> None:
         self._event = asyncio.Event()
 
     def set(self) -> None:
-        """Wake the listener, now or when it listens next."""
+        """Wake the waiter, now or at its next ``wait``."""
         self._event.set()
 
     def clear(self) -> None:
-        """Forget what rang so far."""
+        """Discard a pending ``set``."""
         self._event.clear()
 
     async def wait(self, clock: Clock, seconds: float | None = None) -> bool:
-        """Wait until it rings, at most so long; give False where it did not."""
-        waiter = asyncio.ensure_future(self._event.wait())
-        try:
-            await (waiter if seconds is None else finished(clock, seconds, waiter))
-        finally:
-            waiter.cancel()
-        rang = self._event.is_set()
+        """Wait for ``set``. Return False on timeout."""
+        with suppress(TimeoutError):
+            await (self._event.wait() if seconds is None else wait_for(clock, seconds, self._event.wait()))
+        was_set = self._event.is_set()
         self._event.clear()
-        return rang
+        return was_set
 
 
 class Once:
-    """Says each message when it appears, and again only after it was gone."""
+    """Logs a message when it appears, and again only after it has been absent."""
 
-    def __init__(self, say: Callable[[str], None]) -> None:
-        self._say = say
-        self._said: frozenset[str] = frozenset()
+    def __init__(self, log: Callable[[str], None]) -> None:
+        self._log = log
+        self._logged: frozenset[str] = frozenset()
 
     def tell(self, messages: Iterable[str]) -> None:
-        """Take all messages that are true now."""
+        """Pass all messages that apply now."""
         current = list(messages)
         for message in dict.fromkeys(current):
-            if message not in self._said:
-                self._say(message)
-        self._said = frozenset(current)
+            if message not in self._logged:
+                self._log(message)
+        self._logged = frozenset(current)

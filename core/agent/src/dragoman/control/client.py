@@ -19,7 +19,7 @@ class AgentUnreachable(Unavailable):
 
 
 class Connection:
-    """A connection to an agent, for one call after the other. What fails or is cancelled closes it."""
+    """A connection to an agent for sequential calls. A failed or cancelled call closes it."""
 
     def __init__(self, path: Path, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
         self._path = path
@@ -35,10 +35,9 @@ class Connection:
             raise AgentUnreachable(f"no agent listens at {path} ({error}): is dragoman agent running?") from error
 
     async def call(self, method: str, params: JsonObject | None = None, *, seconds: float | None = None) -> Any:
-        """Call a method and give its result, within so many seconds of real time (None: however long it takes).
+        """Call a method and return its result. ``seconds`` is the timeout in real time, if any.
 
-        Raises ``RemoteError`` for an error of the agent, ``BadRequest`` for a request that is too long, or
-        ``AgentUnreachable``.
+        Raises ``RemoteError``, ``BadRequest`` (too long) or ``AgentUnreachable``.
         """
         request = messages.request(method, params or {})
         try:

@@ -1,10 +1,10 @@
-"""What a passive agent has done by the active one: DRA calls, and what the runtime tells of pods."""
+"""Forwards kubelet and runtime calls from a passive agent to the active one."""
 
 from __future__ import annotations
 
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 from pathlib import Path
-from typing import Any, Protocol, TypeVar
+from typing import Any, TypeVar
 
 import msgspec
 
@@ -14,47 +14,26 @@ from dragoman.control.server import Call, Handler
 from dragoman.model.claims import ClaimRef, PrepareAnswer
 from dragoman.model.errors import Unavailable
 from dragoman.model.sandboxes import Container, Sandbox
+from dragoman.model.services import ForwardedCalls
 
 T = TypeVar("T")
 
 
-class LocalServices(Protocol):
-    """What the active agent does itself. Raises ``Unavailable`` where it is not the active one."""
-
-    async def prepare(self, claims: Sequence[ClaimRef]) -> Mapping[str, PrepareAnswer]:
-        """Prepare a batch."""
-
-    async def unprepare(self, claims: Sequence[ClaimRef]) -> Mapping[str, str]:
-        """Unprepare a batch."""
-
-    async def container_gate(self, sandbox: Sandbox, container: Container) -> str | None:
-        """Give the reason why the container must not be created yet, or None."""
-
-    async def run_sandbox(self, sandbox: Sandbox, budget: float) -> None:
-        """Attach the pod's devices."""
-
-    async def stop_sandbox(self, sandbox: Sandbox, budget: float) -> None:
-        """Detach the devices of the sandbox."""
-
-    async def remove_sandbox(self, sandbox: Sandbox, budget: float) -> None:
-        """Forget the sandbox."""
-
-
 class ActiveAgent:
-    """The active agent of the node, found by its control socket. Every method raises ``Unavailable``.
+    """A client of the active agent. Every method raises ``Unavailable``.
 
-    There is no limit of time: each caller has a deadline of its own, and a dead agent is noticed by its connection.
+    There is no timeout: callers have their own deadlines, and a dead agent's connection closes.
     """
 
     def __init__(self, path: Path) -> None:
         self._path = path
 
     async def prepare(self, claims: Sequence[ClaimRef]) -> Mapping[str, PrepareAnswer]:
-        """Have a batch prepared."""
+        """Forward a prepare."""
         return await self._ask("prepare", {"claims": claims}, dict[str, PrepareAnswer])
 
     async def unprepare(self, claims: Sequence[ClaimRef]) -> Mapping[str, str]:
-        """Have a batch unprepared."""
+        """Forward an unprepare."""
         return await self._ask("unprepare", {"claims": claims}, dict[str, str])
 
     async def container_gate(self, sandbox: Sandbox, container: Container) -> str | None:
@@ -63,15 +42,15 @@ class ActiveAgent:
         return await self._ask("container_gate", params, str | None)  # type: ignore[arg-type] # a union is no type[T]
 
     async def run_sandbox(self, sandbox: Sandbox, budget: float) -> None:
-        """Have the pod's devices attached within ``budget`` seconds."""
+        """Forward the start of a sandbox."""
         await self._ask("run_sandbox", {"sandbox": sandbox, "budget": budget}, dict)
 
     async def stop_sandbox(self, sandbox: Sandbox, budget: float) -> None:
-        """Have the devices of the sandbox detached within ``budget`` seconds."""
+        """Forward the stop of a sandbox."""
         await self._ask("stop_sandbox", {"sandbox": sandbox, "budget": budget}, dict)
 
     async def remove_sandbox(self, sandbox: Sandbox, budget: float) -> None:
-        """Have the sandbox forgotten."""
+        """Forward the removal of a sandbox."""
         await self._ask("remove_sandbox", {"sandbox": sandbox, "budget": budget}, dict)
 
     async def _ask(self, method: str, params: dict[str, Any], answer: type[T]) -> T:
@@ -81,8 +60,8 @@ class ActiveAgent:
             raise Unavailable(f"the active agent did not {method.replace('_', ' ')}: {error}") from error
 
 
-def handlers(services: LocalServices) -> Mapping[str, Handler]:
-    """Give the methods that ``ActiveAgent`` calls."""
+def handlers(services: ForwardedCalls) -> Mapping[str, Handler]:
+    """Return the methods that ``ActiveAgent`` calls."""
 
     async def prepare(call: Call) -> object:
         return await services.prepare(_param(call, "claims", list[ClaimRef]))

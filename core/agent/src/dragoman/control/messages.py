@@ -22,7 +22,7 @@ ANSWER_LIMIT = 64 << 20
 
 
 class RemoteError(DragomanError):
-    """The agent answered with an error: ``kind`` and its sentence."""
+    """The agent returned an error. ``kind`` is its class name."""
 
     def __init__(self, kind: str, message: str) -> None:
         self.kind = kind
@@ -30,7 +30,7 @@ class RemoteError(DragomanError):
 
 
 class BadRequest(DragomanError):
-    """What came is no request."""
+    """The request is malformed or too long."""
 
 
 class UnsupportedVersion(DragomanError):
@@ -61,7 +61,7 @@ class _Answer(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
 
 
 def request(method: str, params: JsonObject) -> bytes:
-    """Encode a request as one line. Raises ``BadRequest`` where the agent would not read it for its length."""
+    """Encode a request as one line. Raises ``BadRequest`` if it is too long."""
     line = msgspec.json.encode(Request(method=method, params=params)) + b"\n"
     if len(line) > REQUEST_LIMIT:
         raise BadRequest(f"a request {method!r} of {len(line)} bytes is too long, {REQUEST_LIMIT} is the limit")
@@ -96,7 +96,7 @@ def failure(kind: str, message: str) -> bytes:
 
 
 def parse_answer(line: bytes) -> Any:
-    """Give the result of an answer. Raises ``RemoteError``, also where the line is no answer."""
+    """Return the result in a response. Raises ``RemoteError`` for an error or a malformed line."""
     try:
         answer = msgspec.json.decode(line, type=_Answer)
     except (msgspec.MsgspecError, ValueError, RecursionError) as error:

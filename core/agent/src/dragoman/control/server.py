@@ -35,7 +35,7 @@ class Peer:
         await self._lost.wait()
 
     def end(self) -> None:
-        """Wake those who wait for the end."""
+        """Mark the connection as closed."""
         self._lost.set()
 
 
@@ -48,7 +48,7 @@ class Call:
 
 
 Handler = Callable[[Call], Awaitable[object]]
-"""Answers one method; what it returns must be JSON or dataclasses of it. It runs to its end even if the peer leaves."""
+"""Handles one method and returns JSON or dataclasses. It runs to completion even if the peer disconnects."""
 
 
 class ControlServer:
@@ -62,10 +62,7 @@ class ControlServer:
         self._conversations = Conversations(self._serve)
 
     async def publish(self) -> None:
-        """Listen, in place of whatever socket is found at the path; again, if another agent has replaced ours.
-
-        Connections that exist go on. Raises ``SocketFault``.
-        """
+        """Listen, replacing any socket at the path. Existing connections stay open. Raises ``SocketFault``."""
         listening = sockets.listen(self._path)
         server = await asyncio.start_unix_server(
             self._conversations.accept, sock=listening.socket, limit=messages.REQUEST_LIMIT, start_serving=True
@@ -87,13 +84,13 @@ class ControlServer:
     async def _serve(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
         peer = Peer(reader, writer)
         try:
-            await self._converse(reader, writer, peer)
+            await self._serve_requests(reader, writer, peer)
         except (ConnectionError, asyncio.IncompleteReadError):
             pass  # The peer left, which ends the conversation at any point.
         finally:
             peer.end()
 
-    async def _converse(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter, peer: Peer) -> None:
+    async def _serve_requests(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter, peer: Peer) -> None:
         while True:
             line = await _line(reader)
             if line is None:

@@ -35,10 +35,9 @@ class Listening:
 
 
 def listen(path: Path) -> Listening:
-    """Listen at a path, in place of whatever socket is found there now, dead or alive.
+    """Listen at a path, atomically replacing any socket there. Raises ``SocketFault``.
 
-    There is no moment without a socket at that path. Only the holder of the node's lock does this, so no other agent
-    is at the name in between. Raises ``SocketFault``.
+    The caller holds the node lock, so no other agent does the same concurrently.
     """
     new = path.with_name(path.name + ".new")
     if len(os.fsencode(new)) > LONGEST:

@@ -1,9 +1,7 @@
-"""What two agents of a node must see alike before one gives up the lock to the other.
+"""Checks before a handover that both agents see the same network namespaces.
 
-A newcomer in another network namespace, or one that does not see the network namespaces of the pods, would take every
-device for lost and every pod for ended. It asks first (``surroundings``), compares what the active agent tells with
-what it sees itself, and gives up before anything has changed. Mount namespaces are not compared: each container has its
-own. An agent of a former release knows neither question nor answer; with one, it goes without.
+A new agent outside the host's namespace, or without the pods' namespace mounts, would consider every device lost. Mount
+namespaces are not compared, because each container has its own.
 """
 
 from __future__ import annotations
@@ -26,68 +24,68 @@ class Namespaces(Protocol):
     """Looks at network namespaces. Both methods raise ``DeviceError``."""
 
     async def own_netns(self) -> Netns:
-        """Name the namespace that this agent works in."""
+        """Return the namespace that this agent works in."""
 
     async def same_netns(self, namespace: Netns) -> bool:
-        """Tell whether the path names the namespace with that cookie, as this agent sees it."""
+        """Return whether the path names the namespace with that cookie, as this agent sees it."""
 
 
-class Living(msgspec.Struct, frozen=True):
-    """The network namespace of a pod that has devices, alive as the active agent sees it."""
+class PodNamespace(msgspec.Struct, frozen=True):
+    """The network namespace of a running pod that has devices."""
 
     path: str
     cookie: str
     pod: str
 
 
-class Surroundings(msgspec.Struct, frozen=True):
-    """What the active agent tells: its process id, the cookie of its own network namespace, and the pods' that live."""
+class NamespaceCheck(msgspec.Struct, frozen=True):
+    """The active agent's process id, the cookie of its network namespace, and the pods' namespaces."""
 
     pid: int
     network: str
-    living: tuple[Living, ...]
+    living: tuple[PodNamespace, ...]
 
 
 def handlers(namespaces: Namespaces, attachments: Callable[[], Sequence[AttachmentRow]]) -> Mapping[str, Handler]:
-    """Give the method that newcomers call; ``attachments`` raises ``Unavailable`` while this agent is not active."""
+    """Return the control method. ``attachments`` raises ``Unavailable`` while this agent is not active."""
 
     async def surroundings(_: Call) -> object:
         living = [
-            Living(row.netns_path, row.netns_cookie, f"{row.pod_namespace}/{row.pod_name}")
+            PodNamespace(row.netns_path, row.netns_cookie, f"{row.pod_namespace}/{row.pod_name}")
             for row in {row.netns: row for row in attachments()}.values()
             if await _lives(namespaces, row.netns)
         ]
-        return Surroundings(os.getpid(), (await namespaces.own_netns()).cookie, tuple(living))
+        return NamespaceCheck(os.getpid(), (await namespaces.own_netns()).cookie, tuple(living))
 
     return {"surroundings": surroundings}
 
 
-async def compare(tell: Callable[[], Awaitable[Surroundings]], namespaces: Namespaces) -> None:
-    """Look at all that the active agent tells. Raises ``OtherSurroundings``, or ``DeviceError``, or as ``tell``."""
-    told = await tell()
-    if (await namespaces.own_netns()).cookie != told.network:
+async def compare(fetch: Callable[[], Awaitable[NamespaceCheck]], namespaces: Namespaces) -> None:
+    """Compare with the active agent's view. Raises ``OtherSurroundings`` or ``DeviceError``."""
+    theirs = await fetch()
+    if (await namespaces.own_netns()).cookie != theirs.network:
         raise OtherSurroundings(
-            f"this agent is in another network namespace than the active one (process {told.pid}), so nothing is taken "
-            "over: run it in the network namespace of the host (hostNetwork: true); if it is the active one that is "
-            "not there, end that first (delete its pod)"
+            f"this agent is in another network namespace than the active one (process {theirs.pid}), so nothing is "
+            "taken over: run it in the network namespace of the host (hostNetwork: true); if it is the active one "
+            "that is not there, end that first (delete its pod)"
         )
-    unseen = [pod for pod in told.living if not await namespaces.same_netns(Netns(path=pod.path, cookie=pod.cookie))]
+    unseen = [pod for pod in theirs.living if not await namespaces.same_netns(Netns(path=pod.path, cookie=pod.cookie))]
     if not unseen:
         return
-    # A pod may have ended since it was told of; what lives after the look was there to be seen.
-    again = await tell()
+    # A pod may have ended meanwhile. One that is still listed now should have been visible.
+    again = await fetch()
     if unseen := [pod for pod in unseen if pod in again.living]:
-        raise OtherSurroundings(_not_seen(unseen, told.pid))
+        raise OtherSurroundings(_not_seen(unseen, theirs.pid))
 
 
 async def _lives(namespaces: Namespaces, namespace: Netns) -> bool:
-    # What this agent cannot look at itself is nothing to hold against another.
+    # The new agent need not see what this one cannot see either.
     with suppress(DeviceError):
         return await namespaces.same_netns(namespace)
     return False
 
 
-def _not_seen(unseen: Sequence[Living], pid: int) -> str:
+def _not_seen(unseen: Sequence[PodNamespace], pid: int) -> str:
     first = unseen[0]
     others = f" (and {len(unseen) - 1} more)" if unseen[1:] else ""
     if first.path.startswith("/proc/"):

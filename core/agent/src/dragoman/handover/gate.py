@@ -1,8 +1,4 @@
-"""The gate of the active agent: operations pass while it is open, wait while it is closed, and are refused elsewhere.
-
-Everything that uses the ledger or changes a device runs as an operation, so that an agent that hands over knows when
-the last one has ended.
-"""
+"""Admits and counts the operations that use the ledger or change devices, so that a handover can drain them."""
 
 from __future__ import annotations
 
@@ -28,13 +24,13 @@ class StillRunning(DragomanError):
 
 
 class Mode(enum.Enum):
-    """What becomes of an operation that comes to the gate."""
+    """What happens to a new operation."""
 
     CLOSED = "closed"
     """It waits: who the active agent will be is not settled."""
     OPEN = "open"
     """It passes: this agent is the active one."""
-    ELSEWHERE = "elsewhere"
+    FORWARD = "elsewhere"
     """It is refused with ``NotActive``: another agent does it."""
 
 
@@ -69,9 +65,9 @@ class Gate:
         """Let new operations wait; those that run go on."""
         self._set(Mode.CLOSED)
 
-    def elsewhere(self) -> None:
+    def forward(self) -> None:
         """Refuse operations, also those that wait."""
-        self._set(Mode.ELSEWHERE)
+        self._set(Mode.FORWARD)
 
     def _set(self, mode: Mode) -> None:
         self._mode = mode
@@ -81,19 +77,18 @@ class Gate:
             self._settled.set()
 
     async def settled(self) -> Mode:
-        """Wait until the gate is not closed, and give its mode. The caller brings the limit of time."""
+        """Wait until the gate is not closed, and return its mode."""
         while self._mode is Mode.CLOSED:
             await self._settled.wait()
         return self._mode
 
     @asynccontextmanager
     async def operation(self, name: str) -> AsyncIterator[None]:
-        """Run the block as an operation; ``name`` is shown while it keeps a handover waiting.
+        """Run the block as a named operation, waiting while the gate is closed. Raises ``NotActive``.
 
-        Waits while the gate is closed; the caller brings the limit of time. An operation within an operation, also of
-        a task that it started, passes: it is part of what a handover waits for. Raises ``NotActive``.
+        A nested operation, even in a child task, always passes: a handover is already waiting for the outer one.
         """
-        if not self._is_within() and await self.settled() is Mode.ELSEWHERE:
+        if not self._is_within() and await self.settled() is Mode.FORWARD:
             raise NotActive(f"{name}: another agent is the active one of this node")
         async with self.exclusive(name):
             yield

@@ -1,4 +1,4 @@
-"""The states of an agent between its start and its end, and which may follow which."""
+"""The states of an agent and the transitions between them."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from dragoman.model.states import IllegalTransition
 
 
 class State(enum.StrEnum):
-    """Where an agent is between its start and its end."""
+    """The role of an agent on its node."""
 
     LOADING = "loading"
     """Plugins and settings are loaded; the lock was not asked for."""
@@ -20,13 +20,13 @@ class State(enum.StrEnum):
     LOCKING = "locking"
     """The holder has given up the lock."""
     RECOVERING = "recovering"
-    """The lock is held; ledger and devices are brought in order."""
+    """It holds the lock and is recovering the ledger and the devices."""
     ACTIVE = "active"
     """This is the agent that serves the node."""
     DRAINING = "draining"
-    """A newcomer has asked; operations come to their end."""
+    """A new agent has asked for the lock, and running operations are finishing."""
     PASSIVE = "passive"
-    """Another agent is the active one; this one keeps its sockets and hands calls on."""
+    """Another agent is active. This one keeps its sockets and forwards calls."""
 
 
 TRANSITIONS: Mapping[State, frozenset[State]] = {
@@ -41,14 +41,14 @@ TRANSITIONS: Mapping[State, frozenset[State]] = {
 """From a state to the next. RECOVERING goes back to where it came from when recovery fails."""
 
 
-class Course:
-    """The state of one agent, and a sentence for people that says why it is not active."""
+class AgentState:
+    """The current state, and why the agent is not active."""
 
     def __init__(self) -> None:
         self.state = State.LOADING
         self.reason = "the agent is loading"
 
-    def go(self, state: State, reason: str = "") -> None:
+    def transition(self, state: State, reason: str = "") -> None:
         """Enter a state. Raises ``IllegalTransition``."""
         if state not in TRANSITIONS[self.state]:
             raise IllegalTransition(f"an agent cannot go from {self.state} to {state}")

@@ -1,7 +1,7 @@
-"""The typed facade over the hooks: one method a hook, with thread, time limit, isolation and logging.
+"""The only way to call plugins.
 
-Nobody else calls a plugin. ``facade`` is the way in; ``lifecycle`` starts, stops and re-makes plugins; ``calls`` makes
-one call over ``workers``; ``watches`` runs the hooks that never return; ``results`` checks what plugins answer.
+``facade`` has a typed method per hook. ``lifecycle`` starts, stops and recreates plugins. ``calls`` runs one call on
+``workers``, ``results`` validates what it returns, and ``watches`` runs the long-lived hooks.
 """
 
 from dragoman.hooks.calls import Limits, PluginFault, PluginTimeout

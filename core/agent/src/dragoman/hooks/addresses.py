@@ -82,7 +82,7 @@ class AddressHooks:
         # A missing provider must not block the claim. If it comes back, recovery releases what no lease names.
         if calls := self._providers().get(lease.provider):
             request = ReleaseAddresses(lease=lease)
-            await calls.call("release_addresses", request, about=about(record.allocation), patient=True)
+            await calls.call("release_addresses", request, about=about(record.allocation), wait_for_abandoned=True)
         self._leases.pop(lease.id, None)
 
     async def attach(self, record: Record, netns: Netns, attached: Attached) -> Attached:
@@ -105,7 +105,7 @@ class AddressHooks:
         with contextlib.suppress(DragomanError):  # logged by the call; the release follows in any case
             request = DetachAddresses(lease=lease, netns=netns)
             calls = self._provider(lease.provider)
-            await calls.call("detach_addresses", request, about=about(record.allocation), patient=True)
+            await calls.call("detach_addresses", request, about=about(record.allocation), wait_for_abandoned=True)
 
     async def _recover(self, type_: str, calls: PluginCalls) -> None:
         async with self._recovering[type_]:

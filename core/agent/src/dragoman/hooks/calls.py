@@ -1,4 +1,4 @@
-"""Calls of the hooks of one plugin: threads, limits, checked results, and one kind of error for each kind of fault."""
+"""Runs the hooks of one plugin on its threads, with timeouts, result validation and logging."""
 
 from __future__ import annotations
 
@@ -9,22 +9,22 @@ from typing import Any
 
 from loguru import logger
 
-from dragoman.hooks.results import result_faults
-from dragoman.hooks.workers import Call, Inline, NeverBegan, Runner, StillRunning, TimedOut, Worker
+from dragoman.hooks.results import result_errors
+from dragoman.hooks.workers import Call, Inline, NotStarted, Runner, StillRunning, TimedOut, Worker
 from dragoman.plugins import LoadedPlugin
 from dragoman.schema.faults import described
 from dragoman_hookspecs import AddressProvider, Allocation, DeviceManager, DragomanError, InvalidConfig
 
 _HARMLESS = frozenset({"stop", "check_config", "plan_device", "device_metadata", "container_edits"})
-"""Hooks that change no device and no file, whenever they return. A scan does not either and has a thread apart."""
+"""Hooks that change no device or file, however late they return."""
 
 
 class PluginFault(DragomanError):
-    """A hook raised something that is not a DragomanError, or answered with the wrong type. Names plugin and hook."""
+    """A hook raised an unexpected exception or returned the wrong type."""
 
 
 class PluginTimeout(DragomanError):
-    """A hook passed its limit; its effect is unknown until it returns. Names plugin, hook and limit."""
+    """A hook timed out. Its effect is unknown until it returns."""
 
 
 class PluginMissing(DragomanError):
@@ -33,7 +33,7 @@ class PluginMissing(DragomanError):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Limits:
-    """How long each hook may take, in seconds, from when its thread takes it up; ``queue``: how long that may take."""
+    """Timeout of each hook in seconds, from when it starts to run. ``queue`` is the timeout for starting."""
 
     queue: float = 20.0
     start: float = 10.0
@@ -61,7 +61,7 @@ class Limits:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class About:
-    """What a call is about, for messages and the log; ``key`` is what no second call may touch meanwhile."""
+    """The subject of a call, for messages. Calls with the same ``key`` never overlap."""
 
     device: str = ""
     claim: str = ""
@@ -77,7 +77,7 @@ NOTHING = About()
 
 
 def about(allocation: Allocation) -> About:
-    """Tell what a call on an allocated device is about; shares of one device are apart."""
+    """Return the subject of a call for an allocation. Each share has its own key."""
     share = f" share {allocation.share_id}" if allocation.share_id else ""
     name = f"{allocation.claim_namespace}/{allocation.claim_name} ({allocation.claim_uid})"
     device = allocation.device.name
@@ -98,30 +98,28 @@ class PluginCalls:
         self._worker = _runner(plugin.status.name, threads, inline=inline)
         self._scanner = _runner(f"{plugin.status.name}-scan", 1, inline=inline)
 
-    def trouble(self) -> str:
-        """Say what keeps the plugin from serving everything; empty while nothing does."""
-        hanging = [*self._worker.left_behind(), *self._scanner.left_behind()]
+    def problem(self) -> str:
+        """Return why the plugin is degraded, or ""."""
+        hanging = [*self._worker.abandoned_calls(), *self._scanner.abandoned_calls()]
         return "; ".join(filter(None, [self.down, *(f"{call} has not returned yet" for call in hanging)]))
 
     def unfinished(self) -> list[str]:
-        """Name the calls past their limit that may still change something when they go on."""
-        return [call for call in self._worker.left_behind() if call.partition(" ")[0] not in _HARMLESS]
+        """Return the abandoned calls that may still change something."""
+        return [call for call in self._worker.abandoned_calls() if call.partition(" ")[0] not in _HARMLESS]
 
     def close(self) -> None:
         """Let idle threads end; none is waited for."""
         self._worker.close()
         self._scanner.close()
 
-    async def call(self, hook: str, request: object = None, *, about: About = NOTHING, patient: bool = False) -> Any:
-        """Call a hook and check its result.
-
-        ``patient``: wait for a call on the same device that was left behind. Raises the plugin's own ``DragomanError``
-        unchanged, ``PluginFault`` or ``PluginTimeout``.
-        """
+    async def call(
+        self, hook: str, request: object = None, *, about: About = NOTHING, wait_for_abandoned: bool = False
+    ) -> Any:
+        """Call a hook and validate its result. Raises its ``DragomanError``, ``PluginFault`` or ``PluginTimeout``."""
         bound = logger.bind(plugin=self.plugin.status.name, hook=hook, device=about.device, claim=about.claim)
         began = time.monotonic()
         try:
-            result = await self._checked(hook, request, about, patient=patient)
+            result = await self._checked(hook, request, about, wait_for_abandoned=wait_for_abandoned)
         except InvalidConfig as error:
             bound.debug(f"{hook} refused the configuration after {time.monotonic() - began:.3f} s: {error}")
             raise
@@ -132,15 +130,15 @@ class PluginCalls:
         bound.debug(f"{hook} took {time.monotonic() - began:.3f} s")
         return result
 
-    async def _checked(self, hook: str, request: object, about: About, *, patient: bool) -> Any:
+    async def _checked(self, hook: str, request: object, about: About, *, wait_for_abandoned: bool) -> Any:
         if self.down and hook not in {"start", "stop"}:
             raise PluginFault(f"{self.plugin.status} cannot be asked to {hook}{about}: {self.down}")
-        result = await self._run(hook, request, about, patient=patient)
-        if faults := result_faults(hook, request, result):
+        result = await self._run(hook, request, about, wait_for_abandoned=wait_for_abandoned)
+        if faults := result_errors(hook, request, result):
             raise PluginFault(f"{self._what(hook, about)} gave a wrong result: {'; '.join(faults)}")
         return result
 
-    async def _run(self, hook: str, request: object, about: About, *, patient: bool) -> Any:
+    async def _run(self, hook: str, request: object, about: About, *, wait_for_abandoned: bool) -> Any:
         plugin, limit = self.plugin, getattr(self._limits, hook)
         # A plugin that hangs must not hold up the end of the agent for longer than its own stop may.
         queue = limit if hook == "stop" else self._limits.queue
@@ -150,7 +148,7 @@ class PluginCalls:
             limit=limit,
             queue=queue,
             key=about.key or hook,
-            patient=patient,
+            wait_for_abandoned=wait_for_abandoned,
         )
         runner = self._scanner if hook == "discover_devices" else self._worker
         what = self._what(hook, about)
@@ -159,7 +157,7 @@ class PluginCalls:
         except TimedOut:
             message = f"{what} did not return within {limit:g} s; what it did is unknown until it returns"
             raise PluginTimeout(message) from None
-        except NeverBegan as busy:
+        except NotStarted as busy:
             message = f"{what} did not begin within {queue:g} s: the plugin is busy with {busy.args[0]}"
             raise PluginTimeout(message) from None
         except StillRunning as earlier:

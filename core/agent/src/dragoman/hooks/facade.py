@@ -1,16 +1,14 @@
-"""The typed facade over the hooks: one method a hook, with thread, time limit, isolation and logging.
-
-Nobody else touches pluggy or a plugin object.
-"""
+"""One typed async method per hook."""
 
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 
+from dragoman.aio.clock import Clock
 from dragoman.hooks.addresses import AddressHooks
 from dragoman.hooks.calls import NOTHING, About, Limits, PluginCalls, PluginFault, PluginMissing, PluginTimeout, about
-from dragoman.hooks.lifecycle import Applied, Lifecycle, RunRequest, Sleeper
+from dragoman.hooks.lifecycle import Applied, Lifecycle, RunRequest
 from dragoman.hooks.watches import WatchClock
 from dragoman.plugins import LoadedPlugin, PluginSet, PluginStatus, Sections
 from dragoman_hookspecs import (
@@ -52,7 +50,7 @@ __all__ = ["Applied", "Hooks", "Limits", "ManagerInfo", "PluginFault", "PluginMi
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ManagerInfo:
-    """What the engine may know of a loaded device manager."""
+    """A loaded device manager."""
 
     type: str
     distribution: str
@@ -60,18 +58,17 @@ class ManagerInfo:
     applies: frozenset[str]
     parameters: Schema | None
     enabled: bool
-    """False: no new devices; prepared ones are still served."""
+    """False stops new allocations. Devices in use keep working."""
 
 
 class Hooks:
-    """Calls hooks. Errors: ``DragomanError`` as the hook raised it, ``PluginFault``, ``PluginTimeout``,
-    ``PluginMissing``.
+    """Calls hooks. Raises the hook's ``DragomanError``, ``PluginFault``, ``PluginTimeout`` or ``PluginMissing``.
 
-    A call past its limit is left behind. Until it returns, calls for the same device raise ``PluginTimeout`` at once,
-    except ``detach_device``, ``free_device`` and ``remove_metadata``, which wait for it within their own limit. The
-    same holds for a call whose waiter is cancelled. ``inline`` runs the hooks in the caller, without threads and
-    limits, for tests in virtual time; watch hooks then have to return. ``controllers`` runs cluster controllers, which
-    a node agent does not.
+    A call that times out or is cancelled is abandoned. Until it returns, calls for the same device raise
+    ``PluginTimeout`` at once, except ``detach_device``, ``free_device`` and ``remove_metadata``, which wait for it.
+
+    ``inline`` runs hooks without threads and timeouts, for tests in virtual time; watch hooks must then return.
+    Controllers run only if ``controllers`` is given.
     """
 
     def __init__(
@@ -80,7 +77,7 @@ class Hooks:
         limits: Limits | None = None,
         *,
         inline: bool = False,
-        sleeper: Sleeper | None = None,
+        clock: Clock | None = None,
         watch_clock: WatchClock | None = None,
         controllers: RunRequest | None = None,
         cluster: Callable[[], Cluster | None] = lambda: None,
@@ -89,7 +86,7 @@ class Hooks:
             return PluginCalls(plugin, limits or Limits(), inline=inline)
 
         self._life = Lifecycle(
-            plugins, calls, inline=inline, sleeper=sleeper, watch_clock=watch_clock, controllers=controllers
+            plugins, calls, inline=inline, clock=clock, watch_clock=watch_clock, controllers=controllers
         )
         self.addresses = AddressHooks(lambda: self._life.served, cluster)
 
@@ -99,15 +96,15 @@ class Hooks:
         return sorted(infos, key=lambda info: (info.distribution, info.type))
 
     def manager(self, type_: str) -> ManagerInfo:
-        """Give one manager, or raise ``PluginMissing``."""
+        """Return one manager, or raise ``PluginMissing``."""
         return _info(self._of(type_))
 
     def statuses(self) -> Sequence[PluginStatus]:
-        """Tell the state of every plugin, loaded or not."""
+        """Return the status of every plugin, loaded or not."""
         return self._life.statuses()
 
     def unfinished(self) -> Sequence[str]:
-        """Name the calls of all plugins that nobody waits for any more and that may still change a device or file."""
+        """Return the abandoned calls that may still change a device or file."""
         return [call for calls in self._life.served for call in calls.unfinished()]
 
     def set_records(self, records: Callable[[str], Sequence[Record]]) -> None:
@@ -123,29 +120,23 @@ class Hooks:
         await self._life.stop()
 
     async def apply_settings(self, sections: Sections) -> Applied:
-        """Give the plugins other sections: by their hook, or by stop, create and start.
-
-        A plugin that cannot take its section keeps the old one and is named in ``failures``.
-        """
+        """Apply new sections, through the hook or by recreating the plugin. One that fails keeps its old section."""
         return await self._life.apply_settings(sections)
 
     def on_change(self, callback: Callable[[str], None]) -> None:
-        """Have ``callback(manager type)`` called on the event loop when a manager hints that a scan is due."""
+        """Call back on the event loop, with the manager's type, when it requests a scan."""
         self._life.on_change.append(callback)
 
     def on_late_start(self, callback: Callable[[str], None]) -> None:
-        """Have ``callback(manager type)`` called on the event loop when a manager has started that could not before.
-
-        It has missed what it is asked at start: its devices have to be recovered.
-        """
+        """Call back with a manager's type when a retry has started it. Its devices then need recovery."""
         self._life.on_late_start.append(callback)
 
     def on_health(self, callback: Callable[[str, Sequence[HealthReport] | None], None]) -> None:
-        """Have ``callback(manager type, reports)`` called on the event loop; None when the watch has failed."""
+        """Call back on the event loop with a manager's type and its reports, or None if its watch failed."""
         self._life.on_health.append(callback)
 
     def has_health(self, type_: str) -> bool:
-        """Tell whether the manager watches health at all."""
+        """Return whether the manager watches health at all."""
         return self._of(type_).plugin.has("watch_health")
 
     async def discover_devices(self, type_: str) -> Inventory:
@@ -192,17 +183,19 @@ class Hooks:
         return await self.addresses.attach(record, netns, attached)
 
     async def detach_device(self, type_: str, record: Record, netns: Netns | None) -> JsonObject:
-        """Detach. Waits first for a call on this device that passed its limit."""
+        """Detach, after any abandoned call for this device has returned."""
         calls = self._with(type_, "detach_device")
         await self.addresses.detach(record, netns)
         request = DetachDevice(record=record, netns=netns)
-        state: JsonObject = await calls.call("detach_device", request, about=about(record.allocation), patient=True)
+        state: JsonObject = await calls.call(
+            "detach_device", request, about=about(record.allocation), wait_for_abandoned=True
+        )
         return state
 
     async def free_device(self, type_: str, record: Record) -> None:
-        """Free. Waits first for a call on this device that passed its limit."""
+        """Free, after any abandoned call for this device has returned."""
         request = FreeDevice(record=record)
-        await self._of(type_).call("free_device", request, about=about(record.allocation), patient=True)
+        await self._of(type_).call("free_device", request, about=about(record.allocation), wait_for_abandoned=True)
 
     async def recover_devices(
         self, type_: str, records: Sequence[Record], *, complete: bool = False
@@ -223,7 +216,7 @@ class Hooks:
         return metadata
 
     async def container_edits(self, type_: str, record: Record) -> ContainerEdits:
-        """Give edits; empty where the hook is absent."""
+        """Return edits; empty where the hook is absent."""
         calls = self._of(type_)
         if not calls.plugin.has("container_edits"):
             return ContainerEdits()
@@ -250,7 +243,7 @@ class Hooks:
         for calls in self._writers():
             try:
                 request = RemoveMetadata(claim_uid=claim_uid)
-                await calls.call("remove_metadata", request, about=subject, patient=True)
+                await calls.call("remove_metadata", request, about=subject, wait_for_abandoned=True)
             except DragomanError as error:
                 failures.append(error)
         if failures:

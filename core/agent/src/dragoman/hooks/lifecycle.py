@@ -1,4 +1,4 @@
-"""Start, stop and other settings of the plugins, and the threads of their watch hooks."""
+"""Starts, stops and reconfigures plugins, and runs their watch hooks."""
 
 from __future__ import annotations
 
@@ -7,13 +7,15 @@ import contextlib
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from threading import Event
-from typing import Any, Protocol
+from typing import Any
 
 from loguru import logger
 
+from dragoman.aio.backoff import Backoff
+from dragoman.aio.clock import Clock, SystemClock
 from dragoman.hooks.calls import PluginCalls, PluginFault
-from dragoman.hooks.results import report_faults
-from dragoman.hooks.watches import FIRST, MOST, RealClock, Watch, WatchClock
+from dragoman.hooks.results import report_errors
+from dragoman.hooks.watches import RealClock, Watch, WatchClock
 from dragoman.plugins import LoadedPlugin, PluginSet, PluginState, PluginStatus, Sections
 from dragoman_hookspecs import (
     ApplySettings,
@@ -29,30 +31,15 @@ from dragoman_hookspecs import (
 OnChange = Callable[[str], None]
 OnHealth = Callable[[str, Sequence[HealthReport] | None], None]
 RunRequest = Callable[[str, Event], RunController]
-"""Gives a controller's plugin, by name, what it needs to run until the event is set."""
-
-
-class Sleeper(Protocol):
-    """The part of the engine's clock that is needed here."""
-
-    async def sleep(self, seconds: float) -> None:
-        """Wait."""
-
-
-class RealSleeper:
-    """The clock of the event loop."""
-
-    async def sleep(self, seconds: float) -> None:
-        """Wait."""
-        await asyncio.sleep(seconds)
+"""Builds the request for the controller of that name, which runs until the event is set."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Applied:
-    """What other settings did.
+    """The result of a settings change.
 
-    ``changed``: names of the plugins that have new settings. ``recreated``: types of the managers among them that were
-    made anew: their devices have to be recovered. ``failures``: plugin name to reason; these keep the old settings.
+    ``changed``: plugins with new settings. ``recreated``: types of the managers whose devices need recovery.
+    ``failures``: plugins that keep their old settings, with the reason.
     """
 
     changed: tuple[str, ...] = ()
@@ -69,7 +56,7 @@ class Lifecycle:
         make_calls: Callable[[LoadedPlugin], PluginCalls],
         *,
         inline: bool = False,
-        sleeper: Sleeper | None = None,
+        clock: Clock | None = None,
         watch_clock: WatchClock | None = None,
         controllers: RunRequest | None = None,
     ) -> None:
@@ -81,7 +68,7 @@ class Lifecycle:
         self._plugins = plugins
         self._make_calls = make_calls
         self._inline = inline
-        self._sleeper = sleeper or RealSleeper()
+        self._clock = clock or SystemClock()
         self._watch_clock = watch_clock or RealClock()
         self._controllers = controllers
         self._loop: asyncio.AbstractEventLoop | None = None
@@ -89,14 +76,11 @@ class Lifecycle:
         self._watches: dict[PluginCalls, list[Watch]] = {}
         self._retries: dict[PluginCalls, asyncio.Task[None]] = {}
         self._changing = asyncio.Lock()
-        self._resting: dict[str, str] = {}
-        """Controllers that wait to be begun again, by name, and why they ended."""
+        self._crashed: dict[str, str] = {}
+        """Controllers that wait for a restart, with the reason."""
 
     async def start(self) -> None:
-        """Start the plugins in their order; one that fails is down, and tried again until ``stop``.
-
-        Those that are started already stay as they are.
-        """
+        """Start the plugins that are not running, in order. A failed start is retried until ``stop``."""
         async with self._changing:
             self._loop = asyncio.get_running_loop()
             for calls in self.served:
@@ -104,7 +88,7 @@ class Lifecycle:
                     await self._start_or_retry(calls)
 
     async def stop(self) -> None:
-        """Stop in reverse. Hanging threads are left behind. Cut short, ``start`` starts again what was stopped."""
+        """Stop in reverse order, abandoning threads that hang. ``start`` undoes even a cancelled stop."""
         async with self._changing:
             for calls in reversed(self.served):
                 await self._stop_one(calls)
@@ -112,17 +96,17 @@ class Lifecycle:
             self._loop = None
 
     def statuses(self) -> Sequence[PluginStatus]:
-        """Tell the state of every plugin, with what its start said, why its controller ended and which calls hang."""
-        resting = dict(self._resting)
-        said = {each.plugin.status: (each.trouble(), resting.get(each.plugin.status.name)) for each in self.served}
-        trouble = {status: "; ".join(filter(None, reasons)) for status, reasons in said.items() if any(reasons)}
+        """Return every plugin's status, including failed starts, crashed controllers and hanging calls."""
+        crashed = dict(self._crashed)
+        problems = {each.plugin.status: (each.problem(), crashed.get(each.plugin.status.name)) for each in self.served}
+        problem = {status: "; ".join(filter(None, reasons)) for status, reasons in problems.items() if any(reasons)}
         return [
-            status.became(PluginState.DEGRADED, trouble[status]) if status in trouble else status
+            status.became(PluginState.DEGRADED, problem[status]) if status in problem else status
             for status in self._plugins.statuses
         ]
 
     async def apply_settings(self, sections: Sections) -> Applied:
-        """Give each plugin its new section; a failure costs that plugin its change and nobody else anything."""
+        """Apply each plugin's new section. A failure affects only that plugin."""
         changed, recreated, failures = [], [], {}
         async with self._changing:
             for calls in tuple(self.served):
@@ -135,7 +119,7 @@ class Lifecycle:
                     continue
                 changed += [name] if outcome else []
                 recreated += [calls.plugin.status.type] if outcome == "recreated" else []
-            for calls in await self._revive(sections):
+            for calls in await self._retry_rejected(sections):
                 changed.append(calls.plugin.status.name)
                 recreated.append(calls.plugin.status.type)
         return Applied(changed=tuple(changed), recreated=tuple(filter(None, recreated)), failures=failures)
@@ -159,15 +143,14 @@ class Lifecycle:
         return True
 
     async def _retry(self, calls: PluginCalls) -> None:
-        delay = FIRST
+        backoff = Backoff()
         while True:
-            await self._sleeper.sleep(delay)
+            await self._clock.sleep(backoff.next())
             if await self._start_one(calls):
                 if type_ := calls.plugin.status.type:
-                    self._tell(self.on_late_start, type_)
-                    self._tell(self.on_change, type_)
+                    self._call_on_loop(self.on_late_start, type_)
+                    self._call_on_loop(self.on_change, type_)
                 return
-            delay = min(2 * delay, MOST)
 
     async def _stop_one(self, calls: PluginCalls) -> None:
         if retry := self._retries.pop(calls, None):
@@ -189,7 +172,7 @@ class Lifecycle:
             return ""
         by_hook = old.has("apply_settings") and calls in self._started
         if settings != old.settings and not by_hook:
-            new = await self._aside(lambda: self._plugins.recreate(old, sections))
+            new = await self._in_thread(lambda: self._plugins.recreate(old, sections))
             await self._stop_one(calls)
             self._plugins.replace(old, new)
             calls.plugin = new
@@ -198,26 +181,28 @@ class Lifecycle:
         if settings != old.settings:
             request = ApplySettings(old=old.settings, new=settings, records=self.records(old.status.type))
             await calls.call("apply_settings", request)
-        calls.plugin = self._plugins.resettle(old, enabled=enabled, settings=settings)
+        calls.plugin = self._plugins.update_settings(old, enabled=enabled, settings=settings)
         return "changed"
 
-    async def _revive(self, sections: Sections) -> list[PluginCalls]:
-        revived = [self._make_calls(plugin) for plugin in await self._aside(lambda: self._plugins.revive(sections))]
+    async def _retry_rejected(self, sections: Sections) -> list[PluginCalls]:
+        revived = [
+            self._make_calls(plugin) for plugin in await self._in_thread(lambda: self._plugins.retry_rejected(sections))
+        ]
         self.served = sorted((*self.served, *revived), key=lambda calls: calls.plugin.status.name)
         for calls in revived:
             await self._start_or_retry(calls)
         return revived
 
-    async def _aside(self, function: Callable[[], Any]) -> Any:
-        """Run what may take long in another thread; it has a limit of its own."""
+    async def _in_thread(self, function: Callable[[], Any]) -> Any:
+        """Run a slow function, which has its own timeout, off the event loop."""
         return function() if self._inline else await asyncio.to_thread(function)
 
     def _watch(self, calls: PluginCalls) -> None:
         plugin, type_ = calls.plugin, calls.plugin.status.type
 
         def devices(stopped: Event) -> None:
-            self._tell(self.on_change, type_)
-            request = WatchDevices(changed=lambda: self._tell(self.on_change, type_), stopped=stopped)
+            self._call_on_loop(self.on_change, type_)
+            request = WatchDevices(changed=lambda: self._call_on_loop(self.on_change, type_), stopped=stopped)
             plugin.call("watch_devices", request)
 
         def health(stopped: Event) -> None:
@@ -238,17 +223,17 @@ class Lifecycle:
         name = plugin.status.name
 
         def run(stopped: Event) -> None:
-            self._resting.pop(name, None)
+            self._crashed.pop(name, None)
             plugin.call("run_controller", make(name, stopped))
 
         return run
 
     def _reporter(self, plugin: LoadedPlugin, stopped: Event) -> Callable[[Sequence[HealthReport]], None]:
         def report(reports: Sequence[HealthReport]) -> None:
-            if faults := report_faults(reports):
+            if faults := report_errors(reports):
                 raise PluginFault(f"watch_health of {plugin.status} reported what is no health: {'; '.join(faults)}")
             if not stopped.is_set():
-                self._tell(self.on_health, plugin.status.type, tuple(reports))
+                self._call_on_loop(self.on_health, plugin.status.type, tuple(reports))
 
         return report
 
@@ -256,14 +241,14 @@ class Lifecycle:
         def failed(reason: str) -> None:
             logger.bind(plugin=plugin.status.name, hook=hook).warning(f"{hook} of {plugin.status} {reason}")
             if hook == "run_controller":
-                self._resting[plugin.status.name] = f"run_controller {reason}"
+                self._crashed[plugin.status.name] = f"run_controller {reason}"
             if hook == "watch_health":
-                self._tell(self.on_health, plugin.status.type, None)
+                self._call_on_loop(self.on_health, plugin.status.type, None)
 
         return failed
 
-    def _tell(self, callbacks: Sequence[Callable[..., None]], *arguments: object) -> None:
-        """Call back on the event loop, from any thread; after its end there is nobody to tell."""
+    def _call_on_loop(self, callbacks: Sequence[Callable[..., None]], *arguments: object) -> None:
+        """Schedule callbacks from any thread, unless the event loop has stopped."""
         loop = self._loop
         if loop is not None:
             with contextlib.suppress(RuntimeError):

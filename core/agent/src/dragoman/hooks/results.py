@@ -1,4 +1,4 @@
-"""Checks what hooks return: of the right type in every field, and JSON where it goes into the ledger."""
+"""Validates hook results: the type of every field, and JSON for what the ledger stores."""
 
 from __future__ import annotations
 
@@ -38,13 +38,13 @@ _TYPES: dict[str, Any] = {
 """What the hooks must return; the others return nothing, or are looked at apart."""
 
 
-def result_faults(hook: str, request: Any, result: Any) -> list[str]:
-    """Say everything that is wrong with the result of a hook."""
+def result_errors(hook: str, request: Any, result: Any) -> list[str]:
+    """Return everything that is wrong with the result of a hook."""
     return [str(fault) for fault in _faults(hook, request, result)]
 
 
-def report_faults(reports: object) -> list[str]:
-    """Say what is wrong with what a health watch reported."""
+def report_errors(reports: object) -> list[str]:
+    """Return what is wrong with what a health watch reported."""
     return [str(fault) for fault in _listed(reports, HealthReport)]
 
 

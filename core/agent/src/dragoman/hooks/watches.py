@@ -1,4 +1,4 @@
-"""Watch hooks: each in a thread of its own, started again with back-off when it returns early or raises."""
+"""Runs each watch hook on its own thread, and restarts it with backoff if it returns early or raises."""
 
 from __future__ import annotations
 
@@ -7,10 +7,9 @@ import time
 from collections.abc import Callable
 from typing import Protocol
 
+from dragoman.aio.backoff import Backoff
 from dragoman.schema.faults import described
 
-FIRST, MOST = 1.0, 60.0
-"""Seconds before the first new attempt, doubled up to the most; a watch that held longer than that begins anew."""
 RETURNED = "returned although it was not stopped"
 
 
@@ -18,7 +17,7 @@ class WatchClock(Protocol):
     """Time as the thread of a watch sees it."""
 
     def monotonic(self) -> float:
-        """Give seconds of a clock that never goes back."""
+        """Return seconds of a clock that never goes back."""
 
     def wait(self, stopped: threading.Event, seconds: float) -> None:
         """Wait, but not longer than until ``stopped``."""
@@ -28,7 +27,7 @@ class RealClock:
     """The clock of the machine."""
 
     def monotonic(self) -> float:
-        """Give the time."""
+        """Return the time."""
         return time.monotonic()
 
     def wait(self, stopped: threading.Event, seconds: float) -> None:
@@ -57,31 +56,24 @@ class Watch:
         self._thread.start()
 
     def run_once(self) -> None:
-        """Call the hook in this thread, where it has to return; a failure is told and not repeated."""
+        """Call the hook once on this thread, and report a failure."""
         reason = self._run()
         if reason != RETURNED:
             self._failed(reason)
 
     def stop(self) -> None:
-        """Tell the hook to return; nobody waits for it."""
+        """Ask the hook to return, without waiting."""
         self._stopped.set()
 
-    def join(self, seconds: float) -> bool:
-        """Wait for the end of the thread; tells whether it has ended."""
-        self._thread.join(seconds)
-        return not self._thread.is_alive()
-
     def _keep_running(self) -> None:
-        delay = FIRST
+        backoff = Backoff()
         while not self._stopped.is_set():
             began = self._clock.monotonic()
             reason = self._run()
             if self._stopped.is_set():
                 return
             self._failed(reason)
-            delay = FIRST if self._clock.monotonic() - began > MOST else delay
-            self._clock.wait(self._stopped, delay)
-            delay = min(2 * delay, MOST)
+            self._clock.wait(self._stopped, backoff.next(ran_for=self._clock.monotonic() - began))
 
     def _run(self) -> str:
         try:

@@ -1,8 +1,7 @@
-"""Threads for the hooks of one plugin: calls with a time limit, one at a time for each device, that may never return.
+"""Worker threads for one plugin: calls with a timeout, one at a time per device.
 
-A thread of Python cannot be stopped. A call past its limit is therefore *left behind*: its outcome is unknown, the
-device that it is about takes no other call until it has returned, and its thread serves nobody else. All threads are
-daemons, so that none of them keeps the process alive.
+A Python thread cannot be killed, so a call that times out is *abandoned*: its outcome is unknown, and its device and
+thread stay blocked until it returns. The threads are daemons and never keep the process alive.
 """
 
 from __future__ import annotations
@@ -19,36 +18,35 @@ from loguru import logger
 
 
 class Runner(Protocol):
-    """Runs one function after the other, somewhere."""
+    """Executes calls."""
 
     async def run(self, call: Call) -> None:
-        """Have the call executed; it holds the outcome. Raises ``StillRunning``, ``NeverBegan`` or ``TimedOut``."""
+        """Execute the call, which stores its outcome. Raises ``StillRunning``, ``NotStarted`` or ``TimedOut``."""
 
     def close(self) -> None:
-        """End what waits for calls."""
+        """Stop idle threads."""
 
-    def left_behind(self) -> list[str]:
-        """Name the calls whose limit has passed and that have not returned."""
+    def abandoned_calls(self) -> list[str]:
+        """Return the names of abandoned calls that are still running."""
 
 
 class TimedOut(Exception):
-    """The call passed its limit and is left behind."""
+    """The call timed out and was abandoned."""
 
 
-class NeverBegan(Exception):
+class NotStarted(Exception):
     """The threads were busy with other calls for too long; this one will not run. ``args[0]`` names those."""
 
 
 class StillRunning(Exception):
-    """An earlier call for the same key was left behind and has not returned. ``args[0]`` names it."""
+    """An abandoned call with the same key is still running. ``args[0]`` names it."""
 
 
 class Call:
-    """One call on its way through a worker.
+    """One hook call.
 
-    ``limit`` in seconds from its begin, ``queue`` until then. ``key``: what must not be touched by two calls at once,
-    or None. ``patient``: wait, within the limit, for a call of the same key that was left behind, rather than fail at
-    once.
+    ``limit`` and ``queue`` are the timeouts for running and for starting, in seconds. Calls with the same ``key`` never
+    overlap. ``wait_for_abandoned``: wait for an abandoned call with that key instead of failing at once.
     """
 
     def __init__(
@@ -59,29 +57,29 @@ class Call:
         limit: float,
         queue: float,
         key: Hashable = None,
-        patient: bool = False,
+        wait_for_abandoned: bool = False,
     ) -> None:
         self.name = name
         self.limit = limit
         self.queue = queue
         self.key = key
-        self.patient = patient
+        self.wait_for_abandoned = wait_for_abandoned
         self.begun: float | None = None
         self.abandoned = False
         self.settled = asyncio.Event()
-        """Nobody waits for it any more: it has returned or was left behind."""
+        """Set once it has returned or been abandoned."""
         self.finished = asyncio.Event()
         self.error: BaseException | None = None
         self.result: Any = None
-        # Whoever takes it decides: the thread that the call runs, the waiter that it never will.
-        self._fate = threading.Lock()
+        # The thread acquires it to run the call, the waiter to cancel it.
+        self._decision = threading.Lock()
         # Carries the id of the request into the log records of the plugin.
         self._context = contextvars.copy_context()
         self._function: Callable[[], Any] | None = function
 
     def decide(self) -> bool:
-        """Take the decision whether the call runs; False if it was taken."""
-        return self._fate.acquire(blocking=False)
+        """Claim the right to run or cancel the call. Return False if another thread was first."""
+        return self._decision.acquire(blocking=False)
 
     def execute(self) -> None:
         """Run in this thread and keep the outcome."""
@@ -93,11 +91,11 @@ class Call:
             self.error = error
 
     def drop(self) -> None:
-        """Let go of the request: a call that will never run may stay in the queue of a hanging thread for long."""
+        """Release the request: a cancelled call may stay in the queue of a hanging thread."""
         self._function = None
 
     def take_error(self) -> BaseException | None:
-        """Give what the function raised, and forget it: error, frames and call would keep each other alive."""
+        """Return the exception and clear it, which breaks the reference cycle through its frames."""
         error, self.error = self.error, None
         return error
 
@@ -106,7 +104,7 @@ _Queue = SimpleQueue[tuple[asyncio.AbstractEventLoop, Call] | None]
 
 
 class Worker:
-    """Some daemon threads, made when they are first needed, and the calls that they run."""
+    """A pool of daemon threads that start on demand."""
 
     def __init__(self, name: str, threads: int = 1) -> None:
         self._name = name
@@ -117,7 +115,7 @@ class Worker:
         self._by_key: dict[Hashable, Call] = {}
 
     async def run(self, call: Call) -> None:
-        """Run the call in a thread. Cancelling the waiter leaves a call behind that has begun."""
+        """Run the call on a thread. Cancelling abandons it if it has started."""
         await self._wait_for_turn(call)
         self._submit(call)
         try:
@@ -127,26 +125,26 @@ class Worker:
             raise
 
     def close(self) -> None:
-        """End the threads as they get idle; one that hangs is left to its fate. A later call makes new ones."""
+        """Let the threads exit once idle. A later call starts new ones."""
         for _ in self._threads:
             self._queue.put(None)
         self._threads, self._queue = [], SimpleQueue()
 
-    def left_behind(self) -> list[str]:
-        """Name the calls whose limit has passed and that have not returned."""
+    def abandoned_calls(self) -> list[str]:
+        """Return the names of abandoned calls that are still running."""
         return sorted(call.name for call in self._by_key.values() if call.abandoned)
 
     def _busy_with(self) -> str:
         return ", ".join(sorted(call.name for call in list(self._executing))) or "nothing"
 
     async def _wait_for_turn(self, call: Call) -> None:
-        deadline = time.monotonic() + (call.limit if call.patient else call.queue)
+        deadline = time.monotonic() + (call.limit if call.wait_for_abandoned else call.queue)
         while call.key is not None and (earlier := self._by_key.get(call.key)) is not None:
-            if earlier.abandoned and not call.patient:
+            if earlier.abandoned and not call.wait_for_abandoned:
                 raise StillRunning(earlier.name)
             try:
                 async with asyncio.timeout(deadline - time.monotonic()):
-                    await (earlier.finished if call.patient else earlier.settled).wait()
+                    await (earlier.finished if call.wait_for_abandoned else earlier.settled).wait()
             except TimeoutError:
                 raise StillRunning(earlier.name) from None
 
@@ -173,7 +171,7 @@ class Worker:
             if left <= 0 and self._abandon(call):
                 raise TimedOut
             if left <= 0:
-                raise NeverBegan(self._busy_with())
+                raise NotStarted(self._busy_with())
             try:
                 async with asyncio.timeout(left):
                     await call.finished.wait()
@@ -181,7 +179,7 @@ class Worker:
                 continue
 
     def _abandon(self, call: Call) -> bool:
-        """Stop waiting; tells whether the call had begun, so that its outcome is unknown."""
+        """Stop waiting, and return whether the call had started."""
         if call.decide():
             call.drop()
             self._finish(call)
@@ -208,7 +206,7 @@ class Worker:
                 self._executing.add(call)
                 call.execute()
                 self._executing.discard(call)
-                _tell(loop, self._finish, call)
+                _call_on_loop(loop, self._finish, call)
             del item, loop, call
 
 
@@ -224,12 +222,12 @@ class Inline:
     def close(self) -> None:
         """Do nothing."""
 
-    def left_behind(self) -> list[str]:
-        """Give none: without limits nothing is left behind."""
+    def abandoned_calls(self) -> list[str]:
+        """Return nothing: inline calls have no timeout."""
         return []
 
 
-def _tell(loop: asyncio.AbstractEventLoop, function: Callable[[Call], None], call: Call) -> None:
+def _call_on_loop(loop: asyncio.AbstractEventLoop, function: Callable[[Call], None], call: Call) -> None:
     try:
         loop.call_soon_threadsafe(function, call)
     except RuntimeError:

@@ -10,14 +10,14 @@ from dragoman_hookspecs import AttributeValue, JsonObject, Version
 
 
 def attribute_json(value: AttributeValue) -> JsonObject:
-    """Give ``{"int": 3}``, ``{"strings": ["a", "b"]}`` and the like. An empty tuple has no type and gives ``{}``."""
+    """Return ``{"int": 3}``, ``{"strings": ["a", "b"]}`` and the like. An empty tuple has no type and gives ``{}``."""
     if isinstance(value, tuple):
         return {f"{_kind(value[0])}s": [_plain(item) for item in value]} if value else {}
     return {_kind(value): _plain(value)}
 
 
 def attribute_of_json(item: JsonObject) -> AttributeValue:
-    """Give the value again. Raises ``ValueError``, also where a member is of another type than its key says."""
+    """Return the value again. Raises ``ValueError``, also where a member is of another type than its key says."""
     if not item:
         return ()
     ((kind, value),) = item.items()

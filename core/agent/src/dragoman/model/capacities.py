@@ -1,4 +1,4 @@
-"""Capacities of a device and their request policies as the API takes them."""
+"""Capacities of a device and their request policies as the API accepts them."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ _MOST_ZEROS = 1000
 def amount(text: object) -> Quantity:
     """Read a quantity that a manager wrote. Raises ``InvalidQuantity``.
 
-    Also for more than a thousand zeros: the API takes them, but no device has them, and a scheduler that compares
+    Also for more than a thousand zeros: the API accepts them, but no device has them, and a scheduler that compares
     such an amount with another may not come to an end.
     """
     if not isinstance(text, str):
@@ -29,7 +29,7 @@ def amount(text: object) -> Quantity:
 
 
 def amount_fault(text: object) -> str:
-    """Say why ``amount`` does not read it, or ""."""
+    """Return why ``amount`` does not read it, or ""."""
     try:
         amount(text)
     except InvalidQuantity as error:
@@ -38,7 +38,7 @@ def amount_fault(text: object) -> str:
 
 
 def fit_capacity(capacity: Mapping[str, Capacity], *, shareable: bool, room: int, warn: Warn) -> dict[str, Capacity]:
-    """Give the capacities that the API takes, in name order.
+    """Return the capacities that the API accepts, in name order.
 
     A policy that it would refuse is dropped: a request then takes the whole capacity unless it says otherwise. A
     capacity that it would refuse is dropped too, but not from a shareable device: that would be shared without limit.

@@ -1,4 +1,4 @@
-"""Errors that cross an edge: raised by what talks to the outside, understood by the engine."""
+"""Errors from the API server, the kubelet or another agent, in the form that the rest of the agent handles."""
 
 from __future__ import annotations
 
@@ -19,19 +19,19 @@ class ClaimReplaced(DragomanError):
 
 
 class Unavailable(DragomanError):
-    """The counterpart did not answer, or answered that it cannot now. A retry may help."""
+    """The peer is unreachable or temporarily failing. A retry may help."""
 
 
 class Refused(DragomanError):
-    """The counterpart refused what was sent. A retry does not help until something changes."""
+    """The peer rejected the request. A retry does not help until something changes."""
 
 
 class OtherSurroundings(DragomanError):
-    """Two agents of a node do not see the same of it. No retry helps: the later one has to be started otherwise."""
+    """Two agents of a node see different network namespaces. One of them is deployed wrongly."""
 
 
 class NotKept(DragomanError):
-    """The counterpart took what was sent and kept nothing of it; the next one that is met may keep it."""
+    """The API server accepted a write but dropped its content. Another server may keep it."""
 
 
 class ClaimInUse(DragomanError):

@@ -1,7 +1,7 @@
-"""Devices and counter sets made acceptable to the API, one by one: what one gets wrong costs no other its slice.
+"""Fits devices and counter sets to the API's limits, so that one invalid device does not invalidate its slice.
 
-What limits the use of a device is never lost silently. A taint, a counter, a binding condition or the capacity of a
-shareable device that cannot be published leaves the device out; what only describes it is cut or dropped.
+Descriptive fields are truncated or dropped. If a field that restricts use is invalid (a taint, counter, binding
+condition or shared capacity), the device is left out.
 """
 
 from __future__ import annotations
@@ -22,7 +22,7 @@ _EFFECTS = ("NoExecute", "NoSchedule", "None")
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Fitted:
-    """A device as it can be published, or None and why not; with what had to be changed."""
+    """The publishable device, or None with the reason, and warnings about what was changed."""
 
     device: Device | None
     refusal: str = ""
@@ -58,7 +58,7 @@ def fit_device(
 
 
 def fit_counter_sets(sets: Iterable[CounterSet], taken: Collection[str], warn: Warn) -> dict[str, CounterSet]:
-    """Give the counter sets that the API takes, by name; ``taken`` are names that other managers have."""
+    """Return the counter sets that the API accepts, by name; ``taken`` are names that other managers have."""
     good: dict[str, CounterSet] = {}
     for item in sets:
         fault = _counters_fault(item.name, item.counters)
@@ -114,7 +114,7 @@ def _fit_conditions(device: Device, warn: Warn) -> tuple[tuple[str, ...], tuple[
 
 
 def _fit_taints(taints: Collection[Taint], own: Taint | None, warn: Warn) -> tuple[Taint, ...]:
-    """Bring the gravest taints first and cut those beyond the limit; that of the device's health always stays."""
+    """Sort taints by severity and drop those over the limit. The health taint always stays."""
     good = [_fit_taint(taint, warn) for taint in taints]
     good.sort(key=lambda taint: _EFFECTS.index(taint.effect))
     if own is not None:

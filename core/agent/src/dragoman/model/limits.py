@@ -41,7 +41,7 @@ class Unfit(DragomanError):
 
 @dataclass(frozen=True, slots=True, kw_only=True, order=True)
 class SliceWarning:
-    """Something was changed, dropped or left out so that the API takes the rest.
+    """Something was changed, dropped or left out so that the API accepts the rest.
 
     ``device`` is "" where it concerns no single device; ``what`` names the field.
     """
@@ -72,17 +72,17 @@ class Server:
 
 
 def is_dns_label(text: str) -> bool:
-    """Tell whether a device, counter set or counter may have this name."""
+    """Return whether a device, counter set or counter may have this name."""
     return rules.dns_label(text) is None
 
 
 def is_dns_subdomain(text: str, limit: int = 253) -> bool:
-    """Tell whether this is a DNS subdomain of at most so many characters."""
+    """Return whether this is a DNS subdomain of at most so many characters."""
     return len(text) <= limit and all(is_dns_label(part) for part in text.split("."))
 
 
 def is_qualified_name(text: str) -> bool:
-    """Tell whether an attribute or capacity may have this name: ``identifier`` or ``domain/identifier``.
+    """Return whether an attribute or capacity may have this name: ``identifier`` or ``domain/identifier``.
 
     The API does not look at names with more slashes; they are refused here, because nothing can refer to them.
     """
@@ -92,18 +92,18 @@ def is_qualified_name(text: str) -> bool:
 
 
 def is_label_key(text: str) -> bool:
-    """Tell whether a taint or condition may have this name: ``name`` or ``domain/name`` of a label."""
+    """Return whether a taint or condition may have this name: ``name`` or ``domain/name`` of a label."""
     domain, slash, name = text.rpartition("/")
     return _LABEL_VALUE.fullmatch(name) is not None and (not slash or is_dns_subdomain(domain))
 
 
 def is_label_value(text: str) -> bool:
-    """Tell whether a taint may have this value."""
+    """Return whether a taint may have this value."""
     return not text or _LABEL_VALUE.fullmatch(text) is not None
 
 
 def is_semver(text: str) -> bool:
-    """Tell whether this is a version of semver 2.0.0, without ``v`` and leading zeros, of at most 64 bytes."""
+    """Return whether this is a version of semver 2.0.0, without ``v`` and leading zeros, of at most 64 bytes."""
     return len(text) <= STRING_BYTES and _SEMVER.fullmatch(text) is not None
 
 

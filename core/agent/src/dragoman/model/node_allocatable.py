@@ -1,4 +1,4 @@
-"""Node-allocatable resources of a device as the API takes them (Kubernetes 1.37)."""
+"""Node-allocatable resources of a device as the API accepts them (Kubernetes 1.37)."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from dragoman_hookspecs import NodeAllocatable, NodeAllocatableMapping, NodeAllo
 def fit_node_allocatable(
     resources: Mapping[str, NodeAllocatable], capacity: Collection[str], warn: Warn
 ) -> dict[str, NodeAllocatable]:
-    """Give the entries that the API takes, by resource name; ``capacity`` are the device's capacity names."""
+    """Return the entries that the API accepts, by resource name; ``capacity`` are the device's capacity names."""
     good: dict[str, NodeAllocatable] = {}
     for resource, entry in sorted(resources.items()):
         if fault := node_allocatable_fault(resource, entry, capacity):

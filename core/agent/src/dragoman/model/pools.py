@@ -70,7 +70,7 @@ class Assignment:
 
 
 def matches(pool_filter: PoolFilter | None, device: Device, manager: str) -> bool:
-    """Tell whether the filter takes the device of the manager of that type."""
+    """Return whether the filter takes the device of the manager of that type."""
     if pool_filter is None:
         return False
     answers: Mapping[str, FilterValue] = {**device.filter_values, "deviceManagers": manager}
@@ -78,7 +78,7 @@ def matches(pool_filter: PoolFilter | None, device: Device, manager: str) -> boo
 
 
 def pins(rows: Iterable[AllocationRow]) -> dict[str, frozenset[str | None]]:
-    """Give the logical pools in which each allocated device is held. Admin access holds nothing."""
+    """Return the logical pools in which each allocated device is held. Admin access holds nothing."""
     held: dict[str, set[str | None]] = {}
     for row in rows:
         if not row.admin_access:
@@ -89,10 +89,9 @@ def pins(rows: Iterable[AllocationRow]) -> dict[str, frozenset[str | None]]:
 def assign(
     device: Device, manager: str, pools: Sequence[PoolConfig], pinned: Collection[str | None] = frozenset()
 ) -> Assignment:
-    """Give the pool of a device: the recorded one while it is allocated, else the alphabetically first that matches.
+    """Return a device's pool: the recorded one while it is allocated, else the first match by name.
 
-    A recorded pool holds even when it is configured no more (or was none): what a running pod was told of its device
-    stays true until the last allocation of the device ends, whatever the settings say in the meantime.
+    The recorded pool outlives settings changes, so that a running pod's metadata stays true.
     """
     found = sorted(pool.name for pool in pools if matches(pool.filter, device, manager))
     if len(pinned) > 1:

@@ -1,4 +1,4 @@
-"""What is published of the devices that are known, and what is not and why: one pure function."""
+"""Decides which devices are published and how, and why the others are not."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from dragoman_hookspecs import CounterSet, Device, Taint
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Decision:
-    """What became of one device: ``device`` as published, or as known where ``refusal`` says why it is not."""
+    """The device as published, or as discovered if ``refusal`` says why it is not published."""
 
     device: Device
     manager: str
@@ -26,7 +26,7 @@ class Decision:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Publication:
-    """A pool to publish, a decision for every device that is known, and what a person should hear once."""
+    """The pool to publish, a decision for every known device, and warnings."""
 
     pool: PoolSpec
     decisions: tuple[Decision, ...]
@@ -35,7 +35,7 @@ class Publication:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Publishing:
-    """The rules of this node: its name, the driver's, the configured pools, and what the API server takes."""
+    """The inputs from the settings and the API server's version."""
 
     node: str
     driver: str

@@ -1,4 +1,4 @@
-"""Attributes of a device as the API takes them."""
+"""Attributes of a device as the API accepts them."""
 
 from __future__ import annotations
 
@@ -44,9 +44,9 @@ def fit_attributes(
     first: Collection[str] = CORE_ATTRIBUTES,
     warn: Warn,
 ) -> dict[str, AttributeValue]:
-    """Cut and drop until the API takes the attributes; the result is in name order.
+    """Cut and drop until the API accepts the attributes; the result is in name order.
 
-    Where there are more than ``room``, or more values than the API takes, those of ``first`` are kept before those of
+    Where there are more than ``room``, or more values than the API accepts, those of ``first`` are kept before those of
     the standard domain, and these before the rest, each in name order.
     """
     good: dict[str, AttributeValue] = {}
@@ -62,7 +62,7 @@ def fit_attributes(
     for name in sorted(good, key=lambda name: (name not in first, not name.startswith(_STANDARD_DOMAIN), name)):
         count = _count(good[name])
         if len(kept) >= room or values + count > VALUES_PER_DEVICE:
-            warn(f"attribute {name}", "dropped: the device has more attributes than the API takes")
+            warn(f"attribute {name}", "dropped: the device has more attributes than the API accepts")
             continue
         kept[name] = good[name]
         values += count

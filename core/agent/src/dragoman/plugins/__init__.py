@@ -1,7 +1,6 @@
-"""Finds, checks, loads and lists plugins, one by one, so that a bad one is named and costs nobody else anything.
+"""Finds, validates and loads plugins. A broken plugin is reported and does not affect the others.
 
-``entrypoints`` finds them, ``importing`` imports them within bounds, ``hookcheck`` judges their hooks, ``sections``
-reads their settings, ``loading`` does it all in order.
+``loading`` drives the steps: ``entrypoints``, ``importing``, ``sections`` (settings) and ``hookcheck``.
 """
 
 from dragoman.plugins.entrypoints import PluginState, PluginStatus, discover

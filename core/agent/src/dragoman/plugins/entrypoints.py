@@ -1,7 +1,4 @@
-"""Finds the plugins that are installed: entry points, what their distributions say, and the API that they ask for.
-
-Nothing of a plugin is imported before its requirement on dragoman-hookspecs was found to fit.
-"""
+"""Finds installed plugins, and checks the API version that they require before anything is imported."""
 
 from __future__ import annotations
 
@@ -19,21 +16,21 @@ API = "dragoman-hookspecs"
 
 
 class PluginState(enum.StrEnum):
-    """What became of a plugin."""
+    """The result of loading a plugin."""
 
     FOUND = "found"
     """Installed and not yet loaded."""
     LOADED = "loaded"
     DISABLED = "disabled"
-    """Its section says ``enabled: false``: nothing new, but what is prepared is served until it is free."""
+    """``enabled: false`` stops new allocations. Devices in use keep working."""
     DEGRADED = "degraded"
     """Loaded, but its ``start`` failed and is tried again, a call of it hangs, or it cannot be scanned."""
     BLOCKED = "blocked"
-    """Settings name it as one that must not be loaded."""
+    """It is listed in ``blockedPlugins``."""
     INCOMPATIBLE = "incompatible"
     """It asks for another plugin API, or does not say which."""
     FAILED = "failed"
-    """Its import, descriptor, creation or hooks are at fault."""
+    """Its import, descriptor, constructor or hooks are broken."""
     INVALID_SETTINGS = "invalid-settings"
     DUPLICATE = "duplicate"
     """Its name, type or settings key belongs to another plugin already."""
@@ -66,7 +63,7 @@ class PluginStatus:
         return f"plugin {self.name}{of}"
 
     def became(self, state: PluginState, reason: str) -> PluginStatus:
-        """Give the same plugin in another state."""
+        """Return the same plugin in another state."""
         return replace(self, state=state, reason=reason)
 
 
@@ -81,7 +78,7 @@ def in_name_order(entry_points: Iterable[EntryPoint]) -> list[EntryPoint]:
 
 
 def discover(entry_points: Iterable[EntryPoint] | None = None) -> Sequence[PluginStatus]:
-    """Tell what is installed, from metadata alone: ``found`` or ``incompatible``."""
+    """Return the installed plugins as ``found`` or ``incompatible``, from metadata alone."""
     entries = installed() if entry_points is None else entry_points
     return [inspect(entry) for entry in in_name_order(entries)]
 

@@ -1,7 +1,6 @@
-"""Checks the hooks of one plugin before anything calls them: names, kinds, parameters, and that none waits.
+"""Validates a plugin's hooks at load: names, plugin kind, parameters, and that none is async.
 
-pluggy finds some of these faults, and only for some plugins at some time; here every one is found at load and told in
-one sentence with the right spelling.
+pluggy finds only some of these errors, and some only when the hook is called.
 """
 
 from __future__ import annotations
@@ -51,8 +50,8 @@ REQUIRED: Mapping[str, frozenset[str]] = {
 _TOGETHER = frozenset({"attach_device", "detach_device"})
 
 
-def hook_faults(plugin: object, kind: str) -> Sequence[str]:
-    """Give everything that is wrong with the hooks of a plugin object, in sentences; nothing if it may be called."""
+def hook_errors(plugin: object, kind: str) -> Sequence[str]:
+    """Return a message for every error in the hooks of a plugin object."""
     marked = dict(_marked(plugin))
     hooks = {name for name in marked if name in SPECS}
     faults = [fault for name, method in marked.items() for fault in _method_faults(name, method, kind)]

@@ -1,4 +1,4 @@
-"""Imports what an entry point names, within a time limit, and checks the descriptors before they are used."""
+"""Imports an entry point with a timeout, and validates its descriptors."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ RESERVED_KEY = "enabled"
 
 
 class Rejected(DragomanError):
-    """A plugin, or what it made, cannot be used; carries the reason and the state that the plugin gets."""
+    """A plugin cannot be used. Carries the reason and the plugin's resulting state."""
 
     def __init__(self, reason: str, state: PluginState = PluginState.FAILED) -> None:
         super().__init__(reason)
@@ -36,10 +36,7 @@ class Rejected(DragomanError):
 
 
 def bounded(what: str, function: Callable[[], Any], seconds: float) -> Any:
-    """Run code of a plugin that may raise anything or never return. Raises ``Rejected``.
-
-    Code that does not return is left behind in a daemon thread: it costs that thread and nothing else.
-    """
+    """Run plugin code on a daemon thread. Raises ``Rejected`` if it raises anything or times out."""
     outcome: list[Any] = []
     failure: list[BaseException] = []
 
@@ -73,7 +70,7 @@ def import_descriptors(entry: EntryPoint, seconds: float) -> Sequence[object]:
 
 
 def check_descriptor(found: object) -> Descriptor:
-    """Give the descriptor if it can be used, or raise ``Rejected`` with all its faults."""
+    """Return the descriptor if it can be used, or raise ``Rejected`` with all its faults."""
     if type(found) not in KINDS:
         kinds = ", ".join(kind.__name__ for kind in KINDS)
         name = type(found).__name__

@@ -1,7 +1,6 @@
-"""Loads the installed plugins one by one, so that a bad one is named with its reason and costs nobody else anything.
+"""Loads the installed plugins one by one, recording why any of them fails.
 
-Each plugin has a pluggy manager of its own: a hook is addressed to one plugin, a second plugin can neither answer nor
-abort it, and a plugin whose hooks are refused leaves nothing registered.
+Each plugin has its own pluggy manager, so no plugin can answer or abort a call that is meant for another.
 """
 
 from __future__ import annotations
@@ -17,7 +16,7 @@ from loguru import logger
 from packaging.utils import canonicalize_name
 
 from dragoman.plugins.entrypoints import PluginState, PluginStatus, in_name_order, inspect, installed
-from dragoman.plugins.hookcheck import KINDS, hook_faults, implemented
+from dragoman.plugins.hookcheck import KINDS, hook_errors, implemented
 from dragoman.plugins.importing import Rejected, bounded, check_descriptor, import_descriptors
 from dragoman.plugins.sections import Sections, section_path
 from dragoman_hookspecs import (
@@ -33,14 +32,11 @@ from dragoman_hookspecs import (
 from dragoman_hookspecs import hooks as specs
 
 ContextFactory = Callable[[str], Context]
-"""Gives the context of the plugin of that name; makes its folder."""
+"""Returns the context for the plugin of that name, and creates its state directory."""
 
 
 class StartupRefused(DragomanError):
-    """The agent must not start: a required plugin is missing, or settings that are never guessed at are wrong.
-
-    ``statuses`` tells of all plugins.
-    """
+    """A required plugin is missing, or one with ``strict_settings`` has invalid settings."""
 
     def __init__(self, message: str, statuses: Sequence[PluginStatus]) -> None:
         super().__init__(message)
@@ -58,11 +54,11 @@ class LoadedPlugin:
     relay: pluggy.HookRelay = field(repr=False)
 
     def has(self, hook: str) -> bool:
-        """Tell whether the plugin implements a hook."""
+        """Return whether the plugin implements a hook."""
         return hook in self.status.hooks
 
     def call(self, hook: str, request: object = None) -> Any:
-        """Call a hook in this thread; None where it gives nothing or is absent. Raises whatever the plugin raises."""
+        """Call a hook on this thread. Return None if the plugin lacks it. Exceptions propagate."""
         arguments = {} if request is None else {"request": request}
         results = getattr(self.relay, hook)(**arguments)
         return results[0] if results else None
@@ -70,7 +66,7 @@ class LoadedPlugin:
 
 @dataclass(slots=True, kw_only=True)
 class PluginSet:
-    """All plugins of this process: those whose hooks are called, and what became of the others."""
+    """The loaded plugins, and the status of all plugins."""
 
     loaded: tuple[LoadedPlugin, ...]
     statuses: tuple[PluginStatus, ...]
@@ -95,8 +91,8 @@ class PluginSet:
         if faults:
             raise InvalidConfig(faults)
 
-    def resettle(self, plugin: LoadedPlugin, *, enabled: bool, settings: Any) -> LoadedPlugin:
-        """Record other settings of a plugin whose object stays, and put it in place."""
+    def update_settings(self, plugin: LoadedPlugin, *, enabled: bool, settings: Any) -> LoadedPlugin:
+        """Record new settings for a plugin that keeps its object."""
         changed = replace(
             plugin,
             enabled=enabled,
@@ -107,14 +103,14 @@ class PluginSet:
         return changed
 
     def recreate(self, plugin: LoadedPlugin, sections: Sections) -> LoadedPlugin:
-        """Make a plugin's object anew for other settings, without putting it in place. Raises ``DragomanError``."""
+        """Create a plugin with new settings, to be installed by ``replace``. Raises ``DragomanError``."""
         try:
             return _create(plugin.status, plugin.descriptor, sections, self.context, self.limit)
         except Rejected as error:
             raise DragomanError(f"{plugin.status} keeps its settings: {error}") from error
 
-    def revive(self, sections: Sections) -> list[LoadedPlugin]:
-        """Load the plugins whose settings were refused before and are good now; gives those."""
+    def retry_rejected(self, sections: Sections) -> list[LoadedPlugin]:
+        """Load and return the plugins whose settings were invalid and are now valid."""
         revived: list[LoadedPlugin] = []
         waiting, self.refused = self.refused, ()
         for status, descriptor in waiting:
@@ -170,7 +166,7 @@ def load(
     for those who show the statuses themselves. Raises ``StartupRefused``; whatever else goes wrong stands in
     ``PluginSet.statuses``.
     """
-    loading = _Loading(sections or Sections(), context, limit, only, log_level)
+    loading = _Loader(sections or Sections(), context, limit, only, log_level)
     for entry in in_name_order(installed() if entry_points is None else entry_points):
         status = inspect(entry)
         if _is_named(status, blocked):
@@ -188,15 +184,15 @@ def load_descriptors(
     log_level: str = "WARNING",
 ) -> PluginSet:
     """Load plugins that no distribution names, for tests and tools: pairs of name and descriptor."""
-    loading = _Loading(sections or Sections(), context, limit=20.0, log_level=log_level)
+    loading = _Loader(sections or Sections(), context, limit=20.0, log_level=log_level)
     for name, descriptor in descriptors:
         status = PluginStatus(name=name, state=PluginState.FOUND, distribution=f"dragoman-{name}", version="0")
         loading.add_descriptor(descriptor, status, descriptor)
     return loading.finish(())
 
 
-class _Loading:
-    """What is known while the plugins are loaded one after the other."""
+class _Loader:
+    """Accumulates the results while plugins are loaded."""
 
     def __init__(
         self,
@@ -269,7 +265,7 @@ class _Loading:
         )
 
     def _claim(self, owner: object, status: PluginStatus, *names: str) -> None:
-        """Take names for one plugin, all or none; what another one holds is refused, and both are named."""
+        """Reserve all of these names for one plugin. Raises ``Rejected`` if another plugin has one."""
         for name in names:
             holder, held = self._owners.get(name, (owner, status))
             # Entry points of two distributions are equal where their text is.
@@ -303,7 +299,7 @@ def _create(
     except InvalidConfig as error:
         raise Rejected(str(error), PluginState.INVALID_SETTINGS) from error
     plugin = bounded("create", lambda: descriptor.create(context(status.name), settings), limit)
-    faults = bounded("reading its hooks", lambda: hook_faults(plugin, status.kind), limit)
+    faults = bounded("reading its hooks", lambda: hook_errors(plugin, status.kind), limit)
     if faults:
         raise Rejected("; ".join(faults))
     return LoadedPlugin(
@@ -347,7 +343,7 @@ def _is_named(status: PluginStatus, names: Iterable[str]) -> bool:
 
 
 def _missing(required: Iterable[str], statuses: Sequence[PluginStatus]) -> Iterator[str]:
-    """Say for each required plugin that is not loaded why it is not."""
+    """Yield a message for each required plugin that is not loaded."""
     for name in required:
         found = [
             status for status in statuses if status.state is not PluginState.NOT_AVAILABLE and _is_named(status, [name])

@@ -51,6 +51,6 @@ class Sections:
 
 
 def section_path(descriptor: Descriptor) -> str:
-    """Give the place of a plugin's section in the settings."""
+    """Return the place of a plugin's section in the settings."""
     part = "deviceManagerConfigs" if isinstance(descriptor, DeviceManager) else "pluginConfigs"
     return f"{part}.{descriptor.settings_key}"

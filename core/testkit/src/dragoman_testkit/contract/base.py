@@ -19,13 +19,13 @@ FOREIGN_MAC = "02:00:00:00:f0:01"
 
 
 class Ground:
-    """What a manager's tests stand on. ``limit`` is the time that each hook may take, in seconds."""
+    """Base of the suite. ``limit`` is the timeout of each hook in seconds."""
 
     descriptor: ClassVar[DeviceManager]
     limit: ClassVar[float] = 30.0
 
     def settings(self) -> object:
-        """Give settings with which there is at least one device. Override where the defaults have none."""
+        """Return settings with which there is at least one device. Override where the defaults have none."""
         return self.descriptor.settings()
 
     def prepare_host(self, netlink: Netlink) -> None:
@@ -54,13 +54,13 @@ class Ground:
             netlink.delete_link(link.index)
 
     def parameters(self) -> Parameters:
-        """Give parameters that the devices take: those of their own as they are by default. Override for others."""
+        """Return parameters that the devices accept. Override if the defaults are not enough."""
         own = self.descriptor.parameters() if self.descriptor.parameters else None
         return Parameters(pod_if_name="net1" if "podIfName" in self.descriptor.applies else None, own=own)
 
     @pytest.fixture
     def bench(self, tmp_path: Path) -> Iterator[Bench]:
-        """A life of the manager on a private host."""
+        """A started manager."""
         with self.host_namespace(), Netlink() as netlink:
             self.prepare_host(netlink)
             yield self.life(tmp_path)
@@ -96,7 +96,7 @@ class Ground:
         return prepared
 
     def life(self, folder: Path) -> Bench:
-        """Begin a new life of the manager, as after a restart of the agent: made anew and started."""
+        """Create and start the manager again, as after a restart of the agent."""
         return Bench.of(self.descriptor, self.settings(), folder, self.limit, host=self.host_paths())
 
     def two(self, bench: Bench) -> tuple[Record, Record]:
@@ -110,13 +110,13 @@ class Ground:
 
 
 def target(record: Record) -> object:
-    """Give what attach would act on."""
+    """Return what attach would act on."""
     assert record.prepared is not None
     return record.prepared.target
 
 
 def target_link(record: Record) -> Link:
-    """Give the link that attach would move."""
+    """Return the link that attach would move."""
     link = target(record)
     assert isinstance(link, Link)
     return link

@@ -20,7 +20,7 @@ _TRIES, _HEAD_START = 5, 0.1
 
 
 class Describing(Ground):
-    """What is said of a device, and when a watch ends."""
+    """Metadata and container edits are repeatable, and watches stop in time."""
 
     @pytest.mark.parametrize("hook", ["device_metadata", "container_edits"])
     def test_describing_repeats_and_changes_nothing(self, bench: Bench, prepared: Record, hook: str) -> None:

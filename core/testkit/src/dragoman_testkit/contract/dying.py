@@ -17,7 +17,7 @@ from dragoman_testkit.death import dies
 
 
 class Dying(Ground):
-    """What is half done is undone or finished by the next life. Changes made without the kit are not seen here."""
+    """The next run undoes or finishes interrupted work. Only netlink, sysctl and sysfs changes are crash points."""
 
     @pytest.mark.parametrize("rest", ["undone", "finished"])
     def test_a_setup_that_died_leaves_nothing_behind_once_it_is(self, bench: Bench, tmp_path: Path, rest: str) -> None:

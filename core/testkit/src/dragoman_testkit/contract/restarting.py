@@ -17,7 +17,7 @@ from dragoman_testkit.netns import Pod
 
 
 class Restarting(Ground):
-    """What one life of the agent made, the next one knows."""
+    """Devices survive a restart of the agent."""
 
     def test_a_prepared_device_is_intact_for_the_next_life_of_the_agent(
         self, bench: Bench, prepared: Record, tmp_path: Path

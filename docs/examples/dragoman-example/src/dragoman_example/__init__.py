@@ -28,7 +28,7 @@ class Ports(NetdevManager[PortSettings]):
     type = "bridge-port"
 
     def inventory(self) -> Inventory:
-        """Give all ports, if the bridge exists."""
+        """Return all ports, if the bridge exists."""
         with Netlink() as netlink:
             ports = range(self.settings.ports if netlink.link(self.settings.bridge) else 0)
         names = (device_name(self.settings.bridge, f"-port{number}") for number in ports)
@@ -42,13 +42,15 @@ class Ports(NetdevManager[PortSettings]):
             identity=f"tag:{self.type}/{name}",
             attributes={"ifName": name, "bridge": bridge},
             filter_values={"ifNames": name, "parentIfNames": bridge},
+            depends_on=(bridge,),
         )
 
     def make_link(self, netlink: Netlink, name: str, allocation: Allocation) -> None:
         """Add a veth link called ``name``; its other end, which the kernel names, goes into the bridge."""
-        bridge = netlink.link(self.settings.bridge)
+        (wanted,) = allocation.device.depends_on
+        bridge = netlink.link(wanted)
         if bridge is None:
-            raise DeviceError(f"device {allocation.device.name} needs bridge {self.settings.bridge}: add it")
+            raise DeviceError(f"device {allocation.device.name} needs bridge {wanted}: add it")
         netlink.add_link(name, "veth")
         link = netlink.link(name)
         if link and link.lower:

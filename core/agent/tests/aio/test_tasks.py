@@ -6,7 +6,7 @@ import asyncio
 
 import pytest
 
-from dragoman.aio.tasks import LAST_PAUSE, Background, unless
+from dragoman.aio.tasks import Background, unless
 from dragoman_testkit.fakes.clock import VirtualClock
 
 
@@ -47,7 +47,7 @@ async def test_work_that_always_fails_is_tried_once_a_minute_in_the_end_and_ends
     background.begin(work.run)
     await clock.advance(3600)
     before = work.began
-    await clock.advance(10 * LAST_PAUSE)
+    await clock.advance(10 * 60)
     assert work.began - before == 10
     await background.end()
     await clock.advance(3600)
