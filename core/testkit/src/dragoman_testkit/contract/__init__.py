@@ -13,6 +13,7 @@ from __future__ import annotations
 
 import pytest
 
+from dragoman_testkit.contract.addresses import AddressProviderContract
 from dragoman_testkit.contract.attaching import Attaching
 from dragoman_testkit.contract.describing import Describing
 from dragoman_testkit.contract.dying import Dying
@@ -21,7 +22,7 @@ from dragoman_testkit.contract.inventory import Inventories
 from dragoman_testkit.contract.preparing import Preparing
 from dragoman_testkit.contract.restarting import Restarting
 
-__all__ = ["ManagerContract"]
+__all__ = ["AddressProviderContract", "ManagerContract"]
 
 
 @pytest.mark.kernel

@@ -1,0 +1,32 @@
+"""IP addresses for devices: ``addressFrom: {pool: NAME}`` and ``addressFrom: {cni: NAME}``.
+
+Every ``dragoman`` command imports this module, so the implementations are imported when they are created.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from pkgutil import resolve_name
+
+from dragoman_addresses.settings import CniSettings, PoolSettings
+from dragoman_hookspecs import AddressProvider, Context, Controller
+
+
+def _lazy(name: str) -> Callable[[Context, object], object]:
+    def create(context: Context, settings: object) -> object:
+        return resolve_name(f"{__name__}.{name}")(context, settings)
+
+    return create
+
+
+pool_provider = AddressProvider(
+    type="pool", settings_key="addressPools", settings=PoolSettings, create=_lazy("pool.provider:PoolProvider")
+)
+cni_provider = AddressProvider(
+    type="cni", settings_key="cniIpam", settings=CniSettings, create=_lazy("cni.provider:CniProvider"), concurrent=8
+)
+plugin = (
+    pool_provider,
+    cni_provider,
+    Controller(settings_key="addressController", create=_lazy("controller.loop:AddressController")),
+)

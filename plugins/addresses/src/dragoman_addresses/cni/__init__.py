@@ -1,0 +1,1 @@
+"""The CNI provider: addresses from any IPAM plugin that the settings name."""

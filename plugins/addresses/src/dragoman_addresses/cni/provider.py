@@ -1,0 +1,133 @@
+"""The hooks of the CNI provider."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from dragoman_addresses.cni.journal import Journal
+from dragoman_addresses.cni.protocol import NO_NETNS, Invocation
+from dragoman_addresses.settings import CniNetwork, CniSettings
+from dragoman_hookspecs import (
+    AddressLease,
+    AssignAddresses,
+    AssignedAddresses,
+    AttachAddresses,
+    Context,
+    DetachAddresses,
+    DeviceError,
+    RecoverAddresses,
+    ReleaseAddresses,
+    hookimpl,
+)
+from dragoman_kit import configure, netns
+from dragoman_kit.netlink import Netlink
+
+
+class CniProvider:
+    """Serves ``addressFrom: {cni: NAME}``. The lease's ID is the CNI container ID."""
+
+    def __init__(self, context: Context, settings: CniSettings) -> None:
+        self._logger = context.logger
+        self._networks = {network.name: network for network in settings.networks}
+        self._journal = Journal(context.state_dir / "cni")
+
+    @hookimpl
+    def recover_addresses(self, request: RecoverAddresses) -> None:
+        """Release what no lease names, and restore the journal if the state folder was lost."""
+        recorded = self._journal.ids()
+        for orphan in recorded - {lease.id for lease in request.leases}:
+            self._try_delete(orphan)
+        for lease in request.leases:
+            if lease.id not in recorded and lease.assigned and lease.source in self._networks:
+                self._journal.record(self._invocation(lease, **lease.assigned.state))
+
+    @hookimpl
+    def assign_addresses(self, request: AssignAddresses) -> AssignedAddresses:
+        """Run ADD, unless the plugin needs the link in the pod."""
+        lease, namespace = request.lease, request.allocation.claim_namespace
+        network = self._network(lease)
+        if network.namespaces and namespace not in network.namespaces:
+            raise DeviceError(f"CNI network {network.name} does not allow namespace {namespace}; add it to namespaces")
+        # Some plugins key an address by pod and interface, so two devices of a pod must never pass the same name.
+        interface = request.allocation.parameters.pod_if_name or f"dra{lease.id[:12]}"
+        state = {"interface": interface, "args": _args(request)}
+        invocation = self._invocation(lease, **state)
+        if invocation.config["ipam"]["type"] == "dhcp" if network.needs_link is None else network.needs_link:
+            return AssignedAddresses(needs_link=True, state=state)
+        return replace(self._journal.add(invocation, NO_NETNS), state=state)
+
+    @hookimpl
+    def attach_addresses(self, request: AttachAddresses) -> AssignedAddresses:
+        """Run ADD on the link in the pod, and configure the result there."""
+        assert request.lease.assigned is not None
+        invocation = self._invocation(request.lease, request.interface, request.lease.assigned.state["args"])
+        assigned = self._journal.add(invocation, request.netns.path)
+        with (
+            configure.step(f"apply the result of {invocation} to {request.interface}"),
+            netns.opened(request.netns) as handle,
+            Netlink.inside(handle) as netlink,
+        ):
+            link = netlink.link(request.interface)
+            if link is None:
+                raise DeviceError(f"interface {request.interface} left the pod while {invocation} ran")
+            for address in assigned.addresses:
+                configure.add_address(netlink, link.index, configure.address_entry(address), detect_duplicates=False)
+            for entry in configure.in_order(map(configure.route_entry, assigned.routes)):
+                configure.add_route(netlink, link.index, entry)
+        return assigned
+
+    @hookimpl
+    def detach_addresses(self, request: DetachAddresses) -> None:
+        """Run DEL while the link can still reach the server."""
+        self._journal.delete(request.lease.id, request.netns.path if request.netns else "")
+
+    @hookimpl
+    def release_addresses(self, request: ReleaseAddresses) -> None:
+        """Run DEL."""
+        lease = request.lease
+        if lease.assigned and lease.assigned.addresses:
+            self._journal.delete(lease.id)
+        else:
+            # Whatever broke ADD usually breaks DEL too, and must not keep a pod that never ran from being deleted.
+            self._try_delete(lease.id)
+
+    def _try_delete(self, lease: str) -> None:
+        try:
+            self._journal.delete(lease)
+        except DeviceError as error:
+            self._logger.warning("%s; it is retried when the agent next starts", error)
+
+    def _network(self, lease: AddressLease) -> CniNetwork:
+        if lease.source not in self._networks:
+            raise DeviceError(
+                f"CNI network {lease.source} is not in pluginConfigs.cniIpam.networks of this node "
+                f"(it has: {', '.join(sorted(self._networks)) or 'none'}); add it, or correct addressFrom"
+            )
+        return self._networks[lease.source]
+
+    def _invocation(self, lease: AddressLease, interface: str, args: str) -> Invocation:
+        network = self._network(lease)
+        ipam = {"type": network.binary.name, **network.ipam}
+        return Invocation(
+            binary=str(network.binary),
+            config={"cniVersion": network.cni_version, "name": network.name, "type": "dragoman", "ipam": ipam},
+            container_id=lease.id,
+            interface=interface,
+            args=args,
+            timeout=network.timeout_seconds,
+        )
+
+
+def _args(request: AssignAddresses) -> str:
+    """Return CNI_ARGS as container runtimes write it. The format has no escaping, so separators are refused."""
+    values = {
+        "IgnoreUnknown": "1",
+        "K8S_POD_NAMESPACE": request.allocation.claim_namespace,
+        "K8S_POD_NAME": request.pod_name or request.allocation.claim_name,
+        "K8S_POD_UID": request.pod_uid,
+        "K8S_POD_INFRA_CONTAINER_ID": request.lease.id,
+    }
+    for key, value in values.items():
+        if ";" in value or "=" in value:
+            raise DeviceError(f"{value!r} cannot be passed to a CNI plugin as {key}: it contains ';' or '='")
+    return ";".join(f"{key}={value}" for key, value in values.items())

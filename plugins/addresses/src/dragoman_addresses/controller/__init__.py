@@ -1,0 +1,1 @@
+"""The cluster controller: AddressPool status, and warnings about duplicate static addresses."""

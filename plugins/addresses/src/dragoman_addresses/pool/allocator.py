@@ -1,0 +1,93 @@
+"""Assigns the addresses of one node's blocks, and decides when the node takes, splits and returns a block."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Callable, Mapping
+
+from dragoman_addresses import ipset
+from dragoman_addresses.ipset import IpSet
+from dragoman_addresses.pool.blocks import Block, NodeBlocks, State
+from dragoman_addresses.spec import Pool
+from dragoman_hookspecs import DeviceError
+
+FIRST_BLOCK, LARGEST_BLOCK = 2, 16
+"""A node's next block is as large as all its others together, within these bounds. A /24 thus serves over 100 nodes
+with a pod or two each, and a node with 100 pods asks the API server for one claim in ten."""
+
+
+class NodeAllocator:
+    """Stores nothing: leases come from the ledger and blocks from the API server.
+
+    ``release`` may be called from any thread; the other methods need the caller's lock. ``clock`` returns seconds.
+    """
+
+    def __init__(self, blocks: NodeBlocks, leases: Mapping[str, tuple[int, ...]], clock: Callable[[], float]) -> None:
+        self.node = blocks
+        self.leases = dict(leases)
+        self._clock = clock
+        self._released: dict[int, float] = {}
+
+    def assign(self, lease: str, pool: Pool) -> tuple[int, ...]:
+        """Assign one address per IP family of the pool. Raises ``DragomanError``."""
+        self.leases.pop(lease, None)
+        addresses = tuple(self._address(pool, family) for family in pool.usable)
+        self.leases[lease] = addresses
+        return addresses
+
+    def release(self, lease: str) -> None:
+        """Make a lease's addresses available on this node. Needs no API server."""
+        self._released.update(dict.fromkeys(self.leases.get(lease, ()), self._clock()))
+        self.leases.pop(lease, None)
+
+    def trim(self, block: Block, idle: float, scarce: IpSet) -> None:
+        """Return a block that was unused for ``idle`` seconds; within ``scarce``, return every free address now."""
+        used = self._used().intersection(block.network)
+        if block.state is not State.RETURNING:
+            if scarce.within(block.network):
+                if len(used) == len(block.network) or not all(map(self._hold_alone, used)):
+                    return
+            elif used or self._clock() - max(map(self._released_at, block.network), default=-math.inf) < idle:
+                return
+        self.node.give_back(block)
+        for address in block.network:
+            self._released.pop(address, None)
+
+    def protect(self) -> list[int]:
+        """Cover the addresses in use whose block was deleted. Returns those that another node holds by now."""
+        kept = (block for block in self.node.blocks.values() if block.state is not State.RETURNING)
+        uncovered = self._used().difference(*(block.network for block in kept))
+        return [address for address in sorted(uncovered) if not self._hold_alone(address)]
+
+    def _hold_alone(self, address: int) -> bool:
+        """Make sure that this node holds a block of just this address."""
+        network = ipset.enclosing(address, 1)
+        existing = (block for block in self.node.blocks.values() if block.network == network)
+        block = next(existing, None) or self.node.create(network)
+        return block is not None and self._is_held(block)
+
+    def _address(self, pool: Pool, family: int) -> int:
+        usable, used = pool.usable[family], self._used()
+        free = {each: block for block in self.node.blocks.values() for each in block.network if each not in used}
+        # The address that was free the longest is least likely to be in a neighbour's cache or a connection table.
+        for address in sorted(free, key=self._released_at):
+            if address in usable and self._is_held(free[address]):
+                return address
+        size = min(max(sum(each in usable for each in used), FIRST_BLOCK), LARGEST_BLOCK)
+        # An address in use is in no block between the deletion of its block and the next ``protect``.
+        block = self.node.take(usable - IpSet(ipset.enclosing(each, 1) for each in used), size)
+        if block is None:
+            raise DeviceError(
+                f"AddressPool {pool.name} is exhausted: all {usable.size} IPv{family} addresses are in use or in "
+                "other nodes' blocks; add a range to the pool, or delete pods that use it"
+            )
+        return block.network.start
+
+    def _is_held(self, block: Block) -> bool:
+        return self.node.verify(block) if block.state is State.UNVERIFIED else block.state is State.HELD
+
+    def _used(self) -> set[int]:
+        return set().union(*self.leases.copy().values())
+
+    def _released_at(self, address: int) -> float:
+        return self._released.get(address, -math.inf)

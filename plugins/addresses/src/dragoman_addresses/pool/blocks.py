@@ -1,0 +1,160 @@
+"""The AddressBlock objects of one node: how it takes and returns blocks without a lock or a leader.
+
+A block is named after its network, so the API server picks the winner among nodes that want the same one. Blocks of
+different sizes can still overlap. A node therefore lists the neighbouring blocks after creating its own, and uses it
+only if no other node's block overlaps it. Lists are consistent reads: of two competitors, at least the later one sees
+the other. The guarantee does not depend on pools, so it holds while they are edited, deleted and recreated.
+"""
+
+from __future__ import annotations
+
+import enum
+import hashlib
+import random
+from collections.abc import Sequence
+from dataclasses import dataclass
+from http import HTTPStatus
+from urllib.parse import urlencode
+
+from dragoman_addresses import ipset
+from dragoman_addresses.ipset import IpSet
+from dragoman_addresses.spec import API_VERSION, BLOCKS
+from dragoman_hookspecs import ApiRefused, Cluster, DeviceError, JsonObject
+
+HOLDER_LABEL = "dragoman.dev/holder"
+SEGMENT_LABEL = "dragoman.dev/segment"
+SEGMENT = 256
+"""Addresses per segment. No block crosses a segment, so one short list shows all that could overlap a block."""
+_SHARE = 16
+"""A block takes at most one part in this many of its segment's free addresses, so blocks shrink as a pool fills."""
+_ATTEMPTS = 25
+
+
+class State(enum.Enum):
+    """Whether a block's addresses may be assigned."""
+
+    UNVERIFIED = enum.auto()
+    """Not yet: another node's block may overlap it."""
+    HELD = enum.auto()
+    """Yes."""
+    RETURNING = enum.auto()
+    """Never again: a delete request was sent, and may still take effect even if it timed out."""
+
+
+@dataclass(slots=True)
+class Block:
+    """An AddressBlock of this node."""
+
+    uid: str
+    name: str
+    network: range
+    state: State = State.UNVERIFIED
+
+
+class NodeBlocks:
+    """The blocks of one node, by UID. Not thread-safe. Methods that call the API server raise ``DragomanError``."""
+
+    def __init__(self, cluster: Cluster, node: str, driver: str) -> None:
+        self._cluster = cluster
+        self._node = node
+        self._node_uid = ""
+        # A node name can be longer than a label value, and two drivers on one node must not share blocks.
+        self._holder = hashlib.sha256(f"{driver}/{node}".encode()).hexdigest()[:32]
+        self._random = random.SystemRandom()
+        self.path = _selected(HOLDER_LABEL, self._holder)
+        self.blocks: dict[str, Block] = {}
+
+    def observe(self, type_: str, body: JsonObject) -> None:
+        """Apply a watch event of ``path``."""
+        uid = body["metadata"]["uid"]
+        if type_ != "DELETED":
+            self.blocks.setdefault(uid, Block(uid, body["metadata"]["name"], network_of(body)))
+        elif self.blocks.pop(uid, None):
+            self._node_uid = ""  # the garbage collector does this when the Node object was deleted
+
+    def take(self, usable: IpSet, size: int) -> Block | None:
+        """Take a block of at most ``size`` addresses. Returns None if every usable address is in a block."""
+        candidates = usable
+        for _ in range(_ATTEMPTS):
+            if not candidates:
+                return None
+            # A random place keeps nodes that start together from competing for the same block.
+            segment = ipset.enclosing(candidates.nth(self._random.randrange(candidates.size)), SEGMENT)
+            free = usable.within(segment) - IpSet(map(network_of, self._segment(segment.start)))
+            if not free:
+                candidates = usable - IpSet(map(network_of, self._cluster.list(BLOCKS)))
+            elif block := self.create(self._random.choice(_largest(free, min(size, free.size // _SHARE)))):
+                if self.verify(block):
+                    return block
+                self.give_back(block)
+        raise DeviceError(f"other nodes were faster in {_ATTEMPTS} attempts to take a block; the kubelet will retry")
+
+    def create(self, network: range) -> Block | None:
+        """Create an unverified block. Returns None if that very block exists."""
+        self._node_uid = self._node_uid or self._cluster.get(f"/api/v1/nodes/{self._node}")["metadata"]["uid"]
+        metadata = {
+            "name": _name(network),
+            "labels": {HOLDER_LABEL: self._holder, SEGMENT_LABEL: _name(ipset.enclosing(network.start, SEGMENT))},
+            # The garbage collector returns the blocks of a deleted node. An unreachable node keeps its blocks.
+            "ownerReferences": [{"apiVersion": "v1", "kind": "Node", "name": self._node, "uid": self._node_uid}],
+        }
+        spec = {"cidr": ipset.cidr(network), "nodeName": self._node}
+        body = {"apiVersion": API_VERSION, "kind": "AddressBlock", "metadata": metadata, "spec": spec}
+        try:
+            created = self._cluster.create(BLOCKS, body)
+        except ApiRefused as error:
+            if error.status == HTTPStatus.CONFLICT:
+                return None
+            raise
+        self.observe("ADDED", created)
+        return self.blocks[created["metadata"]["uid"]]
+
+    def verify(self, block: Block) -> bool:
+        """Mark an unverified block as held if it still exists and no other node's block overlaps it."""
+        listed = self._segment(block.network.start)
+        overlapping = [each["metadata"] for each in listed if ipset.overlap(network_of(each), block.network)]
+        if all(each["uid"] != block.uid for each in overlapping):
+            self.observe("DELETED", {"metadata": {"uid": block.uid}})
+        elif all(each["labels"].get(HOLDER_LABEL) == self._holder for each in overlapping):
+            block.state = State.HELD
+        return block.state is State.HELD
+
+    def give_back(self, block: Block) -> None:
+        """Delete a block."""
+        block.state = State.RETURNING
+        try:
+            self._cluster.delete(f"{BLOCKS}/{block.name}", uid=block.uid)
+        except ApiRefused as error:
+            if error.status != HTTPStatus.CONFLICT:  # another UID: ours is gone, and the name was taken again
+                raise
+        self.blocks.pop(block.uid, None)
+        if not self.blocks:
+            self._node_uid = ""  # without a block, nothing would show that the Node object was recreated
+
+    def _segment(self, address: int) -> Sequence[JsonObject]:
+        return self._cluster.list(_selected(SEGMENT_LABEL, _name(ipset.enclosing(address, SEGMENT))))
+
+
+def network_of(body: JsonObject) -> range:
+    """Return the addresses of an AddressBlock object; none if it is malformed, so that it cannot stop every node."""
+    try:
+        network = ipset.parse(body["spec"]["cidr"])
+    except (KeyError, ValueError):
+        return range(0)
+    return network if network.stop - network.start <= SEGMENT else range(0)
+
+
+def _largest(free: IpSet, limit: int) -> list[range]:
+    """Return the largest networks in a non-empty set that have at most ``limit`` addresses, or single addresses."""
+    size = 1 << max(limit.bit_length() - 1, 0)
+    while not (networks := list(free.networks(size))):
+        size //= 2
+    return networks
+
+
+def _name(network: range) -> str:
+    return f"{ipset.ip(network.start).exploded.replace(':', '.')}-{ipset.prefix_length(network)}"
+
+
+def _selected(label: str, value: str) -> str:
+    return f"{BLOCKS}?{urlencode({'labelSelector': f'{label}={value}'})}"

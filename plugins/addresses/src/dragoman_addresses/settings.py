@@ -1,0 +1,68 @@
+"""Settings of the two providers."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from pathlib import Path
+from typing import Any
+
+from dragoman_hookspecs import HOST_ONLY, InvalidConfig, rules
+
+CNI_VERSIONS = ("0.3.0", "0.3.1", "0.4.0", "1.0.0", "1.1.0")
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PoolSettings:
+    """Addresses from AddressPool objects."""
+
+    idle_seconds: float = 60
+    """How long a node keeps a block in which no address is used."""
+
+    def __post_init__(self) -> None:
+        if not 1 <= self.idle_seconds <= 86400:
+            raise InvalidConfig.at("idleSeconds", f"must be between 1 and 86400, not {self.idle_seconds}")
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CniNetwork:
+    """One IPAM configuration."""
+
+    name: str
+    """The name that claims use, and the CNI network name."""
+    binary: Path
+    """Absolute path of the IPAM plugin."""
+    ipam: Mapping[str, Any] = field(default_factory=dict)
+    """The `ipam` section of the CNI configuration; `type` defaults to the binary's name."""
+    cni_version: str = "1.0.0"
+    """The version of the CNI protocol."""
+    namespaces: tuple[str, ...] = ()
+    """The namespaces whose claims may use this network; all if empty."""
+    needs_link: bool | None = None
+    """Run the plugin once the link is in the pod; by default only `dhcp` is."""
+    timeout_seconds: float = 25
+    """How long one run of the plugin may take."""
+
+    def __post_init__(self) -> None:
+        if message := rules.dns_label(self.name):
+            raise InvalidConfig.at("name", message)
+        if not self.binary.is_absolute():
+            raise InvalidConfig.at("binary", f"must be an absolute path, such as /opt/cni/bin/{self.binary.name}")
+        if self.cni_version not in CNI_VERSIONS:
+            raise InvalidConfig.at("cniVersion", f"must be one of {', '.join(CNI_VERSIONS)}")
+        if not 0 < self.timeout_seconds <= 3600:
+            raise InvalidConfig.at("timeoutSeconds", "must be more than 0 and at most 3600")
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CniSettings:
+    """Addresses from CNI IPAM plugins."""
+
+    networks: tuple[CniNetwork, ...] = field(default=(), metadata=HOST_ONLY)
+    """The IPAM configurations that claims can select by name."""
+
+    def __post_init__(self) -> None:
+        names = [network.name for network in self.networks]
+        for index, name in enumerate(names):
+            if name in names[:index]:
+                raise InvalidConfig.at(f"networks[{index}].name", f"{name} is used twice")

@@ -1,0 +1,92 @@
+"""The CNI protocol against plugins that misbehave. tests/cluster runs the reference plugins."""
+
+import json
+from dataclasses import replace
+
+import pytest
+from hypothesis import given
+from hypothesis import strategies as st
+
+from dragoman_addresses import cni_provider
+from dragoman_addresses.cni.protocol import parse_result
+from dragoman_addresses.settings import CniNetwork, CniSettings
+from dragoman_hookspecs import Context, DeviceError, RecoverAddresses, Route, rules
+from dragoman_testkit.contract.addresses import RunningProvider
+
+LOGGING = """echo "$CNI_COMMAND $CNI_ARGS $(cat)" >> "$0.log"; echo '{"ips": [{"address": "192.0.2.9/24"}]}'"""
+
+
+def provider(folder, script=None, state="state", **network):
+    binary = folder / "ipam"
+    if script:
+        binary.write_text(f"#!/bin/sh\n{script}\n")
+        binary.chmod(0o755)
+    context = Context(node_name="node-1", driver_name="net.example.com", state_dir=folder / state, cdi_dir=folder)
+    settings = CniSettings(networks=(CniNetwork(name="storage", binary=binary, **network),))
+    return RunningProvider(cni_provider, context, settings, "storage")
+
+
+@pytest.mark.parametrize(
+    ("script", "timeout", "message"),
+    [
+        (None, 25, "cannot run CNI plugin .*: No such file"),
+        ("""echo '{"code": 11, "msg": "busy", "details": "try later"}'; exit 1""", 25, "failed ADD: busy; try later"),
+        ("echo panic >&2; exit 2", 25, "failed ADD: panic"),
+        ("echo '{}'", 25, "unusable result: the field 'ips' is missing"),
+        ("exec sleep 600", 0.1, "did not finish ADD within 0.1 s"),
+    ],
+)
+def test_a_broken_plugin_fails_the_claim_but_not_its_release(tmp_path, script, timeout, message):
+    running = provider(tmp_path, script, timeout_seconds=timeout)
+    request = running.request()
+
+    with pytest.raises(DeviceError, match=message):
+        running.assign(request)
+    running.release(request.lease)
+
+
+@pytest.mark.parametrize("later", [{"ipam": {"range": "new"}}, {"ipam": {"range": "old"}, "state": "lost"}])
+def test_del_gets_what_add_got_after_new_settings_or_a_lost_state_folder(tmp_path, later):
+    lease = provider(tmp_path, LOGGING, ipam={"range": "old"}).assign()
+    restarted = provider(tmp_path, **later)
+    restarted.call("recover_addresses", RecoverAddresses(leases=[lease]))
+    restarted.release(lease)
+
+    add, delete = (tmp_path / "ipam.log").read_text().splitlines()
+    assert "K8S_POD_NAMESPACE=default;K8S_POD_NAME=pod-of-claim-" in add
+    assert delete == add.replace("ADD", "DEL")
+
+
+def test_a_refused_claim_never_reaches_the_plugin(tmp_path):
+    running = provider(tmp_path, LOGGING, namespaces=("default",))
+
+    with pytest.raises(DeviceError, match="does not allow namespace other"):
+        running.assign(running.request(namespace="other"))
+    with pytest.raises(DeviceError, match="K8S_POD_NAME"):
+        running.assign(replace(running.request(), pod_name="a;IP=192.0.2.1"))
+    assert not (tmp_path / "ipam.log").exists()
+
+
+def test_a_route_without_a_gateway_uses_that_of_its_family():
+    ips = [{"address": "192.0.2.9/24", "gateway": "192.0.2.1"}, {"address": "2001:db8::9/64"}]
+    routes = [{"dst": "0.0.0.0/0", "priority": 7}, {"dst": "::/0"}, {"dst": "203.0.113.0/24", "gw": "0.0.0.0"}]
+
+    assert parse_result(json.dumps({"ips": ips, "routes": routes}).encode()).routes == (
+        Route(destination="0.0.0.0/0", gateway="192.0.2.1", metric=7),
+        Route(destination="::/0"),
+        Route(destination="203.0.113.0/24"),
+    )
+
+
+VALUES = st.sampled_from([None, 1, 1e999, "", [1], {}, "192.0.2.9/24", "192.0.2.1"])
+ENTRIES = VALUES | st.lists(VALUES | st.dictionaries(st.sampled_from(["address", "dst", "gw", "table"]), VALUES))
+
+
+@given(ENTRIES | st.just([{"address": "192.0.2.9/24"}]), ENTRIES)
+def test_a_result_is_valid_or_refused(ips, routes):
+    try:
+        assigned = parse_result(json.dumps({"ips": ips, "routes": routes}).encode())
+    except ValueError:
+        return
+    assert {rules.interface_address(each) for each in assigned.addresses} == {None}
+    assert not any(rules.route_destination(each.destination) for each in assigned.routes)

@@ -1,0 +1,30 @@
+from hypothesis import given
+from hypothesis import strategies as st
+
+from dragoman_addresses import ipset
+from dragoman_addresses.ipset import IpSet
+
+INTERVAL = st.builds(range, st.integers(0, 40), st.integers(0, 40))
+INTERVALS = st.lists(INTERVAL, max_size=5)
+
+
+def members(addresses):
+    return [addresses.nth(index) for index in range(addresses.size)]
+
+
+@given(INTERVALS, INTERVALS, INTERVAL, st.sampled_from([1, 2, 4, 16]))
+def test_it_behaves_like_a_set(first, second, window, size):
+    plain = set().union(*first)
+    aligned = [range(start, start + size) for start in range(0, 48, size)]
+
+    assert members(IpSet(first) - IpSet(second)) == sorted(plain.difference(*second))
+    assert members(IpSet(first).within(window)) == sorted(plain.intersection(window))
+    assert {each for each in range(42) if each in IpSet(first)} == plain
+    assert list(IpSet(first).networks(size)) == [each for each in aligned if plain.issuperset(each)]
+
+
+def test_the_families_do_not_meet():
+    everything = IpSet([ipset.parse("::/0"), ipset.parse("0.0.0.0/0")])
+
+    assert [ipset.cidr(each) for each in everything.intervals] == ["::/0", "0.0.0.0/0"]
+    assert everything.size == 2**128 + 2**32

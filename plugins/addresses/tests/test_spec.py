@@ -1,0 +1,117 @@
+import pytest
+from hypothesis import given
+from hypothesis import strategies as st
+
+from dragoman_addresses import ipset
+from dragoman_addresses.controller.status import pool_status
+from dragoman_addresses.ipset import IpSet
+from dragoman_addresses.spec import Pool, RefusedPool, read_pool, read_pools
+from dragoman_hookspecs import InvalidConfig, Route
+
+STORAGE = {"cidr": "192.0.2.0/24", "gateway": "192.0.2.1", "exclude": ["192.0.2.0/28"]}
+
+
+def body(*ranges, name="storage", created="2026-01-01T00:00:00Z", **spec):
+    return {"metadata": {"name": name, "creationTimestamp": created}, "spec": {"ranges": list(ranges), **spec}}
+
+
+@pytest.mark.parametrize(
+    ("entry", "first", "size"),
+    [
+        (STORAGE, "192.0.2.16", 256 - 16 - 1),
+        ({"cidr": "192.0.2.0/29", "gateway": "192.0.2.1", "exclude": ["192.0.2.2"]}, "192.0.2.3", 4),
+        ({"cidr": "192.0.2.0/31"}, "192.0.2.0", 2),
+        ({"cidr": "2001:DB8::/64", "gateway": "fe80::1"}, "2001:db8::1", 2**64 - 1),
+    ],
+)
+def test_reserved_addresses_are_not_usable(entry, first, size):
+    (usable,) = read_pool(body(entry)).usable.values()
+
+    assert (str(ipset.ip(usable.nth(0))), usable.size) == (first, size)
+
+
+def test_routes_use_the_gateway_of_the_range_that_the_address_is_in():
+    pool = read_pool(
+        body(
+            STORAGE,
+            {"cidr": "198.51.100.0/25", "gateway": "198.51.100.126"},
+            {"cidr": "2001:db8::/64"},
+            routes=[
+                {"destination": "default", "metric": 500},
+                {"destination": "203.0.113.0/24", "gateway": "192.0.2.2"},
+                {"destination": "2001:db8:1::/48"},
+            ],
+        )
+    )
+
+    assigned = pool.configuration(map(ipset.number, ["198.51.100.7", "2001:db8::7"]))
+
+    assert assigned.addresses == ("198.51.100.7/25", "2001:db8::7/64")
+    assert assigned.routes == (
+        Route(destination="default", gateway="198.51.100.126", metric=500),
+        Route(destination="2001:db8:1::/48"),
+    )
+
+
+@pytest.mark.parametrize(
+    ("pool", "path"),
+    [
+        (body(), "spec.ranges"),
+        (body({"cidr": "192.0.2.7/24"}), "spec.ranges[0].cidr"),
+        (body({"cidr": "192.0.2.0"}), "spec.ranges[0].cidr"),
+        (body(STORAGE | {"gateway": "198.51.100.1"}), "spec.ranges[0].gateway"),
+        (body(STORAGE | {"exclude": ["198.51.100.0/28"]}), "spec.ranges[0].exclude[0]"),
+        (body(STORAGE | {"excludes": []}), "spec.ranges[0].excludes"),
+        (body(STORAGE, {"cidr": "192.0.2.128/25"}), "spec.ranges[1].cidr"),
+        (body(STORAGE, routes=[{"destination": "2001:db8::/32"}]), "spec.routes[0]"),
+        (body({"cidr": "192.0.2.0/24"}, routes=[{"destination": "default"}]), "spec.routes[0]"),
+        (body(STORAGE, namespaces="team-a"), "spec.namespaces"),
+    ],
+)
+def test_an_invalid_field_is_named(pool, path):
+    with pytest.raises(InvalidConfig) as refused:
+        read_pool(pool)
+
+    assert refused.value.faults[0].path == path
+
+
+KEYS = st.sampled_from(["cidr", "gateway", "exclude", "destination", "metric"])
+SCALARS = st.sampled_from([None, 1, True, "", "default", "192.0.2.0/24", "192.0.2.1", "::/0", "fe80::1%x"])
+ENTRIES = st.dictionaries(KEYS, SCALARS | st.lists(SCALARS, max_size=2), max_size=2)
+
+
+@given(ENTRIES, st.lists(ENTRIES | SCALARS, max_size=1))
+def test_no_pool_breaks_another(entry, routes):
+    pools = read_pools([body(STORAGE | entry, routes=routes), body({"cidr": "198.51.100.0/24"}, name="good")])
+
+    assert isinstance(pools["good"], Pool)
+
+
+def test_the_newer_of_two_overlapping_pools_is_refused():
+    later = "2026-01-02T00:00:00Z"
+    inside, excluded = ({"cidr": cidr} for cidr in ("192.0.2.128/25", "192.0.2.0/28"))
+
+    pools = read_pools([body(inside, name="a", created=later), body(excluded, name="b", created=later), body(STORAGE)])
+
+    assert {name: type(pool) for name, pool in pools.items()} == {"storage": Pool, "a": RefusedPool, "b": Pool}
+    assert "older pool storage at 192.0.2.129" in pools["a"].message
+
+
+def test_status_counts_the_scarcer_family_and_is_stable():
+    pool = body({"cidr": "192.0.2.0/29"}, {"cidr": "2001:db8::/64"})
+    used = [ipset.number(each) for each in ("192.0.2.2", "2001:db8::2", "198.51.100.1")]
+    blocks = IpSet([ipset.parse("192.0.2.2/31")])
+
+    status = pool_status(pool, read_pool(pool), used, blocks, "then")
+
+    assert [status[key] for key in ("size", "used", "free", "unclaimed")] == [6, 1, 5, 4]
+    assert pool_status(pool | {"status": status}, read_pool(pool), used, blocks, "now") == status
+
+
+@pytest.mark.parametrize(("block", "low"), [("192.0.2.0/25", False), ("192.0.2.0/24", True)])
+def test_nodes_learn_from_the_status_that_a_pool_is_low(block, low):
+    pool = body(STORAGE)
+
+    status = pool_status(pool, read_pool(pool), [], IpSet([ipset.parse(block)]), "now")
+
+    assert read_pool(pool | {"status": status}).low is low

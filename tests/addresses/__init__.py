@@ -1,0 +1,1 @@
+"""Address pools against the embedded API server, and their benchmark."""

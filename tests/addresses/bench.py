@@ -1,0 +1,143 @@
+"""Benchmarks of address pools: ``tox run -e bench-addresses``.
+
+``blocks``: simulated nodes take and return blocks on a real API server. ``cpu``: what a pooled address costs the agent.
+"""
+
+import argparse
+import asyncio
+import statistics
+import sys
+import threading
+import time
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+
+from dragoman.aio.clock import SystemClock
+from dragoman.kube.access import Access
+from dragoman.kube.client import KubeClient
+from dragoman.kube.cluster import KubeCluster
+from dragoman.kubelet.environment import prepare_environment
+from dragoman_addresses.ipset import IpSet
+from dragoman_addresses.pool.allocator import NodeAllocator
+from dragoman_addresses.pool.blocks import NodeBlocks, network_of
+from dragoman_addresses.spec import BLOCKS, read_pool
+from tests.addresses.objects import NODES, address_pool, node_object
+from tests.bench.process import cpu_seconds
+from tests.cluster import files, parts, runtime
+from tests.cluster.node import Node, fresh_disk
+from tests.e2e import objects
+from tests.e2e.trial import UPLINK
+from tests.e2e.workplace import workplace
+
+CRD = Path(__file__).parents[2] / "deploy" / "crds" / "addressblocks.yaml"
+AT_ONCE, PODS = 64, 16
+CPU_TARGET = 1.10
+
+
+def report(line):
+    sys.stdout.write(f"{line}\n")
+
+
+def simulate(cluster, count):
+    """Each node takes one to three addresses. Every second one returns them and takes others, all concurrently."""
+    pool, holders, lock = read_pool(address_pool("bench", "10.64.0.0/20")), {}, threading.Lock()
+
+    def fill(node, number):
+        for lease in "abc"[: 1 + number % 3]:
+            address = node.assign(lease, pool)
+            with lock:
+                assert address not in holders, f"nodes {number} and {holders[address]} got the same address"
+                holders[address] = number
+
+    def drain(node):
+        for lease, address in list(node.leases.items()):
+            del holders[address]
+            node.release(lease)
+        for block in list(node.node.blocks.values()):
+            node.trim(block, 0, IpSet())
+
+    def live(number):
+        cluster.create(NODES, node_object(f"node-{number}"))
+        node = NodeAllocator(NodeBlocks(cluster, f"node-{number}", "bench"), {}, time.monotonic)
+        fill(node, number)
+        if number % 2:
+            drain(node)
+            fill(node, number)
+        return node
+
+    with ThreadPoolExecutor(AT_ONCE) as threads:
+        nodes = list(threads.map(live, range(count)))
+        blocks = [network_of(each) for each in cluster.list(BLOCKS)]
+        overlap = sum(map(len, blocks)) - IpSet(blocks).size
+        report(f"{count} nodes hold {len(holders)} addresses in {len(blocks)} blocks of a /20; {overlap} overlap")
+        list(threads.map(drain, nodes))
+    left = len(cluster.list(BLOCKS))
+    report(f"{left} blocks are left after all returned theirs")
+    return not overlap and not left
+
+
+async def on_api_server(kubeconfig, count):
+    async with KubeClient(Access(kubeconfig=kubeconfig), timeout=120, threads=AT_ONCE) as client:
+        cluster = KubeCluster(client, SystemClock(), asyncio.get_running_loop(), manager="bench")
+        began = time.monotonic()
+        passed = await asyncio.to_thread(simulate, cluster, count)
+        report(f"{client.requests} requests in {time.monotonic() - began:.0f} s, {AT_ONCE} nodes at a time")
+        return passed
+
+
+def bench_blocks(count):
+    with fresh_disk() as disk:
+        node = Node(disk, programs=("etcd", "kube-apiserver"))
+        parts.write_files(disk, runtime.installed(), f"/{node.cgroup}")
+        try:
+            node.boot()
+            node.kubectl("apply", f"--filename={CRD}")
+            node.kubectl("wait", "--for=condition=Established", f"--filename={CRD}")
+            (disk / "bench.kubeconfig").write_text(files.kubeconfig("admin", parts.authority(disk)))
+            with node.spaces.network():
+                return asyncio.run(on_api_server(disk / "bench.kubeconfig", count))
+        finally:
+            node.stop()
+
+
+async def cpu_per_claim(trial, parameters):
+    before, names = cpu_seconds(trial.agent.pid), [f"pod-{number}" for number in range(PODS)]
+    for name in names:
+        trial.start_pod(name, {"podIfName": "net1", **parameters}, objects.request())
+    await trial.running(*names)
+    await trial.settled()
+    await trial.clean()
+    return (cpu_seconds(trial.agent.pid) - before) / PODS
+
+
+async def bench_cpu(rounds):
+    async with workplace() as make:
+        trial = await make(logging={"level": "info"})
+        trial.configure(
+            deviceManagerConfigs={"macvlan": {"ifaces": [{"parentIfName": UPLINK, "count": PODS, "shared": True}]}}
+        )
+        trial.apply(address_pool("bench", "192.0.2.0/24"))
+        await trial.start()
+        kinds = ({"addresses": ["198.51.100.2/24"]}, {"addressFrom": {"pool": "bench"}})
+        await cpu_per_claim(trial, kinds[0])  # the first claims pay for imports
+        pairs = [[await cpu_per_claim(trial, kind) for kind in kinds] for _ in range(rounds)]
+    static, pooled = (statistics.fmean(column) for column in zip(*pairs, strict=True))
+    report(f"agent CPU per claim: static {static * 1e3:.1f} ms, pooled {pooled * 1e3:.1f} ms")
+    report(f"ratio {pooled / static:.2f} (target {CPU_TARGET}); first round, taking blocks: {pairs[0][1] / static:.2f}")
+    return pooled / static <= CPU_TARGET
+
+
+def main():
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--only", choices=["blocks", "cpu"])
+    parser.add_argument("--nodes", type=int, default=1000)
+    parser.add_argument("--rounds", type=int, default=20)
+    options = parser.parse_args()
+    prepare_environment()
+    blocks = options.only == "cpu" or bench_blocks(options.nodes)
+    cpu = options.only == "blocks" or asyncio.run(bench_cpu(options.rounds))
+    return 0 if blocks and cpu else 1
+
+
+if __name__ == "__main__":
+    sys.exit(main())
