@@ -1,4 +1,4 @@
-"""Give a link its addresses, routes, rules and neighbours, from entries that were read or made before."""
+"""Add addresses, routes, rules and neighbours idempotently, from the entries of a snapshot or of parameters."""
 
 from __future__ import annotations
 
@@ -13,10 +13,11 @@ from dragoman_kit.wire import Entry
 
 _AF_INET, _AF_INET6 = 2, 10
 _IFA_F_NODAD, _IFA_F_DEPRECATED = 0x02, 0x20
-# Flags that the kernel works out: secondary, DAD failed, deprecated, tentative, permanent, stable privacy.
+# Flags that the kernel computes: secondary, DAD failed, deprecated, tentative, permanent, stable privacy.
 _IFA_F_COMPUTED = 0x01 | 0x08 | _IFA_F_DEPRECATED | 0x40 | 0x80 | 0x800
 _FOREVER = 0xFFFFFFFF
-_TABLE_MAIN, _PROTO_STATIC, _TYPE_UNICAST, _SCOPE_LINK = 254, 4, 1, 253
+_TABLE_MAIN, _PROTO_STATIC, _TYPE_UNICAST = 254, 4, 1
+_SCOPES = {"global": 0, "link": 253, "host": 254}
 _RTNH_F_ONLINK = 0x4
 _RULE_DETACHED = 0x8 | 0x10
 _IPV6_METRIC = 1024
@@ -25,7 +26,7 @@ _CAPABILITIES = "this takes the capabilities CAP_NET_ADMIN and CAP_SYS_ADMIN on 
 
 @contextlib.contextmanager
 def step(what: str) -> Iterator[None]:
-    """Turn the kernel's refusal into a sentence: ``cannot <what>: <its reason>``."""
+    """Convert an ``OSError`` into ``DeviceError("cannot <what>: <reason>")``."""
     try:
         yield
     except OSError as error:
@@ -34,7 +35,7 @@ def step(what: str) -> Iterator[None]:
 
 
 def address_entry(address: str) -> Entry:
-    """Make the entry of an address in CIDR form."""
+    """Return the entry of an address in CIDR form."""
     interface = ipaddress.ip_interface(address)
     family = _AF_INET if interface.version == 4 else _AF_INET6
     prefix = interface.network.prefixlen
@@ -43,19 +44,16 @@ def address_entry(address: str) -> Entry:
 
 
 def route_entry(route: Route) -> Entry:
-    """Make the entry of a route of the parameters; ``default`` takes the family of its gateway or source."""
-    if route.destination == "default":
-        hint = ipaddress.ip_address(route.gateway or route.source or "0.0.0.0")  # noqa: S104 - no address is bound
-        destination = ipaddress.ip_network("0.0.0.0/0" if hint.version == 4 else "::/0")
-    else:
-        destination = ipaddress.ip_network(route.destination)
+    """Return the entry of a route from the parameters."""
+    destination = route.network
+    scope = route.scope or ("link" if destination.version == 4 and route.gateway is None else "global")
     entry: Entry = {
         "family": _AF_INET if destination.version == 4 else _AF_INET6,
         "dst_len": destination.prefixlen,
-        "table": _TABLE_MAIN if route.table is None else route.table,
+        "table": route.table or _TABLE_MAIN,
         "proto": _PROTO_STATIC,
         "type": _TYPE_UNICAST,
-        "scope": _SCOPE_LINK if destination.version == 4 and route.gateway is None else 0,
+        "scope": _SCOPES[scope],
     }
     if destination.prefixlen:
         entry["dst"] = str(destination.network_address)
@@ -64,10 +62,10 @@ def route_entry(route: Route) -> Entry:
 
 
 def add_address(netlink: Netlink, index: int, entry: Entry, *, detect_duplicates: bool) -> None:
-    """Add an address; one that is there already is success.
+    """Add an address unless it exists.
 
-    An IPv6 address works at once: a route that names a tentative address as its source would be refused, and nothing
-    may wait for the network here. With ``detect_duplicates`` it keeps the flags that it had, for later.
+    An IPv6 address skips duplicate detection, because the kernel refuses a route with a tentative source. With
+    ``detect_duplicates`` its flags are then restored, so that detection runs the next time the link comes up.
     """
     flags = entry["flags"] & ~_IFA_F_COMPUTED
     wanted = {key: value for key, value in entry.items() if key not in ("proto", "cacheinfo")} | {"index": index}
@@ -80,7 +78,7 @@ def add_address(netlink: Netlink, index: int, entry: Entry, *, detect_duplicates
 
 
 def _life(entry: Entry) -> Entry | None:
-    """Give the life of an address that ends or is deprecated. Of IPv4 the kernel tells the latter by the flag only."""
+    """Return the lifetimes of an address that expires or is deprecated. For IPv4 only a flag shows the latter."""
     life: Entry | None = entry.get("cacheinfo")
     if life is None:
         return None
@@ -94,7 +92,7 @@ def in_order(routes: Iterable[Entry]) -> list[Entry]:
 
 
 def add_route(netlink: Netlink, index: int, entry: Entry, former_index: int | None = None) -> None:
-    """Add a route over the link; the same route, made by the kernel or by an earlier attempt, is success.
+    """Add a route over the link unless the same route exists.
 
     Raises ``FileExistsError`` when another route has its destination, table and metric.
     """
@@ -107,7 +105,7 @@ def add_route(netlink: Netlink, index: int, entry: Entry, former_index: int | No
 
 
 def add_rule(netlink: Netlink, entry: Entry) -> None:
-    """Add a policy rule; one that is there already is success."""
+    """Add a policy rule unless it exists."""
     with contextlib.suppress(FileExistsError):
         netlink.add_rule(entry | {"flags": entry["flags"] & ~_RULE_DETACHED})
 
@@ -119,7 +117,7 @@ def add_neighbour(netlink: Netlink, index: int, entry: Entry) -> None:
 
 
 def describe_route(entry: Entry) -> str:
-    """Name a route in a sentence."""
+    """Describe a route for an error message."""
     where = f"{entry['dst']}/{entry['dst_len']}" if "dst" in entry else "default"
     gateway = f" via {entry['gateway']}" if "gateway" in entry else ""
     return f"{where}{gateway} (table {entry['table']})"

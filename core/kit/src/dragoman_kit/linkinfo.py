@@ -23,6 +23,9 @@ _DOT1Q = b"\x81\x00"
 SETTABLE_FLAGS = 0x80 | 0x100 | 0x200 | 0x1000
 """Flags of a link that an administrator sets (netdevice(7)): NOARP, PROMISC, ALLMULTI, MULTICAST."""
 
+OFFLOAD_SIZES = ("gso_max_size", "gro_max_size", "gso_ipv4_max_size", "gro_ipv4_max_size")
+"""Field names in the order to set them: the kernel copies a general size of up to 64 KiB to the IPv4 one."""
+
 _INFO_OFFSET = 16
 _ATTRIBUTES_OFFSET = 32
 _INFO = struct.Struct("=BxHiII")

@@ -6,8 +6,9 @@ import ipaddress
 import struct
 from collections.abc import Mapping, Sequence
 
+from dragoman_kit import wire
 from dragoman_kit.rtnl import Rtnl
-from dragoman_kit.wire import NEXTHOP, Entry, entry_of
+from dragoman_kit.wire import Entry, entry_of
 
 _RTM_GETNEXTHOP = 106
 _MEMBER = struct.Struct("=IBBH")
@@ -15,12 +16,12 @@ _MEMBER = struct.Struct("=IBBH")
 
 
 def expanded(netlink: Rtnl, routes: Sequence[Entry]) -> list[Entry]:
-    """Give the routes with the links and gateways of the nexthops that they name; the others as they are."""
+    """Return the routes with the links and gateways of the nexthops that they name; the others as they are."""
     if all("nh_id" not in route or "oif" in route or "multipath" in route for route in routes):
         return list(routes)
     nexthops = {
         entry["id"]: entry
-        for entry in (entry_of(NEXTHOP, message) for message in netlink.dump(NEXTHOP, _RTM_GETNEXTHOP, {}))
+        for entry in (entry_of(wire.NEXTHOP, message) for message in netlink.dump(wire.NEXTHOP, _RTM_GETNEXTHOP, {}))
     }
     return [route if "oif" in route or "multipath" in route else route | _hops(nexthops, route) for route in routes]
 

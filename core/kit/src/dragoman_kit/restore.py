@@ -1,4 +1,4 @@
-"""The way back of a link: from a pod, or from wherever the kernel put it, to the host, and made as it was."""
+"""Return a link from a pod to the host and restore its snapshot."""
 
 from __future__ import annotations
 
@@ -7,60 +7,71 @@ import time
 from collections.abc import Collection, Iterator
 from typing import Any
 
-from dragoman_hookspecs import DeviceError, ForeignLink, HostPaths, JsonObject, Netns
-from dragoman_kit import configure, identity, netns, sysctl
+from dragoman_hookspecs import DeviceError, ForeignLink, HostPaths, JsonObject, Netns, Parameters
+from dragoman_kit import configure, ethtool, hardware, identity, netns, routing, sysctl
 from dragoman_kit.configure import step
+from dragoman_kit.leases import Leases
 from dragoman_kit.linkinfo import SETTABLE_FLAGS
 from dragoman_kit.netlink import LinkInfo, Netlink
+from dragoman_kit.snapshot import find_unchanged
 from dragoman_kit.wire import Entry
 
 SPARE_NAME = "dragoman%d"
-"""The kernel fills in a free number: the name of a link whose own name a foreign link has taken."""
+"""The name of a returning link whose own name is taken. The kernel fills in a free number."""
 
 _HARDWARE_SECONDS = 2.0
 _POLL_SECONDS = 0.05
 
 
-def move_back(former: JsonObject, target: Netns | None, *, host: HostPaths | None = None) -> bool:
-    """Bring a link back to the host and make it as ``former``, which ``snapshot`` gave, says. False if it is gone.
+def move_back(
+    former: JsonObject,
+    target: Netns | None,
+    *,
+    host: HostPaths | None = None,
+    parameters: Parameters | None = None,
+    leases: Leases | None = None,
+) -> bool:
+    """Move a link to the host and restore everything in its snapshot, ``former``. Return False if the link is gone.
 
-    The link is looked for by its identity in ``target``, and then on the host, where the kernel puts hardware when a
-    namespace ends. A link that is gone is success. Name, MTU, MAC, alias, flags, group, queue length, alternative
-    names, master, sysctls, up state, addresses, routes, rules and permanent neighbours come back; a move between
-    namespaces leaves no pod address on the link. An alternative name that another link has taken is left to it.
+    The link is found by its identity in ``target``, or on the host, where the kernel puts hardware when a namespace is
+    destroyed. With the ``parameters`` and ``leases`` of ``move_in``, its rules, VRF and DHCP lease are removed too.
 
-    Raises ``DeviceError`` when something could not be put back (all else is), and ``ForeignLink`` when a foreign link
-    has taken the name: that one is left alone, and ours is on the host, complete, under a spare name. Both may be tried
-    again.
+    Raises ``DeviceError`` if hardware has not reappeared yet, or if a setting could not be restored (all others are).
+    Raises ``ForeignLink`` if another link has taken the name; ours is then restored under a spare name. Both can be
+    retried.
     """
     with step(f"bring link {former['name']} back to the host"), Netlink() as outside:
+        if leases and parameters and parameters.dhcp:
+            leases.release(former["identity"])
         if target is not None:
-            _fetch(outside, former, target)
+            _fetch(outside, former, target, parameters)
         link = _on_host(outside, former, host or HostPaths())
         if link is not None:
             _restore(outside, link, former, host or HostPaths())
     return link is not None
 
 
-def _fetch(outside: Netlink, former: JsonObject, target: Netns) -> None:
+def _fetch(outside: Netlink, former: JsonObject, target: Netns, parameters: Parameters | None) -> None:
     with contextlib.ExitStack() as stack:
         try:
             handle = stack.enter_context(netns.opened(target))
         except FileNotFoundError:
             return
         home = stack.enter_context(netns.opened(netns.own()))
-        inside = stack.enter_context(Netlink.inside(handle))
-        link = _find(inside, former)
-        if link is None or netns.cookie(home) == netns.cookie(handle):
+        if netns.cookie(home) == netns.cookie(handle):
             return
-        with step(f"move link {link.name} back to the host as {former['name']}"):
-            _send_home(outside, inside, link, home, former)
+        inside = stack.enter_context(Netlink.inside(handle))
+        if link := _find(inside, former):
+            with step(f"move link {link.name} back to the host as {former['name']}"):
+                _send_home(outside, inside, link, home, former)
+        if parameters:
+            routing.undo(inside, parameters)
 
 
 def _send_home(outside: Netlink, inside: Netlink, link: LinkInfo, home: int, former: JsonObject) -> None:
     name = SPARE_NAME if outside.link(former["name"]) else former["name"]
     for altname in link.altnames:
-        # It would keep the link in the pod for ever; the kernel does the same where a namespace ends.
+        # A name in use would block the move. The kernel also drops it when a namespace is destroyed.
         if altname == former["name"] or outside.link(altname):
             inside.delete_altname(link.index, altname)
     try:
@@ -72,21 +83,32 @@ def _send_home(outside: Netlink, inside: Netlink, link: LinkInfo, home: int, for
 
 
 def _on_host(outside: Netlink, former: JsonObject, host: HostPaths) -> LinkInfo | None:
-    """Find the link on the host. Hardware returns there by itself, some time after its namespace has ended."""
-    if (link := _find(outside, former)) or former["kind"] is not None:
+    """Find the link on the host. Hardware reappears there some time after its namespace was deleted."""
+    if link := find_unchanged(outside, former):
         return link
-    sort, _, address = former["identity"].partition(":")
-    driver = host.sys / "bus" / "pci" / "devices" / address / "driver"
     deadline = time.monotonic() + _HARDWARE_SECONDS
-    while time.monotonic() < deadline:
-        if sort == "pci" and not driver.exists():
-            return None
-        time.sleep(_POLL_SECONDS)
-        if link := _find(outside, former):
+    while True:
+        # Checked first, so that a link that arrives between the two calls is not taken for gone.
+        away = _is_away(former, host)
+        if (link := _find(outside, former)) or away is False:
             return link
-    if sort == "pci":
+        if time.monotonic() >= deadline:
+            break
+        time.sleep(_POLL_SECONDS)
+    if away:
+        address = former["identity"].partition(":")[2]
         raise DeviceError(f"link {former['name']} ({address}) is not back on the host yet; it is looked for again")
     return None
+
+
+def _is_away(former: JsonObject, host: HostPaths) -> bool | None:
+    """Return whether the link may still exist in another namespace; None if the snapshot gives no way to check."""
+    if device := former.get("device"):
+        return hardware.has_link_elsewhere(host.sys, device)
+    if former["kind"] is not None:
+        return False
+    sort, _, address = former["identity"].partition(":")
+    return bool((host.sys / "bus/pci/devices" / address / "driver").exists()) if sort == "pci" else None
 
 
 def _find(netlink: Netlink, former: JsonObject) -> LinkInfo | None:
@@ -97,7 +119,7 @@ def _restore(outside: Netlink, link: LinkInfo, former: JsonObject, host: HostPat
     failures: list[str] = []
     named = link.name == former["name"] or _rename(outside, link, former)
     for key in ("mtu", "mac", "alias", "flags", "group", "queue_length"):
-        # Snapshots of earlier versions know less.
+        # Older snapshots lack some keys.
         if (value := former.get(key)) is not None and value != getattr(link, key):
             with _noting(failures, f"set {key} to {value}"):
                 outside.set_link(link.index, **_change(key, value))
@@ -105,6 +127,7 @@ def _restore(outside: Netlink, link: LinkInfo, former: JsonObject, host: HostPat
     with _noting(failures, f"make it a port of {former['master']}"):
         _enslave(outside, link, former["master"])
     name = former["name"] if named else _find_name(outside, former)
+    _restore_driver(outside, link, name, former, failures)
     for family, leaves in former["sysctls"].items():
         for leaf, value in leaves.items():
             with _noting(failures, f"set net.{family}.conf.{name}.{leaf}"):
@@ -120,11 +143,22 @@ def _restore(outside: Netlink, link: LinkInfo, former: JsonObject, host: HostPat
         )
 
 
+def _restore_driver(outside: Netlink, link: LinkInfo, name: str, former: JsonObject, failures: list[str]) -> None:
+    sizes = former.get("offload_sizes", {})
+    if any(size != getattr(link, key) for key, size in sizes.items()):
+        with _noting(failures, "restore its GSO and GRO sizes"):
+            outside.set_link(link.index, **sizes)
+    for group, values in former.get("ethtool", {}).items():
+        with _noting(failures, f"restore its ethtool {group}"):
+            ethtool.Driver(outside, name).restore(group, values)
+
+
 def _restore_network(outside: Netlink, link: LinkInfo, former: JsonObject, failures: list[str]) -> None:
     for entry in former["addresses"]:
         with _noting(failures, f"give it address {entry['address']}/{entry['prefixlen']}"):
             configure.add_address(outside, link.index, entry, detect_duplicates=True)
-    present = {former["ifindex"], *(other.index for other in outside.links())}
+    hops = {hop["oif"] for route in former["routes"] for hop in route.get("multipath", ())}
+    present = {former["ifindex"], *filter(outside.link_at, hops)}
     for entry in configure.in_order(_over(present, route) for route in former["routes"]):
         with _noting(failures, f"add route {configure.describe_route(entry)}"):
             configure.add_route(outside, link.index, entry, former["ifindex"])
@@ -137,7 +171,7 @@ def _restore_network(outside: Netlink, link: LinkInfo, former: JsonObject, failu
 
 
 def _over(present: Collection[int], route: Entry) -> Entry:
-    """Leave out hops over links that ended meanwhile, as the kernel does: the route could never be added."""
+    """Leave out hops over links that were deleted meanwhile, as the kernel does: the route could never be added."""
     if "multipath" not in route:
         return route
     return route | {"multipath": [hop for hop in route["multipath"] if hop["oif"] in present]}
@@ -150,7 +184,7 @@ def _rename(outside: Netlink, link: LinkInfo, former: JsonObject) -> bool:
         # Before Linux 6.2 a link that is up keeps its name.
         outside.set_link(link.index, up=False)
     for entry in former["addresses"]:
-        # An earlier attempt may have given them back already, and a rename writes new labels.
+        # An earlier attempt may have restored them already, and a rename would change their labels.
         with contextlib.suppress(OSError):
             outside.delete_address(entry | {"index": link.index})
     with contextlib.suppress(FileExistsError):

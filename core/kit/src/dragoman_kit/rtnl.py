@@ -1,4 +1,4 @@
-"""A socket of rtnetlink: requests with their acknowledgement, and dumps that are complete or fail.
+"""An rtnetlink socket: requests with their acknowledgement, and dumps that are complete or fail.
 
 pyroute2's own sockets are not used. In 0.9.7 they keep one unread acknowledgement for each lookup, run an event loop
 for each handle, take sequence numbers from a pool that can run out, and fork to reach a namespace; a plain socket has
@@ -29,25 +29,27 @@ _SOL_NETLINK, _NETLINK_EXT_ACK, _NETLINK_GET_STRICT_CHK = 270, 11, 12
 _NLM_F_CAPPED, _NLM_F_ACK_TLVS, _NLMSGERR_ATTR_MSG = 0x100, 0x200, 1
 _HEADER = struct.Struct("=IHHII")
 _RECEIVE_BYTES = 1 << 16
-_TIMEOUT_SECONDS = 30.0
+_TIMEOUT_SECONDS = 30
 _DUMP_ATTEMPTS = 50
 
 
 class DumpInterrupted(DeviceError):
-    """A list was changed by others during every attempt to read it. What was read is not given out as if complete."""
+    """A list changed during every attempt to read it, so no consistent result exists."""
 
 
 class Rtnl:
     """One socket in the network namespace that the calling thread is in now. Not for use by two threads at once.
 
-    A refused request raises ``OSError`` with the kernel's number and, where it gave one, its sentence. ``connection``
+    A refused request raises ``OSError`` with the kernel's errno and, if there is one, its message. ``connection``
     is a socket to use instead of a new one; it is closed with this.
     """
 
     def __init__(self, groups: int = 0, *, connection: socket.socket | None = None) -> None:
         self._sequence = itertools.count(1)
         self._socket = connection or _open(groups)
-        self._socket.settimeout(_TIMEOUT_SECONDS)
+        # Python's own timeout would add a poll(2) to every send and receive.
+        self._socket.settimeout(None)
+        self._socket.setsockopt(socket.SOL_SOCKET, socket.SO_RCVTIMEO, struct.pack("ll", _TIMEOUT_SECONDS, 0))
 
     def __enter__(self) -> Self:
         return self
@@ -56,8 +58,12 @@ class Rtnl:
         self.close()
 
     def close(self) -> None:
-        """Give the descriptor back."""
+        """Close the socket."""
         self._socket.close()
+
+    def fileno(self) -> int:
+        """Return the socket's file descriptor."""
+        return self._socket.fileno()
 
     def readable(self, seconds: float) -> bool:
         """Wait for something to read."""
@@ -66,7 +72,7 @@ class Rtnl:
         return bool(waiting.poll(seconds * 1000))
 
     def drain(self) -> None:
-        """Throw away what a multicast group has sent; lost messages (ENOBUFS) are no error, all are hints."""
+        """Discard waiting multicast messages. They are only hints, so lost ones (ENOBUFS) are not an error."""
         while self.readable(0):
             try:
                 self._socket.recv(_RECEIVE_BYTES)
@@ -75,7 +81,7 @@ class Rtnl:
                     raise
 
     def request(self, kind: wire.MessageClass, type_: int, entry: wire.Entry, flags: int = 0) -> list[bytes]:
-        """Send one request; give the replies, header included, that came before its acknowledgement.
+        """Send one request; return the replies, header included, that came before its acknowledgement.
 
         Raises an auditing event (PEP 578) ``dragoman_kit.request`` with the arguments type and entry.
         """
@@ -86,7 +92,7 @@ class Rtnl:
         while True:
             for reply_type, reply_flags, payload in self._receive(sequence):
                 if reply_type == NLMSG_ERROR:
-                    _raise_refusal(payload, reply_flags)
+                    _raise_error(payload, reply_flags)
                     return replies
                 replies.append(payload)
 
@@ -112,12 +118,15 @@ class Rtnl:
             for reply_type, flags, payload in self._receive(sequence):
                 interrupted |= bool(flags & NLM_F_DUMP_INTR)
                 if reply_type in (NLMSG_ERROR, NLMSG_DONE):
-                    _raise_refusal(payload, flags, done=reply_type == NLMSG_DONE)
+                    _raise_error(payload, flags, done=reply_type == NLMSG_DONE)
                     return None if interrupted else messages
                 messages.append(payload)
 
     def _receive(self, sequence: int) -> Iterator[tuple[int, int, bytes]]:
-        data, _, message_flags, _ = self._socket.recvmsg(_RECEIVE_BYTES)
+        try:
+            data, _, message_flags, _ = self._socket.recvmsg(_RECEIVE_BYTES)
+        except BlockingIOError:
+            raise TimeoutError(f"the kernel did not answer within {_TIMEOUT_SECONDS} s") from None
         if message_flags & socket.MSG_TRUNC:
             raise OSError(errno.EMSGSIZE, f"an rtnetlink message is longer than {_RECEIVE_BYTES} bytes")
         offset = 0
@@ -140,18 +149,18 @@ def _open(groups: int) -> socket.socket:
     return opened
 
 
-def _raise_refusal(payload: bytes, flags: int, *, done: bool = False) -> None:
+def _raise_error(payload: bytes, flags: int, *, done: bool = False) -> None:
     if len(payload) < _HEADER.size + 4:
         return
     code = -struct.unpack_from("=i", payload, _HEADER.size)[0]
     if code <= 0:
         return
     text = os.strerror(code)
-    sentence = _sentence(payload, flags, done=done)
-    raise OSError(code, f"{text} ({sentence})" if sentence else text)
+    explanation = _explanation(payload, flags, done=done)
+    raise OSError(code, f"{text} ({explanation})" if explanation else text)
 
 
-def _sentence(payload: bytes, flags: int, *, done: bool) -> str:
+def _explanation(payload: bytes, flags: int, *, done: bool) -> str:
     """Find the kernel's own explanation (extended acknowledgement, ``NLMSGERR_ATTR_MSG``)."""
     if not flags & _NLM_F_ACK_TLVS:
         return ""

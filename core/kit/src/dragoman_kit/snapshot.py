@@ -1,12 +1,13 @@
-"""The host side of a link as a JSON object: what has to come back when the link does."""
+"""Record a link's state on the host as a JSON object, so that it can be restored when the link returns."""
 
 from __future__ import annotations
 
 from collections.abc import Iterable
 
 from dragoman_hookspecs import HostPaths, JsonObject, Link
-from dragoman_kit import identity, sysctl
+from dragoman_kit import ethtool, hardware, identity, sysctl
 from dragoman_kit.configure import step
+from dragoman_kit.linkinfo import OFFLOAD_SIZES
 from dragoman_kit.netlink import LinkInfo, Netlink
 from dragoman_kit.wire import Entry
 
@@ -27,12 +28,13 @@ _AF_INET6 = 10
 
 
 def snapshot(link: Link, *, host: HostPaths | None = None) -> JsonObject:
-    """Read the host side of a link in the calling thread's namespace.
+    """Read the state of a link in the calling thread's namespace.
 
     The object has ``version``, ``name``, ``ifindex``, ``identity``, ``kind`` (None for hardware), ``alias``, ``up``,
     ``mtu``, ``mac``, ``master`` (a name or None), ``flags``, ``group``, ``queue_length``, ``altnames``, ``sysctls`` by
     family, and the lists ``addresses``, ``routes``, ``rules`` and ``neighbours``, whose items are entries of
-    ``dragoman_kit.wire``. What the kernel makes by itself is left out: it will do so again.
+    ``dragoman_kit.wire``. What the kernel creates by itself is left out. ``offload_sizes``, ``ethtool`` and ``device``
+    (its folder in sysfs) are optional: older snapshots lack them.
 
     Raises ``LinkMissing``, ``ForeignLink``, or ``DeviceError`` when the kernel could not be asked.
     """
@@ -41,34 +43,41 @@ def snapshot(link: Link, *, host: HostPaths | None = None) -> JsonObject:
         # The kernel takes all routes from a link that goes down, and allows no new ones.
         routes = _routes(netlink, found) if found.up else []
         return shown(link, found, _master(netlink, found)) | {
-            "sysctls": _sysctls(found, host or HostPaths()),
+            **_host_settings(netlink, found, routes, host or HostPaths()),
             "addresses": [entry for entry in netlink.addresses(found.index) if _is_own_address(entry)],
             "routes": routes,
-            "rules": _rules(netlink, found, routes),
             "neighbours": [entry for entry in netlink.neighbours(found.index) if entry["state"] & _NUD_PERMANENT],
         }
 
 
+def find_unchanged(netlink: Netlink, former: JsonObject) -> LinkInfo | None:
+    """Return the snapshot's link if it has the same name, identity, kind and MAC. This saves listing all links."""
+    link = netlink.link(former["name"])
+    same = link and (link.name, link.kind, link.mac) == (former["name"], former["kind"], former["mac"])
+    return link if link and same and identity.matches(former["identity"], link) else None
+
+
 def shown(link: Link, found: LinkInfo, master: LinkInfo | None) -> JsonObject:
-    """Give what a link on the host tells of its host side, without what is asked of the kernel about it."""
-    # A port of these wears their MAC, and gets its own back from the kernel when it leaves.
-    is_disguised = master is not None and master.kind in ("bond", "team")
+    """Return the part of a snapshot that needs no further request to the kernel."""
+    # A port of a bond or team has the master's MAC until it leaves.
+    has_masters_mac = master is not None and master.kind in ("bond", "team")
     return remnant(link, found) | {
         "name": found.name,
         "up": found.up,
-        "mac": (is_disguised and found.permanent_mac) or found.mac,
+        "mac": (has_masters_mac and found.permanent_mac) or found.mac,
         "master": master.name if master else None,
         "flags": found.flags,
         "group": found.group,
         "queue_length": found.queue_length,
         "altnames": list(found.altnames),
+        "offload_sizes": {key: size for key in OFFLOAD_SIZES if (size := getattr(found, key)) is not None},
     }
 
 
 def remnant(link: Link, found: LinkInfo) -> JsonObject:
-    """Give what a link that is elsewhere still tells of its host side: the snapshot of one that had no more than that.
+    """Return the best possible snapshot of a link that is already in a pod.
 
-    It is down on the host, as the kernel leaves a link that changes its namespace.
+    The link will be restored down and without addresses.
     """
     return {
         "version": _SNAPSHOT_VERSION,
@@ -89,21 +98,28 @@ def remnant(link: Link, found: LinkInfo) -> JsonObject:
     }
 
 
-def _sysctls(link: LinkInfo, host: HostPaths) -> dict[str, dict[str, str]]:
-    # A link that Dragoman made has no settings of anybody's, and is deleted in the end.
-    return {} if identity.tag_of(link) is not None else sysctl.differing(host.proc, link.name)
+def _host_settings(netlink: Netlink, link: LinkInfo, routes: list[Entry], host: HostPaths) -> JsonObject:
+    if identity.tag_of(link) is not None:
+        # Nobody has tuned a link that Dragoman created, and it is deleted with its claim.
+        return {"rules": _rules(netlink, link, routes) if link.up else []}
+    return {
+        "sysctls": sysctl.differing(host.proc, link.name),
+        "rules": _rules(netlink, link, routes),
+        "ethtool": ethtool.Driver(netlink, link.name).state(),
+        "device": hardware.device_of(host.sys, link),
+    }
 
 
 def _routes(netlink: Netlink, link: LinkInfo) -> list[Entry]:
     kernel = {_PROTO_REDIRECT, _PROTO_KERNEL, _PROTO_RA}
     return [
-        {key: value for key, value in entry.items() if key not in ("cacheinfo", "nh_id")} | _end(entry)
+        {key: value for key, value in entry.items() if key not in ("cacheinfo", "nh_id")} | _expiry(entry)
         for entry in netlink.routes(link.index)
         if entry["proto"] not in kernel and not entry["flags"] & _FLAG_CLONED
     ]
 
 
-def _end(entry: Entry) -> Entry:
+def _expiry(entry: Entry) -> Entry:
     ticks = entry["cacheinfo"]["rta_expires"] if "cacheinfo" in entry else 0
     return {"expires": max(1, ticks // _TICKS_PER_SECOND)} if ticks > 0 else {}
 
@@ -133,4 +149,4 @@ def _is_own_address(entry: Entry) -> bool:
 def _master(netlink: Netlink, link: LinkInfo) -> LinkInfo | None:
     if link.master is None:
         return None
-    return next((other for other in netlink.links() if other.index == link.master), None)
+    return netlink.link_at(link.master)

@@ -26,9 +26,7 @@ def write(proc: Path, family: str, interface: str, leaves: Mapping[str, str]) ->
     for leaf, value in leaves.items():
         if fault := rules.interface_name(interface) or rules.sysctl_leaf(leaf) or rules.sysctl_value(value):
             raise DeviceError(f"sysctl of {interface} is not written: {fault}")
-        _write(
-            proc / "sys" / "net" / family / "conf" / interface / leaf, f"net.{family}.conf.{interface}.{leaf}", value
-        )
+        _write(f"{proc}/sys/net/{family}/conf/{interface}/{leaf}", f"net.{family}.conf.{interface}.{leaf}", value)
 
 
 def differing(proc: Path, interface: str) -> dict[str, dict[str, str]]:
@@ -47,7 +45,7 @@ def _differing(folder: Path, interface: str) -> dict[str, str]:
 
 
 def _read(folder: Path) -> dict[str, str]:
-    """Read a folder of some sixty files; without ``pathlib``, which would take three times as long."""
+    """Read a folder of about sixty files, without ``pathlib``, which would take three times as long."""
     values: dict[str, str] = {}
     try:
         handle = os.open(folder, os.O_RDONLY | os.O_DIRECTORY)
@@ -70,7 +68,7 @@ def _read_leaf(leaf: str, folder: int) -> str:
         os.close(handle)
 
 
-def _write(path: Path, name: str, value: str) -> None:
+def _write(path: str, name: str, value: str) -> None:
     try:
         handle = os.open(path, os.O_WRONLY | os.O_NOFOLLOW)
         try:

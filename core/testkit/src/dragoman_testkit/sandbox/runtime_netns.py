@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import contextlib
 import ctypes
+import ipaddress
 import os
 import socket
 import threading
@@ -51,7 +52,7 @@ class PodNetwork:
         return self.path.exists()
 
     async def create(self) -> None:
-        """Make the namespace with ``lo`` and ``eth0`` up. Raises ``OSError``, and leaves nothing then."""
+        """Make the namespace with ``lo`` and ``eth0`` up and a default route. Raises ``OSError`` after cleaning up."""
         try:
             await asyncio.to_thread(_in_thread, self._create)
         except BaseException:
@@ -83,6 +84,7 @@ class PodNetwork:
             self._linked = True
             pod.set_up("eth0")
             pod.add_address(socket.if_nametoindex("eth0"), self._address)
+            pod.add_default_route(str(ipaddress.ip_interface(self._address).network[1]))
 
     def _remove(self) -> None:
         with self._lock:

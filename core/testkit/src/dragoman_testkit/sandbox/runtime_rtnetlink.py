@@ -9,7 +9,8 @@ import socket
 import struct
 
 _REQUEST, _ACK, _EXCL, _CREATE = 0x1, 0x4, 0x200, 0x400
-_ERROR, _NEWLINK, _DELLINK, _NEWADDR = 2, 16, 17, 20
+_ERROR, _NEWLINK, _DELLINK, _NEWADDR, _NEWROUTE = 2, 16, 17, 20, 24
+_MAIN_TABLE, _PROTO_BOOT, _UNICAST, _RTA_GATEWAY = 254, 3, 1, 5
 _IFNAME, _LINKINFO, _NET_NS_FD = 3, 18, 28
 _KIND, _DATA, _PEER = 1, 2, 1
 _IFA_ADDRESS, _IFA_LOCAL = 1, 2
@@ -48,6 +49,11 @@ class Rtnetlink:
         head = struct.pack("=BBBBI", family, interface.network.prefixlen, 0, 0, index)
         body = head + _attribute(_IFA_LOCAL, packed) + _attribute(_IFA_ADDRESS, packed)
         self._ask(_NEWADDR, _CREATE | _EXCL, body)
+
+    def add_default_route(self, gateway: str) -> None:
+        """Add a default route through an IPv4 gateway."""
+        head = struct.pack("=B3xBBxB4x", socket.AF_INET, _MAIN_TABLE, _PROTO_BOOT, _UNICAST)
+        self._ask(_NEWROUTE, _CREATE | _EXCL, head + _attribute(_RTA_GATEWAY, socket.inet_aton(gateway)))
 
     def delete(self, name: str) -> None:
         """Delete a link."""

@@ -1,0 +1,96 @@
+"""Packet sockets (packet(7)), for ARP, NDP and DHCP on a link that has no address yet."""
+
+from __future__ import annotations
+
+import array
+import errno
+import select
+import socket
+import struct
+import time
+from collections.abc import Iterator, Sequence
+from typing import Self
+
+IPV4, ARP, IPV6 = 0x0800, 0x0806, 0x86DD
+BROADCAST = b"\xff" * 6
+
+_SO_ATTACH_FILTER, _SOL_PACKET, _ADD_MEMBERSHIP = 26, 263, 1
+_LOAD_BYTE, _JUMP_IF_EQUAL, _RETURN = 0x30, 0x15, 0x06
+_MAX_BYTES = 4096
+
+
+class PacketSocket:
+    """Sends and receives one Ethernet protocol on a link of the calling thread's namespace. Raises ``OSError``.
+
+    ``match`` maps offsets in the payload to the bytes expected there. The kernel drops all other packets, so a busy
+    link costs nothing.
+    """
+
+    def __init__(self, name: str, protocol: int, match: dict[int, int]) -> None:
+        self.protocol = protocol
+        self._name = name
+        try:
+            self._socket = socket.socket(socket.AF_PACKET, socket.SOCK_DGRAM | socket.SOCK_NONBLOCK)
+        except PermissionError:
+            raise OSError(errno.EACCES, "the agent lacks the capability CAP_NET_RAW") from None
+        try:
+            self._filter(match)
+            self._socket.bind((name, protocol))
+        except OSError:
+            self._socket.close()
+            raise
+        self.mac: bytes = self._socket.getsockname()[4]
+
+    def __enter__(self) -> Self:
+        return self
+
+    def __exit__(self, *exc_info: object) -> None:
+        self._socket.close()
+
+    def fileno(self) -> int:
+        """Return the socket's file descriptor."""
+        return self._socket.fileno()
+
+    def join(self, index: int, group: bytes) -> None:
+        """Receive a multicast MAC on the link with that index while this socket is open."""
+        self._socket.setsockopt(_SOL_PACKET, _ADD_MEMBERSHIP, struct.pack("=iHH8s", index, 0, len(group), group))
+
+    def send(self, payload: bytes, mac: bytes) -> None:
+        """Send a packet. One that the link drops counts as lost on the wire."""
+        try:
+            self._socket.sendto(payload, (self._name, self.protocol, 0, 0, mac))
+        except OSError as error:
+            if error.errno not in (errno.ENOBUFS, errno.EAGAIN):
+                raise
+
+    def read(self) -> tuple[bytes, bytes] | None:
+        """Return a waiting packet and its sender's MAC; None if it was for another VLAN or host."""
+        payload, (name, _, type_, _, mac) = self._socket.recvfrom(_MAX_BYTES)
+        return (payload, mac) if name == self._name and type_ != socket.PACKET_OTHERHOST else None
+
+    def _filter(self, match: dict[int, int]) -> None:
+        program = []
+        for offset, value in match.items():
+            program += [(_LOAD_BYTE, 0, 0, offset), (_JUMP_IF_EQUAL, 1, 0, value), (_RETURN, 0, 0, 0)]
+        program.append((_RETURN, 0, 0, _MAX_BYTES))
+        code = array.array("B", b"".join(struct.pack("=HBBI", *instruction) for instruction in program))
+        reference = struct.pack("HP", len(program), code.buffer_info()[0])
+        self._socket.setsockopt(socket.SOL_SOCKET, _SO_ATTACH_FILTER, reference)
+
+
+def receive(sockets: Sequence[PacketSocket], seconds: float) -> Iterator[tuple[int, bytes, bytes]]:
+    """Yield the protocol, payload and sender's MAC of each packet that arrives within ``seconds``."""
+    deadline = time.monotonic() + seconds
+    by_descriptor = {each.fileno(): each for each in sockets}
+    poll = select.poll()
+    for descriptor in by_descriptor:
+        poll.register(descriptor, select.POLLIN)
+    while (left := deadline - time.monotonic()) > 0:
+        for descriptor, _ in poll.poll(left * 1000):
+            if packet := by_descriptor[descriptor].read():
+                yield by_descriptor[descriptor].protocol, *packet
+
+
+def checksum(data: bytes) -> bytes:
+    """Return the Internet checksum (RFC 1071) of an even number of bytes that are not all zero."""
+    return (-int.from_bytes(data) % 0xFFFF).to_bytes(2)

@@ -1,0 +1,194 @@
+"""Apply the common parameters to a link that has just been moved into a pod."""
+
+from __future__ import annotations
+
+import contextlib
+import socket
+from collections.abc import Sequence
+from dataclasses import dataclass
+from pathlib import Path
+
+from dragoman_hookspecs import DeviceError, JsonObject, Netns, Parameters, json_key
+from dragoman_kit import configure, ebpf, ethtool, neighbours, routing, sysctl, tags
+from dragoman_kit.configure import step
+from dragoman_kit.leases import LeasedLink, Leases
+from dragoman_kit.linkinfo import OFFLOAD_SIZES
+from dragoman_kit.netlink import LinkInfo, Netlink
+from dragoman_kit.wire import Entry
+
+_NUD_PERMANENT = 0x80
+
+
+@dataclass(slots=True)
+class PodLink:
+    """A link that is still down. The calling thread and ``netlink`` are in the pod's namespace, ``target``."""
+
+    netlink: Netlink
+    link: LinkInfo
+    former: JsonObject
+    parameters: Parameters
+    target: Netns
+    proc: Path
+
+    def configure(self, leases: Leases | None) -> LinkInfo:
+        """Apply all parameters and return the link as it is then. Raises ``DeviceError`` with the failed step."""
+        self._set_link()
+        self._set_driver()
+        table = self._join_vrf()
+        addresses = [configure.address_entry(address) for address in self.parameters.addresses]
+        inherited = self._inherited_addresses()
+        self._write_sysctls([*addresses, *inherited])
+        # The kernel announces the addresses that a link has when it comes up. Those to be probed must wait.
+        probing = bool(addresses) and self.parameters.detect_conflicts and self.link.kind != "ipvlan"
+        self._add_addresses([] if probing else addresses)
+        self._bring_up()
+        if probing:
+            with step(f"detect address conflicts on link {self.link.name}"):
+                neighbours.probe(self.link, self.parameters.addresses)
+            self._add_addresses(addresses)
+        self._add_addresses(inherited)
+        routes = self._routes(table)
+        if self.parameters.dhcp:
+            self._acquire_lease(leases, table, routes)
+        self._add_routing(routes)
+        self._announce([*addresses, *inherited], now=probing)
+        return self.link
+
+    def _set_link(self) -> None:
+        parameters, link = self.parameters, self.link
+        for what, key, value in (
+            ("the MTU", "mtu", parameters.mtu),
+            ("the MAC", "address", parameters.mac),
+            ("txQueueLength", "txqlen", parameters.tx_queue_length),
+        ):
+            if value is not None:
+                change: JsonObject = {key: value}
+                with step(f"set {what} of link {link.name} to {value}"):
+                    self.netlink.set_link(link.index, **change)
+        for key in OFFLOAD_SIZES:
+            if (size := getattr(parameters, key)) is None:
+                continue
+            if getattr(link, key) is None:  # The kernel would ignore it silently.
+                raise DeviceError(f"this kernel is too old for {json_key(key)}; remove it from the parameters")
+            with step(f"set {json_key(key)} of link {link.name} to {size}"):
+                self.netlink.set_link(link.index, **{key: size})
+        if parameters.mac:
+            self.link = self.netlink.link_at(link.index) or link
+
+    def _set_driver(self) -> None:
+        if self.parameters.detach_ebpf:
+            with step(f"detach the eBPF programs of link {self.link.name}"):
+                ebpf.detach_programs(self.netlink, self.link.index)
+        if self.parameters.ethtool:
+            ethtool.Driver(self.netlink, self.link.name).apply(self.parameters.ethtool)
+
+    def _join_vrf(self) -> int:
+        """Return the table for routes that name none."""
+        if (vrf := self.parameters.vrf) is None:
+            return routing.MAIN_TABLE
+        with step(f"put link {self.link.name} into VRF {vrf.name}"):
+            table = routing.join_vrf(self.netlink, self.link.index, vrf)
+            # Otherwise a server that is not bound to the VRF cannot be reached over the link.
+            for name in ("tcp_l3mdev_accept", "udp_l3mdev_accept"):
+                (self.proc / "sys/net/ipv4" / name).write_text("1")
+        return table
+
+    def _write_sysctls(self, addresses: Sequence[Entry]) -> None:
+        parameters, name = self.parameters, self.link.name
+        families = {entry["family"] for entry in addresses}
+        ipv4, ipv6 = {}, {}
+        if socket.AF_INET in families:
+            with contextlib.suppress(DeviceError):  # Plain IPv4 also works with a read-only /proc/sys.
+                sysctl.write(self.proc, "ipv4", name, {"arp_notify": "1"})
+        in_routes = (f"{route.destination}{route.gateway}" for route in parameters.routes)
+        if socket.AF_INET6 in families or any(":" in text for text in in_routes):
+            # Runtimes turn IPv6 off in pods that have no IPv6 address of the cluster.
+            ipv6 = {"disable_ipv6": "0", "ndisc_notify": "1"}
+        if parameters.forwarding is not None:
+            ipv4["forwarding"] = value = str(int(parameters.forwarding))
+            folder = self.proc / "sys/net/ipv6/conf" / name
+            ipv6 |= {leaf: value for leaf in ("forwarding", "force_forwarding") if (folder / leaf).exists()}
+        sysctl.write(self.proc, "ipv4", name, {**ipv4, **parameters.interface_sysctl_ipv4})
+        sysctl.write(self.proc, "ipv6", name, {**ipv6, **parameters.interface_sysctl_ipv6})
+
+    def _bring_up(self) -> None:
+        with step(f"bring link {self.link.name} up"):
+            self.netlink.set_link(self.link.index, up=True)
+        if mtu := self.parameters.interface_sysctl_ipv6.get("mtu"):  # Coming up has reset it to the link's.
+            sysctl.write(self.proc, "ipv6", self.link.name, {"mtu": mtu})
+
+    def _inherited(self, what: str) -> Sequence[Entry]:
+        return self.former[what] if what in self.parameters.inherit else []
+
+    def _inherited_addresses(self) -> list[Entry]:
+        # A label starts with the name that the link had on the host.
+        return [
+            {"local": entry["address"]} | {key: value for key, value in entry.items() if key != "label"}
+            for entry in self._inherited("addresses")
+        ]
+
+    def _add_addresses(self, entries: Sequence[Entry]) -> None:
+        for entry in entries:
+            with step(f"give address {entry['local']}/{entry['prefixlen']} to link {self.link.name}"):
+                configure.add_address(self.netlink, self.link.index, entry, detect_duplicates=False)
+
+    def _routes(self, table: int) -> list[Entry]:
+        routes = [configure.route_entry(route) for route in self.parameters.routes]
+        if inherited := self._inherited("routes"):
+            local = {entry.get("local") or entry["address"] for entry in self.netlink.addresses(self.link.index)}
+            routes += [_inherited_route(entry, self.former["ifindex"], local) for entry in inherited]
+        return configure.in_order(entry | {"table": table} if self.parameters.vrf else entry for entry in routes)
+
+    def _acquire_lease(self, leases: Leases | None, table: int, routes: Sequence[Entry]) -> None:
+        if leases is None:
+            raise DeviceError(f"the manager of link {self.link.name} does not support dhcp")
+        identity = self.former["identity"]
+        # A created link gets a new random MAC each time, or shares its parent's, so its claim identifies it.
+        by_claim = identity.startswith("tag:") and not self.parameters.mac
+        leased = LeasedLink(
+            identity=identity,
+            target=self.target,
+            index=self.link.index,
+            client_id=f"dragoman-{tags.digest(identity, 24)}" if by_claim else "",
+            table=table,
+            routes=[entry for entry in routes if entry["family"] == socket.AF_INET],
+            detect_conflicts=self.parameters.detect_conflicts,
+        )
+        with step(f"get an address for link {self.link.name}"):
+            leases.acquire(leased)
+
+    def _add_routing(self, routes: Sequence[Entry]) -> None:
+        for entry in routes:
+            with step(f"add route {configure.describe_route(entry)} over link {self.link.name}"):
+                routing.add_route(self.netlink, self.link.index, entry, self.former["ifindex"])
+        for rule in self.parameters.rules:
+            routing.add_rule(self.netlink, rule)
+        written = [
+            {"family": socket.AF_INET6 if ":" in each.address else socket.AF_INET, "state": _NUD_PERMANENT}
+            | {"dst": each.address, "lladdr": each.mac}
+            for each in self.parameters.neighbours
+        ]
+        for entry in (*self._inherited("neighbours"), *written):
+            with step(f"add neighbour {entry['dst']} on link {self.link.name}"):
+                configure.add_neighbour(self.netlink, self.link.index, entry)
+
+    def _announce(self, addresses: Sequence[Entry], *, now: bool) -> None:
+        """Announce where the kernel could not: after a probe, and on hardware, which comes up without carrier."""
+        if not (now or self.link.kind is None) or not neighbours.is_ethernet(self.link):
+            return
+        ipv4, ipv6 = self.parameters.interface_sysctl_ipv4, self.parameters.interface_sysctl_ipv6
+        notify = {socket.AF_INET: ipv4.get("arp_notify"), socket.AF_INET6: ipv6.get("ndisc_notify")}
+        ips = [entry["local"] for entry in addresses if notify[entry["family"]] != "0"]
+        router = self.parameters.forwarding or ipv6.get("forwarding", "0") != "0"
+        if now:
+            neighbours.announce(self.link, ips, router=router)
+        elif ips:
+            neighbours.announce_on_carrier(self.target, self.link.index, ips, router=router)
+
+
+def _inherited_route(entry: Entry, former_index: int, local: set[str]) -> Entry:
+    """Return a host route without a source that the pod lacks and without hops over other links."""
+    route = {key: value for key, value in entry.items() if key != "prefsrc" or value in local}
+    if "multipath" in entry:
+        route["multipath"] = [hop for hop in entry["multipath"] if hop["oif"] == former_index]
+    return route

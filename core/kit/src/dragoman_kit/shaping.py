@@ -1,0 +1,90 @@
+"""Limit the bandwidth of a link in a pod with tc: a token bucket filter for each direction.
+
+tc only queues outgoing packets, so incoming ones are redirected through an ifb link beside the pod's link. The kernel
+drops a link's queueing disciplines when it changes namespace, so they are added after the move and need no removal.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import errno
+import socket
+import struct
+
+from dragoman_hookspecs import Netns
+from dragoman_kit import layouts, netns, nlattr, rtnl, tags
+from dragoman_kit.configure import step
+from dragoman_kit.netlink import LinkInfo, Netlink
+
+_BURST_SECONDS, _QUEUE_SECONDS = 0.01, 0.05
+_MIN_QUEUE_BYTES = 128 * 1024  # Two GSO packets.
+_U32 = 0xFFFFFFFF
+
+# rtnetlink.h, pkt_sched.h, pkt_cls.h and tc_mirred.h
+_RTM_NEWQDISC, _RTM_NEWTFILTER = 36, 44
+_ROOT, _INGRESS, _INGRESS_HANDLE = 0xFFFFFFFF, 0xFFFFFFF1, 0xFFFF0000
+_TBF_PARMS, _TBF_RATE64, _TBF_BURST, _LINKLAYER_ETHERNET = 1, 4, 6, 1
+_U32_SEL, _U32_ACT, _U32_TERMINAL = 5, 7, 1
+_ACT_KIND, _ACT_OPTIONS, _MIRRED_PARMS, _ACT_STOLEN, _EGRESS_REDIRECT = 1, 2, 2, 4, 1
+_ETH_P_ALL = 3
+
+
+def limit(target: Netns, name: str, key: str, bits_per_second: int) -> None:
+    """Limit the link ``name`` in a pod. ``key`` identifies the limit for ``remove``. Raises ``DeviceError``."""
+    what = f"limit the bandwidth of link {name} (with the modules sch_tbf, sch_ingress, cls_u32, act_mirred and ifb)"
+    with step(what), netns.opened(target) as handle, Netlink.inside(handle) as inside:
+        link = _require(inside, name)
+        with contextlib.suppress(FileExistsError):
+            inside.add_link(_ifb_name(key), "ifb", mtu=link.mtu)
+        ifb = _require(inside, _ifb_name(key))
+        bucket = _token_bucket(bits_per_second // 8, link.mtu)
+        for index in (link.index, ifb.index):
+            _add(inside, _RTM_NEWQDISC, index=index, parent=_ROOT, kind="tbf", options=bucket)
+        inside.set_link(ifb.index, up=True)
+        _add(inside, _RTM_NEWQDISC, index=link.index, parent=_INGRESS, handle=_INGRESS_HANDLE, kind="ingress")
+        place = {"index": link.index, "parent": _INGRESS_HANDLE, "info": 1 << 16 | socket.htons(_ETH_P_ALL)}
+        _add(inside, _RTM_NEWTFILTER, **place, kind="u32", options=_redirect_all(ifb.index))
+
+
+def remove(target: Netns, key: str) -> None:
+    """Delete the ifb link of a limit, if it and the pod still exist. Raises ``DeviceError``."""
+    with (
+        step("remove a bandwidth limit"),
+        contextlib.suppress(FileNotFoundError),
+        netns.opened(target) as handle,
+        Netlink.inside(handle) as inside,
+    ):
+        if (ifb := inside.link(_ifb_name(key))) and ifb.kind == "ifb":
+            inside.delete_link(ifb.index)
+
+
+def _ifb_name(key: str) -> str:
+    return f"ifb-{tags.digest(key, 8)}"
+
+
+def _require(netlink: Netlink, name: str) -> LinkInfo:
+    if link := netlink.link(name):
+        return link
+    raise OSError(errno.ENODEV, f"link {name} vanished")
+
+
+def _add(netlink: Netlink, type_: int, **entry: object) -> None:
+    netlink.request(layouts.TRAFFIC_CONTROL, type_, entry, rtnl.NLM_F_CREATE | rtnl.NLM_F_REPLACE)
+
+
+def _token_bucket(rate: int, mtu: int) -> bytes:
+    """Return the options of tbf for a rate in bytes per second."""
+    burst = min(max(int(rate * _BURST_SECONDS), 2 * mtu), _U32)
+    queue = min(burst + max(int(rate * _QUEUE_SECONDS), _MIN_QUEUE_BYTES), _U32)
+    return (
+        nlattr.pack(_TBF_PARMS, struct.pack("=xB6xI12xI8x", _LINKLAYER_ETHERNET, min(rate, _U32), queue))
+        + nlattr.pack(_TBF_RATE64, struct.pack("=Q", rate))
+        + nlattr.pack(_TBF_BURST, struct.pack("=I", burst))
+    )
+
+
+def _redirect_all(index: int) -> bytes:
+    """Return the options of a u32 filter whose one key has an empty mask."""
+    redirect = nlattr.pack(_MIRRED_PARMS, struct.pack("=8xi8xiI", _ACT_STOLEN, _EGRESS_REDIRECT, index))
+    action = nlattr.pack(1, nlattr.pack(_ACT_KIND, b"mirred\0"), nlattr.pack(_ACT_OPTIONS | nlattr.NESTED, redirect))
+    return nlattr.pack(_U32_SEL, struct.pack("=BxB29x", _U32_TERMINAL, 1)) + nlattr.pack(_U32_ACT, action)
