@@ -237,9 +237,12 @@ def test_a_route_that_another_link_of_the_pod_holds_is_refused_and_not_taken_for
         inside.add_link("eth0", "ifb")
         index = socket.if_nametoindex("eth0")
         inside.set_link(index, up=True)
-        inside.add_route({"family": 2, "type": 1, "proto": 4, "scope": 253, "table": 254, "oif": index})
-    with pytest.raises(DeviceError, match="add route default"):
-        move_in(taken(), Parameters(routes=(Route(destination="default"),)), pod.netns)
+        inside.add_route(
+            {"family": 2, "type": 1, "proto": 4, "scope": 253, "table": 254, "oif": index}
+            | {"dst": "10.0.0.0", "dst_len": 8}
+        )
+    with pytest.raises(DeviceError, match=r"add route 10\.0\.0\.0/8 .* set a different metric"):
+        move_in(taken(), Parameters(routes=(Route(destination="10.0.0.0/8"),)), pod.netns)
     assert "eth1" in names()
 
 

@@ -149,5 +149,5 @@ def test_settings_that_cannot_be_are_refused_with_their_path(iface: dict[str, ob
 
 def test_a_parent_stands_once() -> None:
     twice = (Iface(parent_if_name="eth0"), Iface(parent_if_name="eth0", mode="vepa"))
-    with pytest.raises(InvalidConfig, match=r"ifaces\[1\].parentIfName: eth0 stands twice"):
+    with pytest.raises(InvalidConfig, match=r"ifaces\[1\].parentIfName: eth0 is listed twice"):
         MacvlanSettings(ifaces=twice)

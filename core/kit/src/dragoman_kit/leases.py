@@ -41,6 +41,7 @@ class LeasedLink:
     table: int
     routes: Sequence[Entry]
     detect_conflicts: bool
+    probe_on: int | None
 
 
 class Leases:
@@ -163,7 +164,7 @@ class _Renewal(threading.Thread):
             self._store(new)
             if not held:
                 self._add_routes(inside, new)
-                neighbours.announce(link, [new.ip])
+                neighbours.announce(self._link.target, link, [new.ip])
                 for entry in self._link.routes if old else ():
                     routing.add_route(inside, link.index, entry)
 
@@ -182,7 +183,7 @@ class _Renewal(threading.Thread):
         lease = client.acquire(ACQUIRE_SECONDS, self._lease.ip if self._lease else None)
         if self._link.detect_conflicts:
             try:
-                neighbours.probe(link, [lease.ip])
+                neighbours.probe(self._link.target, link.index, [lease.ip], host_link=self._link.probe_on)
             except neighbours.AddressConflict:
                 client.decline(lease)
                 raise
@@ -200,13 +201,15 @@ class _Renewal(threading.Thread):
     def _client(self) -> Iterator[tuple[Netlink, LinkInfo, dhcp.Client]]:
         if not netns.same(self._link.target):
             raise _LinkGone("the pod ended while its link waited for DHCP")
-        with netns.opened(self._link.target) as handle, netns.entered(handle), Netlink() as inside:
+        with netns.opened(self._link.target) as handle, Netlink.inside(handle) as inside:
             link = inside.link_at(self._link.index)
             if link is None:
                 raise _LinkGone("the link vanished while it waited for DHCP")
             if not neighbours.is_ethernet(link):
                 raise DeviceError(f"link {link.name} is not Ethernet and cannot use dhcp")
-            with dhcp.open_socket(link.name) as socket:
+            with netns.entered(handle):
+                socket = dhcp.open_socket(link.name)
+            with socket:
                 # An ipvlan link receives unicast only for addresses that it already has.
                 yield inside, link, dhcp.Client(socket, self._link.client_id, link.kind == "ipvlan", self.stopped)
 

@@ -11,7 +11,7 @@ import ipaddress
 
 from dragoman_hookspecs import Attached, DeviceError, HostPaths, JsonObject, Link, Netns, Parameters, rules
 from dragoman_hookspecs.parameter_rules import MAX_ADDRESSES
-from dragoman_kit import identity, neighbours, netns
+from dragoman_kit import identity, netns
 from dragoman_kit.configure import step
 from dragoman_kit.leases import Leases
 from dragoman_kit.netlink import LinkInfo, Netlink
@@ -49,13 +49,15 @@ def move_in(
             handle = stack.enter_context(netns.opened(target))
         outside = stack.enter_context(Netlink())
         link = _check_on_host(outside, former, parameters)
+        # The answer to an ARP probe has no destination address, so it reaches an ipvlan link's parent, not the link.
+        probe_on = link.lower if link.kind == "ipvlan" else None
         try:
             with step(f"move link {link.name} into the pod as {name}"):
                 if name in link.altnames:
                     outside.delete_altname(link.index, name)
                 outside.set_link(link.index, net_ns_fd=handle, ifname=name)
-            with netns.entered(handle), Netlink() as inside:
-                moved = PodLink(inside, _in_pod(inside, name), former, parameters, target, host.proc)
+            with Netlink.inside(handle) as inside:
+                moved = PodLink(inside, _in_pod(inside, name), former, parameters, target, handle, host.proc, probe_on)
                 return _describe(inside, moved.configure(leases))
         except BaseException as error:
             try:
@@ -69,9 +71,6 @@ def _check_on_host(outside: Netlink, former: JsonObject, parameters: Parameters)
     link = find_unchanged(outside, former) or identity.require(outside, former["identity"], former["name"])
     if parameters.mac and identity.hangs_on_mac(former["identity"], link):
         raise DeviceError(f"the MAC of link {link.name} cannot be changed: it is known by it alone; leave out mac")
-    # The answer to a probe has no destination address, so it reaches an ipvlan link's parent and not the link.
-    if link.kind == "ipvlan" and parameters.detect_conflicts and parameters.addresses:
-        neighbours.probe(outside.link_at(link.lower or link.index) or link, parameters.addresses)
     return link
 
 

@@ -33,10 +33,11 @@ from dragoman_hookspecs import (
     WatchDevices,
     hookimpl,
 )
-from dragoman_hookspecs.rules import MTU_MIN_IPV6
+from dragoman_hookspecs.parameter_rules import check_parameters
 from dragoman_kit import identity, links, made, tags
 from dragoman_kit.configure import step
 from dragoman_kit.events import watch_links
+from dragoman_kit.leases import Leases
 from dragoman_kit.netlink import LinkInfo, Netlink
 
 S = TypeVar("S")
@@ -80,6 +81,7 @@ class NetdevManager(Generic[S]):
         self._owner = tags.owner(context.driver_name, self.type)
         self._set_up: set[str] = set()
         self.__movers = movers
+        self.__leases = Leases(context.state_dir / "dhcp-leases", context.logger)
 
     def inventory(self) -> Inventory:
         """Return all devices. Override this."""
@@ -95,6 +97,11 @@ class NetdevManager(Generic[S]):
     def host_name(self, device: Device) -> str:
         """Return the host-side name of a created link: the attribute ``kernelIfName``, or the device's name."""
         return str(device.attributes.get("kernelIfName") or tags.fitting_name(device.name))
+
+    @hookimpl
+    def stop(self) -> None:
+        """Stop renewing DHCP leases. The next ``recover_devices``, here or in another agent, continues."""
+        self.__leases.stop()
 
     @hookimpl
     def discover_devices(self) -> Inventory:
@@ -114,13 +121,9 @@ class NetdevManager(Generic[S]):
 
     @hookimpl
     def check_config(self, request: CheckConfig) -> InvalidConfig | None:
-        """Refuse what the kernel would take and then not do."""
-        parameters = request.allocation.parameters
-        told = (text for route in parameters.routes for text in (route.destination, route.gateway, route.source))
-        wants_ipv6 = any(":" in (text or "") for text in (*parameters.addresses, *told))
-        if parameters.mtu is not None and parameters.mtu < MTU_MIN_IPV6 and wants_ipv6:
-            return InvalidConfig.at("mtu", f"IPv6 needs {MTU_MIN_IPV6} or more, not {parameters.mtu}")
-        return None
+        """Check the common parameters, also for callers other than the agent."""
+        faults = check_parameters(request.allocation.parameters)
+        return InvalidConfig(faults) if faults else None
 
     @hookimpl
     def plan_device(self, request: PlanDevice) -> JsonObject:
@@ -146,7 +149,9 @@ class NetdevManager(Generic[S]):
         prepared = _prepared(record)
         assert isinstance(prepared.target, Link)
         former = record.snapshot or links.snapshot(prepared.target, host=self.context.host)
-        attached = links.move_in(former, record.allocation.parameters, request.netns, host=self.context.host)
+        attached = links.move_in(
+            former, record.allocation.parameters, request.netns, host=self.context.host, leases=self.__leases
+        )
         for mover, name in _companions(self.__movers, prepared):
             mover.move_in(name, request.netns)
         return replace(attached, state=prepared.state)
@@ -159,7 +164,13 @@ class NetdevManager(Generic[S]):
             return state
         for mover, name in reversed(_companions(self.__movers, _prepared(request.record))):
             mover.move_back(name, request.netns)
-        found = links.move_back(request.record.snapshot, request.netns, host=self.context.host)
+        found = links.move_back(
+            request.record.snapshot,
+            request.netns,
+            host=self.context.host,
+            parameters=request.record.allocation.parameters,
+            leases=self.__leases,
+        )
         return state if found else {**state, "gone": True}
 
     @hookimpl
@@ -172,7 +183,8 @@ class NetdevManager(Generic[S]):
 
     @hookimpl
     def recover_devices(self, request: RecoverDevices) -> Sequence[Recovered]:
-        """Recreate missing links. With complete records, also delete this manager's leftover links."""
+        """Make missing links again; at start, delete those of ours that no record names."""
+        self.__leases.resume()
         if request.complete:
             self._set_up |= {tags.tag(self._owner, record.allocation) for record in request.records}
             # The set itself, which grows before a link is made: another call may set one up now.

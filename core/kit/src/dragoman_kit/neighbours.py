@@ -1,11 +1,12 @@
 """Probe for addresses that are already in use, and announce new ones (RFC 5227, RFC 4861, RFC 4862).
 
-The functions work on an Ethernet link in the calling thread's namespace. Addresses may have a prefix length.
+The functions work on an Ethernet link in the namespace ``target``. Addresses may have a prefix length.
 """
 
 from __future__ import annotations
 
 import contextlib
+import errno
 import ipaddress
 import struct
 import threading
@@ -38,16 +39,20 @@ def is_ethernet(link: LinkInfo) -> bool:
     return (link.mac or "").count(":") == 5
 
 
-def probe(link: LinkInfo, addresses: Sequence[str]) -> None:
-    """Check for 0.3 s that no other host has one of the addresses. Waits for carrier first.
+def probe(target: Netns, index: int, addresses: Sequence[str], *, host_link: int | None = None) -> None:
+    """Wait for carrier, then check for 0.3 s that no other host has one of the addresses.
 
-    Raises ``AddressConflict`` with the address and the other host's MAC, ``DeviceError`` or ``OSError``.
+    The probes leave through the link ``index`` in ``target``, or through ``host_link`` in the calling thread's
+    namespace. Raises ``AddressConflict`` with the address and the other host's MAC, ``DeviceError`` or ``OSError``.
     """
+    if host_link:
+        target, index = netns.own(), host_link
+    link = _wait_for_carrier(target, index)
+    if link is None:
+        raise OSError(errno.ENOLINK, "it has no carrier; check the cable")
     if not is_ethernet(link):
         raise DeviceError(f"link {link.name} is not Ethernet, so address conflicts cannot be detected on it")
-    if not _wait_for_carrier(netns.own(), link.index):
-        raise DeviceError(f"link {link.name} has no carrier, so address conflicts cannot be detected; check the cable")
-    with _sockets(link, addresses) as sockets:
+    with _sockets(target, link, addresses) as sockets:
         for _ in range(_PROBES):
             for ip, socket in sockets.items():
                 if socket.protocol == ARP:
@@ -63,10 +68,10 @@ def probe(link: LinkInfo, addresses: Sequence[str]) -> None:
                     )
 
 
-def announce(link: LinkInfo, addresses: Sequence[str], *, router: bool = False) -> None:
+def announce(target: Netns, link: LinkInfo, addresses: Sequence[str], *, router: bool = False) -> None:
     """Send a gratuitous ARP request or an unsolicited neighbour advertisement for each address. Raises ``OSError``."""
     flags = bytes([_OVERRIDE | (_ROUTER if router else 0), 0, 0, 0])
-    with _sockets(link, addresses) as sockets:
+    with _sockets(target, link, addresses) as sockets:
         for ip, socket in sockets.items():
             if socket.protocol == ARP:
                 socket.send(_ARP_REQUEST + socket.mac + ip + bytes(6) + ip, BROADCAST)
@@ -81,8 +86,7 @@ def announce_on_carrier(target: Netns, index: int, addresses: Sequence[str], *, 
         with contextlib.suppress(OSError):  # The pod may end meanwhile.
             if link := _wait_for_carrier(target, index):
                 time.sleep(_POLL_SECONDS)  # The kernel starts the link's queues just after it reports carrier.
-                with netns.opened(target) as handle, netns.entered(handle):
-                    announce(link, addresses, router=router)
+                announce(target, link, addresses, router=router)
 
     threading.Thread(target=run, name="announce", daemon=True).start()
 
@@ -100,10 +104,10 @@ def _wait_for_carrier(target: Netns, index: int) -> LinkInfo | None:
 
 
 @contextlib.contextmanager
-def _sockets(link: LinkInfo, addresses: Sequence[str]) -> Iterator[dict[bytes, PacketSocket]]:
+def _sockets(target: Netns, link: LinkInfo, addresses: Sequence[str]) -> Iterator[dict[bytes, PacketSocket]]:
     """Yield the socket for each packed address; those of one family share it."""
     ips = [ipaddress.ip_interface(address).ip for address in addresses]
-    with contextlib.ExitStack() as stack:
+    with netns.opened(target) as handle, netns.entered(handle), contextlib.ExitStack() as stack:
         sockets = {}
         if any(ip.version == 4 for ip in ips):
             sockets[4] = stack.enter_context(PacketSocket(link.name, ARP, {}))

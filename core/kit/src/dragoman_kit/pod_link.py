@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from dragoman_hookspecs import DeviceError, JsonObject, Netns, Parameters, json_key
-from dragoman_kit import configure, ebpf, ethtool, neighbours, routing, sysctl, tags
+from dragoman_kit import configure, ebpf, ethtool, neighbours, netns, routing, sysctl, tags
 from dragoman_kit.configure import step
 from dragoman_kit.leases import LeasedLink, Leases
 from dragoman_kit.linkinfo import OFFLOAD_SIZES
@@ -21,30 +21,37 @@ _NUD_PERMANENT = 0x80
 
 @dataclass(slots=True)
 class PodLink:
-    """A link that is still down. The calling thread and ``netlink`` are in the pod's namespace, ``target``."""
+    """A link that is still down. ``netlink``, ``target`` and the descriptor ``handle`` are the pod's namespace.
+
+    ``probe_on`` is the index of a host link that sends the conflict probes in this link's place.
+    """
 
     netlink: Netlink
     link: LinkInfo
     former: JsonObject
     parameters: Parameters
     target: Netns
+    handle: int
     proc: Path
+    probe_on: int | None
 
     def configure(self, leases: Leases | None) -> LinkInfo:
         """Apply all parameters and return the link as it is then. Raises ``DeviceError`` with the failed step."""
-        self._set_link()
-        self._set_driver()
-        table = self._join_vrf()
         addresses = [configure.address_entry(address) for address in self.parameters.addresses]
         inherited = self._inherited_addresses()
-        self._write_sysctls([*addresses, *inherited])
+        self._set_link()
+        # Only these steps run inside: a thread started there would keep the namespace alive.
+        with netns.entered(self.handle):
+            self._set_driver()
+            table = self._join_vrf()
+            self._write_sysctls([*addresses, *inherited])
         # The kernel announces the addresses that a link has when it comes up. Those to be probed must wait.
-        probing = bool(addresses) and self.parameters.detect_conflicts and self.link.kind != "ipvlan"
+        probing = bool(addresses) and self.parameters.detect_conflicts
         self._add_addresses([] if probing else addresses)
         self._bring_up()
         if probing:
             with step(f"detect address conflicts on link {self.link.name}"):
-                neighbours.probe(self.link, self.parameters.addresses)
+                neighbours.probe(self.target, self.link.index, self.parameters.addresses, host_link=self.probe_on)
             self._add_addresses(addresses)
         self._add_addresses(inherited)
         routes = self._routes(table)
@@ -115,7 +122,8 @@ class PodLink:
         with step(f"bring link {self.link.name} up"):
             self.netlink.set_link(self.link.index, up=True)
         if mtu := self.parameters.interface_sysctl_ipv6.get("mtu"):  # Coming up has reset it to the link's.
-            sysctl.write(self.proc, "ipv6", self.link.name, {"mtu": mtu})
+            with netns.entered(self.handle):
+                sysctl.write(self.proc, "ipv6", self.link.name, {"mtu": mtu})
 
     def _inherited(self, what: str) -> Sequence[Entry]:
         return self.former[what] if what in self.parameters.inherit else []
@@ -153,6 +161,7 @@ class PodLink:
             table=table,
             routes=[entry for entry in routes if entry["family"] == socket.AF_INET],
             detect_conflicts=self.parameters.detect_conflicts,
+            probe_on=self.probe_on,
         )
         with step(f"get an address for link {self.link.name}"):
             leases.acquire(leased)
@@ -181,7 +190,7 @@ class PodLink:
         ips = [entry["local"] for entry in addresses if notify[entry["family"]] != "0"]
         router = self.parameters.forwarding or ipv6.get("forwarding", "0") != "0"
         if now:
-            neighbours.announce(self.link, ips, router=router)
+            neighbours.announce(self.target, self.link, ips, router=router)
         elif ips:
             neighbours.announce_on_carrier(self.target, self.link.index, ips, router=router)
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import hashlib
+import re
 
 from dragoman_hookspecs import Allocation
 from dragoman_hookspecs.rules import INTERFACE_NAME_BYTES, dns_label, interface_name
@@ -34,6 +35,11 @@ def tag(owner_: str, allocation: Allocation) -> str:
 def staging_name(tag_: str) -> str:
     """Return the temporary name of a link that is not tagged yet."""
     return f"drg{digest(tag_, INTERFACE_NAME_BYTES - 3)}"
+
+
+def is_staging_name(name: str) -> bool:
+    """Return whether a link of that name is one that some manager is still creating."""
+    return re.fullmatch("drg[0-9a-f]{12}", name) is not None
 
 
 def fitting_name(stem: str, suffix: str = "") -> str:

@@ -2,8 +2,15 @@
 
 from __future__ import annotations
 
-from dragoman_hookspecs import DeviceManager
+from dragoman_hookspecs import LINK_PARAMETERS, DeviceManager
 from dragoman_macvlan.manager import Macvlan
 from dragoman_macvlan.settings import MacvlanSettings
 
-plugin = DeviceManager(type=Macvlan.type, settings_key="macvlan", settings=MacvlanSettings, create=Macvlan)
+plugin = DeviceManager(
+    type=Macvlan.type,
+    settings_key="macvlan",
+    settings=MacvlanSettings,
+    create=Macvlan,
+    applies=LINK_PARAMETERS | {"vlan"},
+    concurrent=16,  # An attach may wait for DHCP.
+)

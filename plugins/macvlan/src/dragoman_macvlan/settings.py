@@ -6,47 +6,40 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from typing import Literal
 
-from dragoman_hookspecs import Fault, InvalidConfig
-from dragoman_hookspecs.rules import interface_name
+from dragoman_hookspecs import Fault
+from dragoman_kit.stacked import Parent, check_distinct
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Iface:
-    """One parent: ``count`` macvlan links of one ``mode`` on it.
+class Iface(Parent):
+    """One parent of macvlan links."""
 
-    ``shared``: one shareable device with a capacity of ``count`` links, instead of ``count`` devices.
-    """
-
-    parent_if_name: str
     count: int = 1
+    """How many links the parent offers."""
     mode: Literal["bridge", "private", "vepa", "passthru", "source"] = "bridge"
-    shared: bool = False
+    """The kernel's macvlan mode."""
 
-    def __post_init__(self) -> None:
-        if faults := tuple(self._faults()):
-            raise InvalidConfig(faults)
+    @property
+    def link_count(self) -> int:
+        """The setting ``count``."""
+        return self.count
 
-    def _faults(self) -> Iterator[Fault]:
-        if fault := interface_name(self.parent_if_name):
-            yield Fault("parentIfName", fault)
+    def own_faults(self) -> Iterator[Fault]:
+        """Yield the errors in ``count`` and ``mode``."""
         if self.count < 0:
             yield Fault("count", f"must be 0 or more, not {self.count}")
         if self.mode == "passthru" and self.count > 1:
             yield Fault("count", "a parent takes one macvlan link of mode passthru only")
+        if self.mode == "passthru" and self.vlans:
+            yield Fault("vlans", "cannot be combined with mode passthru; use the vlan manager to hand out a whole VLAN")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class MacvlanSettings:
-    """The parents; each stands once."""
+    """Settings of the macvlan manager."""
 
     ifaces: tuple[Iface, ...] = ()
+    """The parent interfaces, each listed once."""
 
     def __post_init__(self) -> None:
-        parents = [iface.parent_if_name for iface in self.ifaces]
-        faults = [
-            Fault(f"ifaces[{index}].parentIfName", f"{parent} stands twice")
-            for index, parent in enumerate(parents)
-            if parent in parents[:index]
-        ]
-        if faults:
-            raise InvalidConfig(faults)
+        check_distinct(self.ifaces)

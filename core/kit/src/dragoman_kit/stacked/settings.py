@@ -1,0 +1,103 @@
+"""The settings that every parent interface has."""
+
+from __future__ import annotations
+
+import math
+import re
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from decimal import Decimal
+
+from dragoman_hookspecs import Capacity, Fault, InvalidConfig, RequestPolicy
+from dragoman_hookspecs.rules import interface_name
+
+LINKS, BANDWIDTH = "links", "bandwidth"
+"""Names of the capacities of a shared device."""
+
+_MIN_RATE, _MAX_RATE = 10**6, 10**13
+_QUANTITY = re.compile(r"([0-9]{1,20}(?:\.[0-9]{1,9})?(?:[eE][-+]?[0-9]{1,2})?)([numkMGT]|[KMGT]i|)")
+_SUFFIXES = {suffix.strip(): Decimal(1000) ** power for power, suffix in enumerate("num kMGT", -3)} | {
+    f"{suffix}i": Decimal(1024) ** power for power, suffix in enumerate("KMGT", 1)
+}
+_VLAN_RANGE = re.compile(r"([0-9]{1,4})(?: ?- ?([0-9]{1,4}))?")
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Parent:
+    """One parent interface. A subclass adds its own fields and provides ``link_count``."""
+
+    parent_if_name: str
+    """The NIC, bond or bridge that the links are created on."""
+    shared: bool = False
+    """Offer one device that many claims share, instead of one device per link."""
+    vlans: tuple[int | str, ...] = ()
+    """The VLAN ids, or ranges such as "200-299", that pods may use on this parent."""
+    bandwidth: str | None = None
+    """Bits per second that the claims of a shared device may reserve in total, such as "10G"."""
+    default_bandwidth: str | None = None
+    """Bits per second for a claim that requests none; by default an equal share per link."""
+
+    def __post_init__(self) -> None:
+        if faults := (*self._faults(), *self.own_faults()):
+            raise InvalidConfig(faults)
+
+    @property
+    def link_count(self) -> int:
+        """How many links the parent offers."""
+        raise NotImplementedError
+
+    def own_faults(self) -> Iterator[Fault]:
+        """Yield the errors in the fields of a subclass."""
+        yield from ()
+
+    def capacity(self) -> dict[str, Capacity]:
+        """Return the capacities of the shared device. ``link_count`` must not be 0."""
+        found = {LINKS: Capacity(value=str(self.link_count), policy=RequestPolicy(default="1", valid_values=("1",)))}
+        if self.bandwidth:
+            share = f"{max(bits_per_second(self.bandwidth) // self.link_count // _MIN_RATE, 1)}M"
+            policy = RequestPolicy(default=self.default_bandwidth or share, minimum="1M")
+            found[BANDWIDTH] = Capacity(value=self.bandwidth, policy=policy)
+        return found
+
+    def _faults(self) -> Iterator[Fault]:
+        if message := interface_name(self.parent_if_name):
+            yield Fault("parentIfName", message)
+        for index, item in enumerate(self.vlans):
+            if not _vlan_range(item):
+                yield Fault(f"vlans[{index}]", f"must be a VLAN id of 1–4094 or a range such as 200-299, not {item!r}")
+        for key, rate in (("bandwidth", self.bandwidth), ("defaultBandwidth", self.default_bandwidth)):
+            if rate is not None and not _MIN_RATE <= bits_per_second(rate) <= _MAX_RATE:
+                yield Fault(key, f"must be bits per second from 1M to 10T, such as 500M or 2.5G, not {rate!r}")
+        if self.bandwidth and not self.shared:
+            yield Fault("bandwidth", "needs shared: true")
+        if bits_per_second(self.default_bandwidth or "") > bits_per_second(self.bandwidth or ""):
+            yield Fault("defaultBandwidth", "needs a bandwidth that is at least as large")
+
+
+def check_distinct(parents: Sequence[Parent]) -> None:
+    """Raise ``InvalidConfig`` if the list ``ifaces`` names a parent twice."""
+    names = [parent.parent_if_name for parent in parents]
+    faults = [
+        Fault(f"ifaces[{index}].parentIfName", f"{name} is listed twice")
+        for index, name in enumerate(names)
+        if name in names[:index]
+    ]
+    if faults:
+        raise InvalidConfig(faults)
+
+
+def bits_per_second(quantity: str) -> int:
+    """Return a positive Kubernetes quantity rounded up to an integer, or 0 if the text is not one."""
+    match = _QUANTITY.fullmatch(quantity)
+    return math.ceil(Decimal(match[1]) * _SUFFIXES[match[2]]) if match else 0
+
+
+def vlan_ids(items: Sequence[int | str]) -> list[int]:
+    """Return the sorted ids in the setting ``vlans``."""
+    return sorted({number for item in items for number in _vlan_range(item)})
+
+
+def _vlan_range(item: int | str) -> range:
+    match = _VLAN_RANGE.fullmatch(str(item))
+    first, last = (int(match[1]), int(match[2] or match[1])) if match else (0, 0)
+    return range(first, last + 1) if first >= 1 and last <= 4094 else range(0)

@@ -1,0 +1,110 @@
+"""VLAN links on the host that are created for their first macvlan or ipvlan link and deleted with the last.
+
+Deleting a VLAN link deletes the links on it, and those inside pods cannot be seen from the host. So a VLAN is deleted
+only when all its users are known: this object created it, or has been given all records of its manager. The kernel
+does not mix macvlan and ipvlan on one link, so each VLAN belongs to one manager, which its tag names.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import threading
+from collections.abc import Iterable, Mapping
+from pathlib import Path
+from typing import NamedTuple
+
+from dragoman_hookspecs import DeviceError
+from dragoman_kit import identity, made, sysctl, tags
+from dragoman_kit.netlink import LinkInfo, Netlink
+
+
+class VlanKey(NamedTuple):
+    """A VLAN id on a parent, named as in the settings."""
+
+    parent: str
+    id: int
+
+
+def find_vlan(links: Iterable[LinkInfo], parent: LinkInfo, id_: int) -> LinkInfo | None:
+    """Return the parent's link for that VLAN, if it is among ``links``."""
+    return next((link for link in links if link.lower == parent.index and link.vlan_id == id_), None)
+
+
+class OnDemandVlans:
+    """The VLAN links of one manager. A user is the tag of a link on top. Thread-safe.
+
+    Methods raise ``DeviceError``, ``acquire`` also ``OSError``.
+    """
+
+    def __init__(self, owner: str, proc: Path) -> None:
+        self._owner = f"{owner}-vlans"
+        self._proc = proc
+        self._lock = threading.Lock()
+        self._users: dict[str, VlanKey] = {}
+        self._created: set[VlanKey] = set()
+        self._all_known = False
+
+    def acquire(self, netlink: Netlink, parent: LinkInfo, key: VlanKey, user: str) -> LinkInfo:
+        """Return the VLAN's link, creating it if necessary. An administrator's link is used as it is."""
+        with self._lock:
+            self._users[user] = key
+            link = find_vlan(netlink.links(), parent, key.id)
+            if link is None or link.name == tags.staging_name(self._tag(key)):
+                link = self._create(netlink, parent, key)
+            if identity.tag_of(link) == self._tag(key):
+                if not link.up:
+                    self._bring_up(netlink, link)
+            elif identity.tag_of(link) is not None or tags.is_staging_name(link.name):
+                raise DeviceError(
+                    f"VLAN {key.id} on {parent.name} is in use by another manager (link {link.name}); macvlan, ipvlan "
+                    f"and vlan links cannot share a VLAN of one parent"
+                )
+            elif not link.up:
+                raise DeviceError(f"the host's link {link.name} for VLAN {key.id} is down; bring it up or delete it")
+            return link
+
+    def release(self, key: VlanKey, user: str) -> None:
+        """Delete the VLAN's link if this was certainly its last user. Otherwise ``recover`` will decide."""
+        with self._lock:
+            self._users.pop(user, None)
+            if key not in self._users.values() and (self._all_known or key in self._created):
+                made.remove(self._tag(key))
+                self._created.discard(key)
+            else:
+                self._remove_unfinished(key)
+
+    def recover(self, users: Mapping[str, VlanKey], *, complete: bool) -> None:
+        """Register the users of a previous run. If the list is ``complete``, delete the VLANs that have none."""
+        with self._lock:
+            self._users.update(users)
+            if complete:
+                self._all_known = True
+                made.prune(self._owner, {self._tag(key) for key in self._users.values()})
+
+    def _tag(self, key: VlanKey) -> str:
+        return f"{self._owner}/{key.parent}/{key.id}"
+
+    def _create(self, netlink: Netlink, parent: LinkInfo, key: VlanKey) -> LinkInfo:
+        def add(netlink: Netlink, name: str) -> None:
+            try:
+                netlink.add_link(name, "vlan", link=parent.index, vlan_id=key.id)
+            except FileExistsError:
+                raise DeviceError(f"VLAN {key.id} on {parent.name} is in use by a vlan link in a pod") from None
+
+        name = tags.fitting_name(parent.name, f".{key.id}")
+        if made.ensure(name, self._tag(key), add):
+            self._created.add(key)
+        return identity.require(netlink, identity.of_tag(self._tag(key)), name)
+
+    def _remove_unfinished(self, key: VlanKey) -> None:
+        # A crash before tagging leaves a link that pruning cannot recognise. Nothing is stacked on it yet.
+        with contextlib.suppress(OSError), Netlink() as netlink:
+            if link := netlink.link(tags.staging_name(self._tag(key))):
+                netlink.delete_link(link.index)
+
+    def _bring_up(self, netlink: Netlink, link: LinkInfo) -> None:
+        # The node must not join the pods' VLAN: no ARP replies, no IPv4 input, no router advertisements.
+        sysctl.write(self._proc, "ipv4", link.name, {"arp_ignore": "8", "rp_filter": "1", "forwarding": "0"})
+        if (self._proc / "sys/net/ipv6/conf" / link.name).exists():
+            sysctl.write(self._proc, "ipv6", link.name, {"disable_ipv6": "1"})
+        netlink.set_link(link.index, up=True)

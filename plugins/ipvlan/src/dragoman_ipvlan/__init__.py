@@ -1,0 +1,88 @@
+"""Device manager for ipvlan links on configured parent interfaces."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from typing import Literal
+
+from dragoman_hookspecs import (
+    LINK_PARAMETERS,
+    Allocation,
+    CheckConfig,
+    Device,
+    DeviceManager,
+    Fault,
+    InvalidConfig,
+    hookimpl,
+)
+from dragoman_kit.netlink import LinkInfo
+from dragoman_kit.stacked import Parent, StackedManager, check_distinct
+
+_MODES = {"l2": 0, "l3": 1, "l3s": 2}
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Iface(Parent):
+    """One parent of ipvlan links."""
+
+    count: int = 1
+    """How many links the parent offers."""
+    mode: Literal["l2", "l3", "l3s"] = "l2"
+    """The kernel's ipvlan mode, which all ipvlan links of a parent share."""
+
+    @property
+    def link_count(self) -> int:
+        """The setting ``count``."""
+        return self.count
+
+    def own_faults(self) -> Iterator[Fault]:
+        """Yield the errors in ``count`` and ``mode``."""
+        if self.count < 0:
+            yield Fault("count", f"must be 0 or more, not {self.count}")
+        if self.mode != "l2" and self.vlans:
+            advice = "create the VLAN link on the node, with an address, and make it the parent"
+            yield Fault("vlans", f"in mode {self.mode} the node routes for its pods; {advice}")
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class IpvlanSettings:
+    """Settings of the ipvlan manager."""
+
+    ifaces: tuple[Iface, ...] = ()
+    """The parent interfaces, each listed once."""
+
+    def __post_init__(self) -> None:
+        check_distinct(self.ifaces)
+
+
+class Ipvlan(StackedManager[Iface]):
+    """All links share the parent's MAC, and the kernel delivers packets by IP address."""
+
+    type = "ipvlan"
+
+    def devices(self, iface: Iface, parent: LinkInfo, links: Sequence[LinkInfo]) -> Iterator[Device]:
+        """Yield the devices of a parent."""
+        return self.numbered_devices(iface, "-iv", mode=iface.mode)
+
+    def link_options(self, allocation: Allocation) -> Mapping[str, object]:
+        """Return the mode that the device had when it was allocated."""
+        return {"ipvlan_mode": _MODES[str(allocation.device.attributes["mode"])]}
+
+    @hookimpl
+    def check_config(self, request: CheckConfig) -> InvalidConfig | None:
+        """Refuse DHCP in the modes that pass no broadcasts."""
+        mode = request.device.attributes["mode"]
+        if request.allocation.parameters.dhcp and mode != "l2":
+            return InvalidConfig.at("dhcp", f"ipvlan mode {mode} passes no broadcasts; use mode l2 or an address pool")
+        return super().check_config(request)
+
+
+plugin = DeviceManager(
+    type=Ipvlan.type,
+    settings_key="ipvlan",
+    settings=IpvlanSettings,
+    create=Ipvlan,
+    applies=(LINK_PARAMETERS | {"vlan"}) - {"mac"},
+    concurrent=16,  # An attach may wait for DHCP.
+)

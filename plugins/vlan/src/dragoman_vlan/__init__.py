@@ -1,0 +1,106 @@
+"""Device manager for 802.1Q VLAN links on configured parent interfaces."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+
+from dragoman_hookspecs import (
+    LINK_PARAMETERS,
+    Allocation,
+    CheckConfig,
+    Device,
+    DeviceError,
+    DeviceManager,
+    Fault,
+    InvalidConfig,
+    hookimpl,
+)
+from dragoman_kit import made, tags
+from dragoman_kit.netlink import LinkInfo, Netlink
+from dragoman_kit.stacked import Parent, StackedManager, check_distinct
+from dragoman_kit.stacked.settings import vlan_ids
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Iface(Parent):
+    """One parent of VLAN links."""
+
+    @property
+    def link_count(self) -> int:
+        """One link for each id in ``vlans``."""
+        return len(vlan_ids(self.vlans))
+
+    def own_faults(self) -> Iterator[Fault]:
+        """Require ``vlans``."""
+        if not self.vlans:
+            yield Fault("vlans", "must list the VLANs to offer, such as [100, 200-299]")
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class VlanSettings:
+    """Settings of the vlan manager."""
+
+    ifaces: tuple[Iface, ...] = ()
+    """The parent interfaces, each listed once."""
+
+    def __post_init__(self) -> None:
+        check_distinct(self.ifaces)
+
+
+class Vlan(StackedManager[Iface]):
+    """The kernel allows one link for each VLAN of a parent, so a VLAN serves one claim of the node at a time."""
+
+    type = "vlan"
+
+    def devices(self, iface: Iface, parent: LinkInfo, links: Sequence[LinkInfo]) -> Iterator[Device]:
+        """Yield the shared device, or one for each VLAN. A VLAN that the host uses is unhealthy."""
+        if iface.shared:
+            yield self.device(iface, "-vlan")
+            return
+        taken = {
+            link.vlan_id: f"VLAN {link.vlan_id} on {parent.name} is in use by the host's link {link.name}"
+            for link in links
+            if link.lower == parent.index and not made.is_of(self._owner, link) and not tags.is_staging_name(link.name)
+        }
+        for number in vlan_ids(iface.vlans):
+            yield replace(self.device(iface, f"-vlan{number}", vlan=number), unhealthy=taken.get(number, ""))
+
+    def link_options(self, allocation: Allocation) -> Mapping[str, object]:
+        """Return the device's VLAN id, or the claim's for a shared device."""
+        return {"vlan_id": allocation.device.attributes.get("vlan", allocation.parameters.vlan)}
+
+    def lower_vlan(self, allocation: Allocation) -> None:
+        """Return None: the link is the VLAN itself."""
+
+    @hookimpl
+    def check_config(self, request: CheckConfig) -> InvalidConfig | None:
+        """Require the parameter ``vlan`` for a shared device, and refuse a different one for any other."""
+        device, wanted = request.device, request.allocation.parameters.vlan
+        fixed = device.attributes.get("vlan")
+        if fixed is None and not wanted:
+            return InvalidConfig.at("vlan", f"is required for the shared device {device.name}")
+        if fixed is not None and wanted not in (None, fixed):
+            return InvalidConfig.at("vlan", f"device {device.name} is VLAN {fixed}; select by the attribute vlan")
+        return super().check_config(request)
+
+    def make_link(self, netlink: Netlink, name: str, allocation: Allocation) -> None:
+        """Create the link, or explain why its VLAN is taken."""
+        try:
+            super().make_link(netlink, name, allocation)
+        except FileExistsError:
+            vlan, parent = self.link_options(allocation)["vlan_id"], allocation.device.attributes["parentIfName"]
+            raise DeviceError(
+                f"VLAN {vlan} on {parent} is in use by the host or another pod; for several pods in one VLAN, use "
+                f"macvlan or ipvlan with the parameter vlan"
+            ) from None
+
+
+plugin = DeviceManager(
+    type=Vlan.type,
+    settings_key="vlan",
+    settings=VlanSettings,
+    create=Vlan,
+    applies=LINK_PARAMETERS | {"vlan"},
+    concurrent=16,  # An attach may wait for DHCP.
+)
