@@ -66,6 +66,8 @@ def _values(parameters: Parameters) -> _Findings:
     yield "mac", _optional(parameters.mac, rules.mac_address)
     for index, address in enumerate(parameters.addresses):
         yield f"addresses[{index}]", rules.interface_address(address) or _unicast(address.partition("/")[0])
+    if len(parameters.address_from) > 1 or not all(parameters.address_from.values()):
+        yield "addressFrom", "must name exactly one source, such as {pool: storage}"
     yield from _routing_values(parameters)
     for family, sysctls in (("IPv4", parameters.interface_sysctl_ipv4), ("IPv6", parameters.interface_sysctl_ipv6)):
         for name, value in sysctls.items():

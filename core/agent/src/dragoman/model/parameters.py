@@ -15,8 +15,9 @@ from dragoman import schema
 from dragoman.model import policy
 from dragoman.model.claims import OpaqueConfig, base_request
 from dragoman.schema.types import close_keys
-from dragoman_hookspecs import Fault, InvalidConfig, JsonObject, Parameters, rules
+from dragoman_hookspecs import Fault, InvalidConfig, JsonObject, Parameters
 from dragoman_hookspecs.descriptors import Schema
+from dragoman_hookspecs.parameter_rules import check_parameters
 
 T = TypeVar("T")
 
@@ -38,7 +39,7 @@ class Kind:
 
 
 def covers(config: OpaqueConfig, request: str) -> bool:
-    """Tell whether an entry is for a request (full reference)."""
+    """Return whether an entry is for a request (full reference)."""
     return not config.requests or request in config.requests or base_request(request) in config.requests
 
 
@@ -68,7 +69,7 @@ def effective(
     *,
     class_known: bool = True,
 ) -> tuple[JsonObject, Parameters]:
-    """Give the parameters of a device of ``kind``, as JSON and decoded.
+    """Return the parameters of a device of ``kind``, as JSON and decoded.
 
     ``others`` are the kinds of the claim's other devices: an entry may cover several kinds, and each takes the keys
     that apply to it. A key that applies to none of them is refused with the list of those that do.
@@ -113,36 +114,12 @@ def decode(values: JsonObject, own: Schema | None) -> Parameters:
     if own is None:
         faults += [Fault(key, "is not a parameter of this kind of device") for key in sorted(rest)]
     if parameters is not None:
-        faults += check(parameters)
+        faults += check_parameters(parameters)
     if faults or parameters is None:
         raise InvalidConfig(faults)
     return replace(parameters, own=extra)
 
 
-def check(parameters: Parameters) -> list[Fault]:
-    """Check the common parameters for what the kernel and the sysctl tree would not take."""
-    faults = _optional("podIfName", parameters.pod_if_name, rules.interface_name)
-    faults += _optional("vlan", parameters.vlan, rules.vlan_id)
-    faults += _optional("mtu", parameters.mtu, rules.mtu)
-    faults += _optional("mac", parameters.mac, rules.mac_address)
-    for index, address in enumerate(parameters.addresses):
-        faults += _optional(f"addresses[{index}]", address, rules.interface_address)
-    for index, route in enumerate(parameters.routes):
-        faults += _optional(f"routes[{index}].destination", route.destination, rules.route_destination)
-        faults += _optional(f"routes[{index}].gateway", route.gateway, rules.ip_address)
-        faults += _optional(f"routes[{index}].source", route.source, rules.ip_address)
-    for key in ("interfaceSysctlIPv4", "interfaceSysctlIPv6"):
-        leaves = parameters.interface_sysctl_ipv4 if key.endswith("4") else parameters.interface_sysctl_ipv6
-        for leaf, value in leaves.items():
-            faults += _optional(f"{key}.{leaf}", leaf, rules.sysctl_leaf)
-            if not value:
-                faults.append(Fault(f"{key}.{leaf}", "has an empty value"))
-    faults += [
-        Fault(f"inherit[{index}]", "must be one of addresses, neighbours, routes")
-        for index, what in enumerate(parameters.inherit)
-        if what not in ("addresses", "routes", "neighbours")
-    ]
-    return faults
 
 
 def _split(values: JsonObject, own: Schema | None) -> tuple[JsonObject, JsonObject]:
@@ -160,14 +137,11 @@ def _decode(class_: type[T], values: JsonObject, faults: list[Fault]) -> T | Non
         return None
 
 
-def _optional(path: str, value: Any, rule: Any) -> list[Fault]:
-    message = None if value is None else rule(value)
-    return [Fault(path, message)] if message else []
-
-
 def _overlay(base: Mapping[str, Any], top: Mapping[str, Any]) -> JsonObject:
     out = dict(base)
     for key, value in top.items():
         old = out.get(key)
-        out[key] = _overlay(old, value) if isinstance(old, dict) and isinstance(value, dict) else value
+        # addressFrom names one provider, so two of them cannot be merged.
+        mergeable = isinstance(old, dict) and isinstance(value, dict) and key != "addressFrom"
+        out[key] = _overlay(out[key], value) if mergeable else value
     return out
