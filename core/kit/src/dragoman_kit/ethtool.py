@@ -119,6 +119,8 @@ class Driver:
         for name, on in features.items():
             # Fixed features of a group such as "tx" count only if the group has no other.
             mask = masks[name] & changeable or masks[name]
+            if on and name in ("tso", "tcp-segmentation-offload"):  # Its variants can stay on without it.
+                mask &= self._mask("tx-tcp-segmentation", names)
             if mask and bool(active & mask) != on:
                 why = "it depends on another feature" if mask & changeable else "its driver does not allow that"
                 raise DeviceError(

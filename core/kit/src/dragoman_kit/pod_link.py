@@ -121,7 +121,9 @@ class PodLink:
     def _bring_up(self) -> None:
         with step(f"bring link {self.link.name} up"):
             self.netlink.set_link(self.link.index, up=True)
-        if mtu := self.parameters.interface_sysctl_ipv6.get("mtu"):  # Coming up has reset it to the link's.
+        if mtu := self.parameters.interface_sysctl_ipv6.get("mtu"):
+            # Getting carrier resets it to the link's MTU. Reading the link makes the kernel finish that first.
+            self.netlink.link_at(self.link.index)
             with netns.entered(self.handle):
                 sysctl.write(self.proc, "ipv6", self.link.name, {"mtu": mtu})
 

@@ -120,8 +120,6 @@ def decode(values: JsonObject, own: Schema | None) -> Parameters:
     return replace(parameters, own=extra)
 
 
-
-
 def _split(values: JsonObject, own: Schema | None) -> tuple[JsonObject, JsonObject]:
     # A manager's own parameter wins: the common one of that name may be newer than the manager.
     keys = COMMON_KEYS.difference(schema.keys(own)) if own else COMMON_KEYS
