@@ -1,4 +1,4 @@
-"""Objects of v1beta1 of resource.k8s.io as JSON of v1; devices and requests have another shape (v1beta2: none)."""
+"""Converts v1beta1 and v1alpha3 objects to v1, whose devices and requests have another shape. v1beta2 equals v1."""
 
 from __future__ import annotations
 
@@ -11,6 +11,8 @@ from dragoman_allocator.objects.meta import JsonObject
 
 GROUP: Final = "resource.k8s.io"
 OLD_SHAPE: Final = f"{GROUP}/v1beta1"
+ALPHA: Final = f"{GROUP}/v1alpha3"
+CONVERTED: Final = (OLD_SHAPE, ALPHA)
 VERSIONS: Final = frozenset({f"{GROUP}/{version}" for version in ("v1", "v1beta2", "v1beta1", "v1alpha3")})
 
 REQUEST_MEMBERS: Final = (
@@ -33,6 +35,46 @@ _UNSET: Final[Mapping[str, Any]] = {
     "count": 0,
 }
 """Zero values of the members that are no pointers in v1beta1, where they mean "not set"."""
+
+
+def from_version(version: str | None, kind: type[Struct], json: Mapping[str, Any]) -> Mapping[str, Any]:
+    """Return the v1 form of an object of one of ``VERSIONS``. Raises ``InvalidMember``."""
+    if version == ALPHA:
+        json = to_v1beta1(kind.__name__, json)
+    return to_v1(kind, json) if version in CONVERTED else json
+
+
+def to_v1beta1(kind: str, json: Mapping[str, Any]) -> JsonObject:
+    """Return the v1beta1 form of a v1alpha3 object (1.31 to 1.33), in which a capacity is a bare quantity.
+
+    Raises ``InvalidMember``, also for a claim that a driver's controller allocates instead of the scheduler.
+    """
+    match kind, json:
+        case "ResourceSlice", {"spec": {"devices": list(devices)} as spec}:
+            json = {**json, "spec": {**spec, "devices": list(map(_wrap_capacities, devices))}}
+        case _, {"spec": {"controller": name} | {"spec": {"controller": name}}} if name:
+            raise InvalidMember(f"{ALPHA} claims with a controller were removed in Kubernetes 1.32", "spec")
+    return {**json, "apiVersion": OLD_SHAPE}
+
+
+def check_device_shape(json: Mapping[str, Any]) -> None:
+    """Raise ``InvalidMember`` for a slice with devices in another version's shape, which decode as empty devices."""
+    match json:
+        case {"apiVersion": version, "spec": {"devices": list(devices)}}:
+            old = version in CONVERTED
+            for index, device in enumerate(devices):
+                for field in ("attributes", "capacity", "taints") if old else ("basic",):
+                    if isinstance(device, Mapping) and field in device:
+                        fix = "move it under basic" if old else "move its content up one level"
+                        raise InvalidMember(f"{version} has no such field: {fix}", f"spec.devices[{index}].{field}")
+
+
+def _wrap_capacities(device: Any) -> Any:
+    match device:
+        case {"basic": {"capacity": {**amounts}} as basic}:
+            capacity = {name: raw if isinstance(raw, Mapping) else {"value": raw} for name, raw in amounts.items()}
+            return {**device, "basic": {**basic, "capacity": capacity}}
+    return device
 
 
 def to_v1(kind: type[Struct], json: Mapping[str, Any]) -> Mapping[str, Any]:

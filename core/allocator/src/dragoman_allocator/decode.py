@@ -1,4 +1,4 @@
-"""Objects of resource.k8s.io from JSON of v1, v1beta2 or v1beta1 (v1alpha3: pool status requests), and back to JSON."""
+"""Objects of resource.k8s.io from JSON of v1, v1beta2, v1beta1 or v1alpha3, and back to JSON."""
 
 from __future__ import annotations
 
@@ -112,6 +112,7 @@ _ANY: Final = msgspec.json.Decoder(float_hook=BareNumber.of)
 _HEAD: Final = msgspec.json.Decoder(_Head)
 _RAWS: Final = msgspec.json.Decoder(list[msgspec.Raw] | None)
 _MESSAGE: Final = re.compile(r"(.*?)(?: - at `\$\.?(.*)`)?", re.DOTALL)
+_OLD_VERSION: Final = "v1(?:beta1|alpha)"
 _KIND_NAMES: Final[Mapping[type[Struct], str]] = {PoolStatusRequest: "ResourcePoolStatusRequest"}
 
 
@@ -126,7 +127,7 @@ def _from_text(kind: type[T], json: Json | msgspec.Raw, version: str | None = No
     head = reading(_HEAD.decode, json)
     version = head.api_version or version
     _check(kind, version, head.kind)
-    if version != conversion.OLD_SHAPE:
+    if version not in conversion.CONVERTED:
         try:
             straight: T = _decoder(kind).decode(json)
         except (msgspec.MsgspecError, RecursionError, ValueError):
@@ -141,8 +142,7 @@ def _from_mapping(kind: type[T], json: Mapping[str, Any], version: str | None = 
         raise InvalidMember(f"expected an object, not {type(json).__name__}")
     version = json.get("apiVersion") or version
     _check(kind, version, json.get("kind"))
-    if version == conversion.OLD_SHAPE:
-        json = conversion.to_v1(kind, json)
+    json = conversion.from_version(version, kind, json)
     decoded: T = reading(lambda plain: msgspec.convert(without_nulls(kind, plain), kind), json)
     return decoded
 
@@ -183,7 +183,9 @@ def _first(json: Json) -> str:
 
 
 def _mentions_old_shape(json: Json) -> bool:
-    return "v1beta1" in json if isinstance(json, str) else re.search(b"v1beta1", json) is not None
+    """Alpha versions that are not known count too, so that they are refused by name."""
+    found = re.search(_OLD_VERSION, json) if isinstance(json, str) else re.search(_OLD_VERSION.encode(), json)
+    return found is not None
 
 
 def _check(kind: type[Struct], version: Any, name: Any) -> None:

@@ -2,6 +2,26 @@
 
 from __future__ import annotations
 
+from dataclasses import dataclass
+
+
+@dataclass(frozen=True, slots=True)
+class Reason:
+    """A failure, apart from its subject: a ``claim`` (``namespace/name``) and a ``part``, such as a request."""
+
+    text: str
+    claim: str | None = None
+    part: str = ""
+
+    def __str__(self) -> str:
+        return self.about(None)
+
+    def about(self, claim: str | None) -> str:
+        """Return the sentence for a report about ``claim``, which need not be named again."""
+        named = f"claim {self.claim}" if self.claim not in (None, claim) else ""
+        subject = ", ".join(filter(None, (named, self.part)))
+        return f"{subject}: {self.text}" if subject else self.text
+
 
 class AllocatorError(Exception):
     """Base of all errors of this library."""
@@ -28,6 +48,11 @@ class InvalidMember(InvalidInput):
 
 class AllocationFailed(AllocatorError):
     """The whole scheduling attempt ends, on every node: bad selector, unsupported request, too many devices."""
+
+    def __init__(self, text: str = "", claim: str | None = None, part: str = "") -> None:
+        """The arguments are those of ``Reason``, which is kept as ``reason``."""
+        self.reason = Reason(text, claim, part)
+        super().__init__(str(self.reason))
 
 
 class TooManySteps(AllocatorError):

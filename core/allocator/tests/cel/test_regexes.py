@@ -26,9 +26,24 @@ def test_scripts_of_several_words_are_refused(name: str) -> None:
     assert str(verdict(rf'"a".matches("\\p{{{name}}}")')).startswith("compile: ")
 
 
-@pytest.mark.parametrize("name", ["LC", "Cn", "ASCII", "Assigned", "unassigned", "cased letter"])
-def test_classes_that_re2_does_not_have_are_refused_and_not_misread(name: str) -> None:
-    assert str(verdict(rf'"a".matches("\\p{{{name}}}")')).startswith("compile: ")
+@pytest.mark.parametrize(
+    ("pattern", "member", "other"),
+    [
+        (r"\p{LC}", "ǅ", "中"),
+        (r"\P{cased letter}", "中", "a"),
+        (r"[]\p{LC}0]", "a", "1"),
+        (r"[^[:digit:]\p{LC}]", "-", "a"),
+        (r"\[?\p{ASCII}", "~", "é"),
+        (r"\p{Cn}", "\u0378", "a"),
+        (r"\P{^Assigned}", "a", "\u0378"),
+    ],
+)
+def test_classes_that_only_go_has(pattern, member, other):
+    assert verdict(f'"{member}".matches(r"^{pattern}$") && !"{other}".matches(r"^{pattern}$")') is True
+
+
+def test_a_class_that_cannot_be_translated_is_named():
+    assert r"\P{LC} inside brackets is not supported" in str(verdict(r'"a".matches(r"[0\P{LC}]")'))
 
 
 @pytest.mark.parametrize("group", ["(?P<ä>a)", "(?<ä>a)", "((?P<_é>a))"])

@@ -99,7 +99,7 @@ def test_the_status_of_a_pool_request(status: Json, error: list[tuple[str, str]]
     assert answered(status) == [(f"status.{where}", kind) for where, kind in error]
 
 
-def test_an_update_needs_a_resource_version_and_keeps_what_names_the_object() -> None:
+def test_an_update_keeps_what_names_the_object() -> None:
     old = stored(slice_())
     old["metadata"] |= {"uid": "u", "creationTimestamp": NOW, "deletionTimestamp": NOW, "finalizers": ["a.b/c"]}
     new = slice_()
@@ -108,7 +108,6 @@ def test_an_update_needs_a_resource_version_and_keeps_what_names_the_object() ->
         "metadata.finalizers: Forbidden: no new finalizers can be added if the object is being deleted,"
         ' found new finalizers []string{"a.b/d"}',
         'metadata.name: Invalid value: "other": field is immutable',
-        'metadata.resourceVersion: Invalid value: "": must be specified for an update',
     ]
 
 
@@ -129,3 +128,17 @@ def test_metadata_of_a_new_object() -> None:
         "metadata.namespace",
         "metadata.ownerReferences[0].uid",
     ]
+
+
+@pytest.mark.parametrize(
+    ("body", "needed"),
+    [
+        (slice_(), False),
+        (class_(), False),
+        (rule() | {"apiVersion": "resource.k8s.io/v1beta2"}, False),
+        (rule() | {"apiVersion": "resource.k8s.io/v1"}, True),
+        (pool_request(), True),
+    ],
+)
+def test_only_the_newest_kinds_need_a_resource_version_for_an_update(body, needed):
+    assert any("resourceVersion" in error for error in told(body, stored(body))) is needed

@@ -45,8 +45,9 @@ _NOTHING = Amounts([], [], {})
 class Demand:
     """The capacity that a request asks for, and what that means on each device."""
 
-    def __init__(self, requests: Mapping[str, RawQuantity], rules: Rules) -> None:
-        self._requests = requests
+    def __init__(self, requests: Mapping[str, RawQuantity | None], rules: Rules) -> None:
+        # Kubernetes reads null as zero; only a capacity that is not named takes the default or the whole device.
+        self._requests = {name: raw if raw is not None else "0" for name, raw in requests.items()}
         self._rules = rules
         self._on: dict[DeviceRecord, Amounts | None] = {}
 

@@ -84,29 +84,31 @@ class Preparation:
             fewest = min(target.needed for target in plan.targets)
             if self._rules.fixed and fewest > wrap64(RESULTS_LIMIT - least):
                 raise AllocationFailed(
-                    f"claim {name}, request {request.name}: adding {fewest} devices exceeds the claim limit of"
-                    f" {RESULTS_LIMIT}, with {least} already accounted for"
+                    f"adding {fewest} devices exceeds the claim limit of"
+                    f" {RESULTS_LIMIT}, with {least} already accounted for",
+                    name,
+                    f"request {request.name}",
                 )
             least = wrap64(least + fewest)
         if least > RESULTS_LIMIT:
             raise AllocationFailed(
-                f"claim {name}: number of requested devices {least} exceeds the claim limit of {RESULTS_LIMIT}"
+                f"number of requested devices {least} exceeds the claim limit of {RESULTS_LIMIT}", name
             )
         self._constrain(name, claim.spec.devices.constraints or (), plans)
         return ClaimPlan(claim, plans)
 
     def _refuse_features(self, claim: str, request: DeviceRequest) -> None:
-        where = f"claim {claim}, request {request.name}"
+        where = claim, f"request {request.name}"
         if request.first_available and not self._rules.prioritized_list:
-            raise AllocationFailed(f"{where}: has subrequests, but the DRAPrioritizedList feature is disabled")
+            raise AllocationFailed("has subrequests, but the DRAPrioritizedList feature is disabled", *where)
         if self._rules.capacity or self._rules.stable:
             return
         off = "has capacity requests, but the DRAConsumableCapacity feature is disabled"
         if request.exactly is not None and request.exactly.capacity is not None:
-            raise AllocationFailed(f"{where}: {off}")
+            raise AllocationFailed(off, *where)
         for sub in request.first_available or ():
             if sub.capacity is not None:
-                raise AllocationFailed(f"claim {claim}, subrequest {sub.name}: {off}")
+                raise AllocationFailed(off, claim, f"subrequest {sub.name}")
 
     def _targets(self, index: int, position: int, claim: str, request: DeviceRequest) -> list[Target]:
         if not request.first_available:
@@ -119,7 +121,7 @@ class Preparation:
 
     def _target(self, index: int, position: int, claim: str, names: tuple[str, str, str], request: Request) -> Target:
         name, of_request, label = names
-        where = f"claim {claim}, request {label}"
+        where = claim, f"request {label}"
         device_class = self._checked_class(where, request)
         capacity = request.capacity.requests if request.capacity is not None else None
         target = Target(
@@ -144,21 +146,23 @@ class Preparation:
         self._count(target, request)
         return target
 
-    def _checked_class(self, where: str, request: Request) -> DeviceClass:
+    def _checked_class(self, where: tuple[str, str], request: Request) -> DeviceClass:
         if request.derived_attributes and not (self._rules.derived and self._rules.copy is Copy.EXPERIMENTAL):
-            raise AllocationFailed(f"{where}: cannot handle request with derived attributes, the feature is disabled")
+            raise AllocationFailed("cannot handle request with derived attributes, the feature is disabled", *where)
         if None in (expressions := _expressions(request.selectors)):
             index = expressions.index(None)
-            raise AllocationFailed(f"{where}, selector #{index}: CEL expression empty (unsupported selector type?)")
+            raise AllocationFailed(
+                "CEL expression empty (unsupported selector type?)", where[0], f"{where[1]}, selector #{index}"
+            )
         if not self._rules.admin_access and isinstance(request, ExactRequest) and request.admin_access is not None:
-            raise AllocationFailed(f"{where}: admin access is requested, but the feature is disabled")
+            raise AllocationFailed("admin access is requested, but the feature is disabled", *where)
         name = request.device_class_name
         if not name:
-            raise AllocationFailed(f"{where}: missing device class name (unsupported request type?)")
+            raise AllocationFailed("missing device class name (unsupported request type?)", *where)
         device_class = self._library.classes.get(name)
         if device_class is None:
             raise AllocationFailed(
-                f'{where}: could not retrieve device class {name}: deviceclass.resource.k8s.io "{name}" not found'
+                f'could not retrieve device class {name}: deviceclass.resource.k8s.io "{name}" not found', *where
             )
         return device_class
 
@@ -170,13 +174,13 @@ class Preparation:
             target.needed = request.count
             target.selection = self._view.selection(target, fresh=self._observer is not None)
         else:
-            raise AllocationFailed(f"{target.where}: unsupported count mode {request.allocation_mode}")
+            raise AllocationFailed(f"unsupported count mode {request.allocation_mode}", *target.where)
 
     def _find_all(self, target: Target) -> None:
         for pool in self._view.pools:
             if pool.condition is not Condition.USABLE:
                 problem = f"resource pool {'/'.join(pool.id)} is {pool.condition.value}"
-                raise AllocationFailed(f"{target.where}: asks for all devices, but {problem}")
+                raise AllocationFailed(f"asks for all devices, but {problem}", *target.where)
             for device in pool.devices:
                 found = self._view.examine(target, device)
                 if isinstance(found, Check):
@@ -193,7 +197,7 @@ class Preparation:
             constraint = self._constraint(spec)
             if constraint is None:
                 raise AllocationFailed(
-                    f"claim {claim}, constraint #{number}: empty constraint (unsupported constraint type?)"
+                    "empty constraint (unsupported constraint type?)", claim, f"constraint #{number}"
                 )
             for plan in plans:
                 for target in plan.targets:

@@ -307,7 +307,7 @@ class Search:
         target.report(device.id, failed)
         if failed is Check.CONSTRAINT:
             raise AllocationFailed(
-                f"{target.where}: cannot add device {device.path} because a claim constraint would not be satisfied"
+                f"cannot add device {device.path} because a claim constraint would not be satisfied", *target.where
             )
         return False
 

@@ -44,8 +44,9 @@ class NodeView:
         try:
             failed = wanted.chain.first_false(device)
         except SelectorFailed as problem:
-            owner = f"class {wanted.class_name}" if problem.of_class else f"claim {wanted.claim_name}"
-            raise AllocationFailed(f"{owner}: {problem}") from problem
+            if problem.of_class:
+                raise AllocationFailed(str(problem), part=f"class {wanted.class_name}") from problem
+            raise AllocationFailed(str(problem), wanted.claim_name) from problem
         if failed is not None:
             return Check.CLASS_SELECTOR if failed[0] else Check.REQUEST_SELECTOR
         if device.per_device and not self._reaches(device):
@@ -65,7 +66,7 @@ class NodeView:
             amounts = wanted.demand.on(device)
         except InvalidInput as problem:
             name = device.spec.name if wanted.takes_all else device.path
-            raise AllocationFailed(f"{wanted.where}: checking capacity for device {name}: {problem}") from problem
+            raise AllocationFailed(f"checking capacity for device {name}: {problem}", *wanted.where) from problem
         return Check.CAPACITY_UNFIT if amounts is None else amounts
 
 

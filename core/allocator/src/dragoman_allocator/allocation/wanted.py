@@ -45,9 +45,9 @@ class Wanted:
         return self.name, self.of_request
 
     @property
-    def where(self) -> str:
-        """How errors begin."""
-        return f"claim {self.claim_name}, request {self.label}"
+    def where(self) -> tuple[str, str]:
+        """The claim and the part of it that errors are about."""
+        return self.claim_name, f"request {self.label}"
 
     def blocked(self, use: DeviceUse) -> bool:
         """Tell whether the device is somebody else's: for admin access only this claim's own devices are."""

@@ -20,6 +20,10 @@ class InvalidPattern(EvaluationError):
     """The text is no regular expression."""
 
 
+class UnsupportedPattern(InvalidPattern):
+    """Kubernetes accepts the pattern, but RE2 cannot express it."""
+
+
 _QUOTED_OR_ESCAPED: Final = re.compile(
     r"\\Q.*?(?:\\E|$)|\\(?P<sign>[pP])(?:\{(?P<negated>\^?)(?P<name>[^}]*)\}|(?P<letter>[^{]))|\\(?P<other>.)",
     re.DOTALL,
@@ -34,10 +38,25 @@ _NAMES: Final = {
     "privateuse": "Co", "punctuation": "P", "punct": "P", "separator": "Z", "spaceseparator": "Zs", "spacingmark": "Mc",
     "surrogate": "Cs", "symbol": "S", "titlecaseletter": "Lt", "uppercaseletter": "Lu",
 }  # fmt: skip
-_UNTOLD: Final = frozenset(("cn", "lc", "ascii", "assigned", "unassigned", "casedletter"))
+_CASED: Final = r"\p{Lu}\p{Ll}\p{Lt}"
+_ASSIGNED: Final = r"\pL\pM\pN\pP\pS\pZ\pC"
+_COMPOSED: Final = {
+    "lc": (_CASED, False), "casedletter": (_CASED, False), "ascii": ("[:ascii:]", False),
+    "assigned": (_ASSIGNED, False), "cn": (_ASSIGNED, True), "unassigned": (_ASSIGNED, True),
+}  # fmt: skip
+"""Classes that Go has since 1.25 and RE2 lacks: their members, and whether the class is their complement."""
+_TOKEN: Final = re.compile(
+    rf"(?P<brackets>\[\^?+\]?+(?:\[:\^?\w+:\]|\\.|[^\]\\])*+\]?)|{_QUOTED_OR_ESCAPED.pattern}", re.DOTALL
+)
 
 
-def _as_re2(match: re.Match[str]) -> str:
+def _translate(token: re.Match[str]) -> str:
+    if token["brackets"]:
+        return _QUOTED_OR_ESCAPED.sub(lambda escape: _as_re2(escape, in_brackets=True), token[0])
+    return _as_re2(token, in_brackets=False)
+
+
+def _as_re2(match: re.Match[str], *, in_brackets: bool) -> str:
     """Write an escape of Go as RE2 has it: names of character classes in one spelling, no single bytes."""
     if match["other"] == "C":
         raise InvalidPattern("error parsing regexp: invalid escape sequence: `\\C`")
@@ -45,8 +64,12 @@ def _as_re2(match: re.Match[str]) -> str:
     if written is None:
         return match[0]
     name = re.sub("[ _-]", "", written).lower()
-    if name in _UNTOLD:
-        raise InvalidPattern(f"the character class {written} is not supported by this library")
+    if name in _COMPOSED:
+        members, complement = _COMPOSED[name]
+        negated = complement ^ (match["sign"] == "P") ^ bool(match["negated"])
+        if negated and in_brackets:
+            raise UnsupportedPattern(f"{match[0]} inside brackets is not supported by this library")
+        return members if in_brackets else f"[{'^' * negated}{members}]"
     # RE2's scripts of several words have an underscore, so they are not found: nor does Go find them.
     return f"\\{match['sign']}{{{match['negated'] or ''}{_NAMES.get(name) or name.capitalize()}}}"
 
@@ -91,7 +114,7 @@ def _keep(pattern: str, found: Any) -> None:
 def _compile(pattern: str) -> Any:
     work.characters(len(pattern))
     try:
-        found = re2.compile(_QUOTED_OR_ESCAPED.sub(_as_re2, pattern), _OPTIONS)
+        found = re2.compile(_TOKEN.sub(_translate, pattern), _OPTIONS)
     except (re2.error, ValueError) as error:
         if "too large" in str(error):
             work.elements(_TOO_LARGE)

@@ -9,7 +9,7 @@ from collections.abc import Callable, Iterator
 from typing import Any, Final
 
 from dragoman_allocator.cel import regexes
-from dragoman_allocator.cel.errors import CompileError, EvaluationError
+from dragoman_allocator.cel.errors import CompileError, EvaluationError, RefusedError
 from dragoman_allocator.cel.lexer import place
 from dragoman_allocator.cel.libraries import conversions
 from dragoman_allocator.cel.libraries.formatting import check_format
@@ -47,6 +47,8 @@ class _Validator:
         if literal is not None and node.args and isinstance(node.args[0], Literal):
             try:
                 literal(node.args[0].value)
+            except regexes.UnsupportedPattern as error:
+                raise RefusedError(str(self.error(node.args[0], str(error)))) from None
             except EvaluationError:
                 raise self.error(node.args[0], f"invalid {node.function} argument") from None
         if node.function == "format" and isinstance(node.target, Literal) and isinstance(node.args[0], ListNode):

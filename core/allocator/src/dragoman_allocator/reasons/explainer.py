@@ -74,9 +74,11 @@ class Explainer:
         except TooManySteps as given_up:
             return self._why(replace(found, undecided=True, steps=given_up.steps), claims, node)
         except FailedOnNode as failure:
-            return self._misfit(replace(found, error=str(failure)), claims, node, remedies=remedies)
+            return self._misfit(
+                replace(found, error=str(failure), failure=failure.reason), claims, node, remedies=remedies
+            )
         except AllocationFailed as failure:
-            return self._why(replace(found, error=str(failure), everywhere=True), claims, node)
+            return self._why(replace(found, error=str(failure), failure=failure.reason, everywhere=True), claims, node)
         found = replace(found, results=outcome.results, steps=outcome.steps)
         return found if found.results is not None else self._misfit(found, claims, node, remedies=remedies)
 

@@ -5,10 +5,15 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from enum import StrEnum
+from typing import Final
 
 from dragoman_allocator.allocation import Check, DeviceId
+from dragoman_allocator.errors import Reason
 from dragoman_allocator.objects import AllocationResult
 from dragoman_allocator.objects.meta import JsonObject
+
+TEMPORARY: Final = frozenset({Check.IN_USE, Check.CAPACITY_USED, Check.COUNTERS, Check.GROUPS})
+"""Checks whose result depends on what other claims hold."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -33,6 +38,11 @@ class DeviceReasons:
     refused: tuple[Check, ...] = ()
 
     @property
+    def ranked(self) -> list[Finding]:
+        """The findings, with those first that waiting will not cure."""
+        return sorted(self.findings, key=lambda each: each.check in TEMPORARY)
+
+    @property
     def foreign(self) -> bool:
         """Whether it is not of the request's class, so that nothing that happens to it would help."""
         return any(each.check is Check.CLASS_SELECTOR for each in self.findings)
@@ -44,6 +54,7 @@ class RequestReasons:
 
     ``fits`` devices pass every check alone, ``missing`` lack for it; ``devices`` are sorted near misses first, and
     ``tally`` counts first failed checks of all devices. ``error`` ends the attempt on every node.
+    ``causes`` counts each device by the first of its ``ranked`` findings.
     """
 
     claim: str
@@ -54,6 +65,7 @@ class RequestReasons:
     missing: int
     devices: Sequence[DeviceReasons]
     tally: Mapping[Check, int]
+    causes: Mapping[Check, int] = field(default_factory=dict)
     error: str | None = None
 
 
@@ -124,12 +136,14 @@ class NodeReasons:
     """What became of the claims on a node: ``results`` where they fit, else why not.
 
     ``error`` ended the attempt, ``everywhere`` on all nodes. ``undecided``: the search was given up.
+    ``failure`` is the error with its subject apart.
     """
 
     node: str
     results: Sequence[AllocationResult] | None = None
     steps: int = 0
     error: str | None = None
+    failure: Reason | None = None
     everywhere: bool = False
     undecided: bool = False
     requests: Sequence[RequestReasons] = ()

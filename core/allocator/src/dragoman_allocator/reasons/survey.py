@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator
 
 from msgspec.structs import replace
 
-from dragoman_allocator.allocation import Allocator, Check
+from dragoman_allocator.allocation import Allocator
 from dragoman_allocator.allocation.prepare import Request
 from dragoman_allocator.allocation.target import claim_name
 from dragoman_allocator.errors import AllocationFailed
@@ -54,6 +54,7 @@ class Survey:
             missing=missing,
             devices=self._near(devices, missing),
             tally=Counter(each.findings[0].check for each in devices if each.findings),
+            causes=Counter(each.ranked[0].check for each in devices if each.findings),
             error=error,
         )
 
@@ -99,5 +100,5 @@ def _blocking(devices: Iterable[DeviceReasons]) -> int:
 
 def _nearness(device: DeviceReasons) -> tuple[bool, int, bool, tuple[str, str, str]]:
     """Devices of other classes last; fewest failed checks first; then what is only taken before what is unwanted."""
-    first = device.findings[0].check if device.findings else Check.CONSTRAINT
-    return device.foreign, len(device.findings), first in UNWANTED, device.device
+    unwanted = any(each.check in UNWANTED for each in device.findings)
+    return device.foreign, len(device.findings), unwanted, device.device

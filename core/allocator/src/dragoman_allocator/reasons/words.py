@@ -64,7 +64,7 @@ def _lacks_some(request: RequestReasons) -> str:
     if not offered:
         return "the node offers no devices at all"
     fits = f"{request.fits or 'none'} of {offered} {'fit' if request.fits > 1 else 'fits'}"
-    return f"{fits}: {tallied(request.tally)}" if request.tally else fits
+    return f"{fits}: {tallied(request.causes or request.tally)}" if request.tally else fits
 
 
 def tallied(tally: Mapping[Check, int]) -> str:
@@ -78,7 +78,7 @@ def nearest(request: RequestReasons) -> str:
     first = next((each for each in request.devices if each.findings), None)
     if first is None:
         return ""
-    return f"{first.device[2]}: {', and '.join(finding.text for finding in first.findings[:_SHOWN])}"
+    return f"{first.device[2]}: {', and '.join(finding.text for finding in first.ranked[:_SHOWN])}"
 
 
 def unsatisfied(requests: Sequence[RequestName], constraints: Sequence[ConstraintName]) -> str:

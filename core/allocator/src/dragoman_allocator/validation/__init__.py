@@ -58,6 +58,8 @@ def check(
     reading = read(_text(obj))
     new = internal(reading)
     stored = None if old is None else internal(_read_old(old))
+    if stored is not None and _allows_unconditional_update(reading):
+        new["metadata"].setdefault("resourceVersion", stored["metadata"].get("resourceVersion", "1"))
     setting = Setting(gates, CelCompiler(gates), admin)
     by_hand = strategy(reading.kind, subresource).check(new, stored, setting)
     walk = Walk(table(reading.version), gates, stored is not None)
@@ -70,6 +72,11 @@ def validate(
 ) -> list[FieldError]:
     """Give the errors of ``check``. Raises as ``check`` does."""
     return check(obj, old, subresource, features).errors
+
+
+def _allows_unconditional_update(reading: Reading) -> bool:
+    """Whether the registry fills in a missing resourceVersion (``AllowUnconditionalUpdate`` of the kind's strategy)."""
+    return reading.kind != "ResourcePoolStatusRequest" and (reading.kind, reading.version) != ("DeviceTaintRule", "v1")
 
 
 def _text(obj: Object) -> bytes | memoryview:

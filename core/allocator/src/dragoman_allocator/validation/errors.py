@@ -52,8 +52,13 @@ class FieldError:
     declared: bool = member(default=False, compare=False)
 
     def __str__(self) -> str:
+        return f"{self.field}: {self.message}"
+
+    @property
+    def message(self) -> str:
+        """The error without its path."""
         shown = "" if self.type in _WITHOUT_VALUE else f": {_shown(self.bad_value)}"
-        return f"{self.field}: {WORDS[self.type]}{shown}" + (f": {self.detail}" if self.detail else "")
+        return f"{WORDS[self.type]}{shown}" + (f": {self.detail}" if self.detail else "")
 
 
 _WITHOUT_VALUE: Final = frozenset({REQUIRED, FORBIDDEN, TOO_LONG, INTERNAL})

@@ -1,0 +1,135 @@
+"""Why ``kubectl apply`` would refuse a manifest, worded for its author.
+
+Covers the kinds of resource.k8s.io, and claims and resources of pods and of workloads' pod templates.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import Any, Final
+
+from dragoman_allocator import conversion
+from dragoman_allocator.decode import decode
+from dragoman_allocator.errors import InvalidInput, InvalidMember
+from dragoman_allocator.features import Features
+from dragoman_allocator.objects import Pod
+from dragoman_allocator.objects.meta import JsonObject
+from dragoman_allocator.validation import FieldError, check, pod_spec, unknown_fields
+from dragoman_allocator.validation.types import GROUP, KINDS
+
+POD_TEMPLATES: Final = {
+    **dict.fromkeys(("Deployment", "StatefulSet", "DaemonSet", "ReplicaSet", "Job"), "spec.template"),
+    "CronJob": "spec.jobTemplate.spec.template",
+}
+"""Where each kind of workload keeps its pod template."""
+DRA_KINDS: Final = KINDS["v1"] | KINDS["v1alpha3"]
+
+
+@dataclass(frozen=True, slots=True)
+class Problem:
+    """One refusal. ``unknown`` marks a field that 1.37 does not have, which a later release might."""
+
+    path: str
+    text: str
+    unknown: bool = False
+
+    def __str__(self) -> str:
+        return f"{self.path}: {self.text}" if self.path else self.text
+
+
+def problems(body: JsonObject, features: Features | None = None, *, admin: bool = True) -> list[Problem]:
+    """Check a manifest as on create, unknown fields first. ``status`` and objects of other kinds are not checked.
+
+    ``admin`` says whether the namespace allows admin access.
+    """
+    if wrong := header_problem(body):
+        return [wrong]
+    if found := pod_of(body):
+        prefix, pod = found
+        return [*_beside_template(body, prefix), *_pod_problems(pod, prefix)]
+    if str(body.get("apiVersion")).startswith(f"{GROUP}/"):
+        return _dra_problems(body, features, admin=admin)
+    return []
+
+
+def header_problem(body: JsonObject) -> Problem | None:
+    """Return what is wrong with ``apiVersion`` or ``kind`` of an object that is meant to be a pod or a DRA object."""
+    version, kind = body.get("apiVersion"), body.get("kind")
+    for field in ("kind", "apiVersion"):
+        if not isinstance(body.get(field), str):
+            written = unknown_fields.closest(field, body.keys() - {field})
+            return Problem(written, f"did you mean {field}?") if written else Problem(field, "is required")
+    group = str(version).rpartition("/")[0]
+    if group and not unknown_fields.closest(group, [GROUP], 0.9):
+        return None  # other groups have their own kinds with these names
+    meant = unknown_fields.closest(str(kind), [*DRA_KINDS, "Pod"], 0.85)
+    versions = ["v1"] if meant == "Pod" else sorted(conversion.VERSIONS)
+    if (meant or group) and version not in versions:
+        return Problem("apiVersion", f"{version} is not known, only {', '.join(versions)}")
+    if (meant or group) and kind != meant:
+        return Problem("kind", f"{version} has no kind {kind}" + (f"; did you mean {meant}?" if meant else ""))
+    return None
+
+
+def pod_of(body: JsonObject) -> tuple[str, JsonObject] | None:
+    """Return a pod itself or a workload's pod template, with the prefix of its paths; None for other objects."""
+    version, kind = body.get("apiVersion"), str(body.get("kind"))
+    if (version, kind) == ("v1", "Pod"):
+        return "", body
+    if version not in ("apps/v1", "batch/v1") or kind not in POD_TEMPLATES:
+        return None
+    template: Any = body
+    for step in POD_TEMPLATES[kind].split("."):
+        template = template.get(step) if isinstance(template, dict) else None
+    return (f"{POD_TEMPLATES[kind]}.", template) if isinstance(template, dict) else None
+
+
+def _beside_template(body: JsonObject, prefix: str) -> list[Problem]:
+    if prefix and "resourceClaims" in body["spec"]:
+        text = f"unknown field (it belongs at {prefix}spec.resourceClaims)"
+        return [Problem("spec.resourceClaims", text, unknown=True)]
+    return []
+
+
+def _pod_problems(pod: JsonObject, prefix: str) -> list[Problem]:
+    found = [_unknown("Pod", "v1", path) for path in unknown_fields.of_pod(pod)]
+    try:
+        found += map(_problem, pod_spec.check(decode(Pod, {"spec": pod.get("spec")}).spec))
+    except InvalidMember as error:
+        found.append(Problem(error.at, error.what))
+    except InvalidInput as error:
+        found.append(Problem("spec", str(error)))
+    return [Problem(prefix + each.path, each.text, each.unknown) for each in found]
+
+
+def _dra_problems(body: JsonObject, features: Features | None, *, admin: bool) -> list[Problem]:
+    kind, version = body["kind"], body["apiVersion"].rpartition("/")[2]
+    body = {name: value for name, value in body.items() if name != "status"}
+    try:
+        if version == "v1alpha3" and kind not in KINDS[version]:
+            body, version = conversion.to_v1beta1(kind, body), "v1beta1"
+        report = check(_as_submitted(body), features=features, admin=admin)
+    except InvalidInput as error:
+        return [Problem("", str(error).partition(" in scheme ")[0])]
+    return [*(_unknown(kind, version, path) for path in report.unknown), *map(_problem, report.errors)]
+
+
+def _as_submitted(body: JsonObject) -> JsonObject:
+    """Fill in the namespace and the generated name, as kubectl and the API server do before validation."""
+    metadata = body.get("metadata") or {}
+    if not isinstance(metadata, dict):
+        return body
+    namespace = (metadata.get("namespace") or "default") if body["kind"].startswith("ResourceClaim") else ""
+    metadata = {**metadata, "namespace": namespace}
+    if (prefix := metadata.get("generateName")) and metadata.get("name") in (None, "", prefix):
+        metadata["name"] = f"{prefix}x"
+    return {**body, "metadata": metadata}
+
+
+def _unknown(kind: str, version: str, path: str) -> Problem:
+    hint = unknown_fields.hint(kind, version, path)
+    return Problem(path, f"unknown field ({hint})" if hint else "unknown field", unknown=True)
+
+
+def _problem(error: FieldError) -> Problem:
+    return Problem(error.field, error.message)

@@ -1,0 +1,82 @@
+"""Finds fields that the API does not have, and guesses what their author meant."""
+
+from __future__ import annotations
+
+from collections import deque
+from collections.abc import Iterable, Iterator, Mapping
+from difflib import get_close_matches
+from functools import cache
+from typing import Any, TypeAlias
+
+from dragoman_allocator.validation import pod_spec
+from dragoman_allocator.validation.types import Type, schema
+
+Structs: TypeAlias = Mapping[str, Mapping[str, str]]
+"""By struct, each field and the struct that it holds, alone or in a list."""
+
+
+def of_pod(pod: Any) -> Iterator[str]:
+    """Yield the paths of a pod's unknown fields."""
+    return _walk(pod, _structs("v1"), "Pod", "")
+
+
+def hint(kind: str, version: str, path: str) -> str:
+    """Return advice for the unknown field at ``path``, or an empty string."""
+    structs, struct = _structs(version), kind
+    *parents, name = (step.partition("[")[0] for step in path.split("."))
+    ancestors = [(kind, "")]
+    for parent in parents:
+        struct = structs.get(struct, {}).get(parent, "")
+        ancestors.append((struct, f"{ancestors[-1][1]}{parent}."))
+    if (struct, name) == ("PodClaim", "source"):
+        return "source was removed in Kubernetes 1.31; move its content up one level"
+    if (kind, name) == ("Pod", "claims"):
+        return "a pod lists claims in spec.resourceClaims, a container in resources.claims"
+    if name in ("basic", "exactly") and (version == "v1beta1") == (name == "exactly"):
+        return f"{version} has no {name}; move its content up one level"
+    for ancestor, prefix in reversed(ancestors):
+        if place := _find(structs, ancestor, name):
+            return f"it belongs at {prefix}{place}"
+    similar = closest(name, structs.get(struct, ()))
+    return f"did you mean {similar}?" if similar else ""
+
+
+def closest(name: str, known: Iterable[str], cutoff: float = 0.7) -> str:
+    """Return the known name that looks most like ``name``, ignoring case; an empty string if none is similar."""
+    by_lower = {each.lower(): each for each in known}
+    return next((by_lower[each] for each in get_close_matches(name.lower(), by_lower, 1, cutoff)), "")
+
+
+@cache
+def _structs(version: str) -> Structs:
+    structs = {name: {field: _held(kind) for field, kind in row.items()} for name, row in schema(version).items()}
+    return {**structs, **pod_spec.FIELDS}
+
+
+def _held(kind: Type) -> str:
+    while kind.kind in ("pointer", "list"):
+        kind = kind.of
+    return kind.name if kind.kind == "struct" else ""
+
+
+def _walk(value: Any, structs: Structs, struct: str, path: str) -> Iterator[str]:
+    items = {f"{path}[{n}]": item for n, item in enumerate(value)} if isinstance(value, list) else {path: value}
+    for at, item in items.items():
+        for name, inner in item.items() if isinstance(item, dict) else ():
+            here = f"{at}.{name}" if at else name
+            if name not in structs[struct]:
+                yield here
+            elif structs[struct][name]:
+                yield from _walk(inner, structs, structs[struct][name], here)
+
+
+def _find(structs: Structs, start: str, name: str) -> str:
+    """Return the shortest path from a struct to a field of this name."""
+    queue = deque([(start, "")])
+    while queue:
+        struct, prefix = queue.popleft()
+        fields = structs.get(struct, {})
+        if name in fields:
+            return prefix + name
+        queue += [(held, f"{prefix}{field}.") for field, held in fields.items() if held and field != "status"]
+    return ""
