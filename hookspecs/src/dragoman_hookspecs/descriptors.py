@@ -9,13 +9,14 @@ marked ``@hookimpl``, are the hooks.
 from __future__ import annotations
 
 import logging
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field, fields
 from pathlib import Path
 from types import MappingProxyType
 from typing import Any
 
 from dragoman_hookspecs.allocations import Parameters
+from dragoman_hookspecs.errors import Fault
 from dragoman_hookspecs.naming import json_key
 
 Schema = type[Any]
@@ -104,12 +105,17 @@ class DeviceManager(Descriptor):
     ``parameters``: a frozen dataclass with the parameters that this manager adds, or None. Its keys cannot be
     ``vlan`` or in ``COMMON_PARAMETERS``; they win over any other common parameter of the same name.
     ``concurrent``: how many calls on different devices may overlap; scans have a thread of their own in any case.
+    ``in_place``: its devices use an interface that the pod already has, which ``podIfName`` selects.
+    ``check_parameters``: a pure function that returns the errors which hold for any device of this manager.
+    ``dragoman config check`` uses these two, because it has no device for ``check_config``.
     """
 
     type: str
     applies: frozenset[str] = COMMON_PARAMETERS
     parameters: Schema | None = None
     concurrent: int = 1
+    in_place: bool = False
+    check_parameters: Callable[[Parameters], Iterable[Fault]] | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
