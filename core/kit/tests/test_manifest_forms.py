@@ -94,8 +94,8 @@ def test_unrelated_files_in_a_folder_are_skipped(tmp_path, capsys):
     for name, text in files.items():
         (tmp_path / name).write_text(text)
     assert [each.body for each in read([tmp_path], {"Pod"})] == PODS
-    (warning,) = capsys.readouterr().err.splitlines()
-    assert "template.yaml" in warning
+    warnings = capsys.readouterr().err
+    assert [name for name in files if name in warnings] == ["stack.yaml", "tsconfig.json", "template.yaml"]
 
 
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-16"])

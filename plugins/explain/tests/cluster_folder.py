@@ -84,6 +84,19 @@ def pod(name: str = "web", *claims: Json, **rest: Any) -> Json:
     return {"apiVersion": "v1", "kind": "Pod", "metadata": metadata(name, uid=f"uid-{name}"), "spec": body}
 
 
+def event(reason, message="", minute=0, uid="uid-web"):
+    """An event about the pod ``web``."""
+    return {
+        "apiVersion": "v1",
+        "kind": "Event",
+        "metadata": metadata(f"web.{minute}"),
+        "involvedObject": {"kind": "Pod", "name": "web", "uid": uid},
+        "reason": reason,
+        "message": message,
+        "lastTimestamp": f"2026-01-01T00:0{minute}:00Z",
+    }
+
+
 def save(path: Path, *objects: Json) -> Path:
     path.write_text(yaml.safe_dump_all(objects))
     return path

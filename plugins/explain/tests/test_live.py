@@ -16,7 +16,7 @@ from dragoman_explain.release import features, release_of
 from dragoman_explain.store import Unusable
 from dragoman_hookspecs import ApiRefused, Cluster, JsonObject
 
-from .cluster_folder import Json, claim, device, device_class, held, node, pod, run, save, slice_, template
+from .cluster_folder import Json, claim, device, device_class, event, held, node, pod, run, save, slice_, template
 
 GROUP = "/apis/resource.k8s.io"
 
@@ -186,3 +186,24 @@ def test_a_claim_with_deep_parameters_hides_no_other(levels: int) -> None:
         assert isinstance(as_json.exception, Unusable)
         assert "nested too deeply to be written as JSON: ask for text" in str(as_json.exception)
     assert levels == 2000 or as_json.exit_code
+
+
+def test_a_prepare_failure_is_read_from_the_clusters_events():
+    users = [{"resource": "pods", "name": "web", "uid": "uid-web"}]
+    server = cluster(resourceclaims=[held("mine", "d1", users=users)])
+    server.lists["/api/v1/namespaces/default/pods"][0] |= {"status": {"phase": "Pending"}}
+    server.lists["/api/v1/namespaces/default/pods"][0]["spec"]["nodeName"] = "node-a"
+    assert "events, which would show a failure, are not available" in run("pod/web", connect=connecting(server)).stdout
+    failure = event("FailedPrepareDynamicResources", "address pool storage is exhausted")
+    server.lists["/api/v1/namespaces/default/events?fieldSelector=involvedObject.kind%3DPod"] = [failure]
+    result = run("pod/web", connect=connecting(server))
+    assert (result.exit_code, "address pool storage is exhausted" in result.stdout) == (3, True)
+
+
+def test_a_holder_is_called_gone_only_if_its_namespace_can_be_listed():
+    theirs = held("theirs", "d1", users=[{"resource": "pods", "name": "db", "uid": "uid-db"}])
+    theirs["metadata"]["namespace"] = "shop"
+    server = cluster(resourceclaims=[claim(), theirs])
+    assert "gone" not in run("claim/mine", connect=connecting(server)).stdout
+    server.lists["/api/v1/namespaces/shop/pods"] = []
+    assert "reserved for pod db, which is gone\n" in run("claim/mine", connect=connecting(server)).stdout

@@ -176,8 +176,8 @@ def test_a_pod_without_its_generated_claim_says_so_and_where_it_would_fit(tmp_pa
     report, code = explained(tmp_path, "pod/web", node(), NIC, TWO, template(), pod("web", wanted))
     assert code == 3
     assert report["text"] == (
-        "stuck because ResourceClaim not created yet: the claim controller has made none for its claim a from template "
-        "nics; once that is put right, it would fit on node node-a"
+        "stuck because ResourceClaim not created yet: the claim controller has not generated claim a from template "
+        "nics; once that is fixed, it would fit on node node-a"
     )
 
 
@@ -221,10 +221,10 @@ def test_everything_that_a_pod_lacks_is_told_at_once_in_the_order_of_its_claims(
     assert code == 3
     assert report["text"] == (
         'stuck because could not find ResourceClaim "default/gone"; '
-        "ResourceClaim not created yet: the claim controller has made none for its claim b from template nics; "
+        "ResourceClaim not created yet: the claim controller has not generated claim b from template nics; "
         "claim default/classless, request q: device class x does not exist; "
         "claim default/classless, request r: device class y does not exist; "
-        "its claim d cannot be made: ResourceClaimTemplate default/none does not exist; "
+        "its claim d cannot be created: ResourceClaimTemplate default/none does not exist; "
         'resourceclaim "going" is being deleted'
     )
 

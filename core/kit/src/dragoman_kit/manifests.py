@@ -6,7 +6,7 @@ import re
 import sys
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from contextlib import AbstractContextManager, ExitStack, contextmanager
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any, BinaryIO, Final
 
@@ -39,20 +39,48 @@ class Manifest:
 
     source: str
     body: JsonObject
+    in_list: bool = field(default=False, compare=False)
+
+
+@dataclass(frozen=True, slots=True)
+class File:
+    """One input; ``in_folder`` if it was found in a folder rather than named."""
+
+    path: Path
+    content: bytes
+    in_folder: bool
+
+    @property
+    def name(self) -> str:
+        """What messages call it."""
+        return source_name(self.path)
+
+    def objects(self, kinds: Collection[str] | None = None) -> Iterable[Manifest]:
+        """Return its objects; see ``read`` for ``kinds``. Raises ``Unreadable``."""
+        if self.in_folder and kinds is not None:
+            return _related(self.content, self.name, kinds)
+        return parse(self.content, self.name)
+
+
+def files(given: Iterable[Path]) -> Iterator[File]:
+    """Yield files, the files below folders in name order, and standard input for ``-``. Raises ``Unreadable``."""
+    for path in given:
+        if path == STDIN or not path.is_dir():
+            yield File(path, _content(path), in_folder=False)
+            continue
+        for file in sorted(each for each in path.rglob("*") if each.suffix.lower() in SUFFIXES and each.is_file()):
+            yield File(file, _content(file), in_folder=True)
 
 
 def read(given: Iterable[Path], kinds: Collection[str] | None = None) -> Iterator[Manifest]:
-    """Yield the objects in files, in folders (recursively) and on standard input (``-``), with lists flattened.
+    """Yield the objects in ``files(given)``, with lists flattened.
 
     ``kinds`` are the kinds that the caller uses. With them, unrelated content of folders is skipped: documents that are
-    not Kubernetes objects, templates, and invalid files that mention none of the kinds. Raises ``Unreadable``.
+    not Kubernetes objects and, with a warning, templates and invalid files that mention none of the kinds.
+    Raises ``Unreadable``.
     """
-    for path in given:
-        if path == STDIN or not path.is_dir():
-            yield from parse(_content(path), source_name(path))
-            continue
-        for file in sorted(each for each in path.rglob("*") if each.suffix.lower() in SUFFIXES and each.is_file()):
-            yield from parse(_content(file), str(file)) if kinds is None else _related(file, kinds)
+    for file in files(given):
+        yield from file.objects(kinds)
 
 
 def parse(text: bytes, source: str) -> Iterator[Manifest]:
@@ -71,7 +99,7 @@ def unique(found: Iterable[Manifest], namespace: str = "default") -> list[Manife
     for manifest in found:
         key = _identity(manifest.body, namespace) or object()
         old, new = kept.setdefault(key, manifest), manifest
-        if old is new or _same(old.body, new.body):
+        if old is new or same(old.body, new.body):
             continue
         if _revision(old) > _revision(new) > 0:
             old, new = new, old
@@ -151,12 +179,11 @@ def _documents(text: bytes, source: str) -> Iterator[tuple[str, Any]]:
         raise Unreadable(f"{source}, document {number + 1} cannot be read: {error}") from error
 
 
-def _related(path: Path, kinds: Collection[str]) -> list[Manifest]:
-    text = _content(path)
+def _related(text: bytes, source: str, kinds: Collection[str]) -> list[Manifest]:
     try:
         return [
             manifest
-            for place, document in _documents(text, str(path))
+            for place, document in _documents(text, source)
             if isinstance(document, dict) or _is_object_array(document)
             for manifest in _flatten(place, document)
             if _is_object(manifest.body, kinds)
@@ -164,11 +191,11 @@ def _related(path: Path, kinds: Collection[str]) -> list[Manifest]:
     except Unreadable as error:
         # Dropping the zero bytes lets the patterns match UTF-16 too.
         narrow = text.replace(b"\0", b"")
-        if any(found[1].decode() in kinds for found in _KIND.finditer(narrow)):
-            # Skipping a damaged dump would give a wrong answer, whatever templates its annotations contain.
-            if not _TEMPLATE.search(narrow) or b"resourceVersion" in narrow:
-                raise
-            _warn(f"skipped a file that looks like a template: {error}")
+        relevant = any(found[1].decode() in kinds for found in _KIND.finditer(narrow))
+        # Skipping a damaged dump would give a wrong answer, whatever templates its annotations contain.
+        if relevant and (not _TEMPLATE.search(narrow) or b"resourceVersion" in narrow):
+            raise
+        _warn(f"skipped: {error}")
         return []
 
 
@@ -184,7 +211,7 @@ def _is_object_array(document: Any) -> bool:
     return isinstance(document, list) and all(isinstance(each, dict) and "kind" in each for each in document)
 
 
-def _flatten(source: str, document: Any) -> Iterator[Manifest]:
+def _flatten(source: str, document: Any, *, in_list: bool = False) -> Iterator[Manifest]:
     if document is None:
         return
     if _is_object_array(document):
@@ -197,14 +224,15 @@ def _flatten(source: str, document: Any) -> Iterator[Manifest]:
         # kubectl writes the kind after the items.
         raise Unreadable(f"{source} has items but no kind: is the file cut off?")
     if not (isinstance(kind, str) and kind.endswith("List")):
-        yield Manifest(source, document)
+        yield Manifest(source, document, in_list)
         return
     if not isinstance(items, list | None):
         raise Unreadable(f"{source}: items is {type_name(items)} where a list is expected")
     # Items of a typed list carry no kind of their own.
     header = {"apiVersion": document.get("apiVersion"), "kind": kind.removesuffix("List")} if kind != "List" else {}
     for number, item in enumerate(items or ()):
-        yield from _flatten(f"{source}, item {number}", {**header, **item} if isinstance(item, dict) else item)
+        body = {**header, **item} if isinstance(item, dict) else item
+        yield from _flatten(f"{source}, item {number}", body, in_list=True)
 
 
 def _identity(body: JsonObject, namespace: str) -> tuple[str, ...] | None:
@@ -215,7 +243,8 @@ def _identity(body: JsonObject, namespace: str) -> tuple[str, ...] | None:
     return None
 
 
-def _same(one: JsonObject, other: JsonObject) -> bool:
+def same(one: JsonObject, other: JsonObject) -> bool:
+    """Compare two objects; those nested too deeply for that count as different."""
     try:
         return one == other
     except RecursionError:

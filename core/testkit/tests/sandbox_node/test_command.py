@@ -91,7 +91,7 @@ def test_a_pod_is_applied_looked_into_and_deleted_and_ctrl_c_removes_everything(
     assert terminal.run("sandbox", "apply", "-f", "-", given=LAB).splitlines() == ["deviceclass/lab changed"]
     assert "x is refused: spec.containers: Required" in terminal.run("sandbox", "apply", "-f", "-", given=BAD, code=1)
     assert "x" not in terminal.run("sandbox", "get", "pods").split()
-    assert "a value holds itself" in terminal.run("sandbox", "apply", "-f", "-", given="a: &a [*a]", code=1)
+    assert "a value that contains it" in terminal.run("sandbox", "apply", "-f", "-", given="a: &a [*a]", code=1)
 
 
 LAB = """

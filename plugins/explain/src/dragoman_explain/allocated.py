@@ -5,17 +5,18 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from dragoman_allocator.accounting import Claims
-from dragoman_allocator.eviction import Cause, Eviction, Taints, causes, evictions
+from dragoman_allocator.allocation.target import claim_name
+from dragoman_allocator.eviction import Eviction, causes, evictions
 from dragoman_allocator.objects import DeviceResult, ResourceClaim
 from dragoman_explain.report import Held
 from dragoman_explain.scope import selector_text
+from dragoman_explain.store import Key
 from dragoman_explain.subjects import Subject
-from dragoman_explain.world import World
+from dragoman_explain.world import FINISHED, World
 
 
 def held(world: World, subject: Subject) -> list[Held]:
     """Describe the claims of the subject that are allocated."""
-    taints = _taints(world)
     return [
         Held(
             claim=f"{claim.metadata.namespace}/{claim.metadata.name}",
@@ -23,31 +24,26 @@ def held(world: World, subject: Subject) -> list[Held]:
             nodes=selector_text(claim.status.allocation.node_selector),
             reserved_for=[f"{each.resource}/{each.name}" for each in claim.status.reserved_for or ()],
             waits=list(_waits(claim)),
-            causes=causes(claim, taints) if taints is not None else (),
+            causes=causes(claim, world.taints),
         )
         for claim in subject.claims
-        if claim.status.allocation is not None
+        if claim.status.allocation is not None and claim_name(claim) not in world.planned
     ]
 
 
 def evicted(world: World, subject: Subject) -> Sequence[Eviction]:
-    """Give the pods that have to go because of the subject's claims, as far as the pods are known (KEP-5055)."""
-    taints = _taints(world)
-    if taints is None:
-        return ()
-    names = {claim.metadata.name for claim in subject.claims}
-    found = evictions(world.pods.values(), Claims(world.claims.values()), taints)
-    return [each for each in found if each.namespace == subject.key.namespace and names & _claims(each.causes)]
+    """Return the known pods that taints on the subject's devices evict (KEP-5055)."""
+    names = {each.name for claim in subject.claims for each in claim.status.reserved_for or ()}
+    pods = [pod for name in names if (pod := world.pods.get(Key("Pod", subject.key.namespace, name)))]
+    running = [pod for pod in pods if pod.status.phase not in FINISHED]
+    return evictions(running, Claims(subject.claims), world.taints) if running else ()
 
 
-def _taints(world: World) -> Taints | None:
-    if not world.features.on("DRADeviceTaints"):
-        return None
-    return Taints(world.slices, world.rules if world.features.on("DRADeviceTaintRules") else ())
-
-
-def _claims(found: Sequence[Cause]) -> set[str]:
-    return {cause.claim for cause in found}
+def unpublished(world: World, claim: ResourceClaim) -> Iterator[str]:
+    """Yield a note for each allocated device that is in no slice, unless no slices were given at all."""
+    for result in (claim.status.allocation.devices.results if claim.status.allocation else None) or ():
+        if (world.slices or not world.store.from_files) and not world.slices_of(result):
+            yield f"device {result.driver}/{result.pool}/{result.device} is in no ResourceSlice: check its driver"
 
 
 def _waits(claim: ResourceClaim) -> Iterator[str]:

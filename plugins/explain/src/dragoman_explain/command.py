@@ -9,22 +9,23 @@ import click
 
 from dragoman_hookspecs import Connect
 
-_HELP = """Say what would be allocated for claims and pods, or why they are stuck.
+_HELP = """Show what would be allocated for claims and pods, or why they are stuck.
 
 SUBJECT is claim/NAME, template/NAME or pod/NAME (or claim/NAMESPACE/NAME ...), or a file of manifests, - for standard
-input. Without one: every pod that waits for its claims and every claim that is not allocated.
+input. Without one: every pod that waits for devices and every unallocated claim. Subjects are answered in scheduling
+order, and each sees what the earlier ones took.
 
 Exit codes: 0 all are allocated or would be, 3 one is stuck, 4 none is stuck but one is undecided, 1 error, 2 usage."""
 
-_existing = click.Path(path_type=Path, exists=True)
+_existing = click.Path(path_type=Path, exists=True, allow_dash=True)
 
 
 def command(connect: Connect) -> click.Command:
     """Make the command; ``connect`` opens clusters."""
 
-    @click.command("explain", help=_HELP, short_help="Say what would be allocated for claims, or why they are stuck.")
+    @click.command("explain", help=_HELP, short_help="Show what would be allocated for claims, or why they are stuck.")
     @click.argument("subjects", nargs=-1, metavar="[SUBJECT]...")
-    @click.option("-n", "--namespace", help="Namespace of what names none. [default: default]")
+    @click.option("-n", "--namespace", help="Namespace of objects that name none. [default: default]")
     @click.option(
         "-f",
         "--filename",
@@ -32,17 +33,17 @@ def command(connect: Connect) -> click.Command:
         multiple=True,
         type=_existing,
         metavar="FILE",
-        help="Manifests in YAML or JSON, or a folder of them, instead of a cluster. May be repeated.",
+        help="Read a file, a folder or - (standard input) instead of a cluster. May be repeated.",
     )
     @click.option(
-        "--kubeconfig", type=click.Path(path_type=Path, exists=True, dir_okay=False), help="Where the cluster is."
+        "--kubeconfig", type=click.Path(path_type=Path, exists=True, dir_okay=False), help="Path of the kubeconfig."
     )
     @click.option("--context", help="A context of the kubeconfig.")
     @click.option(
         "--request-timeout",
         callback=_length,
         metavar="TIME",
-        help="How long one answer of the API server may take, such as 30s or 2m. [default: 60s]",
+        help="Timeout of one API request, such as 30s or 2m. [default: 60s]",
     )
     @click.option(
         "--what-if",
@@ -63,7 +64,7 @@ def command(connect: Connect) -> click.Command:
         "--devices", type=click.IntRange(min=1), default=3, show_default=True, help="Devices shown per request."
     )
     @click.option("--nodes", type=click.IntRange(min=1), default=3, show_default=True, help="Nodes shown in detail.")
-    @click.option("-o", "--output", type=click.Choice(["text", "json"]), default="text", show_default=True)
+    @click.option("-o", "--output", type=click.Choice(["text", "json", "yaml"]), default="text", show_default=True)
     @click.pass_context
     def explain(ctx: click.Context, /, output: str, nodes: int, devices: int, **given: Any) -> None:
         from dragoman_explain import running, store  # noqa: PLC0415 - imported with every start of dragoman

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import asdict
 from typing import Any
 
 import msgspec
@@ -13,12 +14,15 @@ from dragoman_explain.question import Answer
 from dragoman_explain.report import Held, NodeReport, Report
 from dragoman_explain.store import Unusable
 from dragoman_hookspecs import JsonObject
+from dragoman_kit.documents import to_yaml
 
 
-def render(answer: Answer) -> str:
+def render(answer: Answer, output: str = "json") -> str:
     """Give ``{"release": …, "subjects": […]}``; the README describes the members. Raises ``Unusable``."""
     try:
         body = {"release": answer.release, "subjects": [_report(report) for report in answer.reports]}
+        if output == "yaml":
+            return to_yaml(msgspec.json.decode(encode(body)))
         return msgspec.json.format(encode(body)).decode()
     except RecursionError:
         raise Unusable("parameters of the answer are nested too deeply to be written as JSON: ask for text") from None
@@ -30,6 +34,7 @@ def _report(report: Report) -> JsonObject:
     members |= {"state": report.state.value, "text": report.text}
     more: JsonObject = {
         "before": report.before.value if report.before is not None else None,
+        "blockedBy": [_filled(asdict(each)) for each in report.blocked],
         "notes": list(report.notes),
         "allocated": [_held(each) for each in report.held],
         "evictions": [_eviction(each) for each in report.evictions],
@@ -68,6 +73,8 @@ def _cause(cause: Cause) -> JsonObject:
 def _node(node: NodeReport) -> JsonObject:
     stuck = node.reasons is not None and node.reasons.results is None
     more: JsonObject = {
+        "permanent": node.permanent,
+        "notes": list(node.notes),
         "allocations": {name: to_json(each) for name, each in node.allocations.items()},
         "nodeAllocatableResourceClaimStatuses": [to_json(each) for each in node.charges],
         "reasons": reasons.to_json(node.reasons) if node.reasons is not None and stuck else None,

@@ -2,13 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Collection, Iterator
 from dataclasses import dataclass
 from typing import Final
 
 from dragoman_explain.release import release_of
-from dragoman_explain.store import GROUP, Store, Unusable
-from dragoman_explain.subjects import CLUSTER
+from dragoman_explain.store import CLUSTER, GROUP, Store, Unusable
 from dragoman_hookspecs import ApiRefused, Cluster, JsonObject
 from dragoman_kit.manifests import Manifest
 
@@ -16,6 +15,7 @@ VERSIONS: Final = ("v1", "v1beta2", "v1beta1")
 """Newest first: v1 is served since 1.34, the betas before and beside it."""
 _RULES: Final = ("v1", "v1beta2", "v1alpha3")
 """DeviceTaintRule: v1 since 1.37, v1beta2 since 1.36, v1alpha3 before; a cluster may serve none of them."""
+_POD_EVENTS: Final = "events?fieldSelector=involvedObject.kind%3DPod"
 _REFUSED: Final = (403, 404)
 
 
@@ -45,7 +45,7 @@ class Live:
         """Give the release whose rules the cluster follows. Raises ``DragomanError``."""
         return release_of(self.cluster.get("/version"))
 
-    def store(self, namespaces: Iterable[str] | None) -> Store:
+    def store(self, namespaces: Collection[str] | None) -> Store:
         """Read what matters to subjects in these namespaces, None for all. Raises ``DragomanError``.
 
         Pods are those of the namespaces: whoever accounts for nodes needs ``namespaces`` None.
@@ -53,9 +53,39 @@ class Live:
         store = Store()
         for manifest in self._everything(namespaces):
             store.add(manifest, "default")
+        self._add_optional(store, "/apis/scheduling.k8s.io/v1/priorityclasses", "scheduling.k8s.io/v1", "PriorityClass")
+        for scope in [""] if namespaces is None else [f"namespaces/{each}/" for each in namespaces]:
+            if not self._add_optional(store, f"/api/v1/{scope}{_POD_EVENTS}", "v1", "Event"):
+                store.lacks_events = True
+        store.pod_namespaces = None if namespaces is None else self._add_holders(store, namespaces)
         return store
 
-    def _everything(self, namespaces: Iterable[str] | None) -> Iterator[Manifest]:
+    def _add_holders(self, store: Store, listed: Collection[str]) -> set[str]:
+        """Add the pods of other namespaces that hold devices; return all namespaces whose pods are now known."""
+        claims = store.of_kind("ResourceClaim")
+        others = {key.namespace for key, each in claims if (each.body.get("status") or {}).get("reservedFor")}
+        others.difference_update(listed)
+        return {
+            *listed,
+            *(
+                each
+                for each in sorted(others)
+                if self._add_optional(store, f"/api/v1/namespaces/{each}/pods", "v1", "Pod")
+            ),
+        }
+
+    def _add_optional(self, store: Store, path: str, version: str, kind: str) -> bool:
+        """Add a collection that only improves the answer; return whether the user may list it."""
+        try:
+            for body in self.cluster.list(path):
+                store.add(_manifest(body, version, kind), "default")
+        except ApiRefused as refused:
+            if refused.status not in _REFUSED:
+                raise
+            return False
+        return True
+
+    def _everything(self, namespaces: Collection[str] | None) -> Iterator[Manifest]:
         for resource, kind in (
             ("resourceslices", "ResourceSlice"),
             ("deviceclasses", "DeviceClass"),

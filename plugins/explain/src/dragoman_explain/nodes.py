@@ -13,13 +13,15 @@ from typing import Final
 
 from dragoman_allocator.accounting import Claims, Cluster
 from dragoman_allocator.accounting.extended import Unfit, claim_on_node, new_claim
-from dragoman_allocator.allocation import Allocator
+from dragoman_allocator.allocation.target import claim_name
 from dragoman_allocator.objects import Node, Pod, ResourceClaim
 from dragoman_allocator.objects.pods import NodeAllocatableClaimStatus
 from dragoman_allocator.reasons import Explainer, NodeReasons, summary
-from dragoman_explain import scope
+from dragoman_allocator.reasons.model import TEMPORARY
+from dragoman_explain import near_misses, scope
+from dragoman_explain.pods import PodDetails
 from dragoman_explain.report import NodeReport, State
-from dragoman_explain.subjects import FINISHED, Subject
+from dragoman_explain.subjects import Subject
 from dragoman_explain.world import World
 
 PAYS_FROM: Final = 20_000
@@ -42,32 +44,34 @@ class Trying:
         self._pod = subject.pod
         self._steps = max(FEWEST_STEPS, STEPS // max(10, len(world.nodes)))
         self._takes_extended = subject.extended
-        allocator = Allocator(world.slices, world.classes, world.rules, world.claims.values(), world.features)
-        self._allocator = allocator
+        self._nearest = nearest
+        self._bound_to = subject.node
+        self._details = world.details(subject.key) if subject.pod is not None else PodDetails()
         self._explainer = Explainer(
-            allocator, world.slices, world.rules, world.claims.values(), world.features, nearest=nearest
+            world.allocator, world.slices, world.rules, world.claims.values(), world.features, nearest=nearest
         )
 
     @property
     def nodes(self) -> list[Node]:
-        """The nodes that matter: the pod's own where it has one."""
-        own = self._pod.spec.node_name if self._pod is not None else ""
-        return [node for node in self._world.nodes if own in ("", node.metadata.name)]
+        """The nodes to try: only its own for a bound pod."""
+        return [self._world.node(self._bound_to)] if self._bound_to else self._world.nodes
 
     def at(self, node: Node) -> NodeReport:
         """Try one node. Raises ``InvalidInput``."""
         name = node.metadata.name
-        if elsewhere := [text for claim in self._given if (text := scope.misses(claim, node))]:
-            return NodeReport(node=name, state=State.STUCK, text="; ".join(elsewhere))
+        obstacles = [scope.excludes(self._details, node), *(scope.misses(claim, node) for claim in self._given)]
+        if text := "; ".join(filter(None, obstacles)):
+            return NodeReport(node=name, state=State.STUCK, text=text, permanent=True)
         try:
             wanted = [*self._wanted, *self._extended(node)]
         except Unfit as error:
             return NodeReport(node=name, state=State.STUCK, text=str(error))
         reasons = self._explainer.explain(wanted, node, steps=self._steps, remedies=True)
-        if reasons.undecided:
-            return NodeReport(node=name, state=State.UNDECIDED, text=summary(reasons), reasons=reasons)
+        if reasons.undecided or reasons.everywhere:
+            state = State.UNDECIDED if reasons.undecided else State.STUCK
+            return NodeReport(node=name, state=state, text=summary(reasons), reasons=reasons)
         if reasons.results is None:
-            return NodeReport(node=name, state=State.STUCK, text=summary(reasons), reasons=reasons)
+            return near_misses.describe(self._world, reasons, self._when_idle(wanted, node, reasons), self._nearest)
         if self._pod is not None:
             return self._with_pod(self._pod, node, wanted, reasons)
         return _fitting(node, wanted, reasons)
@@ -81,18 +85,25 @@ class Trying:
 
     def _with_pod(self, pod: Pod, node: Node, wanted: Sequence[ResourceClaim], reasons: NodeReasons) -> NodeReport:
         """Ask also what only the pod makes a matter: its other claims, and what the node has left (KEP-5517)."""
-        attempt = self._cluster.try_pod(pod, node, self._running(node))
+        attempt = self._cluster.try_pod(pod, node, self._world.running[node.metadata.name])
         said = [status for status in (attempt.pre_filter, attempt.filter) if status is not None and not status.good]
         if said and said[0].reasons:
             return NodeReport(node=node.metadata.name, state=State.STUCK, text="; ".join(said[0].reasons))
         return _fitting(node, wanted, reasons, attempt.statuses or ())
 
-    def _running(self, node: Node) -> list[Pod]:
-        return [
-            pod
-            for pod in self._world.pods.values()
-            if pod.spec.node_name == node.metadata.name and pod.status.phase not in FINISHED
-        ]
+    def _when_idle(self, wanted: Sequence[ResourceClaim], node: Node, now: NodeReasons) -> NodeReasons | None:
+        """Return why the claims would not fit even if no device were in use; None if they might."""
+        view, _ = self._world.allocator.plan([], node)
+        in_use = any(device.use.allocated or device.use.consumed for device, _ in view.candidates)
+        if not in_use and all(TEMPORARY.isdisjoint(each.tally) for each in now.requests):
+            return now
+        idle = self._idle_explainer.explain(wanted, node, steps=FEWEST_STEPS)
+        return idle if idle.results is None and not idle.undecided else None
+
+    @cached_property
+    def _idle_explainer(self) -> Explainer:
+        world = self._world
+        return Explainer(world.idle_allocator, world.slices, world.rules, (), world.features, nearest=self._nearest)
 
     @cached_property
     def _cluster(self) -> Cluster:
@@ -101,7 +112,7 @@ class Trying:
             claims=self._claims,
             classes=world.classes,
             slices=world.slices,
-            allocator=self._allocator,
+            allocator=world.allocator,
             features=world.features,
             now=world.now,
         )
@@ -117,7 +128,7 @@ def at_all(trying: Trying, devices: int) -> list[NodeReport]:
             found = list(pool.map(_at, nodes, chunksize=max(1, len(nodes) // (4 * processes))))
     else:
         found = [trying.at(node) for node in nodes]
-    return sorted(found, key=lambda each: (each.state is not State.FITS, each.distance, each.node))
+    return sorted(found, key=lambda each: (each.state is not State.FITS, each.permanent, each.distance, each.node))
 
 
 _taken: list[Trying] = []
@@ -154,16 +165,12 @@ def _fitting(
     reasons: NodeReasons,
     charges: Sequence[NodeAllocatableClaimStatus] = (),
 ) -> NodeReport:
-    found = {_name(claim): each for claim, each in zip(wanted, reasons.results or (), strict=True)}
+    found = {claim_name(claim): each for claim, each in zip(wanted, reasons.results or (), strict=True)}
     return NodeReport(
         node=node.metadata.name,
         state=State.FITS,
-        text="; ".join(map(scope.allocation_text, found.values())),
+        text="; ".join(map(scope.allocation_text, found.values())) or "it needs no further devices",
         allocations=found,
         reasons=reasons,
         charges=charges,
     )
-
-
-def _name(claim: ResourceClaim) -> str:
-    return f"{claim.metadata.namespace}/{claim.metadata.name}"

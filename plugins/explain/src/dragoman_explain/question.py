@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import sys
 from collections.abc import Iterator, Sequence
 from contextlib import AbstractContextManager
 from dataclasses import dataclass, replace
@@ -12,14 +11,14 @@ from typing import Final
 
 from dragoman_allocator.errors import AllocatorError
 from dragoman_allocator.features import Features
-from dragoman_explain import naming
+from dragoman_explain import inputs, naming
 from dragoman_explain.explaining import explain
 from dragoman_explain.live import Live
 from dragoman_explain.release import features
-from dragoman_explain.report import Report, State
-from dragoman_explain.store import KINDS, Key, Misused, Store, Unusable, key_of
-from dragoman_explain.subjects import FINISHED
-from dragoman_explain.world import World
+from dragoman_explain.report import Report
+from dragoman_explain.store import Key, Misused, Store, Unusable, key_of
+from dragoman_explain.subjects import subject
+from dragoman_explain.world import FINISHED, World
 from dragoman_hookspecs import Cluster, Connect
 from dragoman_kit import manifests
 from dragoman_kit.manifests import Manifest
@@ -52,7 +51,7 @@ class Question:
 
 @dataclass(frozen=True, slots=True)
 class Answer:
-    """Reports in the order of the subjects, by the rules of a release."""
+    """Reports in scheduling order, by the rules of a release."""
 
     release: str
     reports: Sequence[Report]
@@ -78,22 +77,34 @@ def answer(question: Question, connect: Connect, now: datetime) -> Answer:
 def _answer(question: Question, connect: Connect, now: datetime) -> Answer:
     asked = _asked(question)
     gates, store = _read(question, asked, connect)
-    before = store.copy()
+    replaced = [key for key, manifest in asked.new.items() if _recreates(store, key, manifest)]
+    for key in replaced:
+        store.remove(key)
     for manifest in [*asked.beside, *asked.new.values()]:
         store.add(manifest, question.home)
-    added = _change(question, store)
-    changed = bool(question.what_if or question.without)
+    before = store.copy()
+    new = asked.new.keys() | _change(question, store)
     world = World.of(store, gates, now)
-    keys = asked.keys or _pending(world, question.namespace)
-    reports = [
-        explain(world, store, key, new=key in asked.new or key in added, nearest=question.devices) for key in keys
-    ]
-    if changed:
-        reports = _compared(reports, before, asked, World.of(before, gates, now))
-    return Answer(gates.rules, reports)
+    reports = explain(world, asked.keys or _pending(world, question.namespace), new, question.devices)
+    if question.what_if or question.without:
+        reports = _compared(reports, World.of(before, gates, now), asked, question.namespace)
+    return Answer(gates.rules, [_as_recreated(each) if each.key in replaced else each for each in reports])
+
+
+def _recreates(store: Store, key: Key, manifest: Manifest) -> bool:
+    """Whether a manifest replaces an existing pod, which must not compete with it for devices."""
+    existing = store.objects.get(key) if key.kind == "Pod" else None
+    return existing is not None and "uid" in existing.body["metadata"] and "uid" not in manifest.body["metadata"]
+
+
+def _as_recreated(report: Report) -> Report:
+    note = f"answered as if the existing pod were recreated; for its current state, ask about pod/{report.key.name}"
+    return replace(report, notes=[*report.notes, note])
 
 
 def _asked(question: Question) -> _Asked:
+    if [*question.subjects, *map(str, (*question.files, *question.what_if))].count(_STDIN) > 1:
+        raise Misused("standard input (-) can be read only once")
     asked = _Asked([], {}, [])
     for text in question.subjects:
         if text == _STDIN or Path(text).exists():
@@ -107,7 +118,7 @@ def _asked(question: Question) -> _Asked:
 
 
 def _from_file(asked: _Asked, text: str, namespace: str) -> None:
-    found = manifests.parse(sys.stdin.buffer.read(), _STDIN) if text == _STDIN else manifests.read([Path(text)])
+    found = [each for manifest in inputs.read([Path(text)], namespace) for each in inputs.expand(manifest)]
     subjects = []
     for manifest in found:
         key = key_of(manifest, namespace)
@@ -126,8 +137,11 @@ def _from_file(asked: _Asked, text: str, namespace: str) -> None:
 def _read(question: Question, asked: _Asked, connect: Connect) -> tuple[Features, Store]:
     if question.files:
         gates = features(question.release, question.gates)
-        store = Store()
-        _fill(store, question.files, question.home)
+        store = Store(from_files=True)
+        kinds = {key.kind for key in inputs.fill(store, question.files, question.home)}
+        store.lacks_events = "Event" not in kinds
+        if any("uid" in pod.body["metadata"] or "status" in pod.body for _, pod in store.of_kind("Pod")):
+            store.pod_namespaces = None
         return gates, store
     with _cluster(question, connect) as cluster:
         live = Live.of(cluster)
@@ -135,19 +149,6 @@ def _read(question: Question, asked: _Asked, connect: Connect) -> tuple[Features
         everything = not asked.keys or gates.on(_ACCOUNTING)
         named = [*asked.keys, *(naming.parse(text, question.home) for text in question.without)]
         return gates, live.store(None if everything else sorted({key.namespace for key in named if key.namespace}))
-
-
-def _fill(store: Store, files: Sequence[Path], namespace: str) -> set[Key]:
-    """Add what files hold; give what was added. Raises ``DragomanError`` where that is nothing."""
-    added, seen = set(), set()
-    for manifest in manifests.read(files):
-        key = store.add(manifest, namespace)
-        seen.add(str(manifest.body["kind"]))
-        if key is not None:
-            added.add(key)
-    if files and not added:
-        raise manifests.none_of(files, sorted(KINDS), seen)
-    return added
 
 
 def _cluster(question: Question, connect: Connect) -> AbstractContextManager[Cluster]:
@@ -159,18 +160,15 @@ def _change(question: Question, store: Store) -> set[Key]:
     """Make the changes of ``--without`` and ``--what-if``; give what was added."""
     for text in question.without:
         store.remove(naming.parse(text, question.home))
-    return _fill(store, question.what_if, question.home)
+    return inputs.fill(store, question.what_if, question.home)
 
 
 def _pending(world: World, namespace: str | None) -> list[Key]:
-    """Give the pods that wait for a node with claims, and other claims that are not allocated."""
-    waiting = [
-        (key, pod) for key, pod in world.pods.items() if not (pod.spec.node_name or pod.status.phase in FINISHED)
-    ]
-    pods = [key for key, pod in waiting if pod.spec.resource_claims or world.extended.wanted_by(pod)]
+    """Return the pods that wait for devices, bound or not, and the other claims that are not allocated."""
+    pods = [key for key in world.pods if namespace in (None, key.namespace) and _waits(world, key)]
     of_pods = {Key("ResourceClaim", pod.namespace, name) for pod in pods for name in _claim_names(world, pod)}
     claims = [key for key, claim in world.claims.items() if claim.status.allocation is None and key not in of_pods]
-    return sorted(key for key in [*pods, *claims] if namespace in (None, key.namespace))
+    return [key for key in [*pods, *claims] if namespace in (None, key.namespace)]
 
 
 def _claim_names(world: World, pod: Key) -> Iterator[str]:
@@ -182,10 +180,19 @@ def _claim_names(world: World, pod: Key) -> Iterator[str]:
             yield status.resource_claim_name
 
 
-def _compared(reports: Sequence[Report], before: Store, asked: _Asked, world: World) -> list[Report]:
-    """Add what becomes of each subject without the changes, where it is there without them."""
-    states: dict[Key, State] = {}
-    for report in reports:
-        if report.key in before.objects:
-            states[report.key] = explain(world, before, report.key, new=report.key in asked.new, nearest=0).state
+def _waits(world: World, key: Key) -> bool:
+    pod = world.pods[key]
+    if pod.status.phase in FINISHED or pod.metadata.deletion_timestamp:
+        return False
+    if pod.spec.resource_claims or pod.status.extended_resource_claim_status or world.extended.wanted_by(pod):
+        return not pod.spec.node_name or bool(subject(world, key, new=False).blocked)
+    # A manifest may seem to have no claims only because they are misplaced.
+    return not pod.status.phase and not pod.spec.node_name and bool(subject(world, key, new=False).blocked)
+
+
+def _compared(reports: Sequence[Report], before: World, asked: _Asked, namespace: str | None) -> list[Report]:
+    """Add the state that each subject has without the changes, if it exists without them."""
+    keys = [*(asked.keys or _pending(before, namespace)), *(report.key for report in reports)]
+    existing = [key for key in keys if key in before.store.objects]
+    states = {each.key: each.state for each in explain(before, existing, asked.new, 0)}
     return [replace(report, before=states.get(report.key)) for report in reports]

@@ -29,7 +29,7 @@ def release_of(version: Mapping[str, object]) -> str:
     """Give the release whose rules come nearest to those of a server's ``/version``. Raises ``Unusable``."""
     major, minor = (re.match(r"\d+", str(version.get(part))) for part in ("major", "minor"))
     if major is None or minor is None:
-        raise Unusable("the API server does not tell its version: give --release")
+        raise Unusable("the API server does not report its version: give --release")
     release = f"{major[0]}.{minor[0]}"
     if (int(major[0]), int(minor[0])) < _numbers(RELEASES[0]):
         raise Unusable(

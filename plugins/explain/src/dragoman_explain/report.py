@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+import sys
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from enum import IntEnum, StrEnum
 
+from dragoman_allocator.errors import Reason
 from dragoman_allocator.eviction import Cause, Eviction
 from dragoman_allocator.objects import AllocationResult
 from dragoman_allocator.objects.pods import NodeAllocatableClaimStatus
@@ -34,7 +36,8 @@ class Exit(IntEnum):
 class NodeReport:
     """One node: what would be allocated there by claim (``namespace/name``), or why not.
 
-    ``charges``: what claims add to the pod's cpu, memory and huge pages (KEP-5517).
+    ``charges``: what claims add to the pod's cpu, memory and huge pages (KEP-5517). ``cause`` is ``text`` without the
+    nearest device, ``details`` are lines about near misses. ``permanent``: freeing devices would not help.
     """
 
     node: str
@@ -43,6 +46,10 @@ class NodeReport:
     allocations: Mapping[str, AllocationResult] = field(default_factory=dict)
     reasons: NodeReasons | None = None
     charges: Sequence[NodeAllocatableClaimStatus] = ()
+    cause: str = ""
+    details: Sequence[str] = ()
+    notes: Sequence[str] = ()
+    permanent: bool = False
 
     @property
     def fatal(self) -> bool:
@@ -54,7 +61,9 @@ class NodeReport:
         """How far the node is from fitting."""
         if self.state is State.FITS:
             return 0
-        return self.reasons.distance if self.reasons is not None and self.reasons.results is None else 1
+        if self.reasons is not None and self.reasons.results is None:
+            return self.reasons.distance
+        return sys.maxsize if self.permanent else 1
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -80,6 +89,7 @@ class Report:
     held: Sequence[Held] = ()
     evictions: Sequence[Eviction] = ()
     nodes: Sequence[NodeReport] = ()
+    blocked: Sequence[Reason] = ()
     before: State | None = None
 
 

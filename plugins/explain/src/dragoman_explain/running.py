@@ -16,5 +16,5 @@ def run(given: Mapping[str, Any], connect: Connect, *, output: str, nodes: int, 
     """Give what is to be shown, and the exit code; JSON has all devices. Raises ``DragomanError``."""
     question = Question(**given, devices=devices if output == "text" else None)
     found = answer(question, connect, datetime.now(UTC))
-    shown = text.render(found, nodes=nodes, devices=devices) if output == "text" else data.render(found)
+    shown = text.render(found, nodes=nodes) if output == "text" else data.render(found, output)
     return shown, exit_code(found.reports)

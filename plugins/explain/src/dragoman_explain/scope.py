@@ -14,6 +14,7 @@ from dragoman_allocator.objects import (
     NodeSelectorRequirement,
     ResourceClaim,
 )
+from dragoman_explain.pods import PodDetails
 
 _SIGNS: Mapping[str, str] = {"In": "in", "NotIn": "not in", "Gt": ">", "Lt": "<"}
 
@@ -41,6 +42,18 @@ def misses(claim: ResourceClaim, node: Node) -> str | None:
         return f"claim {claim.metadata.namespace}/{claim.metadata.name}: {error}"
     where = selector_text(allocation.node_selector)
     return f"claim {claim.metadata.namespace}/{claim.metadata.name} is allocated already, for {where} only"
+
+
+def excludes(pod: PodDetails, node: Node) -> str:
+    """Return why the pod's node selector or required node affinity rules out a node whose labels are known."""
+    labels, affinity = node.metadata.labels, pod.spec.affinity.node_affinity.required
+    if labels is None:
+        return ""
+    if missing := [f"{key}={value}" for key, value in pod.spec.node_selector.items() if labels.get(key) != value]:
+        return f"the pod's nodeSelector needs the label {', '.join(missing)}"
+    if affinity is not None and not selector_matches(affinity, node):
+        return f"the pod's node affinity allows only {selector_text(affinity)}"
+    return ""
 
 
 def device_text(result: DeviceResult) -> str:

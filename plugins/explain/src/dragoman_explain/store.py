@@ -3,15 +3,26 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import Any, Final
 
+from dragoman_allocator.validation.manifests import header_problem
+from dragoman_allocator.validation.unknown_fields import closest
 from dragoman_hookspecs import DragomanError, JsonObject
 from dragoman_kit.manifests import Manifest
 
 GROUP: Final = "resource.k8s.io"
-NAMESPACED: Final = frozenset({"ResourceClaim", "ResourceClaimTemplate", "Pod"})
-KINDS: Final = NAMESPACED | {"ResourceSlice", "DeviceClass", "DeviceTaintRule", "Node", "Namespace"}
+CLUSTER: Final = "the cluster"
+"""Source of objects that were read from a cluster, which the API server has checked already."""
+NAMESPACED: Final = frozenset({"ResourceClaim", "ResourceClaimTemplate", "Pod", "Event"})
+_DRA_KINDS: Final = ("ResourceClaim", "ResourceClaimTemplate", "ResourceSlice", "DeviceClass", "DeviceTaintRule")
+KINDS: Final = frozenset({*_DRA_KINDS, "Pod", "Node", "Namespace"})
+_BY_GROUP: Final = {
+    GROUP: _DRA_KINDS,
+    "": ("Pod", "Node", "Namespace", "Event"),
+    "events.k8s.io": ("Event",),
+    "scheduling.k8s.io": ("PriorityClass",),
+}
 
 
 class Unusable(DragomanError):
@@ -39,6 +50,10 @@ class Store:
     """Objects by key; other kinds than those that matter are left aside."""
 
     objects: dict[Key, Manifest] = field(default_factory=dict)
+    from_files: bool = False
+    lacks_events: bool = False
+    pod_namespaces: set[str] | None = field(default_factory=set)
+    """Namespaces whose pods were listed, so that a missing pod is gone; None for all."""
 
     def add(self, manifest: Manifest, namespace: str) -> Key | None:
         """Add or replace an object, of this ``namespace`` if it names none; None where its kind does not matter.
@@ -52,7 +67,25 @@ class Store:
 
     def copy(self) -> Store:
         """Give another one with the same objects."""
-        return Store(dict(self.objects))
+        return replace(self, objects=dict(self.objects))
+
+    def get(self, key: Key) -> Manifest:
+        """Return an object. Raises ``Unusable`` if there is none."""
+        if key not in self.objects:
+            raise Unusable(f"{key} does not exist{self.suggestion(key)}: give its namespace with -n, or a file")
+        return self.objects[key]
+
+    def suggestion(self, key: Key) -> str:
+        """Return `` (did you mean …?)`` if a missing object exists in another namespace, kind or spelling."""
+        if key in self.objects:
+            return ""
+        related = [
+            each for each in self.objects if each.kind.removesuffix("Template") == key.kind.removesuffix("Template")
+        ]
+        name = closest(
+            key.name, (each.name for each in related if each.name == key.name or each.namespace == key.namespace), 0.8
+        )
+        return next((f" (did you mean {each}?)" for each in related if each.name == name), "")
 
     def of_kind(self, kind: str) -> Iterator[tuple[Key, Manifest]]:
         """Give the objects of a kind."""
@@ -85,10 +118,10 @@ class Store:
 
 def key_of(manifest: Manifest, namespace: str) -> Key | None:
     """Give the key of an object, None where its kind does not matter. Raises ``Unusable``."""
-    version, kind = manifest.body.get("apiVersion"), manifest.body.get("kind")
-    if not isinstance(version, str) or not isinstance(kind, str):
-        raise Unusable(f"{manifest.source} has no apiVersion and kind, so it is no object of the API")
-    if kind not in KINDS or version.rpartition("/")[0] != ("" if kind in {"Pod", "Node", "Namespace"} else GROUP):
+    if problem := header_problem(manifest.body):
+        raise Unusable(f"{manifest.source}: {problem}")
+    kind = manifest.body["kind"]
+    if kind not in _BY_GROUP.get(manifest.body["apiVersion"].rpartition("/")[0], ()):
         return None
     metadata = _metadata(manifest.body)
     name, own = metadata.get("name") or metadata.get("generateName"), metadata.get("namespace") or namespace

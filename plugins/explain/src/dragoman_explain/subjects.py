@@ -1,40 +1,44 @@
-"""What is asked about: a claim, the claim that a template would give, or a pod with all its claims."""
+"""What is asked about: a claim, the claim that a template would generate, or a pod with all its claims."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from dataclasses import dataclass, field
-from typing import Final
 
 from msgspec.structs import replace
 
-from dragoman_allocator.accounting import Claims, UnusableClaim
+from dragoman_allocator import names
+from dragoman_allocator.accounting import Claims, UnusableClaim, pod_requests
+from dragoman_allocator.accounting.extended import IMPLICIT, former_claim
+from dragoman_allocator.allocation.target import claim_name
+from dragoman_allocator.conversion import ALPHA
+from dragoman_allocator.errors import Reason
 from dragoman_allocator.objects import Metadata, Pod, ResourceClaim
 from dragoman_allocator.objects.meta import OwnerReference
-from dragoman_allocator.objects.pods import PodClaim, PodClaimStatus
-from dragoman_allocator.validation import check
-from dragoman_explain.store import Key, Store, Unusable
-from dragoman_explain.world import ADMIN_LABEL, World
-from dragoman_kit.manifests import Manifest
+from dragoman_allocator.objects.pods import PodClaim
+from dragoman_allocator.pool_status.consumers import ConsumerState
+from dragoman_allocator.reasons.survey import parts
+from dragoman_allocator.validation.manifests import problems
+from dragoman_allocator.validation.unknown_fields import closest
+from dragoman_explain import bound, node_failures
+from dragoman_explain.store import CLUSTER, Key
+from dragoman_explain.world import ADMIN_LABEL, FINISHED, World
 
-CLUSTER = "the cluster"
-"""Source of objects that were read from a cluster, which the API server has checked already."""
-FINISHED: Final = ("Succeeded", "Failed")
-"""Phases of pods that need no claims any more: the claim controller deletes those that it made."""
+_PROBLEMS_SHOWN = 3
 
 
 @dataclass(slots=True)
 class Subject:
-    """``claims`` of the subject, those ``made`` for it beforehand too; ``blocked``: all that keeps it from a node.
+    """A subject with its ``claims``, of which ``made`` are those that a template has yet to generate.
 
-    ``extended``: a pod that wants extended resources which devices provide (KEP-5004). ``triable``: it can be said what
-    would be allocated for it, which it cannot without one of its claims or of their classes.
+    ``blocked`` lists what stops it whichever devices are free. ``extended`` marks a pod that requests extended
+    resources backed by devices (KEP-5004). It is ``triable`` on nodes if its claims and their classes exist.
     """
 
     key: Key
     claims: list[ResourceClaim] = field(default_factory=list)
     pod: Pod | None = None
-    blocked: list[str] = field(default_factory=list)
+    blocked: list[Reason] = field(default_factory=list)
     made: list[ResourceClaim] = field(default_factory=list)
     extended: bool = False
     triable: bool = True
@@ -42,139 +46,218 @@ class Subject:
 
     @property
     def ended(self) -> bool:
-        """Whether it is a pod that runs no more."""
+        """Whether it is a pod that has finished."""
         return self.pod is not None and self.pod.status.phase in FINISHED
 
+    @property
+    def node(self) -> str:
+        """The node that the pod is bound to, if any."""
+        return self.pod.spec.node_name if self.pod is not None else ""
 
-def subject(world: World, store: Store, key: Key, *, new: bool) -> Subject:
-    """Find a subject; claims of a ``new`` pod are made from their templates, as the claim controller will.
+    @property
+    def uses_devices(self) -> bool:
+        """Whether it has claims, or refers to some that are missing."""
+        return bool(self.claims) or self.extended or not self.triable
 
-    Raises ``Unusable`` where there is no such object.
+    def stop(self, reason: Reason) -> None:
+        """Record a reason that makes it pointless to try nodes."""
+        self.blocked.append(reason)
+        self.triable = False
+
+
+def subject(world: World, key: Key, *, new: bool) -> Subject:
+    """Collect a subject's claims and obstacles. A ``new`` pod is not expected to have generated claims yet.
+
+    Raises ``Unusable``.
     """
-    manifest = store.objects.get(key)
-    if manifest is None:
-        raise Unusable(f"{key} does not exist: give its namespace with -n, or a file")
     found = Subject(key)
     if key.kind == "Pod":
-        _pod(found, world, store, new=new)
+        _pod(found, world, new=new)
     elif key.kind == "ResourceClaimTemplate":
-        found.made = [_made(world, key, Metadata(name=f"{key.name}-…", namespace=key.namespace))]
-        found.blocked += _refused(found, world, key, manifest)
-        _take(found, world, found.made[0])
+        found.blocked += map(Reason, _refusal(found, world, key))
+        _generate(found, world, key, Metadata(name=f"{key.name}-…", namespace=key.namespace))
     else:
-        claim = world.claims[key]
-        if claim.status.allocation is None:
-            found.blocked += _refused(found, world, key, manifest)
-            found.blocked += ["it is being deleted"] if claim.metadata.deletion_timestamp is not None else []
-        _take(found, world, claim)
+        _claim(found, world, world.claims[key])
     return found
 
 
-def _take(found: Subject, world: World, claim: ResourceClaim) -> None:
-    """Add a claim. Without its classes the scheduler looks at no node, so it is not tried on any."""
-    found.claims.append(claim)
-    if claim.status.allocation is None and (faults := _without_class(claim, world)):
-        found.blocked += faults
-        found.triable = False
+def _claim(found: Subject, world: World, claim: ResourceClaim) -> None:
+    if claim.status.allocation is None and claim.metadata.deletion_timestamp is not None:
+        found.blocked.append(Reason("it is being deleted"))
+    _add_claim(found, world, claim)
+    found.blocked += node_failures.of_claim(claim)
+    for consumer, state in world.consumers(claim):
+        if state is ConsumerState.ACTIVE:
+            pod = world.details(Key("Pod", found.key.namespace, consumer.name))
+            failures = node_failures.of_pod(pod, world.events_of(pod))
+            found.blocked += [Reason(each.text, part=f"pod {consumer.name}") for each in failures]
 
 
-def _without_class(claim: ResourceClaim, world: World) -> list[str]:
-    known = {each.metadata.name for each in world.classes}
-    where = f"claim {claim.metadata.namespace}/{claim.metadata.name}"
-    return [
-        f"{where}, request {request}: device class {name} does not exist"
-        for request, name in _classes(claim)
-        if name and name not in known
-    ]
-
-
-def _classes(claim: ResourceClaim) -> Iterator[tuple[str, str]]:
-    for request in claim.spec.devices.requests or ():
-        if request.exactly is not None:
-            yield request.name, request.exactly.device_class_name
-        for sub in request.first_available or ():
-            yield f"{request.name}/{sub.name}", sub.device_class_name
-
-
-def _pod(found: Subject, world: World, store: Store, *, new: bool) -> None:
-    pod = world.pods[found.key]
-    wanted = pod.spec.resource_claims or ()
-    found.extended = world.extended.wanted_by(pod)
-    missing = [each for each in wanted if _is_missing(pod, each)]
-    unmakable = {each.name: why for each in missing if (why := _unmakable(found, world, store, each))}
-    found.made, found.pod = _generated(world, pod, [each for each in missing if each.name not in unmakable])
-    claims = Claims([*world.claims.values(), *found.made])
-    for each in wanted:
-        if each.name in unmakable:
-            found.blocked.append(unmakable[each.name])
-            found.triable = False
-            continue
-        if each in missing and not new:
-            found.blocked.append(
-                f"ResourceClaim not created yet: the claim controller has made none for its claim {each.name} from "
-                f"template {each.resource_claim_template_name}"
-            )
-        _take_of_pod(found, world, store, claims, each)
-
-
-def _take_of_pod(found: Subject, world: World, store: Store, claims: Claims, wanted: PodClaim) -> None:
-    try:
-        claim = claims.claim(found.pod, wanted) if found.pod is not None else None
-    except UnusableClaim as error:
-        found.blocked.append(str(error))
-        found.triable = False
+def _add_claim(found: Subject, world: World, claim: ResourceClaim) -> None:
+    if any(each.metadata.name == claim.metadata.name for each in found.claims):
         return
-    if claim is None:
+    found.claims.append(claim)
+    if claim.status.allocation is not None:
         return
     key = Key("ResourceClaim", claim.metadata.namespace, claim.metadata.name)
-    if claim.status.allocation is None and (manifest := store.objects.get(key)) is not None:
-        found.blocked += [f"claim {key.namespace}/{key.name}: {why}" for why in _refused(found, world, key, manifest)]
-    _take(found, world, claim)
+    found.blocked += [Reason(text, claim_name(claim)) for text in _refusal(found, world, key)]
+    known = {each.metadata.name for each in world.classes}
+    for request, part in (each for whole in claim.spec.devices.requests or () for each in parts(whole)):
+        if (name := part.device_class_name) in known:
+            found.blocked += [
+                Reason(text, part=f"class {name}") for text in _refusal(found, world, Key("DeviceClass", "", name))
+            ]
+        elif name:
+            hint = f" (did you mean {similar}?)" if (similar := closest(name, known)) else ""
+            found.stop(Reason(f"device class {name} does not exist{hint}", claim_name(claim), f"request {request}"))
 
 
-def _unmakable(found: Subject, world: World, store: Store, wanted: PodClaim) -> str | None:
-    """Say why no claim can be made for a pod."""
+def _generate(found: Subject, world: World, template: Key, metadata: Metadata) -> None:
+    found.made.append(ResourceClaim(metadata=metadata, spec=world.templates[template].spec.spec))
+    _add_claim(found, world, found.made[-1])
+
+
+def _pod(found: Subject, world: World, *, new: bool) -> None:
+    pod = found.pod = world.pods[found.key]
+    details = world.details(found.key)
+    if found.ended and details.status.message:
+        found.notes.append(f"{details.status.reason or pod.status.phase}: {details.status.message}")
+    if refusal := _refusal(found, world, found.key):
+        found.stop(Reason(refusal[0]))
+        return
+    # From here on the pod names each claim directly, as if the claim controller had done its work.
+    resolved = [
+        PodClaim(name=each.name, resource_claim_name=name)
+        for each in pod.spec.resource_claims or ()
+        if (name := _resolve(found, world, pod, each, new=new))
+    ]
+    found.pod = replace(pod, spec=replace(pod.spec, resource_claims=resolved))
+    found.notes += _unknown_requests(found.pod, found.claims)
+    _extended(found, world, pod)
+    if gates := details.spec.scheduling_gates:
+        found.blocked.append(Reason(f"it has scheduling gates: {', '.join(gate.name for gate in gates)}"))
+    if found.node:
+        _on_node(found, world)
+
+
+def _on_node(found: Subject, world: World) -> None:
+    pod = world.details(found.key)
+    found.blocked += [each for claim in found.claims for each in bound.obstacles(world, pod, found.node, claim)]
+    if pod.status.phase == "Running":
+        # The kubelet has prepared the claims, so what is missing now does not stop the pod.
+        found.notes += map(str, found.blocked)
+        found.blocked.clear()
+    if found.uses_devices:
+        found.blocked += [each for claim in found.claims for each in node_failures.of_claim(claim)]
+        found.blocked += node_failures.of_pod(pod, world.events_of(pod))
+    if not found.blocked:
+        found.notes += node_failures.other_waits(pod)
+        if found.claims and pod.status.phase == "Pending" and world.store.lacks_events:
+            found.notes.append("the pod has not started, and its events, which would show a failure, are not available")
+    elif all(claim.status.allocation is not None for claim in found.claims):
+        found.triable = False
+
+
+def _resolve(found: Subject, world: World, pod: Pod, wanted: PodClaim, *, new: bool) -> str | None:
+    """Add the claim of one entry of ``spec.resourceClaims``, and return its name."""
+    generated = {each.name: each.resource_claim_name for each in pod.status.resource_claim_statuses or ()}
+    if wanted.resource_claim_template_name and wanted.name not in generated:
+        return _from_template(found, world, pod, wanted, new=new)
+    key = Key("ResourceClaim", found.key.namespace, wanted.resource_claim_name or generated.get(wanted.name) or "")
+    claim = world.claims.get(key)
+    try:
+        if claim is None or not _exempt(found, world, claim):
+            claim = Claims([claim] if claim else []).claim(pod, wanted)
+    except UnusableClaim as error:
+        found.stop(Reason(f"{error}{world.store.suggestion(key)}"))
+        return None
+    if claim is None:
+        return None
+    _add_claim(found, world, claim)
+    return claim.metadata.name
+
+
+def _exempt(found: Subject, world: World, claim: ResourceClaim) -> bool:
+    """A bound pod keeps a claim that is being deleted, and a pod may use the claims generated for its PodGroup."""
+    if claim.metadata.deletion_timestamp is not None:
+        return bool(found.node) and claim.status.allocation is not None
+    group = "PodGroup", world.details(found.key).spec.scheduling_group.pod_group_name
+    return any((owner.kind, owner.name) == group for owner in claim.metadata.owner_references or ())
+
+
+def _from_template(found: Subject, world: World, pod: Pod, wanted: PodClaim, *, new: bool) -> str | None:
     template = Key("ResourceClaimTemplate", found.key.namespace, wanted.resource_claim_template_name or "")
+    cannot = f"its claim {wanted.name} cannot be created"
     if template not in world.templates:
-        return f"its claim {wanted.name} cannot be made: {template} does not exist"
-    refused = _refused(found, world, template, store.objects[template])
-    return f"its claim {wanted.name} cannot be made from template {template.name}: {refused[0]}" if refused else None
+        found.stop(Reason(f"{cannot}: {template} does not exist{world.store.suggestion(template)}"))
+        return None
+    if refusal := _refusal(found, world, template):
+        found.stop(Reason(f"{cannot} from template {template.name}: {refusal[0]}"))
+        return None
+    details = world.details(found.key)
+    if not new and (details.metadata.uid or details.status.phase):
+        failures = [each.text for each in world.events_of(details) if each.reason == "FailedResourceClaimCreation"]
+        waiting = f"the claim controller has not generated claim {wanted.name} from template {template.name}"
+        found.blocked.append(Reason(f"ResourceClaim not created yet: {failures[-1] if failures else waiting}"))
+    name, owner = f"{pod.metadata.name}-{wanted.name}-…", OwnerReference(uid=pod.metadata.uid, controller=True)
+    metadata = Metadata(name=name, namespace=template.namespace, uid=f"made {name}", owner_references=[owner])
+    _generate(found, world, template, metadata)
+    return name
 
 
-def _is_missing(pod: Pod, wanted: PodClaim) -> bool:
-    known = {status.name for status in pod.status.resource_claim_statuses or ()}
-    return bool(wanted.resource_claim_template_name) and not wanted.resource_claim_name and wanted.name not in known
+def _unknown_requests(pod: Pod, claims: list[ResourceClaim]) -> Iterator[str]:
+    requests = {claim.metadata.name: [each.name for each in claim.spec.devices.requests or ()] for claim in claims}
+    known = {each.name: requests[each.resource_claim_name or ""] for each in pod.spec.resource_claims or ()}
+    for container in (*(pod.spec.init_containers or ()), *(pod.spec.containers or ())):
+        for use in container.resources.claims or ():
+            if use.request and use.request not in known.get(use.name, [use.request]):
+                yield f"container {container.name} gets no device: claim {use.name} has no request {use.request}"
 
 
-def _generated(world: World, pod: Pod, missing: Sequence[PodClaim]) -> tuple[list[ResourceClaim], Pod]:
-    """Make the claims that the controller would make, and the pod as it would then be."""
-    namespace, owner = pod.metadata.namespace, OwnerReference(uid=pod.metadata.uid, controller=True)
-    claims, statuses = [], list(pod.status.resource_claim_statuses or ())
-    for each in missing:
-        template = Key("ResourceClaimTemplate", namespace, each.resource_claim_template_name or "")
-        name = f"{pod.metadata.name}-{each.name}-…"
-        metadata = Metadata(name=name, namespace=namespace, uid=f"made {name}", owner_references=[owner])
-        claims.append(_made(world, template, metadata))
-        statuses.append(PodClaimStatus(name=each.name, resource_claim_name=name))
-    return claims, replace(pod, status=replace(pod.status, resource_claim_statuses=statuses))
+def _extended(found: Subject, world: World, pod: Pod) -> None:
+    """Add the claim that the scheduler generated for extended resources, or check that something provides them."""
+    found.extended = world.extended.wanted_by(pod)
+    if found.node and (status := pod.status.extended_resource_claim_status):
+        _resolve(found, world, pod, PodClaim(resource_claim_name=status.resource_claim_name), new=False)
+        return
+    if found.node and found.extended and (claim := former_claim(pod, world.claims.values())):
+        _add_claim(found, world, claim)
+        return
+    for name, amount in pod_requests(pod, claims=False).items():
+        if amount and (name.startswith(IMPLICIT) or names.extended_resource(name)):
+            _check_provider(found, world, name)
 
 
-def _made(world: World, template: Key, metadata: Metadata) -> ResourceClaim:
-    return ResourceClaim(metadata=metadata, spec=world.templates[template].spec.spec)
+def _check_provider(found: Subject, world: World, resource: str) -> None:
+    nodes = [world.node(found.node)] if found.node else world.nodes
+    if any((node.status.allocatable or {}).get(resource) not in (None, 0, "0") for node in nodes):
+        return  # a device plugin provides it
+    if world.extended.provider(resource) is not None:
+        if found.node:
+            found.stop(Reason(f"no claim was generated for {resource}: {bound.BYPASSED}"))
+        return
+    text = f"it requests {resource}, which no device class provides"
+    if not world.features.on("DRAExtendedResource"):
+        text += " (feature gate DRAExtendedResource is off)"
+    if resource.startswith(IMPLICIT) or any(node.status.allocatable for node in nodes):
+        found.stop(Reason(f"{text} and no node offers"))
+    else:
+        found.notes.append(f"{text}; add the Node objects to check for a device plugin")
 
 
-def _refused(found: Subject, world: World, key: Key, manifest: Manifest) -> list[str]:
-    """Say in one sentence why the API server would refuse a manifest; what a cluster holds, it has taken."""
-    if manifest.source == CLUSTER:
+def _refusal(found: Subject, world: World, key: Key) -> list[str]:
+    """Return one sentence if the API server would refuse an object from a file."""
+    manifest = world.store.objects.get(key)
+    if manifest is None or manifest.source == CLUSTER:
         return []
-    body = {name: value for name, value in manifest.body.items() if name != "status"}
-    report = check(body, features=world.features, admin=world.admin.get(key.namespace, True))
-    found.notes += [f"{manifest.source}: there is no field {path}" for path in report.unknown]
-    if key.namespace not in world.admin and "adminAccess" in str(body):
-        found.notes.append(
-            f"admin access needs label {ADMIN_LABEL}=true of namespace {key.namespace}, which is not given"
-        )
-    if not report.errors:
-        return []
-    more = f" (and {len(report.errors) - 1} more)" if len(report.errors) > 1 else ""
-    return [f"the API server refuses it: {report.errors[0]}{more}"]
+    wrong = problems(manifest.body, world.features, admin=world.admin.get(key.namespace, True))
+    if manifest.body["metadata"].get("resourceVersion"):
+        # An API server has stored it, perhaps a newer one.
+        found.notes += [f"{manifest.source}: {each}" for each in wrong if each.unknown]
+        wrong = [each for each in wrong if not each.unknown]
+    if manifest.body["apiVersion"] == ALPHA:
+        found.notes.append(f"{key} was converted from {ALPHA}, which Kubernetes 1.34 and later do not accept")
+    if not wrong and key.namespace not in world.admin and "'adminAccess': True" in str(manifest.body):
+        found.notes.append(f"admin access needs the label {ADMIN_LABEL}=true on namespace {key.namespace}")
+    more = f" (and {len(wrong) - _PROBLEMS_SHOWN} more)" if len(wrong) > _PROBLEMS_SHOWN else ""
+    return [f"the API server refuses it: {'; '.join(map(str, wrong[:_PROBLEMS_SHOWN]))}{more}"] if wrong else []

@@ -19,22 +19,22 @@ def command(connect: Connect) -> click.Command:
         "--filename",
         "files",
         multiple=True,
-        type=click.Path(path_type=Path, exists=True),
+        type=click.Path(path_type=Path, exists=True, allow_dash=True),
         metavar="FILE",
-        help="Manifests in YAML or JSON, or a folder of them, instead of a cluster. May be repeated.",
+        help="Read a file, a folder or - (standard input) instead of a cluster. May be repeated.",
     )
     @click.option(
         "--kubeconfig",
         type=click.Path(path_type=Path, exists=True, dir_okay=False),
         metavar="FILE",
-        help="The cluster's kubeconfig. [default: what the settings, the environment or the pod say]",
+        help="The cluster's kubeconfig. [default: from the settings, the environment or the pod]",
     )
     @click.option("--context", help="A context of the kubeconfig.")
     @click.option(
         "--request-timeout",
         callback=_length,
         metavar="TIME",
-        help="How long one answer of the API server may take, such as 30s or 2m. [default: 60s]",
+        help="Timeout of one API request, such as 30s or 2m. [default: 60s]",
     )
     @click.option("--driver", help="Only the pools of this driver.")
     @click.option("--pool", help="Only pools of this name.")
@@ -43,14 +43,14 @@ def command(connect: Connect) -> click.Command:
         metavar="NAME",
         help="The attribute that names the type of a partition, for drivers that declare none.",
     )
-    @click.option("--holders", is_flag=True, help="Show also which claims hold devices, and which must leave them.")
-    @click.option("-o", "--output", type=click.Choice(["table", "json"]), default="table", show_default=True)
+    @click.option("--holders", is_flag=True, help="Also list the claims that hold devices, and pending evictions.")
+    @click.option("-o", "--output", type=click.Choice(["table", "json", "yaml"]), default="table", show_default=True)
     def pools(output: str, **given: Any) -> None:
         """Show what is free in the pools of a cluster, or of manifests."""
         from dragoman_pool_status import show  # noqa: PLC0415 - not for every start of dragoman
 
         report = show.report(show.Question(**given), connect)
-        click.echo(report.json() if output == "json" else report.table())
+        click.echo({"table": report.table, "json": report.json, "yaml": report.yaml}[output]())
         if report.note:
             click.echo(f"Note: {report.note}", err=True)
 

@@ -7,7 +7,7 @@ from urllib.parse import urlencode
 
 import msgspec
 
-from dragoman_allocator.objects import DeviceTaintRule, ResourceClaim
+from dragoman_allocator.objects import DeviceTaintRule, Pod, ResourceClaim
 from dragoman_allocator.pool_status import LeanClaim, LeanSlice
 from dragoman_hookspecs import ApiRefused, Cluster, DragomanError, JsonObject
 from dragoman_pool_status.kinds import CLAIMS, RULES, SLICES
@@ -15,6 +15,7 @@ from dragoman_pool_status.objects import Objects
 from dragoman_pool_status.reading import read as read_one
 
 _PAGE: Final = 500
+_FORBIDDEN: Final = 403
 _NOT_FOUND: Final = 404
 _EXPIRED: Final = 410
 
@@ -30,9 +31,23 @@ def read(cluster: Cluster, *, holders: bool) -> Objects:
     objects = Objects(slices=everything(cluster, SLICES, LeanSlice), rules=_rules(cluster))
     if holders:
         objects.whole_claims = everything(cluster, CLAIMS, ResourceClaim)
+        _add_pods(cluster, objects)
     else:
         objects.lean_claims = everything(cluster, CLAIMS, LeanClaim)
     return objects
+
+
+def _add_pods(cluster: Cluster, objects: Objects) -> None:
+    """Read the pods of the holders' namespaces, as far as the user may."""
+    for namespace in sorted({claim.metadata.namespace for claim in objects.whole_claims if claim.status.reserved_for}):
+        try:
+            for pod in everything(cluster, f"/api/v1/namespaces/{namespace}/pods", Pod):
+                objects.add_pod(pod)
+        except ApiRefused as refused:
+            if refused.status not in (_FORBIDDEN, _NOT_FOUND):
+                raise
+        else:
+            objects.pod_namespaces.add(namespace)
 
 
 def everything(cluster: Cluster, path: str, kind: type[_T]) -> list[_T]:

@@ -10,8 +10,9 @@ from typing import Any, Final
 from dragoman_allocator import conversion
 from dragoman_allocator.decode import decode, reading
 from dragoman_allocator.errors import InvalidInput, InvalidMember
-from dragoman_allocator.objects import DeviceTaintRule, ResourceClaim, ResourceSlice
+from dragoman_allocator.objects import DeviceTaintRule, Pod, ResourceClaim, ResourceSlice
 from dragoman_allocator.pool_status import LeanSlice
+from dragoman_allocator.validation.manifests import header_problem
 from dragoman_hookspecs import JsonObject
 from dragoman_kit import manifests
 from dragoman_kit.manifests import Unreadable
@@ -21,21 +22,26 @@ from dragoman_pool_status.reading import read as read_one
 KINDS: Final = ("DeviceTaintRule", "ResourceClaim", "ResourceSlice")
 
 
-def read(files: Sequence[Path]) -> Objects:
+def read(files: Sequence[Path], *, holders: bool = False) -> Objects:
     """Read what is given; other kinds of resource are left aside. Raises ``Unreadable``, for files without any too."""
     objects, seen = Objects(), set()
-    for each in manifests.read(files):
-        seen.add(str(each.body.get("kind", "what has no kind")))
+    for each in manifests.unique(manifests.read(files, KINDS)):
+        seen.add(str(each.body.get("kind", "documents without a kind")))
         try:
             _add(each.body, objects)
+            if holders and (each.body.get("apiVersion"), each.body.get("kind")) == ("v1", "Pod"):
+                objects.add_pod(decode(Pod, each.body))
         except InvalidInput as error:
             raise Unreadable(f"{each.source}: {_title(each.body)}: {error}") from error
     if not (objects.slices or objects.claims or objects.rules):
         raise manifests.none_of(files, KINDS, seen)
+    objects.pod_namespaces = {namespace for namespace, _ in objects.pods}
     return objects
 
 
 def _add(body: JsonObject, objects: Objects) -> None:
+    if "kind" in body and (problem := header_problem(body)):
+        raise InvalidMember(problem.text, problem.path)
     if not str(body.get("apiVersion")).startswith(f"{conversion.GROUP}/"):
         return
     match body.get("kind"):
@@ -49,12 +55,8 @@ def _add(body: JsonObject, objects: Objects) -> None:
 
 def _slice(body: Any) -> LeanSlice:
     """Read as much of a slice as pools need, in the shape of v1. Raises ``InvalidMember``."""
-    version = body["apiVersion"]
-    if version not in conversion.VERSIONS:
-        raise InvalidMember(f"{version} is not known, only {', '.join(sorted(conversion.VERSIONS))}", "apiVersion")
-    if version == conversion.OLD_SHAPE:
-        body = conversion.to_v1(ResourceSlice, body)
-    return reading(partial(read_one, kind=LeanSlice), body)
+    conversion.check_device_shape(body)
+    return reading(partial(read_one, kind=LeanSlice), conversion.from_version(body["apiVersion"], ResourceSlice, body))
 
 
 def _title(body: JsonObject) -> str:

@@ -16,10 +16,12 @@ from dragoman_allocator.features import Features
 from dragoman_allocator.objects import PoolStatus
 from dragoman_allocator.pool_status import Holder, Selection, describe, holders
 from dragoman_hookspecs import Connect, DragomanError
+from dragoman_kit.documents import to_yaml
 from dragoman_kit.manifests import or_files
+from dragoman_kit.terminal import printable
 from dragoman_pool_status import live, manifests
 from dragoman_pool_status.objects import Objects
-from dragoman_pool_status.table import printable, table
+from dragoman_pool_status.table import table
 
 Evictions: TypeAlias = Mapping[tuple[str, str, str, str], Cause]
 """By claim (``namespace/name``), driver, pool and device."""
@@ -47,20 +49,25 @@ class Question:
 class Report:
     """Pools by driver and name, and who holds their devices, and for how long, where that was asked.
 
-    ``note``: why there are none.
+    ``note``: why there are none. ``stale``: by claim, the states of its pods that are not active.
     """
 
     pools: Sequence[PoolStatus]
     holders: Sequence[Sequence[Holder]] | None
     evictions: Evictions = field(default_factory=dict)
     note: str = ""
+    stale: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
 
     def json(self) -> str:
         """Give a list of pools as ``status.pools`` of a request has them, with ``holders`` where they were asked."""
         pools = [msgspec.to_builtins(pool) for pool in self.pools]
         for pool, held in zip(pools, self.holders or (), strict=bool(self.holders)):
-            pool["holders"] = [_holder(each) | self._eviction(pool, each) for each in held]
+            pool["holders"] = [_holder(each) | self._eviction(pool, each) | self._pod_states(each) for each in held]
         return msgspec.json.format(msgspec.json.encode(pools)).decode()
+
+    def yaml(self) -> str:
+        """Return the same as ``json``, in YAML."""
+        return to_yaml(msgspec.json.decode(self.json()))
 
     def table(self) -> str:
         """Give a table of pools, followed by one of holders."""
@@ -69,12 +76,23 @@ class Report:
         if self.holders is None:
             return text
         rows = [
-            (pool.driver, pool.pool_name, held.device, held.claim, held.request, *_details(held), self._end(pool, held))
+            (
+                pool.driver,
+                pool.pool_name,
+                held.device,
+                held.claim,
+                held.request,
+                *_details(held, self.stale.get(held.claim, {})),
+                self._end(pool, held),
+            )
             for pool, of in zip(self.pools, self.holders, strict=True)
             for held in of
         ]
         heads = ("driver", "pool", "device", "claim", "request", "for", "share", "consumed", "admin", "evicted")
         return f"{text}\n\n{table(heads, rows)}"
+
+    def _pod_states(self, held: Holder) -> dict[str, Any]:
+        return {"podStates": self.stale[held.claim]} if self.stale.get(held.claim) else {}
 
     def _end(self, pool: PoolStatus, held: Holder) -> str:
         cause = self.evictions.get((held.claim, pool.driver, pool.pool_name, held.device))
@@ -104,7 +122,11 @@ def report(question: Question, connect: Connect) -> Report:
         evictions = _evictions(objects)
     except InvalidInput as error:
         raise NoEvictions(f"the evictions cannot be described: {error}") from error
-    return Report(pools, [held.get((pool.driver, pool.pool_name), []) for pool in pools], evictions)
+    stale = {
+        f"{each.metadata.namespace}/{each.metadata.name}": objects.stale_consumers(each)
+        for each in objects.whole_claims
+    }
+    return Report(pools, [held.get((pool.driver, pool.pool_name), []) for pool in pools], evictions, stale=stale)
 
 
 def _evictions(objects: Objects) -> Evictions:
@@ -132,7 +154,7 @@ def _taint(cause: Cause) -> str:
 
 def _objects(question: Question, connect: Connect) -> Objects:
     if question.files:
-        return manifests.read(question.files)
+        return manifests.read(question.files, holders=question.holders)
     given = question.kubeconfig, question.context, question.request_timeout
     with or_files(lambda: connect(*given)) as cluster:
         return live.read(cluster, holders=question.holders)
@@ -170,9 +192,10 @@ def _shares(pool: PoolStatus) -> str:
     return ", ".join([f"unused {full}/{full + partial}", *amounts])
 
 
-def _details(held: Holder) -> Sequence[str]:
+def _details(held: Holder, states: Mapping[str, str]) -> Sequence[str]:
     consumed = ", ".join(f"{name} {amount}" for name, amount in sorted(held.consumed_capacity.items()))
-    return ", ".join(held.reserved_for), held.share_id or "", consumed, "yes" if held.admin_access else ""
+    users = [f"{name} ({states[name]})" if name in states else name for name in held.reserved_for]
+    return ", ".join(users), held.share_id or "", consumed, "yes" if held.admin_access else ""
 
 
 def _holder(held: Holder) -> dict[str, Any]:

@@ -5,6 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from typing import Any
 
+from dragoman_kit.terminal import printable
+
 
 def table(columns: Sequence[str], rows: Iterable[Sequence[Any]]) -> str:
     """Lay out rows under a head line; a column that is empty everywhere is left out, a missing value is ``-``."""
@@ -18,8 +20,3 @@ def _cell(value: Any) -> str:
     if value is None or value == "":
         return "-"
     return printable(str(value))
-
-
-def printable(text: str) -> str:
-    """Escape what does not show: what somebody named in the cluster must not drive the terminal."""
-    return text if text.isprintable() else "".join(c if c.isprintable() else ascii(c)[1:-1] for c in text)

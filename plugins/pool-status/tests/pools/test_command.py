@@ -199,7 +199,7 @@ class TestManifests:
             ("{kind: List, items: 3}", r"dump\.yaml, document 1: items is an integer where a list is expected"),
             (
                 "{apiVersion: resource.k8s.io/v1, kind: ResourceClaim, status: &a {allocation: *a}}",
-                r"document 1 cannot be read: a value holds itself",
+                r"document 1 cannot be read: .* a value that contains it",
             ),
         ],
     )
@@ -207,7 +207,7 @@ class TestManifests:
         (tmp_path / "dump.yaml").write_text(text)
 
         with pytest.raises(DragomanError, match=error):
-            run("-f", str(tmp_path))
+            run("-f", str(tmp_path / "dump.yaml"))
 
     @pytest.mark.parametrize("where", ["capacity", "share"])
     def test_with_an_amount_that_is_none_cost_only_its_pool(self, tmp_path: Path, where: str) -> None:
@@ -267,3 +267,22 @@ class TestCluster:
 
         result = CliRunner().invoke(command(nowhere), [])
         assert str(result.exception) == "no access; or give a cluster's manifests with -f"
+
+
+def test_an_object_in_two_inputs_counts_once_and_yaml_output_equals_json(tmp_path):
+    path = manifest(tmp_path, slice_(), claim("a", "d1"))
+    words = ["-f", path, "-f", "-", "-o", "yaml"]
+    result = CliRunner().invoke(command(connecting(MemoryCluster())), words, input=json.dumps(slice_()))
+    (pool,) = yaml.safe_load(result.stdout)
+    assert (pool["totalDevices"], pool["allocatedDevices"]) == (2, 1)
+    assert [pool] == pools("-f", path)
+
+
+@pytest.mark.parametrize(
+    ("name", "uid", "shown"), [("db", "1", "pods/db"), ("db", "2", "(replaced)"), ("x", "3", "(gone)")]
+)
+def test_holders_show_when_their_pod_is_gone(tmp_path, name, uid, shown):
+    held = claim("a", "d1")
+    held["status"]["reservedFor"] = [{"resource": "pods", "name": "db", "uid": "1"}]
+    pod = {"apiVersion": "v1", "kind": "Pod", "metadata": {**held["metadata"], "name": name, "uid": uid}}
+    assert run("-f", manifest(tmp_path, slice_(), held, pod), "--holders").rstrip().endswith(shown)

@@ -1,0 +1,70 @@
+"""Claims that hold devices: whether their pods still exist, and how to get the devices back."""
+
+from __future__ import annotations
+
+import shlex
+from collections.abc import Iterator
+from dataclasses import replace
+from typing import Final
+
+from dragoman_allocator.allocation.target import claim_name
+from dragoman_allocator.objects import ResourceClaim
+from dragoman_allocator.pool_status.consumers import ConsumerState
+from dragoman_allocator.reasons import Remedy
+from dragoman_explain.naming import short
+from dragoman_explain.world import World
+
+_STATES: Final = {
+    ConsumerState.TERMINATING: "is terminating",
+    ConsumerState.FINISHED: "has finished",
+    ConsumerState.REPLACED: "is gone (a newer pod has its name)",
+    ConsumerState.GONE: "is gone",
+}
+_DEALLOCATE: Final = '{"status":{"allocation":null,"reservedFor":null,"devices":null}}'
+
+
+def notes(world: World, claim: ResourceClaim) -> Iterator[str]:
+    """Yield what is unusual about an allocated claim and its pods."""
+    name = claim_name(claim)
+    if name in world.planned:
+        yield f"claim {name} is not allocated yet, but {short(world.planned[name].key)} is scheduled first"
+        return
+    if when := claim.metadata.deletion_timestamp:
+        yield f"claim {name} was deleted at {when}, but keeps its devices until it is deallocated"
+    for consumer, state in world.consumers(claim):
+        if state in _STATES:
+            doubt = " (or missing from the files)" if state is ConsumerState.GONE and world.store.from_files else ""
+            yield f"claim {name} is reserved for pod {consumer.name}, which {_STATES[state]}{doubt}"
+
+
+def advice(world: World, remedy: Remedy) -> Remedy:
+    """Return a remedy of the allocator as the step that has this effect in a cluster."""
+    if remedy.kind != "release":
+        return replace(remedy, text=f"{remedy.text} (recreate the claim or template: its spec is immutable)")
+    name = remedy.data["claim"]
+    if name in world.planned:
+        return replace(remedy, text=f"leave out {short(world.planned[name].key)}, which is scheduled first")
+    claim = world.claim(name)
+    step, arguments = _release(world, claim)
+    command = shlex.join(["kubectl", "-n", claim.metadata.namespace, *arguments])
+    return replace(remedy, text=f"{step}: {command}", data={**remedy.data, "command": command})
+
+
+def _release(world: World, claim: ResourceClaim) -> tuple[str, list[str]]:
+    """The scheduler counts a device as used while ``status.allocation`` names it, whatever the node has released."""
+    name, consumers = claim_name(claim), world.consumers(claim)
+    # Files may simply lack a running pod, and deallocating its claim would give its device to a second pod.
+    maybe_running = (ConsumerState.GONE,) if world.store.from_files else ()
+    users = [
+        f"{each.resource}/{each.name}"
+        for each, state in consumers
+        if state in (None, ConsumerState.ACTIVE, ConsumerState.TERMINATING)
+    ]
+    if users:
+        return f"stop what uses claim {name}", ["delete", *users]
+    if not consumers and not claim.metadata.deletion_timestamp:
+        return f"delete claim {name}, which no pod uses", ["delete", "resourceclaim", claim.metadata.name]
+    unsure = any(state in maybe_running for _, state in consumers)
+    first = "delete its pods if they still exist; otherwise " if unsure else ""
+    patch = ["patch", "resourceclaim", claim.metadata.name, "--subresource=status", "--type=merge", "-p", _DEALLOCATE]
+    return f"free claim {name}: {first}check kube-controller-manager, or deallocate the claim yourself", patch
