@@ -102,9 +102,9 @@ class Watcher:
         self.told: list[tuple[str, str]] = []
         self._changed = asyncio.Event()
         self._clock = clock
-        self.task = asyncio.create_task(follow(client, clock, path, self._tell))
+        self.task = asyncio.create_task(follow(client, clock, path, self._warn))
 
-    def _tell(self, type_: str, item: JsonObject) -> None:
+    def _warn(self, type_: str, item: JsonObject) -> None:
         self.told.append((type_, item.get("metadata", {}).get("name", "")))
         self._changed.set()
 

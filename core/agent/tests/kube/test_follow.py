@@ -10,7 +10,7 @@ import pytest
 
 from dragoman.kube.access import Access
 from dragoman.kube.client import KubeClient
-from dragoman.kube.follow import LONGEST_AWAY, Follower, Position
+from dragoman.kube.follow import MAX_DELAY_UNREACHABLE, Follower, Position
 from dragoman_testkit.fakes.clock import VirtualClock
 from dragoman_testkit.sandbox.streams import listening
 
@@ -58,4 +58,4 @@ async def test_a_balancer_without_a_server_is_asked_again_as_soon_as_nobody_and_
         following.cancel()
         with contextlib.suppress(asyncio.CancelledError):
             await following
-    assert (waits[-1] <= LONGEST_AWAY) is soon
+    assert (waits[-1] <= MAX_DELAY_UNREACHABLE) is soon

@@ -2,7 +2,7 @@
 
 import pytest
 
-from dragoman.kube.slice_content import WantedSlices
+from dragoman.kube.slice_content import DesiredSlices
 from dragoman.kube.versions import Api
 from dragoman.model.slices import Placed, split
 from dragoman_hookspecs import CounterConsumption, CounterSet, Device, Taint
@@ -19,8 +19,8 @@ def device(name, *sets, count=1, taints=0):
 
 def render(minor, devices, sets="", count=1):
     counter_sets = [CounterSet(name=name, counters=counters(count)) for name in sets]
-    wanted = WantedSlices(split("n1", [Placed(device=each) for each in devices], counter_sets))
-    wanted.speak(Api("v1", (1, minor), 1))
+    wanted = DesiredSlices(split("n1", [Placed(device=each) for each in devices], counter_sets))
+    wanted.render_for(Api("v1", (1, minor), 1))
     return [wanted.content(index) for index in wanted.indices()], wanted.warnings()
 
 

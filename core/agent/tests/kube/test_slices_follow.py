@@ -8,7 +8,7 @@ import pytest
 
 from dragoman.kube.access import Access
 from dragoman.kube.client import KubeClient
-from dragoman.kube.follow import LONGEST_AWAY, Follower, Position
+from dragoman.kube.follow import MAX_DELAY_UNREACHABLE, Follower, Position
 from dragoman.kube.slices import SlicePublisher
 from dragoman.kube.versions import Api, Versions
 from dragoman.model.errors import Unavailable
@@ -232,7 +232,7 @@ async def test_who_waits_for_a_server_that_was_away_for_long_is_told_soon_after_
     server: ApiServer, versions: Versions, publisher: SlicePublisher, clock: VirtualClock
 ) -> None:
     met: list[Api] = []
-    versions.on_other(met.append)
+    versions.on_server_change(met.append)
     await publisher.publish(pool("a"))
     await watching(server)
     await server.stop(for_now=True)
@@ -243,7 +243,7 @@ async def test_who_waits_for_a_server_that_was_away_for_long_is_told_soon_after_
     await noticed(clock)  # a request that is still under way would find the server
     assert met == []
     await server.start()
-    await clock.advance(LONGEST_AWAY)
+    await clock.advance(MAX_DELAY_UNREACHABLE)
     await server.until(lambda: published(server) == ["a"])
     assert [api.epoch for api in met] == [2]
 
@@ -252,7 +252,7 @@ async def test_a_control_plane_that_is_upgraded_under_the_agent_is_noticed_when_
     server: ApiServer, versions: Versions, publisher: SlicePublisher, clock: VirtualClock
 ) -> None:
     met: list[Api] = []
-    versions.on_other(met.append)
+    versions.on_server_change(met.append)
     server.server_version = (1, 36)
     await publisher.publish(pool("a"))
     await watching(server)

@@ -26,7 +26,7 @@ async def test_what_was_dropped_while_the_gate_was_off_is_written_to_the_next_se
     server.faults.off.add("DRAResourceClaimDeviceStatus")
     writer = StatusWriter(client, versions, clock, TransitionTimes(), driver=DRIVER)
     reporting = StatusQueue(writer, clock)
-    versions.on_other(lambda _api: reporting.retry_now())
+    versions.on_server_change(lambda _api: reporting.retry_now())
     running = asyncio.create_task(reporting.run())
 
     async def make() -> ClaimStatus:

@@ -7,7 +7,7 @@ import pytest
 from dragoman.kube.client import KubeClient
 from dragoman.kube.conditions import TransitionTimes
 from dragoman.kube.status import StatusWriter
-from dragoman.kube.status_exact import LooseClaims
+from dragoman.kube.status_protobuf import FallbackClaims
 from dragoman.kube.versions import Versions
 from dragoman.model.errors import Unavailable
 from dragoman.model.status import ClaimStatus
@@ -105,7 +105,7 @@ async def test_another_claim_of_that_name_is_applied_again(server: ApiServer, wr
 
 
 def test_claims_that_no_apply_can_write_are_forgotten_the_oldest_first_when_there_are_many() -> None:
-    claims = LooseClaims()
+    claims = FallbackClaims()
     for number in range(5000):
         claims.add(f"u{number}")
     assert [f"u{number}" in claims for number in (3975, 3976, 4999)] == [False, True, True]

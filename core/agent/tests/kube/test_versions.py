@@ -86,7 +86,7 @@ async def test_a_server_that_is_asked_again_and_is_the_same_changes_nothing(
     server: ApiServer, versions: Versions
 ) -> None:
     told: list[Api] = []
-    versions.on_other(told.append)
+    versions.on_server_change(told.append)
     first = await versions.api()
     assert (await versions.renew(), told) == (first, [])
 
@@ -95,7 +95,7 @@ async def test_a_server_of_another_release_is_told_of_and_begins_an_epoch(
     server: ApiServer, versions: Versions
 ) -> None:
     told: list[Api] = []
-    versions.on_other(told.append)
+    versions.on_server_change(told.append)
     first = await versions.api()
     server.server_version = (1, 38)
     second = await versions.renew()
@@ -106,7 +106,7 @@ async def test_a_server_of_another_release_is_told_of_and_begins_an_epoch(
 @pytest.mark.parametrize("known", [True, False])
 async def test_a_server_that_was_away_is_told_of_once(server: ApiServer, versions: Versions, known: bool) -> None:
     told: list[Api] = []
-    versions.on_other(told.append)
+    versions.on_server_change(told.append)
     if known:
         await versions.api()
     server.faults.fail(503, path="/version", count=2)

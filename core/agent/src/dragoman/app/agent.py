@@ -121,7 +121,7 @@ class Agent:
             clock=self._clock,
         )
         self._outside.kube.slices.on_change(self._publisher.again)
-        self._outside.kube.versions.on_other(self._meet_server)
+        self._outside.kube.versions.on_server_change(self._meet_server)
         self._inventory.on_change(self._publisher.poke)
         self._inventory.on_change(self._current.retry_now)
         self._health.on_change(self._publisher.poke)

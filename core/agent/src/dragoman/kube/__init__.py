@@ -1,1 +1,1 @@
-"""The API server edge: discovery of versions, slices, claims, claim status, events."""
+"""Everything that talks to the API server: credentials, discovery, slices, claims, claim status and events."""

@@ -1,4 +1,4 @@
-"""Reads claims by name and gives them free of API versions."""
+"""Reads ResourceClaims and converts them to the model, which is independent of API versions."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from dragoman.kube.client import KubeClient, decode
 from dragoman.kube.conditions import TransitionTimes, entry_key
 from dragoman.kube.errors import ApiError, ServerUnavailable
 from dragoman.kube.reading import LEVELS, is_cut
-from dragoman.kube.retry import patiently
+from dragoman.kube.retry import with_retries
 from dragoman.kube.versions import Api, Versions
 from dragoman.model.claims import AllocationResult, Claim, ClaimRef, Consumer, OpaqueConfig, StatusEntry
 from dragoman.model.errors import ClaimNotFound, ClaimReplaced, Unavailable
@@ -42,7 +42,7 @@ class Opaque(msgspec.Struct):
 
 
 class Config(msgspec.Struct):
-    """``status.allocation.devices.config[]``; anything but opaque entries is for somebody else."""
+    """``status.allocation.devices.config[]``; only opaque entries are read."""
 
     source: str = ""
     requests: list[str] | None = None
@@ -91,13 +91,13 @@ class Meta(msgspec.Struct, rename="camel"):
 
 
 class ClaimObject(msgspec.Struct):
-    """A ResourceClaim as far as a driver reads it; all versions have the same status."""
+    """The fields of a ResourceClaim that a driver reads. They are the same in all API versions."""
 
     metadata: Meta = msgspec.field(default_factory=Meta)
     status: Status | None = None
 
     def allocated(self) -> list[Result] | None:
-        """Give the allocation results, or None while the claim is not allocated."""
+        """Return the allocation results, or None while the claim is not allocated."""
         allocation = self.status.allocation if self.status else None
         if allocation is None:
             return None
@@ -105,10 +105,7 @@ class ClaimObject(msgspec.Struct):
 
 
 class ClaimReader:
-    """Satisfies the engine's ``ClaimSource``.
-
-    What a read shows of earlier status entries is kept in ``times``, so that their first write needs no read.
-    """
+    """Implements ``ClaimSource``. Reads also fill ``times``, which saves a read before the first status write."""
 
     def __init__(self, client: KubeClient, versions: Versions, clock: Clock, times: TransitionTimes) -> None:
         self._client = client
@@ -117,11 +114,11 @@ class ClaimReader:
         self._times = times
 
     async def read(self, ref: ClaimRef) -> Claim:
-        """Read the claim and compare its UID.
+        """Read the claim and check its UID.
 
-        Transient failures are tried again for about two seconds (the kubelet itself comes back only after a minute),
-        and so is a refusal: the node authorizer learns of a new pod with a delay.
-        Raises ``ClaimNotFound``, ``ClaimReplaced`` or ``Unavailable``.
+        Transient errors are retried for about two seconds, because the kubelet retries only after a minute. So is a
+        403: the node authorizer sees new pods with a delay. Raises ``ClaimNotFound``, ``ClaimReplaced`` or
+        ``Unavailable``.
         """
         claim = await self.find(ref.namespace, ref.name)
         if claim.uid != ref.uid:
@@ -131,15 +128,14 @@ class ClaimReader:
         return claim
 
     async def find(self, namespace: str, name: str) -> Claim:
-        """Read the claim of that name, whatever its UID is, as patiently as ``read``.
-
-        Raises ``ClaimNotFound`` or ``Unavailable``.
-        """
+        """Like ``read``, for whichever claim has this name. Raises ``ClaimNotFound`` or ``Unavailable``."""
         ref = ClaimRef(uid="", namespace=namespace, name=name)
         try:
-            found = await patiently(self._clock, lambda: self._versions.call(lambda api: self._get(api, ref)), (403,))
+            found = await with_retries(
+                self._clock, lambda: self._versions.call(lambda api: self._get(api, ref)), (403,)
+            )
         except ApiError as error:
-            raise _understood(ref, error) from error
+            raise _read_error(ref, error) from error
         self._times.learn(found.metadata.uid, (found.status.devices if found.status else None) or [])
         return _claim(replace(ref, uid=found.metadata.uid), found)
 
@@ -158,7 +154,7 @@ def claim_path(api: Api, ref: ClaimRef) -> str:
     return f"{api.root}/namespaces/{ref.namespace}/resourceclaims/{ref.name}"
 
 
-def _understood(ref: ClaimRef, error: ApiError) -> ClaimNotFound | Unavailable:
+def _read_error(ref: ClaimRef, error: ApiError) -> ClaimNotFound | Unavailable:
     if error.status == 404 and not error.not_served:
         return ClaimNotFound(f"{ref} does not exist")
     if error.status == 403:

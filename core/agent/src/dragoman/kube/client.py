@@ -32,10 +32,10 @@ T = TypeVar("T")
 
 
 class KubeClient:
-    """The official client's transport (TLS, tokens, proxies) without its models. ``connect`` comes before all else.
+    """An asynchronous client for raw API requests. Call ``connect`` first.
 
-    ``requests`` counts HTTP requests since the start. ``timeout`` bounds each request in seconds, waiting for a free
-    thread included. Errors of every request: ``ApiError`` (refused), ``ServerUnavailable`` (a retry may help).
+    ``requests`` counts the requests sent. ``timeout`` limits each in seconds, including the wait for a thread. A
+    request raises ``ApiError`` if it is rejected, and ``ServerUnavailable`` if a retry may help.
     """
 
     def __init__(self, access: Access, *, timeout: float = 10.0, threads: int = 8) -> None:
@@ -63,7 +63,7 @@ class KubeClient:
         await self.aclose()
 
     async def aclose(self) -> None:
-        """End watches, let threads go and close idle connections; a request that hangs is left behind."""
+        """Stop watches and threads and close idle connections, without waiting for running requests."""
         self._closed = True
         for stream in tuple(self._streams):
             stream.stop()
@@ -72,7 +72,7 @@ class KubeClient:
             self._transport.close()
 
     async def get(self, path: str, query: Mapping[str, str] | None = None) -> bytes:
-        """GET; a kept connection that the server closed meanwhile is replaced once."""
+        """Send a GET. It is repeated once if the server had closed the keep-alive connection."""
         return await self.request("GET", path, query=query)
 
     async def request(
@@ -85,7 +85,7 @@ class KubeClient:
         content_type: str = JSON,
         accept: str = JSON,
     ) -> bytes:
-        """Send one request and give the body of the answer."""
+        """Send one request and return the response body."""
         if self._closed:
             raise ServerUnavailable(f"{method} {path}: the connection to the API server was closed")
         timeout = Timeout(connect=min(_CONNECT_SECONDS, self._timeout), read=self._timeout)
@@ -145,7 +145,7 @@ def _read(what: str, response: Any) -> bytes:
 
 
 def decode(what: str, body: bytes, kind: type[T]) -> T:
-    """Decode an answer into a struct. Raises ``ServerUnavailable`` for what is not the expected JSON."""
+    """Decode a response. Raises ``ServerUnavailable`` if it is not the expected JSON."""
     try:
         return read(body, kind)
     except msgspec.DecodeError as error:

@@ -1,4 +1,4 @@
-"""Raw access to the API server for controllers and commands of plugins, which block; the client works on a loop."""
+"""The blocking API access that plugins get, on top of the asynchronous client."""
 
 from __future__ import annotations
 
@@ -17,12 +17,12 @@ from dragoman.kube.errors import ApiError, ServerUnavailable
 from dragoman_hookspecs import JsonObject
 
 _T = TypeVar("_T")
-_LOOK: Final = 0.2
-"""Seconds between two looks at whether a watch was stopped."""
+_POLL_SECONDS: Final = 0.2
+"""Seconds between checks of a watch's stop event."""
 
 
 class KubeCluster:
-    """Satisfies ``dragoman_hookspecs.Cluster`` from any thread but that of the loop. ``manager`` names field managers.
+    """Implements ``dragoman_hookspecs.Cluster`` from any thread but that of the loop. ``manager`` names field managers.
 
     ``patience`` is told of requests that take long. Raises ``ServerUnavailable`` once the loop has ended.
     """
@@ -59,7 +59,7 @@ class KubeCluster:
         try:
             while not stopped.is_set():
                 try:
-                    event = events.get(timeout=_LOOK)
+                    event = events.get(timeout=_POLL_SECONDS)
                 except queue.Empty:
                     if following.done():
                         following.result()
@@ -82,7 +82,7 @@ class KubeCluster:
         return self._object(path, self._client.request("PUT", path, query={"fieldManager": self._manager}, body=body))
 
     def delete(self, path: str, *, uid: str | None = None) -> None:
-        """Delete an object; one that is gone is no error."""
+        """Delete an object. A missing object is not an error."""
         body: JsonObject = {"apiVersion": "v1", "kind": "DeleteOptions"}
         if uid is not None:
             body["preconditions"] = {"uid": uid}

@@ -1,4 +1,4 @@
-"""Any collection as a controller sees it: all objects first, then every change."""
+"""Lists and watches any collection, like client-go's informer."""
 
 from __future__ import annotations
 
@@ -19,23 +19,23 @@ from dragoman_hookspecs import JsonObject
 
 SYNCED: Final = "SYNCED"
 PAGE: Final = 500
-"""Objects of one answer of a list."""
+"""Objects per page of a list."""
 
 _FINAL: Final = frozenset({401, 403, 404, 405})
-"""Answers that the caller has to know of: no right to it, or no such kind."""
+"""Statuses that end a watch: access is denied or the kind is not served."""
 
 Emit = Callable[[str, JsonObject], None]
 
 
 class Page(msgspec.Struct):
-    """A part of a list."""
+    """One page of a list."""
 
     metadata: dict[str, Any] = {}
     items: list[JsonObject] | None = None
 
 
 async def read_all(client: KubeClient, path: str) -> tuple[list[JsonObject], str]:
-    """List a collection page by page; gives the objects and the version of the list. Raises as ``KubeClient.get``."""
+    """Return all objects of a collection and the list's resourceVersion. Raises like ``KubeClient.get``."""
     items: list[JsonObject] = []
     path, selectors = _split_query(path)
     query = {"limit": str(PAGE)}
@@ -45,7 +45,7 @@ async def read_all(client: KubeClient, path: str) -> tuple[list[JsonObject], str
         except ApiError as error:
             if error.status != HTTPStatus.GONE or "continue" not in query:
                 raise
-            # The list became too old between two pages; in one piece it cannot.
+            # The continue token expired. An unpaginated list cannot expire.
             items, query = [], {}
             continue
         items += page.items or ()
@@ -55,17 +55,17 @@ async def read_all(client: KubeClient, path: str) -> tuple[list[JsonObject], str
 
 
 async def follow(client: KubeClient, clock: Clock, path: str, emit: Emit) -> None:
-    """Call ``emit(type, object)``: ADDED for what is there, SYNCED, then ADDED, MODIFIED and DELETED.
+    """Call ``emit(type, object)`` with ADDED for each existing object, then SYNCED, then each change, until cancelled.
 
-    What went while there was no connection is told as DELETED with its metadata; what did not change is not told again.
-    Goes on until cancelled. Raises ``ApiError`` where the collection may not be read, or is not served.
+    After a reconnect only differences are emitted; an object deleted meanwhile has only its metadata. Raises
+    ``ApiError`` if access is denied or the kind is not served.
     """
     changes = _Changes(client, path, emit)
     await Follower(client, clock, path, position=changes.position, take=changes.take, final=_FINAL).run()
 
 
 class _Changes:
-    """What was told of a collection, and what has to be told now."""
+    """Remembers what was emitted, to turn a new list into events."""
 
     def __init__(self, client: KubeClient, path: str, emit: Emit) -> None:
         self._client = client

@@ -11,14 +11,14 @@ from collections.abc import Iterable, Mapping
 from typing import Any
 
 _CLAIMS = 1024
-"""Claims that are remembered; the least recently used is forgotten and costs one read when it is written again."""
+"""Size of the LRU cache. An evicted claim costs one read at its next write."""
 
 EntryKey = tuple[str, str, str, str]
 """Driver, pool, device and share id ("" for none)."""
 
 
 def entry_key(entry: Mapping[str, Any]) -> EntryKey:
-    """Give the map key of an entry of ``status.devices``."""
+    """Return the map key of an entry of ``status.devices``."""
     driver, pool, device, share = (str(entry.get(name) or "") for name in ("driver", "pool", "device", "shareID"))
     return driver, pool, device, share
 
@@ -30,7 +30,7 @@ class TransitionTimes:
         self._claims: OrderedDict[str, dict[tuple[EntryKey, str], tuple[str, str]]] = OrderedDict()
 
     def knows(self, uid: str) -> bool:
-        """Whether anything was learnt of the claim, be it that it has no entries."""
+        """Return whether the claim is cached, even with no entries."""
         return uid in self._claims
 
     def learn(self, uid: str, entries: Iterable[Mapping[str, Any]]) -> None:
@@ -48,7 +48,7 @@ class TransitionTimes:
             self._claims.popitem(last=False)
 
     def time_of(self, uid: str, entry: EntryKey, kind: str, status: str, now: str) -> str:
-        """Give the time since which the condition has this status."""
+        """Return the time since which the condition has this status."""
         known = self._claims.get(uid, {}).get((entry, kind))
         return known[1] if known is not None and known[0] == status and known[1] else now
 

@@ -1,4 +1,4 @@
-"""A connection to the API server for a program that does not run on an event loop itself."""
+"""Connects synchronous programs, such as CLI commands, to the API server."""
 
 from __future__ import annotations
 
@@ -15,10 +15,7 @@ from dragoman.kube.cluster import KubeCluster
 
 @contextmanager
 def connected(access: Access, *, manager: str) -> Iterator[KubeCluster]:
-    """Give a cluster whose client works on a loop in a thread of its own. Raises ``Refused`` without access.
-
-    Requests, too, are bounded by the patience of the access, and told of.
-    """
+    """Yield a cluster backed by an event loop in its own thread. Raises ``Refused`` without usable credentials."""
     loop = asyncio.new_event_loop()
     thread = threading.Thread(target=loop.run_forever, name="kube-loop", daemon=True)
     thread.start()

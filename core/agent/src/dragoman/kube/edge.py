@@ -1,4 +1,4 @@
-"""The API server edge put together: one client, and what the engine needs of it."""
+"""Builds the agent's API server components around one client."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ class KubeEdge:
 
     @classmethod
     def build(cls, access: Access, *, driver: str, node: str, clock: Clock) -> KubeEdge:
-        """Build it; nothing works before ``client.connect``."""
+        """Build the components. Call ``client.connect`` before using them."""
         client = KubeClient(access)
         versions, times = Versions(client), TransitionTimes()
         claims = ClaimReader(client, versions, clock, times)
@@ -45,7 +45,7 @@ class KubeEdge:
         )
 
     async def close(self) -> None:
-        """Close everything; what waits to be written is given up, slices stay."""
+        """Close everything. Pending writes are dropped; published slices stay."""
         await self.slices.aclose()
         await self.events.aclose()
         await self.client.aclose()

@@ -14,10 +14,10 @@ from dragoman.model.errors import Unavailable
 from dragoman_hookspecs import ApiRefused
 
 REPLACED = "Replaced"
-"""Reason of an ``ApiError`` that no server gave: the name belongs to another claim now."""
+"""Our own ``ApiError`` reason: the claim's name now belongs to another claim."""
 
 _GATEWAY = frozenset({HTTPStatus.BAD_GATEWAY, HTTPStatus.SERVICE_UNAVAILABLE, HTTPStatus.GATEWAY_TIMEOUT})
-"""What a load balancer answers that finds no API server behind it; the server's own such answer is a ``Status``."""
+"""A load balancer's statuses when it reaches no API server. The server's own come with a ``Status`` body."""
 
 
 REDACTED = "[redacted]"
@@ -67,16 +67,15 @@ class _Status(msgspec.Struct):
 
 
 class ApiError(ApiRefused):
-    """The API server answered with a refusal; a retry of the same request does not help by itself.
+    """The API server rejected the request; repeating it unchanged does not help.
 
-    ``reason`` is the machine-readable word of the answer ("" where the answer was no ``Status`` object), ``kind`` what
-    kind of object it is about, if any.
+    ``reason`` and ``kind`` come from the ``Status`` body and are "" without one.
     """
 
     def __init__(
         self, status: int, reason: str, message: str, causes: tuple[Cause, ...] = (), *, kind: str = "", what: str = ""
     ) -> None:
-        """``what`` names the request, where the message of the server does not say what was asked for."""
+        """``what`` names the request if the server's message does not."""
         answered = " ".join(["the API server answered", str(status), *filter(None, [reason])])
         super().__init__(": ".join(filter(None, [what, answered, message])), status=status)
         self.reason = reason
@@ -86,22 +85,22 @@ class ApiError(ApiRefused):
 
     @property
     def not_served(self) -> bool:
-        """Whether the path itself is unknown, which a missing object is not.
+        """Whether the path is unknown, as opposed to an object being missing.
 
-        An unknown group is answered in plain text; an unknown version of a known group with ``NotFound`` about no kind.
+        An unknown group gets a plain-text 404, and an unknown version a ``NotFound`` without a kind.
         """
         return self.status == 404 and not (self.reason == "NotFound" and self.kind)
 
 
 def replacement(claim: ClaimRef) -> ApiError:
-    """Give the error for a claim whose name another one has now."""
+    """Return the error for a claim that was deleted and recreated."""
     return ApiError(HTTPStatus.CONFLICT, REPLACED, f"{claim} was deleted and made again")
 
 
 class ServerUnavailable(Unavailable):
-    """No answer, or one that says "not now". ``retry_after`` is in seconds.
+    """No response, or a temporary error. ``retry_after`` is in seconds.
 
-    ``status`` is None where the API server did not answer: nobody did, or a load balancer that did not reach it.
+    ``status`` is None if the API server itself was not reached.
     """
 
     def __init__(self, message: str, *, status: int | None = None, retry_after: float | None = None) -> None:
@@ -111,19 +110,19 @@ class ServerUnavailable(Unavailable):
 
 
 def failure(what: str, status: int, headers: Mapping[str, Any], body: bytes) -> ApiError | ServerUnavailable:
-    """Turn an answer that is not a success into an error. ``what`` names the request."""
+    """Convert an error response into an exception. ``what`` names the request."""
     parsed = _parse(body)
     message = parsed.message or body[:200].decode(errors="replace").strip()
     if status == 429 or status >= 500:
-        is_away = status in _GATEWAY and parsed.kind != "Status"
-        who = "what stands before the API server" if is_away else "the API server"
+        from_gateway = status in _GATEWAY and parsed.kind != "Status"
+        who = "what stands before the API server" if from_gateway else "the API server"
         sentence = ": ".join(filter(None, [what, f"{who} answered {status}", message]))
-        return ServerUnavailable(sentence, status=None if is_away else status, retry_after=_retry_after(headers))
+        return ServerUnavailable(sentence, status=None if from_gateway else status, retry_after=_retry_after(headers))
     if status == HTTPStatus.UNAUTHORIZED:
         message = f"{message} ({_UNAUTHORIZED})".lstrip()
     details = parsed.details or _Details()
     kind = details.kind or ""
-    # Only what is about an object or a kind names it itself.
+    # The server's message names its subject only if it has a kind.
     asked = "" if kind else what
     return ApiError(status, parsed.reason or "", message, tuple(details.causes or ()), kind=kind, what=asked)
 

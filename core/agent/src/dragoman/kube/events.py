@@ -20,7 +20,7 @@ from dragoman_hookspecs import JsonObject
 _QUEUE = 256
 """Distinct events that may wait; further ones are dropped and counted."""
 _SERIES = 512
-"""Written events that are remembered, so that an equal one raises their count."""
+"""How many written events are remembered, so that a repeat increments their count."""
 _MESSAGE = 1024
 _PAUSE = 1.0
 """Seconds before the next write after a failure."""
@@ -42,7 +42,7 @@ class _Waiting:
 
 
 class EventWriter:
-    """Satisfies the engine's ``EventSink``. ``dropped`` counts events that found the queue full or were given up."""
+    """Implements ``EventSink``. ``dropped`` counts events that found the queue full or were given up."""
 
     def __init__(self, client: KubeClient, clock: Clock, *, driver: str, node: str) -> None:
         self._client = client
@@ -77,16 +77,16 @@ class EventWriter:
             await self._task
 
     async def aclose(self) -> None:
-        """Give up what waits."""
+        """Drop the queued events."""
         if self._task is not None:
             self._task.cancel()
 
     async def _drain(self) -> None:
         while self._waiting:
             event, waiting = self._waiting.popitem(last=False)
-            await self._write_patiently(event, waiting)
+            await self._write_with_retries(event, waiting)
 
-    async def _write_patiently(self, event: Event, waiting: _Waiting) -> None:
+    async def _write_with_retries(self, event: Event, waiting: _Waiting) -> None:
         for _ in range(_TRIES):
             try:
                 await self._write(event, waiting)
@@ -103,9 +103,9 @@ class EventWriter:
         written = self._written.get(event)
         if written is not None:
             try:
-                await self._count_up(event, waiting, written)
+                await self._increment(event, waiting, written)
             except ApiError as error:
-                # Events live for an hour; an equal one after that is a new one.
+                # Events expire after an hour, so create a new one.
                 if error.status != 404:
                     raise
                 del self._written[event]
@@ -113,7 +113,7 @@ class EventWriter:
                 return
         await self._create(event, waiting)
 
-    async def _count_up(self, event: Event, waiting: _Waiting, written: _Written) -> None:
+    async def _increment(self, event: Event, waiting: _Waiting, written: _Written) -> None:
         count = written.count + waiting.count
         body = {"count": count, "lastTimestamp": waiting.last}
         path = f"{_collection(event)}/{written.name}"

@@ -1,4 +1,4 @@
-"""Follows a collection over as many watches as it takes: where one ends, the next begins after what is there then."""
+"""The list-and-watch loop, like client-go's reflector."""
 
 from __future__ import annotations
 
@@ -9,29 +9,28 @@ from typing import Final, TypeAlias
 import msgspec
 from loguru import logger
 
+from dragoman.aio.backoff import Backoff
 from dragoman.aio.clock import Clock
 from dragoman.kube.client import KubeClient
 from dragoman.kube.errors import ApiError, ServerUnavailable
 from dragoman.kube.watch import IDLE_TIMEOUT, WatchEvent
 from dragoman_hookspecs import DragomanError
 
-FIRST_PAUSE: Final = 1.0
-"""Seconds before the next watch; doubled after each failure. A part of each pause is left out at random: the watches of
-all nodes end at once where a server does."""
-LONGEST_PAUSE: Final = 30.0
-LONGEST_AWAY: Final = 5.0
-"""Longest pause, in seconds, while no API server answers: whoever waits for its return waits for this."""
+_FIRST_DELAY: Final = 1.0
+"""Seconds before the next watch, doubled after each failure. Jitter spreads the reconnects of all nodes."""
+_MAX_DELAY: Final = 30.0
+MAX_DELAY_UNREACHABLE: Final = 5.0
+"""The longest delay while no API server is reachable. It bounds how late its return is noticed."""
 
 Position: TypeAlias = tuple[str, Mapping[str, str]]
 """Path and parameters of a watch."""
 
 
 class Follower:
-    """Watches from where ``position`` says, which lists what is there, and asks it again whenever the watch has ended.
+    """Calls ``position``, which lists the collection, then watches from there, and repeats when the watch ends.
 
-    ``take`` gets the events, without bookmarks; ``ended`` is called after each watch or failure. ``what`` is for the
-    log. ``silence``: seconds without a byte after which a watch is dead. ``final``: status codes of answers that end
-    it.
+    ``take`` gets every event except bookmarks. ``ended`` is called after each watch or failure. ``what`` names the
+    collection in the log. ``silence`` is the idle timeout in seconds. A status in ``final`` ends the loop.
     """
 
     def __init__(
@@ -54,37 +53,36 @@ class Follower:
         self._silence = silence
         self._ended = ended
         self._final = final
-        self._pause = FIRST_PAUSE
+        self._backoff = Backoff(_FIRST_DELAY, _MAX_DELAY)
 
     async def run(self) -> None:
-        """Follow until cancelled. Raises ``ApiError`` with a status that is final."""
+        """Run until cancelled. Raises ``ApiError`` for a status in ``final``."""
         while True:
-            longest = LONGEST_PAUSE
+            longest = _MAX_DELAY
             try:
                 await self._watch(*await self._position())
-                self._pause = FIRST_PAUSE
+                self._backoff.reset()
             except (DragomanError, msgspec.DecodeError) as error:
-                self._bear(error)
+                self._handle_error(error)
                 if isinstance(error, ServerUnavailable) and error.status is None:
-                    longest = LONGEST_AWAY
-            except Exception:  # noqa: BLE001 - with nobody who follows, slices that a kubelet wiped would stay away
+                    longest = MAX_DELAY_UNREACHABLE
+            except Exception:  # noqa: BLE001 - without the watch, slices that a kubelet wiped would never return
                 logger.exception("following {} failed; it begins again", self._what)
             self._ended()
-            self._pause = min(self._pause, longest)
-            await self._clock.sleep(self._pause * random.uniform(0.5, 1.0))  # noqa: S311 - spreads load, guards nothing
-            self._pause = min(self._pause * 2, LONGEST_PAUSE)
+            delay = min(self._backoff.next(), longest)
+            await self._clock.sleep(delay * random.uniform(0.5, 1.0))  # noqa: S311 - jitter
 
-    def _bear(self, error: Exception) -> None:
+    def _handle_error(self, error: Exception) -> None:
         status = error.status if isinstance(error, ApiError) else None
         if status in self._final:
             raise error
         if status == 410:
-            self._pause = FIRST_PAUSE  # the server is well, and forgets early
+            self._backoff.reset()  # An expired resourceVersion is routine.
         logger.log("DEBUG" if status == 410 else "WARNING", "following {} broke off: {}", self._what, error)
 
     async def _watch(self, path: str, query: Mapping[str, str]) -> None:
         async with self._client.watch(path, query, silence=self._silence) as events:
             async for event in events:
-                self._pause = FIRST_PAUSE
+                self._backoff.reset()
                 if event.type != "BOOKMARK":
                     self._take(event)

@@ -12,7 +12,7 @@ from dragoman.aio.clock import Clock
 from dragoman.kube.claims import ClaimReader
 from dragoman.kube.client import KubeClient, decode
 from dragoman.kube.errors import ApiError, ServerUnavailable
-from dragoman.kube.retry import patiently
+from dragoman.kube.retry import with_retries
 from dragoman.model.claims import Claim, NodeClaimsRead
 from dragoman.model.errors import ClaimNotFound, Refused, Unavailable
 from dragoman.model.sandboxes import Sandbox
@@ -51,14 +51,14 @@ class Meta(msgspec.Struct):
 
 
 class Pod(msgspec.Struct):
-    """A pod as far as it names claims."""
+    """The fields of a pod that name claims."""
 
     metadata: Meta = msgspec.field(default_factory=Meta)
     spec: Spec = msgspec.field(default_factory=Spec)
     status: Status = msgspec.field(default_factory=Status)
 
     def claims(self) -> Iterator[Name]:
-        """Give the claims that the pod names: its own, those made for it, and that of its extended resources."""
+        """Yield the pod's claims: named directly, generated from templates, and generated for extended resources."""
         entries = [*(self.spec.resource_claims or ()), *(self.status.resource_claim_statuses or ())]
         if self.status.extended_resource_claim_status is not None:
             entries.append(self.status.extended_resource_claim_status)
@@ -81,7 +81,7 @@ class PodList(msgspec.Struct):
 
 
 class NodeClaimReader:
-    """Satisfies the engine's ``NodeClaims``: one list of pods by node name, then one read for each claim.
+    """Implements ``NodeClaims``: one list of pods by node name, then one read for each claim.
 
     ``page``: how many pods are listed with one request.
     """
@@ -94,9 +94,9 @@ class NodeClaimReader:
         self._size = page
 
     async def of_node(self) -> NodeClaimsRead:
-        """Read the claims of all pods of the node, ended ones too: their devices may not be given back yet.
+        """Read the claims of all pods on the node, including finished pods, whose devices may not be freed yet.
 
-        A claim that is gone is left out. Raises ``Unavailable``, or ``Refused`` where pods may not be listed.
+        Deleted claims are skipped. Raises ``Unavailable``, or ``Refused`` if listing pods is forbidden.
         """
         found = await asyncio.gather(*map(self._read, await self._names()))
         return NodeClaimsRead(
@@ -137,11 +137,11 @@ class NodeClaimReader:
 
     async def _page(self, query: dict[str, str], path: str = _PODS) -> PodList:
         try:
-            body = await patiently(self._clock, lambda: self._client.get(path, query))
+            body = await with_retries(self._clock, lambda: self._client.get(path, query))
         except ApiError as error:
             what = f"the pods of node {self._node} cannot be listed: {error.message}"
             if error.status == 403:
                 raise Refused(f"{what}; allow list on pods to the agent's account") from error
-            # 410 among them: the list is begun again.
+            # Includes 410, after which the caller lists again.
             raise ServerUnavailable(what, status=error.status) from error
         return decode(path, body, PodList)

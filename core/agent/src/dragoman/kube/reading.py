@@ -1,7 +1,7 @@
-"""JSON of the API server as Go reads it, whatever people wrote into their objects.
+"""Decodes the API server's JSON as tolerantly as Go does.
 
-A server takes opaque parameters and data of devices as they are sent, and shows them so: with bytes that are no text,
-halves of surrogate pairs, and nested as deep as 10 KiB allow. One such object must not hide all others of its list.
+The server stores opaque parameters and device data unchecked: with invalid UTF-8, lone surrogates, or nested as deeply
+as 10 KiB allow. One such object must not make its whole list unreadable.
 """
 
 from __future__ import annotations
@@ -17,13 +17,9 @@ from loguru import logger
 from dragoman_allocator.texts import well_formed
 
 LEVELS: Final = 200
-"""Arrays and objects within each other that are read of a text.
-
-How deep a decoder goes by itself depends on the interpreter and on who called it, and code that walks what it gave has
-limits of its own.
-"""
+"""The deepest nesting that is decoded. It keeps the decoder and later code below the recursion limit."""
 TOO_DEEP: Final = "(nested too deeply to be read)"
-"""Stands in the place of what is nested deeper."""
+"""Replaces values that are nested more deeply."""
 
 _TOO_DEEP_JSON: Final = f'"{TOO_DEEP}"'.encode()
 _TOKEN: Final = re.compile(rb'"[^"\\]*(?:\\.[^"\\]*)*"|[\[\]{}]', re.DOTALL)
@@ -48,15 +44,15 @@ class _Head(msgspec.Struct):
 
 
 def read(json: bytes | msgspec.Raw, kind: type[T]) -> T:
-    """Decode JSON. What is no text is U+FFFD; where a text is nested too deeply, ``TOO_DEEP`` is put in.
+    """Decode JSON, replacing invalid text with U+FFFD and overly deep values with ``TOO_DEEP``.
 
-    Raises ``msgspec.DecodeError`` for what is no JSON, or not of the type.
+    Raises ``msgspec.DecodeError`` for invalid JSON or the wrong type.
     """
     text = bytes(json)
     if _is_deep(text):
         flat = _flat(well_formed(text))
         found = msgspec.json.decode(flat, type=kind)
-        _tell(flat)
+        _warn(flat)
         return found
     try:
         return msgspec.json.decode(text, type=kind)
@@ -65,14 +61,14 @@ def read(json: bytes | msgspec.Raw, kind: type[T]) -> T:
 
 
 def is_cut(value: object) -> bool:
-    """Tell whether ``TOO_DEEP`` stands in a value that was read."""
+    """Return whether a decoded value contains ``TOO_DEEP``."""
     return _TOO_DEEP_JSON in msgspec.json.encode(value)
 
 
 def _is_deep(text: bytes) -> bool:
-    """Tell whether a text is nested too deeply, for less than it costs to decode it: each line takes one pass in C."""
+    """Check the nesting more cheaply than decoding would: each statement is one pass in C."""
     marks = text.replace(rb"\\", b"").replace(rb"\"", b"").translate(_AS_ARRAYS, _NEITHER)
-    # Also where these two are the end of a text and the begin of the next, they enclose as little as before without.
+    # Dropping "" is safe even if it joins two strings: no bracket lies between them.
     marks = _TEXT.sub(b"", marks.replace(b'""', b""))
     for _ in range(LEVELS):
         if not marks:
@@ -82,7 +78,7 @@ def _is_deep(text: bytes) -> bool:
 
 
 def _flat(text: bytes) -> bytes:
-    """Put ``TOO_DEEP`` in the place of what is nested too deeply."""
+    """Replace overly deep values with ``TOO_DEEP``."""
     kept: list[bytes] = []
     depth = begin = 0
     for token in _TOKEN.finditer(text):
@@ -97,20 +93,20 @@ def _flat(text: bytes) -> bytes:
     return b"".join([*kept, text[begin:]])
 
 
-def _tell(text: bytes) -> None:
-    # Some answers are no objects, and have no name.
+def _warn(text: bytes) -> None:
+    # Some responses are not named objects.
     with contextlib.suppress(msgspec.DecodeError):
         shape = msgspec.json.decode(text, type=_Shape)
         for each in map(bytes, shape.items or [shape.object or msgspec.Raw(text)]):
             if _TOO_DEEP_JSON in each:
                 head = msgspec.json.decode(each, type=_Head)
                 names = (str(head.metadata.get(name, "")) for name in ("namespace", "name", "uid"))
-                _tell_of(head.kind or shape.kind.removesuffix("List"), *names)
+                _warn_once(head.kind or shape.kind.removesuffix("List"), *names)
 
 
 @functools.lru_cache(maxsize=1024)
-def _tell_of(kind: str, namespace: str, name: str, _uid: str) -> None:
-    """Tell it once of each object."""
+def _warn_once(kind: str, namespace: str, name: str, _uid: str) -> None:
+    """Warn once per object."""
     logger.warning(
         "{} {} is read without what is nested more than {} levels deep in it: parameters or data of devices have to be "
         "written flatter",

@@ -1,4 +1,4 @@
-"""Patience with an API server that cannot answer now."""
+"""Short retries for requests that somebody is waiting for."""
 
 from __future__ import annotations
 
@@ -11,15 +11,15 @@ from dragoman.kube.errors import ApiError, ServerUnavailable
 T = TypeVar("T")
 
 _DELAYS = (0.2, 0.5, 1.0)
-_PATIENCE = 5.0
+_TIMEOUT = 5.0
 
 
-async def patiently(clock: Clock, send: Callable[[], Awaitable[T]], refusals: Container[int] = ()) -> T:
-    """Send again after 0.2, 0.5 and 1 s, or when the server says, while it is unavailable; for 5 s at most.
+async def with_retries(clock: Clock, send: Callable[[], Awaitable[T]], refusals: Container[int] = ()) -> T:
+    """Retry on ``ServerUnavailable`` after 0.2, 0.5 and 1 s, or after Retry-After, for at most 5 s.
 
-    ``refusals`` are status codes of ``ApiError`` that may pass as well. Raises the last error.
+    ``refusals`` are ``ApiError`` statuses to retry as well. Raises the last error.
     """
-    end = clock.monotonic() + _PATIENCE
+    end = clock.monotonic() + _TIMEOUT
     for delay in _DELAYS:
         try:
             return await send()

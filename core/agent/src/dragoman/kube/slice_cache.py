@@ -12,13 +12,13 @@ from dragoman.kube.slice_plan import StoredSlice
 
 
 class SliceObject(msgspec.Struct):
-    """A ResourceSlice as it came."""
+    """A ResourceSlice as received."""
 
     metadata: dict[str, Any] | None = None
     spec: dict[str, Any] | None = None
 
     def stored(self) -> StoredSlice:
-        """Give it as the planner wants it; who manages which field is of no use and large."""
+        """Convert it for the planner, without the large and unused managedFields."""
         metadata = {key: value for key, value in (self.metadata or {}).items() if key != "managedFields"}
         return StoredSlice(metadata=metadata, spec=self.spec or {})
 
@@ -31,14 +31,14 @@ class SliceList(msgspec.Struct):
 
     @property
     def resource_version(self) -> str:
-        """The version from which a watch goes on."""
+        """The version to start a watch from."""
         return str((self.metadata or {}).get("resourceVersion") or "")
 
 
 class SliceCache:
-    """By name. Own writes are newer than the events that announce them, and stay until the server says otherwise.
+    """Slices by name. The response to our own write is never overwritten by an older watch event.
 
-    ``changed(deleted)`` is called for each change by another hand.
+    ``changed(deleted)`` is called for each change by another client.
     """
 
     def __init__(self, changed: Callable[[bool], None]) -> None:
@@ -48,22 +48,22 @@ class SliceCache:
         self._held: dict[str, list[tuple[str, StoredSlice]]] = {}
 
     def all(self) -> Collection[StoredSlice]:
-        """Give all of them."""
+        """Return all cached slices."""
         return tuple(self._slices.values())
 
     def find(self, name: str) -> StoredSlice | None:
-        """Find one."""
+        """Return the slice of this name, if any."""
         return self._slices.get(name)
 
     def replace(self, listed: SliceList) -> None:
-        """Take over a list; no write may be under way."""
+        """Replace the content with a list. No write may be in flight."""
         stored = [item.stored() for item in listed.items or ()]
         self._slices = {slice_.name: slice_ for slice_ in stored}
         self._deleted.clear()
 
     @contextmanager
     def writing(self, name: str) -> Iterator[None]:
-        """Hold back events of a slice until the answer to an own write is known: they may come first."""
+        """Buffer a slice's events during our write, because they can arrive before its response."""
         self._held[name] = []
         try:
             yield
@@ -72,16 +72,16 @@ class SliceCache:
                 self.see(kind, slice_)
 
     def wrote(self, slice_: StoredSlice) -> None:
-        """Take over the answer to an own write."""
+        """Record the response to our write."""
         self._slices[slice_.name] = slice_
 
     def deleted(self, slice_: StoredSlice) -> None:
-        """Take over an own deletion."""
+        """Record our deletion."""
         self._slices.pop(slice_.name, None)
         self._deleted.add(slice_.uid)
 
     def see(self, kind: str, slice_: StoredSlice) -> None:
-        """Take over an event: ADDED, MODIFIED or DELETED."""
+        """Apply an ADDED, MODIFIED or DELETED event."""
         held = self._held.get(slice_.name)
         if held is not None:
             held.append((kind, slice_))

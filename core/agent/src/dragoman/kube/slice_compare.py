@@ -1,7 +1,7 @@
-"""Whether two slices say the same, and what a server dropped of one.
+"""Compares slices, and reports the fields that a server dropped.
 
-The comparable form of a slice's content is flat (as v1), holds quantities by value, and leaves out what means nothing:
-nulls, empty lists and maps, a false sharing flag, and the times at which taints were added.
+The comparable form has the shape of v1 and parsed quantities. It omits nulls, empty lists and maps, a false sharing
+flag, and the timestamps of taints.
 """
 
 from __future__ import annotations
@@ -16,16 +16,16 @@ _HEAD = ("driver", "nodeName", "pool")
 
 
 def comparable(spec: Mapping[str, Any]) -> JsonObject:
-    """Give the comparable form of a slice's content, from the spec of any API version."""
+    """Return the comparable form of a slice's content, from the spec of any API version."""
     result = {key: value for key, value in spec.items() if key not in _HEAD}
     result["devices"] = [_device(flat(device)) for device in spec.get("devices") or ()]
     result["sharedCounters"] = [_counted(counter_set) for counter_set in spec.get("sharedCounters") or ()]
-    comparable_form: JsonObject = _meaningful(result)
+    comparable_form: JsonObject = _without_empty(result)
     return comparable_form
 
 
 def flat(device: Mapping[str, Any]) -> JsonObject:
-    """Give a device in the shape of v1."""
+    """Return a device in the shape of v1."""
     return {key: value for key, value in device.items() if key != "basic"} | (device.get("basic") or {})
 
 
@@ -83,12 +83,12 @@ def _without(entry: JsonObject, name: str) -> JsonObject:
     return {key: value for key, value in entry.items() if key != name}
 
 
-def _meaningful(value: Any) -> Any:
+def _without_empty(value: Any) -> Any:
     if isinstance(value, dict):
-        items = ((key, _meaningful(member)) for key, member in value.items())
+        items = ((key, _without_empty(member)) for key, member in value.items())
         return {key: member for key, member in items if member not in (None, [], {})}
     if isinstance(value, list):
-        return [_meaningful(member) for member in value]
+        return [_without_empty(member) for member in value]
     return value
 
 
@@ -116,7 +116,7 @@ _GATED: Sequence[tuple[str, str, _Count]] = (
 
 
 def dropped(wanted: JsonObject, stored: JsonObject) -> Iterator[str]:
-    """Say what the server dropped, from the comparable forms of what was sent and what it keeps."""
+    """Yield a warning for each dropped field, given the comparable forms of what was sent and what was stored."""
     for field, gate in (
         ("sharedCounters", "DRAPartitionableDevices"),
         ("partitionTypeAttribute", "DRAPartitionableDevicesType"),

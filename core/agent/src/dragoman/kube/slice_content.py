@@ -1,4 +1,4 @@
-"""What the slices of a pool should hold, and what was learnt of the server's view of it."""
+"""The desired content of a pool's slices, adjusted to what the API server accepts."""
 
 from __future__ import annotations
 
@@ -21,80 +21,80 @@ _HEAD = ("driver", "nodeName", "pool")
 
 
 @dataclass(slots=True)
-class Learnt:
-    """What is known of one server beyond one pool: index to (wanted form, kept form), and whether it drops lists."""
+class ServerBehaviour:
+    """What a server does to our slices: (sent form, stored form) by index, and whether it drops list attributes."""
 
     epoch: int = 0
     adopted: dict[int, tuple[JsonObject, JsonObject]] = field(default_factory=dict)
     lists_off: bool = False
 
 
-class WantedSlices:
-    """Contents by index, for the server that was met last.
+class DesiredSlices:
+    """The desired content by slice index, for the current server.
 
-    A server that drops fields keeps another form than was sent; that form is *adopted* for as long as the same is
-    wanted, so that it is not written again and again. ``previous`` hands over what was learnt.
+    A server with a feature gate off stores less than was sent. That stored form counts as equal while the desired
+    content stays the same, so the slice is not rewritten forever. ``previous`` carries this knowledge over.
     """
 
-    def __init__(self, pool: PoolSpec, previous: WantedSlices | None = None) -> None:
+    def __init__(self, pool: PoolSpec, previous: DesiredSlices | None = None) -> None:
         self.pool = pool
         self._api: Api | None = None
         self._contents: dict[int, JsonObject] = {}
         self._forms: dict[int, JsonObject] = {}
-        self.learnt: Learnt = previous.learnt if previous else Learnt()
+        self.behaviour: ServerBehaviour = previous.behaviour if previous else ServerBehaviour()
         self._omissions: list[str] = []
         self._refused: dict[int, str] = {}
 
-    def speak(self, api: Api) -> None:
-        """Meet a server; another than before may take what was refused, and keep what was dropped."""
+    def render_for(self, api: Api) -> None:
+        """Render the slices for a server. A new server may accept what the last one rejected or dropped."""
         if api == self._api:
             return
         self._api = api
-        if self.learnt.epoch != api.epoch:
-            self.learnt = Learnt(api.epoch)
+        if self.behaviour.epoch != api.epoch:
+            self.behaviour = ServerBehaviour(api.epoch)
         self._refused.clear()
         slices: Sequence[SliceSpec] = self.pool.slices
         self._omissions = []
         if api.server <= slice_legacy.LAST_RELEASE:
             slices, self._omissions = slice_legacy.rearrange(slices)
         self._contents = {index: content_json(spec, api.version) for index, spec in enumerate(slices)}
-        if self.learnt.lists_off:
+        if self.behaviour.lists_off:
             self._strip_lists()
         self._compare()
 
     def indices(self) -> Collection[int]:
-        """Give the indices that are to exist; an empty pool is one slice without devices."""
+        """Return the indices that are to exist; an empty pool is one slice without devices."""
         return self._contents.keys()
 
     def header(self, generation: int) -> JsonObject:
-        """Give ``spec.pool``."""
+        """Return ``spec.pool``."""
         return {"name": self.pool.name, "generation": generation, "resourceSliceCount": len(self._contents)}
 
     def content(self, index: int) -> JsonObject:
-        """Give the spec of a slice without its head."""
+        """Return the spec of a slice without its head."""
         return self._contents[index]
 
     def same(self, index: int, stored: StoredSlice) -> bool:
-        """Whether the server has what is wanted, or what it made of it when it was last written."""
+        """Return whether the stored slice equals the desired one, or what the server last made of it."""
         form = comparable(stored.spec)
-        return form == self._forms[index] or self.learnt.adopted.get(index) == (self._forms[index], form)
+        return form == self._forms[index] or self.behaviour.adopted.get(index) == (self._forms[index], form)
 
     def lacks_fields(self, index: int, stored: StoredSlice) -> bool:
-        """Whether the stored slice is the wanted one with fields left out, and it is not known that they must be."""
+        """Return whether the stored slice only lacks fields, and the server is not yet known to drop them."""
         return not self.same(index, stored) and within(comparable(stored.spec), self._forms[index])
 
     def learn(self, index: int, stored: StoredSlice) -> None:
-        """Take note of the answer to a write."""
+        """Record what the server stored for a write."""
         form = comparable(stored.spec)
         if form == self._forms[index]:
-            self.learnt.adopted.pop(index, None)
+            self.behaviour.adopted.pop(index, None)
         else:
-            self.learnt.adopted[index] = (self._forms[index], form)
+            self.behaviour.adopted[index] = (self._forms[index], form)
 
     def refuse(self, index: int, name: str, error: ApiError, stored: StoredSlice | None) -> None:
-        """Take note of a refusal (422), and want less: no lists, the last accepted content, or nothing there."""
-        if not self.learnt.lists_off and _about_lists(error, self._contents[index]):
-            self.learnt.lists_off = True
+        """Handle a 422 by falling back: to no list attributes, to the last accepted content, or to no slice."""
+        if not self.behaviour.lists_off and _about_lists(error, self._contents[index]):
+            self.behaviour.lists_off = True
             self._strip_lists()
         else:
             causes = ", ".join(self._explain(index, cause) for cause in error.causes) or error.message
@@ -111,15 +111,15 @@ class WantedSlices:
         self._compare()
 
     def refusals(self) -> Sequence[str]:
-        """Give a sentence for each slice that the server refused."""
+        """Return a message for each rejected slice."""
         return [text for _, text in sorted(self._refused.items())]
 
     def warnings(self) -> Sequence[str]:
-        """Give a sentence for each field that the server dropped."""
+        """Return a message for everything that is left out of the slices."""
         return [*self._omissions, *self._drops()]
 
     def _drops(self) -> Iterator[str]:
-        for index, (wanted, stored) in sorted(self.learnt.adopted.items()):
+        for index, (wanted, stored) in sorted(self.behaviour.adopted.items()):
             if self._forms.get(index) == wanted:
                 texts = list(dropped(wanted, stored))
                 yield from texts or [

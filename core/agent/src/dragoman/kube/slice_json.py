@@ -23,7 +23,7 @@ LIST_MEMBERS = ("bools", "ints", "strings", "versions")
 
 
 def content_json(spec: SliceSpec, version: str) -> JsonObject:
-    """Give ``spec`` of a slice without driver, node and pool, in one API version."""
+    """Return ``spec`` of a slice without driver, node and pool, in one API version."""
     content: JsonObject = {}
     if spec.counter_sets:
         content["sharedCounters"] = [_counter_set(counter_set) for counter_set in spec.counter_sets]
@@ -35,17 +35,16 @@ def content_json(spec: SliceSpec, version: str) -> JsonObject:
 
 
 def device_json(device: Device, version: str) -> JsonObject:
-    """Give one device; v1beta1 nests everything but the name under ``basic``."""
+    """Return one device; v1beta1 nests everything but the name under ``basic``."""
     body = _device(device)
     return {"name": device.name, "basic": body} if version == "v1beta1" else {"name": device.name, **body}
 
 
 def slice_name(driver: str, node: str, index: int, attempt: int = 0) -> str:
-    """Give the object name of a slice.
+    """Return the object name of a slice.
 
-    It begins with the index, like those of the Go helper, and is the same after every restart, so that a create whose
-    answer was lost is recognised. The hash keeps ("a", "b-c") and ("a-b", "c") apart; ``attempt`` evades a name that
-    somebody else holds.
+    It starts with the index, as in the Go helper, and is deterministic, so a create whose response was lost is
+    recognised. The hash separates ("a", "b-c") from ("a-b", "c"). ``attempt`` avoids a name that is taken.
     """
     digest = hashlib.sha256(f"{driver}\0{node}\0{attempt}".encode()).hexdigest()[:8]
     readable = f"{index:05x}-{driver}-{node}".lower()[:200].rstrip("-.")
@@ -53,7 +52,7 @@ def slice_name(driver: str, node: str, index: int, attempt: int = 0) -> str:
 
 
 def index_of(name: str) -> int | None:
-    """Give the index of a slice name, ours or of the Go helper, or None."""
+    """Return the index of a slice name, ours or of the Go helper, or None."""
     prefix, dash, _ = name.partition("-")
     hexadecimal = len(prefix) >= 5 and all(character in "0123456789abcdef" for character in prefix)
     return int(prefix, 16) if dash and hexadecimal else None

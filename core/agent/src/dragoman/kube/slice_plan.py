@@ -1,7 +1,7 @@
-"""What to delete, update and create so that the slices of a pool become as wanted. Pure.
+"""Plans the deletes, updates and creates that bring a pool's slices to the desired state. No I/O.
 
-The rules of generations (node-side DRA, ResourceSlice controller of the Go helper): consumers use a pool only when the
-slices of its highest generation are complete, so one update alone may keep the generation; anything more raises it.
+Consumers use a pool only if all slices of its highest generation exist. As in the Go helper's ResourceSlice controller,
+a single update keeps the generation and any larger change increments it.
 """
 
 from __future__ import annotations
@@ -15,7 +15,7 @@ from dragoman.kube.slice_json import index_of
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class StoredSlice:
-    """A slice as the server has it, fields that this program does not know included."""
+    """A slice as the server stores it, including unknown fields."""
 
     metadata: dict[str, Any]
     spec: dict[str, Any] = field(repr=False)
@@ -32,7 +32,7 @@ class StoredSlice:
 
     @property
     def resource_version(self) -> str:
-        """Version of this form of the object."""
+        """Its resourceVersion."""
         return str(self.metadata.get("resourceVersion"))
 
     @property
@@ -44,7 +44,7 @@ class StoredSlice:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SlicePlan:
-    """Deletions come first, then updates, then creations; all of the latter two carry the generation."""
+    """Run deletes, then updates, then creates. Updates and creates carry ``generation``."""
 
     generation: int
     deletes: tuple[StoredSlice, ...]

@@ -1,4 +1,4 @@
-"""One synchronisation: list, compare, delete, update, create, until everything is as wanted."""
+"""One sync of the slices: list, compare and write until they match the desired state."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ from collections.abc import Awaitable
 
 from dragoman.kube.errors import ApiError, ServerUnavailable
 from dragoman.kube.slice_cache import SliceCache
-from dragoman.kube.slice_content import WantedSlices
+from dragoman.kube.slice_content import DesiredSlices
 from dragoman.kube.slice_json import slice_name
 from dragoman.kube.slice_plan import StoredSlice, make_plan, match
 from dragoman.kube.slice_writer import SliceWriter
@@ -15,11 +15,11 @@ from dragoman.model.errors import Unavailable
 from dragoman_hookspecs import JsonObject
 
 _ROUNDS = 8
-"""Rounds beside one for each slice, before the server counts as too restless to follow."""
+"""Attempts, plus two per slice, before giving up on a server whose slices keep changing."""
 
 
-class _Again(Exception):
-    """Something was learnt on the way: plan anew."""
+class _Replan(Exception):
+    """The plan is out of date."""
 
 
 class SliceSync:
@@ -39,14 +39,14 @@ class SliceSync:
         """API version and resource version from which to watch, or None when a list is due."""
         return self._listed
 
-    def lost(self) -> None:
-        """List again before anything else."""
+    def invalidate(self) -> None:
+        """Force a new list before the next write or watch."""
         self._listed = None
 
-    async def make_equal(self, wanted: WantedSlices) -> None:
+    async def reconcile(self, wanted: DesiredSlices) -> None:
         """Write what differs. Refused slices are noted in ``wanted``. Raises ``Unavailable``."""
         try:
-            await self._versions.call(lambda api: self._make_equal(api, wanted))
+            await self._versions.call(lambda api: self._reconcile(api, wanted))
         except ApiError as error:
             raise _failed(error) from error
 
@@ -57,21 +57,21 @@ class SliceSync:
         except ApiError as error:
             raise _failed(error) from error
 
-    async def _make_equal(self, api: Api, wanted: WantedSlices) -> None:
-        wanted.speak(api)
+    async def _reconcile(self, api: Api, wanted: DesiredSlices) -> None:
+        wanted.render_for(api)
         for _ in range(_ROUNDS + 2 * len(wanted.indices())):
             if self._listed is None or self._listed[0] != api:
                 await self._list(api)
             try:
                 await self._round(api, wanted)
-            except _Again:
+            except _Replan:
                 continue
             except Unavailable:
-                # What was written is unknown: an answer may be lost.
+                # The write may have succeeded with its response lost.
                 self._listed = None
                 raise
             return
-        raise ServerUnavailable(f"the slices of pool {wanted.pool.name} are changed by another hand all the time")
+        raise ServerUnavailable(f"the slices of pool {wanted.pool.name} keep being changed by another client")
 
     async def _list(self, api: Api) -> None:
         listed = await self._writer.fetch(api)
@@ -81,10 +81,10 @@ class SliceSync:
     async def _delete_all(self, api: Api) -> None:
         await self._list(api)
         for stored in self.cache.all():
-            await self._erased(api, stored)
+            await self._delete_and_cache(api, stored)
         self._listed = None
 
-    async def _round(self, api: Api, wanted: WantedSlices) -> None:
+    async def _round(self, api: Api, wanted: DesiredSlices) -> None:
         if self._probed != api.epoch:
             await self._probe(api, wanted)
             self._probed = api.epoch
@@ -97,11 +97,10 @@ class SliceSync:
         for index in plan.creates:
             await self._create(api, wanted, index, header)
 
-    async def _probe(self, api: Api, wanted: WantedSlices) -> None:
-        """With a server that is met, learn whether slices that lack fields lack them because the server drops these.
+    async def _probe(self, api: Api, wanted: DesiredSlices) -> None:
+        """Find out, once per server, whether it drops the fields that stored slices lack.
 
-        Otherwise each restart, of agent or server, beside a gate that is off would write all slices under a new
-        generation.
+        Otherwise every restart with a feature gate off would rewrite all slices under a new generation.
         """
         for index, stored in match(wanted.pool.name, wanted.indices(), self.cache.all()).items():
             if wanted.lacks_fields(index, stored):
@@ -109,12 +108,12 @@ class SliceSync:
 
     async def _delete(self, api: Api, stored: StoredSlice) -> None:
         try:
-            await self._erased(api, stored)
+            await self._delete_and_cache(api, stored)
         except ApiError as error:
             await self._conflict(api, error)
 
     async def _update(
-        self, api: Api, wanted: WantedSlices, index: int, stored: StoredSlice, header: JsonObject
+        self, api: Api, wanted: DesiredSlices, index: int, stored: StoredSlice, header: JsonObject
     ) -> None:
         try:
             answer = await self._written(stored.name, self._writer.update(api, stored, header, wanted.content(index)))
@@ -124,7 +123,7 @@ class SliceSync:
         else:
             wanted.learn(index, answer)
 
-    async def _create(self, api: Api, wanted: WantedSlices, index: int, header: JsonObject) -> None:
+    async def _create(self, api: Api, wanted: DesiredSlices, index: int, header: JsonObject) -> None:
         name = slice_name(*self._names, index, self._attempts.get(index, 0))
         try:
             answer = await self._written(name, self._writer.create(api, name, header, wanted.content(index)))
@@ -133,9 +132,9 @@ class SliceSync:
             if error.reason == "AlreadyExists":
                 await self._list(api)
                 if self.cache.find(name) is None:
-                    # Somebody else's, or one of ours that is still going away.
+                    # The name belongs to someone else's slice, or to one of ours that is terminating.
                     self._attempts[index] = self._attempts.get(index, 0) + 1
-                raise _Again from error
+                raise _Replan from error
             await self._conflict(api, error)
         else:
             wanted.learn(index, answer)
@@ -146,28 +145,28 @@ class SliceSync:
             self.cache.wrote(answer)
         return answer
 
-    async def _erased(self, api: Api, stored: StoredSlice) -> None:
+    async def _delete_and_cache(self, api: Api, stored: StoredSlice) -> None:
         with self.cache.writing(stored.name):
             await self._writer.delete(api, stored)
             self.cache.deleted(stored)
 
     def _refusal(
-        self, wanted: WantedSlices, index: int, name: str, error: ApiError, stored: StoredSlice | None
+        self, wanted: DesiredSlices, index: int, name: str, error: ApiError, stored: StoredSlice | None
     ) -> None:
         if error.status == 422:
             wanted.refuse(index, name, error, stored)
-            raise _Again from error
+            raise _Replan from error
 
     async def _conflict(self, api: Api, error: ApiError) -> None:
-        """List and plan anew when the server has something else than was thought. Raises everything else again."""
+        """List and replan if the cache was stale. Other errors are re-raised."""
         if error.status == 409 or (error.status == 404 and not error.not_served):
             await self._list(api)
-            raise _Again from error
+            raise _Replan from error
         raise error
 
 
 def _failed(error: ApiError) -> ServerUnavailable:
-    """Missing rights may come, and just after its start a server knows of none."""
+    """Even a 403 is temporary: RBAC can be fixed, and a server that just started has not loaded it."""
     if error.status == 403:
         need = (
             "the agent's account needs get, list, watch, create, update and delete on resourceslices (resource.k8s.io)"

@@ -35,7 +35,7 @@ class SliceWriter:
         return decode(path, await self._client.get(path, {"fieldSelector": self.selector}), SliceList)
 
     async def create(self, api: Api, name: str, pool: JsonObject, content: JsonObject) -> StoredSlice:
-        """Create a slice that goes away with the Node object."""
+        """Create a slice owned by the Node."""
         metadata: JsonObject = {"name": name}
         if owner := await self._owner_references():
             metadata["ownerReferences"] = owner
@@ -47,7 +47,7 @@ class SliceWriter:
         return await self._send("PUT", path, self._body(api, old.metadata, pool, _with_times(content, old.spec)))
 
     async def delete(self, api: Api, old: StoredSlice) -> None:
-        """Delete a slice in the form that is known; gone or changed by another hand is seen by the next list."""
+        """Delete a slice with its UID and resourceVersion as preconditions. A missing slice is not an error."""
         body = {
             "apiVersion": "v1",
             "kind": "DeleteOptions",
@@ -60,7 +60,7 @@ class SliceWriter:
                 raise
 
     def forget_owner(self) -> None:
-        """Read the Node's UID again before the next create: the node may have been registered anew."""
+        """Read the Node's UID again before the next create, in case the Node was recreated."""
         self._owner = []
 
     async def _owner_references(self) -> list[JsonObject]:

@@ -1,4 +1,4 @@
-"""Keeps the slices of this node and driver equal to what is wanted."""
+"""Publishes this node's ResourceSlices and repairs changes by others."""
 
 from __future__ import annotations
 
@@ -8,13 +8,14 @@ from collections.abc import Callable, Sequence
 
 from loguru import logger
 
+from dragoman.aio.backoff import Backoff
 from dragoman.aio.clock import Clock
-from dragoman.kube.alarm import Alarm
+from dragoman.aio.timer import Timer
 from dragoman.kube.client import KubeClient
 from dragoman.kube.follow import Follower, Position
 from dragoman.kube.reading import read
 from dragoman.kube.slice_cache import SliceCache, SliceObject
-from dragoman.kube.slice_content import WantedSlices
+from dragoman.kube.slice_content import DesiredSlices
 from dragoman.kube.slice_sync import SliceSync
 from dragoman.kube.slice_writer import SliceWriter, collection
 from dragoman.kube.versions import Versions
@@ -23,22 +24,19 @@ from dragoman.model.errors import Refused, Unavailable
 from dragoman.model.slices import PoolSpec
 
 _FOREIGN_CHANGE = 30.0
-"""Seconds before a change by another hand is put right; so long the Go helper waits too."""
-_PAUSES = (1.0, 60.0)
-"""First and longest pause, in seconds, after a failed write."""
+"""Seconds before another client's change is reverted, as in the Go helper."""
 
 
-def _soon() -> float:
-    """Seconds before a deleted slice is made again: the kubelets of many nodes may have wiped theirs at once."""
-    return random.uniform(0.2, 1.2)  # noqa: S311 - spreads load, guards nothing
+def _recreate_delay() -> float:
+    """Return the seconds before a deleted slice is recreated. Many kubelets may have wiped theirs at once."""
+    return random.uniform(0.2, 1.2)  # noqa: S311 - jitter
 
 
 class SlicePublisher:
-    """Satisfies the engine's ``SliceSink``.
+    """Implements ``SliceSink``.
 
-    ``soon`` gives the delay, in seconds, before a slice that was deleted by another hand is made again.
-    ``silence`` is how long the watch may stay without a byte before it is taken for dead; servers send bookmarks about
-    every minute.
+    ``recreate_delay`` returns the seconds before a deleted slice is recreated. ``silence`` is the watch's
+    idle timeout in seconds.
     """
 
     def __init__(
@@ -49,19 +47,19 @@ class SlicePublisher:
         *,
         driver: str,
         node: str,
-        soon: Callable[[], float] = _soon,
+        recreate_delay: Callable[[], float] = _recreate_delay,
         silence: float = IDLE_TIMEOUT,
     ) -> None:
-        self._soon = soon
+        self._recreate_delay = recreate_delay
         self._lock = asyncio.Lock()
-        self._wanted: WantedSlices | None = None
-        self._pause = _PAUSES[0]
-        self._told: tuple[Sequence[str], Sequence[str]] | None = None
+        self._wanted: DesiredSlices | None = None
+        self._backoff = Backoff()
+        self._reported: tuple[Sequence[str], Sequence[str]] | None = None
         self._listeners: list[Callable[[], None]] = []
         self._versions = versions
         self._writer = SliceWriter(client, driver=driver, node=node)
         self._sync = SliceSync(self._writer, versions, SliceCache(self._changed), driver=driver, node=node)
-        self._alarm = Alarm(clock, self._repair)
+        self._timer = Timer(clock, self._repair)
         self._follower = Follower(
             client,
             clock,
@@ -69,32 +67,31 @@ class SlicePublisher:
             position=self._position,
             take=self._take,
             silence=silence,
-            ended=self._sync.lost,
+            ended=self._sync.invalidate,
         )
         self._following: asyncio.Task[None] | None = None
 
     async def publish(self, pool: PoolSpec) -> Sequence[str]:
-        """Write what differs, and keep it so until the next call.
+        """Write what differs, keep it that way until the next call, and return warnings about omitted fields.
 
-        A slice that the server refuses with 422 keeps its last accepted content, as far as its devices are still
-        wanted, or is left out, so that the pool is complete without it; it is tried again when the pool changes, or
-        another server is met. Returns warnings by device and field. Raises ``Unavailable`` (it goes on trying), also
-        without the rights, or ``Refused``.
+        A slice rejected with 422 keeps the still desired devices of its last accepted content, or is left out, so the
+        pool stays complete. It is retried when the pool or the server changes, and raises ``Refused``. Other errors
+        raise ``Unavailable`` and are retried in the background.
         """
         async with self._lock:
             if self._wanted is None or self._wanted.pool != pool:
-                self._wanted = WantedSlices(pool, self._wanted)
+                self._wanted = DesiredSlices(pool, self._wanted)
             if self._following is None:
                 self._following = asyncio.create_task(self._follower.run())
-            self._told = None
-            await self._make_equal(self._wanted)
-            self._told = refusals, warnings = self._wanted.refusals(), self._wanted.warnings()
+            self._reported = None
+            await self._reconcile(self._wanted)
+            self._reported = refusals, warnings = self._wanted.refusals(), self._wanted.warnings()
             if refusals:
                 raise Refused("; ".join(refusals))
             return warnings
 
     def on_change(self, callback: Callable[[], None]) -> None:
-        """Have ``callback()`` called when ``publish`` would tell something else than it did: ask it again."""
+        """Call ``callback()`` whenever ``publish`` would report other warnings or rejections than last time."""
         self._listeners.append(callback)
 
     async def withdraw(self) -> None:
@@ -105,39 +102,38 @@ class SlicePublisher:
             await self._sync.delete_all()
 
     async def pause(self) -> None:
-        """Stop following, until ``publish``: another agent may write the slices. They stay as they are."""
+        """Stop watching and repairing until the next ``publish``, so that another agent can own the slices."""
         if self._following is not None:
             self._following.cancel()
             self._following = None
-        self._alarm.stop()
-        self._sync.lost()
+        self._timer.stop()
+        self._sync.invalidate()
 
     async def aclose(self) -> None:
-        """Stop following for good; the slices stay as they are."""
+        """Stop watching. The slices stay."""
         await self.pause()
 
-    async def _make_equal(self, wanted: WantedSlices) -> None:
+    async def _reconcile(self, wanted: DesiredSlices) -> None:
         try:
-            await self._sync.make_equal(wanted)
+            await self._sync.reconcile(wanted)
         except Unavailable:
-            self._alarm.ring_in(self._pause)
-            self._pause = min(self._pause * 2, _PAUSES[1])
+            self._timer.schedule(self._backoff.next())
             raise
-        self._pause = _PAUSES[0]
+        self._backoff.reset()
 
     async def _repair(self) -> None:
         async with self._lock:
             if self._wanted is None:
                 return
             try:
-                await self._put_right(self._wanted)
+                await self._reconcile_and_notify(self._wanted)
             except Unavailable as error:
-                logger.warning("the slices of this node are not as wanted: {}", error)
+                logger.warning("the slices of this node cannot be repaired: {}", error)
 
-    async def _put_right(self, wanted: WantedSlices) -> None:
-        await self._make_equal(wanted)
-        if self._told != (now := (wanted.refusals(), wanted.warnings())):
-            self._told = now
+    async def _reconcile_and_notify(self, wanted: DesiredSlices) -> None:
+        await self._reconcile(wanted)
+        if self._reported != (now := (wanted.refusals(), wanted.warnings())):
+            self._reported = now
             for callback in self._listeners:
                 callback()
 
@@ -145,7 +141,7 @@ class SlicePublisher:
         async with self._lock:
             if self._sync.position is None and self._wanted is not None:
                 await self._versions.renew()
-                await self._put_right(self._wanted)
+                await self._reconcile_and_notify(self._wanted)
             if self._sync.position is None:
                 raise Unavailable("nothing is published yet")
             api, version = self._sync.position
@@ -156,6 +152,6 @@ class SlicePublisher:
 
     def _changed(self, deleted: bool) -> None:
         if deleted:
-            # The Node may have been registered anew, and its old UID would have the garbage collector delete again.
+            # If the Node was recreated, the garbage collector would delete a slice with its old UID again.
             self._writer.forget_owner()
-        self._alarm.ring_in(self._soon() if deleted else _FOREIGN_CHANGE)
+        self._timer.schedule(self._recreate_delay() if deleted else _FOREIGN_CHANGE)

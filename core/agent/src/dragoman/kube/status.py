@@ -13,8 +13,8 @@ from dragoman.kube.claims import ClaimObject, claim_path, get_claim
 from dragoman.kube.client import APPLY_PATCH, KubeClient, decode
 from dragoman.kube.conditions import TransitionTimes, entry_key
 from dragoman.kube.errors import REPLACED, ApiError, ServerUnavailable, replacement
-from dragoman.kube.status_exact import LooseClaims, put_exactly, takes_it_for_another_allocation
 from dragoman.kube.status_json import entry_json
+from dragoman.kube.status_protobuf import FallbackClaims, is_allocation_change, put_status
 from dragoman.kube.times import timestamp
 from dragoman.kube.versions import Api, Versions
 from dragoman.model.claims import ClaimRef
@@ -30,14 +30,13 @@ _NODES_OWN = "associated-node:patch and associated-node:update"
 _BOUND = "and a token that is bound to the node (arbitrary-node:… without one, or where the device is not local)"
 
 _FINAL = (HTTPStatus.BAD_REQUEST, HTTPStatus.REQUEST_ENTITY_TOO_LARGE, HTTPStatus.UNPROCESSABLE_ENTITY)
-"""Refusals of what is written; others are of the writer or the moment."""
+"""Statuses that reject the content. All others may pass with time."""
 
 
 class StatusWriter:
-    """Satisfies the engine's ``ClaimStatusSink``. One write of a claim at a time is the caller's business.
+    """Implements ``ClaimStatusSink``. The caller must not write one claim concurrently.
 
-    ``warning`` is a sentence while the server drops device status, else "". Nothing is asked of it then, until another
-    server is met: see ``Versions``.
+    ``warning`` is set while the server drops device status. Nothing is written until ``Versions`` sees a new server.
     """
 
     def __init__(
@@ -50,15 +49,14 @@ class StatusWriter:
         self._driver = driver
         self._gate_off: int | None = None
         self._put: int | None = None
-        self._loose = LooseClaims()
+        self._fallback = FallbackClaims()
         self.warning = ""
 
     async def write(self, status: ClaimStatus) -> None:
-        """Apply the entries; entries that are not given any more are taken back.
+        """Replace this driver's entries. Deleted or recreated claims and deallocated devices are skipped.
 
-        A claim that is gone or was replaced, and devices that it has no longer, are nobody's concern. Raises
-        ``Unavailable``, also where a right is missing: it may come, and just after its start a server knows of none.
-        Raises ``Refused`` for what will not be taken, and ``NotKept`` where the server drops it.
+        Raises ``Refused`` for invalid content, ``NotKept`` if the server drops it, and otherwise ``Unavailable``. That
+        includes a 403: RBAC can be fixed, and a server that just started has not loaded it.
         """
         try:
             await self._versions.call(functools.partial(self._write, status=status))
@@ -85,18 +83,18 @@ class StatusWriter:
 
     async def _send(self, api: Api, claim: ClaimRef, devices: tuple[DeviceStatus, ...]) -> ClaimObject:
         entries = [self._entry(claim, device) for device in devices]
-        if self._put != api.epoch and claim.uid not in self._loose:
+        if self._put != api.epoch and claim.uid not in self._fallback:
             try:
                 return await self._apply(api, claim, entries)
             except (ApiError, ServerUnavailable) as error:
                 if error.status == HTTPStatus.INTERNAL_SERVER_ERROR and api.server < (1, 34):
                     # They may fail to apply an entry without the optional key shareID, and report no cause.
                     self._put = api.epoch
-                elif takes_it_for_another_allocation(error):
-                    self._loose.add(claim.uid)
+                elif is_allocation_change(error):
+                    self._fallback.add(claim.uid)
                 else:
                     raise
-        return await put_exactly(self._client, api, claim, self._driver, entries)
+        return await put_status(self._client, api, claim, self._driver, entries)
 
     async def _apply(self, api: Api, claim: ClaimRef, entries: list[JsonObject]) -> ClaimObject:
         path = f"{claim_path(api, claim)}/status"
@@ -112,7 +110,7 @@ class StatusWriter:
         except ApiError as error:
             if error.status != HTTPStatus.CONFLICT:
                 raise
-            # The server itself lost to other writers a few times, or the UID was its precondition.
+            # Either the UID precondition failed, or the server ran out of retries against other writers.
             await self._learn(api, claim)
             raise ServerUnavailable(f"others write {claim} too: {error.message}", status=error.status) from error
         return decode(path, raw, ClaimObject)
@@ -168,7 +166,7 @@ class StatusWriter:
                 sentence = f"{what}: {cause.message}; the agent's account needs the verbs {need}, {_BOUND}"
                 return ServerUnavailable(sentence, status=error.status)
         if error.status not in _FINAL:
-            # An account whose token was turned down, or one of several servers that is of another version.
+            # A rejected token, or a server of another version behind the same address.
             return ServerUnavailable(f"{what}: {error}", status=error.status)
         causes = ", ".join(map(str, error.causes)) or error.message
         return Refused(f"{what}: {causes}")

@@ -23,7 +23,7 @@ MESSAGE_BYTES = 32768
 
 
 def entry_json(device: DeviceStatus, times: Mapping[str, str]) -> JsonObject:
-    """Give one entry. ``times`` maps condition types to ``lastTransitionTime``."""
+    """Return one entry. ``times`` maps condition types to ``lastTransitionTime``."""
     entry: JsonObject = {"driver": device.driver, "pool": device.pool, "device": device.device}
     if device.share_id:
         entry["shareID"] = device.share_id
@@ -50,13 +50,13 @@ def bounded_data(data: JsonObject) -> JsonObject:
 
 
 def encoded_size(value: Any) -> int:
-    """Give the size of a value as the server counts it: compact JSON in which Go escapes ``<``, ``>`` and ``&``."""
+    """Return the size of a value as the server counts it: compact JSON in which Go escapes ``<``, ``>`` and ``&``."""
     encoded = msgspec.json.encode(value)
     return len(encoded) + 5 * sum(encoded.count(character) for character in (b"<", b">", b"&"))
 
 
 def canonical_ips(addresses: Iterable[str]) -> list[str]:
-    """Give interface addresses in canonical CIDR form, each once, at most 16; what the API would refuse is left out."""
+    """Return at most 16 distinct addresses in canonical CIDR form, without those that the API would reject."""
     found: dict[str, None] = {}
     for text in addresses:
         try:
@@ -65,7 +65,7 @@ def canonical_ips(addresses: Iterable[str]) -> list[str]:
             continue
         if isinstance(interface, ipaddress.IPv6Interface) and interface.ip.ipv4_mapped:
             continue
-        # Without the zone of a link-local address, which means nothing to anybody else.
+        # Drops the zone of a link-local address.
         found[f"{interface.ip}/{interface.network.prefixlen}"] = None
     return list(found)[:IPS]
 
@@ -81,7 +81,7 @@ def _condition(condition: Condition, since: str) -> JsonObject:
 
 
 def _reason(text: str) -> str:
-    """A reason is a word; whatever is not of one becomes ``_``."""
+    """Replace characters that a condition's reason may not contain."""
     word = re.sub(r"[^A-Za-z0-9_,:]", "_", text).strip("_,:").lstrip("0123456789_,:")
     return word[:REASON_BYTES].rstrip(",:") or "Unspecified"
 

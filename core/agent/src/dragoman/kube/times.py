@@ -8,5 +8,5 @@ from dragoman.aio.clock import Clock
 
 
 def timestamp(clock: Clock) -> str:
-    """Give the present time as the API writes it: RFC 3339, UTC, whole seconds."""
+    """Return the current time as the API writes it: RFC 3339, UTC, whole seconds."""
     return dt.datetime.fromtimestamp(int(clock.now()), dt.UTC).strftime("%Y-%m-%dT%H:%M:%SZ")

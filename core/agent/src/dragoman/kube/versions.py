@@ -1,4 +1,4 @@
-"""What the server is and which version of resource.k8s.io it speaks: asked once, and again when that may be another."""
+"""Discovers the server's release and its version of resource.k8s.io, and notices when the server changes."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from dragoman.model.errors import Unavailable
 GROUP = "resource.k8s.io"
 PREFERENCE = ("v1", "v1beta2", "v1beta1")
 _RELEASES = {"v1": (1, 34), "v1beta2": (1, 33), "v1beta1": (1, 32)}
-"""First release with each version, for servers that do not tell theirs."""
+"""The first release of each API version, for servers that do not report their release."""
 
 T = TypeVar("T")
 
@@ -38,9 +38,9 @@ class _Server(msgspec.Struct):
 
 @dataclass(frozen=True, slots=True)
 class Api:
-    """One discovered state. ``server``: major and minor; ``release``: its whole name, "" where it tells none.
+    """A discovery result. ``server``: major and minor. ``release``: the gitVersion, or "".
 
-    ``epoch`` counts the servers met, of which one that was away is another: what was learnt about gates holds for one.
+    ``epoch`` increments after each outage or upgrade. What is known about feature gates holds for one epoch.
     """
 
     version: str
@@ -65,25 +65,25 @@ class Versions:
     def __init__(self, client: KubeClient) -> None:
         self._client = client
         self._api: Api | None = None
-        self._away = False
+        self._was_unavailable = False
         self._lock = asyncio.Lock()
         self._listeners: list[Callable[[Api], None]] = []
 
-    def on_other(self, callback: Callable[[Api], None]) -> None:
-        """Have ``callback(api)`` called when a server of another release was met, or ``renew`` one that was away."""
+    def on_server_change(self, callback: Callable[[Api], None]) -> None:
+        """Call ``callback(api)`` whenever a new epoch begins."""
         self._listeners.append(callback)
 
     async def api(self) -> Api:
-        """Give the discovered state. Raises ``Unavailable``, also where the server has no dynamic resources."""
+        """Return the cached discovery result. Raises ``Unavailable``, also if the server has no DRA."""
         return self._api or await self._discover(None)
 
     async def renew(self) -> Api:
-        """Ask again: call it after a time in which the server may have become another. Raises as ``api``."""
+        """Discover again, after a time in which the server may have changed. Raises like ``api``."""
         async with self._lock:
             try:
-                return await self._ask()
+                return await self._fetch()
             except Unavailable:
-                self._away = True
+                self._was_unavailable = True
                 raise
 
     async def call(self, send: Callable[[Api], Awaitable[T]]) -> T:
@@ -99,21 +99,25 @@ class Versions:
     async def _discover(self, known: Api | None) -> Api:
         async with self._lock:
             if self._api is None or self._api == known:
-                return await self._ask()
+                return await self._fetch()
             return self._api
 
-    async def _ask(self) -> Api:
-        served, former = await self._served(), self._api
+    async def _fetch(self) -> Api:
+        served, previous = await self._served(), self._api
         version = next((v for v in PREFERENCE if v in served), None)
         if version is None:
             names = ", ".join(sorted(served)) or "no version"
             raise ServerUnavailable(f"the API server offers {names} of {GROUP}; {' or '.join(PREFERENCE)} is needed")
         number, release = await self._server()
-        if former is not None and not self._away and (version, release) == (former.version, former.release):
-            return former
-        is_first = former is None and not self._away
-        self._away = False
-        self._api = api = Api(version, number or _RELEASES[version], former.epoch + 1 if former else 1, release)
+        if (
+            previous is not None
+            and not self._was_unavailable
+            and (version, release) == (previous.version, previous.release)
+        ):
+            return previous
+        is_first = previous is None and not self._was_unavailable
+        self._was_unavailable = False
+        self._api = api = Api(version, number or _RELEASES[version], previous.epoch + 1 if previous else 1, release)
         for callback in () if is_first else self._listeners:
             callback(api)
         return api

@@ -1,4 +1,4 @@
-"""A watch: a blocking stream in a daemon thread, given to asyncio event by event."""
+"""One watch request: a daemon thread reads the stream and passes its events to asyncio."""
 
 from __future__ import annotations
 
@@ -18,19 +18,19 @@ from dragoman.kube.reading import read
 from dragoman_hookspecs import DragomanError
 
 PERIOD = (300, 600)
-"""A watch is ended by the server after so many seconds, and the list that follows repairs what was ever missed."""
+"""Range of seconds after which the server ends a watch. The list that follows repairs anything missed."""
 IDLE_TIMEOUT = PERIOD[1] + 60.0
 """Seconds without data before a watch counts as dead. It exceeds the period because bookmarks are optional; TCP
 keepalive finds a dead peer much sooner."""
 
 
 def watch_query(version: str) -> dict[str, str]:
-    """Give the parameters of a watch that begins after this version of a list."""
+    """Return the parameters of a watch that begins after this version of a list."""
     return {
         "watch": "true",
         "resourceVersion": version,
         "allowWatchBookmarks": "true",
-        "timeoutSeconds": str(random.randint(*PERIOD)),  # noqa: S311 - spreads load, guards nothing
+        "timeoutSeconds": str(random.randint(*PERIOD)),  # noqa: S311 - jitter
     }
 
 
@@ -42,9 +42,9 @@ class WatchEvent(msgspec.Struct, frozen=True):
 
 
 class WatchStream:
-    """Events of one watch request. Iterating raises ``ApiError`` (410 among them) or ``ServerUnavailable``.
+    """The events of one watch request, until the server ends it or ``stop`` is called.
 
-    A clean end by the server ends the iteration. ``stop`` wakes the thread at once, also out of a silent connection.
+    Iterating raises ``ApiError`` (including 410) or ``ServerUnavailable``.
     """
 
     def __init__(self, what: str, connect: Callable[[], Any], running: set[WatchStream]) -> None:
@@ -82,21 +82,21 @@ class WatchStream:
                 with contextlib.suppress(Exception):
                     self._response.shutdown()
             self._stopped = True
-        self._give(None)
+        self._deliver(None)
 
     def _follow(self) -> None:
-        # Whatever ends this thread, nobody may wait for it any more.
+        # However this thread exits, the consumer must be woken.
         end: DragomanError | None = ServerUnavailable(f"{self._what}: the stream broke")
         try:
             for event in self._events():
-                self._give(event)
+                self._deliver(event)
             end = None
         except DragomanError as error:
             end = error
         except (HTTPError, OSError, msgspec.DecodeError) as error:
             end = ServerUnavailable(f"{self._what}: the stream broke: {error}")
         finally:
-            self._give(end)
+            self._deliver(end)
 
     def _events(self) -> Iterator[WatchEvent]:
         response = self._connect()
@@ -115,8 +115,8 @@ class WatchStream:
                 # Not released to the pool: the stream may be unread, and another request must not wait behind it.
                 response.close()
 
-    def _give(self, item: WatchEvent | DragomanError | None) -> None:
-        # After the loop has ended nobody waits any more.
+    def _deliver(self, item: WatchEvent | DragomanError | None) -> None:
+        # The event loop may be closed already.
         with contextlib.suppress(RuntimeError):
             self._loop.call_soon_threadsafe(self._items.put_nowait, item)
 

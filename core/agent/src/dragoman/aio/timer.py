@@ -1,4 +1,4 @@
-"""Something that is due at a moment; an earlier moment replaces a later one."""
+"""A one-shot timer for a coroutine, where the earliest deadline wins."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from collections.abc import Awaitable, Callable
 from dragoman.aio.clock import Clock
 
 
-class Alarm:
+class Timer:
     """Calls ``act`` once when it is due. ``act`` must not raise."""
 
     def __init__(self, clock: Clock, act: Callable[[], Awaitable[None]]) -> None:
@@ -18,25 +18,25 @@ class Alarm:
         self._sleeping: asyncio.Task[None] | None = None
         self._tasks: set[asyncio.Task[None]] = set()
 
-    def ring_in(self, seconds: float) -> None:
-        """Be due in so many seconds, or earlier where it is set to earlier already."""
+    def schedule(self, seconds: float) -> None:
+        """Fire after this many seconds, unless it is already due sooner."""
         due = self._clock.monotonic() + seconds
         if self._due is not None and self._due <= due:
             return
         if self._sleeping is not None:
             self._sleeping.cancel()
         self._due = due
-        self._sleeping = task = asyncio.create_task(self._ring(seconds))
+        self._sleeping = task = asyncio.create_task(self._fire(seconds))
         self._tasks.add(task)
         task.add_done_callback(self._tasks.discard)
 
     def stop(self) -> None:
-        """Forget it, and cancel what it does now."""
+        """Cancel the timer and a running call."""
         for task in tuple(self._tasks):
             task.cancel()
         self._due = self._sleeping = None
 
-    async def _ring(self, seconds: float) -> None:
+    async def _fire(self, seconds: float) -> None:
         await self._clock.sleep(seconds)
         self._due = self._sleeping = None
         await self._act()

@@ -1,10 +1,9 @@
-"""Device status by read and replace, with the rest of the claim byte by byte as it was.
+"""Writes device status by GET and PUT in protobuf, leaving every other byte of the claim as it was.
 
-It is for two kinds of claims that server-side apply cannot write. Servers before 1.34 take no entry without a share id.
-And every server keeps opaque parameters as they were sent: with blanks, or with members in another order than the
-alphabetical, they come out of an apply as other bytes, which counts as a change of the allocation that holds them
-(seen with 1.37). JSON is no way round: a server shows parameters without their blanks, and the patches that it merges
-itself pass through the same form. Protobuf carries them unread.
+This is the fallback for two cases in which server-side apply fails. Servers before 1.34 may reject an entry without a
+share ID. And apply normalises whitespace and key order in opaque parameters, which the server then rejects as a change
+of the immutable allocation (seen with 1.37). A JSON GET or patch normalises them too; protobuf carries them as raw
+bytes.
 """
 
 from __future__ import annotations
@@ -29,16 +28,16 @@ _MAGIC = b"k8s\x00"
 _TRIES = 5
 _CLAIMS = 1024
 _ESCAPED = "<>&\u2028\u2029"
-"""What Go writes as an escape in JSON, beside what has to be."""
+"""Characters that Go escapes in JSON although JSON does not require it."""
 
 
-def takes_it_for_another_allocation(error: ApiError | ServerUnavailable) -> bool:
-    """Tell whether a write of device status was refused for a change of the allocation, which was not meant."""
+def is_allocation_change(error: ApiError | ServerUnavailable) -> bool:
+    """Return whether the server rejected a status write as a change of the allocation."""
     return isinstance(error, ApiError) and any(cause.field == "status.allocation" for cause in error.causes)
 
 
-class LooseClaims:
-    """UIDs of claims of which an apply was refused so; of many the oldest is forgotten, and costs one more refusal."""
+class FallbackClaims:
+    """UIDs of the claims that apply cannot write. An evicted one costs one more rejected request."""
 
     def __init__(self) -> None:
         self._uids: dict[str, None] = {}
@@ -47,19 +46,19 @@ class LooseClaims:
         return uid in self._uids
 
     def add(self, uid: str) -> None:
-        """Note that no apply can write this claim: its allocation keeps the parameters that it has."""
+        """Remember a claim."""
         self._uids[uid] = None
         if len(self._uids) > _CLAIMS:
             del self._uids[next(iter(self._uids))]
 
 
-async def put_exactly(
+async def put_status(
     client: KubeClient, api: Api, claim: ClaimRef, driver: str, entries: Sequence[JsonObject]
 ) -> ClaimObject:
     """Replace the driver's entries and nothing else.
 
-    Raises ``ApiError`` with reason ``Replaced`` for another claim of that name, or as the server refuses, and
-    ``ServerUnavailable``, also where others write the claim each time in between.
+    Raises ``ApiError`` (reason ``Replaced`` if the claim was recreated), or ``ServerUnavailable``, also after repeated
+    conflicts.
     """
     path = claim_path(api, claim)
     for _ in range(_TRIES):
@@ -78,15 +77,15 @@ async def _read(client: KubeClient, path: str) -> bytes:
     try:
         return await client.request("GET", path, accept=PROTOBUF)
     except ApiError as error:
-        # Why is told in protobuf too; this one raises it as JSON tells it.
+        # The error body is protobuf too. Repeat the request in JSON to raise it with its reason.
         await client.get(path)
         raise ServerUnavailable(f"{path} was refused and then it was not: {error}", status=error.status) from error
 
 
 def replaced(content: bytes, claim: ClaimRef, driver: str, entries: Sequence[JsonObject]) -> bytes:
-    """Give a claim, as protobuf, with these entries of the driver instead of those that it has.
+    """Return a protobuf claim with the driver's entries replaced.
 
-    Raises ``ApiError`` where it is another claim of that name, ``ServerUnavailable`` for what is no claim.
+    Raises ``ApiError`` if it has another UID, and ``ServerUnavailable`` if it cannot be parsed.
     """
     envelope, found = claim_pb2.Unknown(), claim_pb2.ResourceClaim()
     try:

@@ -4,7 +4,7 @@ import pytest
 
 from dragoman.kube._proto import claim_pb2
 from dragoman.kube.errors import ApiError, ServerUnavailable
-from dragoman.kube.status_exact import replaced
+from dragoman.kube.status_protobuf import replaced
 from dragoman.model.claims import ClaimRef
 from dragoman_hookspecs import JsonObject
 
