@@ -7,7 +7,7 @@ from pathlib import Path
 
 from dragoman.aio.clock import SystemClock
 from dragoman.app import wiring
-from dragoman.config import Settings, load
+from dragoman.config import Settings, Source
 from dragoman.hooks import Hooks
 from dragoman.ledger.ledger import Ledger
 from dragoman.reconcile.engine import Engine
@@ -90,4 +90,4 @@ async def _recover(bench: BenchNode) -> float:
 
 
 def _settings(file: Path) -> Settings:
-    return load(file, environ={}, required=True).settings
+    return Source(file, environ={}, required=True).load().settings

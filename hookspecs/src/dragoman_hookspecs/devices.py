@@ -178,8 +178,10 @@ class Inventory:
 
     ``counter_sets`` are published in slices of their own. ``partition_type_attribute`` names the string attribute
     that tells the partition type of this manager's devices (``spec.partitionTypeAttribute``, Kubernetes 1.37).
+    ``warnings`` name what is configured and cannot be offered, such as a missing link; ``dragoman status`` shows them.
     """
 
     devices: tuple[Device, ...]
     counter_sets: tuple[CounterSet, ...] = ()
     partition_type_attribute: str | None = None
+    warnings: tuple[str, ...] = ()

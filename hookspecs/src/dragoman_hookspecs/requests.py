@@ -11,7 +11,7 @@ from typing import Any, Protocol
 
 from dragoman_hookspecs.allocations import AddressLease, Allocation, JsonObject, Netns, Record
 from dragoman_hookspecs.devices import Device
-from dragoman_hookspecs.errors import DragomanError
+from dragoman_hookspecs.errors import DragomanError, Fault
 from dragoman_hookspecs.results import HealthReport
 
 
@@ -256,12 +256,15 @@ class RunController:
 
     ``ready(reason)`` does the same for ``/readyz``: the function says why the controller is not ready yet, such as
     lists that it still reads, or "" once it is. A controller that gives none is ready once it runs.
+
+    ``check_settings(object)`` returns the errors that ``dragoman config check`` finds in a NodeConfig or ClusterConfig.
     """
 
     cluster: Cluster
     stopped: threading.Event
     metrics: Callable[[Callable[[], str]], None] = lambda _: None
     ready: Callable[[Callable[[], str]], None] = lambda _: None
+    check_settings: Callable[[JsonObject], Sequence[Fault]] = lambda _: ()
 
 
 class Connect(Protocol):

@@ -88,10 +88,10 @@ def test_show_refuses_faulty_settings_in_one_line(folder: Path) -> None:
 
 
 def test_show_warns_of_what_is_ignored(folder: Path) -> None:
-    (folder / "conf.d" / "20.yml").touch()
+    (folder / "conf.d" / "20.txt").touch()
     result = show(folder, DRAGOMAN_PORT="tcp://10.0.0.1:80")
     assert result.exit_code == 0
-    assert "20.yml is not read" in result.stderr
+    assert "20.txt is not read" in result.stderr
     assert "DRAGOMAN_PORT is ignored" in result.stderr
 
 
@@ -140,7 +140,7 @@ def test_check_takes_a_whole_node_config(tmp_path: Path) -> None:
     path.write_text("apiVersion: a/v1\nkind: NodeConfig\nmetadata: {name: n}\nspec: {nri: {index: 5}}\n")
     result = check(path)
     assert result.exit_code == 1
-    assert result.stdout.startswith(f"{path}: nri.index: ")
+    assert result.stdout.startswith(f"{path}: NodeConfig n: nri.index: ")
 
 
 @pytest.mark.parametrize(

@@ -19,7 +19,8 @@ from dragoman.app.controller import ControllerHost, NoControllers, NotServed
 from dragoman.cli.controller import Address
 from dragoman.cli.main import main
 from dragoman.kube.access import Access
-from dragoman.monitoring.server import Readiness
+from dragoman.kube.leader_election import Lease
+from dragoman.monitoring.controllers import Readiness
 from dragoman.plugins import PluginSet, contexts
 from dragoman.plugins.loading import load_descriptors
 from dragoman.plugins.sections import Sections
@@ -119,7 +120,7 @@ async def test_a_controller_follows_the_cluster_until_the_host_is_stopped(server
         await server.until(lambda: labelled(server) == ["n1"])
         server.create(node("n2"))
         await server.until(lambda: labelled(server) == ["n1", "n2"])
-        assert await read(host, "/metrics") == (200, "nodes_seen 2\n")
+        assert (await read(host, "/metrics"))[1].endswith("dragoman_controller_leader 1.0\nnodes_seen 2\n")
         assert [(await read(host, path))[0] for path in ("/healthz", "/readyz", "/other")] == [200, 200, 404]
     assert await asyncio.to_thread(made[0].ended.wait, 60)
 
@@ -169,8 +170,6 @@ async def test_a_controller_is_ready_when_it_says_so_itself(server: ApiServer, t
 def test_a_controller_that_has_not_begun_is_not_ready() -> None:
     readiness = Readiness(["labels"])
     assert readiness.reasons() == {"labels": "it has not begun"}
-    readiness.begun("labels")
-    assert readiness.reasons() == {}
 
 
 async def test_an_address_that_another_has_is_told_with_its_port(server: ApiServer, tmp_path: Path) -> None:
@@ -200,3 +199,58 @@ def test_what_is_no_address_is_refused(text: str) -> None:
     result = CliRunner().invoke(main, ["controller", "--listen", text])
     assert result.exit_code == 2
     assert "is neither HOST:PORT nor off" in result.output
+
+
+@asynccontextmanager
+async def replica(server, folder, **times):
+    made = []
+    lease = Lease(namespace="default", **{"duration": 600, "renew_deadline": 300, "retry": 0.02, **times})
+    host = ControllerHost(plugins(folder, made), Access(server=server.url), listen=("127.0.0.1", 0), lease=lease)
+    async with running(host):
+        yield host, made[0]
+
+
+def held_by_another(server, seconds):
+    spec = {"holderIdentity": "another", "leaseDurationSeconds": seconds, "renewTime": "2001-01-01T00:00:00.000000Z"}
+    metadata = {"name": "dragoman-controller", "namespace": "default"}
+    write = server.update if server.list("leases") else server.create
+    write({"apiVersion": "coordination.k8s.io/v1", "kind": "Lease", "metadata": metadata, "spec": spec})
+
+
+async def test_a_standby_is_ready_and_idle_however_old_the_leaders_clock_is(server, tmp_path):
+    held_by_another(server, 600)
+    async with replica(server, tmp_path) as (host, plugin):
+        await server.until(lambda: len(server.requests) > 3)
+        assert await read(host, "/readyz") == (200, "ok\n")
+        assert "dragoman_controller_leader 0.0" in (await read(host, "/metrics"))[1]
+        assert plugin.runs == 0
+
+
+async def test_a_leader_that_stops_releases_the_lease_for_the_next(server, tmp_path):
+    for _ in range(2):
+        async with replica(server, tmp_path) as (_, plugin):
+            await server.until(lambda: plugin.runs == 1)
+    assert server.list("leases")[0]["spec"]["leaseTransitions"] == 1
+
+
+async def test_a_leader_stops_when_its_lease_is_taken_and_resumes_when_that_expires(server, tmp_path):
+    async with replica(server, tmp_path) as (_, plugin):
+        await server.until(lambda: plugin.runs == 1)
+        held_by_another(server, 1)
+        assert await asyncio.to_thread(plugin.ended.wait, 60)
+        await server.until(lambda: plugin.runs == 2)
+
+
+async def test_a_leader_that_cannot_renew_stops_its_controllers(server, tmp_path):
+    async with replica(server, tmp_path, renew_deadline=1) as (_, plugin):
+        await server.until(lambda: plugin.runs >= 1)
+        server.faults.fail(503, path="leases", count=10**6)
+        assert await asyncio.to_thread(plugin.ended.wait, 60)
+
+
+async def test_an_account_without_access_to_leases_still_runs_the_controllers(server, tmp_path):
+    server.faults.fail(403, path="leases", count=10**6)
+    server.create(node("n1"))
+    async with replica(server, tmp_path):
+        await server.until(lambda: labelled(server) == ["n1"])
+    assert not server.list("leases")

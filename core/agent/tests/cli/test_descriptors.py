@@ -11,6 +11,7 @@ from pathlib import Path
 import pytest
 
 from dragoman.cli import descriptors
+from dragoman.config.validation import section_schemas
 from dragoman_hookspecs import Cluster
 
 Install = Callable[..., list[EntryPoint]]
@@ -59,7 +60,7 @@ def install(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Install:
 
 def test_schemas_and_kinds_come_from_descriptors_without_making_the_plugins(install: Install) -> None:
     found = descriptors.installed(install(sriov=MANAGER, broken="raise SystemExit(3)", odd="plugin = 3"))
-    [settings] = [sections["sriov"] for sections in [descriptors.sections(found)["deviceManagerConfigs"]]]
+    [settings] = [sections["sriov"] for sections in [section_schemas(found)["deviceManagerConfigs"]]]
     assert settings.__name__ == "Settings"
     [kind] = descriptors.kinds(found)
     assert kind.type == "sr-iov"

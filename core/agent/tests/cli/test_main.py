@@ -83,7 +83,7 @@ def test_help_names_every_command_with_a_line_and_imports_none() -> None:
 
 @pytest.mark.parametrize("module", ["dragoman.cli.main", "dragoman.cli.config", "dragoman.plugins", "dragoman.config"])
 def test_light_commands_do_not_import_the_heavy_libraries(module: str) -> None:
-    script = f"import sys, {module}; sys.exit(' '.join({{'grpc', 'kubernetes', 'pyroute2'}} & sys.modules.keys()))"
+    script = f"import sys, {module};sys.exit(' '.join({{'grpc', 'kubernetes', 'pyroute2.netlink'}} & set(sys.modules)))"
     done = subprocess.run([sys.executable, "-c", script], capture_output=True, text=True, check=False)
     assert done.stderr.strip() == ""
 

@@ -41,7 +41,7 @@ def test_json_file_is_read(tmp_path: Path) -> None:
     ("text", "expected"),
     [
         ("a: 1\nb: [", "line 2"),
-        ("a: 1\na: 2", "line 2: key 'a' stands in line 1 already"),
+        ("a: 1\na: 2", "line 2: duplicate key 'a', first on line 1"),
         ("- a", "must hold an object with settings, holds a list"),
         ("just text", "holds text"),
         ("3", "holds a number"),
@@ -86,10 +86,10 @@ def test_hidden_files_of_a_mounted_config_map_are_passed_over(tmp_path: Path) ->
 
 def test_drop_in_of_another_suffix_is_told_and_not_silently_lost(tmp_path: Path) -> None:
     (tmp_path / "conf.d").mkdir()
-    (tmp_path / "conf.d" / "10.yml").touch()
+    (tmp_path / "conf.d" / "10.txt").touch()
     read, [warning] = drop_ins(tmp_path / "settings.yaml")
     assert read == []
-    assert "10.yml is not read" in warning
+    assert "10.txt is not read" in warning
 
 
 def test_a_folder_of_drop_ins_that_cannot_be_read_is_named(tmp_path: Path) -> None:

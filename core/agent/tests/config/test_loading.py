@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 
-from dragoman.config import Loaded, Settings, SettingsError, check_file, load
+from dragoman.config import Loaded, Settings, SettingsError, Source, check_file
 from dragoman.schema import decode
 
 
@@ -17,6 +17,10 @@ from dragoman.schema import decode
 def main(tmp_path: Path) -> Path:
     (tmp_path / "conf.d").mkdir()
     return tmp_path / "settings.yaml"
+
+
+def load(main, *, node_config=None, **source):
+    return Source(main, **source).load(node_config)
 
 
 def write(path: Path, data: object) -> Path:
@@ -107,8 +111,8 @@ def test_unknown_key_is_refused_even_if_it_is_null(main: Path, key: str) -> None
 def test_faults_of_all_files_and_variables_are_told_at_once(main: Path) -> None:
     write(main, "a: [")
     broken = write(main.parent / "conf.d" / "10.yaml", "- a")
-    found = faults(main, {"DRAGOMAN_DRIVER_NAM": "x"}, {"kind": "Pod"})
-    assert [layer for layer, _ in found] == [str(main), str(broken), "NodeConfig", "environment DRAGOMAN_DRIVER_NAM"]
+    found = faults(main, {"DRAGOMAN_DRIVER_NAM": "x"})
+    assert [layer for layer, _ in found] == [str(main), str(broken), "environment DRAGOMAN_DRIVER_NAM"]
 
 
 def test_wrong_value_names_the_layer_that_gave_it_and_not_the_last_one(main: Path) -> None:

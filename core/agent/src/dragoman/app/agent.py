@@ -10,8 +10,7 @@ from __future__ import annotations
 import asyncio
 import contextlib
 import gc
-import socket
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 from dataclasses import replace
 from importlib.metadata import version
 
@@ -20,9 +19,11 @@ from loguru import logger
 from dragoman.aio.clock import SystemClock
 from dragoman.aio.tasks import Background, unless
 from dragoman.app import wiring
-from dragoman.app.control_api import Answers
+from dragoman.app.control_api import ControlApi
+from dragoman.app.inspector import Inspector
+from dragoman.app.measured import MeasuredClaims, MeasuredSandboxes
+from dragoman.app.operations import Operations
 from dragoman.app.reload import LiveSettings
-from dragoman.config import Loaded, Settings
 from dragoman.control import forwarding, surroundings
 from dragoman.control import handover as control_handover
 from dragoman.control.server import ControlServer
@@ -36,6 +37,7 @@ from dragoman.inventory.health import HealthBoard, HealthTimes
 from dragoman.inventory.publisher import Publisher
 from dragoman.inventory.scanner import NodeInventory
 from dragoman.kube.cluster import KubeCluster
+from dragoman.kube.node_config import NodeConfigClient
 from dragoman.kube.versions import Api
 from dragoman.kubelet.edge import KubeletEdge
 from dragoman.ledger.ledger import Ledger
@@ -46,6 +48,7 @@ from dragoman.model.errors import Unavailable
 from dragoman.model.limits import Server
 from dragoman.model.publication import Publishing
 from dragoman.model.records import AllocationRow, AttachmentRow
+from dragoman.monitoring.metrics import AgentMetrics
 from dragoman.monitoring.problems import ReportedProblems
 from dragoman.nri.plugin import NriPlugin
 from dragoman.plugins import PluginSet
@@ -61,22 +64,23 @@ DRIVER_KEY = "driver name"
 class DriverChanged(DragomanError):
     """The driver name changed while claims are prepared under the old one."""
 
+    def __init__(self, name: str, previous: str) -> None:
+        super().__init__(
+            f"driverName is {name}, but claims are still prepared as {previous}: set it back, or drain the node first"
+        )
+        self.previous = previous
+
 
 class Agent:
-    """One agent of a node.
+    """One agent of a node."""
 
-    ``load`` loads the settings again, for SIGHUP; ``applied`` is called with those that are then in force.
-    """
-
-    def __init__(
-        self, settings: Settings, plugins: PluginSet, load: Callable[[], Loaded], applied: Callable[[Settings], None]
-    ) -> None:
-        self._live = LiveSettings(now=settings)
-        self._load = load
-        self._applied = applied
-        self._reloading = asyncio.Lock()
+    def __init__(self, live: LiveSettings, plugins: PluginSet, node_config: NodeConfigClient) -> None:
+        settings = live.now
+        self._live = live
+        self._node_config = node_config
+        self._metrics = AgentMetrics()
         self._clock = SystemClock()
-        self._node = settings.node_name or socket.gethostname().lower()
+        self._node = settings.node
         self._ledger: Ledger | None = None
         self._server = Server()
         self._work = Background(self._clock)
@@ -132,9 +136,10 @@ class Agent:
         active = forwarding.ActiveAgent(path)
         self._claims = GatedClaims(self._gate, self._current, active, clock)
         self._sandboxes = GatedSandboxes(self._gate, self._current, active, clock)
-        self._kubelet = KubeletEdge(wiring.kubelet(settings, self._node), self._claims, self._health, clock)
+        claims = MeasuredClaims(self._claims, self._metrics)
+        self._kubelet = KubeletEdge(wiring.kubelet(settings, self._node), claims, self._health, clock)
         self._nri = NriPlugin(
-            self._sandboxes,
+            MeasuredSandboxes(self._sandboxes, self._current, self._metrics),
             socket=settings.paths.nri_socket,
             name=settings.nri.name,
             idx=settings.nri.index,
@@ -148,6 +153,12 @@ class Agent:
             clock=clock,
             unfinished=self.hooks.unfinished,
         )
+        inspector = self._inspector()
+        self._operations = Operations(inspector, self._plugins, clock, self._recover_manager)
+        self._health.on_change(self._operations.status.refresh)
+        api = ControlApi(
+            inspector, self._gate, self._plugins, self._operations.listeners, lambda: self._status_queue.pending
+        )
         local = LocalServices(self._gate, self._current, self._current, self._inventory.wait_first)
         self._control = ControlServer(
             path,
@@ -155,17 +166,18 @@ class Agent:
                 **forwarding.handlers(local),
                 **control_handover.handlers(self._handover),
                 **surroundings.handlers(self._outside.links, self._attachments),
-                **self._answers().handlers(),
+                **api.handlers(),
             },
         )
 
-    def _answers(self) -> Answers:
-        return Answers(
-            node=self._node,
+    def _inspector(self) -> Inspector:
+        return Inspector(
+            node_config=self._node_config,
+            metrics=self._metrics,
+            outside=self._outside,
             live=self._live,
             problems=self.problems,
             handover=self._handover,
-            gate=self._gate,
             current=self._current,
             kubelet=self._kubelet,
             nri=self._nri,
@@ -173,8 +185,6 @@ class Agent:
             inventory=self._inventory,
             advertised=self._advertised,
             publisher=self._publisher,
-            pending=lambda: self._status_queue.pending,
-            requests=lambda: self._outside.kube.client.requests,
         )
 
     # --- life ------------------------------------------------------------------------------------------------------
@@ -189,10 +199,12 @@ class Agent:
 
     async def _begin(self) -> None:
         await self._outside.kube.client.connect()
+        self._operations.start()
         await self._handover.take()
 
     async def _stop(self) -> None:
         """Stop in reverse. Devices, files, guards, rows and slices stay."""
+        await self._operations.stop()
         if self._serving:
             await self._kubelet.stop()
         if self._runtime is not None:
@@ -214,14 +226,11 @@ class Agent:
         self._ledger = Ledger.open(settings.paths.state_dir, wiring.boot_id(settings), expected=await self._has_specs())
         former = self._ledger.meta(DRIVER_KEY)
         if former not in {None, settings.driver_name} and self._ledger.allocations():
-            raise DriverChanged(
-                f"driverName is {settings.driver_name}, but claims are still prepared as {former}: "
-                "set it back, or drain the node first"
-            )
+            raise DriverChanged(settings.driver_name, str(former))
         self._ledger.set_meta(DRIVER_KEY, settings.driver_name)
         context = replace(
             self._outside.engine_context(self._ledger, self.hooks, self._node, self._advertised.find),
-            on_rows_changed=self._publisher.poke,
+            on_rows_changed=self._rows_changed,
             on_freed=self._inventory.returned,
             on_late_attach=self._health.touch,
             on_lost=self._health.set_lost,
@@ -264,7 +273,8 @@ class Agent:
         self._kubelet.register()
         self._serving = True
         engine = self._current.engine
-        self._work.begin(lambda: self._publish(engine), *engine.background())
+        self._work.begin(lambda: self._publish(engine), *engine.background(), self._operations.status.run)
+        self._operations.listeners.set_passive(False)
         gc.collect()
         gc.freeze()  # what start-up made lives as long as the process; collecting it costs 100 ms each time
         logger.info("node {} is served as driver {}", self._node, self._live.now.driver_name)
@@ -275,6 +285,7 @@ class Agent:
 
     async def become_passive(self) -> None:
         """End all work that changes devices, slices or claim status; the sockets stay."""
+        self._operations.listeners.set_passive(True)
         await self._work.end()
         await self._kubelet.rest()
         await self._outside.kube.slices.pause()
@@ -288,32 +299,6 @@ class Agent:
         ledger, self._ledger = self._ledger, None
         if ledger is not None:
             ledger.close()
-
-    async def reload(self) -> None:
-        """Take other settings as far as that is possible without a restart; bad ones change nothing."""
-        async with self._reloading:
-            try:
-                # It may import plugins, which may take long.
-                new = (await asyncio.to_thread(self._load)).settings
-                self._plugins.check(wiring.sections(new))
-            except DragomanError as error:
-                self._live.error = f"the new settings are refused, the old ones stay: {error}"
-                logger.error(self._live.error)
-                return
-            await self._apply(new)
-
-    async def _apply(self, new: Settings) -> None:
-        applied = await self.hooks.apply_settings(wiring.sections(new))
-        self._live.take(new, applied.failures)
-        self._applied(self._live.now)
-        self._inventory.managers_changed()
-        self._publisher.poke()
-        if self._live.error:
-            logger.error(self._live.error)
-        waiting = ", ".join(self._live.need_restart)
-        logger.info("settings are reloaded{}", f"; a restart is needed for {waiting}" if waiting else "")
-        for type_ in applied.recreated:
-            await self._recover_manager(type_)
 
     async def _recover_manager(self, type_: str) -> None:
         """Recover the devices of a manager that was made anew, or that could not start before."""
@@ -347,6 +332,10 @@ class Agent:
 
     def _plugin_cluster(self) -> KubeCluster:
         return KubeCluster(self._outside.kube.client, self._clock, asyncio.get_running_loop(), manager="dragoman-agent")
+
+    def _rows_changed(self) -> None:
+        self._publisher.poke()
+        self._operations.status.refresh()
 
     def _rows(self) -> Sequence[AllocationRow]:
         return self._ledger.allocations() if self._ledger else ()

@@ -1,92 +1,87 @@
-"""What the agent tells and does for people over the control socket."""
+"""The methods that the command line calls over the control socket."""
 
 from __future__ import annotations
 
+import asyncio
 import os
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Mapping
 from dataclasses import asdict, dataclass
 from typing import Any
 
-from dragoman.app.reload import LiveSettings
-from dragoman.app.views import allocation_views, device_views, plugin_views
+from dragoman.app.inspector import Inspector
+from dragoman.config.redaction import redact_settings
 from dragoman.control.server import Call, Handler
-from dragoman.handover.coordinator import Handover
 from dragoman.handover.gate import Gate
-from dragoman.hooks import Hooks
-from dragoman.inventory.advertised import Advertised
-from dragoman.inventory.publisher import Publisher
-from dragoman.inventory.scanner import NodeInventory
-from dragoman.kubelet.edge import KubeletEdge
-from dragoman.monitoring.problems import ReportedProblems
-from dragoman.nri.plugin import NriPlugin
-from dragoman.reconcile.engine import CurrentEngine
+from dragoman.monitoring.listeners import Listeners
+from dragoman.plugins import PluginSet
 from dragoman_hookspecs import JsonObject, json_key
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Answers:
-    """Answers by method name. ``pending`` and ``requests`` count status writes that wait, and API requests so far."""
+@dataclass(frozen=True, slots=True)
+class ControlApi:
+    """``pending`` counts the writes of claim status that are queued."""
 
-    node: str
-    live: LiveSettings
-    problems: ReportedProblems
-    handover: Handover
+    agent: Inspector
     gate: Gate
-    current: CurrentEngine
-    kubelet: KubeletEdge
-    nri: NriPlugin
-    hooks: Hooks
-    inventory: NodeInventory
-    advertised: Advertised
-    publisher: Publisher
+    plugins: PluginSet
+    listeners: Listeners
     pending: Callable[[], int]
-    requests: Callable[[], int]
 
     def handlers(self) -> Mapping[str, Handler]:
-        """Give the handlers by method."""
+        """Return the handlers by method name."""
         return {
-            "status": self._status,
-            "plugins": self._plugins,
-            "devices": self._devices,
-            "allocations": self._allocations,
+            "status": _query(self._status),
+            "overview": _query(self._overview),
+            "plugins": _query(self.agent.plugins),
+            "devices": _query(self.agent.devices),
+            "allocations": _query(self.agent.allocations),
+            "settings": self._settings,
+            "metrics": self._metrics,
             "release": self._release,
         }
 
-    async def _status(self, _: Call) -> JsonObject:
-        registration, nri = self.kubelet.registration.value, self.nri.state
-        problems = [
-            *(str(problem) for problem in self.problems.current() if problem.blocks_readiness),
-            self.handover.reason,
-            self.current.engine.rebuild.reason,
-            self.current.engine.recovery.reason,
-            "" if registration.registered else f"not registered with the kubelet: {registration.reason}",
-            "" if nri.connected else f"not connected to the runtime: {nri.reason}",
-        ]
+    def _status(self) -> JsonObject:
+        agent, live = self.agent, self.agent.live
+        reason = agent.unready()
         return {
-            "node": self.node,
-            "driver": self.live.now.driver_name,
+            "node": live.now.node,
+            "driver": live.now.driver_name,
             "pid": os.getpid(),
-            "state": self.handover.state.value,
-            "ready": not any(problems),
-            "reason": "; ".join(filter(None, problems)),
-            "registered": registration.registered,
-            "nri": _json(nri),
-            "published": _json(self.publisher.state),
-            "settings": {"error": self.live.error, "needRestart": self.live.need_restart},
-            "waitingSandboxes": self.current.engine.sandboxes.waiting(),
+            "state": agent.handover.state.value,
+            "ready": not reason,
+            "reason": reason,
+            "registered": agent.kubelet.registration.value.registered,
+            "nri": _json(agent.nri.state),
+            "published": _json(agent.publisher.state),
+            "settings": {"error": live.file_error or live.node_config_error, "needRestart": live.need_restart},
+            "problems": [problem.to_json() for problem in agent.problems.current()],
+            "monitoringPort": self.listeners.port,
+            "waitingSandboxes": agent.current.engine.sandboxes.waiting(),
             "pendingStatus": self.pending(),
-            "apiRequests": self.requests(),
+            "apiRequests": agent.outside.kube.client.requests,
         }
 
-    async def _plugins(self, _: Call) -> Sequence[JsonObject]:
-        return plugin_views(self.hooks.statuses(), self.inventory.degraded())
+    def _overview(self) -> JsonObject:
+        snapshot, live = self.agent.snapshot(), self.agent.live
+        return {
+            "node": live.now.node,
+            "driver": live.now.driver_name,
+            "ready": not self.agent.unready(),
+            "claims": len({row["uid"] for row in snapshot.allocations}),
+            "nodeConfigGeneration": live.node_config and live.node_config["metadata"]["generation"],
+            "pools": snapshot.pools,
+            "problems": [problem.to_json() for problem in snapshot.problems],
+        }
 
-    async def _devices(self, _: Call) -> Sequence[JsonObject]:
-        return device_views(self.advertised, self.current.engine.context.ledger)
+    async def _settings(self, call: Call) -> JsonObject:
+        loaded = self.agent.live.loaded
+        values = loaded.effective()
+        if call.params.get("redact"):
+            values = redact_settings(values, self.plugins.descriptors)
+        return {"values": values, "origins": loaded.origins}
 
-    async def _allocations(self, _: Call) -> Sequence[JsonObject]:
-        engine = self.current.engine
-        return allocation_views(engine.context.ledger, engine.problems())
+    async def _metrics(self, _: Call) -> str:
+        return await asyncio.to_thread(self.agent.metrics.text, self.agent.snapshot())
 
     async def _release(self, call: Call) -> JsonObject:
         """Release the claim that ``uid`` names, as UID or ``namespace/name``.
@@ -95,10 +90,16 @@ class Answers:
         """
         named, force = str(call.params.get("uid", "")), call.params.get("force") is True
         async with self.gate.operation(f"release {named}"):
-            engine = self.current.engine
-            released = await engine.claims.release(named, from_pods=force)
+            released = await self.agent.current.engine.claims.release(named, from_pods=force)
         taken = [asdict(each) for each in released.taken]
         return {"claim": released.claim, "released": list(released.devices), "taken": taken}
+
+
+def _query(read: Callable[[], Any]) -> Handler:
+    async def handle(_: Call) -> Any:
+        return read()
+
+    return handle
 
 
 def _json(state: Any) -> JsonObject:

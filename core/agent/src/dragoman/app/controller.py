@@ -1,99 +1,135 @@
-"""The host of cluster controllers: runs those of the installed plugins against one API server until it is stopped."""
+"""Runs the cluster controllers of the installed plugins while this replica is the leader."""
 
 from __future__ import annotations
 
 import asyncio
 import contextlib
 import threading
-from collections.abc import Sequence
+from collections.abc import AsyncIterator, Sequence
 
 from loguru import logger
 
-from dragoman.aio.clock import Clock, SystemClock
-from dragoman.aio.tasks import unless
+from dragoman.aio.clock import SystemClock
+from dragoman.aio.tasks import Background, unless
+from dragoman.config.validation import check_document
 from dragoman.hooks import Hooks
 from dragoman.kube.access import Access
 from dragoman.kube.client import KubeClient
 from dragoman.kube.cluster import KubeCluster
-from dragoman.monitoring.server import Exposition, Metrics, Readiness
-from dragoman.plugins import PluginSet, PluginState, PluginStatus
-from dragoman_hookspecs import DragomanError, RunController
+from dragoman.kube.leader_election import LeaderElection, Lease
+from dragoman.monitoring import server
+from dragoman.monitoring.controllers import ControllerMetrics, Readiness
+from dragoman.plugins import PluginSet, PluginState
+from dragoman_hookspecs import Descriptor, DragomanError, RunController
 
 FIELD_MANAGER = "dragoman-controller"
+_CONNECTIONS = 16
+"""More than the controllers use at once, so that renewing the lease does not queue behind their writes."""
 
 
 class NotServed(DragomanError):
-    """The address of metrics and probes cannot be served."""
+    """The address of metrics and probes cannot be bound."""
 
 
 class NoControllers(DragomanError):
-    """No installed plugin is a controller that can run."""
+    """No installed plugin is an enabled controller."""
 
 
 class ControllerHost:
-    """Runs the controllers of ``plugins``; each in a thread of its own, begun again when it fails."""
+    """Runs each controller of ``plugins`` in its own thread, and restarts it when it fails.
+
+    ``listen``: address of metrics and probes, or None; ``port`` is set once it is bound. ``lease``: None to run without
+    leader election. ``installed``: the plugins whose settings sections can be checked. Raises ``NoControllers``.
+    """
 
     def __init__(
-        self, plugins: PluginSet, access: Access, *, listen: tuple[str, int] | None, clock: Clock | None = None
+        self,
+        plugins: PluginSet,
+        access: Access,
+        *,
+        listen: tuple[str, int] | None,
+        lease: Lease | None = None,
+        installed: Sequence[Descriptor] = (),
     ) -> None:
-        """``listen``: address of metrics and probes, None for no port. Raises ``NoControllers``."""
-        names = [each.status.name for each in plugins if each.has("run_controller") and each.enabled]
-        if not names:
-            told = "; ".join(f"{status}: {status.reason}" for status in plugins.statuses if status.reason)
-            raise NoControllers(f"no controller is installed and enabled{f' ({told})' if told else ''}")
-        self._plugins = plugins
-        self._access = access
+        self._names = [each.status.name for each in plugins if each.has("run_controller") and each.enabled]
+        if not self._names:
+            reasons = "; ".join(f"{status}: {status.reason}" for status in plugins.statuses if status.reason)
+            raise NoControllers(f"no controller is installed and enabled{f' ({reasons})' if reasons else ''}")
         self._listen = listen
-        self._clock = clock or SystemClock()
-        self._metrics = Metrics()
-        self._readiness = Readiness(names)
+        self._installed = installed
+        self._clock = SystemClock()
+        self._client = KubeClient(access, timeout=60.0, threads=_CONNECTIONS)
+        self._election = LeaderElection(self._client, lease) if lease else None
+        self._hooks = Hooks(plugins, controllers=self._request)
+        self._leading = False
+        self._metrics = ControllerMetrics(lambda: self._leading)
+        self._readiness = Readiness(self._names)
         self.port: int | None = None
-        """The port that is served, once it is."""
 
     async def run(self, stopped: asyncio.Event) -> None:
-        """Run until ``stopped``. Raises ``Refused`` without access to an API server, ``NotServed`` for its address."""
-        async with contextlib.aclosing(KubeClient(self._access, timeout=60.0)) as client:
-            if not await unless(stopped, client.connect()):
+        """Run until ``stopped``. Raises ``Refused`` without access to an API server, or ``NotServed``."""
+        self._cluster = KubeCluster(self._client, self._clock, asyncio.get_running_loop(), manager=FIELD_MANAGER)
+        async with contextlib.aclosing(self._client):
+            if not await unless(stopped, self._client.connect()):
                 return
-            cluster = KubeCluster(client, self._clock, asyncio.get_running_loop(), manager=FIELD_MANAGER)
-
-            def request(plugin: str, ends: threading.Event) -> RunController:
-                self._readiness.begun(plugin)
-                return RunController(
-                    cluster=cluster,
-                    stopped=ends,
-                    metrics=lambda text: self._metrics.offer(plugin, text),
-                    ready=lambda reason: self._readiness.offer(plugin, reason),
-                )
-
-            hooks = Hooks(self._plugins, controllers=request)
-            await hooks.start()
-            try:
-                await self._serve(hooks, stopped)
-            finally:
-                await hooks.stop()
+            async with self._monitoring():
+                await unless(stopped, self._campaign())
+            if self._election:
+                await self._election.release()
         logger.info("the controllers have stopped")
 
-    async def _serve(self, hooks: Hooks, stopped: asyncio.Event) -> None:
-        logger.info("controllers run: {}", ", ".join(_running(hooks.statuses())))
+    async def _campaign(self) -> None:
+        while True:
+            if self._election:
+                logger.info("waiting to become the leader")
+                await self._election.acquire()
+            self._leading = True
+            # Renew from now on: starting the plugins may take longer than the lease lasts.
+            starting = asyncio.create_task(self._hooks.start())
+            logger.info("controllers run: {}", ", ".join(self._names))
+            try:
+                await (self._election.hold() if self._election else asyncio.Event().wait())
+                logger.warning("lost the lease; stopping the controllers")
+            finally:
+                starting.cancel()
+                await self._hooks.stop()
+                self._leading = False
+                self._metrics.plugins.clear()
+
+    def _request(self, plugin: str, stopped: threading.Event) -> RunController:
+        self._readiness.plugins[plugin] = lambda: ""
+        return RunController(
+            cluster=self._cluster,
+            stopped=stopped,
+            metrics=lambda text: self._metrics.plugins.update({plugin: text}),
+            ready=lambda reason: self._readiness.plugins.update({plugin: reason}),
+            check_settings=lambda document: check_document(document, self._installed).faults,
+        )
+
+    @contextlib.asynccontextmanager
+    async def _monitoring(self) -> AsyncIterator[None]:
         if self._listen is None:
-            await stopped.wait()
+            yield
             return
+        host, port = self._listen
         try:
-            exposition = Exposition(self._listen, self._metrics, lambda: self._trouble(hooks.statuses()))
+            listener = server.listen(host, port)
         except OSError as error:
-            host, port = self._listen
             raise NotServed(f"port {port} of {host or 'this machine'} cannot be served: {error}") from error
-        with exposition:
-            self.port = exposition.port
-            logger.info("metrics and probes are served at port {}", exposition.port)
-            await stopped.wait()
+        self.port = listener.getsockname()[1]
+        logger.info("metrics and probes are served at port {}", self.port)
+        tasks = Background(self._clock)
+        tasks.begin(lambda: server.serve(listener, server.Endpoints(metrics=self._metrics.text, unready=self._unready)))
+        try:
+            yield
+        finally:
+            await tasks.end()
+            listener.close()
 
-    def _trouble(self, statuses: Sequence[PluginStatus]) -> str:
-        resting = {each.name: each.reason for each in statuses if each.state is PluginState.DEGRADED}
-        reasons = self._readiness.reasons() | resting
+    def _unready(self) -> str:
+        if self._election and not self._leading:
+            # A standby is ready, or a rolling update would wait for it for ever.
+            return self._election.error
+        degraded = {each.name: each.reason for each in self._hooks.statuses() if each.state is PluginState.DEGRADED}
+        reasons = self._readiness.reasons() | degraded
         return "; ".join(f"{name}: {reason}" for name, reason in sorted(reasons.items()))
-
-
-def _running(statuses: Sequence[PluginStatus]) -> list[str]:
-    return [status.name for status in statuses if status.state is PluginState.LOADED]

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass, fields
 from pathlib import Path
 
@@ -21,10 +21,10 @@ from dragoman.kubelet.registration import Retry
 from dragoman.ledger.ledger import Ledger
 from dragoman.model.plan import Known
 from dragoman.plugins import PluginSet, contexts, load
-from dragoman.plugins.sections import Sections
+from dragoman.plugins.sections import Sections, section_path
 from dragoman.reconcile.context import EngineContext
 from dragoman.reconcile.status_queue import StatusQueue
-from dragoman_hookspecs import Context, HostPaths
+from dragoman_hookspecs import Context, Fault, HostPaths, InvalidConfig
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -92,6 +92,26 @@ def plugin_set(settings: Settings, node: str) -> PluginSet:
 def sections(settings: Settings) -> Sections:
     """Give the plugins' sections."""
     return Sections(managers=settings.device_manager_configs, others=settings.plugin_configs)
+
+
+def check_sections(plugins: PluginSet, old: Settings, new: Settings) -> None:
+    """Raise ``InvalidConfig`` for errors in the plugins' sections that the old settings did not have already."""
+
+    def faults(settings: Settings) -> Sequence[Fault]:
+        try:
+            plugins.check(sections(settings))
+        except InvalidConfig as error:
+            return error.faults
+        return ()
+
+    known = faults(old)
+    found = [fault for fault in faults(new) if fault not in known]
+    for plugin in () if found else plugins:
+        required = {plugin.status.name, plugin.status.distribution} & set(new.required_plugins)
+        if required and not sections(new).open(plugin.descriptor)[0]:
+            found.append(Fault(f"{section_path(plugin.descriptor)}.enabled", "cannot be false for a required plugin"))
+    if found:
+        raise InvalidConfig(found)
 
 
 def limits(settings: Settings) -> Limits:

@@ -20,7 +20,7 @@ def allocations(ctx: click.Context, output: str) -> None:
     """Show what is prepared and attached on this node; ``-o wide`` and ``-o json`` show all that is known."""
     if ctx.invoked_subcommand is None:
         options: Options = ctx.obj
-        found = ask(options.load().settings, "allocations")
+        found = ask(options, "allocations")
         columns = COLUMNS if output == "table" else WIDE
         show(columns, [[row[column] for column in columns] for row in found], output)
 
@@ -36,7 +36,7 @@ def release(options: Options, claim: str, force: bool) -> None:
     device manager that prepared them is not installed any more. A claim whose device a running pod has is refused:
     delete the pod first, or give --force.
     """
-    answer = ask(options.load().settings, "release", {"uid": claim, "force": force}, seconds=60)
+    answer = ask(options, "release", {"uid": claim, "force": force}, seconds=60)
     if not answer["released"]:
         raise click.ClickException(
             f"no claim {claim} (UID, or namespace/name) is prepared on this node; see dragoman allocations -o wide"

@@ -2,28 +2,20 @@
 
 from __future__ import annotations
 
-import json
-import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
 import click
 
 from dragoman.cli import descriptors, manifests
-from dragoman.cli.main import Options
-from dragoman.cli.output import output_option, printable, show
-from dragoman.config import LayeredFault, Loaded, Settings, SettingsError
-from dragoman.config.environment import SECTIONS
-from dragoman.config.files import KIND, check_single, documents, spec
-from dragoman.config.layers import Layer, walk
-from dragoman.config.loading import DEFAULTS, check
-from dragoman.plugins.sections import Sections
-from dragoman.schema.types import dotted
-from dragoman_hookspecs import Descriptor, Fault, InvalidConfig
-
-_PLAIN = re.compile(r"(?!(?:y|n|yes|no|on|off|true|false|null)\Z)[a-z][a-z0-9]*", re.IGNORECASE | re.ASCII)
-"""Keys that YAML reads as texts without quotes."""
+from dragoman.cli.config_show import show_config
+from dragoman.cli.output import printable
+from dragoman.config import LayeredFault, Settings, SettingsError
+from dragoman.config.files import check_single, documents
+from dragoman.config.kinds import CLUSTER_CONFIG, NODE_CONFIG
+from dragoman.config.validation import check_document
+from dragoman_hookspecs import Descriptor, Fault
 
 
 @click.group()
@@ -31,23 +23,7 @@ def config() -> None:
     """Show and check settings and parameters."""
 
 
-@config.command("show")
-@output_option("yaml")
-@click.pass_obj
-def show_config(options: Options, output: str) -> None:
-    """Show every setting and the layer that it comes from.
-
-    As YAML, the output is a settings file with the layers as comments.
-    """
-    loaded = options.load()
-    for warning in loaded.warnings:
-        click.echo(f"Warning: {printable(warning)}", err=True)
-    if output == "yaml":
-        click.echo("\n".join(_yaml(loaded, loaded.effective())))
-        return
-    leaves = [(dotted(path), value) for path, value in walk(loaded.effective()) if not value or not _is_object(value)]
-    rows = [(path, loaded.origins.get(path, DEFAULTS), value) for path, value in leaves]
-    show(("path", "origin", "value"), rows, output)
+config.add_command(show_config)
 
 
 @config.command("check")
@@ -55,7 +31,7 @@ def show_config(options: Options, output: str) -> None:
 @click.option("--driver", metavar="NAME", help="Driver whose parameters are checked. [default: of the settings files]")
 @click.pass_context
 def check_config(ctx: click.Context, files: Sequence[Path], driver: str | None) -> None:
-    """Check settings files, and the parameters in manifests of claims, claim templates and device classes.
+    """Check settings files, NodeConfigs, ClusterConfigs, and the parameters in claims, templates and classes.
 
     Each file is checked on its own, without a cluster; exit code 1 if there is any fault. Sections and parameters of
     plugins are checked as far as the plugins are installed here.
@@ -91,7 +67,9 @@ class _Checker:
         except SettingsError as error:
             self.faults += error.faults
             return
-        if any(map(_is_bare, found)) or all(document["kind"] == KIND for document in found):
+        if any(map(_is_bare, found)) or all(
+            document["kind"] == NODE_CONFIG and "apiVersion" not in document for document in found
+        ):
             self._single(str(path), found)
         for document in found:
             if _is_bare(document):
@@ -115,8 +93,8 @@ class _Checker:
     def _sort(self, path: str, found: Mapping[str, Any] | Fault) -> None:
         if isinstance(found, Fault):
             self.faults.append(LayeredFault(found.path, found.message, path))
-        elif found["kind"] == KIND:
-            self._settings(path, found)
+        elif found["kind"] in (NODE_CONFIG, CLUSTER_CONFIG):
+            self._settings(f"{path}: {manifests.title(found)}" if "apiVersion" in found else path, found)
         elif str(found["kind"]) in manifests.KINDS:
             self.checked += 1
             self._manifests.append((path, found))
@@ -131,70 +109,12 @@ class _Checker:
 
     def _settings(self, path: str, document: Any) -> None:
         self.checked += 1
-        try:
-            layer = Layer(path, spec(document, path))
-        except SettingsError as error:
-            self.faults += error.faults
-            return
-        try:
-            loaded = check([layer])
-            self._drivers.add(loaded.settings.driver_name)
-        except SettingsError as error:
-            self.faults += error.faults
-            loaded = _sections_alone(layer)
-        self.faults += [LayeredFault(fault.path, fault.message, path) for fault in self._section_faults(loaded)]
-
-    def _section_faults(self, loaded: Loaded) -> Iterator[Fault]:
-        settings = loaded.settings
-        sections = Sections(managers=settings.device_manager_configs, others=settings.plugin_configs)
-        for descriptor in self._installed:
-            try:
-                sections.open(descriptor)
-            except InvalidConfig as error:
-                yield from error.faults
-        known = descriptors.sections(self._installed)
-        for path, key in sections.paths():
-            if key not in known[path.partition(".")[0]]:
-                self.notes.append(f"{path} is not checked: no plugin with this settings key is installed here")
+        report = check_document(document, self._installed)
+        self.faults += [LayeredFault(fault.path, fault.message, path) for fault in report.faults]
+        self.notes += report.notes
+        self._drivers.update(filter(None, [report.driver]))
 
 
 def _is_bare(document: Any) -> bool:
     """Tell settings that stand alone from objects of Kubernetes, of which a file may hold many."""
     return not isinstance(document, Mapping) or document.get("kind") is None
-
-
-def _sections_alone(layer: Layer) -> Loaded:
-    """Give the plugins' sections of a file that has other faults; none where the sections have such faults too."""
-    try:
-        return check([Layer(layer.name, {key: layer.data[key] for key in SECTIONS if key in layer.data})])
-    except SettingsError:
-        return check([])
-
-
-def _yaml(loaded: Loaded, data: Mapping[str, Any], base: tuple[str, ...] = ()) -> Iterator[str]:
-    for key, value in data.items():
-        path = (*base, key)
-        lead = "  " * len(base) + (key if _PLAIN.fullmatch(key) else _quoted(key))
-        if value and _is_object(value):
-            yield f"{lead}:"
-            yield from _yaml(loaded, value, path)
-        else:
-            origin = printable(loaded.origins.get(dotted(path), DEFAULTS))
-            yield f"{lead}: {_quoted(value)}  # {origin}"
-
-
-def _quoted(value: Any) -> str:
-    """Write a value as JSON that is YAML too: what does not show is escaped, also where JSON would not do so."""
-    text = json.dumps(value, ensure_ascii=False)
-    return text if text.isprintable() else "".join(map(_escaped, text))
-
-
-def _escaped(character: str) -> str:
-    if character.isprintable():
-        return character
-    code = ord(character)
-    return f"\\u{code:04x}" if code < 0x10000 else f"\\U{code:08x}"
-
-
-def _is_object(value: object) -> bool:
-    return isinstance(value, Mapping)

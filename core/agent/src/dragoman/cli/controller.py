@@ -5,15 +5,21 @@ from __future__ import annotations
 import asyncio
 import signal
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 import click
 
 from dragoman import logs
+from dragoman.app.controller import ControllerHost
+from dragoman.cli import descriptors
 from dragoman.cli.main import Options
+from dragoman.config import Settings
+from dragoman.config.checks import dns_label, listen_address
+from dragoman.kube.access import Access
+from dragoman.kube.leader_election import Lease
+from dragoman.plugins import Sections, contexts, load
+from dragoman_hookspecs import Context, Controller
 
-if TYPE_CHECKING:
-    from dragoman.config import Settings  # imported when settings are loaded, not for every command
+_OWN_NAMESPACE = Path("/var/run/secrets/kubernetes.io/serviceaccount/namespace")
 
 
 class Address(click.ParamType[tuple[str, int] | None]):
@@ -27,12 +33,10 @@ class Address(click.ParamType[tuple[str, int] | None]):
         """Read it."""
         if not isinstance(value, str):
             return value
-        host, colon, port = value.rpartition(":")
-        if value == "off":
-            return None
-        if not colon or not port.isascii() or not port.isdigit() or int(port) > 65535:
-            self.fail(f"{value!r} is neither HOST:PORT nor off", param, ctx)
-        return host.strip("[]"), int(port)
+        try:
+            return listen_address(value)
+        except ValueError as error:
+            self.fail(str(error), param, ctx)
 
 
 @click.command("controller")
@@ -44,21 +48,30 @@ class Address(click.ParamType[tuple[str, int] | None]):
     metavar="[HOST]:PORT|off",
     help="Where /metrics, /healthz and /readyz are served.",
 )
+@click.option(
+    "--leader-elect/--no-leader-elect", default=True, help="Run the controllers only while holding the Lease."
+)
+@click.option("--lease-namespace", metavar="NAME", help="Namespace of the Lease. [default: the pod's, or kube-system]")
 @click.pass_obj
-def controller(options: Options, listen: tuple[str, int] | None) -> None:
+def controller(
+    options: Options, listen: tuple[str, int] | None, leader_elect: bool, lease_namespace: str | None
+) -> None:
     """Run the cluster controllers of the installed plugins until SIGTERM; once for a cluster, not on every node."""
+    if lease_namespace and (error := dns_label(lease_namespace)):
+        raise click.BadParameter(error, param_hint="--lease-namespace")
     settings = options.load().settings
     logs.configure("debug" if options.debug else settings.logging.level, settings.logging.format)
     logs.enable_stack_dumps()
-    asyncio.run(_run(settings, listen))
+    lease = Lease(namespace=lease_namespace or _default_namespace(settings)) if leader_elect else None
+    asyncio.run(_run(settings, listen, lease))
 
 
-async def _run(settings: Settings, listen: tuple[str, int] | None) -> None:
-    from dragoman.app.controller import ControllerHost  # noqa: PLC0415 - imports the official client
-    from dragoman.kube.access import Access  # noqa: PLC0415 - as above
-    from dragoman.plugins import Sections, contexts, load  # noqa: PLC0415 - imports all plugins
-    from dragoman_hookspecs import Context, Controller  # noqa: PLC0415 - as above
+def _default_namespace(settings: Settings) -> str:
+    in_pod = not (settings.kubernetes.server or settings.kubernetes.kubeconfig) and _OWN_NAMESPACE.exists()
+    return _OWN_NAMESPACE.read_text().strip() if in_pod else "kube-system"
 
+
+async def _run(settings: Settings, listen: tuple[str, int] | None, lease: Lease | None) -> None:
     base = Context(
         node_name="",
         driver_name=settings.driver_name,
@@ -72,8 +85,9 @@ async def _run(settings: Settings, listen: tuple[str, int] | None) -> None:
         blocked=settings.blocked_plugins,
         only=Controller,
     )
+    installed = descriptors.installed(blocked=settings.blocked_plugins)
     access = Access(server=settings.kubernetes.server, kubeconfig=settings.kubernetes.kubeconfig)
     stopped, loop = asyncio.Event(), asyncio.get_running_loop()
     for number in (signal.SIGTERM, signal.SIGINT):
         loop.add_signal_handler(number, stopped.set)
-    await ControllerHost(plugins, access, listen=listen).run(stopped)
+    await ControllerHost(plugins, access, listen=listen, lease=lease, installed=installed).run(stopped)

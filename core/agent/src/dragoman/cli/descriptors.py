@@ -7,31 +7,26 @@ from importlib.metadata import EntryPoint
 from pathlib import Path
 
 import click
+from packaging.utils import canonicalize_name
 
 from dragoman.model.parameters import Kind
 from dragoman.plugins import entrypoints, loading
 from dragoman.plugins.importing import Rejected, bounded, check_descriptor, import_descriptors
 from dragoman_hookspecs import Commands, Connect, Context, Descriptor, DeviceManager, RegisterCommands
-from dragoman_hookspecs.descriptors import Schema
 
 LIMIT = 20.0
 """Seconds that the import of one plugin, or the registration of its commands, may take."""
 
-_MANAGERS, _OTHERS = "deviceManagerConfigs", "pluginConfigs"
 
-
-def installed(entries: Iterable[EntryPoint] | None = None) -> list[Descriptor]:
-    """Give the descriptors that can be read. What is wrong with the others is told by ``dragoman plugins``."""
-    return [descriptor for entry in _entries(entries) for descriptor in _readable(entry)]
-
-
-def sections(descriptors: Iterable[Descriptor]) -> dict[str, dict[str, Schema]]:
-    """Give the schemas of the plugins' sections, by part of the settings and settings key."""
-    schemas: dict[str, dict[str, Schema]] = {_MANAGERS: {}, _OTHERS: {}}
-    for each in descriptors:
-        part = _MANAGERS if isinstance(each, DeviceManager) else _OTHERS
-        schemas[part].setdefault(each.settings_key, each.settings)
-    return schemas
+def installed(entries: Iterable[EntryPoint] | None = None, *, blocked: Collection[str] = ()) -> list[Descriptor]:
+    """Return the descriptors that can be imported; ``dragoman plugins`` shows what is wrong with the others."""
+    skipped = set(map(canonicalize_name, blocked))
+    return [
+        descriptor
+        for entry in _entries(entries)
+        if skipped.isdisjoint(map(canonicalize_name, (entry.name, entry.dist.name if entry.dist else "")))
+        for descriptor in _readable(entry)
+    ]
 
 
 def kinds(descriptors: Iterable[Descriptor]) -> list[Kind]:

@@ -16,7 +16,7 @@ COLUMNS = ("device", "manager", "pool", "published", "shareable", "capacity", "h
 @click.pass_obj
 def devices(options: Options, output: str) -> None:
     """Show the devices of this node, published or not, and who holds them."""
-    found = ask(options.load().settings, "devices")
+    found = ask(options, "devices")
     if output == "table":
         found = [{**device, "capacity": _capacity(device["capacity"])} for device in found]
     show(COLUMNS, [[device[column] for column in COLUMNS] for device in found], output)

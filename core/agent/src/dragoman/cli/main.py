@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import functools
 import importlib
 import os
 from collections.abc import Mapping
@@ -14,10 +15,11 @@ import click
 
 from dragoman import logs
 from dragoman.cli.output import FULL, complete, waiting
+from dragoman.model.standard_plugins import COMMAND_PACKAGES
 from dragoman_hookspecs import Cluster, DragomanError
 
 if TYPE_CHECKING:
-    from dragoman.config import Loaded, SectionSchemas  # imported when settings are loaded, not for every command
+    from dragoman.config import Loaded, SectionSchemas, Source  # not imported for every command
 
 COMMANDS: Mapping[str, tuple[str, str]] = {
     "agent": ("dragoman.cli.agent:agent", "Run the node agent."),
@@ -37,30 +39,36 @@ class Failure(click.ClickException):
         super().__init__(" ".join(message.split()))
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, kw_only=True)
 class Options:
     """The global options; commands get them with ``click.pass_obj``. ``config`` is None for the default file."""
 
     config: Path | None = None
     debug: bool = False
 
-    def load(self, node_config: Mapping[str, Any] | None = None) -> Loaded:
-        """Load the settings, with the schemas of the installed plugins. Raises ``SettingsError``."""
-        from dragoman.config import DEFAULT_FILE, load  # noqa: PLC0415 - costs 0.3 s
+    @property
+    def source(self) -> Source:
+        """Where the settings are."""
+        from dragoman.config import DEFAULT_FILE, Source  # noqa: PLC0415 - costs 0.3 s
 
-        return load(
-            self.config or DEFAULT_FILE,
-            environ=os.environ,
-            required=self.config is not None,
-            node_config=node_config,
-            sections=self._schemas,
-        )
+        main = self.config or DEFAULT_FILE
+        return Source(main, environ=os.environ, required=self.config is not None, sections=self._schemas)
+
+    @functools.cached_property
+    def control_socket(self) -> Path:
+        """The socket of the running agent."""
+        return self.source.run_dir() / "control.sock"
+
+    def load(self) -> Loaded:
+        """Load the settings from files and environment. Raises ``SettingsError``."""
+        return self.source.load()
 
     @staticmethod
     def _schemas() -> SectionSchemas:
         from dragoman.cli import descriptors  # noqa: PLC0415 - imports all plugins
+        from dragoman.config.validation import section_schemas  # noqa: PLC0415 - as above
 
-        return descriptors.sections(descriptors.installed())
+        return section_schemas(descriptors.installed())
 
 
 class Program(click.Group):
@@ -75,7 +83,13 @@ class Program(click.Group):
     def get_command(self, ctx: click.Context, cmd_name: str) -> click.Command | None:
         """Import one command. Raises ``Failure`` where a command of ours cannot be imported."""
         if cmd_name not in self.table:
-            return self._of_plugins(ctx).get(cmd_name)
+            found = self._of_plugins(ctx).get(cmd_name)
+            if found is None and cmd_name in COMMAND_PACKAGES and not ctx.resilient_parsing:
+                ctx.fail(
+                    f"No such command {cmd_name!r}. Install its plugin: pip install '{COMMAND_PACKAGES[cmd_name]}'. "
+                    "If that is installed, dragoman plugins shows why it is not loaded."
+                )
+            return found
         module, _, name = self.table[cmd_name][0].partition(":")
         try:
             command: click.Command = getattr(importlib.import_module(module), name)
@@ -116,7 +130,7 @@ class Program(click.Group):
         def connect(
             kubeconfig: Path | None, context: str | None, request_timeout: float | None = None
         ) -> AbstractContextManager[Cluster]:
-            return _connect(ctx, kubeconfig, context, request_timeout)
+            return open_cluster(ctx, kubeconfig, context, request_timeout)
 
         # Commands are looked for before the callback of the program runs.
         _configure_logs(debug=bool(ctx.params.get("debug")))
@@ -130,9 +144,10 @@ def _configure_logs(*, debug: bool) -> None:
     logs.configure("debug" if debug else "warning")
 
 
-def _connect(
+def open_cluster(
     ctx: click.Context, kubeconfig: Path | None, context: str | None, request_timeout: float | None
 ) -> AbstractContextManager[Cluster]:
+    """Connect to the API server that the arguments name, or else to that of the settings."""
     from dragoman.aio.timeouts import USUAL, Patience  # noqa: PLC0415 - with the others
     from dragoman.kube.access import Access  # noqa: PLC0415 - only for commands that ask for it
     from dragoman.kube.connecting import connected  # noqa: PLC0415 - imports the official client
@@ -153,7 +168,7 @@ def _connect(
     type=click.Path(path_type=Path),
     envvar="DRAGOMAN_CONFIG",
     metavar="FILE",
-    help="Main settings file; conf.d/*.yaml beside it is read as well. [default: /etc/dragoman/settings.yaml]",
+    help="Main settings file; conf.d/ beside it is read as well. [default: /etc/dragoman/settings.yaml]",
 )
 @click.option("--debug", is_flag=True, help="Log everything, and show the traceback of an unexpected error.")
 @click.version_option(package_name="dragoman", prog_name="dragoman")

@@ -18,8 +18,8 @@ FULL = frozenset({errno.ENOSPC, errno.EDQUOT, errno.EFBIG, errno.EIO})
 
 
 def output_option(*more: str) -> Callable[[Callable[..., Any]], Callable[..., Any]]:
-    """Give the option ``-o``: ``table`` or ``json``, and what a command offers beside them."""
-    formats = click.Choice(["table", "json", *more])
+    """Give the option ``-o``: ``table``, ``json``, ``yaml``, and what a command offers beside them."""
+    formats = click.Choice(["table", "json", "yaml", *more])
     return click.option("-o", "--output", type=formats, default="table", show_default=True, help="Form of the output.")
 
 
@@ -50,12 +50,21 @@ def waiting(limit: float) -> Callable[[str], None]:
 
 def show(columns: Sequence[str], rows: Iterable[Sequence[Any]], output: str = "table") -> None:
     """Print rows of JSON values. ``columns`` are the keys in JSON; ``failedFrees`` heads a table as FAILED FREES."""
-    if output == "json":
-        records = [dict(zip(columns, row, strict=True)) for row in rows]
-        click.echo(json.dumps(records, indent=2, ensure_ascii=False))
+    if output in {"json", "yaml"}:
+        dump([dict(zip(columns, row, strict=True)) for row in rows], output)
     else:
         for line in table(columns, rows):
             click.echo(line)
+
+
+def dump(value: Any, output: str) -> None:
+    """Print a JSON value as ``json`` or ``yaml``."""
+    if output == "yaml":
+        from dragoman_kit.documents import to_yaml  # noqa: PLC0415 - not needed for --help
+
+        click.echo(to_yaml(value), nl=False)
+    else:
+        click.echo(json.dumps(value, indent=2, ensure_ascii=False))
 
 
 def table(columns: Sequence[str], rows: Iterable[Sequence[Any]]) -> list[str]:

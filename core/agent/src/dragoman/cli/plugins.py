@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import socket
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from contextlib import AbstractContextManager
 from dataclasses import asdict
@@ -36,14 +35,13 @@ def plugins(options: Options, output: str) -> None:
     Asks the running agent. Where none runs, the plugins are loaded here, with the settings of this machine, and not
     started; exit code 1 if an agent would refuse to start.
     """
-    settings = options.load().settings
     try:
-        statuses = ask(settings, "plugins")
+        statuses = ask(options, "plugins")
         refusal = ""
     except AgentUnreachable:
-        found, refusal = loaded_here(settings)
+        found, refusal = loaded_here(options.load().settings)
         statuses = [asdict(status) for status in found]
-    columns = FIELDS if output == "json" else TABLE
+    columns = TABLE if output == "table" else FIELDS
     show([json_key(column) for column in columns], rows(statuses, columns), output)
     for problem in _without_commands({status["reason"] for status in statuses}):
         click.echo(f"Warning: {problem}", err=True)
@@ -63,7 +61,7 @@ def loaded_here(settings: Settings) -> tuple[Sequence[PluginStatus], str]:
     """Load the plugins without a trace on this machine; gives their statuses, and why an agent would not start."""
     with TemporaryDirectory(prefix="dragoman-plugins-") as folder:
         base = Context(
-            node_name=settings.node_name or socket.gethostname().lower(),
+            node_name=settings.node,
             driver_name=settings.driver_name,
             state_dir=Path(folder),
             cdi_dir=Path(folder),

@@ -1,13 +1,13 @@
 """Settings: layered files, the node's NodeConfig object and the environment, checked once into one frozen object.
 
-loaded = load(Path("/etc/dragoman/settings.yaml"), environ=os.environ)
+loaded = Source(Path("/etc/dragoman/settings.yaml"), environ=os.environ).load()
 loaded.settings.driver_name
 """
 
 from dragoman.config.environment import SectionSchemas
 from dragoman.config.errors import LayeredFault, SettingsError
 from dragoman.config.files import DEFAULT_FILE
-from dragoman.config.loading import Loaded, check_file, load
+from dragoman.config.loading import Loaded, Source, check_file
 from dragoman.config.model import Limits, Paths, Settings
 
 __all__ = [
@@ -19,6 +19,6 @@ __all__ = [
     "SectionSchemas",
     "Settings",
     "SettingsError",
+    "Source",
     "check_file",
-    "load",
 ]

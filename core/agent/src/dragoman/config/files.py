@@ -2,13 +2,15 @@
 
 from __future__ import annotations
 
+import contextlib
+import re
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
 from dragoman.config.errors import SettingsError
-from dragoman.config.yaml import YamlError, parse
 from dragoman_hookspecs import JsonObject
+from dragoman_kit.documents import DocumentError, parse
 
 DEFAULT_FILE = Path("/etc/dragoman/settings.yaml")
 KIND = "NodeConfig"
@@ -20,12 +22,12 @@ def documents(path: Path, *, required: bool = True) -> list[Any]:
     Raises ``SettingsError`` that names file and line.
     """
     try:
-        return [document for document in parse(path.read_bytes()) if document is not None]
+        return [document for document in parse(path.read_bytes(), json_scalars=True) if document is not None]
     except OSError as error:
         if isinstance(error, FileNotFoundError) and not required:
             return []
         raise SettingsError.of_layer(str(path), f"cannot be read: {error.strerror}") from None
-    except YamlError as error:
+    except DocumentError as error:
         raise SettingsError.of_layer(str(path), str(error)) from None
 
 
@@ -58,7 +60,7 @@ def spec(document: Any, layer: str) -> JsonObject:
 
 
 def drop_ins(main: Path) -> tuple[list[Path], list[str]]:
-    """List ``conf.d/*.yaml`` beside the main file in name order, and warnings about files that are not read.
+    """List ``conf.d/*.yaml`` and ``*.yml`` beside the main file in name order, and warnings about other files.
 
     Hidden files are passed over: a mounted ConfigMap keeps its data in ``..data``. Raises ``SettingsError``.
     """
@@ -69,8 +71,18 @@ def drop_ins(main: Path) -> tuple[list[Path], list[str]]:
         visible = []
     except OSError as error:
         raise SettingsError.of_layer(str(folder), f"cannot be read: {error.strerror}") from None
-    read = [path for path in visible if path.suffix == ".yaml"]
-    return read, [f"{path} is not read: its name does not end in .yaml" for path in visible if path not in read]
+    read = [path for path in visible if path.suffix in {".yaml", ".yml"}]
+    return read, [f"{path} is not read: its name does not end in .yaml or .yml" for path in visible if path not in read]
 
 
+def find_run_dir(main: Path) -> str | None:
+    """Search the text of the files, which need not be valid YAML, for the last value of ``runDir``."""
+    found: list[str] = []
+    for path in (main, *drop_ins(main)[0]):
+        with contextlib.suppress(OSError):
+            found += _RUN_DIR.findall(path.read_text("utf-8", errors="replace"))
+    return found[-1].rstrip() if found else None
+
+
+_RUN_DIR = re.compile(r"""^[^#\n]*?runDir["']?:\s*["']?(/[^\n"',}#]*)""", re.MULTILINE)
 _TYPES = {str: "text", int: "a number", float: "a number", bool: "true or false", list: "a list"}

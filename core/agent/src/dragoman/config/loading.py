@@ -3,9 +3,8 @@
 from __future__ import annotations
 
 import dataclasses
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
-from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -14,7 +13,7 @@ from dragoman.config import files
 from dragoman.config.environment import Environment, SectionSchemas
 from dragoman.config.errors import LayeredFault, SettingsError
 from dragoman.config.layers import Layer, merge, origin, origins, walk, without_nulls
-from dragoman.config.model import Settings
+from dragoman.config.model import Paths, Settings
 from dragoman.schema.types import at, dotted
 from dragoman_hookspecs import InvalidConfig, JsonObject, json_key
 
@@ -43,36 +42,86 @@ class Loaded:
         """Give all values, defaults included, in the form of a NodeConfig's ``spec``."""
         return _complete(self.settings)
 
+    def keeping(self, old: Loaded, names: Sequence[str]) -> Loaded:
+        """Return a copy in which these fields of ``Settings`` have the values and origins of ``old``."""
+        keys = set(map(json_key, names))
 
-def load(
-    main: Path = files.DEFAULT_FILE,
-    *,
-    environ: Mapping[str, str],
-    required: bool = False,
-    node_config: Mapping[str, Any] | None = None,
-    sections: Callable[[], SectionSchemas] = dict,
-) -> Loaded:
-    """Load, merge and check all layers; later ones win key by key.
+        def mixed(new: Mapping[str, Any], kept: Mapping[str, Any]) -> JsonObject:
+            return {
+                **{path: value for path, value in new.items() if path.partition(".")[0] not in keys},
+                **{path: value for path, value in kept.items() if path.partition(".")[0] in keys},
+            }
 
-    ``main``: the main file, with ``conf.d/*.yaml`` beside it; it may be absent unless ``required``.
-    ``node_config``: the node's NodeConfig object, or its spec.
-    ``sections``: gives the schemas of the plugins' sections; called where the environment sets one.
-    To reload, call it again: what it gave before is not touched. Raises ``SettingsError`` with every fault.
+        settings = dataclasses.replace(self.settings, **{name: getattr(old.settings, name) for name in names})
+        return Loaded(settings=settings, origins=mixed(self.origins, old.origins), raw=mixed(self.raw, old.raw))
+
+
+@dataclass(frozen=True, slots=True)
+class Files:
+    """The content of the settings files at one moment."""
+
+    layers: tuple[Layer, ...]
+    warnings: tuple[str, ...]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Source:
+    """Where a process finds its settings. Every method raises ``SettingsError`` with all errors that it found.
+
+    ``main``: the main file, with ``conf.d`` beside it; it may be absent unless ``required``.
+    ``sections``: returns the plugins' settings classes; called only if the environment sets a plugin's key.
     """
-    drop_ins, warnings = files.drop_ins(main)
-    sources: list[tuple[str, Callable[[], JsonObject]]] = [
-        (str(main), partial(files.settings, main, required=required)),
-        *((str(path), partial(files.settings, path)) for path in drop_ins),
-    ]
-    if node_config is not None:
-        name = _name(node_config)
-        sources.append((name, partial(files.spec, node_config, name)))
-    layers, faults = _read(sources)
-    environment = Environment(sections, merge(layers))
-    environment.read(environ)
-    if faults := [*faults, *environment.faults]:
-        raise SettingsError(faults)
-    return check([*layers, *environment.layers], (*warnings, *environment.warnings))
+
+    main: Path = dataclasses.field(kw_only=False)
+    environ: Mapping[str, str]
+    required: bool = False
+    sections: Callable[[], SectionSchemas] = dict
+
+    def load(self, node_config: Mapping[str, Any] | None = None) -> Loaded:
+        """Read, merge and check all layers."""
+        try:
+            found = self.read_files()
+        except SettingsError as error:
+            raise SettingsError([*error.faults, *self._environment([]).faults]) from None
+        return self.combine(found, node_config)
+
+    def read_files(self) -> Files:
+        """Read the files without checking their keys."""
+        drop_ins, warnings = files.drop_ins(self.main)
+        layers: list[Layer] = []
+        faults: list[LayeredFault] = []
+        for path in (self.main, *drop_ins):
+            try:
+                layers.append(Layer(str(path), files.settings(path, required=self.required or path != self.main)))
+            except SettingsError as error:
+                faults += error.faults
+        if faults:
+            raise SettingsError(faults)
+        return Files(tuple(layers), tuple(warnings))
+
+    def combine(self, found: Files, node_config: Mapping[str, Any] | None = None) -> Loaded:
+        """Merge the files, the NodeConfig (or its spec) and the environment, in this order, and check the result."""
+        layers = list(found.layers)
+        if node_config is not None:
+            layers.append(Layer(_name(node_config), files.spec(node_config, _name(node_config))))
+        environment = self._environment(layers)
+        if environment.faults:
+            raise SettingsError(environment.faults)
+        return check([*layers, *environment.layers], (*found.warnings, *environment.warnings))
+
+    def run_dir(self) -> Path:
+        """Return ``paths.runDir``, even from files with errors: that is when the running agent has to be asked."""
+        try:
+            return self.load().settings.paths.run_dir
+        except SettingsError:
+            if self.required and not self.main.exists():
+                raise
+            return Path(self.environ.get("DRAGOMAN_PATHS__RUN_DIR") or files.find_run_dir(self.main) or Paths().run_dir)
+
+    def _environment(self, below: list[Layer]) -> Environment:
+        environment = Environment(self.sections, merge(below))
+        environment.read(self.environ)
+        return environment
 
 
 def check(layers: list[Layer], warnings: tuple[str, ...] = ()) -> Loaded:
@@ -92,17 +141,6 @@ def check(layers: list[Layer], warnings: tuple[str, ...] = ()) -> Loaded:
 def check_file(path: Path) -> Loaded:
     """Check one settings file on its own. Raises ``SettingsError``."""
     return check([Layer(str(path), files.settings(path))])
-
-
-def _read(sources: Iterable[tuple[str, Callable[[], JsonObject]]]) -> tuple[list[Layer], list[LayeredFault]]:
-    layers: list[Layer] = []
-    faults: list[LayeredFault] = []
-    for name, read in sources:
-        try:
-            layers.append(Layer(name, read()))
-        except SettingsError as error:
-            faults += error.faults
-    return layers, faults
 
 
 def _name(node_config: Mapping[str, Any]) -> str:

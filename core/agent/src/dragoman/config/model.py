@@ -6,6 +6,7 @@ Checks of single values raise ``InvalidConfig`` with paths relative to the objec
 
 from __future__ import annotations
 
+import socket
 from collections.abc import Mapping
 from dataclasses import dataclass, field, fields
 from pathlib import Path
@@ -14,6 +15,9 @@ from typing import Any
 from dragoman.config import checks
 from dragoman.model.pools import PoolConfig
 from dragoman_hookspecs import HOST_ONLY, json_key
+
+LIVE = frozenset({"device_manager_configs", "plugin_configs", "pools", "logging", "monitoring"})
+"""Fields that a running agent applies at once; the others keep their value until it restarts."""
 
 Section = Mapping[str, Any]
 """The section of one plugin as it stands; the schema in the plugin's descriptor checks it."""
@@ -219,6 +223,11 @@ class Settings:
 
     def __post_init__(self) -> None:
         checks.refuse([*self._values(), *checks.pools(self.pools), *self._plugins()])
+
+    @property
+    def node(self) -> str:
+        """The name of the node, with the kubelet's default."""
+        return self.node_name or socket.gethostname().lower()
 
     def _values(self) -> list[checks.Finding]:
         retry, timeout = self.dra_registration_retry_interval, self.dra_registration_timeout

@@ -142,6 +142,10 @@ class NodeInventory:
         returned = (each.returned[name] for each in self._managers.values() if name in each.returned)
         return found if found.devices else merge_one(name, self._lists(), returned)
 
+    def warnings(self) -> Sequence[str]:
+        """Return the warnings of each manager's last scan."""
+        return [warning for listing in self._lists.values() for warning in listing.warnings]
+
     def degraded(self) -> Mapping[str, Degraded]:
         """Return the managers whose list may be stale."""
         return {type_: each.degraded for type_, each in self._managers.items() if each.degraded}

@@ -25,7 +25,7 @@ _MESSAGE = 1024
 _PAUSE = 1.0
 """Seconds before the next write after a failure."""
 _TRIES = 5
-_API_VERSIONS = {"Pod": "v1", "ResourceClaim": "resource.k8s.io/v1"}
+_API_VERSIONS = {"Pod": "v1", "ResourceClaim": "resource.k8s.io/v1", "NodeConfig": "dragoman.dev/v1alpha1"}
 
 
 @dataclass(slots=True)

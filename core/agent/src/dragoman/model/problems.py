@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 
 from dragoman_hookspecs import JsonObject
@@ -25,3 +26,8 @@ class Problem:
     def to_json(self) -> JsonObject:
         """Return the form used in command output and in a NodeConfig's status."""
         return {"reason": self.reason, "message": self.message, "advice": self.advice}
+
+
+def some(names: Sequence[str], limit: int = 3) -> str:
+    """List the first few names and count the rest, so that a message stays one line."""
+    return ", ".join(names[:limit]) + (f" and {len(names) - limit} more" if len(names) > limit else "")

@@ -9,6 +9,7 @@ from dragoman_hookspecs import JsonObject
 
 RESOURCE_GROUP = "resource.k8s.io"
 """The API group of dynamic resource allocation."""
+OWN_GROUP, OWN_VERSION = "dragoman.dev", "v1alpha1"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -33,6 +34,7 @@ class Resource:
 
     def api_version(self, version: str = "v1") -> str:
         """Give the ``apiVersion`` of its objects."""
+        version = OWN_VERSION if self.group == OWN_GROUP else version
         return f"{self.group}/{version}" if self.group else version
 
 
@@ -63,6 +65,11 @@ RESOURCES = (
     CLAIMS,
     Resource(group=RESOURCE_GROUP, plural="resourceclaimtemplates", kind="ResourceClaimTemplate"),
     Resource(group=RESOURCE_GROUP, plural="deviceclasses", kind="DeviceClass", namespaced=False),
+    Resource(group="coordination.k8s.io", plural="leases", kind="Lease"),
+    Resource(group=OWN_GROUP, plural="nodeconfigs", kind="NodeConfig", namespaced=False, status=True),
+    Resource(group=OWN_GROUP, plural="clusterconfigs", kind="ClusterConfig", namespaced=False, status=True),
+    Resource(group=OWN_GROUP, plural="addresspools", kind="AddressPool", namespaced=False, status=True),
+    Resource(group=OWN_GROUP, plural="addressblocks", kind="AddressBlock", namespaced=False),
 )
 
 
@@ -98,7 +105,7 @@ class Catalogue:
 
     def served(self, group: str) -> tuple[str, ...]:
         """Give the versions of a group, best first."""
-        return self.versions.get(group, ("v1",))
+        return self.versions.get(group, (OWN_VERSION if group == OWN_GROUP else "v1",))
 
     def groups(self) -> Iterable[str]:
         """Give the named groups that are served."""

@@ -1,0 +1,46 @@
+"""Notices changes of the settings files.
+
+It compares ``stat`` results instead of using inotify: that follows every symlink (a ConfigMap swaps ``..data``), sees
+folders that appear later, and still works on a node that has run out of inotify instances.
+"""
+
+from __future__ import annotations
+
+import contextlib
+from pathlib import Path
+
+from dragoman.aio.clock import Clock
+from dragoman.config.errors import SettingsError
+from dragoman.config.files import drop_ins
+
+INTERVAL = 2.0
+SETTLE = 0.25
+"""Seconds for which changed files must stay the same, so that one is not read while it is being written."""
+
+
+class FileWatcher:
+    """Watches a main settings file and its ``conf.d``. Create it before the files are first read."""
+
+    def __init__(self, main: Path, clock: Clock) -> None:
+        self._main = main
+        self._clock = clock
+        self._seen = self._fingerprint()
+
+    async def changed(self) -> None:
+        """Return once the files have changed and settled."""
+        while (current := self._fingerprint()) == self._seen:
+            await self._clock.sleep(INTERVAL)
+        while current != self._seen:
+            self._seen = current
+            await self._clock.sleep(SETTLE)
+            current = self._fingerprint()
+
+    def _fingerprint(self) -> dict[Path, tuple[int, ...]]:
+        found: dict[Path, tuple[int, ...]] = {self._main: ()}
+        with contextlib.suppress(SettingsError):
+            found |= dict.fromkeys(drop_ins(self._main)[0], ())
+        for path in found:
+            with contextlib.suppress(OSError):
+                stat = path.stat()
+                found[path] = (stat.st_ino, stat.st_size, stat.st_ctime_ns)
+        return found

@@ -1,0 +1,135 @@
+"""Leader election on a Lease, by the rules of client-go.
+
+Clocks of different machines are never compared: a lease has expired once this process has seen it unchanged for its
+whole duration. The leader stops well before that if it cannot renew.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import datetime as dt
+import socket
+import time
+import uuid
+from dataclasses import dataclass
+from http import HTTPStatus
+from typing import Any
+
+from loguru import logger
+
+from dragoman.kube.client import KubeClient, decode
+from dragoman.kube.errors import ApiError
+from dragoman_hookspecs import DragomanError, JsonObject
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Lease:
+    """Which Lease to compete for. Times are in seconds, with the defaults of the Kubernetes control plane."""
+
+    namespace: str
+    name: str = "dragoman-controller"
+    duration: int = 15
+    renew_deadline: float = 10
+    retry: float = 2
+
+
+class LeaderElection:
+    """One candidate. ``error`` says why it cannot take part at the moment, or is ""."""
+
+    def __init__(self, client: KubeClient, lease: Lease) -> None:
+        self._client = client
+        self._lease = lease
+        self._collection = f"/apis/coordination.k8s.io/v1/namespaces/{lease.namespace}/leases"
+        self._path = f"{self._collection}/{lease.name}"
+        self._identity = f"{socket.gethostname()}_{uuid.uuid4()}"
+        self._seen: JsonObject | None = None
+        self._seen_at = self._renewed_at = 0.0
+        self._held = False
+        self._forbidden = False
+        self.error = "the leader election has not begun"
+
+    async def acquire(self) -> None:
+        """Return once this process may run the controllers."""
+        while not await self._try(self._lease.renew_deadline):  # noqa: ASYNC110 - leases are polled by design
+            await asyncio.sleep(self._lease.retry)
+
+    async def hold(self) -> None:
+        """Keep renewing; return when another process has the lease or the renew deadline has passed."""
+        while True:
+            await asyncio.sleep(self._lease.retry * (15 if self._forbidden else 1))
+            left = self._renewed_at + self._lease.renew_deadline - time.monotonic()
+            if self._forbidden:
+                left = self._lease.renew_deadline
+            if left <= 0 or (not await self._try(left) and not self.error):
+                return
+
+    async def release(self) -> None:
+        """Let a standby take over at once. Best effort."""
+        with contextlib.suppress(DragomanError, TimeoutError):
+            async with asyncio.timeout(self._lease.renew_deadline / 3):
+                # Twice: a renewal that was cancelled may still arrive, and make the first write conflict.
+                for _ in range(2 if self._held else 0):
+                    current = await self._read()
+                    if current and current["spec"].get("holderIdentity") == self._identity:
+                        current["spec"]["holderIdentity"] = ""
+                        with contextlib.suppress(ApiError):
+                            await self._client.request("PUT", self._path, body=current)
+
+    async def _try(self, seconds: float) -> bool:
+        started = time.monotonic()
+        try:
+            async with asyncio.timeout(seconds):
+                leading = await self._acquire_or_renew()
+        except (DragomanError, TimeoutError) as error:
+            return self._failed(error)
+        self.error, self._forbidden = "", False
+        if leading:
+            self._held, self._renewed_at = True, started
+        return leading
+
+    def _failed(self, error: Exception) -> bool:
+        message = f"cannot use Lease {self._lease.namespace}/{self._lease.name}: {str(error) or 'no answer'}"
+        denied = isinstance(error, ApiError) and error.status == HTTPStatus.FORBIDDEN
+        if denied and self._seen is None and not self._held:
+            # An account set up for a single replica has no access to leases, and must keep working.
+            if not self._forbidden:
+                logger.warning("{}; running without leader election, so run only one replica", message)
+            self.error, self._forbidden = "", True
+            return True
+        if not self.error:
+            logger.warning("{}", message)
+        self.error = message
+        return False
+
+    async def _acquire_or_renew(self) -> bool:
+        current = await self._read()
+        spec = (current or {}).get("spec") or {}
+        if current and spec != self._seen:
+            self._seen, self._seen_at = spec, time.monotonic()
+        # A deleted Lease still counts until it expires: its holder has not noticed yet.
+        last = self._seen or {}
+        expires = self._seen_at + last.get("leaseDurationSeconds", self._lease.duration)
+        if last.get("holderIdentity") not in {None, "", self._identity} and time.monotonic() < expires:
+            return False
+        now = dt.datetime.now(dt.UTC).strftime("%Y-%m-%dT%H:%M:%S.%fZ")
+        if spec.get("holderIdentity") != self._identity:
+            transitions = spec.get("leaseTransitions", -1) + 1
+            spec = {"holderIdentity": self._identity, "acquireTime": now, "leaseTransitions": transitions}
+        body = {
+            "apiVersion": "coordination.k8s.io/v1",
+            "kind": "Lease",
+            "metadata": current["metadata"] if current else {"name": self._lease.name},
+            "spec": {**spec, "renewTime": now, "leaseDurationSeconds": self._lease.duration},
+        }
+        method, path = ("PUT", self._path) if current else ("POST", self._collection)
+        await self._client.request(method, path, body=body)
+        return True
+
+    async def _read(self) -> JsonObject | None:
+        try:
+            return decode("Lease", await self._client.get(self._path), dict[str, Any])
+        except ApiError as error:
+            if error.status != HTTPStatus.NOT_FOUND:
+                raise
+            return None

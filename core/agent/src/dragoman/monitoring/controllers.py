@@ -1,0 +1,53 @@
+"""Metrics and readiness of ``dragoman controller``, gathered from its plugins."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable
+
+from loguru import logger
+from prometheus_client import CollectorRegistry, Gauge, ProcessCollector, generate_latest
+
+
+class ControllerMetrics:
+    """The process's own metrics, followed by each plugin's text. A plugin that fails loses only its own."""
+
+    def __init__(self, leading: Callable[[], bool]) -> None:
+        self.plugins: dict[str, Callable[[], str]] = {}
+        self._registry = CollectorRegistry()
+        ProcessCollector(registry=self._registry)
+        leader = Gauge("dragoman_controller_leader", "1 if this replica runs the controllers.", registry=self._registry)
+        leader.set_function(leading)
+
+    def text(self) -> str:
+        """Return everything in the Prometheus text format."""
+        texts = (_plugin_text(plugin, render) for plugin, render in sorted(self.plugins.items()))
+        return generate_latest(self._registry).decode() + "".join(texts)
+
+
+class Readiness:
+    """Why each plugin is not ready: it has not started, or it says so itself."""
+
+    def __init__(self, plugins: Iterable[str]) -> None:
+        self.plugins: dict[str, Callable[[], str]] = dict.fromkeys(plugins, lambda: "it has not begun")
+
+    def reasons(self) -> dict[str, str]:
+        """Return the reasons of the plugins that are not ready."""
+        return {plugin: reason for plugin, ask in self.plugins.copy().items() if (reason := _reason(plugin, ask))}
+
+
+def _plugin_text(plugin: str, render: Callable[[], str]) -> str:
+    try:
+        text = render()
+        text.encode()
+        return f"{text}\n" if text and not text.endswith("\n") else text
+    except Exception as error:  # noqa: BLE001 - a plugin may raise or return anything
+        logger.bind(plugin=plugin).warning("the metrics of {} cannot be read: {!r}", plugin, error)
+        return ""
+
+
+def _reason(plugin: str, ask: Callable[[], str]) -> str:
+    try:
+        return ask()
+    except Exception as error:  # noqa: BLE001 - a plugin may raise anything
+        logger.bind(plugin=plugin).warning("{} cannot say whether it is ready: {!r}", plugin, error)
+        return f"it cannot say whether it is ready: {error!r}"

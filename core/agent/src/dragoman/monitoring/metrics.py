@@ -1,0 +1,143 @@
+"""The agent's Prometheus metrics. Gauges are computed from a snapshot at each scrape, so they cost nothing at rest.
+
+Label values come from the settings and from fixed sets. Only the optional traffic counters name pods and claims.
+"""
+
+from __future__ import annotations
+
+import collections
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from importlib.metadata import version
+from typing import Final
+
+from prometheus_client import CollectorRegistry, Counter, Histogram, Metric, ProcessCollector, generate_latest
+from prometheus_client.core import CounterMetricFamily, GaugeMetricFamily
+
+from dragoman.model.problems import Problem
+from dragoman.model.states import AllocationState
+from dragoman.monitoring import traffic
+from dragoman_hookspecs import Health, JsonObject
+
+OPERATIONS: Final = ("prepare", "unprepare", "attach", "detach")
+_BUCKETS: Final = (0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2, 5, 10, 30)
+
+_Samples = Mapping[tuple[str, ...], float]
+FAMILIES: Final[Mapping[str, tuple[tuple[str, ...], str]]] = {
+    "dragoman_build_info": (("version",), "Always 1."),
+    "dragoman_ready": ((), "1 if /readyz succeeds."),
+    "dragoman_problems": (("reason",), "Problems that dragoman status shows."),
+    "dragoman_config_valid": ((), "0 while the newest settings files or NodeConfig are rejected."),
+    "dragoman_plugin_up": (("plugin",), "1 if the plugin is loaded and works. Disabled plugins are left out."),
+    "dragoman_devices": (("pool", "manager", "health"), "Published devices."),
+    "dragoman_devices_in_use": (("pool", "manager"), "Published devices that at least one claim holds."),
+    "dragoman_allocations": (("state",), "Allocations in the ledger."),
+    "dragoman_pods_waiting": ((), "Pods whose devices are not attached yet."),
+    "dragoman_api_requests_total": ((), "Requests to the API server, except those for the NodeConfig."),
+    **{
+        f"dragoman_pod_{counter}_total": (traffic.LABELS, f"{counter.replace('_', ' ').capitalize()} of a pod's link.")
+        for counter in traffic.COUNTERS
+    },
+}
+"""Labels and help text of each metric that is computed from a snapshot."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Snapshot:
+    """The state of the agent at one moment; the lists are those that the commands of the same names show."""
+
+    problems: Sequence[Problem] = ()
+    plugins: Sequence[JsonObject] = ()
+    devices: Sequence[JsonObject] = ()
+    allocations: Sequence[JsonObject] = ()
+    pools: Sequence[JsonObject] = ()
+    config_valid: bool = True
+    pods_waiting: int = 0
+    api_requests: int = 0
+    links: Sequence[traffic.PodLink] = ()
+    """The links whose traffic counters are wanted."""
+
+
+class AgentMetrics:
+    """Records operations and renders all metrics. Thread-safe."""
+
+    def __init__(self) -> None:
+        self._version = version("dragoman")
+        self._registry = CollectorRegistry()
+        ProcessCollector(registry=self._registry)
+        self._durations = Histogram(
+            "dragoman_operation_duration_seconds",
+            "Time that the kubelet (prepare, unprepare) or the runtime (attach, detach) waited for a call.",
+            ["operation"],
+            buckets=_BUCKETS,
+            registry=self._registry,
+        )
+        self._errors = Counter(
+            "dragoman_operation_errors_total",
+            "Claims (prepare, unprepare) or pods (attach, detach) for which such a call failed.",
+            ["operation"],
+            registry=self._registry,
+        )
+        for operation in OPERATIONS:
+            # A series must exist before its first error, or increase() misses that one.
+            self._durations.labels(operation)
+            self._errors.labels(operation)
+
+    def observe(self, operation: str, seconds: float, errors: int) -> None:
+        """Record one call."""
+        self._durations.labels(operation).observe(seconds)
+        self._errors.labels(operation).inc(errors)
+
+    def families(self, snapshot: Snapshot) -> Iterator[Metric]:
+        """Yield all metrics. Blocks while traffic counters are read."""
+        for recorded in self._registry.collect():
+            recorded.samples = [sample for sample in recorded.samples if not sample.name.endswith("_created")]
+            yield recorded
+        for name, samples in self._samples(snapshot).items():
+            labels, description = FAMILIES[name]
+            family = (CounterMetricFamily if name.endswith("_total") else GaugeMetricFamily)(
+                name, description, labels=labels
+            )
+            for values, value in samples.items():
+                family.add_metric(values, value)
+            yield family
+
+    def text(self, snapshot: Snapshot) -> str:
+        """Return ``families`` in the text format."""
+        return generate_latest(_Collected(self.families(snapshot))).decode()
+
+    def _samples(self, state: Snapshot) -> dict[str, _Samples]:
+        published = [((each["pool"] or "", each["manager"]), each) for each in state.devices if each["published"]]
+        groups = dict(published)
+        enabled = [each for each in state.plugins if each["state"] not in {"disabled", "blocked", "not-available"}]
+        down = {each["name"] for each in enabled if each["state"] != "loaded"}
+        return {
+            "dragoman_build_info": {(self._version,): 1},
+            "dragoman_ready": {(): not any(problem.blocks_readiness for problem in state.problems)},
+            "dragoman_problems": _count((problem.reason,) for problem in state.problems),
+            "dragoman_config_valid": {(): state.config_valid},
+            "dragoman_plugin_up": {(each["name"],): each["name"] not in down for each in enabled},
+            "dragoman_devices": _count(
+                ((*group, each["health"]) for group, each in published),
+                zeros=((*group, health.value) for group in groups for health in Health),
+            ),
+            "dragoman_devices_in_use": _count((group for group, each in published if each["holders"]), zeros=groups),
+            "dragoman_allocations": _count(
+                ((row["state"],) for row in state.allocations), zeros=((each.value,) for each in AllocationState)
+            ),
+            "dragoman_pods_waiting": {(): state.pods_waiting},
+            "dragoman_api_requests_total": {(): state.api_requests},
+            **{f"dragoman_pod_{counter}_total": samples for counter, samples in traffic.read(state.links).items()},
+        }
+
+
+@dataclass(frozen=True, slots=True)
+class _Collected:
+    families: Iterable[Metric]
+
+    def collect(self) -> Iterable[Metric]:
+        return self.families
+
+
+def _count(found: Iterable[tuple[str, ...]], zeros: Iterable[tuple[str, ...]] = ()) -> _Samples:
+    return {**dict.fromkeys(zeros, 0), **collections.Counter(found)}

@@ -1,0 +1,50 @@
+"""Finds the settings that only a node's own files and environment may set: host paths, programs and credentials."""
+
+from __future__ import annotations
+
+import dataclasses
+from collections.abc import Iterator, Mapping
+from pathlib import PurePath
+from typing import Any, get_args
+
+from dragoman.schema.types import Segment, at, field_types, known_keys, members
+from dragoman_hookspecs import HOST_ONLY, json_key
+
+
+def host_only_keys(hint: Any) -> set[str]:
+    """Return the keys of a dataclass that are marked ``HOST_ONLY`` or hold paths."""
+    return {
+        json_key(field.name)
+        for cls in members(hint)
+        if isinstance(cls, type) and dataclasses.is_dataclass(cls)
+        for field in dataclasses.fields(cls)
+        if HOST_ONLY.items() <= field.metadata.items() or _holds_path(field_types(cls)[json_key(field.name)])
+    }
+
+
+def host_only_paths(hint: Any, data: object, base: tuple[Segment, ...] = ()) -> Iterator[tuple[Segment, ...]]:
+    """Yield the path of each host-only field that ``data`` sets, or resets by making an enclosing object null."""
+    if data is None:
+        yield from _reset_paths(hint, base, ())
+        return
+    restricted = host_only_keys(hint)
+    children = data.items() if isinstance(data, Mapping) else enumerate(data) if isinstance(data, list) else ()
+    for key, value in children:
+        if key in restricted:
+            yield (*base, key)
+        else:
+            for child in at(hint, (key,)):
+                yield from host_only_paths(child, value, (*base, key))
+
+
+def _reset_paths(hint: Any, base: tuple[Segment, ...], enclosing: tuple[Any, ...]) -> Iterator[tuple[Segment, ...]]:
+    for key in () if hint in enclosing else known_keys(hint, ()):
+        if key in host_only_keys(hint):
+            yield (*base, key)
+        else:
+            for child in at(hint, (key,)):
+                yield from _reset_paths(child, (*base, key), (*enclosing, hint))
+
+
+def _holds_path(hint: Any) -> bool:
+    return (isinstance(hint, type) and issubclass(hint, PurePath)) or any(map(_holds_path, get_args(hint)))
