@@ -22,6 +22,7 @@ from typing import Any
 
 import dragoman_hookspecs
 from dragoman.model import states
+from dragoman.reconcile import decide
 from dragoman_hookspecs import allocations, descriptors, devices, hooks, requests, results
 
 WORKSPACE = Path(__file__).resolve().parent.parent
@@ -151,6 +152,15 @@ def successors(states_: frozenset[enum.StrEnum | None]) -> str:
     return ", ".join(sorted(f"`{state}`" if state else "row deleted" for state in states_))
 
 
+def steps() -> str:
+    """Render the rules of the reconcile loop and what each step does."""
+    rules = [f"| {number} | {rule.when} | {rule.action} |" for number, rule in enumerate(decide.RULES, 1)]
+    actions = [f"| {name} | {meaning} |" for name, meaning in meanings_of(decide.Action)]
+    return "\n".join(
+        ["| | when | step |", "|---|---|---|", *rules, "", "| step | what it does |", "|---|---|", *actions, ""]
+    )
+
+
 def meanings_of(kind: type[enum.StrEnum]) -> Iterator[tuple[str, str]]:
     """Read the docstrings that follow the members of an enumeration."""
     (definition,) = ast.parse(textwrap.dedent(inspect.getsource(kind))).body
@@ -164,6 +174,7 @@ def meanings_of(kind: type[enum.StrEnum]) -> Iterator[tuple[str, str]]:
 PARTS: Mapping[str, Callable[[], str]] = {
     "hooks": hook_chapters,
     "values": values,
+    "steps": steps,
     "allocations": lambda: machine(states.AllocationState, states.ALLOCATION_TRANSITIONS),
     "attachments": lambda: machine(states.AttachmentState, states.ATTACHMENT_TRANSITIONS),
 }

@@ -104,7 +104,7 @@ def leftovers(world: World, ledger: Ledger, before: Picture) -> list[str]:
     return [*(f"row of {row.key} is left" for row in ledger.allocations()), *faults(world, ledger, before)]
 
 
-def open_guards(world: World) -> list[str]:
+def open_guards(world: World, ignore: str = "") -> list[str]:
     """Say which guards let a container into a pod that does not have the device; nobody need have recovered."""
     found = []
     for path in world.cdi_dir.glob(f"{DRIVER}-guard_*.json"):
@@ -112,7 +112,7 @@ def open_guards(world: World) -> list[str]:
         (mount,) = device["containerEdits"]["mounts"]
         name = device["name"].rpartition(".")[2]
         for pod in world.pods.values():
-            if pod.netns.path == mount["hostPath"]:
+            if pod.netns.path == mount["hostPath"] and name != ignore:
                 with pod.entered():
                     links = [link for _, link in socket.if_nameindex()]
                 if inside(name)["name"] not in links:

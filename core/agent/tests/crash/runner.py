@@ -112,7 +112,7 @@ def case(folder: Path, scenario: Scenario, number: int) -> dict[str, Any]:
             scenario.meanwhile(made)
         problems = open_guards(made)
         passed = Child(lambda: live(made, Boundaries(number), scenario.act)).join()
-        problems += open_guards(made)
+        problems += open_guards(made, ignore=scenario.deleted if number == 1 else "")
         if scenario.lead_up is None:
             scenario.meanwhile(made)
         return {"passed": passed, "problems": problems + go_on(made, scenario, before)}

@@ -6,6 +6,8 @@ import asyncio
 from collections.abc import Awaitable, Callable
 from dataclasses import dataclass
 
+from dragoman_kit.netlink import Netlink
+
 from .life import Life
 from .world import NIC, World
 
@@ -28,6 +30,8 @@ class Scenario:
     holds: frozenset[str] = frozenset()
     meanwhile: Callable[[World], None] = lambda _: None
     going: frozenset[str] = frozenset()
+    deleted: str = ""
+    """A device that the scenario deletes. Its guard is open until the agent's first change."""
 
 
 def one_claim(world: World) -> None:
@@ -89,10 +93,28 @@ async def free_attached(life: Life) -> None:
     await unprepared(life, "a")
 
 
+async def restore_deleted(life: Life) -> None:
+    """A device is deleted under its running pod, and the kernel's event makes the agent restore it."""
+    await life.take()
+    await attached(life, "a")
+    engine = life.current.engine
+    watching = asyncio.create_task(engine.watch_links())
+    await asyncio.sleep(0)
+    await life.settled()
+    with life.world.pods["a"].entered(), Netlink() as pod:
+        pod.delete_link(pod.link("net2").index)
+    life.arm()
+    while not life.boundaries.passed:  # noqa: ASYNC110 - nothing else announces the event
+        await asyncio.sleep(0.01)
+    await life.settled()
+    watching.cancel()
+
+
 async def recover(life: Life) -> None:
     """A life begins."""
     life.arm()
     await life.take()
+    await life.synchronize()
 
 
 def all_unfinished(world: World) -> None:
@@ -221,6 +243,7 @@ SCENARIOS = {
     "detach": Scenario(setting=one_pod, act=detach, meanwhile=pod_stops),
     "free": Scenario(setting=one_claim, act=free, going=frozenset({"a"})),
     "free-attached": Scenario(setting=one_pod, act=free_attached, meanwhile=pod_stops, going=frozenset({"a"})),
+    "device-deleted": Scenario(setting=one_pod, act=restore_deleted, deleted="dummy0"),
     "recovery": Scenario(
         setting=all_unfinished,
         lead_up=leave_all_unfinished,

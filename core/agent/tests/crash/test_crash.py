@@ -30,6 +30,7 @@ SCENARIOS = {
     "detach": "the runtime stops a pod",
     "free": "the kubelet gives a claim back",
     "free-attached": "the kubelet gives a claim back whose devices are in a pod",
+    "device-deleted": "a device is deleted under a running pod",
     "recovery": "an agent recovers from everything that can be unfinished",
     "handover-give-up": "an agent gives up the lock in the midst of calls",
     "handover-take": "an agent takes the lock over, and the one that gave it up takes it back",

@@ -143,10 +143,9 @@ def claim_and_result(row: AllocationRow) -> tuple[Claim, AllocationResult]:
 @settings(derandomize=True, max_examples=150, deadline=None)
 @given(row=rows)
 def test_a_row_comes_back_from_its_entry_and_the_claim(row: AllocationRow) -> None:
-    decoded = envelope.decode(told(envelope.encode(row)), "nic0")
-    claim, result = claim_and_result(row)
-    assert decoded.row(claim, result, row.position) == row
-    assert decoded.whereabouts is None
+    decoded = decode(told(envelope.encode(row)), row)
+    assert decoded.row == row
+    assert decoded.attachment is None
 
 
 @settings(derandomize=True, max_examples=60, deadline=None)
@@ -155,10 +154,10 @@ def test_an_attachment_comes_back_with_the_boot_in_which_it_was_made(
     row: AllocationRow, seen: Attached | None, snapshot: JsonObject | None
 ) -> None:
     attachment = attachment_of(row, seen, snapshot)
-    decoded = envelope.decode(told(envelope.encode(row, attachment, "boot-1")), "nic0")
-    assert decoded.whereabouts is not None
-    assert decoded.whereabouts.boot_id == "boot-1"
-    assert decoded.whereabouts.attachment(row.key) == attachment
+    decoded = decode(told(envelope.encode(row, attachment, "boot-1")), row)
+    assert decoded.attachment is not None
+    assert decoded.boot_id == "boot-1"
+    assert decoded.attachment == attachment
 
 
 def plain_row(**changes: Any) -> AllocationRow:
@@ -177,6 +176,11 @@ def plain_row(**changes: Any) -> AllocationRow:
     return replace(row, **changes)
 
 
+def decode(data, row=None):
+    row = row or plain_row()
+    return envelope.decode(data, *claim_and_result(row), row.position)
+
+
 def full_entry() -> JsonObject:
     row = plain_row(logical_pool="fast", parameters={"podIfName": "net1"})
     seen = Attached(interface="net1", mac="02:00:00:00:00:01", ips=("192.0.2.1/24",))
@@ -188,7 +192,7 @@ def full_entry() -> JsonObject:
 def test_whatever_stands_in_an_entry_is_understood_or_refused(data: object, key: str) -> None:
     for attempt in (data, {**full_entry(), key: data}):
         with contextlib.suppress(BadEnvelope):
-            assert envelope.decode(attempt, "nic0").device.name == "nic0"
+            assert decode(attempt).row.device.name == "nic0"
 
 
 @settings(derandomize=True, max_examples=100, deadline=None)
@@ -197,10 +201,10 @@ def test_whatever_stands_in_an_attachment_is_understood_or_refused(data: object,
     entry = full_entry()
     entry["attachment"] = {**entry["attachment"], key: data}
     try:
-        decoded = envelope.decode(entry, "nic0")
+        decoded = decode(entry)
     except BadEnvelope:
         return
-    assert decoded.whereabouts is not None
+    assert decoded.attachment is not None
 
 
 @pytest.mark.parametrize("key", ["manager", "distribution", "pluginVersion", "identity", "plan", "device", "target"])
@@ -208,37 +212,37 @@ def test_an_entry_without_a_part_that_nobody_else_knows_is_refused(key: str) -> 
     entry = full_entry()
     del entry[key]
     with pytest.raises(BadEnvelope, match=f"nic0 is malformed: '{key}' is missing"):
-        envelope.decode(entry, "nic0")
+        decode(entry)
 
 
 @pytest.mark.parametrize("version", ["status.dragoman.dev/v2", "", None, 1])
 def test_another_version_is_refused_by_name(version: object) -> None:
     with pytest.raises(UnknownVersion, match="start the release that wrote it"):
-        envelope.decode({**full_entry(), "apiVersion": version}, "nic0")
+        decode({**full_entry(), "apiVersion": version})
 
 
 def test_keys_of_a_newer_release_are_left_alone() -> None:
     entry = full_entry()
     newer = {**entry, "colour": "red", "advertised": {**entry["advertised"], "colour": "red"}}
-    assert envelope.decode(newer, "nic0") == envelope.decode(entry, "nic0")
+    assert decode(newer) == decode(entry)
 
 
 def test_an_entry_that_lost_dispensable_parts_says_which() -> None:
     entry = {key: value for key, value in full_entry().items() if key not in envelope.DISPENSABLE}
-    decoded = envelope.decode({**entry, envelope.CUT: list(envelope.DISPENSABLE)}, "nic0")
+    decoded = decode({**entry, envelope.CUT: list(envelope.DISPENSABLE)})
     assert decoded.cut == set(envelope.DISPENSABLE)
-    assert decoded.device == Device(name="nic0", identity="mac:02:00:00:00:00:01", link="eth1")
-    assert decoded.whereabouts is not None
-    assert decoded.whereabouts.snapshot is None
+    assert decoded.row.device == Device(name="nic0", identity="mac:02:00:00:00:00:01", link="eth1")
+    assert decoded.attachment is not None
+    assert decoded.attachment.snapshot is None
 
 
 def test_an_entry_that_lost_the_state_of_the_device_is_refused() -> None:
     entry = full_entry()
     del entry["device"]
     with pytest.raises(BadEnvelope, match="too large and lost device"):
-        envelope.decode({**entry, envelope.CUT: ["config", "device"]}, "nic0")
+        decode({**entry, envelope.CUT: ["config", "device"]})
 
 
 def test_a_device_that_is_not_prepared_yet_cannot_be_known_again() -> None:
     with pytest.raises(BadEnvelope, match="device"):
-        envelope.decode(envelope.encode(plain_row(prepared=None)), "nic0")
+        decode(envelope.encode(plain_row(prepared=None)))

@@ -13,6 +13,7 @@ from dragoman.cli.output import dump
 from dragoman.config import Settings, last_applied
 from dragoman.control.client import AgentUnreachable, Connection
 from dragoman.kubelet.environment import prepare_environment
+from dragoman.kubelet.sockets import remove_dead_sockets
 
 
 @click.group("agent", invoke_without_command=True)
@@ -45,6 +46,7 @@ def withdraw(options: Options) -> None:
     settings = options.source.load(last_applied.read(options.load().settings.paths.state_dir)).settings
     if asyncio.run(_runs(options.control_socket)):
         raise click.ClickException("an agent runs on this node and would publish its slices again: stop it first")
+    remove_dead_sockets(settings.paths.kubelet_root, settings.driver_name)
     asyncio.run(_withdraw(settings))
 
 

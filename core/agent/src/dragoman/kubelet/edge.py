@@ -18,7 +18,7 @@ from dragoman.kubelet.listener import Listener
 from dragoman.kubelet.observed import Observed
 from dragoman.kubelet.ports import ClaimService, HealthSource
 from dragoman.kubelet.registration import PluginInfo, Registrar, RegistrationState, Retry
-from dragoman.kubelet.sockets import dra_socket, registration_socket
+from dragoman.kubelet.sockets import dra_socket, registration_socket, remove_dead_sockets
 
 KUBELET_ROOT: Final = Path("/var/lib/kubelet")
 DRAIN_SECONDS: Final = 10.0
@@ -47,6 +47,8 @@ class KubeletEdge:
         endpoint = dra_socket(options.root / "plugins", options.driver, options.pod_uid)
         info = PluginInfo(driver=options.driver, endpoint=endpoint, versions=(*DRA_VERSIONS, *HEALTH_VERSIONS))
         path = registration_socket(options.root / "plugins_registry", options.driver, options.pod_uid)
+        self._options = options
+        self._sockets = endpoint, path
         self._clock = clock
         self._calls = Calls(clock)
         self._ending = asyncio.Event()
@@ -63,6 +65,7 @@ class KubeletEdge:
 
     async def serve(self) -> None:
         """Listen on the DRA socket, and make it again when it is lost. Raises ``SocketFailed``."""
+        remove_dead_sockets(self._options.root, self._options.driver, keep=self._sockets)
         if self._dra.lost():
             await self._dra.open()
         self._start(self._dra.keep(self._clock))

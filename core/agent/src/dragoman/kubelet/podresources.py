@@ -41,7 +41,7 @@ class PodResourcesClient:
                 response = await self._get(request, max(deadline - self._clock.monotonic(), FIRST_PAUSE))
                 return list(dict.fromkeys(_devices(response.pod_resources)))
             except grpc.aio.AioRpcError as error:
-                if _unknown_pod(error):
+                if _has_no_answer(error):
                     return []
                 if error.code() not in PASSING or self._clock.monotonic() + pause >= deadline:
                     raise self._unavailable(namespace, pod, error) from error
@@ -62,9 +62,11 @@ class PodResourcesClient:
         )
 
 
-def _unknown_pod(error: grpc.aio.AioRpcError) -> bool:
-    # The kubelet has no code for it, only the words.
-    return error.code() is grpc.StatusCode.UNKNOWN and "not found" in (error.details() or "")
+def _has_no_answer(error: grpc.aio.AioRpcError) -> bool:
+    # The pod is unknown, or Get is off (the default before 1.34). The kubelet has no status code for either.
+    return error.code() is grpc.StatusCode.UNKNOWN and any(
+        text in (error.details() or "") for text in ("not found", "Get method disabled")
+    )
 
 
 def _devices(resources: Any) -> Iterator[PodDevice]:

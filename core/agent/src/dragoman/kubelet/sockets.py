@@ -8,9 +8,13 @@ names, so they are the same here. The base name of the DRA socket is free: the k
 from __future__ import annotations
 
 import base64
+import errno
 import hashlib
 import os
+import re
+import socket
 from collections.abc import Sequence
+from contextlib import suppress
 from pathlib import Path
 from typing import Final
 
@@ -71,6 +75,26 @@ def make_folder(folder: Path, *, own: bool) -> None:
         raise SocketFailed(
             f"cannot make the socket folder {folder}: {error.strerror}; check the mount of it"
         ) from error
+
+
+def remove_dead_sockets(root: Path, driver: str, keep: Sequence[Path] = ()) -> None:
+    """Remove the sockets that killed agents of this driver left under the kubelet's root. Never raises."""
+    registry = root / "plugins_registry"
+    own_name = re.compile(re.escape(driver) + r"(-[0-9a-f-]{36})?-reg\.sock")
+    with suppress(OSError, SocketPathTooLong):
+        endpoints = list((root / "plugins" / driver).glob("*"))
+        # A shortened registration name cannot be told from another driver's, but follows from the DRA socket's name.
+        stems = [path.stem.removeprefix("dra").removeprefix("-") for path in endpoints]
+        registrations = {registration_socket(registry, driver, stem) for stem in stems}
+        registrations |= {path for path in registry.glob("*") if own_name.fullmatch(path.name)}
+        for path in (*registrations, *endpoints):
+            if path not in keep and path.is_socket() and _refuses_connections(path):
+                path.unlink(missing_ok=True)
+
+
+def _refuses_connections(path: Path) -> bool:
+    with socket.socket(socket.AF_UNIX, socket.SOCK_STREAM | socket.SOCK_NONBLOCK) as probe:
+        return probe.connect_ex(str(path)) == errno.ECONNREFUSED
 
 
 def _first_fit(folder: Path, names: Sequence[str]) -> Path:

@@ -1,21 +1,21 @@
-"""What a status entry of a claim tells of its device in ``status.devices[].data``: enough to know it again.
+"""Ledger rows as ``status.devices[].data`` of their claim, from which a lost ledger is rebuilt.
 
-A ledger that was lost is rebuilt from these entries. An entry of the same version may have keys that this program does
-not know; one of another version is refused.
+Unknown keys are ignored; another ``apiVersion`` is refused.
 """
 
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass, field, fields
+from dataclasses import dataclass, fields
 from functools import cache
-from typing import Any, TypeVar, get_type_hints
+from typing import Any, get_type_hints
 
 import msgspec
 
 from dragoman.model.attribute_json import attribute_json, attribute_of_json
 from dragoman.model.claims import AllocationResult, Claim
-from dragoman.model.records import AllocationKey, AllocationRow, AttachmentKey, AttachmentRow
+from dragoman.model.plan import key_of
+from dragoman.model.records import AllocationRow, AttachmentKey, AttachmentRow
 from dragoman.model.states import AllocationState, AttachmentState
 from dragoman_hookspecs import (
     AssignedAddresses,
@@ -31,14 +31,12 @@ from dragoman_hookspecs import (
     json_key,
 )
 
-T = TypeVar("T")
-
 VERSION = "status.dragoman.dev/v1"
 """``apiVersion`` of the envelope."""
 
 DISPENSABLE = ("config", "advertised", "snapshot")
 """Parts that may be cut where the entry would be too large, first one first: the claim, the inventory and the kernel
-tell them again, if less exactly."""
+can supply them, if less exactly."""
 
 CUT = "truncated"
 """Key that lists the parts that were cut."""
@@ -55,6 +53,14 @@ _ADVERTISED = (
 _UNPUBLISHED = ("link_source", "takes_over", "depends_on", "private")
 """Fields of the device that its hooks and the host-link rule need, so they are never cut."""
 
+_ATTACHMENT_KEYS = {
+    "pod_uid": "podUID",
+    "pod_namespace": "podNamespace",
+    "pod_name": "podName",
+    "netns_path": "netns",
+    "netns_cookie": "netnsCookie",
+}
+
 
 class BadEnvelope(DragomanError):
     """An entry cannot be understood. Says why."""
@@ -65,79 +71,13 @@ class UnknownVersion(BadEnvelope):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Whereabouts:
-    """The sandbox in which a device was, and the host side of its link before. ``boot_id`` is that of the host then."""
-
-    boot_id: str
-    sandbox_id: str
-    pod_uid: str
-    pod_namespace: str
-    pod_name: str
-    netns_path: str
-    netns_cookie: str
-    snapshot: JsonObject | None = None
-    attached: Attached | None = None
-
-    def attachment(self, key: AllocationKey) -> AttachmentRow:
-        """Give the row of the attachment."""
-        return AttachmentRow(
-            key=AttachmentKey(allocation=key, sandbox_id=self.sandbox_id),
-            state=AttachmentState.ATTACHED,
-            pod_uid=self.pod_uid,
-            pod_namespace=self.pod_namespace,
-            pod_name=self.pod_name,
-            netns_path=self.netns_path,
-            netns_cookie=self.netns_cookie,
-            snapshot=self.snapshot,
-            attached=self.attached,
-        )
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
 class Envelope:
-    """What an entry tells. ``cut`` names dispensable parts that it lost; ``filter_values`` of the device are not told,
-    as its logical pool is."""
+    """The rows that an entry was written for. ``cut`` names the dispensable parts that it lost."""
 
-    manager: str
-    distribution: str
-    plugin_version: str
-    device: Device
-    prepared: Prepared
-    plan: JsonObject = field(default_factory=dict)
-    parameters: JsonObject = field(default_factory=dict)
-    logical_pool: str | None = None
-    addresses: AssignedAddresses | None = None
-    whereabouts: Whereabouts | None = None
+    row: AllocationRow
+    attachment: AttachmentRow | None = None
+    boot_id: str = ""
     cut: frozenset[str] = frozenset()
-
-    def row(self, claim: Claim, result: AllocationResult, position: int) -> AllocationRow:
-        """Give the row that the entry was written for, as far as the entry was not cut."""
-        return AllocationRow(
-            key=AllocationKey(
-                claim_uid=claim.uid,
-                request=result.request,
-                driver=result.driver,
-                pool=result.pool,
-                device=result.device,
-                share_id=result.share_id or "",
-            ),
-            claim=claim.ref,
-            position=position,
-            state=AllocationState.PREPARED,
-            manager=self.manager,
-            distribution=self.distribution,
-            plugin_version=self.plugin_version,
-            device=self.device,
-            parameters=self.parameters,
-            consumed_capacity=result.consumed_capacity,
-            admin_access=result.admin_access,
-            logical_pool=self.logical_pool,
-            reserved_for=claim.reserved_for,
-            pod_claim_name=claim.pod_claim_name,
-            plan=self.plan,
-            prepared=self.prepared,
-            addresses=self.addresses,
-        )
 
 
 def encode(row: AllocationRow, attachment: AttachmentRow | None = None, boot_id: str = "") -> JsonObject:
@@ -170,20 +110,21 @@ def encode(row: AllocationRow, attachment: AttachmentRow | None = None, boot_id:
     return data
 
 
-def decode(data: object, device: str) -> Envelope:
-    """Understand the data of the entry of the device of that name.
+def decode(data: object, claim: Claim, result: AllocationResult, position: int) -> Envelope:
+    """Decode the entry of one allocation result.
 
-    Raises ``UnknownVersion``, or ``BadEnvelope`` where it is malformed, tells of no prepared device, or lost a part
-    that nobody else knows.
+    Raises ``UnknownVersion``, or ``BadEnvelope`` if it is malformed, or lacks a part that nothing else can supply.
     """
+    device = result.device
     try:
-        return _decode(msgspec.convert(data, dict[str, Any]), device)
+        return _decode(_of(data, JsonObject), claim, result, position)
     except (msgspec.ValidationError, KeyError, TypeError, ValueError) as error:
         why = f"{error} is missing" if isinstance(error, KeyError) else error
         raise BadEnvelope(f"the status entry of device {device} is malformed: {why}") from error
 
 
-def _decode(data: JsonObject, device: str) -> Envelope:
+def _decode(data: JsonObject, claim: Claim, result: AllocationResult, position: int) -> Envelope:
+    device = result.device
     if data.get("apiVersion") != VERSION:
         raise UnknownVersion(
             f"the status entry of device {device} has version {data.get('apiVersion')}, and this release knows "
@@ -192,8 +133,15 @@ def _decode(data: JsonObject, device: str) -> Envelope:
     cut = frozenset(_of(data.get(CUT, []), list[str]))
     if lost := cut.difference(DISPENSABLE):
         raise BadEnvelope(f"the status entry of device {device} was too large and lost {', '.join(sorted(lost))}")
-    attachment, snapshot = data.get("attachment"), data.get("snapshot")
-    return Envelope(
+    row = AllocationRow(
+        key=key_of(claim, result),
+        claim=claim.ref,
+        position=position,
+        state=AllocationState.PREPARED,
+        consumed_capacity=result.consumed_capacity,
+        admin_access=result.admin_access,
+        reserved_for=claim.reserved_for,
+        pod_claim_name=claim.pod_claim_name,
         manager=_of(data["manager"], str),
         distribution=_of(data["distribution"], str),
         plugin_version=_of(data["pluginVersion"], str),
@@ -202,10 +150,18 @@ def _decode(data: JsonObject, device: str) -> Envelope:
         plan=_of(data["plan"], JsonObject),
         parameters=_of(data.get("config", {}), JsonObject),
         logical_pool=_of(data.get("pool"), str | None),
-        whereabouts=None if attachment is None else _whereabouts(attachment, _of(snapshot, JsonObject | None)),
         addresses=_of(data.get("addresses"), AssignedAddresses | None),
-        cut=cut,
     )
+    if (stored := _of(data.get("attachment"), JsonObject | None)) is None:
+        return Envelope(row=row, cut=cut)
+    attachment = AttachmentRow(
+        key=AttachmentKey(allocation=row.key, sandbox_id=_of(stored["sandbox"], str)),
+        state=AttachmentState.ATTACHED,
+        snapshot=_of(data.get("snapshot"), JsonObject | None),
+        attached=_of(stored["attached"], Attached | None),
+        **{name: _of(stored[key], str) for name, key in _ATTACHMENT_KEYS.items()},
+    )
+    return Envelope(row=row, attachment=attachment, boot_id=_of(stored["bootID"], str), cut=cut)
 
 
 def _of(value: object, type_: Any) -> Any:
@@ -232,9 +188,9 @@ def _target(item: Any) -> Target:
 
 
 def _advertised(device: Device) -> JsonObject:
-    told = {json_key(name): _short(getattr(device, name)) for name in _ADVERTISED}
+    stored = {json_key(name): _short(getattr(device, name)) for name in _ADVERTISED}
     attributes = {name: attribute_json(value) for name, value in device.attributes.items()}
-    return {name: value for name, value in {"attributes": attributes, **told}.items() if value}
+    return {name: value for name, value in {"attributes": attributes, **stored}.items() if value}
 
 
 def _plain(value: object) -> Any:
@@ -243,13 +199,13 @@ def _plain(value: object) -> Any:
 
 def _short(value: object) -> Any:
     """Give a value as JSON without what is its default anyway."""
-    return _without_nothing(msgspec.to_builtins(value))
+    return _without_empty(msgspec.to_builtins(value))
 
 
-def _without_nothing(item: Any) -> Any:
+def _without_empty(item: Any) -> Any:
     if isinstance(item, Mapping):
-        return {key: _without_nothing(value) for key, value in item.items() if value not in (None, [], ())}
-    return [_without_nothing(value) for value in item] if isinstance(item, list | tuple) else item
+        return {key: _without_empty(value) for key, value in item.items() if value not in (None, [], ())}
+    return [_without_empty(value) for value in item] if isinstance(item, list | tuple) else item
 
 
 @cache
@@ -259,10 +215,10 @@ def _hints() -> Mapping[str, Any]:
 
 
 def _device(data: JsonObject, name: str) -> Device:
-    told = _of(data.get("advertised", {}), JsonObject)
-    known = {each: _of(told[json_key(each)], _hints()[each]) for each in _ADVERTISED if json_key(each) in told}
+    stored = _of(data.get("advertised", {}), JsonObject)
+    known = {each: _of(stored[json_key(each)], _hints()[each]) for each in _ADVERTISED if json_key(each) in stored}
     known |= {each: _of(data[json_key(each)], _hints()[each]) for each in _UNPUBLISHED if json_key(each) in data}
-    attributes = _of(told.get("attributes", {}), dict[str, JsonObject])
+    attributes = _of(stored.get("attributes", {}), dict[str, JsonObject])
     return Device(
         name=name,
         identity=_of(data["identity"], str),
@@ -276,28 +232,6 @@ def _attachment_json(row: AttachmentRow, boot_id: str) -> JsonObject:
     return {
         "bootID": boot_id,
         "sandbox": row.key.sandbox_id,
-        "podUID": row.pod_uid,
-        "podNamespace": row.pod_namespace,
-        "podName": row.pod_name,
-        "netns": row.netns_path,
-        "netnsCookie": row.netns_cookie,
+        **{key: getattr(row, name) for name, key in _ATTACHMENT_KEYS.items()},
         "attached": None if row.attached is None else msgspec.to_builtins(row.attached),
     }
-
-
-def _whereabouts(item: Any, snapshot: JsonObject | None) -> Whereabouts:
-    told = _of(item, JsonObject)
-    texts = {
-        "boot_id": "bootID",
-        "sandbox_id": "sandbox",
-        "pod_uid": "podUID",
-        "pod_namespace": "podNamespace",
-        "pod_name": "podName",
-        "netns_path": "netns",
-        "netns_cookie": "netnsCookie",
-    }
-    return Whereabouts(
-        **{name: _of(told[key], str) for name, key in texts.items()},
-        snapshot=snapshot,
-        attached=_of(told["attached"], Attached | None),
-    )

@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 
 from dragoman.model import envelope
 from dragoman.model.claims import AllocationResult, Claim, StatusEntry
-from dragoman.model.envelope import BadEnvelope, Envelope, Whereabouts
+from dragoman.model.envelope import BadEnvelope, Envelope
 from dragoman.model.parameters import Kind, merge
 from dragoman.model.plan import Known
 from dragoman.model.records import AllocationRow, AttachmentRow
@@ -16,7 +16,7 @@ from dragoman_hookspecs import Device, InvalidConfig, JsonObject, Link, Prepared
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RebuiltDevice:
-    """A device as a former life had prepared it. ``whereabouts`` is where it was then, which need not be so now."""
+    """A device as the previous run prepared it, and its last known attachment."""
 
     row: AllocationRow
     attachment: AttachmentRow | None = None
@@ -24,7 +24,7 @@ class RebuiltDevice:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RebuiltClaim:
-    """What is known again of a claim. ``problems``: a sentence for each device that is not."""
+    """The restored devices of a claim, and a message for each that cannot be restored."""
 
     devices: tuple[RebuiltDevice, ...] = ()
     problems: tuple[str, ...] = ()
@@ -49,7 +49,7 @@ def own_entries(claim: Claim, driver: str) -> Sequence[StatusEntry]:
 def rebuild_claim(claim: Claim, node: Node) -> RebuiltClaim:
     """Give the devices of a claim that this node had prepared. A bad entry is the problem of its device alone.
 
-    A device without an entry is left out: either it was never prepared, or the agent died before that was told.
+    A device without an entry is left out: either it was never prepared, or the agent died before it wrote the status.
     """
     devices, problems = [], []
     ours = [result for result in claim.results or () if result.driver == node.driver]
@@ -76,16 +76,15 @@ def _entry(claim: Claim, result: AllocationResult) -> StatusEntry | None:
 def _rebuild_device(
     claim: Claim, result: AllocationResult, position: int, entry: StatusEntry, node: Node
 ) -> RebuiltDevice:
-    told = envelope.decode(entry.data, result.device)
-    if "config" in told.cut:
-        told = replace(told, parameters=_parameters(claim, result, node.kind(told.manager)))
-    if "advertised" in told.cut:
-        told = replace(told, device=_device(told, node.find(result.device)))
-    row = told.row(claim, result, position)
+    stored = envelope.decode(entry.data, claim, result, position)
+    row = stored.row
+    if "config" in stored.cut:
+        row = replace(row, parameters=_parameters(claim, result, node.kind(row.manager)))
+    if "advertised" in stored.cut:
+        row = replace(row, device=_device(row.device, node.find(result.device)))
     if result.admin_access:  # nothing is set up for it, and the entry may be that of a result that holds the device
         return RebuiltDevice(row=replace(row, parameters={}, plan={}, prepared=Prepared(), addresses=None))
-    last = _whereabouts(told, node.boot_id)
-    return RebuiltDevice(row=row, attachment=last.attachment(row.key) if last else None)
+    return RebuiltDevice(row=row, attachment=_attachment(stored, node.boot_id))
 
 
 def _parameters(claim: Claim, result: AllocationResult, kind: Kind | None) -> JsonObject:
@@ -96,18 +95,21 @@ def _parameters(claim: Claim, result: AllocationResult, kind: Kind | None) -> Js
     return {key: value for key, value in merged.items() if kind is None or key in kind.keys}
 
 
-def _device(told: Envelope, known: Known | None) -> Device:
-    device = told.device
+def _device(stored: Device, known: Known | None) -> Device:
+    device = stored
     if known is None or known.device.identity != device.identity:
         return device
     return replace(known.device, link=device.link, link_source=device.link_source, private=device.private)
 
 
-def _whereabouts(told: Envelope, boot_id: str) -> Whereabouts | None:
-    """Give the whereabouts unless the host was started anew since, or they are those of another link."""
-    former, target = told.whereabouts, told.prepared.target
-    if former is None or former.boot_id != boot_id:
+def _attachment(stored: Envelope, boot_id: str) -> AttachmentRow | None:
+    """Return the attachment, unless the host has rebooted since or its snapshot is of another link."""
+    attachment, target = stored.attachment, stored.row.target
+    if attachment is None or stored.boot_id != boot_id:
         return None
-    if isinstance(target, Link) and former.snapshot is not None and former.snapshot.get("identity") != target.identity:
-        return None
-    return former
+    snapshot = attachment.snapshot
+    return (
+        None
+        if isinstance(target, Link) and snapshot is not None and snapshot.get("identity") != target.identity
+        else attachment
+    )

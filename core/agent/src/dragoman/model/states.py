@@ -25,9 +25,9 @@ class AttachmentState(enum.StrEnum):
     ATTACHING = "ATTACHING"
     """The snapshot is durable; the move may have happened."""
     ATTACHED = "ATTACHED"
-    """The device is in the sandbox's network namespace and the guard is open."""
+    """The device is in the sandbox's network namespace."""
     DETACHING = "DETACHING"
-    """On its way back."""
+    """The guard is closed; the device is on its way back to the host."""
 
 
 ALLOCATION_TRANSITIONS: Mapping[AllocationState | None, frozenset[AllocationState | None]] = {
@@ -48,7 +48,7 @@ ATTACHMENT_TRANSITIONS: Mapping[AttachmentState | None, frozenset[AttachmentStat
 
 
 class IllegalTransition(DragomanError):
-    """A row was to go to a state that its present state does not allow: a fault of the program."""
+    """A row was to go to a state that its present state does not allow: a bug."""
 
 
 def check_allocation(old: AllocationState | None, new: AllocationState | None) -> None:

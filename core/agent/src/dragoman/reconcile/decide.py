@@ -177,7 +177,7 @@ RULES: tuple[ClaimRule | DeviceRule, ...] = (
     ),
     DeviceRule(
         Action.VERIFY,
-        "an attached link was not checked since the agent started, the kernel deleted a link like it, or 5 minutes",
+        "the agent has started, the kernel reports that the link left a pod, or the periodic sweep runs",
         lambda _, d: d.presence is Presence.UNCHECKED and d.in_use,
     ),
     DeviceRule(

@@ -25,8 +25,8 @@ class Reporter:
         self._health_changed = health_changed
         self._lost: dict[AllocationKey, str] = {}
         self._logged: set[str] = set()
-        # After a restart only the status of attached claims is written again.
-        self._status: tuple[object, object, object] = (context.ledger.of_claim(uid), [], {})
+        self._status: tuple[object, object, object] = (None, None, None)
+        self._inherited = context.ledger.of_claim(uid)
         self.problems: dict[AllocationKey, str] = {}
         """Why a device is not where it should be."""
         self.waiting: dict[str, str] = {}
@@ -95,7 +95,8 @@ class Reporter:
         attached = [each for row in rows if (each := self._context.ledger.attached(row.key))]
         before, self._status = self._status, (rows, attached, dict(self.problems))
         if before != self._status and are_prepared(rows):
-            detached = before[1] and not attached and not self.problems
+            # A status that the previous run has probably written is not urgent either.
+            detached = (before[1] or rows == self._inherited) and not attached and not self.problems
             self._context.status.report(self._uid, self._build_status, after=DETACH_DELAY if detached else WRITE_DELAY)
 
     async def _build_status(self) -> ClaimStatus | None:

@@ -1,0 +1,80 @@
+"""The decision function as a table, and its safety rules over every state."""
+
+import itertools
+
+import pytest
+
+from dragoman.model.records import AllocationKey
+from dragoman.model.states import AllocationState, AttachmentState
+from dragoman.reconcile.decide import Action, ClaimState, DeviceState, Goal, Presence, Step, next_step
+
+A, B = (AllocationKey(claim_uid="u", request="r", driver="d", pool="p", device=name) for name in "ab")
+IN_POD = {"attachment": AttachmentState.ATTACHED, "presence": Presence.PRESENT, "guard_open": True}
+HIDDEN = IN_POD | {"presence": Presence.NAMESPACE_HIDDEN, "guard_open": None}
+HALF_MOVED = {"attachment": AttachmentState.ATTACHING, "presence": Presence.UNCHECKED}
+FREEING = {"allocation": AllocationState.FREEING}
+RUNNING = {"has_sandbox": True}
+ASKED = {"goal": Goal.PREPARE, "allocated": frozenset({A})}
+REALLOCATED = ASKED | {"allocated": frozenset({B})}
+
+TABLE = {
+    "new claim": (ASKED, None, "prepare"),
+    "claim without our devices": ({"goal": Goal.PREPARE}, None, None),
+    "unprepare of an unknown claim": ({"goal": Goal.FREE}, None, None),
+    "repeated prepare": (ASKED, {}, None),
+    "prepare during a free": (ASKED, FREEING, "free"),
+    "interrupted prepare": ({}, {"allocation": AllocationState.PREPARING}, "mark freeing"),
+    "other devices": (REALLOCATED, {}, "mark freeing"),
+    "other devices under a pod": (REALLOCATED, IN_POD, "refuse"),
+    "sandbox started": (RUNNING, {}, "attach"),
+    "nothing to attach": (RUNNING, {"attachable": False, "guard_open": None}, None),
+    "missing device": (RUNNING, {"missing": True}, "restore"),
+    "files before the guard": (RUNNING | {"files_written": False}, IN_POD | {"guard_open": False}, "write files"),
+    "guard last": (RUNNING, IN_POD | {"guard_open": False}, "open guard"),
+    "steady": (RUNNING, IN_POD, None),
+    "restart": ({}, IN_POD | {"presence": Presence.UNCHECKED, "guard_open": None}, "verify"),
+    "stale guard": ({}, {"guard_open": None}, "close guard"),
+    "link deleted": (RUNNING, IN_POD | {"presence": Presence.LINK_GONE}, "detach"),
+    "namespace ended": ({}, IN_POD | {"presence": Presence.NAMESPACE_GONE}, "detach"),
+    "sandbox stopped": ({}, IN_POD | {"misplaced": True}, "detach"),
+    "interrupted attach": (RUNNING, HALF_MOVED, "detach"),
+    "hidden before the runtime's list": ({}, HIDDEN, None),
+    "hidden and running": (RUNNING, HIDDEN, "verify"),
+    "hidden and half moved": ({}, HIDDEN | {"attachment": AttachmentState.ATTACHING}, None),
+    "unprepare under a pod": ({"goal": Goal.FREE}, IN_POD, "mark freeing"),
+    "detach before free": ({}, IN_POD | FREEING, "detach"),
+    "release under a pod": ({"goal": Goal.FREE_IF_UNUSED}, IN_POD, "refuse"),
+    "release under a hidden pod": ({"goal": Goal.FREE_IF_UNUSED}, HIDDEN, "refuse"),
+    "release": ({"goal": Goal.FREE_IF_UNUSED}, {}, "mark freeing"),
+}
+
+
+@pytest.mark.parametrize(("claim", "device", "action"), TABLE.values(), ids=TABLE)
+def test_next_step(claim, device, action):
+    step = next_step(ClaimState(devices=() if device is None else (DeviceState(key=A, **device),), **claim))
+    assert (step and step.action) == action
+
+
+def test_a_failed_device_does_not_hold_up_the_next():
+    claim = ClaimState(has_sandbox=True, devices=(DeviceState(key=A), DeviceState(key=B)))
+    assert next_step(claim, {Step(Action.ATTACH, A)}) == Step(Action.ATTACH, B)
+
+
+def test_no_failure_makes_an_unsafe_step_due():
+    places = [(None, None), *itertools.product(AttachmentState, Presence)]
+    for goal, allocation, (attachment, presence), files in itertools.product(
+        Goal, AllocationState, places, (True, False)
+    ):
+        device = DeviceState(key=A, allocation=allocation, attachment=attachment, presence=presence)
+        claim = ClaimState(
+            goal=goal, allocated=frozenset({A}), has_sandbox=True, devices=(device,), files_written=files
+        )
+        failed = set()
+        while step := next_step(claim, failed):
+            failed.add(step)
+        due = {step.action for step in failed}
+        assert Action.PREPARE not in due
+        assert not {Action.REFUSE, Action.MARK_FREEING} <= due
+        assert Action.FREE not in due or (allocation, attachment) == (AllocationState.FREEING, None)
+        assert Action.ATTACH not in due or (allocation, attachment) == (AllocationState.PREPARED, None)
+        assert Action.OPEN_GUARD not in due or (presence, files) == (Presence.PRESENT, True)
