@@ -155,3 +155,18 @@ def test_no_more_addresses_are_reported_than_a_claim_holds(pod):
         ip(f"address add 192.0.2.{number}/24 dev eth1")
     with attached(pod, inherit=("addresses",)) as result:
         assert (len(result.ips), len(ip("-4 address show net1", pod)[0]["addr_info"])) == (16, 17)
+
+
+def test_a_snapshot_sees_a_change_of_any_sysctl_since_the_previous_one():
+    changed, missed = [], []
+    for path in Path("/proc/sys/net").glob("ipv?/conf/eth1/*"):
+        snapshot(NIC)
+        with contextlib.suppress(OSError):
+            old = path.read_text().strip()
+            new = "0" if old == "1" else "3" if path.name == "regen_min_advance" else "1"
+            path.write_text(new)
+            seen = snapshot(NIC)["sysctls"][path.parts[4]].get(path.name)
+            (changed if seen == new else missed).append(path.name)
+            path.write_text(old)
+    assert missed == []
+    assert {"rp_filter", "accept_ra"} <= set(changed)

@@ -7,7 +7,7 @@ import re
 
 from dragoman_hookspecs import rules
 
-# Only used to recognise mistakes. Any other name passes, because a newer kernel may have it.
+# Those of Linux 7.3. A name that resembles none of them passes, because a newer kernel may have it.
 _NAMES = {
     "IPv4": """
         accept_local accept_redirects accept_source_route arp_accept arp_announce arp_evict_nocarrier arp_filter
@@ -32,7 +32,7 @@ _NAMES = {
         use_optimistic use_tempaddr
     """,
 }
-_KNOWN = {family: frozenset(names.split()) for family, names in _NAMES.items()}
+KNOWN_SYSCTLS = {family: frozenset(names.split()) for family, names in _NAMES.items()}
 _INTEGER = re.compile(r" *-?([0-9]{1,10}|0[xX][0-9a-fA-F]{1,8}) *")
 
 
@@ -40,7 +40,7 @@ def check_sysctl(family: str, name: str, value: str) -> str | None:
     """Return what is wrong with one sysctl of ``family`` (``IPv4`` or ``IPv6``), or None."""
     if message := rules.sysctl_leaf(name) or (rules.sysctl_value(value) if value else "has an empty value"):
         return message
-    if name not in _KNOWN[family]:
+    if name not in KNOWN_SYSCTLS[family]:
         return _mistaken_name(family, name)
     if name == "mc_forwarding":
         return "is read-only"
@@ -51,12 +51,12 @@ def check_sysctl(family: str, name: str, value: str) -> str | None:
 
 def check_sysctl_name(family: str, name: str) -> str | None:
     """Return what is wrong with the name of a sysctl of ``family``, or None."""
-    return None if name in _KNOWN[family] else rules.sysctl_leaf(name) or _mistaken_name(family, name)
+    return None if name in KNOWN_SYSCTLS[family] else rules.sysctl_leaf(name) or _mistaken_name(family, name)
 
 
 def _mistaken_name(family: str, name: str) -> str | None:
-    for other, known in _KNOWN.items():
+    for other, known in KNOWN_SYSCTLS.items():
         if name in known:
             return f"is a sysctl of {other}; move it to interfaceSysctl{other}"
-    close = difflib.get_close_matches(name, _KNOWN[family], n=1, cutoff=0.88)
+    close = difflib.get_close_matches(name, KNOWN_SYSCTLS[family], n=1, cutoff=0.88)
     return f"is not a sysctl; did you mean {close[0]}?" if close else None

@@ -14,6 +14,8 @@ _IFF_UP, _IFF_LOWER_UP = 0x1, 0x10000
 _ADDRESS, _IFNAME, _MTU, _LINK, _MASTER, _TXQLEN, _LINKINFO, _IFALIAS, _GROUP = 1, 3, 4, 5, 10, 13, 18, 20, 27
 _LINK_NETNSID, _PROP_LIST, _ALT_IFNAME, _PERM_ADDRESS, _PARENT_NAME, _PARENT_BUS = 37, 52, 53, 54, 56, 57
 _GSO_MAX_SIZE, _GRO_MAX_SIZE, _GSO_IPV4_MAX_SIZE, _GRO_IPV4_MAX_SIZE = 41, 58, 63, 64
+_AF_SPEC = 26
+_CONF = {2: 1, 10: 2}  # By address family.
 _INFO_KIND, _INFO_DATA = 1, 2
 _MACVLAN_MODE = _VLAN_ID = _VRF_TABLE = 1
 _VLAN_PROTOCOL = 5
@@ -104,6 +106,12 @@ def parse_link(message: bytes) -> LinkInfo:
         gso_ipv4_max_size=_number(found.get(_GSO_IPV4_MAX_SIZE)),
         gro_ipv4_max_size=_number(found.get(_GRO_IPV4_MAX_SIZE)),
     )
+
+
+def parse_sysctls(message: bytes) -> bytes:
+    """Return ``IFLA_INET_CONF`` and ``IFLA_INET6_CONF`` of an ``RTM_NEWLINK`` message, concatenated."""
+    families = nlattr.split(dict(nlattr.split(message, _ATTRIBUTES_OFFSET)).get(_AF_SPEC, b""))
+    return b"".join(dict(nlattr.split(data)).get(_CONF[family], b"") for family, data in families if family in _CONF)
 
 
 def _text(value: bytes | None) -> str | None:

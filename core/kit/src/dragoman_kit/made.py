@@ -20,7 +20,7 @@ def ensure(name: str, tag: str, make: Callable[[Netlink, str], None]) -> bool:
     Raises ``ForeignLink`` if another link has the name, or ``DeviceError`` if the kernel refuses.
     """
     with step(f"make link {name}"), Netlink() as netlink:
-        links = netlink.links()
+        links = netlink.links(mentioning=(name, tag, tags.staging_name(tag)))
         link = find(links, tag)
         if link is None:
             _refuse_foreign(by_name(links).get(name), name)
@@ -33,7 +33,7 @@ def ensure(name: str, tag: str, make: Callable[[Netlink, str], None]) -> bool:
 def remove(tag: str) -> None:
     """Delete the link with that tag, or its staging link, if there is one."""
     with step(f"delete the link with tag {tag}"), Netlink() as netlink:
-        links = netlink.links()
+        links = netlink.links(mentioning=(tag, tags.staging_name(tag)))
         for link in (find(links, tag), _staged(links, tag)):
             if link is not None:
                 netlink.delete_link(link.index)

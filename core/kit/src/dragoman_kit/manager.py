@@ -183,7 +183,7 @@ class NetdevManager(Generic[S]):
 
     @hookimpl
     def recover_devices(self, request: RecoverDevices) -> Sequence[Recovered]:
-        """Make missing links again; at start, delete those of ours that no record names."""
+        """Resume DHCP leases and recreate missing links. With complete records, also delete leftover links."""
         self.__leases.resume()
         if request.complete:
             self._set_up |= {tags.tag(self._owner, record.allocation) for record in request.records}

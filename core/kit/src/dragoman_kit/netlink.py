@@ -5,12 +5,12 @@ from __future__ import annotations
 import contextlib
 import errno
 import socket
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from typing import Any, Self
 
 from dragoman_hookspecs.rules import INTERFACE_NAME_BYTES
 from dragoman_kit import layouts, netns, nexthops, rtnl, wire
-from dragoman_kit.linkinfo import LinkInfo, parse_link
+from dragoman_kit.linkinfo import LinkInfo, parse_link, parse_sysctls
 from dragoman_kit.wire import Entry
 
 __all__ = ["LinkInfo", "Netlink"]
@@ -42,10 +42,11 @@ class Netlink(rtnl.Rtnl):
         with netlink:
             yield netlink
 
-    def links(self) -> list[LinkInfo]:
-        """List all links."""
-        wanted = {"family": socket.AF_UNSPEC, "ext_mask": _RTEXT_FILTER_SKIP_STATS}
-        return [parse_link(message) for message in self.dump(layouts.LINK, _RTM_LINK + 2, wanted)]
+    def links(self, *, mentioning: Sequence[str] = ("",)) -> list[LinkInfo]:
+        """List all links. ``mentioning`` skips parsing those whose message has none of these names or aliases."""
+        texts = [text.encode(errors="surrogateescape") for text in mentioning]
+        messages = self.dump(layouts.LINK, _RTM_LINK + 2, {"ext_mask": _RTEXT_FILTER_SKIP_STATS})
+        return [parse_link(message) for message in messages if any(text in message for text in texts)]
 
     def link(self, name: str) -> LinkInfo | None:
         """Find a link by its name or one of its alternative names."""
@@ -56,6 +57,11 @@ class Netlink(rtnl.Rtnl):
     def link_at(self, index: int) -> LinkInfo | None:
         """Find a link by its index."""
         return self._link({"index": index})
+
+    def sysctl_fingerprint(self, index: int) -> bytes:
+        """Return a link's IPv4 and IPv6 sysctls as the kernel's raw arrays, which are only good for comparing."""
+        (message,) = self.request(layouts.LINK, _RTM_LINK + 2, {"index": index, "ext_mask": _RTEXT_FILTER_SKIP_STATS})
+        return parse_sysctls(message)
 
     def _link(self, selector: Entry) -> LinkInfo | None:
         wanted = {"ext_mask": _RTEXT_FILTER_SKIP_STATS, **selector}

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 
 from dragoman_hookspecs import HostPaths, JsonObject, Link
-from dragoman_kit import ethtool, hardware, identity, sysctl
+from dragoman_kit import ethtool, hardware, identity, netns, sysctl
 from dragoman_kit.configure import step
 from dragoman_kit.linkinfo import OFFLOAD_SIZES
 from dragoman_kit.netlink import LinkInfo, Netlink
@@ -103,7 +103,7 @@ def _host_settings(netlink: Netlink, link: LinkInfo, routes: list[Entry], host: 
         # Nobody has tuned a link that Dragoman created, and it is deleted with its claim.
         return {"rules": _rules(netlink, link, routes) if link.up else []}
     return {
-        "sysctls": sysctl.differing(host.proc, link.name),
+        "sysctls": sysctl.differing(host.proc, link.name, (netns.own().cookie, netlink.sysctl_fingerprint(link.index))),
         "rules": _rules(netlink, link, routes),
         "ethtool": ethtool.Driver(netlink, link.name).state(),
         "device": hardware.device_of(host.sys, link),

@@ -6,15 +6,20 @@ entered the pod's namespace, through whatever ``/proc`` the host settings name.
 
 from __future__ import annotations
 
-import contextlib
+import functools
 import os
-from collections.abc import Mapping
+import time
+from collections.abc import Hashable, Mapping
 from pathlib import Path
 from stat import S_IWUSR
 
 from dragoman_hookspecs import DeviceError, rules
+from dragoman_hookspecs.sysctl_rules import KNOWN_SYSCTLS
 
 _VALUE_BYTES = 4096
+_MEMO_SECONDS = 60  # How long a change of the namespace's defaults can go unnoticed.
+_NOT_IN_NETLINK = {"stable_secret", "ra_honor_pio_life", "ra_honor_pio_pflag", "regen_min_advance"}
+_IN_NETLINK = (KNOWN_SYSCTLS["IPv4"] | KNOWN_SYSCTLS["IPv6"]) - _NOT_IN_NETLINK
 
 
 def write(proc: Path, family: str, interface: str, leaves: Mapping[str, str]) -> None:
@@ -29,43 +34,52 @@ def write(proc: Path, family: str, interface: str, leaves: Mapping[str, str]) ->
         _write(f"{proc}/sys/net/{family}/conf/{interface}/{leaf}", f"net.{family}.conf.{interface}.{leaf}", value)
 
 
-def differing(proc: Path, interface: str) -> dict[str, dict[str, str]]:
-    """Read the sysctls of an interface that are not the namespace's default, by family.
+def differing(proc: Path, interface: str, fingerprint: Hashable = None) -> dict[str, dict[str, str]]:
+    """Return the writable sysctls of an interface that differ from the namespace's defaults, by family.
 
-    A link that leaves a namespace and comes back has the defaults again. What cannot be read or may not be written is
-    left out (``mc_forwarding`` is the kernel's own), and the IPv6 MTU, which goes with the link's.
+    A link that leaves a namespace and comes back has the defaults again. The IPv6 MTU follows the link's and is left
+    out. This reads about 200 files. With a ``fingerprint`` of the namespace and of the values that netlink reports,
+    links that are configured alike share most of that work for a minute.
     """
-    return {family: _differing(proc / "sys" / "net" / family / "conf", interface) for family in ("ipv4", "ipv6")}
+    found = {}
+    for family in ("ipv4", "ipv6"):
+        folder = f"{proc}/sys/net/{family}/conf"
+        memo = _memo(folder, fingerprint, time.monotonic() // _MEMO_SECONDS) if fingerprint else {}
+        leaves = memo["leaves"] if memo else _leaves(f"{folder}/{interface}")
+        found[family] = {leaf: value for leaf in leaves if (value := _if_differing(folder, interface, leaf))}
+        if leaves:
+            memo.setdefault("leaves", [leaf for leaf in leaves if leaf in found[family] or leaf not in _IN_NETLINK])
+    return found
 
 
-def _differing(folder: Path, interface: str) -> dict[str, str]:
-    own, default = (_read(folder / name) for name in (interface, "default"))
-    differing = {leaf: value for leaf, value in own.items() if value and value != default.get(leaf) and leaf != "mtu"}
-    return {leaf: value for leaf, value in differing.items() if (folder / interface / leaf).stat().st_mode & S_IWUSR}
+@functools.lru_cache(maxsize=32)
+def _memo(*key: Hashable) -> dict[str, list[str]]:
+    """Return the slot for the sysctls that can differ on links with one fingerprint."""
+    return {}
 
 
-def _read(folder: Path) -> dict[str, str]:
-    """Read a folder of about sixty files, without ``pathlib``, which would take three times as long."""
-    values: dict[str, str] = {}
+def _leaves(folder: str) -> list[str]:
     try:
-        handle = os.open(folder, os.O_RDONLY | os.O_DIRECTORY)
+        return [leaf for leaf in os.listdir(folder) if leaf != "mtu"]  # noqa: PTH208 - pathlib is three times slower
     except FileNotFoundError:
-        return values
-    try:
-        for leaf in os.listdir(handle):  # noqa: PTH208 - pathlib takes no descriptor
-            with contextlib.suppress(OSError):
-                values[leaf] = _read_leaf(leaf, handle)
-    finally:
-        os.close(handle)
-    return values
+        return []
 
 
-def _read_leaf(leaf: str, folder: int) -> str:
-    handle = os.open(leaf, os.O_RDONLY, dir_fd=folder)
+def _if_differing(folder: str, interface: str, leaf: str) -> str:
+    path = f"{folder}/{interface}/{leaf}"
+    value = _read(path)
+    return value if value and value != _read(f"{folder}/default/{leaf}") and Path(path).stat().st_mode & S_IWUSR else ""
+
+
+def _read(path: str) -> str:
     try:
-        return os.read(handle, _VALUE_BYTES).decode(errors="replace").strip()
-    finally:
-        os.close(handle)
+        handle = os.open(path, os.O_RDONLY)
+        try:
+            return os.read(handle, _VALUE_BYTES).decode(errors="replace").strip()
+        finally:
+            os.close(handle)
+    except OSError:
+        return ""
 
 
 def _write(path: str, name: str, value: str) -> None:
