@@ -166,7 +166,7 @@ def test_a_snapshot_sees_a_change_of_any_sysctl_since_the_previous_one():
             new = "0" if old == "1" else "3" if path.name == "regen_min_advance" else "1"
             path.write_text(new)
             seen = snapshot(NIC)["sysctls"][path.parts[4]].get(path.name)
-            (changed if seen == new else missed).append(path.name)
+            (changed if seen == path.read_text().strip() else missed).append(path.name)
             path.write_text(old)
     assert missed == []
     assert {"rp_filter", "accept_ra"} <= set(changed)

@@ -75,6 +75,16 @@ def find(links: Iterable[LinkInfo], identity: str, mac: str | None = None) -> Li
     return found[0] if found else None
 
 
+def candidates(netlink: Netlink, identity: str) -> list[LinkInfo]:
+    """List the links that may have an identity, without parsing all the others."""
+    sort, _, value = identity.partition(":")
+    try:
+        needle = bytes.fromhex(value.replace(":", "")) if sort == "mac" else value
+    except ValueError:
+        return []
+    return netlink.links(mentioning=(needle,))
+
+
 def require(netlink: Netlink, identity: str, name: str) -> LinkInfo:
     """Find the link with that identity: the one of that name if it has it, else under whatever name.
 
@@ -83,7 +93,7 @@ def require(netlink: Netlink, identity: str, name: str) -> LinkInfo:
     other = netlink.link(name)
     if other and is_surely(identity, other):
         return other
-    if link := find(netlink.links(), identity):
+    if link := find(candidates(netlink, identity), identity):
         return link
     if other:
         raise ForeignLink(f"link {name} is {identify(other)}, not {identity}; it is left as it is")

@@ -42,9 +42,9 @@ class Netlink(rtnl.Rtnl):
         with netlink:
             yield netlink
 
-    def links(self, *, mentioning: Sequence[str] = ("",)) -> list[LinkInfo]:
-        """List all links. ``mentioning`` skips parsing those whose message has none of these names or aliases."""
-        texts = [text.encode(errors="surrogateescape") for text in mentioning]
+    def links(self, *, mentioning: Sequence[str | bytes] = ("",)) -> list[LinkInfo]:
+        """List all links. ``mentioning`` skips parsing those whose message has none of these values."""
+        texts = [text.encode(errors="surrogateescape") if isinstance(text, str) else text for text in mentioning]
         messages = self.dump(layouts.LINK, _RTM_LINK + 2, {"ext_mask": _RTEXT_FILTER_SKIP_STATS})
         return [parse_link(message) for message in messages if any(text in message for text in texts)]
 

@@ -112,9 +112,7 @@ def _is_away(former: JsonObject, host: HostPaths) -> bool | None:
 
 
 def _find(netlink: Netlink, former: JsonObject) -> LinkInfo | None:
-    sort, _, value = former["identity"].partition(":")
-    links = netlink.links() if sort == "mac" else netlink.links(mentioning=(value,))
-    return identity.find(links, former["identity"], former["mac"])
+    return identity.find(identity.candidates(netlink, former["identity"]), former["identity"], former["mac"])
 
 
 def _restore(outside: Netlink, link: LinkInfo, former: JsonObject, host: HostPaths) -> None:
