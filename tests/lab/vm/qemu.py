@@ -18,7 +18,8 @@ _KERNEL_ARGUMENTS = (
     "dummy.numdummies=0 ifb.numifbs=0 bonding.max_bonds=0 "
     # These only save time under emulation.
     "mitigations=off nokaslr audit=0 apparmor=0 no_timer_check tsc=reliable nowatchdog random.trust_cpu=1 "
-    "rcupdate.rcu_expedited=1 cryptomgr.notests randomize_kstack_offset=off init_on_alloc=0"
+    "rcupdate.rcu_expedited=1 cryptomgr.notests randomize_kstack_offset=off init_on_alloc=0 "
+    "numa_balancing=disable norandmaps transparent_hugepage=never lsm=capability hardened_usercopy=off"
 )
 # With more than 2.75 GiB of memory, QEMU maps the registers of igb's VFs at the wrong address.
 _MACHINE = """
