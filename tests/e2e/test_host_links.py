@@ -13,7 +13,7 @@ def ip(command):
 async def test_passthru_on_an_uplink_is_refused_at_prepare_and_withdrawn_by_the_next_scan(make_trial):
     trial = await make_trial(
         deviceManagerConfigs={"macvlan": {"ifaces": [{"parentIfName": UPLINK, "mode": "passthru"}]}},
-        inventory={"interval": 3000, "settle": 2000},
+        inventory={"interval": 3000, "settle": 60},
     )
     await trial.start()
     ip(f"route add default dev {UPLINK}")

@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 
-from dragoman.aio.connections import Conversations, stop_listening
+from dragoman.aio.connections import ServerConnections, stop_listening
 
 Streams = tuple[asyncio.StreamReader, asyncio.StreamWriter]
 
@@ -34,16 +34,16 @@ async def test_what_was_said_last_is_heard_and_then_the_connection_ends(tmp_path
         writer.write(b"hello")
 
     ours, (reader, writer) = await connection(tmp_path / "s")
-    Conversations(greet).accept(*ours)
+    ServerConnections(greet).accept(*ours)
     assert await reader.read() == b"hello"
     writer.close()
 
 
 async def test_a_conversation_that_had_no_time_to_begin_is_closed_too(tmp_path: Path) -> None:
     (_, ours), (reader, writer) = ends = await connection(tmp_path / "s")
-    conversations = Conversations(never)
-    conversations.accept(*ends[0])
-    await conversations.end()
+    connections = ServerConnections(never)
+    connections.accept(*ends[0])
+    await connections.end()
     assert ours.transport.is_closing()
     assert await reader.read() == b""
     writer.close()
@@ -57,21 +57,21 @@ async def test_who_does_not_read_what_was_said_last_is_cut_off_at_the_end(tmp_pa
         said.set()
 
     ours, (_, writer) = await connection(tmp_path / "s")
-    conversations = Conversations(shout)
-    conversations.accept(*ours)
+    connections = ServerConnections(shout)
+    connections.accept(*ours)
     await said.wait()
     await asyncio.sleep(0)
     assert ours[1].transport.get_write_buffer_size() > 0
-    await conversations.end()
+    await connections.end()
     assert ours[1].get_extra_info("socket").fileno() == -1
     writer.transport.abort()
 
 
 async def test_no_conversation_begins_after_the_end(tmp_path: Path) -> None:
     ours, (reader, writer) = await connection(tmp_path / "s")
-    conversations = Conversations(never)
-    await conversations.end()
-    conversations.accept(*ours)
+    connections = ServerConnections(never)
+    await connections.end()
+    connections.accept(*ours)
     assert await reader.read() == b""
     writer.close()
 
@@ -88,25 +88,25 @@ async def test_the_end_waits_for_what_a_conversation_still_has_to_do(tmp_path: P
             done.append("tidied")
 
     ours, (_, writer) = await connection(tmp_path / "s")
-    conversations = Conversations(tidy)
-    conversations.accept(*ours)
+    connections = ServerConnections(tidy)
+    connections.accept(*ours)
     await begun.wait()
-    await conversations.end()
+    await connections.end()
     assert done == ["tidied"]
     writer.close()
 
 
 @pytest.mark.parametrize("turns", range(6))
 async def test_no_connection_is_lost_that_comes_while_the_server_ends(turns: int, tmp_path: Path) -> None:
-    conversations = Conversations(never)
-    server = await asyncio.start_unix_server(conversations.accept, str(tmp_path / "s"))
+    connections = ServerConnections(never)
+    server = await asyncio.start_unix_server(connections.accept, str(tmp_path / "s"))
     with socket.socket(socket.AF_UNIX) as client, warnings.catch_warnings(record=True) as leaks:
         warnings.simplefilter("always", ResourceWarning)
         client.connect(str(tmp_path / "s"))
         for _ in range(turns):
             await asyncio.sleep(0)
         await stop_listening(server)
-        await conversations.end()
+        await connections.end()
         # What was accepted last is known to the server two turns later, and is closed in the one after that.
         for _ in range(3):
             await asyncio.sleep(0)

@@ -19,11 +19,13 @@ from dragoman.model.states import AllocationState, AttachmentState
 from dragoman_hookspecs import (
     Attached,
     Capacity,
+    Companion,
     CounterConsumption,
     Device,
     InPlace,
     JsonObject,
     Link,
+    LinkSource,
     NodeAllocatable,
     NodeAllocatableMapping,
     NodeAllocatableOverhead,
@@ -47,6 +49,10 @@ devices = st.builds(
     Device,
     name=st.just("nic0"),
     identity=texts,
+    link_source=st.none() | st.sampled_from(LinkSource),
+    takes_over=st.tuples(texts),
+    depends_on=st.tuples(texts),
+    private=st.dictionaries(texts, json_values, max_size=2),
     attributes=st.dictionaries(texts, attributes, max_size=3),
     capacity=st.dictionaries(texts, st.builds(Capacity, value=texts, policy=st.none() | policies), max_size=2),
     allow_multiple_allocations=st.booleans(),
@@ -67,7 +73,10 @@ devices = st.builds(
     binding_failure_conditions=st.lists(texts, max_size=1).map(tuple),
     link=st.none() | texts,
 )
-targets = st.none() | st.builds(Link, name=texts, identity=texts) | st.builds(InPlace, name=texts)
+companions = st.just(()) | st.tuples(st.builds(Companion, kind=texts, name=texts))
+targets = (
+    st.none() | st.builds(Link, name=texts, identity=texts, companions=companions) | st.builds(InPlace, name=texts)
+)
 rows = st.builds(
     AllocationRow,
     key=st.builds(

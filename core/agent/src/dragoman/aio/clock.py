@@ -41,12 +41,20 @@ class SystemClock:
 
 async def wait_for(clock: Clock, seconds: float, work: Awaitable[T]) -> T:
     """Like ``asyncio.wait_for``, on that clock. Cancels the work and raises ``TimeoutError`` if it takes too long."""
-    task, timer = asyncio.ensure_future(work), asyncio.ensure_future(clock.sleep(seconds))
+    task = asyncio.ensure_future(work)
     try:
-        await asyncio.wait({task, timer}, return_when=asyncio.FIRST_COMPLETED)
-        if not task.done():
+        if not await finished(clock, seconds, task):
             raise TimeoutError(f"timed out after {seconds:g} s")
         return task.result()
     finally:
         task.cancel()
+
+
+async def finished(clock: Clock, seconds: float, work: Awaitable[object]) -> bool:
+    """Return whether the work finishes in time. It keeps running either way."""
+    task, timer = asyncio.ensure_future(work), asyncio.ensure_future(clock.sleep(seconds))
+    try:
+        await asyncio.wait({task, timer}, return_when=asyncio.FIRST_COMPLETED)
+    finally:
         timer.cancel()
+    return task.done()

@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 from collections.abc import Callable, Coroutine
 
-Hold = Callable[[asyncio.StreamReader, asyncio.StreamWriter], Coroutine[object, object, None]]
+ConnectionHandler = Callable[[asyncio.StreamReader, asyncio.StreamWriter], Coroutine[object, object, None]]
 """Serves one connection, which is flushed and closed when it returns or raises."""
 
 
@@ -22,15 +22,15 @@ async def stop_listening(server: asyncio.Server) -> None:
     server.close()
 
 
-class Conversations:
+class ServerConnections:
     """Runs one task per connection.
 
     A done callback closes the connection, because a task that is cancelled before its first step runs no ``finally``.
     """
 
-    def __init__(self, hold: Hold) -> None:
-        self._hold = hold
-        self._held: dict[asyncio.Task[None], asyncio.StreamWriter] = {}
+    def __init__(self, handler: ConnectionHandler) -> None:
+        self._handler = handler
+        self._tasks: dict[asyncio.Task[None], asyncio.StreamWriter] = {}
         self._unsent: list[asyncio.StreamWriter] = []
         self._ended = False
 
@@ -39,26 +39,26 @@ class Conversations:
         if self._ended:
             writer.transport.abort()  # It was on its way in when the server stopped listening.
             return
-        task = asyncio.ensure_future(self._hold(reader, writer))
-        self._held[task] = writer
+        task = asyncio.ensure_future(self._handler(reader, writer))
+        self._tasks[task] = writer
         task.add_done_callback(self._close)
 
     async def end(self) -> None:
         """Cancel all tasks, wait until their connections are closed, and reject new ones."""
         self._ended = True
-        held = set(self._held)
-        for writer in (*self._held.values(), *self._unsent):
+        tasks = set(self._tasks)
+        for writer in (*self._tasks.values(), *self._unsent):
             writer.transport.abort()
-        for task in held:
+        for task in tasks:
             task.cancel()
-        if held:
-            await asyncio.wait(held)
+        if tasks:
+            await asyncio.wait(tasks)
         # An aborted transport closes its socket in the loop's next turn. Not wait_closed(): a task that was cancelled
         # in it has cancelled it for everybody.
         await asyncio.sleep(0)
 
     def _close(self, task: asyncio.Task[None]) -> None:
-        writer = self._held.pop(task)
+        writer = self._tasks.pop(task)
         writer.close()
         # A peer that does not read keeps its connection until the end of all.
         self._unsent = [one for one in (*self._unsent, writer) if one.transport.get_write_buffer_size()]

@@ -11,7 +11,7 @@ from pathlib import Path
 
 from loguru import logger
 
-from dragoman.aio.connections import Conversations, stop_listening
+from dragoman.aio.connections import ServerConnections, stop_listening
 from dragoman.control import messages, sockets
 from dragoman_hookspecs import DragomanError, JsonObject
 
@@ -59,13 +59,13 @@ class ControlServer:
         self._handlers = dict(handlers)
         self._listening: sockets.Listening | None = None
         self._server: asyncio.Server | None = None
-        self._conversations = Conversations(self._serve)
+        self._accepted = ServerConnections(self._serve)
 
     async def publish(self) -> None:
         """Listen, replacing any socket at the path. Existing connections stay open. Raises ``SocketFault``."""
         listening = sockets.listen(self._path)
         server = await asyncio.start_unix_server(
-            self._conversations.accept, sock=listening.socket, limit=messages.REQUEST_LIMIT, start_serving=True
+            self._accepted.accept, sock=listening.socket, limit=messages.REQUEST_LIMIT, start_serving=True
         )
         former, self._listening, self._server = self._server, listening, server
         if former is not None:
@@ -79,7 +79,7 @@ class ControlServer:
         if self._listening is not None:
             self._listening.unlink()
             self._listening = None
-        await self._conversations.end()
+        await self._accepted.end()
 
     async def _serve(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
         peer = Peer(reader, writer)

@@ -12,8 +12,7 @@ from typing import Any, Protocol
 
 from loguru import logger
 
-from dragoman.aio.clock import Clock
-from dragoman.aio.locks import finished
+from dragoman.aio.clock import Clock, finished
 from dragoman.aio.tasks import cancel_and_wait
 from dragoman.handover.gate import Gate, StillRunning
 from dragoman.handover.state import AgentState, State

@@ -111,6 +111,7 @@ class Worker:
         self._size = threads
         self._queue: _Queue = SimpleQueue()
         self._threads: list[threading.Thread] = []
+        self._unfinished = 0
         self._executing: set[Call] = set()
         self._by_key: dict[Hashable, Call] = {}
 
@@ -152,7 +153,8 @@ class Worker:
         if call.key is not None:
             self._by_key[call.key] = call
         self._queue.put((asyncio.get_running_loop(), call))
-        if len(self._threads) < self._size:
+        self._unfinished += 1
+        if len(self._threads) < min(self._size, self._unfinished):
             thread = threading.Thread(
                 target=self._serve, args=(self._queue,), name=f"{self._name}-{len(self._threads)}", daemon=True
             )
@@ -189,6 +191,7 @@ class Worker:
         return True
 
     def _finish(self, call: Call) -> None:
+        self._unfinished -= 1
         if self._by_key.get(call.key) is call:
             del self._by_key[call.key]
         call.settled.set()

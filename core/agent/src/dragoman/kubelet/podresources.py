@@ -8,6 +8,7 @@ from typing import Any, Final
 
 import grpc
 
+from dragoman.aio.backoff import Backoff
 from dragoman.aio.clock import Clock
 from dragoman.kubelet._proto import podresources_pb2
 from dragoman.kubelet.rpc import call
@@ -35,8 +36,9 @@ class PodResourcesClient:
         """
         request = podresources_pb2.GetPodResourcesRequest(pod_name=pod, pod_namespace=namespace)
         deadline = self._clock.monotonic() + self._timeout
-        pause = FIRST_PAUSE
+        backoff = Backoff(FIRST_PAUSE, LONGEST_PAUSE)
         while True:
+            pause = backoff.next()
             try:
                 response = await self._get(request, max(deadline - self._clock.monotonic(), FIRST_PAUSE))
                 return list(dict.fromkeys(_devices(response.pod_resources)))
@@ -46,7 +48,6 @@ class PodResourcesClient:
                 if error.code() not in PASSING or self._clock.monotonic() + pause >= deadline:
                     raise self._unavailable(namespace, pod, error) from error
             await self._clock.sleep(pause)
-            pause = min(2 * pause, LONGEST_PAUSE)
 
     async def _get(self, request: Any, seconds: float) -> Any:
         # A channel for each call: one that was kept would wait out its back-off after the kubelet was away.

@@ -10,6 +10,7 @@ from pathlib import Path
 
 from loguru import logger
 
+from dragoman.aio.backoff import Backoff
 from dragoman.aio.clock import Clock
 from dragoman.aio.wakeup import Wakeup
 from dragoman.nri._proto.nri_pb2 import RegisterPluginRequest
@@ -76,15 +77,12 @@ class NriPlugin:
 
     async def run(self) -> None:
         """Connect and serve, again and again, until cancelled. Work in progress is then given one budget to end."""
-        delay = FIRST_DELAY
+        backoff = Backoff(FIRST_DELAY, LAST_DELAY)
         try:
             while True:
                 began = self._clock.monotonic()
                 self._leave(await self._visit())
-                stable = self._clock.monotonic() - began > LAST_DELAY
-                delay = FIRST_DELAY if stable else delay
-                await self._clock.sleep(delay)
-                delay = min(delay * 2, LAST_DELAY)
+                await self._clock.sleep(backoff.next(ran_for=self._clock.monotonic() - began))
         finally:
             self._board.update(connected=False, synchronized=False, reason="stopped")
             await self._queues.close(self._clock, DEFAULT_BUDGET)

@@ -13,7 +13,8 @@ from dataclasses import replace
 from loguru import logger
 
 from dragoman.aio.backoff import Backoff
-from dragoman.aio.locks import Changes, finished
+from dragoman.aio.clock import finished
+from dragoman.aio.locks import Changes
 from dragoman.aio.wakeup import Once
 from dragoman.model.claims import Claim, ClaimRef
 from dragoman.model.errors import Unavailable

@@ -10,7 +10,7 @@ from typing import Any
 
 from loguru import logger
 
-from dragoman.aio.locks import finished
+from dragoman.aio.clock import finished
 from dragoman.aio.wakeup import Wakeup
 from dragoman.model.placement import RunningSandbox
 from dragoman.model.records import AllocationRow

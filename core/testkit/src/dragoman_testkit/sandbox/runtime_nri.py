@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import Any
 
 from dragoman.aio.clock import Clock
-from dragoman.aio.connections import Conversations, stop_listening
+from dragoman.aio.connections import ServerConnections, stop_listening
 from dragoman.nri._proto import nri_pb2 as pb
 from dragoman.nri.connection import Connection
 from dragoman.nri.mux import PLUGIN_ID, RUNTIME_ID, MuxError
@@ -196,7 +196,7 @@ class NriEnd:
         self._one_by_one = asyncio.Lock()
         # The real one holds one lock for a whole request over all plugins, and for adding a plugin.
         self._request = asyncio.Lock()
-        self._conversations = Conversations(self._host)
+        self._accepted = ServerConnections(self._host)
         self._server: asyncio.Server | None = None
 
     @property
@@ -218,15 +218,15 @@ class NriEnd:
         """Listen. A socket file that was left behind is replaced."""
         self._socket.parent.mkdir(parents=True, exist_ok=True)
         self._socket.unlink(missing_ok=True)
-        self._conversations = Conversations(self._host)
-        self._server = await asyncio.start_unix_server(self._conversations.accept, str(self._socket))
+        self._accepted = ServerConnections(self._host)
+        self._server = await asyncio.start_unix_server(self._accepted.accept, str(self._socket))
 
     async def stop(self) -> None:
         """Go away as a runtime does that ends: plugins lose their connection, and the socket file is gone."""
         if self._server:
             await stop_listening(self._server)
             self._socket.unlink(missing_ok=True)
-        await self._conversations.end()
+        await self._accepted.end()
 
     async def drop_plugins(self) -> None:
         """Cut the connections of all plugins, as some runtimes do with a plugin that answers late."""

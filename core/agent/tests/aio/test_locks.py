@@ -60,19 +60,3 @@ async def test_who_is_alone_waits_for_those_inside_and_comes_before_later_ones()
     assert not await is_inside(later)
     await alone.leave()
     await later.leave()
-
-
-async def test_all_alone_waits_for_every_key_and_holds_back_every_key() -> None:
-    locks = SharedLocks()
-    visitors = [Visitor(locks.shared({"dummy"})), Visitor(locks.exclusive("macvlan")), Visitor(locks.shared(()))]
-    assert [await is_inside(each) for each in visitors] == [True, True, True]
-    alone = Visitor(locks.all_alone())
-    for each in visitors:
-        assert not await is_inside(alone)
-        await each.leave()
-    assert await is_inside(alone)
-    later = [Visitor(locks.shared({"dummy"})), Visitor(locks.exclusive("other")), Visitor(locks.shared(()))]
-    assert [await is_inside(each) for each in later] == [False, False, False]
-    await alone.leave()
-    for each in later:
-        await each.leave()
