@@ -64,10 +64,10 @@ def test_invalid_settings_name_the_field():
 
 
 @pytest.mark.kernel
-def test_a_missing_link_is_logged_once_and_a_virtual_one_is_unhealthy(tmp_path, caplog):
+def test_a_missing_link_is_reported_and_a_virtual_one_is_unhealthy(tmp_path):
     with private_host(), Netlink() as netlink:
         netlink.add_link("v0", "veth", peer="v1")
         bench = Bench.of(plugin, RxQueueSettings(ifaces=(Iface(if_name="absent"), Iface(if_name="v0"))), tmp_path, 60)
-        bench.scan()
-        assert [(device.name, bool(device.unhealthy)) for device in bench.scan().devices] == [("v0", True)]
-    assert caplog.text.count("absent are not offered") == 1
+        inventory = bench.scan()
+    assert [(device.name, bool(device.unhealthy)) for device in inventory.devices] == [("v0", True)]
+    assert "absent are not offered" in inventory.warnings[0]

@@ -18,7 +18,6 @@ class Netdev(NetdevManager[NetdevSettings]):
 
     def __init__(self, context: Context, settings: NetdevSettings) -> None:
         self._rdma = RdmaMover(context.host.sys)
-        self._logged: set[str] = set()
         super().__init__(context, settings, movers=[self._rdma])
 
     def inventory(self) -> Inventory:
@@ -27,10 +26,7 @@ class Netdev(NetdevManager[NetdevSettings]):
             return Inventory(devices=())
         with step("list the host's links"), Netlink() as netlink:
             devices, problems = discover(self.context.host.sys, self.settings.selectors, netlink.links())
-        for problem in sorted(set(problems) - self._logged):
-            self.context.logger.warning("%s", problem)
-        self._logged = set(problems)
-        return Inventory(devices=tuple(devices))
+        return Inventory(devices=tuple(devices), warnings=tuple(problems))
 
     @hookimpl
     def watch_devices(self, request: WatchDevices) -> None:

@@ -12,5 +12,6 @@ plugin = DeviceManager(
     settings=RxQueueSettings,
     create=RxQueues,
     applies=frozenset({"podIfName", "interfaceSysctlIPv4", "interfaceSysctlIPv6"}),
+    in_place=True,
     concurrent=8,
 )

@@ -50,26 +50,22 @@ class RxQueues:
     def __init__(self, context: Context, settings: RxQueueSettings) -> None:
         self._context = context
         self._ifaces = settings.ifaces
-        self._logged: set[str] = set()
 
     @hookimpl
     def discover_devices(self) -> Inventory:
         """Return a device for each NIC that exists; one that cannot lease now is unhealthy."""
-        devices, problems = [], set()
+        devices, problems = [], []
         for iface in self._ifaces:
             try:
                 with Netlink() as netlink:
                     link = netlink.link(iface.if_name)
                 if link is None:
-                    problems.add(f"RX queues of {iface.if_name} are not offered: there is no such link")
+                    problems.append(f"RX queues of {iface.if_name} are not offered: there is no such link")
                 else:
                     devices.append(Nic.read(link).device(iface, self._context.host.sys))
             except (OSError, DeviceError) as error:
-                problems.add(f"RX queues of {iface.if_name} are not offered: {error}")
-        for problem in sorted(problems - self._logged):
-            self._context.logger.warning("%s", problem)
-        self._logged = problems
-        return Inventory(devices=tuple(devices))
+                problems.append(f"RX queues of {iface.if_name} are not offered: {error}")
+        return Inventory(devices=tuple(devices), warnings=tuple(problems))
 
     @hookimpl
     def watch_devices(self, request: WatchDevices) -> None:
