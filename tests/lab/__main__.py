@@ -8,7 +8,9 @@ exec   run any command in it
 from __future__ import annotations
 
 import os
+import shutil
 import sys
+import sysconfig
 from collections.abc import Sequence
 
 from tests.cluster import cache
@@ -34,13 +36,20 @@ def main(arguments: Sequence[str]) -> int | str | None:
             build.kernel()
             return 0
         case ["test", *options]:
-            session = [sys.executable, "-m", "tests.lab.session", *options]
+            session = [*_session_command(), *options]
             # Collecting on the host compiles what the guest will import, and finds mistakes without a boot.
             run([*session, "--collect-only"], env=os.environ | _ENVIRONMENT)
             return qemu.run(session, _ENVIRONMENT, _TIMEOUT)
         case ["exec", *command] if command:
             return qemu.run(command, _ENVIRONMENT, _TIMEOUT)
     return __doc__
+
+
+def _session_command() -> list[str]:
+    """Prefer Debian's optimised build of this Python version, which is much faster than a default build."""
+    python = shutil.which(f"/usr/bin/python{sysconfig.get_python_version()}") or sys.executable
+    packages = sysconfig.get_path("purelib")
+    return [python, "-S", "-c", f"import site; site.addsitedir({packages!r}); from tests.lab.session import run; run()"]
 
 
 if __name__ == "__main__":

@@ -17,6 +17,7 @@ from pathlib import Path
 from typing import Any, NoReturn
 
 import dragoman
+import dragoman_kit
 from dragoman.cli.main import main
 from dragoman.kubelet.environment import prepare_environment
 
@@ -27,12 +28,14 @@ def preload() -> None:
     """Import the agent and the plugins."""
     prepare_environment()
     gc.disable()
-    for module in pkgutil.walk_packages(dragoman.__path__, "dragoman."):
-        if not module.name.endswith("__main__"):
-            importlib.import_module(module.name)
+    for package in (dragoman, dragoman_kit):
+        for module in pkgutil.walk_packages(package.__path__, f"{package.__name__}."):
+            if not module.name.endswith("__main__"):
+                importlib.import_module(module.name)
     for entry in importlib.metadata.entry_points(group="dragoman.plugins"):
         entry.load()
     gc.freeze()
+    gc.set_threshold(20_000)
     gc.enable()
 
 

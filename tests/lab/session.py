@@ -1,4 +1,4 @@
-"""``python -m tests.lab.session ARGUMENTS``: pytest and the fork server, sharing one round of imports."""
+"""Run pytest and the fork server, sharing one round of imports."""
 
 import sys
 from pathlib import Path
@@ -7,7 +7,8 @@ import pytest
 
 from tests.lab import forkserver, hardware
 
-if __name__ == "__main__":
+
+def run():
     forkserver.preload()
     if hardware.in_guest():
         forkserver.start()
