@@ -1,0 +1,19 @@
+"""Device manager for SR-IOV virtual functions (VFs) of Ethernet cards."""
+
+from __future__ import annotations
+
+from dragoman_hookspecs import LINK_PARAMETERS, DeviceManager
+from dragoman_sriov.manager import Sriov
+from dragoman_sriov.parameters import SriovParameters, check
+from dragoman_sriov.settings import SriovSettings
+
+plugin = DeviceManager(
+    type=Sriov.type,
+    settings_key="sriov",
+    settings=SriovSettings,
+    applies=LINK_PARAMETERS | {"vlan"},
+    parameters=SriovParameters,
+    check_parameters=check,
+    concurrent=16,
+    create=Sriov,
+)

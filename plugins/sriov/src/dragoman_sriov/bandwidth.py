@@ -1,0 +1,39 @@
+"""A PF's bandwidth as consumable capacity. Kubernetes counts bits per second, drivers take whole Mbit/s."""
+
+from __future__ import annotations
+
+from dragoman_allocator.quantity import InvalidQuantity, parse_text
+from dragoman_hookspecs import Allocation, Capacity, RequestPolicy
+
+_NAME = "bandwidth"
+_MEGA = 10**6
+
+
+def fault(text: str) -> str | None:
+    """Return why ``text`` is not a PF's bandwidth, or None."""
+    try:
+        valid = parse_text("2M") <= parse_text(text) <= parse_text("100T")
+    except InvalidQuantity:
+        valid = False
+    return None if valid else f"must be bits per second between 2M and 100T, such as 25G, not {text!r}"
+
+
+def capacities(total: str, vfs: int) -> dict[str, Capacity]:
+    """Return the capacities of a shared PF. A claim takes one VF and, by default, an equal part of the bandwidth."""
+    megabits = _megabits(total)
+    policy = RequestPolicy(default=f"{max(megabits // vfs, 1)}M", minimum="1M", step="1M")
+    return {
+        "vfs": Capacity(value=str(vfs), policy=RequestPolicy(default="1", valid_values=("1",))),
+        _NAME: Capacity(value=f"{megabits}M", policy=policy),
+    }
+
+
+def granted(allocation: Allocation) -> int | None:
+    """Return the Mbit/s that the scheduler granted; None for a dedicated VF."""
+    amounts = (amount for name, amount in allocation.consumed_capacity.items() if name.rpartition("/")[2] == _NAME)
+    # To a driver, 0 means unlimited.
+    return next((max(_megabits(amount), 1) for amount in amounts), None)
+
+
+def _megabits(text: str) -> int:
+    return parse_text(text).units // _MEGA

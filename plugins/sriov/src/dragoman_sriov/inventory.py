@@ -1,0 +1,143 @@
+"""Turn PFs and VFs into published devices: one per VF, or one shared device for a PF with ``bandwidth``."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from pathlib import Path
+
+from dragoman_hookspecs import AttributeValue, Device, FilterValue, LinkSource, Match
+from dragoman_kit import pci, rdma, uplinks
+from dragoman_kit.pci_drivers import is_vfio
+from dragoman_sriov import bandwidth, sysfs
+from dragoman_sriov.holdings import Holding, Holdings
+from dragoman_sriov.settings import SriovSettings
+from dragoman_sriov.sysfs import Pf, Vf
+
+
+class Scan:
+    """One reading of the node. ``warnings`` names what had to be left out."""
+
+    def __init__(self, sys: Path, settings: SriovSettings, holdings: Holdings) -> None:
+        self.warnings: list[str] = []
+        self._settings = settings
+        held_before = holdings.snapshot()
+        self._pfs = {pf: pf.vfs(self.warnings.append) for pf in sysfs.physical_functions(sys)}
+        self._rdma: dict[str | None, list[rdma.RdmaDevice]] = {}
+        for device in rdma.devices(sys):
+            for key in (device.parent, *device.links):
+                self._rdma.setdefault(key, []).append(device)
+        held_after = holdings.snapshot()
+        # A VF that was set up or freed meanwhile may have been read in any state.
+        self._held = held_before | held_after
+        self._settled = [held for key, held in held_after.items() if held.prepared and held_before.get(key) is held]
+
+    def devices(self) -> tuple[Device, ...]:
+        """Return the devices. Those whose claim has lost its VF are unhealthy, and listed even if they are gone."""
+        found = {device.name: device for pf, vfs in self._pfs.items() for device in self._devices_of(pf, vfs)}
+        present = {vf.function.address: vf for vfs in self._pfs.values() for vf in vfs}
+        for held in self._settled:
+            if loss := _loss(held, present.get(held.plan.address)):
+                device = held.allocation.device
+                found[device.name] = replace(found.get(device.name, device), unhealthy=loss)
+        return tuple(found.values())
+
+    def _devices_of(self, pf: Pf, vfs: Sequence[Vf]) -> Iterator[Device]:
+        iface = self._settings.iface(pf.name)
+        if not self._settings.configured or (iface is None and self._settings.offer == "listed"):
+            return
+        attributes: dict[str, AttributeValue] = {"pfName": pf.name or "", "pfPciBusID": pf.address}
+        total = iface.bandwidth if iface else None
+        vfs = list(self._before_claims(vfs, shared=total is not None))
+        if total is None:
+            yield from (self._dedicated(pf, vf, attributes) for vf in vfs)
+            return
+        protected = uplinks.protected_links()
+        if usable := [vf for vf in vfs if not vf.unavailable and vf.link not in protected]:
+            yield self._shared(pf, usable, total, attributes)
+
+    def _before_claims(self, vfs: Sequence[Vf], *, shared: bool) -> Iterator[Vf]:
+        """Yield held VFs as they will be once freed, except those claimed before ``bandwidth`` was set or removed."""
+        for vf in vfs:
+            if (held := self._held.get(vf.function.address)) is None:
+                yield vf
+            elif shared == ("vf" not in held.allocation.device.private):
+                function = replace(vf.function, driver=held.plan.binding.driver)
+                yield replace(vf, function=function, link=(held.plan.link or {}).get("name"), unavailable="")
+
+    def _dedicated(self, pf: Pf, vf: Vf, attributes: dict[str, AttributeValue]) -> Device:
+        function = vf.function
+        own: dict[str, AttributeValue] = {
+            "vfID": vf.index,
+            "kernelIfName": vf.link or "",
+            "driver": function.driver or "",
+            "rdma": self._has_rdma(vf),
+        }
+        return Device(
+            name=_device_name(function.address),
+            identity=f"pci:{function.address}",
+            attributes=attributes | _pci_attributes(function) | own,
+            filter_values=_filters(pf, function) | {"ifNames": vf.link or Match.NEVER},
+            link=vf.link,
+            link_source=LinkSource.HOST if vf.link else LinkSource.NONE,
+            depends_on=(pf.name,) if pf.name else (),
+            unhealthy=pf.problem or vf.unavailable,
+            private={"pf": pf.address, "vf": vf.index},
+        )
+
+    def _shared(self, pf: Pf, vfs: Sequence[Vf], total: str, attributes: dict[str, AttributeValue]) -> Device:
+        function = replace(vfs[0].function, address=pf.address)
+        return Device(
+            name=f"{_device_name(pf.address)}-vfs",
+            identity=f"vfs:{pf.address}",
+            attributes=attributes | _pci_attributes(function) | {"rdma": all(map(self._has_rdma, vfs))},
+            capacity=bandwidth.capacities(total, len(vfs)),
+            allow_multiple_allocations=True,
+            filter_values=_filters(pf, function),
+            link_source=LinkSource.HOST,
+            takes_over=tuple(vf.link for vf in vfs if vf.link),
+            depends_on=(pf.name,) if pf.name else (),
+            private={"pf": pf.address},
+        )
+
+    def _has_rdma(self, vf: Vf) -> bool:
+        address = vf.function.address
+        if held := self._held.get(address):
+            return held.plan.rdma
+        if vf.link is None:
+            return False
+        return bool(rdma.of_link(self._rdma.get(address, []) + self._rdma.get(vf.link, []), vf.link, address))
+
+
+def _loss(held: Holding, vf: Vf | None) -> str:
+    if vf is None:
+        return f"VF {held.plan.address} no longer exists"
+    if vf.function.driver is None or is_vfio(vf.function.driver) != held.plan.vfio:
+        return f"VF {held.plan.address} was taken from its claim: its driver is now {vf.function.driver or 'none'}"
+    return ""
+
+
+def _device_name(address: str) -> str:
+    return re.sub("[:.]", "-", address)
+
+
+def _pci_attributes(function: pci.PciDevice) -> dict[str, AttributeValue]:
+    return function.standard_attributes() | {"vendor": function.vendor, "deviceID": function.device}
+
+
+def _filters(pf: Pf, function: pci.PciDevice) -> dict[str, FilterValue]:
+    return {
+        "pfNames": pf.name or Match.NEVER,
+        "parentIfNames": Match.ALWAYS,
+        "pciAddrs": function.address,
+        "vendorIDs": _spellings(function.vendor),
+        "deviceIDs": _spellings(function.device),
+        "drivers": function.driver or Match.NEVER,
+    }
+
+
+def _spellings(pci_id: str) -> frozenset[str]:
+    """Sysfs prints ``0x15b3``, lspci ``15b3`` and data sheets ``15B3``."""
+    digits = pci_id.removeprefix("0x")
+    return frozenset(prefix + each for prefix in ("", "0x") for each in (digits, digits.upper()))

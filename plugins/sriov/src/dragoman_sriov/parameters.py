@@ -1,0 +1,103 @@
+"""What a claim can ask of a VF, and the checks that need no hardware."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from dataclasses import dataclass, field, fields
+from typing import Literal
+
+from dragoman_hookspecs import Allocation, Fault, InvalidConfig, Parameters, json_key
+from dragoman_kit.vf_settings import LinkState, VfSettings, VlanProtocol
+from dragoman_sriov import bandwidth
+
+_MAX_RATE = 2**31 - 1
+_RESOURCE_NAME = re.compile(r"([A-Za-z0-9.-]{1,253}/)?[A-Za-z0-9_.-]{1,63}")
+_WITHOUT_LINK = frozenset({"vlan", "mac", "own", "pod_if_name", "addresses", "address_from"})
+"""The common parameters of a vfio device. Name and addresses reach the application through the device metadata."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SriovParameters:
+    """The parameters beside the common ones. What a claim leaves out stays as the VF has it."""
+
+    vlan_qos: int | None = None
+    """802.1p priority of the VLAN tag, 0 to 7."""
+    vlan_protocol: VlanProtocol | None = None
+    """Protocol of the VLAN tag."""
+    trust: bool | None = field(default=None, metadata={"class_only": (True,)})
+    """Let the VF change its MAC and enter promiscuous mode."""
+    spoof_check: bool | None = field(default=None, metadata={"class_only": (False,)})
+    """Drop frames that the VF sends from another MAC."""
+    min_tx_rate: int | None = None
+    """Guaranteed transmit rate in Mbit/s."""
+    max_tx_rate: int | None = None
+    """Transmit limit in Mbit/s; 0 is no limit."""
+    link_state: LinkState | None = None
+    """Whether the VF's carrier follows the PF (``auto``) or is forced on or off."""
+    driver: Literal["kernel", "vfio-pci"] | None = None
+    """Whether the pod gets a network interface or vfio device nodes."""
+    resource_name: str | None = None
+    """Names the ``PCIDEVICE_…`` variables, like a resource of the SR-IOV device plugin: ``example.com/dpdk``."""
+
+    def __post_init__(self) -> None:
+        if faults := tuple(self._faults()):
+            raise InvalidConfig(faults)
+
+    def _faults(self) -> Iterator[Fault]:
+        for name, highest in (("vlan_qos", 7), ("min_tx_rate", _MAX_RATE), ("max_tx_rate", _MAX_RATE)):
+            if not 0 <= (value := getattr(self, name) or 0) <= highest:
+                yield Fault(json_key(name), f"must be between 0 and {highest}, not {value}")
+        if 0 < (self.max_tx_rate or 0) < (self.min_tx_rate or 0):
+            yield Fault("minTxRate", f"must not exceed maxTxRate ({self.max_tx_rate})")
+        if self.resource_name is not None and not _RESOURCE_NAME.fullmatch(self.resource_name):
+            yield Fault("resourceName", f"must look like example.com/dpdk, not {self.resource_name!r}")
+
+
+def own(common: Parameters) -> SriovParameters:
+    """Return the SR-IOV parameters among a device's."""
+    return common.own or SriovParameters()
+
+
+def vf_settings(allocation: Allocation) -> VfSettings:
+    """Return what the PF must enforce for an allocation."""
+    common, ours = allocation.parameters, own(allocation.parameters)
+    tagged, granted = common.vlan is not None, bandwidth.granted(allocation)
+    return VfSettings(
+        mac=common.mac and common.mac.lower(),
+        vlan=common.vlan,
+        vlan_qos=(ours.vlan_qos or 0) if tagged else None,
+        vlan_protocol=(ours.vlan_protocol or "802.1Q") if tagged else None,
+        spoof_check=ours.spoof_check,
+        trust=ours.trust,
+        min_tx_rate=ours.min_tx_rate,
+        max_tx_rate=ours.max_tx_rate if granted is None else ours.max_tx_rate or granted,
+        link_state=ours.link_state,
+    )
+
+
+def check(common: Parameters) -> Iterator[Fault]:
+    """Yield the parameters that contradict each other."""
+    ours = own(common)
+    if ours.vlan_qos and not common.vlan:
+        yield Fault("vlanQos", "needs a vlan")
+    if ours.vlan_protocol == "802.1ad" and not common.vlan:
+        yield Fault("vlanProtocol", "needs a vlan")
+    if ours.driver == "vfio-pci":
+        yield from vfio_faults(common)
+
+
+def vfio_faults(common: Parameters) -> Iterator[Fault]:
+    """Yield the parameters that cannot be applied to a VF under vfio."""
+    defaults = Parameters()
+    for each in fields(common):
+        if each.name not in _WITHOUT_LINK and getattr(common, each.name) != getattr(defaults, each.name):
+            yield Fault(json_key(each.name), "needs a network interface, which vfio-pci lacks; set driver: kernel")
+
+
+def rate_faults(allocation: Allocation) -> Iterator[Fault]:
+    """Yield the rates that exceed the bandwidth which the scheduler granted."""
+    ours, granted = own(allocation.parameters), bandwidth.granted(allocation)
+    for key, rate in (("minTxRate", ours.min_tx_rate), ("maxTxRate", ours.max_tx_rate)):
+        if granted and rate and rate > granted:
+            yield Fault(key, f"exceeds the claim's {granted} Mbit/s; raise capacity.requests.bandwidth")

@@ -1,0 +1,66 @@
+"""Settings of the SR-IOV manager."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+from typing import Literal
+
+from dragoman_hookspecs import Fault, InvalidConfig
+from dragoman_hookspecs.rules import interface_name
+from dragoman_sriov import bandwidth
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Iface:
+    """One physical function (PF)."""
+
+    if_name: str
+    """Name of the PF's interface."""
+    vf_count: int | None = None
+    """Number of VFs to create if the PF has none."""
+    bandwidth: str | None = None
+    """Bits per second to divide among claims, such as ``25G``. The PF is then published as one shared device."""
+
+    def __post_init__(self) -> None:
+        if faults := tuple(self._faults()):
+            raise InvalidConfig(faults)
+
+    def _faults(self) -> Iterator[Fault]:
+        if fault := interface_name(self.if_name):
+            yield Fault("ifName", fault)
+        if self.vf_count is not None and not 0 <= self.vf_count <= 65535:
+            yield Fault("vfCount", f"must be between 0 and 65535, not {self.vf_count}")
+        if self.bandwidth is not None and (fault := bandwidth.fault(self.bandwidth)):
+            yield Fault("bandwidth", fault)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SriovSettings:
+    """SR-IOV virtual functions (VFs). Nothing is offered without ``ifaces`` or ``offer``."""
+
+    ifaces: tuple[Iface, ...] = ()
+    """The PFs to manage."""
+    offer: Literal["all", "listed"] | None = None
+    """Whose VFs are offered: those of ``all`` PFs (the default once ``ifaces`` is set) or of the ``listed`` ones."""
+    reconcile_vfs: bool = False
+    """Also change an existing VF count to ``vfCount``, as soon as no VF of that PF is in use."""
+
+    def __post_init__(self) -> None:
+        names = [iface.if_name for iface in self.ifaces]
+        faults = [
+            Fault(f"ifaces[{index}].ifName", f"{name} is listed twice")
+            for index, name in enumerate(names)
+            if name in names[:index]
+        ]
+        if faults:
+            raise InvalidConfig(faults)
+
+    @property
+    def configured(self) -> bool:
+        """Whether any VF can be offered."""
+        return bool(self.ifaces) or self.offer == "all"
+
+    def iface(self, name: str | None) -> Iface | None:
+        """Return the entry of a PF."""
+        return next((iface for iface in self.ifaces if iface.if_name == name), None)

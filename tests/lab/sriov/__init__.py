@@ -1,0 +1,1 @@
+"""The SR-IOV manager on igb cards."""

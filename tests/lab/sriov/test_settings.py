@@ -1,0 +1,30 @@
+"""The kit's VF settings against iproute2, on netdevsim, which accepts the rates and link states that igb rejects."""
+
+from dataclasses import replace
+from pathlib import Path
+
+from dragoman_kit import vf_settings
+from dragoman_kit.netlink import Netlink
+from dragoman_kit.vf_settings import VfSettings
+from tests.lab.hardware import add_netdevsim
+from tests.lab.sriov import vfs
+
+
+def test_every_setting_reaches_one_vf_and_is_restored(nics):
+    Path(f"/sys/bus/netdevsim/devices/netdevsim{add_netdevsim('sim0')}/sriov_numvfs").write_text("2")
+    before = vfs.settings("sim0")
+    wanted = VfSettings(mac=vfs.MAC, vlan=7, vlan_qos=3, vlan_protocol="802.1ad", spoof_check=True, trust=True)
+    wanted = replace(wanted, min_tx_rate=10, max_tx_rate=200, link_state="disable")
+    with Netlink() as netlink:
+        previous = vf_settings.read(netlink, "sim0", 1)
+        vf_settings.write(netlink, "sim0", 1, wanted, previous)
+
+        changes = {"address": vfs.MAC, "spoofchk": True, "trust": True, "link_state": "disable"}
+        changes |= {"vlan_list": [{"vlan": 7, "qos": 3, "protocol": "802.1ad"}], "rate": {"max_tx": 200, "min_tx": 10}}
+        first, second = vfs.settings("sim0")
+        assert first == before[0]
+        assert {key: second[key] for key in changes} == changes
+        assert vf_settings.read(netlink, "sim0", 1) == wanted
+
+        vf_settings.write(netlink, "sim0", 1, previous, wanted)
+    assert vfs.settings("sim0") == before
