@@ -29,7 +29,8 @@ from tests.lab import forkserver, hardware
 
 TIMEOUT = 120.0
 """Seconds that a test waits for any one state."""
-_FOLDER = Path("/run/node")
+_FOLDER = Path("/dev/shm/node")
+"""In memory, and not below /run, which the sandbox hides from its containers."""
 _SETTINGS = {
     "deviceManagerConfigs": {},
     "draRegistrationTimeout": TIMEOUT,
