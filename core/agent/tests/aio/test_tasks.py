@@ -6,7 +6,7 @@ import asyncio
 
 import pytest
 
-from dragoman.aio.tasks import Background, unless
+from dragoman.aio.tasks import Background, run_until
 from dragoman_testkit.fakes.clock import VirtualClock
 
 
@@ -32,24 +32,24 @@ class Fragile:
 async def test_work_that_fails_begins_again_until_it_holds() -> None:
     clock, work = VirtualClock(), Fragile(failures=3)
     background = Background(clock)
-    background.begin(work.run)
+    background.start(work.run)
     await clock.settle()
     assert work.began == 1
     await clock.advance(1 + 2 + 4)
     assert work.began == 4
-    await background.end()
+    await background.stop()
     assert work.cancelled
 
 
 async def test_work_that_always_fails_is_tried_once_a_minute_in_the_end_and_ends_when_told() -> None:
     clock, work = VirtualClock(), Fragile(failures=1000)
     background = Background(clock)
-    background.begin(work.run)
+    background.start(work.run)
     await clock.advance(3600)
     before = work.began
     await clock.advance(10 * 60)
     assert work.began - before == 10
-    await background.end()
+    await background.stop()
     await clock.advance(3600)
     assert work.began - before == 10
 
@@ -61,10 +61,10 @@ async def test_work_that_has_ended_is_over_and_other_work_goes_on() -> None:
         done.append("short")
 
     background = Background(clock)
-    background.begin(short, work.run)
+    background.start(short, work.run)
     await clock.advance(600)
     assert (done, work.began, work.cancelled) == (["short"], 1, False)
-    await background.end()
+    await background.stop()
     assert work.cancelled
 
 
@@ -84,8 +84,8 @@ async def test_work_that_is_stopped_before_its_end_is_cancelled_and_what_it_rais
     async def succeed() -> None:
         pass
 
-    assert await unless(asyncio.Event(), succeed())
+    assert await run_until(asyncio.Event(), succeed())
     with pytest.raises(RuntimeError, match="no access"):
-        await unless(asyncio.Event(), fail())
-    assert not await unless(stopped, wait())
+        await run_until(asyncio.Event(), fail())
+    assert not await run_until(stopped, wait())
     assert ended.is_set()

@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 
-from dragoman.aio.timeouts import Patience
+from dragoman.aio.timeouts import WaitPolicy
 
 
 @pytest.mark.parametrize("attempt", range(5))
@@ -22,7 +22,7 @@ async def test_a_program_that_starts_others_while_it_is_ended_leaves_none_of_the
     begun = asyncio.Event()
     asyncio.get_running_loop().add_reader(reader, begun.set)
     work = asyncio.create_task(
-        Patience().bounded("it", lambda: subprocess.run(["sh", "-c", f"({many}) > {pipe}"], check=False))
+        WaitPolicy().run_blocking("it", lambda: subprocess.run(["sh", "-c", f"({many}) > {pipe}"], check=False))
     )
     await begun.wait()
     asyncio.get_running_loop().remove_reader(reader)

@@ -13,7 +13,7 @@ import time
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 
-from dragoman.control import forwarding, surroundings
+from dragoman.control import forwarding, namespace_check
 from dragoman.control import handover as wire
 from dragoman.control.server import Call, ControlServer, Handler
 from dragoman.handover.coordinator import Handover
@@ -125,7 +125,7 @@ class Agent:
         )
         handlers = {
             **wire.handlers(self.handover),
-            **surroundings.handlers(links, lambda: self._ledger.attachments() if self._ledger else ()),
+            **namespace_check.handlers(links, lambda: self._ledger.attachments() if self._ledger else ()),
             **forwarding.handlers(LocalServices(gate, services, services, scanned)),
         }
         self._control = ControlServer(path, handlers)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dragoman.model.errors import Refused, Unavailable
 from dragoman_hookspecs import DeviceError
 
-from .publisherworld import Node, device
+from .publishing_node import Node, device
 
 
 async def test_the_first_complete_inventory_is_published() -> None:
@@ -35,7 +35,7 @@ async def test_a_change_of_the_devices_is_published_and_no_change_is_not() -> No
         await node.discover(device("dummy0"), device("dummy1"))
         assert list(node.sink.devices()) == ["dummy0", "dummy1"]
         await node.discover(device("dummy1"), device("dummy0"))
-        node.publisher.poke()
+        node.publisher.schedule()
         await node.clock.advance(600)
         assert node.sink.attempts == 2
 
@@ -90,7 +90,7 @@ async def test_the_pause_after_failures_ends_when_the_server_is_said_to_be_back(
     async with node.running():
         await node.clock.advance(1 + 2 + 4 + 8 + 16 + 32)
         assert (node.sink.attempts, node.publisher.state.error) == (7, "no route")
-        node.publisher.again()
+        node.publisher.republish()
         await node.clock.settle()
         assert (len(node.sink.pools), node.publisher.state.error) == (1, "")
 
@@ -114,7 +114,7 @@ async def test_a_refused_pool_waits_for_a_change(said: list[str]) -> None:
     node = Node()
     node.sink.errors = [Refused("422: devices[0].name")]
     async with node.running():
-        node.publisher.poke()
+        node.publisher.schedule()
         await node.clock.advance(600)
         assert node.sink.attempts == 1
         assert "422: devices[0].name" in node.publisher.state.error

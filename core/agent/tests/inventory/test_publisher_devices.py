@@ -5,7 +5,7 @@ from __future__ import annotations
 from dragoman.model.limits import Server
 from dragoman_hookspecs import DeviceError, Health, HealthReport
 
-from .publisherworld import DRIVER, Node, device, pool, row
+from .publishing_node import DRIVER, Node, device, pool, row
 
 
 async def test_a_device_of_several_pools_is_told_once_however_often_it_is_published(said: list[str]) -> None:

@@ -21,7 +21,7 @@ async def cancel_and_wait(*tasks: asyncio.Future[Any]) -> None:
     await asyncio.gather(*tasks, return_exceptions=True)
 
 
-async def unless(stopped: asyncio.Event, work: Coroutine[Any, Any, None]) -> bool:
+async def run_until(stopped: asyncio.Event, work: Coroutine[Any, Any, None]) -> bool:
     """Run work until it finishes (return True) or ``stopped`` is set (cancel it and return False)."""
     working, stopping = asyncio.create_task(work), asyncio.create_task(stopped.wait())
     try:
@@ -40,14 +40,14 @@ class Background:
         self._clock = clock
         self._tasks: set[asyncio.Task[None]] = set()
 
-    def begin(self, *works: Work) -> None:
+    def start(self, *works: Work) -> None:
         """Start a task for each function."""
         for work in works:
             task = asyncio.create_task(self._supervise(work))
             self._tasks.add(task)
             task.add_done_callback(self._tasks.discard)
 
-    async def end(self) -> None:
+    async def stop(self) -> None:
         """Cancel all tasks and wait for them."""
         await cancel_and_wait(*self._tasks)
 

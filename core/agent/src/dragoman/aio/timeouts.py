@@ -1,4 +1,4 @@
-"""How long one waits for a counterpart and for credentials, and who is told when it takes long."""
+"""Timeouts for slow peers and credential plugins, with a notice to the waiting user."""
 
 from __future__ import annotations
 
@@ -17,40 +17,37 @@ _T = TypeVar("_T")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Patience:
-    """``limit``: seconds for one answer, and for credentials. ``tell``: gets what is waited for after ``quiet``."""
+class WaitPolicy:
+    """``timeout``: seconds per request. ``notify`` gets a description of a wait that exceeds ``notify_after``."""
 
-    limit: float = 60.0
-    quiet: float = 5.0
-    tell: Callable[[str], None] = lambda _: None
+    timeout: float = 60.0
+    notify_after: float = 5.0
+    notify: Callable[[str], None] = lambda _: None
 
-    async def told(self, what: str, work: Awaitable[_T]) -> _T:
-        """Wait for work that has its own limit, and tell of it. Raises what the work raises."""
-        telling = asyncio.get_running_loop().call_later(self.quiet, self.tell, what)
+    async def wait(self, what: str, work: Awaitable[_T]) -> _T:
+        """Await work that has its own timeout, and notify if it is slow."""
+        timer = asyncio.get_running_loop().call_later(self.notify_after, self.notify, what)
         try:
             return await work
         finally:
-            telling.cancel()
+            timer.cancel()
 
-    async def bounded(self, what: str, work: Callable[[], _T]) -> _T:
-        """Run work that starts programs in a thread of its own; past the limit, or when cancelled, these are ended.
-
-        Raises ``TimeoutError``, or what the work raised.
-        """
+    async def run_blocking(self, what: str, work: Callable[[], _T]) -> _T:
+        """Run blocking work on a thread. On ``TimeoutError`` or cancellation, kill the processes that it started."""
         future: Future[_T] = Future()
-        future.set_running_or_notify_cancel()  # who gives up does not settle it
+        future.set_running_or_notify_cancel()  # so that cancelling the waiter does not cancel it
         thread = threading.Thread(target=_settle, args=(work, future), name="credentials", daemon=True)
         thread.start()
         try:
-            async with asyncio.timeout(self.limit):
-                return await self.told(what, asyncio.wrap_future(future))
+            async with asyncio.timeout(self.timeout):
+                return await self.wait(what, asyncio.wrap_future(future))
         finally:
-            # Whoever gives up, by Ctrl-C too, leaves no program behind that waits for ever.
+            # Also on Ctrl-C: a credential plugin that waits for input would never exit.
             if not future.done() and thread.native_id is not None:
-                _end(Path(f"/proc/self/task/{thread.native_id}/children"))
+                _kill(Path(f"/proc/self/task/{thread.native_id}/children"))
 
 
-USUAL: Final = Patience()
+DEFAULT_WAIT: Final = WaitPolicy()
 
 
 def _settle(work: Callable[[], _T], future: Future[_T]) -> None:
@@ -60,12 +57,8 @@ def _settle(work: Callable[[], _T], future: Future[_T]) -> None:
         future.set_exception(error)
 
 
-def _end(children: Path) -> None:
-    """End the processes that a thread started, and theirs.
-
-    All are stopped before the first is ended, until there is no new one: one that runs on may start another, which
-    nobody would find once its parent is gone.
-    """
+def _kill(children: Path) -> None:
+    """Kill a thread's descendants. All are stopped first, so that none can fork a child that escapes."""
     stopped, found = set[int](), set(_descendants(children))
     while found != stopped:
         _signal(found - stopped, signal.SIGSTOP)
@@ -80,7 +73,7 @@ def _signal(processes: set[int], number: int) -> None:
 
 
 def _descendants(children: Path) -> Iterator[int]:
-    """Return the processes that a thread started, and theirs after each; none where /proc does not tell."""
+    """Yield the process ids in a ``children`` file of procfs, recursively."""
     with contextlib.suppress(OSError):
         for process in map(int, children.read_text().split()):
             yield process

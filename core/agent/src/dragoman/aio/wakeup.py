@@ -32,14 +32,14 @@ class Wakeup:
         return was_set
 
 
-class Once:
+class LogOnce:
     """Logs a message when it appears, and again only after it has been absent."""
 
     def __init__(self, log: Callable[[str], None]) -> None:
         self._log = log
         self._logged: frozenset[str] = frozenset()
 
-    def tell(self, messages: Iterable[str]) -> None:
+    def update(self, messages: Iterable[str]) -> None:
         """Pass all messages that apply now."""
         current = list(messages)
         for message in dict.fromkeys(current):

@@ -17,14 +17,14 @@ from importlib.metadata import version
 from loguru import logger
 
 from dragoman.aio.clock import SystemClock
-from dragoman.aio.tasks import Background, unless
+from dragoman.aio.tasks import Background, run_until
 from dragoman.app import wiring
 from dragoman.app.control_api import ControlApi
 from dragoman.app.inspector import Inspector
 from dragoman.app.measured import MeasuredClaims, MeasuredSandboxes
 from dragoman.app.operations import Operations
 from dragoman.app.reload import LiveSettings
-from dragoman.control import forwarding, surroundings
+from dragoman.control import forwarding, namespace_check
 from dragoman.control import handover as control_handover
 from dragoman.control.server import ControlServer
 from dragoman.handover.coordinator import Handover
@@ -88,7 +88,7 @@ class Agent:
         self._serving = False
 
         self.hooks = Hooks(plugins, wiring.limits(settings), cluster=self._plugin_cluster)
-        self.hooks.on_late_start(lambda type_: self._work.begin(lambda: self._recover_manager(type_)))
+        self.hooks.on_late_start(lambda type_: self._work.start(lambda: self._recover_manager(type_)))
         self._plugins = plugins
         self._outside = wiring.Outside.build(settings, self._node, self._clock)
         self._current = CurrentEngine()
@@ -124,11 +124,11 @@ class Agent:
             first=self._inventory.wait_first,
             clock=self._clock,
         )
-        self._outside.kube.slices.on_change(self._publisher.again)
+        self._outside.kube.slices.on_change(self._publisher.republish)
         self._outside.kube.versions.on_server_change(self._meet_server)
-        self._inventory.on_change(self._publisher.poke)
+        self._inventory.on_change(self._publisher.schedule)
         self._inventory.on_change(self._current.retry_now)
-        self._health.on_change(self._publisher.poke)
+        self._health.on_change(self._publisher.schedule)
 
     def _build_edges(self) -> None:
         settings, clock = self._live.now, self._clock
@@ -165,7 +165,7 @@ class Agent:
             {
                 **forwarding.handlers(local),
                 **control_handover.handlers(self._handover),
-                **surroundings.handlers(self._outside.links, self._attachments),
+                **namespace_check.handlers(self._outside.links, self._attachments),
                 **api.handlers(),
             },
         )
@@ -192,7 +192,7 @@ class Agent:
     async def run(self, stopped: asyncio.Event) -> None:
         """Serve until ``stopped``. Raises what kept it from becoming the active agent."""
         try:
-            if await unless(stopped, self._begin()):
+            if await run_until(stopped, self._begin()):
                 await stopped.wait()
         finally:
             await self._stop()
@@ -208,7 +208,7 @@ class Agent:
         if self._serving:
             await self._kubelet.stop()
         if self._runtime is not None:
-            await self._runtime.end()
+            await self._runtime.stop()
         await self._handover.interrupt()
         if self._handover.state in {State.ACTIVE, State.DRAINING}:
             self._gate.close()
@@ -258,10 +258,10 @@ class Agent:
 
     async def become_active(self) -> None:
         """Serve: the runtime first (bounded), then the kubelet, then publishing."""
-        self._work.begin(self._inventory.run, self._health.run, self._status_queue.run)
+        self._work.start(self._inventory.run, self._health.run, self._status_queue.run)
         if self._runtime is None:
             self._runtime = Background(self._clock)
-            self._runtime.begin(self._nri.run)
+            self._runtime.start(self._nri.run)
             if self._live.now.paths.nri_socket.exists():
                 with contextlib.suppress(TimeoutError):
                     async with asyncio.timeout(NRI_WITHIN):
@@ -273,7 +273,7 @@ class Agent:
         self._kubelet.register()
         self._serving = True
         engine = self._current.engine
-        self._work.begin(lambda: self._publish(engine), *engine.background(), self._operations.status.run)
+        self._work.start(lambda: self._publish(engine), *engine.background(), self._operations.status.run)
         self._operations.listeners.set_passive(False)
         gc.collect()
         gc.freeze()  # what start-up made lives as long as the process; collecting it costs 100 ms each time
@@ -286,7 +286,7 @@ class Agent:
     async def become_passive(self) -> None:
         """End all work that changes devices, slices or claim status; the sockets stay."""
         self._operations.listeners.set_passive(True)
-        await self._work.end()
+        await self._work.stop()
         await self._kubelet.rest()
         await self._outside.kube.slices.pause()
         with contextlib.suppress(Unavailable):
@@ -327,14 +327,14 @@ class Agent:
     def _meet_server(self, api: Api) -> None:
         """Take up what waits for an API server that was away, or for one of another release."""
         self._server = Server(minor=api.server[1])
-        self._publisher.again()
+        self._publisher.republish()
         self._status_queue.retry_now()
 
     def _plugin_cluster(self) -> KubeCluster:
         return KubeCluster(self._outside.kube.client, self._clock, asyncio.get_running_loop(), manager="dragoman-agent")
 
     def _rows_changed(self) -> None:
-        self._publisher.poke()
+        self._publisher.schedule()
         self._operations.status.refresh()
 
     def _rows(self) -> Sequence[AllocationRow]:

@@ -10,7 +10,7 @@ from collections.abc import AsyncIterator, Sequence
 from loguru import logger
 
 from dragoman.aio.clock import SystemClock
-from dragoman.aio.tasks import Background, unless
+from dragoman.aio.tasks import Background, run_until
 from dragoman.config.validation import check_document
 from dragoman.hooks import Hooks
 from dragoman.kube.access import Access
@@ -70,10 +70,10 @@ class ControllerHost:
         """Run until ``stopped``. Raises ``Refused`` without access to an API server, or ``NotServed``."""
         self._cluster = KubeCluster(self._client, self._clock, asyncio.get_running_loop(), manager=FIELD_MANAGER)
         async with contextlib.aclosing(self._client):
-            if not await unless(stopped, self._client.connect()):
+            if not await run_until(stopped, self._client.connect()):
                 return
             async with self._monitoring():
-                await unless(stopped, self._campaign())
+                await run_until(stopped, self._campaign())
             if self._election:
                 await self._election.release()
         logger.info("the controllers have stopped")
@@ -119,11 +119,11 @@ class ControllerHost:
         self.port = listener.getsockname()[1]
         logger.info("metrics and probes are served at port {}", self.port)
         tasks = Background(self._clock)
-        tasks.begin(lambda: server.serve(listener, server.Endpoints(metrics=self._metrics.text, unready=self._unready)))
+        tasks.start(lambda: server.serve(listener, server.Endpoints(metrics=self._metrics.text, unready=self._unready)))
         try:
             yield
         finally:
-            await tasks.end()
+            await tasks.stop()
             listener.close()
 
     def _unready(self) -> str:

@@ -46,14 +46,14 @@ class Operations:
         inspector.inventory.on_change(self._scanned)
         live.on_change += [
             inspector.inventory.managers_changed,
-            inspector.publisher.poke,
+            inspector.publisher.schedule,
             self.listeners.refresh,
             self.status.refresh,
         ]
 
     def start(self) -> None:
         """Start the watches and servers."""
-        self._tasks.begin(
+        self._tasks.start(
             self.listeners.serve_port,
             lambda: self.listeners.serve_probes(self._live.now.pod_uid),
             self._live.watch_files,
@@ -63,7 +63,7 @@ class Operations:
 
     async def stop(self) -> None:
         """Stop them."""
-        await self._tasks.end()
+        await self._tasks.stop()
 
     def _scanned(self) -> None:
         advice = "check the node's links with ip link, or correct deviceManagerConfigs"
@@ -84,7 +84,7 @@ class Operations:
         if applied.failures:
             await hooks.apply_settings(wiring.sections(self._live.now))
         for manager in applied.recreated:
-            self._tasks.begin(functools.partial(self._recover, manager))
+            self._tasks.start(functools.partial(self._recover, manager))
         if applied.failures:
             paths = {each.status.name: section_path(each.descriptor) for each in self._plugins}
             raise InvalidConfig(

@@ -11,7 +11,7 @@ from loguru import logger
 
 from dragoman import logs
 from dragoman.aio.clock import SystemClock
-from dragoman.aio.tasks import unless
+from dragoman.aio.tasks import run_until
 from dragoman.app import wiring
 from dragoman.app.agent import Agent, DriverChanged
 from dragoman.app.reload import LiveSettings
@@ -49,7 +49,7 @@ async def run_agent(source: Source, *, debug: bool) -> None:
     # A client of its own: the agent's is built from the driver name, which the NodeConfig may set.
     access = Access(server=live.now.kubernetes.server, kubeconfig=live.now.kubernetes.kubeconfig)
     async with contextlib.aclosing(KubeClient(access, threads=2)) as client:
-        if not await unless(stopped, client.connect()):
+        if not await run_until(stopped, client.connect()):
             return
         node_config = NodeConfigClient(client, clock, live.now.node)
         plugins = await _add_node_config(live, plugins, node_config)

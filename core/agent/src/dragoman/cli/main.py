@@ -148,17 +148,17 @@ def open_cluster(
     ctx: click.Context, kubeconfig: Path | None, context: str | None, request_timeout: float | None
 ) -> AbstractContextManager[Cluster]:
     """Connect to the API server that the arguments name, or else to that of the settings."""
-    from dragoman.aio.timeouts import USUAL, Patience  # noqa: PLC0415 - with the others
+    from dragoman.aio.timeouts import DEFAULT_WAIT, WaitPolicy  # noqa: PLC0415 - with the others
     from dragoman.kube.access import Access  # noqa: PLC0415 - only for commands that ask for it
     from dragoman.kube.connecting import connected  # noqa: PLC0415 - imports the official client
 
-    limit = request_timeout or USUAL.limit
-    patience = Patience(limit=limit, tell=waiting(limit))
+    limit = request_timeout or DEFAULT_WAIT.timeout
+    wait_policy = WaitPolicy(timeout=limit, notify=waiting(limit))
     if kubeconfig is not None or context is not None:
-        return connected(Access(kubeconfig=kubeconfig, context=context, patience=patience), manager="dragoman")
+        return connected(Access(kubeconfig=kubeconfig, context=context, wait_policy=wait_policy), manager="dragoman")
     found = ctx.find_object(Options) or Options()
     settings = found.load().settings.kubernetes
-    access = Access(server=settings.server, kubeconfig=settings.kubeconfig, patience=patience)
+    access = Access(server=settings.server, kubeconfig=settings.kubeconfig, wait_policy=wait_policy)
     return connected(access, manager="dragoman")
 
 

@@ -8,7 +8,7 @@ from pathlib import Path
 from types import TracebackType
 from typing import Any
 
-from dragoman.aio.timeouts import Patience
+from dragoman.aio.timeouts import WaitPolicy
 from dragoman.control import messages
 from dragoman.model.errors import Unavailable
 from dragoman_hookspecs import JsonObject
@@ -88,4 +88,4 @@ def call_now(
 ) -> Any:
     """As ``call``, for a program that has no event loop: the command line. ``tell`` gets what takes long."""
     answer = call(path, method, params, seconds=seconds)
-    return asyncio.run(Patience(tell=tell).told(f"the agent at {path} to answer", answer))
+    return asyncio.run(WaitPolicy(notify=tell).wait(f"the agent at {path} to answer", answer))

@@ -15,8 +15,8 @@ import msgspec
 
 from dragoman.control.client import Connection
 from dragoman.control.messages import RemoteError, UnknownMethod
+from dragoman.control.namespace_check import NamespaceCheck, Namespaces, compare
 from dragoman.control.server import Call, Handler
-from dragoman.control.surroundings import NamespaceCheck, Namespaces, compare
 from dragoman.model.errors import Refused
 from dragoman.model.services import NewAgent
 
@@ -64,7 +64,7 @@ class LockRequest:
         """Ask the active agent to release the lock. The caller still has to acquire it.
 
         Raises ``Unavailable`` without an answer, ``Refused`` with the agent's reason, and, before asking,
-        ``OtherSurroundings`` or ``DeviceError`` from the namespace check.
+        ``NamespaceMismatch`` or ``DeviceError`` from the namespace check.
         """
         connection = await Connection.open(self._path)
         try:

@@ -17,7 +17,7 @@ from dragoman.aio.tasks import cancel_and_wait
 from dragoman.handover.gate import Gate, StillRunning
 from dragoman.handover.state import AgentState, State
 from dragoman.ledger.lock import NodeLock
-from dragoman.model.errors import OtherSurroundings
+from dragoman.model.errors import NamespaceMismatch
 from dragoman.model.services import NewAgent
 from dragoman_hookspecs import DragomanError
 
@@ -75,7 +75,7 @@ class LockRequester(Protocol):
     """Reaches the agent that holds the lock."""
 
     async def ask(self) -> OldAgent:
-        """Ask it to release the lock. Raises ``Unavailable``, ``Refused`` or ``OtherSurroundings``."""
+        """Ask it to release the lock. Raises ``Unavailable``, ``Refused`` or ``NamespaceMismatch``."""
 
 
 class Handover:
@@ -122,7 +122,7 @@ class Handover:
     async def take(self) -> None:
         """Become the active agent, waiting as long as necessary.
 
-        Raises ``OtherSurroundings``, or an error of the ``Node``. The old agent then keeps or regains the lock.
+        Raises ``NamespaceMismatch``, or an error of the ``Node``. The old agent then keeps or regains the lock.
         """
         old_agent = await self._get_lock()
         try:
@@ -139,7 +139,7 @@ class Handover:
                 self._state.transition(State.ASKING, self._held())
             try:
                 old_agent = await self._asker.ask()
-            except OtherSurroundings:
+            except NamespaceMismatch:
                 raise  # a deployment error, which no retry fixes
             except DragomanError as error:
                 self._state.transition(State.ASKING, f"{self._held()}: {error}")

@@ -10,7 +10,7 @@ from loguru import logger
 
 from dragoman.aio.backoff import Backoff
 from dragoman.aio.clock import Clock
-from dragoman.aio.wakeup import Once, Wakeup
+from dragoman.aio.wakeup import LogOnce, Wakeup
 from dragoman.model.errors import Refused, Unavailable
 from dragoman.model.publication import Publication
 from dragoman.model.slices import PoolSpec
@@ -67,14 +67,14 @@ class Publisher:
         self._retry_now = Wakeup()
         self._published: PoolSpec | None = None
         self._dropped: tuple[str, ...] = ()
-        self._warn = Once(logger.warning)
+        self._warn = LogOnce(logger.warning)
         self.state = PublishState()
 
-    def poke(self) -> None:
+    def schedule(self) -> None:
         """Request a publication because the inventory, the ledger, the settings or the health changed."""
         self._changed.set()
 
-    def again(self) -> None:
+    def republish(self) -> None:
         """Publish at once even if nothing changed here: the server is back, or its slices were changed."""
         self._published = None
         self._changed.set()
@@ -111,7 +111,7 @@ class Publisher:
             self.fail(f"the API server refused a slice, which is tried again after a change: {error}")
         finally:
             self.state = replace(self.state, warnings=(*map(str, wanted.warnings), *self._dropped))
-            self._warn.tell(self.state.warnings)
+            self._warn.update(self.state.warnings)
         self._published = wanted.pool
         return True
 

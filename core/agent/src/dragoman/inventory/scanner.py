@@ -13,7 +13,7 @@ from loguru import logger
 from dragoman.aio.backoff import Backoff
 from dragoman.aio.clock import Clock
 from dragoman.aio.tasks import cancel_and_wait
-from dragoman.aio.wakeup import Once, Wakeup
+from dragoman.aio.wakeup import LogOnce, Wakeup
 from dragoman.hooks import Hooks, PluginFault
 from dragoman.model.host_links import Topology
 from dragoman.model.inventory import MergedInventory, listing_error, merge, merge_one
@@ -79,7 +79,7 @@ class NodeInventory:
         self._store = last
         self._managers: dict[str, _Manager] = {}
         self._topology: Topology | None = None
-        self._topology_errors = Once(logger.warning)
+        self._topology_errors = LogOnce(logger.warning)
         self._cache: tuple[object, MergedInventory] = (None, MergedInventory())
         self._reconfigured = Wakeup()
         self._first_scans_done = asyncio.Event()
@@ -87,7 +87,7 @@ class NodeInventory:
         hooks.on_change(self.hint)
 
     def on_change(self, callback: Callable[[], None]) -> None:
-        """Call back on the event loop when a scan changes ``merged`` or ``degraded``."""
+        """Call back on the event loop when a scan changes ``merged``, ``degraded`` or ``warnings``."""
         self._listeners.append(callback)
 
     async def run(self) -> None:
@@ -144,7 +144,7 @@ class NodeInventory:
 
     def warnings(self) -> Sequence[str]:
         """Return the warnings of each manager's last scan."""
-        return [warning for listing in self._lists.values() for warning in listing.warnings]
+        return [warning for listing in self._lists().values() for warning in listing.warnings]
 
     def degraded(self) -> Mapping[str, Degraded]:
         """Return the managers whose list may be stale."""
@@ -171,9 +171,13 @@ class NodeInventory:
     async def _scan(self, manager: _Manager) -> None:
         returned = dict(manager.returned)
         result = await self._discover(manager.type)
-        unused = result == Inventory(devices=()) and all(row.manager != manager.type for row in self._rows())
+        unused = (
+            isinstance(result, Inventory)
+            and not result.devices
+            and all(row.manager != manager.type for row in self._rows())
+        )
         topology = None if unused else await self._try_read_topology()
-        before = (self.merged(), manager.degraded)
+        before = (self.merged(), manager.degraded, self.warnings())
         self._topology = topology or self._topology
         if isinstance(result, str):
             self._degrade(manager, result)
@@ -181,7 +185,7 @@ class NodeInventory:
             self._accept(manager, result)
             # A device that returned during the scan may be missing from it.
             manager.returned = {name: row for name, row in manager.returned.items() if returned.get(name) is not row}
-        if (self.merged(), manager.degraded) != before:
+        if (self.merged(), manager.degraded, self.warnings()) != before:
             self._notify()
         self._check_first_scans()
 
@@ -224,9 +228,9 @@ class NodeInventory:
         try:
             topology = await self._read_topology()
         except (DragomanError, OSError) as error:
-            self._topology_errors.tell([f"cannot read the host's links, keeping the last known ones: {error}"])
+            self._topology_errors.update([f"cannot read the host's links, keeping the last known ones: {error}"])
             return None
-        self._topology_errors.tell([])
+        self._topology_errors.update([])
         return topology
 
     async def _time_out_first_scans(self) -> None:

@@ -7,7 +7,7 @@ import os
 from dataclasses import dataclass
 from pathlib import Path
 
-from dragoman.aio.timeouts import USUAL, Patience
+from dragoman.aio.timeouts import DEFAULT_WAIT, WaitPolicy
 from dragoman.kube import credentials, kubeconfig
 from dragoman.kube.errors import AccessError
 from dragoman.kube.kubeconfig import Cluster, Context, User
@@ -20,14 +20,14 @@ class Access:
     """Where to look, in this order: ``server`` (no credentials), ``kubeconfig``, ``$KUBECONFIG`` or else
     ``~/.kube/config``, and in a pod the ``service_account`` folder.
 
-    ``context`` names a context of the kubeconfig. ``patience`` limits how long its exec plugin may run.
+    ``context`` names a context of the kubeconfig. ``wait_policy`` limits how long its exec plugin may run.
     """
 
     server: str | None = None
     kubeconfig: Path | None = None
     context: str | None = None
     service_account: Path = Path("/var/run/secrets/kubernetes.io/serviceaccount")
-    patience: Patience = USUAL
+    wait_policy: WaitPolicy = DEFAULT_WAIT
 
 
 async def open_transport(access: Access, *, connections: int) -> Transport:
@@ -57,9 +57,9 @@ async def _load(access: Access, context: Context) -> credentials.Credentials:
         return credentials.load(context)
     what = "the kubeconfig's exec plugin"
     try:
-        return await access.patience.bounded(f"{what} to give credentials", lambda: credentials.load(context))
+        return await access.wait_policy.run_blocking(f"{what} to give credentials", lambda: credentials.load(context))
     except TimeoutError:
-        raise AccessError(f"{what} gave no credentials within {access.patience.limit:g} s") from None
+        raise AccessError(f"{what} gave no credentials within {access.wait_policy.timeout:g} s") from None
 
 
 def _context(access: Access) -> Context:

@@ -10,7 +10,7 @@ from concurrent.futures import Future
 from typing import Any, Final, TypeVar
 
 from dragoman.aio.clock import Clock
-from dragoman.aio.timeouts import USUAL, Patience
+from dragoman.aio.timeouts import DEFAULT_WAIT, WaitPolicy
 from dragoman.kube.client import APPLY_PATCH, KubeClient, decode
 from dragoman.kube.collection import follow, read_all
 from dragoman.kube.errors import ApiError, ServerUnavailable
@@ -24,7 +24,7 @@ _POLL_SECONDS: Final = 0.2
 class KubeCluster:
     """Implements ``dragoman_hookspecs.Cluster`` from any thread but that of the loop. ``manager`` names field managers.
 
-    ``patience`` is told of requests that take long. Raises ``ServerUnavailable`` once the loop has ended.
+    ``wait_policy`` is told of requests that take long. Raises ``ServerUnavailable`` once the loop has ended.
     """
 
     def __init__(
@@ -34,13 +34,13 @@ class KubeCluster:
         loop: asyncio.AbstractEventLoop,
         *,
         manager: str,
-        patience: Patience = USUAL,
+        wait_policy: WaitPolicy = DEFAULT_WAIT,
     ) -> None:
         self._client = client
         self._clock = clock
         self._loop = loop
         self._manager = manager
-        self._patience = patience
+        self._wait_policy = wait_policy
 
     def get(self, path: str) -> JsonObject:
         """Read one object."""
@@ -96,7 +96,7 @@ class KubeCluster:
         return decode(path, self._result(path, request), dict[str, Any])
 
     def _result(self, path: str, work: Coroutine[Any, Any, _T]) -> _T:
-        told = self._patience.told(f"the API server to answer about {path}", work)
+        told = self._wait_policy.wait(f"the API server to answer about {path}", work)
         return self._submit(told, work).result()
 
     def _submit(self, work: Coroutine[Any, Any, _T], *within: Coroutine[Any, Any, _T]) -> Future[_T]:

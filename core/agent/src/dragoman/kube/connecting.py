@@ -20,11 +20,11 @@ def connected(access: Access, *, manager: str) -> Iterator[KubeCluster]:
     thread = threading.Thread(target=loop.run_forever, name="kube-loop", daemon=True)
     thread.start()
     try:
-        client = KubeClient(access, timeout=access.patience.limit)
+        client = KubeClient(access, timeout=access.wait_policy.timeout)
         connecting = asyncio.run_coroutine_threadsafe(client.connect(), loop)
         try:
             connecting.result()
-            yield KubeCluster(client, SystemClock(), loop, manager=manager, patience=access.patience)
+            yield KubeCluster(client, SystemClock(), loop, manager=manager, wait_policy=access.wait_policy)
         finally:
             connecting.cancel()
             asyncio.run_coroutine_threadsafe(client.aclose(), loop).result()

@@ -26,7 +26,7 @@ class Refused(DragomanError):
     """The peer rejected the request. A retry does not help until something changes."""
 
 
-class OtherSurroundings(DragomanError):
+class NamespaceMismatch(DragomanError):
     """Two agents of a node see different network namespaces. One of them is deployed wrongly."""
 
 

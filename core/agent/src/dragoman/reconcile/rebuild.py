@@ -15,7 +15,7 @@ from loguru import logger
 from dragoman.aio.backoff import Backoff
 from dragoman.aio.clock import finished
 from dragoman.aio.locks import Changes
-from dragoman.aio.wakeup import Once
+from dragoman.aio.wakeup import LogOnce
 from dragoman.model.claims import Claim, ClaimRef
 from dragoman.model.errors import Unavailable
 from dragoman.model.rebuild import Node, RebuiltDevice, rebuild_claim
@@ -41,7 +41,7 @@ class LedgerRebuild:
         self._context = context
         self._sandboxes = sandboxes
         self._recovery = recovery
-        self._problems = Once(logger.error)
+        self._problems = LogOnce(logger.error)
         self._progress = Changes()
         self.reason = _REASON if context.ledger.rebuilt else ""
 
@@ -100,7 +100,7 @@ class LedgerRebuild:
             driver=context.driver, pool=context.pool, boot_id=ledger.boot_id, find=context.find, kind=context.kind
         )
         found = [rebuild_claim(claim, node) for claim in claims if not ledger.knows(claim.uid)]
-        self._problems.tell([f"cannot be restored: {problem}" for claim in found for problem in claim.problems])
+        self._problems.update([f"cannot be restored: {problem}" for claim in found for problem in claim.problems])
         devices = [each for claim in found for each in claim.devices if ledger.allocation(each.row.key) is None]
         attachments = [attachment for each in devices if (attachment := await self._locate(each))]
         ledger.restore([each.row for each in devices], attachments)

@@ -9,10 +9,10 @@ from pathlib import Path
 
 import pytest
 
-from dragoman.control import surroundings
+from dragoman.control import namespace_check
 from dragoman.control.handover import LockRequest
 from dragoman.control.server import Call, ControlServer, Handler
-from dragoman.model.errors import OtherSurroundings, Refused, Unavailable
+from dragoman.model.errors import NamespaceMismatch, Refused, Unavailable
 from dragoman.model.records import AttachmentRow
 from dragoman_hookspecs import DeviceError, Netns
 
@@ -68,7 +68,7 @@ class Holder:
         return {"handover": handover}
 
     def handlers(self) -> Mapping[str, Handler]:
-        return {**self.former(), **surroundings.handlers(self.eyes, self.attachments)}
+        return {**self.former(), **namespace_check.handlers(self.eyes, self.attachments)}
 
 
 @asynccontextmanager
@@ -105,7 +105,7 @@ async def test_a_newcomer_that_sees_something_else_does_not_ask_for_the_lock(
     tmp_path: Path, eyes: Eyes, differs: str
 ) -> None:
     holder = Holder()
-    with pytest.raises(OtherSurroundings, match=differs):
+    with pytest.raises(NamespaceMismatch, match=differs):
         await ask(tmp_path, holder, eyes)
     assert holder.given == 0
 
@@ -114,7 +114,7 @@ async def test_a_namespace_of_a_process_that_is_not_seen_asks_for_the_process_na
     tmp_path: Path,
 ) -> None:
     process = Netns(path="/proc/4711/ns/net", cookie="4:9")
-    with pytest.raises(OtherSurroundings, match=r"/proc/4711/ns/net of pod default/web, .*: run it .*hostPID: true"):
+    with pytest.raises(NamespaceMismatch, match=r"/proc/4711/ns/net of pod default/web, .*: run it .*hostPID: true"):
         await ask(tmp_path, Holder(eyes=Eyes(seen={process}), pod=process), Eyes())
 
 

@@ -15,7 +15,7 @@ from typing import Protocol
 import msgspec
 
 from dragoman.control.server import Call, Handler
-from dragoman.model.errors import OtherSurroundings
+from dragoman.model.errors import NamespaceMismatch
 from dragoman.model.records import AttachmentRow
 from dragoman_hookspecs import DeviceError, Netns
 
@@ -61,10 +61,10 @@ def handlers(namespaces: Namespaces, attachments: Callable[[], Sequence[Attachme
 
 
 async def compare(fetch: Callable[[], Awaitable[NamespaceCheck]], namespaces: Namespaces) -> None:
-    """Compare with the active agent's view. Raises ``OtherSurroundings`` or ``DeviceError``."""
+    """Compare with the active agent's view. Raises ``NamespaceMismatch`` or ``DeviceError``."""
     theirs = await fetch()
     if (await namespaces.own_netns()).cookie != theirs.network:
-        raise OtherSurroundings(
+        raise NamespaceMismatch(
             f"this agent is in another network namespace than the active one (process {theirs.pid}), so nothing is "
             "taken over: run it in the network namespace of the host (hostNetwork: true); if it is the active one "
             "that is not there, end that first (delete its pod)"
@@ -75,7 +75,7 @@ async def compare(fetch: Callable[[], Awaitable[NamespaceCheck]], namespaces: Na
     # A pod may have ended meanwhile. One that is still listed now should have been visible.
     again = await fetch()
     if unseen := [pod for pod in unseen if pod in again.living]:
-        raise OtherSurroundings(_not_seen(unseen, theirs.pid))
+        raise NamespaceMismatch(_not_seen(unseen, theirs.pid))
 
 
 async def _lives(namespaces: Namespaces, namespace: Netns) -> bool:

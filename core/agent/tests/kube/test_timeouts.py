@@ -11,7 +11,7 @@ from pathlib import Path
 
 import pytest
 
-from dragoman.aio.timeouts import Patience
+from dragoman.aio.timeouts import WaitPolicy
 from dragoman.kube.access import Access, open_transport
 from dragoman.kube.connecting import connected
 from dragoman.kube.errors import ServerUnavailable
@@ -30,9 +30,9 @@ def silent() -> Iterator[str]:
 @pytest.mark.parametrize(("quiet", "told"), [(0.0, 1), (60.0, 0)])
 def test_a_silent_server_is_told_of_and_given_up(silent: str, quiet: float, told: int) -> None:
     said: list[str] = []
-    patience = Patience(limit=0.2, quiet=quiet, tell=said.append)
+    wait_policy = WaitPolicy(timeout=0.2, notify_after=quiet, notify=said.append)
     with (
-        connected(Access(server=silent, patience=patience), manager="tests") as cluster,
+        connected(Access(server=silent, wait_policy=wait_policy), manager="tests") as cluster,
         pytest.raises(ServerUnavailable),
     ):
         cluster.get("/version")
@@ -46,7 +46,7 @@ async def test_what_work_raises_is_raised_and_what_ends_at_once_is_not_told_of()
         raise TimeoutError("of the work itself")
 
     with pytest.raises(TimeoutError, match="of the work itself"):
-        await Patience(quiet=0.0, tell=said.append).told("it", fail())
+        await WaitPolicy(notify_after=0.0, notify=said.append).wait("it", fail())
     await asyncio.sleep(0)
     assert said == []
 
@@ -63,7 +63,7 @@ async def test_an_exec_plugin_that_hangs_is_told_of_given_up_and_ended_with_what
         os.read(reader, 100)
 
     file = kubeconfig(tmp_path, f'sh -c "sleep 1000 & echo begun; wait" > {pipe}; true')
-    access = Access(kubeconfig=file, patience=Patience(limit=0.2, quiet=0.0, tell=tell))
+    access = Access(kubeconfig=file, wait_policy=WaitPolicy(timeout=0.2, notify_after=0.0, notify=tell))
     with pytest.raises(Refused, match=r"the kubeconfig's exec plugin gave no credentials within 0\.2 s"):
         await open_transport(access, connections=1)
     assert said == ["the kubeconfig's exec plugin to give credentials"]

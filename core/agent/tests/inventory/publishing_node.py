@@ -75,8 +75,8 @@ class Node:
         self.publisher = Publisher(
             source=self.advertised.publication, sink=self.sink, first=self.inventory.wait_first, clock=self.clock
         )
-        self.inventory.on_change(self.publisher.poke)
-        self.health.on_change(self.publisher.poke)
+        self.inventory.on_change(self.publisher.schedule)
+        self.health.on_change(self.publisher.schedule)
 
     async def topology(self):
         return Topology(uplinks=self.uplinks)
@@ -97,12 +97,12 @@ class Node:
 
     async def change(self, **fields: Any) -> None:
         self.rules = replace(self.rules, **fields)
-        self.publisher.poke()
+        self.publisher.schedule()
         await self.clock.advance(1)
 
     async def allocate(self, *rows: AllocationRow) -> None:
         self.rows = rows
-        self.publisher.poke()
+        self.publisher.schedule()
         await self.clock.advance(1)
 
     def pool_of(self, name: str) -> object:
