@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Write the generated parts of ``docs/*.md``: hooks from their docstrings, states from their tables, and whole files.
+"""Write what is generated from the code: parts of the pages in ``docs/``, the config CRDs and the settings schema.
 
 A part stands between ``<!-- generated: <name or path> -->`` and ``<!-- end -->``. ``python tools/docs.py``
 writes the parts anew; with ``--check`` nothing is written, and the exit code is 1 if a page differs.
@@ -20,8 +20,12 @@ from pathlib import Path
 from types import FunctionType
 from typing import Any
 
+import config_crds
+import settings_schema
+
 import dragoman_hookspecs
 from dragoman.model import states
+from dragoman.monitoring import metrics
 from dragoman.reconcile import decide
 from dragoman_hookspecs import allocations, descriptors, devices, hooks, requests, results
 
@@ -37,13 +41,13 @@ def main(arguments: Sequence[str] | None = None) -> int:
     parser = argparse.ArgumentParser(description="write the generated parts of the documentation")
     parser.add_argument("--check", action="store_true", help="compare with what is there and write nothing")
     options = parser.parse_args(arguments)
-    stale = [
-        page for page in sorted(FOLDER.glob("*.md")) if renewed(page.read_text("utf-8")) != page.read_text("utf-8")
-    ]
-    for page in stale:
-        sys.stdout.write(f"{'differs' if options.check else 'written'}: docs/{page.name}\n")
+    wanted = {WORKSPACE / name: make() for name, make in FILES.items()}
+    wanted |= {page: renewed(page.read_text("utf-8")) for page in sorted(FOLDER.rglob("*.md"))}
+    stale = [path for path, text in wanted.items() if not path.exists() or path.read_text("utf-8") != text]
+    for path in stale:
+        sys.stdout.write(f"{'differs' if options.check else 'written'}: {path.relative_to(WORKSPACE)}\n")
         if not options.check:
-            page.write_text(renewed(page.read_text("utf-8")), "utf-8")
+            path.write_text(wanted[path], "utf-8")
     return 1 if options.check and stale else 0
 
 
@@ -171,7 +175,23 @@ def meanings_of(kind: type[enum.StrEnum]) -> Iterator[tuple[str, str]]:
                 yield name, one_line(meaning)
 
 
+def agent_metrics() -> str:
+    """List the agent's metrics."""
+    rows = ["| metric | type | labels | meaning |", "|---|---|---|---|"]
+    for name, (labels, meaning) in metrics.FAMILIES.items():
+        kind = {"total": "counter", "seconds": "histogram"}.get(name.rpartition("_")[2], "gauge")
+        rows.append(f"| `{name}` | {kind} | {', '.join(labels)} | {meaning} |")
+    return "\n".join([*rows, ""])
+
+
+FILES: Mapping[str, Callable[[], str]] = {
+    "deploy/crds/nodeconfigs.yaml": config_crds.node_config,
+    "deploy/crds/clusterconfigs.yaml": config_crds.cluster_config,
+    "deploy/settings.schema.json": settings_schema.editor_schema,
+}
 PARTS: Mapping[str, Callable[[], str]] = {
+    "settings": settings_schema.reference,
+    "metrics": agent_metrics,
     "hooks": hook_chapters,
     "values": values,
     "steps": steps,

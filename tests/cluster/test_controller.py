@@ -148,7 +148,7 @@ def test_metrics_tell_what_pools_have(case: Case, controller: Controller, reques
     try:
         requests.settle()
         found = controller.metrics()
-        labels = f'{{driver="{DRIVER}",pool="{DRIVER}",node=""}}'
+        labels = f'{{driver="{DRIVER}",node="",pool="{DRIVER}"}}'
         assert found[f"dragoman_pool_devices{labels}"] == 2
         assert found[f"dragoman_pool_devices_available{labels}"] == 2
         assert found[f"dragoman_pool_complete{labels}"] == 1

@@ -39,9 +39,10 @@ from dragoman_metadata.validation import validate
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class MetadataSettings:
-    """``versions``: what is written, in this order; v1beta1 must be among them (KEP-5304, Kubernetes 1.37)."""
+    """The device metadata files in containers."""
 
     versions: tuple[str, ...] = VERSIONS
+    """API versions to write, in this order; v1beta1 must be among them (KEP-5304, Kubernetes 1.37)."""
 
     def __post_init__(self) -> None:
         known = ", ".join(VERSIONS)

@@ -22,9 +22,10 @@ from dragoman_pool_status.command import command
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PoolStatusSettings:
-    """``grace_seconds``: how long the cluster's own controller may take to answer before this one does."""
+    """The controller that answers pool status requests."""
 
     grace_seconds: int = 30
+    """How long the cluster's own controller may take to answer before this one does."""
 
     def __post_init__(self) -> None:
         if self.grace_seconds < 0:

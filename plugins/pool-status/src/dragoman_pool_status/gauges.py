@@ -3,7 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import dataclass
 from typing import Final, TypeAlias
+
+from prometheus_client import Metric, generate_latest
 
 from dragoman_allocator.objects import PoolStatus
 from dragoman_allocator.quantity import parse
@@ -31,12 +34,12 @@ _HELP: Final = {
 
 
 def exposition(pools: Iterable[PoolStatus]) -> str:
-    """Give the gauges of pools; counts of an incomplete pool are left out, as nobody knows them."""
+    """Return the gauges of pools; counts of an incomplete pool are left out, as nobody knows them."""
     return _text([sample for pool in pools for sample in _samples(pool)], "gauge")
 
 
 def counters(processed: Mapping[str, int], errors: Mapping[str, int]) -> str:
-    """Give the counters of requests by driver."""
+    """Return the counters of requests by driver."""
     named = (
         ("dragoman_pool_status_requests_processed_total", processed),
         ("dragoman_pool_status_request_errors_total", errors),
@@ -76,18 +79,17 @@ def _shareable(pool: PoolStatus, labels: Mapping[str, str]) -> Iterator[_Sample]
         yield "dragoman_pool_shareable_capacity_available", of, parse(capacity.available).nanos / 10**9
 
 
+@dataclass(frozen=True, slots=True)
+class _Collector:
+    samples: Iterable[_Sample]
+    type: str
+
+    def collect(self) -> Iterable[Metric]:
+        families = {name: Metric(name.removesuffix("_total"), f"{text}.", self.type) for name, text in _HELP.items()}
+        for name, labels, value in self.samples:
+            families[name].add_sample(name, dict(labels), value)
+        return [family for family in families.values() if family.samples]
+
+
 def _text(samples: Iterable[_Sample], type_: str) -> str:
-    # All samples of a metric stand together, as the format demands.
-    lines: dict[str, list[str]] = {}
-    for name, labels, value in samples:
-        pairs = ",".join(f'{label}="{_escaped(text)}"' for label, text in labels.items())
-        lines.setdefault(name, []).append(f"{name}{{{pairs}}} {float(value):.17g}\n")
-    return "".join(
-        f"# HELP {name} {_HELP[name]}.\n# TYPE {name} {type_}\n{''.join(lines[name])}"
-        for name in _HELP
-        if name in lines
-    )
-
-
-def _escaped(text: str) -> str:
-    return text.replace("\\", r"\\").replace('"', r"\"").replace("\n", r"\n")
+    return generate_latest(_Collector(samples, type_)).decode()

@@ -21,17 +21,17 @@ def test_counts_of_all_pools_stand_together_by_metric() -> None:
     text = gauges.exposition([pool("a", node_name="n1", **COUNTED, **FREE), pool("b", **COUNTED, **FREE)])
 
     assert samples(text)[:2] == [
-        'dragoman_pool_complete{driver="d",pool="a",node="n1"} 1',
-        'dragoman_pool_complete{driver="d",pool="b",node=""} 1',
+        'dragoman_pool_complete{driver="d",node="n1",pool="a"} 1.0',
+        'dragoman_pool_complete{driver="d",node="",pool="b"} 1.0',
     ]
-    assert 'dragoman_pool_devices_available{driver="d",pool="a",node="n1"} 1' in text
+    assert 'dragoman_pool_devices_available{driver="d",node="n1",pool="a"} 1.0' in text
     assert text.count("# TYPE dragoman_pool_devices gauge\n") == 1
 
 
 def test_an_incomplete_pool_has_no_counts() -> None:
     assert samples(gauges.exposition([pool("a", validation_error="PoolIncomplete: …")])) == [
-        'dragoman_pool_complete{driver="d",pool="a",node=""} 0',
-        'dragoman_pool_valid{driver="d",pool="a",node=""} 0',
+        'dragoman_pool_complete{driver="d",node="",pool="a"} 0.0',
+        'dragoman_pool_valid{driver="d",node="",pool="a"} 0.0',
     ]
 
 
@@ -41,18 +41,18 @@ def test_partitions_and_shares_have_labels_of_their_own() -> None:
     shared = ShareableSummary(fully_available_devices=1, partially_available_devices=2, capacity=[capacity])
     text = gauges.exposition([pool("a", **COUNTED, **FREE, partition_summary=[half], shareable_summary=shared)])
 
-    of = 'driver="d",pool="a",node=""'
-    assert f'dragoman_pool_partitions{{{of},attribute="d/profile",type="Ha\\"lf\\\\\\n"}} 2' in samples(text)
-    assert f'dragoman_pool_shareable_capacity{{{of},capacity="bw"}} 1.5' in samples(text)
-    assert f'dragoman_pool_shareable_capacity_consumed{{{of},capacity="bw"}} 1024' in samples(text)
-    assert f"dragoman_pool_shareable_devices_used{{{of}}} 2" in samples(text)
+    of = 'driver="d",node="",pool="a"'
+    assert f'dragoman_pool_partitions{{attribute="d/profile",{of},type="Ha\\"lf\\\\\\n"}} 2.0' in samples(text)
+    assert f'dragoman_pool_shareable_capacity{{capacity="bw",{of}}} 1.5' in samples(text)
+    assert f'dragoman_pool_shareable_capacity_consumed{{capacity="bw",{of}}} 1024.0' in samples(text)
+    assert f"dragoman_pool_shareable_devices_used{{{of}}} 2.0" in samples(text)
 
 
 def test_requests_are_counted_by_driver() -> None:
     text = gauges.counters({"b": 2, "a": 1}, {})
 
     assert samples(text) == [
-        'dragoman_pool_status_requests_processed_total{driver="a"} 1',
-        'dragoman_pool_status_requests_processed_total{driver="b"} 2',
+        'dragoman_pool_status_requests_processed_total{driver="a"} 1.0',
+        'dragoman_pool_status_requests_processed_total{driver="b"} 2.0',
     ]
     assert gauges.counters({}, {}) == gauges.exposition([]) == ""

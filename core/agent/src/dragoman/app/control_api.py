@@ -9,6 +9,7 @@ from dataclasses import asdict, dataclass
 from typing import Any
 
 from dragoman.app.inspector import Inspector
+from dragoman.app.verify import Verification
 from dragoman.config.redaction import redact_settings
 from dragoman.control.server import Call, Handler
 from dragoman.handover.gate import Gate
@@ -37,6 +38,7 @@ class ControlApi:
             "allocations": _query(self.agent.allocations),
             "settings": self._settings,
             "metrics": self._metrics,
+            "verify": self._verify,
             "release": self._release,
         }
 
@@ -82,6 +84,10 @@ class ControlApi:
 
     async def _metrics(self, _: Call) -> str:
         return await asyncio.to_thread(self.agent.metrics.text, self.agent.snapshot())
+
+    async def _verify(self, _: Call) -> JsonObject:
+        sandboxes = list(self.agent.current.engine.sandboxes.running())
+        return await Verification(self.agent.ledger, self.agent.outside, sandboxes).run()
 
     async def _release(self, call: Call) -> JsonObject:
         """Release the claim that ``uid`` names, as UID or ``namespace/name``.

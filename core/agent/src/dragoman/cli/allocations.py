@@ -2,27 +2,47 @@
 
 from __future__ import annotations
 
+import time
+
 import click
 
 from dragoman.cli.asking import ask
 from dragoman.cli.main import Options
-from dragoman.cli.output import output_option, show
+from dragoman.cli.output import output_option, printable, show
 
 COLUMNS = ("claim", "pods", "request", "device", "share", "capacity", "state", "attachment", "interface", "failure")
 WIDE = (*COLUMNS, "uid", "manager", "prepared")
 """What a terminal has no room for: the UID for ``release``, and the manager's own state."""
+VERIFIED = ("claim", "device", "share", "ledger", "kernel", "kubelet", "claimStatus", "differences")
 
 
 @click.group("allocations", invoke_without_command=True)
+@click.option("--verify", is_flag=True, help="Compare ledger, kernel, kubelet and claim status; exit 3 if they differ.")
 @output_option("wide")
 @click.pass_context
-def allocations(ctx: click.Context, output: str) -> None:
+def allocations(ctx: click.Context, verify: bool, output: str) -> None:
     """Show what is prepared and attached on this node; ``-o wide`` and ``-o json`` show all that is known."""
     if ctx.invoked_subcommand is None:
         options: Options = ctx.obj
+        if verify:
+            ctx.exit(_verify(options, output))
         found = ask(options, "allocations")
         columns = COLUMNS if output == "table" else WIDE
         show(columns, [[row[column] for column in columns] for row in found], output)
+
+
+def _verify(options: Options, output: str) -> int:
+    answer = ask(options, "verify", seconds=150)
+    if any(row["differences"] for row in answer["rows"]):
+        # The sources are not read at one instant, so a pod that starts or stops shows up once.
+        time.sleep(1)
+        answer = ask(options, "verify", seconds=150)
+    show(VERIFIED, [[row[column] for column in VERIFIED] for row in answer["rows"]], output)
+    for source, reason in answer["unread"].items():
+        click.echo(printable(f"Warning: {source} was not compared: {reason}"), err=True)
+    differing = sum(bool(row["differences"]) for row in answer["rows"])
+    click.echo(f"{len(answer['rows'])} checked, {differing} with differences", err=True)
+    return 3 if differing else int(bool(answer["unread"]))
 
 
 @allocations.command("release")

@@ -27,7 +27,9 @@ COMMANDS: Mapping[str, tuple[str, str]] = {
     "config": ("dragoman.cli.config:config", "Show and check settings and parameters."),
     "controller": ("dragoman.cli.controller:controller", "Run the cluster controllers of the installed plugins."),
     "devices": ("dragoman.cli.devices:devices", "Show the devices of this node."),
+    "gather": ("dragoman.cli.gather:gather", "Write a support bundle without secrets."),
     "plugins": ("dragoman.cli.plugins:plugins", "Show the installed plugins and their state."),
+    "status": ("dragoman.cli.status:status", "Show what is wrong on this node or in the cluster."),
 }
 """Commands of the agent: where each is, and its line in the help, so that the help imports none of them."""
 

@@ -13,7 +13,7 @@ from dragoman_hookspecs import Descriptor, JsonObject
 REDACTED = "<redacted>"
 
 _SECRET_WORD = r"passw(?:or)?d|passphrase|secret|token|credential|authorization|psk|(?:api|access|private)[-_]?key"  # noqa: S105
-_SECRET_KEY = re.compile(rf"(?i:{_SECRET_WORD}|^key$|[-_]key$)|(?<!settings)Key$")
+_SECRET_KEY = re.compile(rf"(?i:{_SECRET_WORD}|(?<!settings)[-_]key$)|(?<!settings)Key$")
 _SECRET_TEXT = re.compile(
     rf"(?<=://)[^/\s]{{1,512}}(?=@)|(?<=Bearer )\S+|\beyJ[\w-]+\.[\w.-]+|(?:{_SECRET_WORD})\w{{0,32}}(?:=|: ).+",
     re.IGNORECASE,

@@ -20,10 +20,13 @@ from dragoman.monitoring import traffic
 from dragoman_hookspecs import Health, JsonObject
 
 OPERATIONS: Final = ("prepare", "unprepare", "attach", "detach")
+_DURATIONS, _ERRORS = "dragoman_operation_duration_seconds", "dragoman_operation_errors_total"
 _BUCKETS: Final = (0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2, 5, 10, 30)
 
 _Samples = Mapping[tuple[str, ...], float]
 FAMILIES: Final[Mapping[str, tuple[tuple[str, ...], str]]] = {
+    _DURATIONS: (("operation",), "Duration of calls by the kubelet (prepare, unprepare) and runtime (attach, detach)."),
+    _ERRORS: (("operation",), "Claims (prepare, unprepare) or pods (attach, detach) for which a call failed."),
     "dragoman_build_info": (("version",), "Always 1."),
     "dragoman_ready": ((), "1 if /readyz succeeds."),
     "dragoman_problems": (("reason",), "Problems that dragoman status shows."),
@@ -39,7 +42,7 @@ FAMILIES: Final[Mapping[str, tuple[tuple[str, ...], str]]] = {
         for counter in traffic.COUNTERS
     },
 }
-"""Labels and help text of each metric that is computed from a snapshot."""
+"""Labels and help text of each metric."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -65,19 +68,10 @@ class AgentMetrics:
         self._version = version("dragoman")
         self._registry = CollectorRegistry()
         ProcessCollector(registry=self._registry)
-        self._durations = Histogram(
-            "dragoman_operation_duration_seconds",
-            "Time that the kubelet (prepare, unprepare) or the runtime (attach, detach) waited for a call.",
-            ["operation"],
-            buckets=_BUCKETS,
-            registry=self._registry,
-        )
-        self._errors = Counter(
-            "dragoman_operation_errors_total",
-            "Claims (prepare, unprepare) or pods (attach, detach) for which such a call failed.",
-            ["operation"],
-            registry=self._registry,
-        )
+        labels, description = FAMILIES[_DURATIONS]
+        self._durations = Histogram(_DURATIONS, description, labels, buckets=_BUCKETS, registry=self._registry)
+        labels, description = FAMILIES[_ERRORS]
+        self._errors = Counter(_ERRORS, description, labels, registry=self._registry)
         for operation in OPERATIONS:
             # A series must exist before its first error, or increase() misses that one.
             self._durations.labels(operation)

@@ -1,0 +1,160 @@
+"""``dragoman allocations --verify``: compares the ledger with the kernel, the kubelet and the claims' status.
+
+It runs in the agent, which has the mounts and credentials for all four, and changes nothing.
+"""
+
+from __future__ import annotations
+
+import asyncio
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, field
+from typing import Any, NamedTuple
+
+from dragoman.app.wiring import Outside
+from dragoman.kube.client import decode
+from dragoman.kube.errors import ApiError
+from dragoman.ledger.ledger import Ledger
+from dragoman.model.records import AllocationRow, AttachmentRow
+from dragoman.model.sandboxes import Sandbox
+from dragoman.model.states import AllocationState
+from dragoman_hookspecs import Attached, DragomanError, JsonObject, Link
+
+_SOURCE_TIMEOUT = 40.0
+
+
+class _Key(NamedTuple):
+    namespace: str
+    claim: str
+    device: str
+    share: str
+
+
+@dataclass(slots=True)
+class _Evidence:
+    """What each source says about one device of one claim. ``in_kernel`` is None where there is no link to look for."""
+
+    row: AllocationRow | None = None
+    attachment: AttachmentRow | None = None
+    in_kernel: bool | None = None
+    link: Attached | None = None
+    pods: list[str] = field(default_factory=list)
+    entry: JsonObject | None = None
+
+
+class Verification:
+    """One comparison."""
+
+    def __init__(self, ledger: Ledger, outside: Outside, sandboxes: Sequence[Sandbox]) -> None:
+        self._outside = outside
+        self._sandboxes = sandboxes
+        self._ours = outside.settings.driver_name, outside.settings.node
+        self._found: dict[_Key, _Evidence] = defaultdict(_Evidence)
+        self._admin: set[_Key] = set()
+        self._unread: dict[str, str] = {}
+        for row in ledger.allocations():
+            key = _Key(row.claim.namespace, row.claim.name, row.key.device, row.key.share_id)
+            if row.admin_access:
+                self._admin.add(key)
+            else:
+                self._found[key] = _Evidence(row, ledger.attached(row.key))
+
+    async def run(self) -> JsonObject:
+        """Return ``rows``, those with differences first, and ``unread``: why a source could not be read."""
+        sources = {"kernel": self._read_kernel, "kubelet": self._read_kubelet, "claimStatus": self._read_claims}
+        for name, read in sources.items():
+            try:
+                await asyncio.wait_for(read(), _SOURCE_TIMEOUT)
+            except (DragomanError, OSError) as error:
+                self._unread[name] = str(error) or "no answer"
+        rows = [self._row(key, each) for key, each in sorted(self._found.items()) if each.row or key not in self._admin]
+        return {"rows": sorted(rows, key=lambda row: not row["differences"]), "unread": self._unread}
+
+    async def _read_kernel(self) -> None:
+        links = self._outside.links
+        for each in self._found.values():
+            if not (each.row and each.attachment and each.attachment.attached):
+                continue
+            netns, attached = each.attachment.netns, each.attachment.attached
+            if isinstance(each.row.target, Link):
+                found = await links.find_inside(each.row.target, netns)
+                each.link = found[1] if found else None
+            elif await links.same_netns(netns) and attached.interface in await links.interfaces(netns):
+                each.link = attached
+            each.in_kernel = each.link is not None
+
+    async def _read_kubelet(self) -> None:
+        for namespace, pod in sorted({(each.pod_namespace, each.pod_name) for each in self._sandboxes}):
+            for device in await self._outside.pod_resources.devices_of(namespace, pod):
+                if (device.driver, device.pool) == self._ours:
+                    named = (device.claim_namespace, device.claim_name, device.device)
+                    # Older kubelets do not report share IDs.
+                    shares = [key for key in self._found if key[:3] == named and device.share_id in {"", key.share}]
+                    for key in shares or [_Key(*named, device.share_id)]:
+                        self._found[key].pods.append(pod)
+
+    async def _read_claims(self) -> None:
+        kube = self._outside.kube
+        names = {(claim.namespace, claim.name) for claim in (await kube.node_claims.of_node()).claims if claim.entries}
+        root = (await kube.versions.api()).root
+        for namespace, name in sorted(names | {key[:2] for key in self._found}):
+            path = f"{root}/namespaces/{namespace}/resourceclaims/{name}"
+            try:
+                claim = decode(path, await kube.client.get(path), dict[str, Any])
+            except ApiError as error:
+                if error.status != 404:
+                    raise
+                continue
+            for entry in (claim.get("status") or {}).get("devices") or ():
+                if (entry["driver"], entry["pool"]) == self._ours:
+                    self._found[_Key(namespace, name, entry["device"], entry.get("shareID") or "")].entry = entry
+
+    def _row(self, key: _Key, each: _Evidence) -> JsonObject:
+        state = each.row.state.value.lower() if each.row else "absent"
+        differences = list(_node_differences(each))
+        if "claimStatus" not in self._unread:
+            differences += _status_differences(each)
+        return {
+            "claim": f"{key.namespace}/{key.claim}",
+            "device": key.device,
+            "share": key.share or None,
+            "ledger": f"in {each.attachment.pod_name}" if each.attachment else state,
+            "kernel": each.link.interface if each.link else "absent" if each.in_kernel is False else None,
+            "kubelet": ", ".join(each.pods) or None,
+            "claimStatus": _claim_state(each.entry),
+            **dict.fromkeys(self._unread, "unknown"),
+            "differences": differences,
+        }
+
+
+def _node_differences(each: _Evidence) -> Iterator[str]:
+    """A device that the kubelet does not list is no difference: it lists only claims that a container references."""
+    if each.pods and not each.row:
+        yield f"the kubelet gave it to pod {each.pods[0]}, but the ledger does not have it"
+    if each.pods and each.row and each.row.target and not each.attachment:
+        yield f"the kubelet gave it to pod {each.pods[0]}, but it is not attached"
+    if each.in_kernel is False:
+        yield "the ledger says attached, but the link is not in the pod"
+    if each.link and each.attachment and (recorded := each.attachment.attached):
+        if each.link.interface != recorded.interface:
+            yield f"the link was attached as {recorded.interface} and is now {each.link.interface}"
+        if lost := sorted(set(recorded.ips) - set(each.link.ips)):
+            yield f"the link no longer has {', '.join(lost)}"
+
+
+def _status_differences(each: _Evidence) -> Iterator[str]:
+    reported = _claim_state(each.entry)
+    if each.row is None:
+        if reported in {"prepared", "attached"}:
+            yield f"the claim status says {reported}, but the ledger does not have it"
+    elif each.row.state is AllocationState.PREPARED:
+        expected = "attached" if each.attachment else "prepared"
+        if reported != expected and (each.row.target or reported != "attached"):
+            yield f"the ledger says {expected}, but the claim status says {reported}"
+
+
+def _claim_state(entry: JsonObject | None) -> str:
+    if entry is None:
+        return "nothing"
+    true = {each["type"] for each in entry.get("conditions") or () if each["status"] == "True"}
+    return "attached" if "NetworkReady" in true else "prepared" if "Ready" in true else "not ready"

@@ -1,0 +1,111 @@
+"""``dragoman status``: one screen with what is wrong on this node or in the cluster, and what to do."""
+
+from __future__ import annotations
+
+import contextlib
+import functools
+import sys
+import time
+from collections.abc import Callable, Iterator
+from typing import Any
+
+import click
+
+from dragoman.cli.asking import ask
+from dragoman.cli.main import Options
+from dragoman.cli.output import dump, output_option, printable, table
+from dragoman.cli.scope import Scope, scope_options
+from dragoman.model.problems import Problem
+from dragoman.monitoring import cluster_overview
+from dragoman_hookspecs import Cluster, DragomanError, JsonObject
+
+PROBLEMS_FOUND = 3
+"""Exit code, as that of ``dragoman explain`` for a stuck pod; 1 means that the command itself failed."""
+_BAR_WIDTH, _SHOWN_PROBLEMS = 20, 12
+_NODE_INTERVAL, _CLUSTER_INTERVAL = 1.0, 5.0
+
+
+@click.command("status")
+@scope_options
+@click.option("-w", "--watch", is_flag=True, help="Keep the screen up to date until interrupted.")
+@output_option()
+@click.pass_obj
+def status(options: Options, watch: bool, output: str, **where: Any) -> None:
+    """Show pool usage, what is wrong and what to do about it. Exit code 3 if there is a problem."""
+    scope = Scope(options, **where)
+    with contextlib.ExitStack() as stack:
+        read, interval = functools.partial(ask, options, "overview"), _NODE_INTERVAL
+        if scope.is_cluster():
+            read = functools.partial(_of_cluster, scope.driver_name(), stack.enter_context(scope.connect()))
+            interval = _CLUSTER_INTERVAL
+        if watch:
+            with contextlib.suppress(KeyboardInterrupt):
+                _watch(read, interval, output)
+            return
+        overview = read()
+    _print(overview, output)
+    if overview["problems"]:
+        raise SystemExit(PROBLEMS_FOUND)
+
+
+def _of_cluster(driver: str, cluster: Cluster) -> JsonObject:
+    return cluster_overview.overview(cluster_overview.read(cluster, driver), driver)
+
+
+def _watch(read: Callable[[], JsonObject], interval: float, output: str) -> None:
+    shown = None
+    while True:
+        started = time.monotonic()
+        try:
+            overview = read()
+        except DragomanError as error:
+            overview = {"pools": [], "problems": [Problem(reason="Unreachable", message=str(error)).to_json()]}
+        if overview != shown:
+            if output == "table" and sys.stdout.isatty():
+                click.clear()
+            elif shown and output != "json":
+                click.echo("---")
+            _print(overview, output)
+            shown = overview
+        # Listing a large cluster is expensive: spend at most a fifth of the time on it.
+        time.sleep(max(interval, min(60, 4 * (time.monotonic() - started))))
+
+
+def _print(overview: JsonObject, output: str) -> None:
+    if output == "table":
+        click.echo("\n".join(screen(overview)))
+    else:
+        dump(overview, output)
+
+
+def screen(overview: JsonObject) -> Iterator[str]:
+    """Yield the lines for the overview of a node or a cluster."""
+    if "node" in overview:
+        state = click.style("ready", fg="green") if overview["ready"] else click.style("not ready", fg="red")
+        yield f"Node {overview['node']}, driver {overview['driver']}: {state}, {_count(overview['claims'], 'claim')}\n"
+    elif "nodes" in overview:
+        counts = f"{_count(overview['nodes'], 'node')} with devices, {_count(overview['claims'], 'claim')}"
+        yield f"Cluster, driver {overview['driver']}: {counts}\n"
+    if overview["pools"]:
+        rows = [
+            (pool["name"], pool["devices"], pool["inUse"], pool["unhealthy"], _bar(pool["percentUsed"]))
+            for pool in overview["pools"]
+        ]
+        yield from table(("pool", "devices", "inUse", "unhealthy", "usage"), rows)
+        yield ""
+    problems = overview["problems"]
+    yield f"{_count(len(problems), 'problem')}:" if problems else "No problems found."
+    for problem in problems[:_SHOWN_PROBLEMS]:
+        yield f"  {click.style(printable(problem['reason']), fg='yellow')}: {printable(problem['message'])}"
+        if problem["advice"]:
+            yield f"    -> {printable(problem['advice'])}"
+    if len(problems) > _SHOWN_PROBLEMS:
+        yield f"  and {len(problems) - _SHOWN_PROBLEMS} more; -o yaml shows all"
+
+
+def _bar(percent: int) -> str:
+    return f"[{'#' * round(percent * _BAR_WIDTH / 100):.<{_BAR_WIDTH}}] {percent:3d}%"
+
+
+def _count(number: int, noun: str) -> str:
+    return f"{number} {noun}{'' if number == 1 else 's'}"

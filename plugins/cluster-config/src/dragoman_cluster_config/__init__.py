@@ -1,0 +1,23 @@
+"""Controller that turns each ClusterConfig into the NodeConfigs of the nodes that it selects."""
+
+from __future__ import annotations
+
+from dragoman_hookspecs import Context, Controller, NoSettings, RunController, hookimpl
+
+
+class ClusterConfigPlugin:
+    """Runs in ``dragoman controller``."""
+
+    def __init__(self, context: Context, settings: NoSettings) -> None:
+        self._logger = context.logger
+
+    @hookimpl
+    def run_controller(self, request: RunController) -> None:
+        """Reconcile until stopped."""
+        request.ready(lambda: "it is being loaded")
+        from dragoman_cluster_config.controller import Reconciler  # noqa: PLC0415 - node agents never need it
+
+        Reconciler(request, self._logger).run()
+
+
+plugin = Controller(settings_key="clusterConfig", create=ClusterConfigPlugin)

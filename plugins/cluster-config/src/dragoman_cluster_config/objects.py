@@ -1,0 +1,97 @@
+"""Paths and names in the API, and the parts of its objects that the controller keeps."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from typing import Final
+
+from dragoman_hookspecs import Fault, JsonObject
+
+API_VERSION: Final = "dragoman.dev/v1alpha1"
+NODES: Final = "/api/v1/nodes"
+NODE_CONFIGS: Final = f"/apis/{API_VERSION}/nodeconfigs"
+CLUSTER_CONFIGS: Final = f"/apis/{API_VERSION}/clusterconfigs"
+SOURCE: Final = "dragoman.dev/cluster-config"
+"""Annotation of a managed NodeConfig: the name of its ClusterConfig.
+
+It is not an owner reference, because the garbage collector would delete a NodeConfig that another config is about to
+take over, and the node's devices would disappear for a moment.
+"""
+
+
+@dataclass(slots=True)
+class ClusterConfig:
+    """A ClusterConfig, its errors, and the nodes that its selector matches."""
+
+    raw: JsonObject
+    faults: Sequence[Fault] = ()
+    matched: set[str] = field(default_factory=set)
+
+    @property
+    def name(self) -> str:
+        """The object's name."""
+        return str(self.raw["metadata"]["name"])
+
+    @property
+    def priority(self) -> tuple[str, str]:
+        """Sort key: the older config wins, then the first by name."""
+        return self.raw["metadata"]["creationTimestamp"], self.name
+
+    @property
+    def settings(self) -> JsonObject:
+        """The spec of its NodeConfigs. Only for a config without errors."""
+        spec: JsonObject = self.raw["spec"]["spec"]
+        return spec
+
+    def selects(self, labels: Mapping[str, str]) -> bool:
+        """Evaluate the label selector; a config with errors selects nothing."""
+        if self.faults:
+            return False
+        selector = self.raw["spec"].get("nodeSelector") or {}
+        return (selector.get("matchLabels") or {}).items() <= labels.items() and all(
+            _holds(each, labels) for each in selector.get("matchExpressions") or ()
+        )
+
+
+def _holds(requirement: JsonObject, labels: Mapping[str, str]) -> bool:
+    key, operator = requirement["key"], requirement["operator"]
+    found = labels.get(key) in requirement["values"] if operator in {"In", "NotIn"} else key in labels
+    return found == (operator in {"In", "Exists"})
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class NodeConfig:
+    """A NodeConfig. ``source`` is None for a hand-written one.
+
+    ``observed``: the node's agent has seen this spec. If so, ``rejection`` is why it did not apply it and ``problem``
+    what else is wrong on the node; "" for nothing.
+    """
+
+    metadata: JsonObject
+    spec: JsonObject | None
+    source: str | None
+    observed: bool
+    rejection: str
+    problem: str
+
+    @classmethod
+    def of(cls, raw: JsonObject) -> NodeConfig:
+        """Extract it from the API's object."""
+        metadata = {key: value for key, value in raw["metadata"].items() if key != "managedFields"}
+        status = raw.get("status") or {}
+        failing = {
+            each["type"]: each.get("message", "") for each in status.get("conditions", ()) if each["status"] == "False"
+        }
+        return cls(
+            metadata=metadata,
+            spec=raw.get("spec"),
+            source=(metadata.get("annotations") or {}).get(SOURCE),
+            observed=status.get("observedGeneration") == metadata["generation"],
+            rejection=failing.get("Applied", ""),
+            problem=failing.get("Healthy", ""),
+        )
+
+    def mirrors(self, config: ClusterConfig) -> bool:
+        """Whether it is what this valid config asks for."""
+        return self.source == config.name and self.spec == config.settings

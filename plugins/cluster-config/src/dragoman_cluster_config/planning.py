@@ -1,0 +1,88 @@
+"""Decides which ClusterConfig governs which node. No I/O; a plan takes time linear in the number of nodes."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
+
+from dragoman_cluster_config.objects import CLUSTER_CONFIGS, NODES, ClusterConfig, NodeConfig
+from dragoman_hookspecs import Fault, JsonObject
+
+
+@dataclass(slots=True)
+class Plan:
+    """``owners``: the config of each governed node. By config name: its ``nodes``, and the ``contested`` ones."""
+
+    owners: dict[str, ClusterConfig] = field(default_factory=dict)
+    nodes: dict[str, set[str]] = field(default_factory=dict)
+    contested: dict[str, set[str]] = field(default_factory=dict)
+
+
+class ClusterState:
+    """The cluster as the watches have shown it. Selectors are evaluated only when labels or a spec change."""
+
+    def __init__(self, check: Callable[[JsonObject], Sequence[Fault]]) -> None:
+        self._check = check
+        self._labels: dict[str, Mapping[str, str]] = {}
+        self.configs: dict[str, ClusterConfig] = {}
+        self.node_configs: dict[str, NodeConfig] = {}
+
+    def update(self, path: str, name: str, raw: JsonObject | None) -> bool:
+        """Record an object of a collection, None if it was deleted. Return False if it cannot affect the plan."""
+        if path == NODES:
+            return self._update_node(name, None if raw is None else raw["metadata"].get("labels") or {})
+        if raw is None:
+            (self.configs if path == CLUSTER_CONFIGS else self.node_configs).pop(name, None)
+        elif path != CLUSTER_CONFIGS:
+            self.node_configs[name] = NodeConfig.of(raw)
+        elif name in self.configs and self.configs[name].raw.get("spec") == raw.get("spec"):
+            self.configs[name].raw = raw
+        else:
+            config = self.configs[name] = ClusterConfig(raw, self._check(raw))
+            config.matched = {node for node, labels in self._labels.items() if config.selects(labels)}
+        return True
+
+    def _update_node(self, name: str, labels: Mapping[str, str] | None) -> bool:
+        if self._labels.get(name) == labels:
+            return False
+        if labels is None:
+            del self._labels[name]
+        else:
+            self._labels[name] = labels
+        for config in self.configs.values():
+            if labels is not None and config.selects(labels):
+                config.matched.add(name)
+            else:
+                config.matched.discard(name)
+        return True
+
+    def plan(self) -> Plan:
+        """Assign nodes in order of priority. A config that matches an occupied node gets no nodes at all.
+
+        A config with errors holds on to the nodes that it has, so a typo changes nothing on them.
+        """
+        held: dict[str | None, set[str]] = defaultdict(set)
+        for node, node_config in self.node_configs.items():
+            if node in self._labels:
+                held[node_config.source].add(node)
+        plan = Plan()
+        for config in sorted(self.configs.values(), key=lambda each: each.priority):
+            contested = {node for node in config.matched if node in plan.owners}
+            if config.faults:
+                nodes = {node for node in held[config.name] if node not in plan.owners}
+            else:
+                nodes = set() if contested else config.matched
+            plan.nodes[config.name], plan.contested[config.name] = nodes, contested
+            plan.owners.update(dict.fromkeys(nodes, config))
+        return plan
+
+    def changes(self, plan: Plan) -> Iterator[tuple[str, ClusterConfig | None]]:
+        """Yield each node whose NodeConfig must be written from a config, or deleted (None)."""
+        for node, config in plan.owners.items():
+            current = self.node_configs.get(node)
+            if not config.faults and not (current and current.mirrors(config)):
+                yield node, config
+        for node, current in self.node_configs.items():
+            if current.source is not None and node not in plan.owners and "deletionTimestamp" not in current.metadata:
+                yield node, None

@@ -1,0 +1,81 @@
+"""The status of a ClusterConfig: its own errors, and what the agents of its nodes report."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping
+from typing import Final
+
+from dragoman_cluster_config.objects import ClusterConfig, NodeConfig
+from dragoman_cluster_config.planning import Plan
+from dragoman_hookspecs import JsonObject
+
+CONFLICT: Final = "dragoman.dev/ConflictingClusterConfiguration"
+STATES: Final = ("Applied", "Progressing", "Conflicting", "Invalid", "Rejected")
+"""Reasons of the condition ``Applied``, which always comes first."""
+_MAX_MESSAGE: Final = 2048
+
+
+def status_of(
+    config: ClusterConfig, plan: Plan, node_configs: Mapping[str, NodeConfig], refused: Mapping[str, str], now: str
+) -> JsonObject:
+    """Compute it. ``refused``: why the API server refused a node's NodeConfig. ``now``: an RFC 3339 time."""
+    nodes = plan.nodes[config.name]
+    answers = {
+        node: found
+        for node in (() if config.faults else nodes)
+        if (found := node_configs.get(node)) and found.observed and found.mirrors(config)
+    }
+    rejections = {node: refused[node] for node in nodes if node in refused and node not in answers}
+    rejections |= {node: each.rejection for node, each in answers.items() if each.rejection}
+    problems = {node: each.problem for node, each in answers.items() if each.problem}
+    state, message = _state(config, plan, rejections, waiting=nodes.difference(answers))
+    conditions = [("Applied", state == "Applied", state, message)]
+    if answers:
+        conditions.append(("Healthy", not problems, "NodeProblems" if problems else "Healthy", _summary(problems)))
+    if state == "Conflicting":
+        conditions.append((CONFLICT, True, "configurationConflict", message))
+    generation, old = config.raw["metadata"]["generation"], config.raw.get("status") or {}
+    since = {(each["type"], each["status"]): each["lastTransitionTime"] for each in old.get("conditions", ())}
+    return {
+        "observedGeneration": generation,
+        "nodes": len(nodes),
+        "appliedNodes": sum(not each.rejection for each in answers.values()),
+        "conditions": [
+            {
+                "type": type_,
+                "status": str(holds),
+                "reason": reason,
+                "message": text[:_MAX_MESSAGE],
+                "observedGeneration": generation,
+                "lastTransitionTime": since.get((type_, str(holds)), now),
+            }
+            for type_, holds, reason, text in conditions
+        ],
+    }
+
+
+def _state(config: ClusterConfig, plan: Plan, rejections: Mapping[str, str], waiting: set[str]) -> tuple[str, str]:
+    if config.faults:
+        return "Invalid", "; ".join(map(str, config.faults))
+    if contested := plan.contested[config.name]:
+        winners = _some({plan.owners[node].name for node in contested})
+        return "Conflicting", f"not applied to any node: the older ClusterConfig {winners} governs {_some(contested)}"
+    if rejections:
+        return "Rejected", _summary(rejections)
+    if waiting:
+        return "Progressing", f"waiting for the agent on {_some(waiting)}"
+    return "Applied", "" if plan.nodes[config.name] else "nodeSelector matches no node"
+
+
+def _summary(by_node: Mapping[str, str]) -> str:
+    """Quote the first node's message with all nodes that share it."""
+    if not by_node:
+        return ""
+    message = by_node[min(by_node)]
+    same = [node for node, text in by_node.items() if text == message]
+    others = len(by_node) - len(same)
+    return f"{_some(same)}: {message}" + (f" (other messages on {others} more)" if others else "")
+
+
+def _some(names: Collection[str]) -> str:
+    return ", ".join(sorted(names)[:3]) + (f" and {len(names) - 3} more" if len(names) > 3 else "")

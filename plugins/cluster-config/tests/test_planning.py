@@ -1,0 +1,152 @@
+"""Which config governs which node, what has to be written, and what the status says."""
+
+import pytest
+
+from dragoman_cluster_config.objects import CLUSTER_CONFIGS, NODE_CONFIGS, NODES, SOURCE
+from dragoman_cluster_config.planning import ClusterState
+from dragoman_cluster_config.status import CONFLICT, status_of
+from dragoman_hookspecs import Fault
+
+SPEC = {"pools": []}
+RACK_1 = {"matchLabels": {"rack": "1"}}
+
+
+class Cluster(ClusterState):
+    def __init__(self):
+        super().__init__(lambda raw: [Fault("spec.spec.typo", "is unknown")] if "typo" in raw["spec"]["spec"] else [])
+        self.node("a", rack="1", fast="")
+        self.node("b", rack="2")
+        self.node("c")
+
+    def node(self, name, **labels):
+        return self.update(NODES, name, {"metadata": {"labels": labels}})
+
+    def config(self, name, selector=None, *, year=2020, spec=SPEC):
+        metadata = {"name": name, "generation": 1, "creationTimestamp": f"{year}-01-01T00:00:00Z"}
+        self.update(CLUSTER_CONFIGS, name, {"metadata": metadata, "spec": {"nodeSelector": selector, "spec": spec}})
+
+    def node_config(self, name, source=None, *, spec=SPEC, observed=2, **failing):
+        metadata = {"generation": 2, "annotations": {SOURCE: source} if source else {}}
+        conditions = [{"type": type_, "status": "False", "message": text} for type_, text in failing.items()]
+        status = {"observedGeneration": observed, "conditions": conditions}
+        self.update(NODE_CONFIGS, name, {"metadata": metadata, "spec": spec, "status": status})
+
+    def writes(self):
+        return {node: config.name if config else "delete" for node, config in self.changes(self.plan())}
+
+    def status(self, name, now="now"):
+        return status_of(self.configs[name], self.plan(), self.node_configs, {}, now)
+
+    def conditions(self, name):
+        return {each["type"]: (each["reason"], each["message"]) for each in self.status(name)["conditions"]}
+
+
+@pytest.fixture
+def cluster():
+    return Cluster()
+
+
+def expression(key, operator, *values):
+    return {"matchExpressions": [{"key": key, "operator": operator, "values": list(values)}]}
+
+
+@pytest.mark.parametrize(
+    ("selector", "nodes"),
+    [
+        (None, "abc"),
+        ({}, "abc"),
+        (RACK_1, "a"),
+        ({"matchLabels": {"fast": ""}}, "a"),
+        (expression("rack", "In", "1", "2"), "ab"),
+        (expression("rack", "NotIn", "1"), "bc"),
+        (expression("fast", "Exists"), "a"),
+        (expression("rack", "DoesNotExist"), "c"),
+        (RACK_1 | expression("fast", "DoesNotExist"), ""),
+    ],
+)
+def test_selectors_mean_what_they_do_in_kubernetes(cluster, selector, nodes):
+    cluster.config("x", selector)
+    assert set(cluster.writes()) == set(nodes)
+
+
+@pytest.mark.parametrize(("year", "writes"), [(2019, {"a": "z"}), (2020, dict.fromkeys("abc", "all"))])
+def test_the_older_config_wins_then_the_first_by_name_and_the_loser_gets_no_node(cluster, year, writes):
+    cluster.config("z", RACK_1, year=year)
+    cluster.config("all")
+    assert cluster.writes() == writes
+
+
+def test_a_conflicting_config_does_not_occupy_nodes(cluster):
+    cluster.config("1st", RACK_1)
+    cluster.config("2nd")
+    cluster.config("3rd", expression("rack", "In", "2"))
+    assert cluster.writes() == {"a": "1st", "b": "3rd"}
+
+
+def test_a_conflict_names_the_winner_and_ends_without_a_deletion(cluster):
+    cluster.config("1st", RACK_1)
+    cluster.config("2nd")
+    cluster.node_config("a", "1st")
+    reason, message = cluster.conditions("2nd")[CONFLICT]
+    assert (reason, "1st governs a" in message) == ("configurationConflict", True)
+    cluster.update(CLUSTER_CONFIGS, "1st", None)
+    assert CONFLICT not in cluster.conditions("2nd")
+    assert cluster.writes() == dict.fromkeys("abc", "2nd")
+
+
+def test_a_hand_written_config_is_taken_over_only_on_a_selected_node(cluster):
+    for node in ("a", "b", "not-joined-yet"):
+        cluster.node_config(node)
+    cluster.config("x", RACK_1)
+    assert cluster.writes() == {"a": "x"}
+
+
+@pytest.mark.parametrize(
+    ("change", "writes"),
+    [
+        (lambda cluster: cluster.node("a", rack="1", more="x"), {}),
+        (lambda cluster: cluster.node("d", rack="1"), {"d": "x"}),
+        (lambda cluster: cluster.node_config("a", "x", spec={**SPEC, "added": 1}), {"a": "x"}),
+        (lambda cluster: cluster.update(NODE_CONFIGS, "a", None), {"a": "x"}),
+        (lambda cluster: cluster.node("a", rack="9"), {"a": "delete"}),
+        (lambda cluster: cluster.update(NODES, "a", None), {"a": "delete"}),
+        (lambda cluster: cluster.update(CLUSTER_CONFIGS, "x", None), {"a": "delete"}),
+        (lambda cluster: cluster.config("x", spec={"typo": 1}), {}),
+    ],
+    ids=["at rest", "new node", "drift", "removed", "relabelled", "node gone", "config gone", "typo"],
+)
+def test_what_a_change_causes(cluster, change, writes):
+    cluster.config("x", RACK_1)
+    cluster.node_config("a", "x")
+    change(cluster)
+    assert cluster.writes() == writes
+
+
+def test_a_typo_does_not_hand_the_nodes_to_a_younger_config(cluster):
+    cluster.config("1st", RACK_1, spec={"typo": 1})
+    cluster.node_config("a", "1st")
+    cluster.config("2nd")
+    assert cluster.writes() == {}
+    assert cluster.conditions("1st") == {"Applied": ("Invalid", "spec.spec.typo: is unknown")}
+
+
+def test_a_heartbeat_causes_no_pass(cluster):
+    assert (cluster.node("b", rack="2"), cluster.node("b", rack="3")) == (False, True)
+
+
+def test_the_status_quotes_only_agents_that_have_seen_the_current_spec(cluster):
+    cluster.config("x")
+    cluster.node_config("a", "x", Applied="stale", observed=1)
+    cluster.node_config("b", "x", Applied="too many VFs")
+    cluster.node_config("c", "x", Healthy="no eth1")
+    assert cluster.conditions("x") == {
+        "Applied": ("Rejected", "b: too many VFs"),
+        "Healthy": ("NodeProblems", "c: no eth1"),
+    }
+    assert (cluster.status("x")["nodes"], cluster.status("x")["appliedNodes"]) == (3, 1)
+
+
+def test_an_unchanged_status_is_equal_later(cluster):
+    cluster.config("x")
+    written = cluster.configs["x"].raw["status"] = cluster.status("x")
+    assert cluster.status("x", now="later") == written

@@ -1,0 +1,110 @@
+"""Builds the CRDs of NodeConfig and ClusterConfig from the schema of the settings."""
+
+from __future__ import annotations
+
+import json
+
+import yaml
+from settings_schema import HOST_ONLY, schema_of, settings_schema
+
+from dragoman.config.kinds import API_VERSION, CLUSTER_CONFIG, NODE_CONFIG, ClusterConfigSpec
+from dragoman_hookspecs import JsonObject
+
+_KEEP_UNKNOWN = {"x-kubernetes-preserve-unknown-fields": True}
+_APPLIED, _HEALTHY = (f'.status.conditions[?(@.type=="{type_}")]' for type_ in ("Applied", "Healthy"))
+
+
+def node_config() -> str:
+    """Return ``deploy/crds/nodeconfigs.yaml``."""
+    status = {
+        "devices": _object(_typed("integer", "discovered published inUse unhealthy")),
+        "pools": _list(_typed("string", "name") | _typed("integer", "devices inUse unhealthy percentUsed")),
+        "problems": _list(_typed("string", "reason message advice")),
+    }
+    columns = [
+        ("Source", "string", r".metadata.annotations.dragoman\.dev/cluster-config"),
+        ("Devices", "integer", ".status.devices.published"),
+        ("In-use", "integer", ".status.devices.inUse"),
+    ]
+    return _crd(NODE_CONFIG, "dnc", "Settings of the node of the same name.", settings_schema(), status, columns)
+
+
+def cluster_config() -> str:
+    """Return ``deploy/crds/clusterconfigs.yaml``."""
+    spec = schema_of(ClusterConfigSpec)
+    spec["properties"]["spec"] = settings_schema() | {"description": spec["properties"]["spec"]["description"]}
+    columns = [("Nodes", "integer", ".status.nodes"), ("Applied", "integer", ".status.appliedNodes")]
+    return _crd(CLUSTER_CONFIG, "dcc", spec["description"], spec, _typed("integer", "nodes appliedNodes"), columns)
+
+
+def _structural(schema: JsonObject) -> JsonObject:
+    """Convert a JSON schema to what a CRD accepts.
+
+    Unknown keys are kept, for the agent and the controller to report. Clients without strict validation would otherwise
+    lose them silently, and a misspelt nodeSelector would select every node. There are no defaults, because they would
+    override the node's settings files.
+    """
+    result = {key: schema[key] for key in ("type", "description", "enum") if key in schema}
+    if "items" in schema:
+        return result | {"items": _structural(schema["items"])}
+    if "properties" in schema:
+        allowed = {key: each for key, each in schema["properties"].items() if HOST_ONLY not in each}
+        properties = {key: _structural(each) | {"nullable": True} for key, each in allowed.items()}
+        return result | _KEEP_UNKNOWN | {"properties": properties}
+    if schema.get("additionalProperties"):
+        return result | {"additionalProperties": _structural(schema["additionalProperties"])}
+    return result | (_KEEP_UNKNOWN if schema.get("type", "object") == "object" else {})
+
+
+def _crd(
+    kind: str, short: str, description: str, spec: JsonObject, status: JsonObject, columns: list[tuple[str, str, str]]
+) -> str:
+    (group, version), plural = API_VERSION.split("/"), f"{kind.lower()}s"
+    generation = _typed("integer", "observedGeneration")
+    conditions = _list(_typed("string", "type status reason message lastTransitionTime") | generation)
+    conditions["items"]["required"] = ["type", "status", "reason", "lastTransitionTime"]
+    conditions |= {"x-kubernetes-list-type": "map", "x-kubernetes-list-map-keys": ["type"]}
+    root = _object({"spec": _structural(spec), "status": _object(generation | {"conditions": conditions} | status)})
+    columns = [
+        *columns,
+        ("State", "string", f"{_APPLIED}.reason"),
+        ("Healthy", "string", f"{_HEALTHY}.status"),
+        ("Age", "date", ".metadata.creationTimestamp"),
+        ("Message", "string", '.status.conditions[?(@.status=="False")].message'),
+    ]
+    served = {
+        "name": version,
+        "served": True,
+        "storage": True,
+        "subresources": {"status": {}},
+        "additionalPrinterColumns": [{"name": name, "type": type_, "jsonPath": path} for name, type_, path in columns],
+        "schema": {"openAPIV3Schema": {"description": description} | root},
+    }
+    names = {
+        "kind": kind,
+        "plural": plural,
+        "singular": kind.lower(),
+        "shortNames": [short],
+        "categories": ["dragoman"],
+    }
+    crd = {
+        "apiVersion": "apiextensions.k8s.io/v1",
+        "kind": "CustomResourceDefinition",
+        "metadata": {"name": f"{plural}.{group}"},
+        "spec": {"group": group, "scope": "Cluster", "names": names, "versions": [served]},
+    }
+    # Through JSON, so that shared objects do not become YAML anchors.
+    text = yaml.safe_dump(json.loads(json.dumps(crd)), sort_keys=False, width=120, allow_unicode=True)
+    return f"# Generated from the settings classes by tools/docs.py. Do not edit.\n{text}"
+
+
+def _typed(type_: str, names: str) -> JsonObject:
+    return {name: {"type": type_} for name in names.split()}
+
+
+def _object(properties: JsonObject) -> JsonObject:
+    return {"type": "object", "properties": properties}
+
+
+def _list(properties: JsonObject) -> JsonObject:
+    return {"type": "array", "items": _object(properties)}

@@ -1,0 +1,147 @@
+"""Derives a JSON schema, and the reference tables, from the settings classes of the agent and the standard plugins."""
+
+from __future__ import annotations
+
+import ast
+import dataclasses
+import enum
+import functools
+import inspect
+import itertools
+import json
+from collections.abc import Iterator, Mapping
+from importlib.metadata import entry_points
+from pathlib import Path, PurePath
+from typing import Any, Literal, get_args, get_origin
+
+from dragoman.cli import descriptors
+from dragoman.config import Settings
+from dragoman.config.model import LIVE
+from dragoman.config.validation import section_schemas
+from dragoman.schema.host_only import host_only_keys
+from dragoman.schema.types import field_types, members
+from dragoman_hookspecs import Commands, JsonObject, json_key
+
+HOST_ONLY = "x-host-only"
+_SCALARS = {bool: "boolean", int: "integer", float: "number", str: "string", PurePath: "string"}
+_ENABLED = {"type": "boolean", "default": True, "description": "`false` turns it off. Devices in use keep working."}
+
+
+@functools.cache
+def settings_schema() -> JsonObject:
+    """Return the schema of a settings file. Sections of other plugins are allowed and not described."""
+    names = {path.parent.name for path in Path(__file__).resolve().parents[1].glob("plugins/*/pyproject.toml")}
+    entries = [entry for entry in entry_points(group="dragoman.plugins") if entry.name in names]
+    if missing := names - {entry.name for entry in entries}:
+        raise SystemExit(f"install these plugins first: {', '.join(sorted(missing))}")
+    schema = schema_of(Settings)
+    installed = [each for each in descriptors.installed(entries) if not isinstance(each, Commands)]
+    for part, classes in section_schemas(installed).items():
+        sections = {key: schema_of(cls) for key, cls in sorted(classes.items())}
+        for section in sections.values():
+            section["properties"] = {"enabled": _ENABLED, **section["properties"]}
+        schema["properties"][part]["properties"] = sections
+    return schema
+
+
+def schema_of(hint: Any) -> JsonObject:
+    """Return the schema of a type annotation."""
+    choices = [_single(member) for member in members(hint) if member is not type(None)]
+    return choices[0] if len(choices) == 1 else {"anyOf": choices}
+
+
+def _single(hint: Any) -> JsonObject:
+    origin, arguments = get_origin(hint), get_args(hint)
+    if hint is Any:
+        return {}
+    if origin is Literal or isinstance(hint, enum.EnumType):
+        values = list(arguments) or [each.value for each in hint]
+        return {"type": _SCALARS[type(values[0])], "enum": values}
+    if origin is None:
+        return _object(hint) if dataclasses.is_dataclass(hint) else {"type": _scalar(hint)}
+    if issubclass(origin, Mapping):
+        return {"type": "object", "additionalProperties": schema_of(arguments[1])}
+    return {"type": "array", "items": schema_of(arguments[0])}
+
+
+def _scalar(cls: type) -> str:
+    return next(name for base, name in _SCALARS.items() if issubclass(cls, base))
+
+
+def _object(cls: Any) -> JsonObject:
+    properties: JsonObject = {}
+    required, descriptions = [], _field_docstrings(cls)
+    for field in dataclasses.fields(cls):
+        key = json_key(field.name)
+        entry = properties[key] = schema_of(field_types(cls)[key])
+        if field.name in descriptions:
+            entry["description"] = descriptions[field.name]
+        if isinstance(field.default, tuple(_SCALARS)) or (isinstance(field.default, tuple) and field.default):
+            entry["default"] = json.loads(json.dumps(field.default, default=str))
+        elif field.default is field.default_factory is dataclasses.MISSING:
+            required.append(key)
+        if key in host_only_keys(cls):
+            entry[HOST_ONLY] = True
+    described = {"type": "object", "description": _one_line(cls.__doc__), "additionalProperties": False}
+    return described | ({"required": required} if required else {}) | {"properties": properties}
+
+
+def _field_docstrings(cls: type) -> dict[str, str]:
+    found = {}
+    for base in filter(dataclasses.is_dataclass, reversed(cls.__mro__)):
+        (definition,) = ast.parse(inspect.getsource(base)).body
+        assert isinstance(definition, ast.ClassDef)
+        for pair in itertools.pairwise(definition.body):
+            match pair:
+                case ast.AnnAssign(target=ast.Name(id=name)), ast.Expr(value=ast.Constant(value=str(text))):
+                    found[name] = _one_line(text)
+    return found
+
+
+def _one_line(text: str) -> str:
+    return " ".join(text.split()).replace("``", "`")
+
+
+def editor_schema() -> str:
+    """Return ``deploy/settings.schema.json``."""
+    head = {"$schema": "http://json-schema.org/draft-07/schema#", "title": "Dragoman settings"}
+    return json.dumps(head | settings_schema(), indent=2, ensure_ascii=False) + "\n"
+
+
+def reference() -> str:
+    """Return the tables of ``docs/settings.md``."""
+    live, top = set(map(json_key, LIVE)), settings_schema()["properties"]
+    own = [row for key, entry in top.items() for row in _rows(key, entry, () if key in live else ("restart",))]
+    tables = {"Agent": [row for row in own if "Configs." not in row[0] and not row[0].startswith("`pools[]")]}
+    tables["`pools`"] = [row for row in own if row[0].startswith("`pools[]")]
+    for part in section_schemas(()):
+        for name, section in top[part]["properties"].items():
+            keys = {key: entry for key, entry in section["properties"].items() if key != "enabled"}
+            tables[f"`{part}.{name}`"] = [row for key, entry in keys.items() for row in _rows(key, entry, ())]
+    head = "| key | type | default | notes | meaning |\n|---|---|---|---|---|\n"
+    return "\n".join(
+        f"## {title}\n\n{head}" + "".join(f"| {' | '.join(row)} |\n" for row in rows)
+        for title, rows in tables.items()
+        if rows
+    )
+
+
+def _rows(path: str, entry: JsonObject, notes: tuple[str, ...], *, required: bool = False) -> Iterator[list[str]]:
+    if entry.get(HOST_ONLY) and "host only" not in notes:
+        notes = (*notes, "host only")
+    default = f"`{json.dumps(entry['default'])}`" if "default" in entry else "required" if required else ""
+    yield [f"`{path}`", _type_name(entry), default, ", ".join(notes), entry.get("description", "").replace("|", r"\|")]
+    if "items" in entry:
+        path, entry = f"{path}[]", entry["items"]
+    elif "properties" not in entry and entry.get("additionalProperties"):
+        path, entry = f"{path}.*", entry["additionalProperties"]
+    for key, child in entry.get("properties", {}).items():
+        yield from _rows(f"{path}.{key}", child, notes, required=key in entry.get("required", ()))
+
+
+def _type_name(entry: JsonObject) -> str:
+    if "enum" in entry:
+        return ", ".join(f"`{value}`" for value in entry["enum"])
+    if "anyOf" in entry:
+        return " or ".join(map(_type_name, entry["anyOf"]))
+    return f"list of {_type_name(entry['items'])}" if "items" in entry else str(entry.get("type", "any"))
