@@ -14,13 +14,14 @@ def pytest_ignore_collect(config):
 
 @pytest.hookimpl(wrapper=True)
 def pytest_runtest_makereport(item):
-    """Add the pods, the agent's log and the kernel's log to a failure."""
+    """Show a failure at once, as the run may take minutes more, with the pods, the agent's log and the kernel's."""
     report = yield
     if report.failed and hardware.in_guest():
+        lines = [report.longreprtext]
         if lab := (item.funcargs or {}).get("lab"):
-            report.sections.append(("pods", "\n".join(lab.node.describe_pods())))
-            report.sections.append(("agent log", "\n".join(lab.agent.log_tail(40))))
-        report.sections.append(("kernel log", hardware.sh("dmesg | tail -n 15")))
+            lines += ["-- pods", *lab.node.describe_pods(), "-- agent", *lab.agent.log_tail(30)]
+        lines += ["-- kernel", hardware.sh("dmesg | tail -n 10")]
+        item.config.get_terminal_writer().line("\n" + "\n".join(lines))
     return report
 
 
