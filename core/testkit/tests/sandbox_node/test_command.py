@@ -176,7 +176,7 @@ def test_settings_of_a_node_do_not_lead_out_of_the_sandbox(tmp_path: Path) -> No
 
 def test_a_file_without_objects_is_told(tmp_path: Path) -> None:
     said = Terminal(str(tmp_path / "settings.yaml")).run("sandbox", "apply", "-f", "-", code=1)
-    assert said == "Error: <stdin> holds no object\n"
+    assert said == "Error: no object in standard input\n"
 
 
 def test_a_class_without_a_body_is_shown() -> None:

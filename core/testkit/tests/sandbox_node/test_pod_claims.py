@@ -64,10 +64,10 @@ def test_a_missing_template_or_claim_is_named_and_makes_nothing_twice(api: ApiSe
         PodClaims(api).resolve(pod_with_claim(api, "two", "other"))
 
 
-def test_a_claim_that_was_made_for_another_pod_is_refused(api: ApiServer) -> None:
+def test_a_claim_that_was_made_for_another_pod_can_be_used_by_name(api: ApiServer) -> None:
     ((_, claim),) = PodClaims(api).resolve(api.create(demo_objects.pod("web", "nic")))
-    with pytest.raises(ClaimMissing, match="was made for another pod"):
-        PodClaims(api).resolve(pod_with_claim(api, "thief", claim["metadata"]["name"]))
+    ((_, shared),) = PodClaims(api).resolve(pod_with_claim(api, "second", claim["metadata"]["name"]))
+    assert shared == claim
 
 
 def test_a_claim_from_a_template_ends_with_its_pod(api: ApiServer) -> None:

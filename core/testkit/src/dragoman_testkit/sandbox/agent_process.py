@@ -8,6 +8,7 @@ import shutil
 import signal
 import sys
 from collections import deque
+from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
@@ -20,6 +21,27 @@ _LOOK = 0.05
 
 class AgentFailed(DragomanError):
     """The agent ended, or was not ready in time."""
+
+
+async def spawn(
+    python: str, settings: Path, arguments: Sequence[str], log: Path, environ: Mapping[str, str]
+) -> asyncio.subprocess.Process:
+    """Start a ``dragoman`` command of the sandbox, with its output appended to ``log``."""
+    command = [python, "-m", "dragoman", "--config", str(settings), *arguments]
+    if setpriv := shutil.which("setpriv"):
+        # It must not outlive a sandbox that is killed.
+        command = [setpriv, "--pdeathsig", "KILL", "--", *command]
+    with log.open("ab") as output:
+        return await asyncio.create_subprocess_exec(
+            *command,
+            stdin=asyncio.subprocess.DEVNULL,
+            stdout=output,
+            stderr=output,
+            # Settings of the caller's environment are not this node's.
+            env={n: value for n, value in os.environ.items() if not n.startswith("DRAGOMAN_")} | dict(environ),
+            # Ctrl-C in a terminal is for the sandbox, which stops its processes in order.
+            start_new_session=True,
+        )
 
 
 class AgentProcess:
@@ -49,21 +71,7 @@ class AgentProcess:
     async def launch(self) -> None:
         """Start it, ready or not."""
         assert self.pid is None, "the agent runs already"
-        command = [self.python, "-m", "dragoman", "--config", str(self._settings), "agent"]
-        if setpriv := shutil.which("setpriv"):
-            # It must not outlive a sandbox that is killed.
-            command = [setpriv, "--pdeathsig", "KILL", "--", *command]
-        with self.log.open("ab") as log:
-            self._process = await asyncio.create_subprocess_exec(
-                *command,
-                stdin=asyncio.subprocess.DEVNULL,
-                stdout=log,
-                stderr=log,
-                # Settings of the caller's environment are not this node's.
-                env={n: value for n, value in os.environ.items() if not n.startswith("DRAGOMAN_")} | self.environ,
-                # Ctrl-C in a terminal is for the sandbox, which ends the agent in order.
-                start_new_session=True,
-            )
+        self._process = await spawn(self.python, self._settings, ["agent"], self.log, self.environ)
 
     async def ready(self, limit: float = 60.0) -> JsonObject:
         """Wait until it says that it is ready. Raises ``AgentFailed``."""

@@ -36,6 +36,7 @@ def sandbox(ctx: click.Context, given: Path | None) -> None:
         from dragoman_testkit.sandbox import private  # noqa: PLC0415
 
         private.enter()
+        click.echo("creating the node's links …")
         from dragoman_testkit.sandbox import play  # noqa: PLC0415
 
         play.keep(given)
@@ -43,17 +44,25 @@ def sandbox(ctx: click.Context, given: Path | None) -> None:
 
 @sandbox.command("apply")
 @click.option(
-    "-f", "--file", "source", type=click.File("rb"), required=True, help="Objects in YAML; - for standard input."
+    "-f",
+    "--file",
+    "--filename",
+    "files",
+    multiple=True,
+    required=True,
+    type=click.Path(path_type=Path, exists=True, allow_dash=True),
+    help="A file, a folder or - (standard input). May be repeated.",
 )
 @click.pass_obj
-def apply(options: Any, source: Any) -> None:
+def apply(options: Any, files: Sequence[Path]) -> None:
     """Create or change objects."""
     from dragoman_kit import manifests  # noqa: PLC0415
+    from dragoman_testkit.sandbox.play_kinds import KINDS  # noqa: PLC0415
 
-    objects = [each.body for each in manifests.parse(source.read(), source.name)]
+    objects = [each.body for each in manifests.unique(manifests.read(files, {kind.kind for kind in KINDS}))]
     if not objects:
-        raise click.ClickException(f"{source.name} holds no object")
-    for line in _ask(options, "apply", objects=objects):
+        raise click.ClickException(f"no object in {', '.join(map(manifests.source_name, files))}")
+    for line in _ask(options, "apply", objects=objects, skip_unknown=any(path.is_dir() for path in files)):
         click.echo(line)
 
 
@@ -70,14 +79,14 @@ def delete(options: Any, kind: str, name: str, namespace: str) -> None:
 @sandbox.command("get")
 @click.argument("kind", default="pods")
 @click.argument("name", required=False)
-@click.option("-o", "--output", type=click.Choice(["table", "yaml"]), default="table", show_default=True)
+@click.option("-o", "--output", type=click.Choice(["table", "json", "yaml"]), default="table", show_default=True)
 @click.pass_obj
 def get(options: Any, kind: str, name: str | None, output: str) -> None:
-    """Show objects: pods, claims, templates, classes, slices, events."""
+    """Show objects: pods, claims, templates, classes, slices, events, deployments, addresspools and more."""
     from dragoman_testkit.sandbox import play_view  # noqa: PLC0415
 
     answer = _ask(options, "get", kind=kind, name=name)
-    click.echo(play_view.render(answer["kind"], answer["objects"], output))
+    click.echo(play_view.render(answer["kind"], answer["objects"], output, answer["events"], named=bool(name)))
 
 
 class _Execute(click.Command):

@@ -52,6 +52,7 @@ class SandboxNode:
         pauses: Pauses | None = None,
         timings: Timings | None = None,
         nri: NriOptions | None = None,
+        api: ApiServer | None = None,
     ) -> None:
         self.folder = folder
         self.name = name
@@ -59,7 +60,7 @@ class SandboxNode:
         self.netns_dir = folder / "netns"
         self.cdi_dir = folder / "cdi"
         self.state_dir = folder / "state"
-        self.api = ApiServer()
+        self.api = api or ApiServer()
         clock = SystemClock()
         self.kubelet = FakeKubelet(folder / "kubelet", name, clock, self._read_claim, wipe=self._wipe, timings=timings)
         self.runtime = FakeRuntime(

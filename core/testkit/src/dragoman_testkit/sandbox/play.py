@@ -1,11 +1,13 @@
-"""The node that ``dragoman sandbox`` keeps, and what is asked of it over its socket."""
+"""Starts and stops the node of ``dragoman sandbox``."""
 
 from __future__ import annotations
 
 import asyncio
+import contextlib
 import os
 import signal
-from collections.abc import Mapping, Sequence
+import sys
+from collections.abc import Callable, Sequence
 from pathlib import Path
 from typing import Any
 
@@ -13,27 +15,17 @@ import click
 import yaml
 
 from dragoman.config.loading import check_file
-from dragoman.control.server import Call, ControlServer, Handler
+from dragoman.control.server import ControlServer
 from dragoman.kubelet.environment import prepare_environment
-from dragoman_hookspecs import DragomanError, JsonObject
-from dragoman_testkit.sandbox import demo_objects, kernel, play_check
-from dragoman_testkit.sandbox.apiserver import ApiFault
+from dragoman_hookspecs import JsonObject
+from dragoman_testkit.sandbox import demo_objects, deployments, kernel
+from dragoman_testkit.sandbox.agent_process import spawn
+from dragoman_testkit.sandbox.apiserver import ApiServer
 from dragoman_testkit.sandbox.node import SandboxNode, make_folder, remove_folder
-from dragoman_testkit.sandbox.play_apply import Applying
+from dragoman_testkit.sandbox.play_requests import Requests
 
-KINDS: Mapping[str, Sequence[str]] = {
-    "pods": ("pod", "po"),
-    "resourceclaims": ("resourceclaim", "claims", "claim"),
-    "resourceclaimtemplates": ("resourceclaimtemplate", "templates", "template"),
-    "deviceclasses": ("deviceclass", "classes", "class"),
-    "resourceslices": ("resourceslice", "slices", "slice"),
-    "events": ("event",),
-    "nodes": ("node",),
-    "namespaces": ("namespace", "ns"),
-}
-"""Names of the API, with others that people use."""
-
-_CLUSTER_WIDE = frozenset({"deviceclasses", "resourceslices", "nodes", "namespaces"})
+_EXAMPLE_UPLINKS = ("eth1", "eth2")
+"""The links that ``deploy/settings.yaml`` and ``deploy/examples`` expect."""
 
 _OF_THE_SANDBOX = frozenset({"driverName", "nodeName", "podUid", "kubernetes", "paths"})
 """Settings of a node that would lead the agent out of the sandbox, to the node's own ledger or cluster."""
@@ -47,35 +39,38 @@ A node is running; its files are in {folder}. In another terminal:
 
     dragoman devices                                     what the node has
     dragoman sandbox apply -f {folder}/example.yaml
-    dragoman sandbox get pods                            also claims, slices, classes, events; -o yaml
+    dragoman sandbox get pods                            also claims, slices, classes, events; -o json, -o yaml
     dragoman sandbox exec example -- ip address          what the pod sees
     dragoman sandbox exec example -- dragoman-metadata show
     dragoman allocations                                 who has what
-    dragoman sandbox host -- ip link                     what its host sees; so also dragoman pools and explain
+    dragoman sandbox host -- ip link                     what the host sees; run pools and explain this way
     dragoman sandbox agent kill                          and start again: pods do not notice
     dragoman sandbox delete pod example
 
-Ctrl-C ends the pods and the agent, and removes everything."""
-
-
-class NotThere(DragomanError):
-    """What was asked for is not in the sandbox, or the API server refuses it."""
+Ctrl-C stops the pods and the agent, and removes everything."""
 
 
 def keep(given: Path | None) -> None:
-    """Keep a node until SIGINT or SIGTERM. Raises ``DragomanError``."""
+    """Run a node until SIGINT, SIGTERM or SIGHUP. Raises ``DragomanError``."""
     prepare_environment()
-    settings = demo_objects.settings(kernel.furnish(demo_objects.UPLINKS))
+    settings = _default_settings(kernel.furnish([*demo_objects.UPLINKS, *_EXAMPLE_UPLINKS]))
     if given is not None:
         taken, passed_over = read_settings(given)
         if passed_over:
-            click.echo(f"Note: {given}: {', '.join(passed_over)}: not taken, the sandbox has its own", err=True)
+            click.echo(f"Note: {given}: {', '.join(passed_over)}: ignored, the sandbox has its own", err=True)
         settings = {"logging": settings["logging"], **taken}
-    folder = make_folder()
-    try:
-        asyncio.run(_keep(folder, settings))
-    finally:
-        remove_folder(folder)
+    asyncio.run(_keep(settings))
+
+
+def _default_settings(link_kind: str) -> JsonObject:
+    """Return the demo's pools, and the pool ``storage`` of the examples."""
+    settings, (exclusive, shared) = demo_objects.settings(link_kind), _EXAMPLE_UPLINKS
+    settings["deviceManagerConfigs"]["macvlan"]["ifaces"] += [
+        {"parentIfName": exclusive, "count": 2},
+        {"parentIfName": shared, "count": 16, "shared": True},
+    ]
+    settings["pools"].append({"name": "storage", "filter": {"parentIfNames": [exclusive, shared]}})
+    return settings
 
 
 def read_settings(file: Path) -> tuple[JsonObject, Sequence[str]]:
@@ -84,30 +79,60 @@ def read_settings(file: Path) -> tuple[JsonObject, Sequence[str]]:
     return {key: raw[key] for key in raw if key not in _OF_THE_SANDBOX}, sorted(_OF_THE_SANDBOX.intersection(raw))
 
 
-async def _keep(folder: Path, settings: JsonObject) -> None:
-    stopped, loop = asyncio.Event(), asyncio.get_running_loop()
-    for number in (signal.SIGINT, signal.SIGTERM):
-        loop.add_signal_handler(number, stopped.set)
-    async with SandboxNode(folder, settings=settings) as node:
+async def _keep(settings: JsonObject) -> None:
+    stopped = asyncio.Event()
+    _on_signals(stopped.set)
+    async with contextlib.AsyncExitStack() as stack:
+        folder = make_folder()
+        stack.callback(remove_folder, folder)
+        click.echo("starting the API server, the kubelet and the runtime …")
+        node = SandboxNode(folder, settings=settings, api=ApiServer(extra=[deployments.RESOURCE]))
+        await stack.enter_async_context(node)
         classes = [*(pool["name"] for pool in settings.get("pools") or ()), demo_objects.ANY]
         for name in dict.fromkeys(classes):
             node.api.create(demo_objects.device_class(name))
         (folder / "example.yaml").write_text(_example(classes[0]))
         server = ControlServer(folder / "sandbox.sock", Requests(node).handlers())
         await server.publish()
-        try:
+        stack.push_async_callback(server.close)
+        await _either(stopped.wait(), node.run(), _serve(node))
+        click.echo("\nstopping the pods and the agent …")
+        if node.agent.pid is None and node.api.list("pods"):
             await node.agent.start()
-            click.echo(_WELCOME.format(folder=folder))
-            for status in await node.agent.ask("plugins"):
-                if status["state"] not in _WELL:
-                    click.echo(f"\nPlugin {status['name']} is {status['state']}: {status['reason']}")
-            await _either(stopped.wait(), node.run())
-            click.echo("\nending the pods and the agent …")
-            if node.agent.pid is None:
-                await node.agent.start()
-            await node.drain()
-        finally:
-            await server.close()
+        await node.drain()
+
+
+def _on_signals(stop: Callable[[], None]) -> None:
+    def hang_up() -> None:
+        # The terminal is gone, and a write to it would fail in the middle of the cleanup.
+        with Path(os.devnull).open("wb") as null:
+            for stream in (sys.stdout, sys.stderr):
+                os.dup2(null.fileno(), stream.fileno())
+        stop()
+
+    loop = asyncio.get_running_loop()
+    for number in (signal.SIGINT, signal.SIGTERM):
+        loop.add_signal_handler(number, stop)
+    if signal.getsignal(signal.SIGHUP) is not signal.SIG_IGN:  # under nohup it keeps running
+        loop.add_signal_handler(signal.SIGHUP, hang_up)
+
+
+async def _serve(node: SandboxNode) -> None:
+    click.echo(f"starting the agent (log: {node.agent.log}) …")
+    await node.agent.start()
+    # Without a controller plugin it exits at once, which does no harm.
+    arguments = ["controller", "--listen", "off", "--no-leader-elect"]
+    controller = await spawn(sys.executable, node.settings_file, arguments, node.folder / "controller.log", {})
+    try:
+        click.echo(_WELCOME.format(folder=node.folder))
+        for status in await node.agent.ask("plugins"):
+            if status["state"] not in _WELL:
+                click.echo(f"\nPlugin {status['name']} is {status['state']}: {status['reason']}")
+        await deployments.run(node.api)
+    finally:
+        with contextlib.suppress(ProcessLookupError):
+            controller.kill()
+        await controller.wait()
 
 
 async def _either(*awaitables: Any) -> None:
@@ -126,90 +151,3 @@ def _example(class_name: str) -> str:
     parameters = {"podIfName": "net1", "addresses": ["192.0.2.10/24"]}
     objects = [demo_objects.template("example", class_name, parameters), demo_objects.pod("example", "example")]
     return yaml.safe_dump_all(objects, sort_keys=False)
-
-
-class Requests:
-    """Answers what the command asks."""
-
-    def __init__(self, node: SandboxNode) -> None:
-        self._node = node
-        self._applying = Applying(node.api)
-
-    def handlers(self) -> Mapping[str, Handler]:
-        """Give the methods by name."""
-        return {
-            "apply": self._apply,
-            "delete": self._delete,
-            "get": self._get,
-            "container": self._container,
-            "host": self._host,
-            "agent": self._agent,
-        }
-
-    async def _apply(self, call: Call) -> list[str]:
-        objects: Sequence[JsonObject] = call.params["objects"]
-        for obj in objects:
-            if faults := play_check.faults(obj):
-                raise NotThere(f"{play_check.named(obj)} is refused: {'; '.join(faults)}")
-        return [self._put(obj) for obj in objects]
-
-    async def _delete(self, call: Call) -> str:
-        plural, name = _plural(call.params["kind"]), call.params["name"]
-        namespace = "" if plural in _CLUSTER_WIDE else call.params["namespace"]
-        try:
-            self._node.api.delete(plural, name, namespace, grace_seconds=None)
-        except ApiFault as fault:
-            raise NotThere(fault.message) from fault
-        if plural == "pods":
-            await self._node.until(lambda: not self._objects(plural, name), f"pod {name} is gone")
-        return f"{plural}/{name} deleted"
-
-    async def _get(self, call: Call) -> JsonObject:
-        plural, name = _plural(call.params["kind"]), call.params.get("name")
-        found = self._objects(plural, name)
-        if name and not found:
-            raise NotThere(f"there is no {plural}/{name}")
-        return {"kind": plural, "objects": found}
-
-    async def _container(self, call: Call) -> JsonObject:
-        try:
-            found = self._node.pods.container(call.params["pod"], call.params["container"], call.params["namespace"])
-        except LookupError as error:
-            raise NotThere(str(error)) from error
-        return {"pid": found.pid, "env": found.env}
-
-    async def _host(self, call: Call) -> JsonObject:
-        return {"pid": os.getpid()}
-
-    async def _agent(self, call: Call) -> str:
-        agent, what = self._node.agent, call.params["what"]
-        if what == "log":
-            return "\n".join(agent.log_tail(40))
-        if (agent.pid is None) is not (what == "start"):
-            raise NotThere("the agent does not run" if agent.pid is None else f"the agent runs, as process {agent.pid}")
-        if what == "start":
-            await agent.start()
-            return f"the agent runs, as process {agent.pid}"
-        if what == "kill":
-            await agent.kill()
-            return "the agent is gone"
-        return f"the agent ended with code {await agent.terminate()}"
-
-    def _put(self, obj: JsonObject) -> str:
-        metadata, plural = obj["metadata"], _plural(obj["kind"])
-        namespace = "" if plural in _CLUSTER_WIDE else metadata.get("namespace") or "default"
-        what = f"{obj['kind'].lower()}/{metadata.get('name') or metadata['generateName']}"
-        try:
-            return f"{what} {self._applying.write(obj, plural, namespace)}"
-        except ApiFault as fault:
-            raise NotThere(fault.message) from fault
-
-    def _objects(self, plural: str, name: str | None) -> list[JsonObject]:
-        return [obj for obj in self._node.api.list(plural) if name in (None, obj["metadata"]["name"])]
-
-
-def _plural(kind: str) -> str:
-    for plural, others in KINDS.items():
-        if kind.lower() in (plural, *others):
-            return plural
-    raise NotThere(f"the sandbox knows no kind {kind}; it knows {', '.join(KINDS)}")

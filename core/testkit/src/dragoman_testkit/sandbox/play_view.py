@@ -2,33 +2,66 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
-import yaml
-
 from dragoman.cli.output import table
 from dragoman_hookspecs import JsonObject
+from dragoman_kit.documents import to_yaml
 
 Row = Sequence[Any]
+View = tuple[Sequence[str], Callable[[JsonObject], Row]]
 
 
-def render(plural: str, objects: Sequence[JsonObject], output: str) -> str:
-    """Give objects of one kind as a table or as YAML."""
+def render(
+    plural: str, objects: Sequence[JsonObject], output: str, events: Sequence[JsonObject] = (), *, named: bool = False
+) -> str:
+    """Return objects of one kind as a table, as YAML documents, or in JSON as a List or the one ``named`` object."""
     if output == "yaml":
-        return yaml.safe_dump_all(objects, sort_keys=False).rstrip()
+        return "\n---\n".join(map(to_yaml, objects))
+    if output == "json":
+        listed = {"apiVersion": "v1", "kind": "List", "items": objects}
+        return json.dumps(objects[0] if named and len(objects) == 1 else listed, indent=2)
     if not objects:
         return f"there are no {plural}"
-    columns, row = _VIEWS.get(plural, (("name",), lambda obj: (obj["metadata"]["name"],)))
+    if plural == "pods":
+        return "\n".join(table(("name", "phase", "restarts", "note"), [_pod(pod, events) for pod in objects]))
+    columns, row = _VIEWS.get(plural, _fields())
     return "\n".join(table(columns, [row(obj) for obj in objects]))
 
 
-def _pod(pod: JsonObject) -> Row:
+def _why_waiting(pod: JsonObject, events: Sequence[JsonObject]) -> list[str]:
     status = pod.get("status") or {}
-    containers = status.get("containerStatuses") or ()
-    waiting = [c["state"]["waiting"] for c in containers if "waiting" in c["state"]]
-    conditions = [c["message"] for c in status.get("conditions") or () if c["status"] == "False"]
-    notes = [f"{entry['reason']}: {entry['message']}" for entry in waiting] or conditions
+    waiting = [c["state"]["waiting"] for c in status.get("containerStatuses") or () if "waiting" in c["state"]]
+    notes = [f"{entry['reason']}: {entry['message']}" for entry in waiting]
+    notes = notes or [c["message"] for c in status.get("conditions") or () if c["status"] == "False"]
+    if notes or (status.get("phase") != "Pending" and "deletionTimestamp" not in pod["metadata"]):
+        return notes
+    # A failed prepare or unprepare shows only in events, as on a real node.
+    own = [each for each in events if (each.get("involvedObject") or {}).get("uid") == pod["metadata"]["uid"]]
+    latest = max(own, key=lambda each: int(each["metadata"]["resourceVersion"]), default={})
+    return [latest.get("message") or "waiting for the kubelet"]
+
+
+def _fields(*paths: str) -> View:
+    """Return a view of the name and of fields such as ``spec.cidr``."""
+    steps = [path.split(".") for path in ("metadata.name", *paths)]
+    return [field for _, field in steps], lambda obj: [(obj.get(part) or {}).get(field) for part, field in steps]
+
+
+def _with_conditions(*paths: str) -> View:
+    columns, row = _fields(*paths)
+    return [*columns, "conditions"], lambda obj: [*row(obj), _conditions(obj)]
+
+
+def _conditions(obj: JsonObject) -> list[str]:
+    return [f"{each['type']}={each['status']}" for each in (obj.get("status") or {}).get("conditions") or ()]
+
+
+def _pod(pod: JsonObject, events: Sequence[JsonObject]) -> Row:
+    status = pod.get("status") or {}
+    containers, notes = status.get("containerStatuses") or (), _why_waiting(pod, events)
     phase = "Terminating" if "deletionTimestamp" in pod["metadata"] else status.get("phase") or "Pending"
     return pod["metadata"]["name"], phase, sum(c["restartCount"] for c in containers), "; ".join(notes)
 
@@ -62,8 +95,12 @@ def _event(event: JsonObject) -> Row:
     return subject, event.get("reason"), event.get("count"), event.get("message") or event.get("note")
 
 
-_VIEWS: Mapping[str, tuple[Sequence[str], Callable[[JsonObject], Row]]] = {
-    "pods": (("name", "phase", "restarts", "note"), _pod),
+_VIEWS: Mapping[str, View] = {
+    "deployments": _fields("spec.replicas"),
+    "addresspools": _with_conditions("status.size", "status.used", "status.free"),
+    "addressblocks": _fields("spec.cidr", "spec.nodeName"),
+    "nodeconfigs": _with_conditions(),
+    "clusterconfigs": _with_conditions(),
     "resourceclaims": (("name", "devices", "pods", "conditions"), _claim),
     "resourceslices": (("name", "pool", "generation", "devices"), _slice),
     "deviceclasses": (("name", "selectors"), _class),

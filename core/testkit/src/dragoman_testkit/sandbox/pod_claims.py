@@ -53,7 +53,7 @@ class PodClaims:
         except ApiFault as fault:
             raise ClaimMissing(f"pod {namespace}/{metadata['name']}: {fault.message}") from fault
         owners = [owner["uid"] for owner in claim["metadata"].get("ownerReferences") or () if owner["kind"] == "Pod"]
-        if owners and metadata["uid"] not in owners:
+        if template and owners and metadata["uid"] not in owners:
             raise ClaimMissing(f"pod {namespace}/{metadata['name']}: claim {name} was made for another pod")
         return claim
 

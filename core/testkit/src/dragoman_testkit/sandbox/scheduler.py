@@ -50,21 +50,31 @@ class Scheduler:
     def _allocations(self, wanted: Sequence[JsonObject]) -> list[JsonObject]:
         if not wanted:
             return []
+        try:
+            return self._allocate(wanted, self._api.list("resourceclaims"))
+        except Unschedulable:
+            # A reason that holds even with every device free is the one to report.
+            self._allocate(wanted, ())
+            raise
+
+    def _allocate(self, wanted: Sequence[JsonObject], holders: Sequence[JsonObject]) -> list[JsonObject]:
         why = _Why([f"claim {claim['metadata']['namespace']}/{claim['metadata']['name']}" for claim in wanted])
         try:
-            outcome = self._allocator().allocate([decode(ResourceClaim, claim) for claim in wanted], self._this(), why)
+            outcome = self._allocator(holders).allocate(
+                [decode(ResourceClaim, claim) for claim in wanted], self._this(), why
+            )
         except (AllocationFailed, InvalidInput) as error:
-            named = str(error).startswith(tuple(why.claims))
+            named = isinstance(error, AllocationFailed) and error.reason.claim is not None
             raise Unschedulable(str(error) if named else f"{', '.join(why.claims)}: {error}") from error
         if outcome.results is None:
             raise Unschedulable(str(why))
         return [to_json(result) for result in outcome.results]
 
-    def _allocator(self) -> Allocator:
+    def _allocator(self, holders: Sequence[JsonObject]) -> Allocator:
         return Allocator(
             self._all("resourceslices", ResourceSlice),
             self._all("deviceclasses", DeviceClass),
-            allocated_claims=self._all("resourceclaims", ResourceClaim),
+            allocated_claims=[decode(ResourceClaim, each) for each in holders],
         )
 
     def _all(self, resource: str, kind: type[T]) -> list[T]:

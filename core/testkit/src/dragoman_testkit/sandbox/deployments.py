@@ -1,0 +1,62 @@
+"""A minimal Deployment controller: pods named NAME-0, NAME-1 and so on, all replaced when the template changes."""
+
+from __future__ import annotations
+
+import hashlib
+import json
+from collections.abc import Iterator
+from typing import Final
+
+from dragoman_hookspecs import JsonObject
+from dragoman_testkit.sandbox.apiserver import ApiServer
+from dragoman_testkit.sandbox.apiserver.resources import Resource
+
+RESOURCE: Final = Resource(group="apps", plural="deployments", kind="Deployment")
+MAX_REPLICAS: Final = 110
+"""A kubelet's default limit of pods."""
+_REVISION: Final = "sandbox.dragoman.dev/template-hash"
+
+
+async def run(api: ApiServer) -> None:
+    """Reconcile after every change, until cancelled."""
+    while True:
+        reconcile(api)
+        await api.changed(api.version)
+
+
+def reconcile(api: ApiServer) -> None:
+    """Delete the pods that no Deployment wants any more, and create the missing ones."""
+    wanted = {_key(pod): pod for each in api.list(RESOURCE.plural) for pod in _pods(each)}
+    for pod in api.list("pods"):
+        outdated = _revision(pod) not in (None, _revision(wanted.get(_key(pod), {})))
+        if outdated and "deletionTimestamp" not in pod["metadata"]:
+            api.delete("pods", *_key(pod), grace_seconds=None)
+    existing = set(map(_key, api.list("pods")))
+    for key, pod in wanted.items():
+        if key not in existing:
+            api.create(pod)
+
+
+def replicas(deployment: JsonObject) -> int:
+    """Return ``spec.replicas`` or its default."""
+    count: int | None = deployment["spec"].get("replicas")
+    return 1 if count is None else count
+
+
+def _pods(deployment: JsonObject) -> Iterator[JsonObject]:
+    name, namespace = _key(deployment)
+    template = deployment["spec"]["template"]
+    metadata = template.get("metadata") or {}
+    revision = hashlib.sha256(json.dumps(template, sort_keys=True).encode()).hexdigest()[:10]
+    labels = {**(metadata.get("labels") or {}), _REVISION: revision}
+    for index in range(replicas(deployment)):
+        own = {**metadata, "name": f"{name}-{index}", "namespace": namespace, "labels": labels}
+        yield {"apiVersion": "v1", "kind": "Pod", "metadata": own, "spec": template["spec"]}
+
+
+def _key(obj: JsonObject) -> tuple[str, str]:
+    return obj["metadata"]["name"], obj["metadata"]["namespace"]
+
+
+def _revision(pod: JsonObject) -> str | None:
+    return (pod.get("metadata", {}).get("labels") or {}).get(_REVISION)

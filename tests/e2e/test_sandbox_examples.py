@@ -1,0 +1,133 @@
+"""``dragoman sandbox`` on a terminal, with the shipped examples.
+
+An example that cannot run there has a comment line that starts with ``# Requires:``.
+"""
+
+import json
+import os
+import pty
+import re
+import subprocess
+import sys
+import time
+from contextlib import contextmanager
+from pathlib import Path
+
+import pytest
+import yaml
+from click.testing import CliRunner
+
+from dragoman.cli.main import Options
+from dragoman_testkit.sandbox import demo_objects
+from dragoman_testkit.sandbox.command import sandbox
+
+pytestmark = pytest.mark.kernel
+
+EXAMPLES = [
+    path
+    for path in sorted((Path(__file__).parents[2] / "deploy" / "examples").glob("*.yaml"))
+    if not re.search(r"^# Requires: ", path.read_text(), re.MULTILINE)
+]
+
+
+@contextmanager
+def terminal(until):
+    """Run a sandbox until it shows a text; then close its terminal and expect a clean exit."""
+    ours, theirs = pty.openpty()
+    command = ["setsid", "--ctty", "env", "--default-signal=HUP", sys.executable, "-m", "dragoman", "sandbox"]
+    process = subprocess.Popen(command, stdin=theirs, stdout=theirs, stderr=theirs)
+    os.close(theirs)
+    try:
+        with os.fdopen(ours) as screen:
+            shown = ""
+            while until not in shown:
+                shown += next(screen)
+            folder = Path(re.search(r"starting the agent \(log: (.*)\)", shown)[1]).parent
+            yield Node(folder)
+        assert process.wait(300) == 0
+        assert not folder.exists()
+    finally:
+        process.kill()
+        process.wait()
+
+
+class Node:
+    def __init__(self, folder):
+        self.options = Options(config=folder / "settings.yaml")
+
+    def run(self, *words, given=None):
+        result = CliRunner().invoke(sandbox, words, input=given, obj=self.options, catch_exceptions=False)
+        assert result.exit_code == 0, result.output
+        return result.stdout
+
+    def apply(self, *objects):
+        self.run("apply", "-f", "-", given="\n".join(map(json.dumps, objects)).encode("utf-16"))
+
+    def items(self, kind):
+        return json.loads(self.run("get", kind, "-o", "json"))["items"]
+
+    def phases(self):
+        return [pod.get("status", {}).get("phase") for pod in self.items("pods")]
+
+    def until(self, condition):
+        deadline = time.monotonic() + 180
+        while not condition():
+            assert time.monotonic() < deadline, self.run("get", "pods")
+            time.sleep(0.2)
+
+
+@pytest.fixture(scope="module")
+def running():
+    with terminal("Ctrl-C") as node:
+        yield node
+        node.run("apply", "-f", str(node.options.config.with_name("example.yaml")))
+        node.until(lambda: node.phases() == ["Running"])
+
+
+@pytest.fixture
+def node(running):
+    """The shared node, from which a test's objects are removed again, so that no example depends on another."""
+    classes = {each["metadata"]["name"] for each in running.items("classes")}
+    yield running
+    for kind in ("deployments", "pods", "claims", "templates", "classes", "addresspools", "clusterconfigs"):
+        for metadata in (each["metadata"] for each in running.items(kind)):
+            if "deletionTimestamp" not in metadata and (kind != "classes" or metadata["name"] not in classes):
+                running.run("delete", kind, metadata["name"], "-n", metadata.get("namespace", "default"))
+        running.until(lambda: not any("deletionTimestamp" in pod["metadata"] for pod in running.items("pods")))
+
+
+@pytest.mark.parametrize("example", EXAMPLES, ids=lambda path: path.name)
+def test_an_example_runs_as_shipped(node, example):
+    objects = list(yaml.safe_load_all(example.read_text()))
+    pods = sum(each["spec"].get("replicas", 1) for each in objects if each["kind"] in ("Pod", "Deployment"))
+    assert len(node.run("apply", "-f", str(example)).splitlines()) == len(objects)
+    node.until(lambda: node.phases() == ["Running"] * pods)
+
+
+@pytest.mark.parametrize(
+    ("pool", "parameters", "reason"),
+    [("missing", {}, "device class missing"), ("lab", {"mut": 1}, "mut"), ("lab", {"podIfName": "eth0"}, "eth0")],
+)
+def test_get_pods_says_why_scheduling_prepare_or_attach_fails(node, pool, parameters, reason):
+    node.apply(demo_objects.template("nic", pool, parameters), demo_objects.pod("web", "nic"))
+    node.until(lambda: reason in node.run("get", "pods"))
+    assert node.phases() == ["Pending"]
+
+
+def test_a_deployment_scales_and_the_controller_counts_its_addresses(node):
+    pool = {"apiVersion": "dragoman.dev/v1alpha1", "kind": "AddressPool", "metadata": {"name": "web"}}
+    template = demo_objects.template("nic", "shared", {"addressFrom": {"pool": "web"}})
+    template["apiVersion"] = "resource.k8s.io/v1beta1"
+    template["spec"]["spec"]["devices"]["requests"] = [{"name": "net", "deviceClassName": "shared"}]
+    node.apply(pool | {"spec": {"ranges": [{"cidr": "203.0.113.0/24"}]}}, template)
+    for count in (3, 1):
+        spec = {"replicas": count, "template": {"spec": demo_objects.pod("web", "nic")["spec"]}}
+        node.apply({"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "web"}, "spec": spec})
+        node.until(lambda count=count: node.phases() == ["Running"] * count)
+    node.until(lambda: node.run("get", "addresspools").splitlines()[1].split()[2] == "1")
+    assert [pod["metadata"]["name"] for pod in node.items("pods")] == ["web-0"]
+
+
+def test_closing_the_terminal_during_the_start_leaves_nothing():
+    with terminal("starting the agent") as node:
+        assert node.options.config.exists()
