@@ -88,7 +88,7 @@ def test_unrelated_files_in_a_folder_are_skipped(tmp_path, capsys):
         "Chart.yaml": "apiVersion: v2\nname: app",
         "playbook.yml": "- hosts: all",
         "stack.yaml": "a: !Ref b",
-        "tsconfig.json": '{"a": 1 /* note */ "b"}',
+        "tsconfig.json": '{"a": "b" /* note */}',
         "template.yaml": "apiVersion: v1\nkind: Pod\n{{- if .Values.x }}\n",
     }
     for name, text in files.items():
