@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 import json
+import shlex
+from dataclasses import replace
 
 import pytest
 
-from tests.cluster import build, stuck
+from tests.cluster import build, objects, stuck
 from tests.cluster.api import Object
 from tests.cluster.case import Case
 
@@ -25,12 +27,46 @@ def test_what_keeps_a_pod_from_its_devices_is_named_and_nothing_else_does(case: 
         if asked.cure:
             asked.cure(case)
             case.until(lambda: case.pod("waits")["spec"].get("nodeName"), "with that put right, the pod has its node")
-            assert _explained(case)["state"] == "allocated"
+            # No driver serves these slices, so only the kubelet has something left to complain about.
+            report = _explained(case)
+            assert report["allocated"]
+            assert all("FailedPrepareDynamicResources" in each["text"] for each in report.get("blockedBy", ()))
 
 
-def _explained(case: Case) -> Object:
+@pytest.mark.parametrize(
+    ("parameters", "event", "reason"),
+    [({"mut": 1}, "FailedPrepareDynamicResources", "mut"), ({"podIfName": "eth0"}, "DeviceNotAttached", "eth0")],
+)
+def test_a_failure_on_the_node_is_shown_live_and_from_a_dump(case, parameters, event, reason):
+    claim = objects.claim("waits", objects.request("net", "lab"), config=[objects.config(parameters)])
+    case.create(claim, objects.pod("waits", objects.of_claim("waits")))
+    case.event("waits", event)
+    dump = case.node.disk / "explain-dump.yaml"
+    kinds = "resourceslices,deviceclasses,resourceclaims,pods,nodes,events"
+    dump.write_text(case.node.kubectl("get", kinds, "-A", "-o", "yaml"))
+    for report in (_explained(case), _explained(case, "-f", str(dump))):
+        assert (report["state"], reason in report["text"]) == ("stuck", True)
+
+
+def test_the_advised_command_frees_the_device_of_a_claim_without_a_pod(case):
+    def allocate_for_nobody(case):
+        case.create(objects.claim("holder", stuck.request()))
+        result = {"request": stuck.request()["name"], "driver": stuck.DRIVER, "pool": "p", "device": "d1"}
+        users = [{"resource": "pods", "name": "gone", "uid": "gone"}]
+        status = json.dumps({"status": {"allocation": {"devices": {"results": [result]}}, "reservedFor": users}})
+        patch = ["patch", "resourceclaim", "holder", "--subresource=status", "--type=merge", "-p", status]
+        case.node.kubectl("-n", case.namespace, *patch)
+
+    with replace(stuck.STUCK["others hold all devices"], before=allocate_for_nobody).on_node(case):
+        case.until(lambda: _refusal(case), "the scheduler has refused the pod")
+        (remedy,) = _explained(case)["nodes"][0]["reasons"]["remedies"]
+        case.node.kubectl(*shlex.split(remedy["command"])[1:])
+        case.until(lambda: case.pod("waits")["spec"].get("nodeName"), "the pod has its node")
+
+
+def _explained(case: Case, *options: str) -> Object:
     words = ["--namespace", case.namespace, "--kubeconfig", str(case.node.disk / "admin.kubeconfig"), "-o", "json"]
-    (report,) = json.loads(case.agent.cli("explain", "pod/waits", *words, check=False))["subjects"]
+    (report,) = json.loads(case.agent.cli("explain", "pod/waits", *words, *options, check=False))["subjects"]
     found: Object = report
     return found
 
