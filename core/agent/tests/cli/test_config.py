@@ -176,7 +176,7 @@ kind: ResourceClaim
 metadata: {name: a, namespace: n}
 spec:
   devices:
-    requests: [{name: r}]
+    requests: [{name: r, exactly: {deviceClassName: c}}]
     config:
     - opaque: {driver: other.example.com, parameters: {mtu: no}}
     - opaque: {driver: DRIVER, parameters: PARAMETERS}
@@ -246,12 +246,15 @@ def test_only_a_class_may_lock_parameters(tmp_path: Path) -> None:
 
 
 def test_check_reads_several_documents_and_lists_and_tells_what_it_passes_over(tmp_path: Path) -> None:
-    path = manifest(tmp_path / "m.yaml", "kind: Pod\nmetadata: {name: p}\n---" + CLAIM + "---" + CLASS, "{mtu: x}")
+    path = manifest(
+        tmp_path / "m.yaml",
+        "apiVersion: v1\nkind: Service\nmetadata: {name: p}\n---" + CLAIM + "---" + CLASS,
+        "{mtu: x}",
+    )
     result = check(path)
     assert len(result.stdout.splitlines()) == 2
-    assert "Pod p is not checked" in result.stderr
-    claim = {"kind": "DeviceClass", "spec": {"config": [{"opaque": {"driver": "net.dragoman.dev", "parameters": 1}}]}}
-    path.write_text(json.dumps({"kind": "List", "items": [claim, claim]}))
+    assert "not checked: 1 Service" in result.stderr
+    path.write_text(json.dumps({"kind": "List", "items": list(yaml.safe_load_all(path.read_text()))}))
     assert len(check(path).stdout.splitlines()) == 2
 
 
@@ -272,28 +275,32 @@ def test_claim_that_is_not_built_as_the_api_says_is_a_fault(tmp_path: Path, spec
     assert "ResourceClaim a: spec" in result.stdout
 
 
-@pytest.mark.parametrize("spec", ["", "spec:", "spec: {devices: {requests: []}}", "spec: {devices: {config: [{}]}}"])
+@pytest.mark.parametrize("spec", ["", "spec:", "spec: {devices: {requests: []}}"])
 def test_claim_without_parameters_is_fine(tmp_path: Path, spec: str) -> None:
-    (tmp_path / "m.yaml").write_text(f"kind: ResourceClaim\n{spec}\n")
+    (tmp_path / "m.yaml").write_text(
+        f"apiVersion: resource.k8s.io/v1\nkind: ResourceClaim\nmetadata: {{name: a}}\n{spec}\n"
+    )
     assert check(tmp_path / "m.yaml").exit_code == 0
 
 
 @pytest.mark.parametrize("kind", ["{a: 1}", "[a]", "7"])
-def test_a_kind_that_is_no_text_is_passed_over_like_an_unknown_one(tmp_path: Path, kind: str) -> None:
+def test_a_kind_that_is_no_text_is_a_fault(tmp_path: Path, kind: str) -> None:
     file = tmp_path / "m.yaml"
     file.write_text(f"kind: {kind}\nmetadata: {{name: a}}\n")
     result = CliRunner().invoke(main, ["config", "check", str(file)])
-    assert result.exit_code == 0
-    assert "a is not checked" in result.output
+    assert result.exit_code == 1
+    assert "a: kind: is required" in result.output
 
 
 @pytest.mark.parametrize(
     ("document", "fault"),
     [
-        ("kind: List\nitems: [3, {kind: Pod}]", "items[0]: must be an object"),
-        ("kind: List\nitems: [{kind: List, items: [null]}]", "items[0].items[0]: must be an object"),
-        ("kind: List\nitems: {a: b}", "items: must be a list"),
-        ("kind: List\nitems: [{metadata: {name: a}}]", "items[0]: has no kind"),
+        (
+            "kind: List\nitems: [3, {kind: Pod}]",
+            "document 1, item 0 is an integer where an object of the API is expected",
+        ),
+        ("kind: List\nitems: {a: b}", "document 1: items is an object where a list is expected"),
+        ("kind: List\nitems: [{metadata: {name: a}}]", "object a: kind: is required"),
     ],
 )
 def test_a_list_of_what_are_no_objects_is_a_fault(tmp_path: Path, document: str, fault: str) -> None:
@@ -306,7 +313,7 @@ def test_a_list_of_what_are_no_objects_is_a_fault(tmp_path: Path, document: str,
 def test_items_of_a_typed_list_are_of_its_kind(tmp_path: Path) -> None:
     file = tmp_path / "m.yaml"
     file.write_text("kind: DeviceClassList\nitems: [{metadata: {name: c}, spec: {config: 7}}]")
-    assert check(file).stdout == f"{file}: DeviceClass c: spec.config: must be a list\n"
+    assert check(file).stdout == f"{file}: DeviceClass c: spec.config: expected array | null, got int\n"
 
 
 def test_node_configs_in_a_list_are_checked_as_settings(tmp_path: Path) -> None:
@@ -320,14 +327,13 @@ def test_node_configs_in_a_list_are_checked_as_settings(tmp_path: Path) -> None:
 @pytest.mark.parametrize(
     ("entry", "fault"),
     [
-        ("7", "spec.config[0]: must be an object"),
-        ("{opaque: text}", "spec.config[0].opaque: must be an object"),
-        ("{opaque: {parameters: {}}}", "spec.config[0].opaque.driver: must name a driver"),
+        ("7", "spec.config[0]: expected object"),
+        ("{opaque: text}", "spec.config[0].opaque: expected object"),
+        ("{opaque: {parameters: {}}}", "spec.config[0].opaque.driver: Required value"),
     ],
 )
 def test_configuration_that_is_not_built_as_the_api_says_is_a_fault(tmp_path: Path, entry: str, fault: str) -> None:
     file = tmp_path / "m.yaml"
-    file.write_text(f"kind: DeviceClass\nmetadata: {{name: c}}\nspec: {{config: [{entry}, [1]]}}\n")
+    file.write_text(CLASS.replace("{opaque: {driver: DRIVER, parameters: PARAMETERS}}", entry))
     result = check(file, args=("--driver", "a.example.com"))
-    second = "spec.config[1]: must be an object"
-    assert result.stdout.splitlines() == [f"{file}: DeviceClass c: {each}" for each in (fault, second)]
+    assert result.stdout.startswith(f"{file}: DeviceClass c: {fault}")

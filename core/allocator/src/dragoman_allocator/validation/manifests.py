@@ -6,6 +6,7 @@ Covers the kinds of resource.k8s.io, and claims and resources of pods and of wor
 from __future__ import annotations
 
 from dataclasses import dataclass
+from functools import lru_cache
 from typing import Any, Final
 
 from dragoman_allocator import conversion
@@ -54,15 +55,19 @@ def problems(body: JsonObject, features: Features | None = None, *, admin: bool 
 
 def header_problem(body: JsonObject) -> Problem | None:
     """Return what is wrong with ``apiVersion`` or ``kind`` of an object that is meant to be a pod or a DRA object."""
-    version, kind = body.get("apiVersion"), body.get("kind")
     for field in ("kind", "apiVersion"):
         if not isinstance(body.get(field), str):
             written = unknown_fields.closest(field, body.keys() - {field})
             return Problem(written, f"did you mean {field}?") if written else Problem(field, "is required")
-    group = str(version).rpartition("/")[0]
+    return _type_problem(body["apiVersion"], body["kind"])
+
+
+@lru_cache(maxsize=256)
+def _type_problem(version: str, kind: str) -> Problem | None:
+    group = version.rpartition("/")[0]
     if group and not unknown_fields.closest(group, [GROUP], 0.9):
         return None  # other groups have their own kinds with these names
-    meant = unknown_fields.closest(str(kind), [*DRA_KINDS, "Pod"], 0.85)
+    meant = unknown_fields.closest(kind, [*DRA_KINDS, "Pod"], 0.85)
     versions = ["v1"] if meant == "Pod" else sorted(conversion.VERSIONS)
     if (meant or group) and version not in versions:
         return Problem("apiVersion", f"{version} is not known, only {', '.join(versions)}")

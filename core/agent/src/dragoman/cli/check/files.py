@@ -1,0 +1,119 @@
+"""Sorts the content of files into settings and manifests, and has each checked."""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from collections.abc import Iterable, Sequence
+from pathlib import Path
+from typing import Any, Final
+
+from dragoman.cli.check.objects import Objects
+from dragoman.cli.check.parameters import Plugins
+from dragoman.cli.check.results import Results, title
+from dragoman.config import Settings, SettingsError
+from dragoman.config.files import check_single
+from dragoman.config.kinds import API_VERSION, CLUSTER_CONFIG, NODE_CONFIG
+from dragoman.config.validation import check_document
+from dragoman_allocator.validation.manifests import DRA_KINDS, POD_TEMPLATES
+from dragoman_allocator.validation.unknown_fields import closest
+from dragoman_hookspecs import Descriptor, Fault, JsonObject
+from dragoman_kit import documents, manifests
+
+_CONFIG_KINDS: Final = (NODE_CONFIG, CLUSTER_CONFIG)
+_KINDS: Final = frozenset({*DRA_KINDS, *POD_TEMPLATES, "Pod", *_CONFIG_KINDS})
+_SETTINGS_KEY: Final = re.compile(rb"^(?:deviceManagerConfigs|pluginConfigs):", re.MULTILINE)
+
+
+def check(paths: Iterable[Path], installed: Sequence[Descriptor], driver: str | None) -> Results:
+    """Check files and folders. Parameters are checked for ``driver``, or for those that the settings name.
+
+    Raises ``Unreadable`` if a file cannot be opened.
+    """
+    checker = _Checker(installed)
+    for file in manifests.files(paths):
+        checker.read(file)
+    drivers = sorted({driver} if driver else checker.drivers or {Settings().driver_name})
+    checker.objects.check_parameters(drivers, Plugins.of(installed, checker.pools))
+    return checker.results
+
+
+class _Checker:
+    def __init__(self, installed: Sequence[Descriptor]) -> None:
+        self.results = Results()
+        self.objects = Objects(self.results)
+        self.drivers: set[str] = set()
+        self.pools: list[JsonObject] = []
+        self._installed = installed
+        self._seen: dict[str, list[JsonObject]] = {}
+
+    def read(self, file: manifests.File) -> None:
+        # In a folder, settings cannot be told from unrelated YAML by their lack of a kind.
+        named = file.path.stem == "settings" or file.path.parent.name == "conf.d"
+        filtered = (
+            file.in_folder and not (named and file.path.suffix == ".yaml") and not _SETTINGS_KEY.search(file.content)
+        )
+        try:
+            found = list(file.objects(_KINDS if filtered else None))
+            if not filtered and _holds_settings(found) and (found or b"items" not in file.content):
+                self._settings_file(file)
+            else:
+                self._manifests(file.name, [each.body for each in found])
+        except (manifests.Unreadable, documents.DocumentError) as error:
+            text = str(error.__cause__ or error).removeprefix(f"{file.name}, ")
+            self.results.add(file.name, [Fault("", text)])
+
+    def _settings_file(self, file: manifests.File) -> None:
+        """Read the file again as the agent does, for which ``0x8086`` and ``on`` are strings."""
+        found = [each for each in documents.parse(file.content, json_scalars=True) if each is not None] or [{}]
+        try:
+            check_single(found, file.name)
+        except SettingsError as error:
+            self.results.faults += error.faults
+        else:
+            self._settings(file.name, found[0])
+
+    def _manifests(self, name: str, bodies: Iterable[JsonObject]) -> None:
+        skipped: Counter[str] = Counter()
+        for body in bodies:
+            # Copies that differ, as in overlays, are each checked.
+            copies = self._seen.setdefault(title(body), [])
+            if any(manifests.same(body, each) for each in copies):
+                continue
+            copies.append(body)
+            kind = str(body.get("kind"))
+            if closest(kind, _CONFIG_KINDS, 0.9) and _may_be_ours(body):
+                self._settings(name, body)
+            elif not self.objects.add(f"{name}: {title(body)}", body):
+                skipped[kind] += 1
+        if skipped:
+            self.results.note(name, "not checked: " + ", ".join(f"{count} {kind}" for kind, count in skipped.items()))
+
+    def _settings(self, name: str, document: Any) -> None:
+        report = check_document(document, self._installed)
+        is_object = isinstance(document, dict) and "apiVersion" in document
+        self.results.checked += 1
+        self.results.add(f"{name}: {title(document)}" if is_object else name, report.faults)
+        self.results.notes += report.notes
+        self.drivers.update(filter(None, [report.driver]))
+        match document:
+            case {"pools": [*pools]} | {"spec": {"pools": [*pools]} | {"spec": {"pools": [*pools]}}} if (
+                not report.faults
+            ):
+                self.pools += pools
+
+
+def _may_be_ours(body: JsonObject) -> bool:
+    """Other projects, such as eksctl, have kinds named ClusterConfig and NodeConfig too."""
+    group = str(body.get("apiVersion")).rpartition("/")[0]
+    return "." not in group or bool(closest(group, [API_VERSION.partition("/")[0]]))
+
+
+def _holds_settings(found: Sequence[manifests.Manifest]) -> bool:
+    if any(each.in_list for each in found):
+        return False
+    bodies = [each.body for each in found]
+    bare = any({"kind", "apiversion"}.isdisjoint(map(str.lower, body)) for body in bodies)
+    return bare or all(
+        body.get("kind") == NODE_CONFIG and (len(bodies) == 1 or "apiVersion" not in body) for body in bodies
+    )

@@ -1,0 +1,116 @@
+"""Checks opaque parameters without a device: one entry alone, and all that reach one request."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from typing import Final
+
+from dragoman.cli import descriptors
+from dragoman.model import policy
+from dragoman.model.claims import OpaqueConfig
+from dragoman.model.parameters import COMMON_KEYS, Kind, effective, merge
+from dragoman.schema.types import unknown_key
+from dragoman_hookspecs import AddressProvider, Descriptor, DeviceManager, Fault, InvalidConfig, JsonObject
+
+_ANY_DEVICE: Final = Kind(type="network", applies=COMMON_KEYS)
+_EQUALITY: Final = re.compile(r"""device(\.driver|\.attributes\[[^]]*\]\.\w+)\s*==\s*["']([^"']*)["']""")
+
+
+@dataclass(frozen=True, slots=True)
+class Plugins:
+    """The installed device managers by type, the types of address providers, and the pools in the given settings."""
+
+    managers: Mapping[str, DeviceManager]
+    kinds: Sequence[Kind]
+    providers: Sequence[str]
+    pools: Sequence[JsonObject]
+
+    @classmethod
+    def of(cls, installed: Sequence[Descriptor], pools: Sequence[JsonObject]) -> Plugins:
+        """Collect them from descriptors and from the ``pools`` of valid settings."""
+        managers = {each.type: each for each in installed if isinstance(each, DeviceManager)}
+        providers = sorted(each.type for each in installed if isinstance(each, AddressProvider))
+        return cls(managers, descriptors.kinds(installed) or [_ANY_DEVICE], providers, pools)
+
+    def selected(self, required: Mapping[str, str]) -> Sequence[Kind]:
+        """Return the kinds of devices that can have these attribute values; all kinds if that is open."""
+        filters = [each.get("filter") or {} for each in self.pools if each["name"] == required.get("pool")]
+        lists = [each.get("deviceManagers") or () for each in filters]
+        types = {name for names in lists for name in names} if all(lists) else set()
+        types = {required["deviceManager"]} if "deviceManager" in required else types
+        return [kind for kind in self.kinds if kind.type in types] or self.kinds
+
+
+def required_values(expressions: Sequence[str]) -> dict[str, str]:
+    """Return the attribute values that CEL selectors require with ``==`` and ``&&``; the driver is under ``""``."""
+    terms = [term for each in expressions if not re.search(r"\|\||\?|!\s*\(", each) for term in each.split("&&")]
+    found = filter(None, (_EQUALITY.fullmatch(term.strip("() \n\t")) for term in terms))
+    return {each[1].partition("].")[2]: each[2] for each in found}
+
+
+def entry_faults(config: OpaqueConfig, plugins: Plugins) -> list[Fault]:
+    """Check one entry: a key is wrong if no kind of device that takes it accepts its value."""
+    kinds, request = plugins.kinds, next(iter(config.requests), "")
+    known = frozenset[str]().union(*(kind.keys for kind in kinds))
+    by_kind = [(kind, _faults_alone(config, request, kind, kinds)) for kind in kinds]
+    faults = [
+        fault
+        for fault in dict.fromkeys(_as_unknown(fault, known) for _, faults in by_kind for fault in faults)
+        if all(key_of(fault) in map(key_of, faults) for kind, faults in by_kind if key_of(fault) in kind.keys)
+    ]
+    return faults or list(_unknown_providers(config, plugins.providers))
+
+
+def request_faults(
+    configs: Sequence[OpaqueConfig],
+    request: str,
+    kinds: Sequence[Kind],
+    others: Sequence[Kind],
+    plugins: Plugins,
+    *,
+    class_known: bool,
+) -> Sequence[Fault]:
+    """Check merged entries as prepare does. They pass if one of the ``kinds`` that take most of their keys accepts.
+
+    ``others`` are the kinds that the claim's other devices may have.
+    """
+    driver = configs[0].driver
+    keys = merge(configs, driver, request).keys()
+    most = max(len(keys & kind.keys) for kind in kinds)
+    verdicts: list[Sequence[Fault]] = []
+    for kind in (each for each in kinds if len(keys & each.keys) == most):
+        manager = plugins.managers.get(kind.type)
+        try:
+            _, parameters = effective(configs, driver, request, kind, others, class_known=class_known)
+            verdicts.append(list(manager.check_parameters(parameters)) if manager and manager.check_parameters else [])
+        except InvalidConfig as error:
+            verdicts.append(error.faults)
+    return min(verdicts, key=len)
+
+
+def key_of(fault: Fault) -> str:
+    """Return the top-level parameter that an error is about."""
+    return fault.path.replace("[", ".").partition(".")[0]
+
+
+def _faults_alone(config: OpaqueConfig, request: str, kind: Kind, kinds: Sequence[Kind]) -> Sequence[Fault]:
+    try:
+        effective([config], config.driver, request, kind, kinds, class_known=False)
+    except InvalidConfig as error:
+        return error.faults
+    return []
+
+
+def _as_unknown(fault: Fault, known: frozenset[str]) -> Fault:
+    """Word the error for a key that no kind takes alike for every kind, so that it is reported once."""
+    if not fault.path or fault.path != key_of(fault) or fault.path in known | COMMON_KEYS | policy.KEYS:
+        return fault
+    return Fault(fault.path, unknown_key(fault.path, sorted(known)))
+
+
+def _unknown_providers(config: OpaqueConfig, providers: Sequence[str]) -> Iterator[Fault]:
+    for name in config.parameters.get("addressFrom") or ():
+        if providers and name not in providers:
+            yield Fault(f"addressFrom.{name}", f"is not an installed address provider: use {' or '.join(providers)}")

@@ -1,0 +1,123 @@
+"""What each request of a claim gets once the parameters of its class are merged in."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from typing import Final
+
+from dragoman.cli.check.parameters import Plugins, key_of, request_faults, required_values
+from dragoman.model.claims import OpaqueConfig, base_request
+from dragoman.model.parameters import Kind, covers, merge
+from dragoman.schema.types import below
+from dragoman_allocator.objects import ClaimDevices, DeviceSelector, DeviceSubRequest, ExactRequest
+from dragoman_hookspecs import Fault, JsonObject
+
+_POD_INTERFACES: Final = ("lo", "eth0")
+
+
+@dataclass(frozen=True, slots=True)
+class Class:
+    """A device class's selectors and its valid entries for the driver."""
+
+    selectors: Sequence[DeviceSelector]
+    configs: Sequence[OpaqueConfig]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Request:
+    """A request or ``request/subrequest`` for devices of the driver; ``count`` is 0 for all that match."""
+
+    name: str
+    path: str
+    count: int
+    class_known: bool
+    configs: Sequence[OpaqueConfig]
+    values: JsonObject
+    kinds: Sequence[Kind]
+    new_interface: str
+    """The name that its link gets in the pod; empty if none is set or no link is added."""
+
+
+def resolve(
+    devices: ClaimDevices, own: Sequence[OpaqueConfig], classes: Mapping[str, Class], driver: str, plugins: Plugins
+) -> Iterator[Request]:
+    """Yield the requests that the text shows to be for ``driver``; ``own`` are the claim's entries for it."""
+    parts = list(_parts(devices))
+    for path, name, part in parts:
+        of_class = classes.get(part.device_class_name, Class((), ()))
+        selectors = [*of_class.selectors, *(part.selectors or ())]
+        required = required_values([each.cel.expression for each in selectors if each.cel])
+        configs = [*of_class.configs, *(each for each in own if covers(each, name))]
+        # An entry for all requests says nothing about which of several classes are the driver's.
+        one_class = all(other.device_class_name == part.device_class_name for _, _, other in parts)
+        addressed = of_class.configs or any(one_class or each.requests for each in configs)
+        if required.get("", driver if addressed else None) != driver:
+            continue
+        values, kinds = merge(configs, driver, name), plugins.selected(required)
+        yield Request(
+            name=name,
+            path=path,
+            count=part.count,
+            class_known=part.device_class_name in classes,
+            configs=configs,
+            values=values,
+            kinds=kinds,
+            new_interface="" if _in_place(part, kinds, plugins) else values.get("podIfName") or "",
+        )
+
+
+def check(requests: Sequence[Request], entries: Mapping[str, OpaqueConfig], plugins: Plugins) -> Iterator[Fault]:
+    """Yield the errors of one claim; ``entries`` are its own by path. Paths start below ``devices``."""
+    for index, request in enumerate(requests):
+        others = [kind for each in _beside(request, requests) for kind in each.kinds]
+        others += request.kinds if request.count != 1 else ()
+        faults = list(_name_faults(request, _beside(request, requests[:index])))
+        if request.configs:
+            faults += request_faults(
+                request.configs, request.name, request.kinds, others, plugins, class_known=request.class_known
+            )
+        for fault in faults:
+            setting = [
+                path
+                for path, each in entries.items()
+                if covers(each, request.name) and key_of(fault) in each.parameters
+            ]
+            yield Fault(below(setting[-1], fault.path), fault.message) if setting else Fault(request.path, str(fault))
+
+
+def _parts(devices: ClaimDevices) -> Iterator[tuple[str, str, ExactRequest | DeviceSubRequest]]:
+    for index, request in enumerate(devices.requests or ()):
+        # Nothing is configured or attached for admin access.
+        if request.exactly is not None and not request.exactly.admin_access:
+            yield f"requests[{index}]", request.name, request.exactly
+        for position, sub in enumerate(request.first_available or ()):
+            yield f"requests[{index}].firstAvailable[{position}]", f"{request.name}/{sub.name}", sub
+
+
+def _beside(request: Request, requests: Iterable[Request]) -> list[Request]:
+    """Subrequests of one request are alternatives, so they never meet in a pod."""
+    return [each for each in requests if base_request(each.name) != base_request(request.name)]
+
+
+def _in_place(part: ExactRequest | DeviceSubRequest, kinds: Sequence[Kind], plugins: Plugins) -> bool:
+    """Whether ``podIfName`` selects an existing interface. If selectors leave it open, the names used decide."""
+    types = [kind.type for kind in kinds if (manager := plugins.managers.get(kind.type)) and manager.in_place]
+    names = [part.device_class_name, *((part.capacity.requests if part.capacity else None) or ())]
+    return len(types) == len(kinds) or any(_letters(each) in _letters(name) for each in types for name in names)
+
+
+def _letters(name: str) -> str:
+    return re.sub("[^a-z]", "", name.lower())
+
+
+def _name_faults(request: Request, earlier: Sequence[Request]) -> Iterator[Fault]:
+    name = request.new_interface
+    if name in _POD_INTERFACES:
+        yield Fault("podIfName", f"the pod already has an interface {name}; choose another name, such as net1")
+    elif name and request.count > 1:
+        advice = "use one request for each device, or leave the name out"
+        yield Fault("podIfName", f"all {request.count} devices of request {request.name} would be {name}; {advice}")
+    elif name and (other := next((each for each in earlier if each.new_interface == name), None)):
+        yield Fault("podIfName", f"requests {other.name} and {request.name} would both be {name}; give each its own")

@@ -1,0 +1,35 @@
+"""What a check has found."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from dataclasses import dataclass, field
+
+from dragoman.config import LayeredFault
+from dragoman.schema.types import below
+from dragoman_hookspecs import Fault, JsonObject
+
+
+@dataclass(slots=True)
+class Results:
+    """The number of documents checked, their errors, and notes on what is doubtful or could not be checked."""
+
+    checked: int = 0
+    faults: list[LayeredFault] = field(default_factory=list)
+    notes: list[str] = field(default_factory=list)
+
+    def add(self, place: str, faults: Iterable[Fault], base: str = "") -> None:
+        """Add the errors of one file or object, whose paths start below ``base``."""
+        self.faults += [LayeredFault(below(base, fault.path), fault.message, place) for fault in dict.fromkeys(faults)]
+
+    def note(self, place: str, text: str) -> None:
+        """Add a note on one file or object."""
+        self.notes.append(f"{place}: {text}")
+
+
+def title(body: JsonObject) -> str:
+    """Name an object, however malformed: ``ResourceClaim net/a``."""
+    metadata = body.get("metadata")
+    metadata = metadata if isinstance(metadata, dict) else {}
+    parts = [metadata.get("namespace"), metadata.get("name") or metadata.get("generateName")]
+    return f"{body.get('kind', 'object')} {'/'.join(str(part) for part in parts if part)}".rstrip()

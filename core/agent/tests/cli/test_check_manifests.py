@@ -1,0 +1,124 @@
+"""``config check`` finds from the text what the API server, prepare or attach would refuse."""
+
+from dataclasses import replace
+
+import pytest
+import yaml
+from click.testing import CliRunner
+
+from dragoman.cli.check import files
+from dragoman.cli.main import main
+from dragoman_hookspecs import AddressProvider, DeviceManager, Fault
+
+DRIVER = "net.dragoman.dev"
+LINK = DeviceManager(type="link", settings_key="link", create=object)
+INSTALLED = [
+    replace(LINK, applies=LINK.applies | {"addressFrom"}),
+    replace(LINK, type="queue", applies=frozenset({"podIfName"}), in_place=True),
+    replace(
+        LINK,
+        type="vf",
+        applies=LINK.applies | {"vlan"},
+        check_parameters=lambda given: [Fault("vlan", "is reserved")] * (given.vlan == 1),
+    ),
+    AddressProvider(type="pool", settings_key="pool", create=object),
+]
+
+
+def entry(*requests, **parameters):
+    return {"opaque": {"driver": DRIVER, "parameters": parameters}} | ({"requests": list(requests)} if requests else {})
+
+
+def request(name="r", of="net", **fields):
+    return {"name": name, "exactly": {"deviceClassName": of, **fields}}
+
+
+def dra(kind, name, spec):
+    return {"apiVersion": "resource.k8s.io/v1", "kind": kind, "metadata": {"name": name}, "spec": spec}
+
+
+def template(*config, requests=None, name="a"):
+    return dra(
+        "ResourceClaimTemplate",
+        name,
+        {"spec": {"devices": {"requests": requests or [request()], "config": list(config)}}},
+    )
+
+
+def device_class(*config, test='pool == "p"'):
+    expression = f'device.driver == "{DRIVER}" && device.attributes["{DRIVER}"].{test}'
+    return dra("DeviceClass", "net", {"selectors": [{"cel": {"expression": expression}}], "config": list(config)})
+
+
+def pod(*templates, use=None, **spec):
+    claims = [{"name": f"c{n}", "resourceClaimTemplateName": name} for n, name in enumerate(templates)]
+    containers = [{"name": "app", "image": "i", "resources": {"claims": [use or {"name": "c0"}]}}]
+    return {
+        "apiVersion": "v1",
+        "kind": "Pod",
+        "metadata": {"name": "p"},
+        "spec": {"containers": containers, "resourceClaims": claims, **spec},
+    }
+
+
+def faults(folder, objects):
+    (folder / "app.yaml").write_text(yaml.safe_dump_all(objects))
+    return [str(each) for each in files.check([folder], INSTALLED, None).faults]
+
+
+NET1 = entry(podIfName="net1")
+REFUSED = {
+    "did you mean opaque?": [template({"Opaque": NET1["opaque"]})],
+    "did you mean ResourceClaim?": [dra("resourceclaim", "a", {})],
+    "it belongs at spec.devices.config": [dra("ResourceClaim", "a", {"config": [NET1]})],
+    'config[0].requests[0]: Invalid value: "typo"': [template(entry("typo", mtu=1400))],
+    "parameters.addresses: ": [template(entry(addresses=[f"192.0.2.{n}/24" for n in range(1, 18)]))],
+    "all 2 devices of request r would be net1": [template(NET1, requests=[request(count=2)])],
+    "requests a and b would both be net1": [device_class(NET1), template(requests=[request("a"), request("b")])],
+    "claims c0 and c1 both set podIfName net1": [template(NET1), pod("a", "a")],
+    "already has an interface eth0": [template(entry(podIfName="eth0"))],
+    "spec.hostNetwork": [template(NET1), pod("a", hostNetwork=True)],
+    "claim c0 has no request x": [template(), pod("a", use={"name": "c0", "request": "x"})],
+    "parameters.mtu: is locked": [device_class(entry(locked=["mtu"])), template(entry(mtu=9000))],
+    "allows 100 to 199": [template(entry(vlan=7)), device_class(entry(allowed={"vlan": {"min": 100, "max": 199}}))],
+    "mtu: IPv6 needs 1280": [device_class(entry(mtu=1000)), template(entry(addresses=["2001:db8::1/64"]))],
+    "does not apply to a link device": [device_class(test='deviceManager == "link"'), template(entry(vlan=7))],
+    "vlan: is reserved": [template(entry(vlan=1))],
+    "addressFrom.pol: is not an installed": [template(entry(addressFrom={"pol": "a"}))],
+}
+ALTERNATIVES = {"name": "r", "firstAvailable": [{"name": name, "deviceClassName": "net"} for name in "ab"]}
+ACCEPTED = {
+    "alternatives": [template(NET1, requests=[ALTERNATIVES])],
+    "name overridden": [template(NET1, entry("b", podIfName="net2"), requests=[request("a"), request("b")])],
+    "beside GPUs": [device_class(), template(NET1, requests=[request(), request("gpu", "gpu", count=2)])],
+    "admin access": [template(NET1, requests=[request(count=2, adminAccess=True)]), pod("a", hostNetwork=True)],
+    "in place": [device_class(test='deviceManager == "queue"'), template(entry(podIfName="eth0"))],
+    "either manager": [device_class(test='deviceManager == "link" || true'), template(entry(vlan=7))],
+    "another project's kind": [{"apiVersion": "eksctl.io/v1alpha5", "kind": "ClusterConfig", "nodeGroups": []}],
+}
+
+
+@pytest.mark.parametrize("text", REFUSED)
+def test_a_late_failure_is_found_early(text, tmp_path):
+    assert text in faults(tmp_path, REFUSED[text])[0]
+
+
+@pytest.mark.parametrize("case", ACCEPTED)
+def test_what_would_work_passes(case, tmp_path):
+    assert faults(tmp_path, ACCEPTED[case]) == []
+
+
+def test_settings_in_a_folder_say_which_manager_a_pool_has(tmp_path):
+    (tmp_path / "values.yaml").write_text("replicas: 3")
+    (tmp_path / "settings.yaml").write_text("pools: [{name: p, filter: {deviceManagers: [link]}}]")
+    (fault,) = faults(tmp_path, [device_class(), template(entry(vlan=7))])
+    assert "does not apply to a link device" in fault
+
+
+def test_an_object_in_a_file_and_on_standard_input_is_checked_once(tmp_path):
+    wrong = entry(mtu=1)
+    text = yaml.safe_dump(template(wrong, wrong))
+    assert "*id001" in text
+    (tmp_path / "a.yaml").write_text(text)
+    result = CliRunner().invoke(main, ["config", "check", str(tmp_path), "-f", "-"], input=text.encode("utf-16"))
+    assert (result.exit_code, result.stderr) == (1, "1 checked, 2 faults\n")
