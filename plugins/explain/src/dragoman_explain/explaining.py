@@ -24,7 +24,7 @@ def explain(world: World, keys: Iterable[Key], new: Collection[Key], nearest: in
     ``nearest`` limits the near misses per request and node. Raises ``Unusable``.
     """
     reports = []
-    with status_line() as show:
+    with status_line(delay=0) as show:
         for key in scheduling.in_order(world, keys):
             show(f"explaining {short(key)}")
             try:

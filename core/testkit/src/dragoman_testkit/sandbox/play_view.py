@@ -36,12 +36,17 @@ def _why_waiting(pod: JsonObject, events: Sequence[JsonObject]) -> list[str]:
     waiting = [c["state"]["waiting"] for c in status.get("containerStatuses") or () if "waiting" in c["state"]]
     notes = [f"{entry['reason']}: {entry['message']}" for entry in waiting]
     notes = notes or [c["message"] for c in status.get("conditions") or () if c["status"] == "False"]
-    if notes or (status.get("phase") != "Pending" and "deletionTimestamp" not in pod["metadata"]):
+    if status.get("phase") != "Pending" and "deletionTimestamp" not in pod["metadata"]:
         return notes
-    # A failed prepare or unprepare shows only in events, as on a real node.
-    own = [each for each in events if (each.get("involvedObject") or {}).get("uid") == pod["metadata"]["uid"]]
-    latest = max(own, key=lambda each: int(each["metadata"]["resourceVersion"]), default={})
-    return [latest.get("message") or "waiting for the kubelet"]
+    # As on a real node, only events have the cause of a failed prepare or attach; "Failed" repeats a container's state.
+    causes = [
+        each
+        for each in events
+        if (each.get("involvedObject") or {}).get("uid") == pod["metadata"]["uid"] and each.get("reason") != "Failed"
+    ]
+    if causes:
+        return [max(causes, key=lambda each: int(each["metadata"]["resourceVersion"])).get("message", ""), *notes]
+    return notes or ["waiting for the kubelet"]
 
 
 def _fields(*paths: str) -> View:
