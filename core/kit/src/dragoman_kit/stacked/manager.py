@@ -104,18 +104,17 @@ class StackedManager(NetdevManager[Settings[P]]):
         with step(f"look for the parents of {self.type} links"), Netlink() as netlink:
             links = netlink.links()
             self._kernel_support = self._kernel_support or _kernel_supports(netlink, self.type)
-        by_name, found = made.by_name(links), list[Device]()
+        by_name, found, warnings = made.by_name(links), list[Device](), []
         for iface in ifaces:
             if (parent := by_name.get(iface.parent_if_name)) is None:
-                message = "%s devices on %s are not offered: there is no such link"
-                self.context.logger.warning(message, self.type, iface.parent_if_name)
+                warnings.append(f"{self.type} devices on {iface.parent_if_name} are not offered: there is no such link")
                 continue
             problem = self._problem(iface, parent, links)
             found += (
                 replace(device, depends_on=(parent.name,), unhealthy=problem or device.unhealthy)
                 for device in self.devices(iface, parent, links)
             )
-        return Inventory(devices=tuple(found))
+        return Inventory(devices=tuple(found), warnings=tuple(warnings))
 
     def _problem(self, iface: P, parent: LinkInfo, links: Sequence[LinkInfo]) -> str:
         if not self._kernel_support:
