@@ -131,9 +131,11 @@ def test_an_administrators_vlan_is_used_and_kept(net):
 
 
 def test_a_vlan_with_unknown_users_is_kept(net):
+    previous = net.manager("macvlan", vlans=(7,))
+    previous.recover(complete=True)
+    previous.call("stop")
     pod, _ = net.start(net.manager("macvlan", vlans=(7,)), vlan=7)
-    without_ledger = net.manager("macvlan", vlans=(7,))
-    without_ledger.free(without_ledger.prepare(allocate(without_ledger.scan().devices[0], Parameters(vlan=7))))
+    previous.free(previous.prepare(allocate(previous.scan().devices[0], Parameters(vlan=7))))
     assert "net1" in run(pod, "ip link")
 
 
@@ -164,6 +166,5 @@ def throughput(sender, receiver, address):
 def test_the_bandwidth_limit_holds_in_both_directions(net):
     pod, _ = net.start(net.manager("macvlan", bandwidth="1G", default_bandwidth="2M"), addresses=("192.0.2.10/24",))
     rates = throughput(pod, net.switch, "192.0.2.1"), throughput(net.switch, pod, "192.0.2.10")
-    print("RATES", rates)  # noqa: T201
     # A slow machine can only lower a rate, so the lower bound just catches a confusion of bits and bytes.
     assert all(0.25e6 < rate < 2e6 for rate in rates), rates

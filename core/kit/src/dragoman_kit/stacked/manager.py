@@ -134,6 +134,12 @@ class StackedManager(NetdevManager[Settings[P]]):
         return ""
 
     @hookimpl
+    def stop(self) -> None:
+        """Forget who uses the VLANs: another agent may serve claims before this one starts again."""
+        super().stop()
+        self._vlans = OnDemandVlans(self._owner, self.context.host.proc)
+
+    @hookimpl
     def check_config(self, request: CheckConfig) -> InvalidConfig | None:
         """Refuse a VLAN that the settings do not offer."""
         vlan, offered = request.allocation.parameters.vlan, request.device.private.get("vlans", ())
