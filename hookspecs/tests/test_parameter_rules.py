@@ -72,3 +72,9 @@ def test_invalid_parameters_are_refused_with_their_path(fields, error):
 )
 def test_unusual_but_valid_parameters_pass(fields):
     assert check_parameters(Parameters(**fields)) == []
+
+
+def test_a_gateway_without_any_address_is_an_error_only_in_complete_parameters():
+    parameters = Parameters(routes=route(gateway="192.0.2.1"))
+    assert check_parameters(parameters) == []
+    assert [fault.path for fault in check_parameters(parameters, complete=True)] == ["routes[0].gateway"]

@@ -7,9 +7,8 @@ import uuid
 from dataclasses import replace
 
 import dragoman_ipvlan
-import dragoman_vlan
-
 import dragoman_macvlan
+import dragoman_vlan
 from dragoman_hookspecs import Parameters
 from dragoman_macvlan.settings import Iface
 from dragoman_testkit import netns

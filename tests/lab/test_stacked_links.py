@@ -5,10 +5,10 @@ import socket
 import time
 from concurrent.futures import ThreadPoolExecutor
 
-import dragoman_ipvlan
-import dragoman_vlan
 import pytest
 
+import dragoman_ipvlan
+import dragoman_vlan
 from dragoman_hookspecs import DeviceError, Parameters, Record
 from dragoman_testkit.bench import allocate
 from dragoman_testkit.contract import ManagerContract

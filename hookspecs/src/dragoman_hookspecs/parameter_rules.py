@@ -32,9 +32,16 @@ _ETHTOOL_NAME = re.compile(r"[ -~]{1,32}")
 _LINK_ADDRESS = re.compile(r"[0-9a-f]{2}((:[0-9a-f]{2}){5}|(:[0-9a-f]{2}){19})", re.ASCII | re.IGNORECASE)
 
 
-def check_parameters(parameters: Parameters) -> list[Fault]:
-    """Return every error with its path. Combinations are checked once each value is valid by itself."""
-    return _faults(_lengths(parameters)) or _faults(_values(parameters)) or _faults(_combinations(parameters))
+def check_parameters(parameters: Parameters, *, complete: bool = False) -> list[Fault]:
+    """Return every error with its path. Combinations are checked once each value is valid by itself.
+
+    ``complete``: no other config and no manager will add addresses, so a gateway without any is an error.
+    """
+    return (
+        _faults(_lengths(parameters))
+        or _faults(_values(parameters))
+        or _faults(_combinations(parameters)) + _faults(_route_conflicts(parameters, complete=complete))
+    )
 
 
 def _faults(findings: _Findings) -> list[Fault]:
@@ -144,7 +151,6 @@ def _combinations(parameters: Parameters) -> _Findings:
         if macs.setdefault(ip_address(neighbour.address), neighbour.mac.lower()) != neighbour.mac.lower():
             yield f"neighbours[{index}]", f"{neighbour.address} is listed before with another MAC"
     yield from _sysctl_conflicts(parameters)
-    yield from _route_conflicts(parameters)
 
 
 def _versions(texts: Iterable[str | None]) -> set[int]:
@@ -166,13 +172,13 @@ def _sysctl_conflicts(parameters: Parameters) -> _Findings:
             yield "forwarding", f"contradicts interfaceSysctl{family}.forwarding"
 
 
-def _route_conflicts(parameters: Parameters) -> _Findings:
+def _route_conflicts(parameters: Parameters, *, complete: bool) -> _Findings:
     if not parameters.routes:
         return
     subnets = [ip_interface(address).network for address in parameters.addresses]
     on_link = subnets + [route.network for route in parameters.routes if route.gateway is None]
-    # Without static addresses, or with others beside them, only the node knows which gateways are reachable.
-    subnets_known = subnets and not (parameters.dhcp or parameters.inherit or parameters.address_from)
+    # With addresses from elsewhere, only the node knows which gateways are reachable.
+    subnets_known = (subnets or complete) and not (parameters.dhcp or parameters.inherit or parameters.address_from)
     # The kernel adds a route for each subnet, which can collide too.
     gateways: dict[object, object] = {
         (net, _MAIN_TABLE, 0 if net.version == 4 else 256): None for net in subnets if net.num_addresses > 1

@@ -1,7 +1,7 @@
 """Opaque parameters: which entries reach a device, how they merge, which keys its kind takes.
 
 Order of the rules: entries of this driver only; those of the class before those of the claim; key by key, and inside
-the sysctl maps key by key as well; a key that the class lists in ``locked`` keeps the class's value. A reference to a
+objects key by key as well; a key that the class lists in ``locked`` keeps the class's value. A reference to a
 request covers its sub-requests, an empty list covers all requests (resource.k8s.io, DeviceAllocationConfiguration).
 """
 
@@ -91,7 +91,8 @@ def effective(
         faults += error.faults
     own = {key: value for key, value in merged.items() if key in kind.keys}
     try:
-        parameters = decode(own, kind.own)
+        # A manager without the parameter dhcp may be older than it and assign addresses by itself.
+        parameters = decode(own, kind.own, complete=class_known and "dhcp" in kind.applies)
     except InvalidConfig as error:
         raise InvalidConfig([*faults, *error.faults]) from None
     if faults:
@@ -105,7 +106,7 @@ def _misfit(key: str, kind: Kind) -> Fault:
     return Fault(key, f"does not apply to a {kind.type} device{others}")
 
 
-def decode(values: JsonObject, own: Schema | None) -> Parameters:
+def decode(values: JsonObject, own: Schema | None, *, complete: bool = False) -> Parameters:
     """Decode effective parameters strictly. Raises ``InvalidConfig`` with every fault and its path."""
     common, rest = _split(values, own)
     faults: list[Fault] = []
@@ -114,7 +115,7 @@ def decode(values: JsonObject, own: Schema | None) -> Parameters:
     if own is None:
         faults += [Fault(key, "is not a parameter of this kind of device") for key in sorted(rest)]
     if parameters is not None:
-        faults += check_parameters(parameters)
+        faults += check_parameters(parameters, complete=complete)
     if faults or parameters is None:
         raise InvalidConfig(faults)
     return replace(parameters, own=extra)
