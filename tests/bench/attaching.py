@@ -20,7 +20,7 @@ from tests.bench.bare import Wanted
 from tests.bench.figures import Figure, middle, percentile
 from tests.bench.node import BenchNode, NotMeasured, wanted
 
-GOAL_RATIO = 1.5
+GOAL_RATIO = 1.3
 _ROUNDS = {1: 30, 8: 8}
 """Links of a pod, and how many rounds are measured with them."""
 _BARE = 1000

@@ -10,7 +10,7 @@ from typing import TextIO
 
 from dragoman_hookspecs import JsonObject
 
-_PLACES = {"s": 2, "MB": 1, "ms": 1, "x": 2}
+_PLACES = {"s": 2, "MB": 1, "ms": 1, "x": 2, "%": 2}
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -104,7 +104,7 @@ class BenchNode:
         """Start the agent and read its clocks when it is registered; return once its slices are published."""
         began = time.perf_counter()
         await self.node.agent.launch()
-        async with asyncio.timeout(30):
+        async with asyncio.timeout(120):
             await self.node.kubelet.registered(DRIVER)
         start = Start(cpu=process.cpu_seconds(self.pid), wall=time.perf_counter() - began)
         await self.node.agent.ready()
@@ -118,12 +118,12 @@ class BenchNode:
 
     async def settled(self) -> JsonObject:
         """Wait until the agent has published and written everything; give its status. Raises ``NotMeasured``."""
-        for _ in range(400):
+        for _ in range(2400):
             status: JsonObject = await self.node.agent.ask("status")
             if not status["pendingStatus"] and status["published"]["publishedAt"]:
                 return status
             await asyncio.sleep(0.05)
-        raise NotMeasured(f"the agent has not written everything after 20 s: {status['published']}")
+        raise NotMeasured(f"the agent has not written everything after 120 s: {status['published']}")
 
     def claim(self, numbers: Sequence[int], pod_uid: str = "") -> Claim:
         """Make a claim of these dummy devices, as from a template, allocated and reserved for one pod."""

@@ -15,7 +15,12 @@ async def prepares(bench: BenchNode) -> list[Figure]:
     await _rounds(bench, 1, 5)
     singles = await _rounds(bench, 1, _SINGLES)
     batches = await _rounds(bench, BATCH, _BATCHES)
-    return [*_figures(1, singles), *_figures(BATCH, batches)]
+    ratio = middle(batches) / middle(singles)
+    return [
+        *_figures(1, singles),
+        *_figures(BATCH, batches),
+        Figure(key="prepare.ratio", name=f"prepare of {BATCH} claims, against 1", value=ratio, unit="x", goal=4.0),
+    ]
 
 
 async def _rounds(bench: BenchNode, size: int, count: int) -> list[float]:

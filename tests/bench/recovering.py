@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 import time
 from pathlib import Path
 
@@ -13,16 +14,18 @@ from dragoman.ledger.ledger import Ledger
 from dragoman.reconcile.engine import Engine
 from tests.bench import process
 from tests.bench.figures import Figure, middle
-from tests.bench.node import BenchNode, NotMeasured
+from tests.bench.node import BenchNode, NotMeasured, Start
 
 ROWS = 500
 _BATCH = 50
 _TIMES = 3
+_IDLE_SECONDS = 60
 
 
 async def recoveries(bench: BenchNode) -> list[Figure]:
     """Prepare many claims, and recover them: their links are on the host, and their files as they should be."""
     await bench.stop()
+    empty = await _starts(bench)
     bench.configure(ROWS)
     await bench.start()
     began = time.perf_counter()
@@ -30,14 +33,16 @@ async def recoveries(bench: BenchNode) -> list[Figure]:
         await bench.prepare([bench.claim([number]) for number in range(first, min(first + _BATCH, ROWS))])
     filled = time.perf_counter() - began
     await bench.settled()
-    full = process.memory(bench.pid)
+    full, idle = process.memory(bench.pid), await _idle(bench)
     await bench.stop()
     engine = [await _recover(bench) for _ in range(_TIMES)]
-    starts = []
-    for _ in range(_TIMES):
-        starts.append(await bench.start())
-        await bench.stop()
+    starts = await _starts(bench)
+    ratio = middle([start.cpu for start in starts]) / middle([start.cpu for start in empty])
     return [
+        Figure(
+            key="recovery.ratio", name=f"CPU to start with {ROWS} rows, against none", value=ratio, unit="x", goal=2
+        ),
+        Figure(key="full.idle", name=f"idle CPU with {ROWS} claims", value=idle, unit="%", goal=0.5),
         Figure(
             key="recovery.engine",
             name=f"recovery of {ROWS} rows by the engine",
@@ -66,6 +71,22 @@ async def recoveries(bench: BenchNode) -> list[Figure]:
             note=f"prepared in {filled:.1f} s, {_BATCH} in a call",
         ),
     ]
+
+
+async def _starts(bench: BenchNode) -> list[Start]:
+    starts = []
+    for _ in range(_TIMES):
+        starts.append(await bench.start())
+        await bench.stop()
+    return starts
+
+
+async def _idle(bench: BenchNode) -> float:
+    """Return the percentage of one core over one scan interval."""
+    await asyncio.sleep(5)  # the scans that the new links caused
+    before = process.cpu_seconds(bench.pid)
+    await asyncio.sleep(_IDLE_SECONDS)
+    return 100 * (process.cpu_seconds(bench.pid) - before) / _IDLE_SECONDS
 
 
 async def _recover(bench: BenchNode) -> float:

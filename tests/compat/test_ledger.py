@@ -6,8 +6,8 @@ import sqlite3
 from contextlib import closing
 from pathlib import Path
 
+from dragoman.ledger.last_inventory import LastInventory
 from dragoman.ledger.ledger import Ledger
-from dragoman.ledger.lists import KeptLists
 
 
 def test_the_released_ledger_opens_whole(tmp_path):
@@ -36,5 +36,5 @@ def test_the_released_ledger_opens_whole(tmp_path):
         }
         for manager in ("dummy", "macvlan"):
             stored = json.loads(meta[f"devices of {manager}"])["devices"]
-            loaded = KeptLists(ledger.meta, ledger.set_meta).load(manager).devices
+            loaded = LastInventory(ledger.meta, ledger.set_meta).load(manager).devices
             assert [device.name for device in loaded] == [device["name"] for device in stored]

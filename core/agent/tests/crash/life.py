@@ -7,7 +7,7 @@ from dataclasses import dataclass, fields
 from typing import Any
 
 from dragoman.aio.clock import SystemClock
-from dragoman.handover.coordinator import Handover, LifeLine
+from dragoman.handover.coordinator import Handover
 from dragoman.handover.gate import Gate
 from dragoman.handover.services import GatedClaims, GatedSandboxes
 from dragoman.hooks import Limits
@@ -73,7 +73,7 @@ class Line:
 class Nobody:
     """Satisfies ``Asker`` and ``ActiveAgent``: there is no other agent that could be reached."""
 
-    async def ask(self) -> LifeLine:
+    async def ask(self) -> Line:
         """Have the lock given up."""
         return Line()
 

@@ -16,18 +16,22 @@ from dragoman.model.claims import ClaimRef, Consumer
 from dragoman.model.records import AllocationKey, AllocationRow, AttachmentKey, AttachmentRow
 from dragoman.model.states import AllocationState, AttachmentState
 from dragoman_hookspecs import (
+    AssignedAddresses,
     Attached,
     Capacity,
+    Companion,
     CounterConsumption,
     Device,
     InPlace,
     Link,
+    LinkSource,
     Match,
     NodeAllocatable,
     NodeAllocatableMapping,
     NodeAllocatableOverhead,
     Prepared,
     RequestPolicy,
+    Route,
     Taint,
     Version,
 )
@@ -81,8 +85,17 @@ devices = full(
     binding_failure_conditions=some(words),
     filter_values=st.dictionaries(words, filter_values, max_size=4),
     link=maybe,
+    link_source=st.none() | st.sampled_from(LinkSource),
+    takes_over=some(words),
+    depends_on=some(words),
+    private=json_objects,
+    unhealthy=words,
 )
-targets = st.none() | full(Link, name=words, identity=words) | full(InPlace, name=words)
+targets = (
+    st.none()
+    | full(Link, name=words, identity=words, companions=some(full(Companion, kind=words, name=words)))
+    | full(InPlace, name=words)
+)
 allocation_keys = full(
     AllocationKey, claim_uid=words, request=words, driver=words, pool=words, device=words, share_id=words
 )
@@ -103,6 +116,10 @@ allocation_rows = full(
     reserved_for=some(full(Consumer, resource=words, name=words, uid=words, api_group=words)),
     pod_claim_name=maybe,
     plan=json_objects,
+    addresses=st.none()
+    | st.builds(
+        AssignedAddresses, addresses=some(words), routes=some(st.builds(Route, destination=words)), state=json_objects
+    ),
     prepared=st.none() | full(Prepared, state=json_objects, target=targets),
     failure=words,
 )

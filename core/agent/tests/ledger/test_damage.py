@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 
-from dragoman.ledger.ledger import Ledger, LedgerFault
+from dragoman.ledger.ledger import Ledger, LedgerError
 from dragoman.model.records import AllocationRow, AttachmentRow
 
 NewAllocation = Callable[..., AllocationRow]
@@ -202,14 +202,14 @@ def test_torn_bytes_after_the_last_commit_do_not_cost_a_row(tmp_path: Path, new_
 
 def test_what_is_no_damage_is_not_set_aside(tmp_path: Path) -> None:
     (tmp_path / "ledger.db").mkdir()
-    with pytest.raises(LedgerFault, match="cannot be used"):
+    with pytest.raises(LedgerError, match="cannot be used"):
         Ledger.open(tmp_path, "boot-1")
     assert (tmp_path / "ledger.db").is_dir()
 
 
 def test_a_folder_that_cannot_be_made_is_a_clear_fault(tmp_path: Path) -> None:
     (tmp_path / "file").write_text("in the way")
-    with pytest.raises(LedgerFault, match="file/state cannot be opened"):
+    with pytest.raises(LedgerError, match="file/state cannot be opened"):
         Ledger.open(tmp_path / "file" / "state", "boot-1")
 
 

@@ -12,7 +12,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from dragoman.ledger import seal
+from dragoman.ledger import checksum
 from dragoman.ledger.codec import Malformed
 from dragoman.ledger.ledger import Ledger
 from dragoman.model.records import AllocationRow, AttachmentRow
@@ -71,17 +71,17 @@ def test_a_flip_anywhere_in_the_file_leaves_each_row_as_it_was_or_has_it_looked_
 def test_a_document_is_opened_as_it_was_sealed_and_no_other(
     columns: list[str], document: bytes, data: st.DataObject
 ) -> None:
-    closed = seal.sealed(columns, document)
-    assert seal.opened(columns, closed) == document
+    closed = checksum.added(columns, document)
+    assert checksum.verified(columns, closed) == document
     flipped = bytearray(closed)
     flipped[data.draw(st.integers(0, len(document) - 2))] ^= 1 << data.draw(st.integers(0, 7))
     if flipped[0] == closed[0]:
         with pytest.raises(Malformed, match="checksum"):
-            seal.opened(columns, bytes(flipped))
+            checksum.verified(columns, bytes(flipped))
     others = data.draw(COLUMNS)
     if others != columns:
         with pytest.raises(Malformed, match="checksum"):
-            seal.opened(others, closed)
+            checksum.verified(others, closed)
 
 
 def test_a_row_of_a_release_without_checksums_is_read(written: Path) -> None:

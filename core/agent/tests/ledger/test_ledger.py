@@ -13,7 +13,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from dragoman.ledger.codec import NotStorable
-from dragoman.ledger.ledger import Ledger, LedgerFault
+from dragoman.ledger.ledger import Ledger, LedgerError
 from dragoman.model.claims import Consumer
 from dragoman.model.records import AllocationRow, AttachmentRow
 from dragoman.model.states import (
@@ -311,7 +311,7 @@ def test_a_closed_ledger_gives_no_answer_at_all(ledger: Ledger, new_allocation: 
         lambda: ledger.meta("driver"),
     ]
     for call in calls:
-        with pytest.raises(LedgerFault, match="is closed"):
+        with pytest.raises(LedgerError, match="is closed"):
             call()
 
 
@@ -321,7 +321,7 @@ def test_another_thread_is_refused(ledger: Ledger, new_allocation: NewAllocation
     def write() -> None:
         try:
             ledger.put_allocations([new_allocation()])
-        except LedgerFault as error:
+        except LedgerError as error:
             errors.append(error)
 
     thread = threading.Thread(target=write)

@@ -6,8 +6,8 @@ from typing import Any, cast
 import pytest
 
 from dragoman.ledger.codec import NotStorable
+from dragoman.ledger.last_inventory import LastInventory
 from dragoman.ledger.ledger import Ledger
-from dragoman.ledger.lists import KeptLists
 from dragoman_hookspecs import (
     Capacity,
     CounterConsumption,
@@ -45,10 +45,10 @@ FULL = Inventory(
 
 def test_a_list_survives_a_restart_without_loss(tmp_path: Path) -> None:
     ledger = Ledger.open(tmp_path, "boot")
-    KeptLists(ledger.meta, ledger.set_meta).save("nic", FULL)
+    LastInventory(ledger.meta, ledger.set_meta).save("nic", FULL)
     ledger.close()
     ledger = Ledger.open(tmp_path, "boot")
-    lists = KeptLists(ledger.meta, ledger.set_meta)
+    lists = LastInventory(ledger.meta, ledger.set_meta)
     assert lists.load("nic") == FULL
     assert lists.load("dummy") is None
     ledger.close()
@@ -56,10 +56,10 @@ def test_a_list_survives_a_restart_without_loss(tmp_path: Path) -> None:
 
 @pytest.mark.parametrize("text", ["", "{}", "[]", '{"devices":[{"identity":3}]}', '{"devices":[{"name":"a"}]}'])
 def test_a_list_that_cannot_be_read_is_as_good_as_none(text: str) -> None:
-    assert KeptLists(lambda _: text, lambda *_: None).load("nic") is None
+    assert LastInventory(lambda _: text, lambda *_: None).load("nic") is None
 
 
 def test_a_device_that_cannot_be_kept_is_told() -> None:
     strange = Device(name="a", identity="b", attributes={"x": cast("Any", object())})
     with pytest.raises(NotStorable, match="Device"):
-        KeptLists(lambda _: None, lambda *_: None).save("nic", Inventory(devices=(strange,)))
+        LastInventory(lambda _: None, lambda *_: None).save("nic", Inventory(devices=(strange,)))

@@ -12,7 +12,7 @@ from pathlib import Path
 
 import pytest
 
-from dragoman.ledger.errors import LedgerFault
+from dragoman.ledger.errors import LedgerError
 from dragoman.ledger.lock import NodeLock
 from dragoman_testkit.fakes.clock import VirtualClock
 
@@ -106,7 +106,7 @@ def test_a_child_that_was_executed_does_not_keep_it(tmp_path: Path) -> None:
 
 def test_a_folder_that_cannot_be_used_is_a_clear_fault(tmp_path: Path) -> None:
     (tmp_path / "state").write_text("in the way")
-    with pytest.raises(LedgerFault, match=r"the lock of the node .*state/lock cannot be used"):
+    with pytest.raises(LedgerError, match=r"the lock of the node .*state/lock cannot be used"):
         NodeLock(tmp_path / "state", VirtualClock()).try_acquire()
 
 
@@ -178,7 +178,7 @@ def test_a_folder_where_agents_meet_keeps_its_mode_and_one_that_cannot_be_used_i
     assert stat.S_IMODE((shared / "a.lock").stat().st_mode) == 0o600
     lock.release()
     (tmp_path / "file").write_text("in the way")
-    with pytest.raises(LedgerFault, match=r"file/a\.lock cannot be used"):
+    with pytest.raises(LedgerError, match=r"file/a\.lock cannot be used"):
         NodeLock(tmp_path / "state", VirtualClock(), also=tmp_path / "file" / "a.lock").try_acquire()
     assert lock.try_acquire()
     lock.release()
@@ -187,6 +187,6 @@ def test_a_folder_where_agents_meet_keeps_its_mode_and_one_that_cannot_be_used_i
 def test_who_lacks_the_rights_is_told_what_to_run_as(tmp_path: Path) -> None:
     # In sysfs nobody makes a file, whoever runs this.
     lock = NodeLock(tmp_path / "state", VirtualClock(), also=Path("/sys/kernel/a.lock"))
-    with pytest.raises(LedgerFault, match=r"/sys/kernel/a\.lock cannot be used: .*; the agent has to run as root"):
+    with pytest.raises(LedgerError, match=r"/sys/kernel/a\.lock cannot be used: .*; the agent has to run as root"):
         lock.try_acquire()
     assert not lock.held

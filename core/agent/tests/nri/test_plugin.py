@@ -230,8 +230,10 @@ async def test_an_attach_in_progress_survives_the_loss_of_the_connection(node: N
         await node.pass_time_until(lambda: "run s1" in node.service.seen)
         await runtime.stop()
         await node.finish(running)
+        await node.reach(lambda state: not state.connected)
         await runtime.start()
         await node.reach(synchronized)
+        await node.pass_time_until(lambda: runtime.plugins == ["42-dragoman"])
         with pytest.raises(CallError, match="pod shop/web"):
             await node.finish(runtime.create_container(POD, pb.Container(id="c", name="app")))
         node.service.gate.set()
@@ -324,3 +326,11 @@ async def test_waiting_for_a_state_ends_when_it_comes(node: Node) -> None:
         await node.pass_time_until(waiting.done)
         assert waiting.result().connected
     assert (node.plugin.state.connected, node.plugin.state.reason) == (False, "stopped")
+
+
+async def test_a_resync_gets_the_list_of_sandboxes_again(node):
+    async with serving(node.runtime()), node.running():
+        await node.reach(synchronized)
+        node.plugin.resync()
+        await node.pass_time_until(lambda: len(node.service.seen) == 2)
+        assert node.service.seen == ["sync ", "sync "]

@@ -11,10 +11,10 @@ from google.protobuf.message import Message
 
 from dragoman.model.sandboxes import Container, Sandbox
 from dragoman.nri._proto import nri_pb2 as pb
+from dragoman.nri.queues import Queues
 from dragoman.nri.session import PLUGIN_SERVICE, Session, sandbox_of
-from dragoman.nri.state import Board
+from dragoman.nri.state import StateTracker
 from dragoman.nri.ttrpc import Call, CallError, Code
-from dragoman.nri.work import Queues
 from dragoman_testkit.fakes.clock import VirtualClock
 
 POD = pb.PodSandbox(
@@ -93,9 +93,9 @@ class Runtime:
     def __init__(self) -> None:
         self.clock = VirtualClock()
         self.service = Service(self.clock)
-        self.board = Board(self.clock)
+        self.tracker = StateTracker(self.clock)
         self.queues = Queues()
-        self.session = Session(self.service, self.board, self.queues, self.clock)
+        self.session = Session(self.service, self.tracker, self.queues, self.clock)
 
     async def ask(
         self, method: str, message: Message | bytes, *, service: str = PLUGIN_SERVICE, limit: float | None = None
@@ -122,7 +122,7 @@ async def test_configure_answers_an_explicit_mask_and_the_failure_policy(runtime
     assert answer.events == 0x000F
     assert answer.HasField("failure_policy")
     assert (answer.failure_policy.fail_request, answer.failure_policy.keep_connected) == (False, True)
-    state = runtime.board.state
+    state = runtime.tracker.value
     assert (state.runtime_name, state.runtime_version, state.nri_version) == ("containerd", "v2.3.1", "v0.12.5")
     assert not state.connected
 
@@ -153,21 +153,21 @@ async def test_synchronize_is_answered_although_the_service_hangs(runtime: Runti
     gate = runtime.service.hold("sync")
     await runtime.ask("Synchronize", pb.SynchronizeRequest(pods=[POD]))
     await runtime.clock.settle()
-    assert (runtime.board.state.connected, runtime.board.state.synchronized) == (True, False)
+    assert (runtime.tracker.value.connected, runtime.tracker.value.synchronized) == (True, False)
     gate.set()
     await runtime.clock.settle()
-    assert runtime.board.state.synchronized
+    assert runtime.tracker.value.synchronized
 
 
 async def test_a_synchronize_of_an_earlier_connection_does_not_count_for_this_one(runtime: Runtime) -> None:
     gate = runtime.service.hold("sync")
     await runtime.ask("Synchronize", pb.SynchronizeRequest())
     await runtime.clock.settle()
-    runtime.board.update(connected=False, reason="gone")
-    runtime.board.update(connected=True, reason="")
+    runtime.tracker.update(connected=False, reason="gone")
+    runtime.tracker.update(connected=True, reason="")
     gate.set()
     await runtime.clock.settle()
-    assert not runtime.board.state.synchronized
+    assert not runtime.tracker.value.synchronized
 
 
 @pytest.mark.parametrize("method", ["RunPodSandbox", "StopPodSandbox", "RemovePodSandbox"])

@@ -60,7 +60,10 @@ class InvalidMetadata(DragomanError):
 
 
 class MetadataWriter:
-    """Files live in the plugin's own folder by claim UID, so that a new claim of the same name has other ones."""
+    """Files live in the plugin's own folder by claim UID, so that a new claim of the same name has other ones.
+
+    Nothing is synced to disk: after a power loss the agent rewrites and prunes all files from its ledger.
+    """
 
     def __init__(self, context: Context, settings: MetadataSettings) -> None:
         self._context = context
@@ -85,7 +88,6 @@ class MetadataWriter:
             )
         if not edits:
             return WrittenMetadata()
-        # As those of devices it is written again after a reboot. Its removal is durable: nobody would look for it.
         spec = cdi.spec(self._context.driver_name, "metadata", edits)
         files.write_atomic(self._spec(claim.uid), spec, durable=False)
         return WrittenMetadata(cdi_devices={name: (self._cdi_id(claim.uid, name),) for name in groups})
@@ -93,10 +95,10 @@ class MetadataWriter:
     @hookimpl
     def remove_metadata(self, request: RemoveMetadata) -> None:
         """Remove the spec, then the files."""
-        files.remove(self._spec(request.claim_uid))
+        files.remove(self._spec(request.claim_uid), durable=False)
         folder = self._claims / request.claim_uid
         for path in folder.glob("*") if folder.is_dir() else ():
-            files.remove(path)
+            files.remove(path, durable=False)
         if folder.is_dir():
             folder.rmdir()
 
@@ -118,8 +120,7 @@ class MetadataWriter:
         if former is not None:
             same = replace(former, generation=0) == replace(metadata, generation=0)
             metadata = replace(metadata, generation=former.generation + (0 if same else 1))
-        # Readers end with the power, and an older file is a whole one: only for the first one the disk is waited for.
-        files.write_atomic(path, encode(metadata, self._settings.versions), durable=former is None)
+        files.write_atomic(path, encode(metadata, self._settings.versions), durable=False)
         return path
 
     def _spec(self, uid: str) -> Path:

@@ -40,10 +40,10 @@ from dragoman.kube.cluster import KubeCluster
 from dragoman.kube.node_config import NodeConfigClient
 from dragoman.kube.versions import Api
 from dragoman.kubelet.edge import KubeletEdge
+from dragoman.ledger.last_health import LastHealth
+from dragoman.ledger.last_inventory import LastInventory
 from dragoman.ledger.ledger import Ledger
-from dragoman.ledger.lists import KeptLists
 from dragoman.ledger.lock import NodeLock
-from dragoman.ledger.reports import KeptReports
 from dragoman.model.errors import Unavailable
 from dragoman.model.limits import Server
 from dragoman.model.publication import Publishing
@@ -105,7 +105,7 @@ class Agent:
             rows=self._rows,
             clock=self._clock,
             times=wiring.scan_times(settings),
-            last=KeptLists(self._meta, self._set_meta),
+            last=LastInventory(self._meta, self._set_meta),
         )
         self._health = HealthBoard(
             hooks=self.hooks,
@@ -113,7 +113,7 @@ class Agent:
             clock=self._clock,
             driver=settings.driver_name,
             times=HealthTimes(resend=settings.health.interval),
-            last=KeptReports(self._meta, self._set_meta),
+            last=LastHealth(self._meta, self._set_meta),
         )
         self._advertised = Advertised(
             hooks=self.hooks, inventory=self._inventory, health=self._health, rows=self._rows, rules=self._rules

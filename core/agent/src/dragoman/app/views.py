@@ -17,7 +17,7 @@ from dragoman_hookspecs import JsonObject
 
 def plugin_views(statuses: Sequence[PluginStatus], degraded: Mapping[str, Degraded]) -> Sequence[JsonObject]:
     """List all plugins; a manager that is loaded and cannot be scanned is degraded. ``degraded`` is by type."""
-    return [asdict(_judged(status, degraded.get(status.type))) for status in statuses]
+    return [asdict(_with_scan_state(status, degraded.get(status.type))) for status in statuses]
 
 
 def device_views(advertised: Advertised, ledger: Ledger) -> Sequence[JsonObject]:
@@ -33,7 +33,7 @@ def allocation_views(ledger: Ledger, problems: Mapping[AllocationKey, str]) -> S
     return [_allocation(row, ledger.attachments_of(row.key), problems) for row in ledger.allocations()]
 
 
-def _judged(status: PluginStatus, degraded: Degraded | None) -> PluginStatus:
+def _with_scan_state(status: PluginStatus, degraded: Degraded | None) -> PluginStatus:
     if degraded is None or status.state is not PluginState.LOADED:
         return status
     return status.became(PluginState.DEGRADED, degraded.reason)

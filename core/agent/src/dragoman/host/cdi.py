@@ -24,29 +24,29 @@ GUARD_MOUNT = "/run/dragoman/netns"
 """Where a container finds the handles of its own network namespace, one file for each device."""
 
 
-class CdiFault(DragomanError):
+class CdiError(DragomanError):
     """A CDI spec could not be written or removed (disk full, read-only, permission)."""
 
 
 def device_name(key: AllocationKey) -> str:
-    """Give the CDI device name of an allocation. All parts are DNS labels, so the dots keep it unambiguous."""
+    """Return the CDI device name of an allocation. All parts are DNS labels, so the dots keep it unambiguous."""
     parts = [key.claim_uid, *key.request.split("/"), key.device]
     return ".".join([*parts, key.share_id] if key.share_id else parts)
 
 
 class CdiFolder:
-    """The specs of this driver in the runtime's folder of CDI specs. What touches the disk raises ``CdiFault``."""
+    """The specs of this driver in the runtime's folder of CDI specs. What touches the disk raises ``CdiError``."""
 
     def __init__(self, folder: Path, driver: str) -> None:
         self._folder = folder
         self._driver = driver
 
     def device_id(self, key: AllocationKey) -> str:
-        """Give the CDI id of a device."""
+        """Return the CDI id of a device."""
         return cdi.qualified(self._driver, "device", device_name(key))
 
     def guard_id(self, key: AllocationKey) -> str:
-        """Give the CDI id of a guard."""
+        """Return the CDI id of a guard."""
         return cdi.qualified(self._driver, "guard", device_name(key))
 
     async def write_device(self, key: AllocationKey, edits: ContainerEdits) -> None:
@@ -73,13 +73,13 @@ class CdiFolder:
         self._remove(self._path("device", key))
 
     def file_names(self, key: AllocationKey) -> frozenset[str]:
-        """Give the names of the files that belong to an allocation."""
+        """Return the names of the files that belong to an allocation."""
         return frozenset(self._path(class_, key).name for class_ in ("device", "guard"))
 
     async def present(self) -> Sequence[str]:
         """List the file names of this driver's specs."""
         prefixes = (f"{self._driver}-device_", f"{self._driver}-guard_")
-        with _told(self._folder, "listed"):
+        with _as_cdi_error(self._folder, "listed"):
             names = [path.name for path in self._folder.iterdir()] if self._folder.is_dir() else []
         return sorted(name for name in names if name.startswith(prefixes))
 
@@ -95,12 +95,12 @@ class CdiFolder:
     def _write(self, class_: str, key: AllocationKey, edits: ContainerEdits) -> None:
         content = cdi.spec(self._driver, class_, {device_name(key): edits})
         path = self._path(class_, key)
-        with _told(path, "written"):
+        with _as_cdi_error(path, "written"):
             files.write_atomic(path, content, durable=False)
 
     @staticmethod
     def _remove(path: Path) -> None:
-        with _told(path, "removed"):
+        with _as_cdi_error(path, "removed"):
             files.remove(path, durable=False)
 
     def _path(self, class_: str, key: AllocationKey) -> Path:
@@ -109,11 +109,11 @@ class CdiFolder:
 
 
 @contextmanager
-def _told(path: Path, what: str) -> Iterator[None]:
+def _as_cdi_error(path: Path, what: str) -> Iterator[None]:
     try:
         yield
     except OSError as error:
-        raise CdiFault(f"{path} cannot be {what}: {error}; check the folder of CDI specs (paths.cdiDir)") from error
+        raise CdiError(f"{path} cannot be {what}: {error}; check the folder of CDI specs (paths.cdiDir)") from error
 
 
 def _digest(key: AllocationKey) -> str:

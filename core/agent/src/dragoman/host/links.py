@@ -1,4 +1,4 @@
-"""The edge to the kernel's links: what core itself does with them, over the kit, never on the event loop."""
+"""The agent's own access to links and namespaces. Netlink requests run on threads."""
 
 from __future__ import annotations
 
@@ -54,7 +54,7 @@ class HostLinks:
         return await self._run(_own)
 
     async def same_netns(self, namespace: Netns) -> bool:
-        """Tell whether the path still names the namespace with that cookie. Raises ``DeviceError``."""
+        """Return whether the path still names the namespace with that cookie. Raises ``DeviceError``."""
         return self.find_netns(namespace.path) == namespace
 
     async def snapshot(self, link: Link) -> JsonObject:
@@ -71,7 +71,7 @@ class HostLinks:
     async def find_inside(self, link: Link, namespace: Netns) -> tuple[JsonObject, Attached] | None:
         """Find a link inside a namespace by its identity; None where it, or the namespace, is not there.
 
-        Gives a snapshot of its host side as far as the kernel still knows it, and what the pod sees.
+        Returns a snapshot of its host side as far as the kernel still knows it, and what the pod sees.
         Raises ``ForeignLink`` or ``DeviceError``.
         """
         return await self._run(links.find_inside, link, namespace)

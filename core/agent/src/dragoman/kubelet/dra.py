@@ -22,7 +22,7 @@ Answer = TypeVar("Answer")
 
 
 def dra_services(claims: ClaimService, calls: Calls) -> list[Handler]:
-    """Make both services over one claim service."""
+    """Create both services over one claim service."""
     return [_Dra(messages, claims, calls).handler() for messages in (dra_v1_pb2, dra_v1beta1_pb2)]
 
 
@@ -41,12 +41,12 @@ class _Dra:
 
     async def _prepare(self, request: Any, _context: Any) -> Any:
         claims = _refs(request.claims)
-        answers, fault = await self._calls.run(
+        answers, failure = await self._calls.run(
             "prepare", _names(claims), lambda: _guarded(self._claims.prepare, claims)
         )
         response = self._messages.NodePrepareResourcesResponse()
         for claim in claims:
-            answer = answers.get(claim.uid) or PrepareAnswer(error=f"prepare of {claim}: {fault}")
+            answer = answers.get(claim.uid) or PrepareAnswer(error=f"prepare of {claim}: {failure}")
             if answer.error:
                 response.claims[claim.uid].error = clean(answer.error)
             else:
@@ -55,12 +55,12 @@ class _Dra:
 
     async def _unprepare(self, request: Any, _context: Any) -> Any:
         claims = _refs(request.claims)
-        answers, fault = await self._calls.run(
+        answers, failure = await self._calls.run(
             "unprepare", _names(claims), lambda: _guarded(self._claims.unprepare, claims)
         )
         response = self._messages.NodeUnprepareResourcesResponse()
         for claim in claims:
-            response.claims[claim.uid].error = clean(answers.get(claim.uid, f"unprepare of {claim}: {fault}"))
+            response.claims[claim.uid].error = clean(answers.get(claim.uid, f"unprepare of {claim}: {failure}"))
         return response
 
     def _device(self, device: PreparedDevice) -> Any:
@@ -78,7 +78,7 @@ class _Dra:
 async def _guarded(
     work: Callable[[Sequence[ClaimRef]], Awaitable[Mapping[str, Answer]]], claims: Sequence[ClaimRef]
 ) -> tuple[Mapping[str, Answer], str]:
-    """Give the answers, and what to say of a claim that has none."""
+    """Return the answers, and what to say of a claim that has none."""
     try:
         return await work(claims), NO_ANSWER
     except Exception as error:  # noqa: BLE001 - a gRPC error would discard the answers of the whole batch

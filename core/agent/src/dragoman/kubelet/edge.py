@@ -1,4 +1,4 @@
-"""The kubelet edge as a whole: what the application builds, starts and stops."""
+"""The sockets that the kubelet talks to, started and stopped together."""
 
 from __future__ import annotations
 
@@ -11,11 +11,11 @@ from typing import Any, Final
 from loguru import logger
 
 from dragoman.aio.clock import Clock
+from dragoman.aio.observed import Observed
 from dragoman.kubelet.calls import Calls
 from dragoman.kubelet.dra import DRA_VERSIONS, dra_services
 from dragoman.kubelet.health import HEALTH_VERSIONS, health_services
 from dragoman.kubelet.listener import Listener
-from dragoman.kubelet.observed import Observed
 from dragoman.kubelet.ports import ClaimService, HealthSource
 from dragoman.kubelet.registration import PluginInfo, Registrar, RegistrationState, Retry
 from dragoman.kubelet.sockets import dra_socket, registration_socket, remove_dead_sockets
@@ -60,7 +60,7 @@ class KubeletEdge:
 
     @property
     def registration(self) -> Observed[RegistrationState]:
-        """Where registration stands; readiness follows it."""
+        """The state of registration; readiness follows it."""
         return self._registrar.state
 
     async def serve(self) -> None:
@@ -100,6 +100,6 @@ class KubeletEdge:
 
 
 def _report(task: asyncio.Task[None]) -> None:
-    """Say at once when a task that should run for ever has died."""
+    """Log when a task that should run for ever has died."""
     if not task.cancelled() and (error := task.exception()):
         logger.opt(exception=error).critical("a task of the kubelet edge died; restart the agent")

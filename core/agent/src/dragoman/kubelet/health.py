@@ -4,14 +4,13 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import AsyncIterator, Sequence
-from contextlib import aclosing
+from contextlib import aclosing, suppress
 from typing import Any, Final
 
 from loguru import logger
 
-from dragoman.aio.clock import Clock
+from dragoman.aio.clock import Clock, wait_for
 from dragoman.kubelet._proto import health_v1_pb2, health_v1alpha1_pb2
-from dragoman.kubelet.observed import within
 from dragoman.kubelet.ports import HealthSource
 from dragoman.kubelet.rpc import Handler, clean, service
 from dragoman_hookspecs import Health, HealthReport
@@ -30,7 +29,7 @@ _STATES: Final = {
 
 
 def health_services(source: HealthSource, pool: str, clock: Clock, ending: asyncio.Event) -> list[Handler]:
-    """Make both services. All devices are of the node's one pool. Streams end by themselves when ``ending`` is set."""
+    """Create both services. All devices are of the node's one pool. Streams end when ``ending`` is set."""
     return [
         _HealthStreams(messages, source, pool, clock, ending).handler()
         for messages in (health_v1_pb2, health_v1alpha1_pb2)
@@ -62,10 +61,11 @@ class _HealthStreams:
                         yield self._response(reports)
             except Exception:  # noqa: BLE001 - whatever the source raises, the stream must stay open
                 logger.exception("the health source failed; it is asked again")
-            await within(self._clock, RETRY_SECONDS, self._ending.wait())
+            with suppress(TimeoutError):
+                await wait_for(self._clock, RETRY_SECONDS, self._ending.wait())
 
     async def _next(self, lists: AsyncIterator[Sequence[HealthReport]]) -> Sequence[HealthReport] | None:
-        """Give the next list; None where there is none, or the agent ends."""
+        """Return the next list; None where there is none, or the agent ends."""
         following = asyncio.ensure_future(anext(lists, None))
         ending = asyncio.ensure_future(self._ending.wait())
         try:
@@ -91,7 +91,7 @@ class _HealthStreams:
 
 
 def timeout_seconds(timeout: float) -> int:
-    """Give whole seconds of at least 1: 0 would mean the kubelet's default of 30."""
+    """Return whole seconds of at least 1: 0 would mean the kubelet's default of 30."""
     return int(min(TIMEOUT_LIMIT, max(1, timeout)))
 
 

@@ -61,7 +61,7 @@ class Listener:
             await self._end(old, grace=0)
 
     def lost(self) -> bool:
-        """Tell whether the file is not, or no more, the one that was bound."""
+        """Return whether the file is not, or no more, the one that was bound."""
         return self._inode is None or _inode(self.path) != self._inode
 
     async def close(self, grace: float) -> None:

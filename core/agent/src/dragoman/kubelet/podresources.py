@@ -22,7 +22,7 @@ PASSING: Final = (grpc.StatusCode.UNAVAILABLE, grpc.StatusCode.RESOURCE_EXHAUSTE
 
 
 class PodResourcesClient:
-    """Asks the kubelet, in at most ``timeout`` seconds: it stands on the way of a starting pod."""
+    """Asks the kubelet, in at most ``timeout`` seconds: a starting pod may be waiting."""
 
     def __init__(self, socket: Path, clock: Clock, timeout: float = 0.5) -> None:
         self._socket = socket

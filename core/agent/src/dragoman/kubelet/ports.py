@@ -1,4 +1,4 @@
-"""What the kubelet edge asks of the engine."""
+"""What the kubelet services need from the rest of the agent."""
 
 from __future__ import annotations
 

@@ -10,9 +10,9 @@ from typing import Any, Final
 from loguru import logger
 
 from dragoman.aio.clock import Clock
+from dragoman.aio.observed import Observed
 from dragoman.kubelet._proto import registration_pb2
 from dragoman.kubelet.listener import POLL_SECONDS, Listener
-from dragoman.kubelet.observed import Observed, within
 from dragoman.kubelet.rpc import Handler, service
 from dragoman.kubelet.sockets import SocketFailed
 
@@ -36,7 +36,7 @@ class Retry:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RegistrationState:
-    """Where registration stands.
+    """The state of registration.
 
     ``attempts`` counts those of the present round, ``asked`` the kubelet's GetInfo calls, ``refused`` tells that the
     kubelet's last word was no; ``reason`` says why it is not registered.
@@ -137,7 +137,7 @@ class Registrar:
         deadline = None if seconds is None else self._clock.monotonic() + seconds
         while not self._listener.lost():
             left = POLL_SECONDS if deadline is None else min(POLL_SECONDS, deadline - self._clock.monotonic())
-            if left <= 0 or await within(self._clock, left, self.state.wait(wanted)):
+            if left <= 0 or await self.state.reaches(wanted, self._clock, left):
                 return
             if folder is not None and _stamp(self._listener.path.parent) != folder:
                 return
@@ -167,7 +167,7 @@ class Registrar:
         )
 
     async def _notify(self, request: registration_pb2.RegistrationStatus, _context: Any) -> Any:
-        """Take the kubelet's word. Always answered with success: an error to a yes makes it deregister the driver."""
+        """Record the kubelet's verdict. Always succeeds: an error to a yes makes it deregister the driver."""
         if request.plugin_registered:
             self._update(registered=True, refused=False, reason="")
             logger.info("registered with the kubelet as {}", self._info.driver)
@@ -181,7 +181,7 @@ class Registrar:
 
 
 def _stamp(folder: Path) -> object:
-    """Give what changes when somebody makes or removes files in the folder, or the folder itself."""
+    """Return what changes when somebody makes or removes files in the folder, or the folder itself."""
     try:
         status = folder.stat()
     except OSError:

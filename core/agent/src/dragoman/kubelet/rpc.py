@@ -17,14 +17,14 @@ Handler: TypeAlias = "grpc.GenericRpcHandler[Any, Any]"
 
 
 def service(file: FileDescriptor, name: str, methods: Mapping[str, Method]) -> Handler:
-    """Make a service of which every method of the descriptor is served."""
+    """Create a service of which every method of the descriptor is served."""
     descriptor = file.services_by_name[name]
     handlers = {method.name: _handler(method, methods[method.name]) for method in descriptor.methods}
     return grpc.method_handlers_generic_handler(descriptor.full_name, handlers)
 
 
 def call(channel: grpc.aio.Channel, file: FileDescriptor, path: str) -> Any:
-    """Make the client's side of a method; ``path`` is ``Service.Method``. It is called with a request message."""
+    """Create the client's side of a method; ``path`` is ``Service.Method``. It is called with a request message."""
     service_name, _, method_name = path.partition(".")
     descriptor = file.services_by_name[service_name]
     method = descriptor.methods_by_name[method_name]

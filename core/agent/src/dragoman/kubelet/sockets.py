@@ -33,7 +33,7 @@ class SocketFailed(Unavailable):
 
 
 def registration_socket(registry: Path, driver: str, pod_uid: str = "") -> Path:
-    """Give the path of the registration socket in the kubelet's ``plugins_registry``.
+    """Return the path of the registration socket in the kubelet's ``plugins_registry``.
 
     With a pod UID two agents of a rolling update do not meet. Raises ``SocketPathTooLong``.
     """
@@ -45,7 +45,7 @@ def registration_socket(registry: Path, driver: str, pod_uid: str = "") -> Path:
 
 
 def dra_socket(plugins: Path, driver: str, pod_uid: str = "") -> Path:
-    """Give the path of the DRA socket, in the driver's own folder of the kubelet's ``plugins``.
+    """Return the path of the DRA socket, in the driver's own folder of the kubelet's ``plugins``.
 
     The shortest name leaves room for a driver name of 63 bytes below the default root. Raises ``SocketPathTooLong``.
     """
@@ -54,16 +54,16 @@ def dra_socket(plugins: Path, driver: str, pod_uid: str = "") -> Path:
 
 
 def temporary_socket(path: Path, number: int) -> Path:
-    """Give a hidden name beside ``path`` under which it is bound before it is renamed; ``number`` is one digit.
+    """Return a hidden name beside ``path`` under which it is bound before it is renamed; ``number`` is one digit.
 
-    The kubelet ignores hidden names. The name is the same in every life of the process, so that what a crash left
+    The kubelet ignores hidden names. The name is the same in every run of the process, so that what a crash left
     is found.
     """
     return path.with_name(f".{_digest(path.name, 5)}{number % 10}")
 
 
 def make_folder(folder: Path, *, own: bool) -> None:
-    """Make the folder of a socket, closed to others; an own one that is there is closed too.
+    """Create the folder of a socket, closed to others; an own one that is there is closed too.
 
     Raises ``SocketFailed``.
     """

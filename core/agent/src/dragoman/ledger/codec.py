@@ -44,15 +44,15 @@ class Malformed(ValueError):
 def dump(value: Any, *, without: Iterable[str] = ()) -> bytes:
     """Encode a dataclass as a JSON document, without the fields that are kept elsewhere. Raises ``NotStorable``."""
     try:
-        return msgspec.json.encode(_take_apart(value, frozenset(without)))
+        return msgspec.json.encode(_to_json(value, frozenset(without)))
     except (TypeError, ValueError, OverflowError, RecursionError) as error:
         raise NotStorable(f"{type(value).__name__} cannot be stored as JSON: {error}") from error
 
 
 def load(type_: type[T], document: bytes, **kept: Any) -> T:
-    """Decode what ``dump`` gave; ``kept`` are the fields that were left out. Raises ``Malformed``."""
+    """Decode what ``dump`` returned; ``kept`` are the fields that were left out. Raises ``Malformed``."""
     try:
-        return cast("T", _put_together(type_, msgspec.json.decode(document), **kept))
+        return cast("T", _from_json(type_, msgspec.json.decode(document), **kept))
     except (msgspec.MsgspecError, TypeError, ValueError, KeyError, AttributeError, RecursionError) as error:
         raise Malformed(f"not a document of {type_.__name__}: {error}") from error
 
@@ -63,13 +63,13 @@ def _fields(type_: Any) -> Mapping[str, Any]:
     return {field.name: hints[field.name] for field in dataclasses.fields(type_)}
 
 
-def _take_apart(value: Any, without: frozenset[str] = frozenset()) -> dict[str, Any]:
+def _to_json(value: Any, without: frozenset[str] = frozenset()) -> dict[str, Any]:
     type_: Any = type(value)
     hints = _fields(type_)
     return {name: _form(hint).encode(getattr(value, name)) for name, hint in hints.items() if name not in without}
 
 
-def _put_together(type_: Any, document: Mapping[str, Any], **kept: Any) -> Any:
+def _from_json(type_: Any, document: Mapping[str, Any], **kept: Any) -> Any:
     hints = _fields(type_)
     fields = {name: _form(hints[name]).decode(item) for name, item in document.items() if name in hints}
     return type_(**fields | kept)
@@ -141,6 +141,6 @@ _FORMS: Mapping[Any, _Form] = {
     Mapping[str, AttributeValue]: _Form(_each(_attribute_to_json), _each(_attribute_of_json)),
     Mapping[str, FilterValue]: _Form(_each(_filter_to_json), _each(_filter_of_json)),
     Target: _Form(_target_to_json, _target_of_json),
-    Device: _Form(_take_apart, lambda item: _put_together(Device, item)),
-    Prepared | None: _Form(_maybe(_take_apart), _maybe(lambda item: _put_together(Prepared, item))),
+    Device: _Form(_to_json, lambda item: _from_json(Device, item)),
+    Prepared | None: _Form(_maybe(_to_json), _maybe(lambda item: _from_json(Prepared, item))),
 }

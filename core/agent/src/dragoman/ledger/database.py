@@ -9,7 +9,7 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 
-from dragoman.ledger.errors import LedgerDamaged, LedgerFault
+from dragoman.ledger.errors import LedgerDamaged, LedgerError
 
 FaultPoint = Callable[[str], None]
 """Called with ``before <label>`` and ``after <label>`` around every commit. The crash test ends the process there."""
@@ -20,7 +20,7 @@ _DAMAGE = frozenset({sqlite3.SQLITE_CORRUPT, sqlite3.SQLITE_NOTADB})
 
 # NORMAL may lose the last commits of a WAL with the power; a side effect would then have no row.
 _DURABLE = "PRAGMA synchronous=FULL"
-_UNTIL_POWER_FAILS = "PRAGMA synchronous=NORMAL"
+_UNSYNCED = "PRAGMA synchronous=NORMAL"
 
 
 class Database:
@@ -37,7 +37,7 @@ class Database:
             self._connection = sqlite3.connect(path, isolation_level=None)
 
     def prepare(self, journal: str = "WAL") -> None:
-        """Make commits durable. Raises ``LedgerDamaged`` or ``LedgerFault``."""
+        """Make commits durable. Raises ``LedgerDamaged`` or ``LedgerError``."""
         with self._translated():
             self._connection.execute(f"PRAGMA journal_mode={journal}")
             self._connection.execute(_DURABLE)
@@ -49,7 +49,7 @@ class Database:
             self._connection.close()
 
     def query(self, statement: str, values: Sequence[Any] = ()) -> list[tuple[Any, ...]]:
-        """Read all rows of a statement. Raises ``LedgerDamaged`` or ``LedgerFault``."""
+        """Read all rows of a statement. Raises ``LedgerDamaged`` or ``LedgerError``."""
         with self._translated():
             try:
                 return self._connection.execute(statement, values).fetchall()
@@ -66,13 +66,13 @@ class Database:
 
     @contextmanager
     def transaction(self, label: str, *, durable: bool = True) -> Iterator[None]:
-        """Commit what the block does, or undo all of it. Raises ``LedgerDamaged`` or ``LedgerFault``.
+        """Commit what the block does, or undo all of it. Raises ``LedgerDamaged`` or ``LedgerError``.
 
         A commit that is not ``durable`` survives a crash of the process, and a power loss only after ``sync``.
         """
         with self._translated():
             if durable != self._durable:
-                self._connection.execute(_DURABLE if durable else _UNTIL_POWER_FAILS)
+                self._connection.execute(_DURABLE if durable else _UNSYNCED)
                 self._durable = durable
             self._connection.execute("BEGIN IMMEDIATE")
             try:
@@ -86,7 +86,7 @@ class Database:
         self._on_commit(f"after {label}")
 
     def sync(self) -> None:
-        """Make all commits so far durable, as ``synchronous=FULL`` does after each one. Raises ``LedgerFault``."""
+        """Make all commits so far durable, as ``synchronous=FULL`` does after each one. Raises ``LedgerError``."""
         try:
             # SQLite holds no lock on the log, so closing this descriptor releases none.
             descriptor = os.open(f"{self._path}-wal", os.O_RDONLY)
@@ -95,7 +95,7 @@ class Database:
             finally:
                 os.close(descriptor)
         except OSError as error:
-            raise LedgerFault(f"ledger {self._path} cannot be synced to disk: {error}") from error
+            raise LedgerError(f"ledger {self._path} cannot be synced to disk: {error}") from error
 
     @contextmanager
     def _translated(self) -> Iterator[None]:
@@ -108,4 +108,4 @@ class Database:
             code = getattr(error, "sqlite_errorcode", None)
             if code is not None and code & _PRIMARY_CODE in _DAMAGE:
                 raise LedgerDamaged(f"ledger {self._path} is damaged: {error}") from error
-            raise LedgerFault(f"ledger {self._path} cannot be used: {error}") from error
+            raise LedgerError(f"ledger {self._path} cannot be used: {error}") from error

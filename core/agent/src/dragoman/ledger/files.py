@@ -11,7 +11,7 @@ _COMPANIONS = ("", "-wal", "-shm")
 
 
 def make_folder(folder: Path) -> None:
-    """Make the folder with mode 0700, or give that mode to the one that is there (a hostPath is made with 0755)."""
+    """Create the folder with mode 0700, or give that mode to the one that is there (a hostPath is made with 0755)."""
     if not folder.is_dir():
         folder.mkdir(mode=0o700, parents=True, exist_ok=True)
         sync_folder(folder.parent)
@@ -19,7 +19,7 @@ def make_folder(folder: Path) -> None:
 
 
 def make_private(path: Path) -> None:
-    """Make an empty file with mode 0600, or give that mode to the one that is there.
+    """Create an empty file with mode 0600, or give that mode to the one that is there.
 
     SQLite gives its companions the mode of the main file. A file that is there is not opened: to close it again would
     drop the locks that SQLite may have on it in this process.
@@ -44,7 +44,7 @@ def remove(path: Path) -> None:
 
 
 def set_aside(path: Path) -> Path:
-    """Rename a database with its companions to ``<name>.corrupt-<n>`` and give the new name of the main file.
+    """Rename a database with its companions to ``<name>.corrupt-<n>`` and return the new name of the main file.
 
     The main file goes first: a main file without its log would read as an older state. A log that is left without its
     main file by a death in between is set aside under the next number, so that no new file ever comes upon it.
@@ -59,12 +59,12 @@ def set_aside(path: Path) -> Path:
 
 
 def has_stray_log(path: Path) -> bool:
-    """Tell whether there is a log without the file that it belongs to."""
+    """Return whether there is a log without the file that it belongs to."""
     return not path.exists() and any(name.exists() for name in _all_of(path))
 
 
 def was_set_aside(path: Path) -> bool:
-    """Tell whether a database of this name was set aside before."""
+    """Return whether a database of this name was set aside before."""
     return any(path.parent.glob(f"{path.name}.corrupt-*"))
 
 

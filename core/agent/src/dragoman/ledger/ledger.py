@@ -17,7 +17,7 @@ from loguru import logger
 
 from dragoman.ledger import files, schema
 from dragoman.ledger.database import Database, FaultPoint
-from dragoman.ledger.errors import LedgerDamaged, LedgerFault, LedgerTooNew
+from dragoman.ledger.errors import LedgerDamaged, LedgerError, LedgerTooNew
 from dragoman.ledger.rows import ALLOCATIONS, ATTACHMENTS, Damaged, as_bytes, drop
 from dragoman.ledger.tables import Table
 from dragoman.model.records import AllocationKey, AllocationRow, AttachmentKey, AttachmentRow
@@ -29,20 +29,20 @@ from dragoman.model.states import (
     check_attachment,
 )
 
-__all__ = ["Ledger", "LedgerDamaged", "LedgerFault", "LedgerTooNew"]
+__all__ = ["Ledger", "LedgerDamaged", "LedgerError", "LedgerTooNew"]
 
 _FILE = "ledger.db"
-_BOOT_ID, _BOOT_ID_AGAIN = "ledger.boot-id", "ledger.boot-id.again"
-"""It stands twice: damaged, it would drop every attachment of pods that run."""
+_BOOT_ID, _BOOT_ID_COPY = "ledger.boot-id", "ledger.boot-id.again"
+"""Stored twice, because one damaged copy would drop the attachments of all running pods."""
 _REBUILDING = "ledger.rebuilding"
-"""Stands while rows may be missing: with the UIDs of the claims that lost some, or any text where a file was lost."""
+"""Set while rows may be missing: with the UIDs of the claims that lost some, or any text where a file was lost."""
 
 
 class Ledger:
     """Opened by ``Ledger.open``; used from one thread. Reads come from memory; a write has been made when it returns.
 
     A row is kept as its document will be read again, so JSON values of a plugin (a tuple, say) are the same before and
-    after a restart. Every method raises ``LedgerFault`` once the ledger is closed: an empty answer would be wrong.
+    after a restart. Every method raises ``LedgerError`` once the ledger is closed: an empty answer would be wrong.
     """
 
     @classmethod
@@ -55,7 +55,7 @@ class Ledger:
         as does one that is not there although the node shows that it was (``expected``). Of a whole file a damaged row
         is lost, with its attachment or allocation, and no other. ``rebuilt`` is then True, and stays True over restarts
         until ``finish_rebuild``. A changed boot id drops attachment rows.
-        Raises ``LedgerTooNew`` or ``LedgerFault``. ``on_commit`` is called around every commit; see ``FaultPoint``.
+        Raises ``LedgerTooNew`` or ``LedgerError``. ``on_commit`` is called around every commit; see ``FaultPoint``.
         """
         try:
             files.make_folder(folder)
@@ -71,7 +71,7 @@ class Ledger:
             _create(path, on_commit, lost=True)
             return cls(path, boot_id, on_commit)
         except OSError as error:
-            raise LedgerFault(f"ledger in {folder} cannot be opened: {error}") from error
+            raise LedgerError(f"ledger in {folder} cannot be opened: {error}") from error
 
     rebuilt: bool
     """Rows may be missing; which, is to be found out elsewhere."""
@@ -104,7 +104,7 @@ class Ledger:
             if isinstance(error, LedgerDamaged):
                 # Before SQLite closes: it would fold the log into the broken file and remove it.
                 files.set_aside(path)
-            with suppress(LedgerFault):
+            with suppress(LedgerError):
                 self._database.close()
             raise
 
@@ -133,23 +133,23 @@ class Ledger:
                 "release that wrote it or a newer one"
             ) from damage
         if damaged:
-            self._part_with(damaged)
+            self._drop_damaged(damaged)
         self.rebuilt = _REBUILDING in self._meta
         self._partial = _claims_in(self._meta.get(_REBUILDING, ""))
 
     def _enter_boot(self, boot_id: str) -> None:
-        known = {self._meta.get(_BOOT_ID), self._meta.get(_BOOT_ID_AGAIN)}
+        known = {self._meta.get(_BOOT_ID), self._meta.get(_BOOT_ID_COPY)}
         if known == {boot_id}:
             return
         with self._database.transaction("enter boot"):
             if boot_id not in known:
                 self._database.execute("DELETE FROM attachments")
-            for key in (_BOOT_ID, _BOOT_ID_AGAIN):
+            for key in (_BOOT_ID, _BOOT_ID_COPY):
                 self._write_meta(key, boot_id)
-        self._meta |= {_BOOT_ID: boot_id, _BOOT_ID_AGAIN: boot_id}
+        self._meta |= {_BOOT_ID: boot_id, _BOOT_ID_COPY: boot_id}
 
-    def _part_with(self, damaged: Sequence[Damaged]) -> None:
-        """Drop damaged rows, each with the row that belongs to it; their claims are to be known again elsewhere."""
+    def _drop_damaged(self, damaged: Sequence[Damaged]) -> None:
+        """Drop damaged rows, each with the row that belongs to it; their claims are rebuilt from the API server."""
         for each in damaged:
             logger.error("a row of ledger {} is damaged, and its claim is looked for elsewhere: {}", self._path, each)
         lost = {each.allocation for each in damaged}
@@ -179,7 +179,7 @@ class Ledger:
         Raises ``IllegalTransition`` where the ledger is not being rebuilt or has such a row, and what
         ``put_allocations`` raises; then none is written.
         """
-        self._usable()
+        self._check_open()
         if not self.rebuilt:
             raise IllegalTransition("rows are found again only for a ledger that was set aside or lost some")
         for row in allocations:
@@ -201,7 +201,7 @@ class Ledger:
 
     def finish_rebuild(self) -> None:
         """Remember that what was lost has been found again as far as it can be; ``rebuilt`` is then False."""
-        self._usable()
+        self._check_open()
         with self._database.transaction("finish_rebuild"):
             self._database.execute("DELETE FROM meta WHERE key=?", (_REBUILDING,))
         self._meta.pop(_REBUILDING, None)
@@ -209,54 +209,54 @@ class Ledger:
 
     def allocations(self) -> Sequence[AllocationRow]:
         """List all rows, ordered by claim UID and position."""
-        self._usable()
+        self._check_open()
         if self._sorted is None:
             self._sorted = _ordered(self._allocations.rows())
         return list(self._sorted)
 
     def of_claim(self, claim_uid: str) -> Sequence[AllocationRow]:
         """List the rows of a claim by position."""
-        self._usable()
+        self._check_open()
         return _ordered(self._allocations.group("claim", claim_uid))
 
     def of_device(self, device: str) -> Sequence[AllocationRow]:
         """List the rows of a device, shares included, by claim UID and position."""
-        self._usable()
+        self._check_open()
         return _ordered(self._allocations.group("device", device))
 
     def of_pod(self, pod_uid: str) -> Sequence[AllocationRow]:
         """List the rows whose claim is reserved for a pod, by claim UID and position."""
-        self._usable()
+        self._check_open()
         return _ordered(self._allocations.group("pod", pod_uid))
 
     def allocation(self, key: AllocationKey) -> AllocationRow | None:
         """Find one row."""
-        self._usable()
+        self._check_open()
         return self._allocations.get(key)
 
     def put_allocations(self, rows: Sequence[AllocationRow]) -> None:
         """Insert or replace rows in one transaction. Raises ``IllegalTransition`` and then writes none.
 
         A row in an unchanged state may change its contents. Raises ``NotStorable`` where a value is not for JSON, and
-        ``LedgerFault``; then nothing is written either.
+        ``LedgerError``; then nothing is written either.
         """
-        self._usable()
+        self._check_open()
         if any(row != self._allocations.get(row.key) for row in rows):
             self._allocations.put(self._database, rows)
             self._sorted, self.unsynced = None, True
 
     async def flush(self) -> None:
-        """Make all changes of allocations durable. Raises ``LedgerFault``."""
+        """Make all changes of allocations durable. Raises ``LedgerError``."""
         if self.unsynced:
             await asyncio.sleep(0)  # lets the other runnable claims write first
         if self.unsynced:
-            self._usable()
+            self._check_open()
             self._database.sync()
             self.unsynced = False
 
     def delete_allocations(self, keys: Sequence[AllocationKey]) -> None:
         """Delete rows in one transaction; absent is success. Raises ``IllegalTransition``, also for attached rows."""
-        self._usable()
+        self._check_open()
         for key in keys:
             if self._attachments.group("allocation", key):
                 raise IllegalTransition(f"{key}: an allocation cannot be deleted while it has an attachment")
@@ -267,12 +267,12 @@ class Ledger:
 
     def attachments(self) -> Sequence[AttachmentRow]:
         """List all rows, in the order in which they were attached."""
-        self._usable()
+        self._check_open()
         return self._attachments.rows()
 
     def attachments_of(self, key: AllocationKey) -> Sequence[AttachmentRow]:
         """List the attachments of an allocation (at most one by rule; more only while one is on its way back)."""
-        self._usable()
+        self._check_open()
         return self._attachments.group("allocation", key)
 
     def attachment(self, key: AllocationKey) -> AttachmentRow | None:
@@ -285,12 +285,12 @@ class Ledger:
 
     def attachments_in(self, sandbox_id: str) -> Sequence[AttachmentRow]:
         """List the attachments of a sandbox, in the order in which they were attached."""
-        self._usable()
+        self._check_open()
         return self._attachments.group("sandbox", sandbox_id)
 
     def put_attachments(self, rows: Sequence[AttachmentRow]) -> None:
         """As ``put_allocations``. Raises ``IllegalTransition`` also where the allocation has no row."""
-        self._usable()
+        self._check_open()
         for row in rows:
             if self._allocations.get(row.key.allocation) is None:
                 raise IllegalTransition(f"{row.key.allocation}: there is no such allocation to attach")
@@ -298,17 +298,17 @@ class Ledger:
 
     def delete_attachments(self, keys: Sequence[AttachmentKey]) -> None:
         """As ``delete_allocations``."""
-        self._usable()
+        self._check_open()
         self._attachments.delete(self._database, keys)
 
     def meta(self, key: str) -> str | None:
-        """Read a value of the small table of facts (driver name of the last start, and the like)."""
-        self._usable()
+        """Read a value of the ``meta`` table (driver name of the last start, and the like)."""
+        self._check_open()
         return self._meta.get(key)
 
     def set_meta(self, key: str, value: str) -> None:
         """Write one."""
-        self._usable()
+        self._check_open()
         with self._database.transaction("set_meta"):
             self._write_meta(key, value)
         self._meta[key] = value
@@ -319,13 +319,13 @@ class Ledger:
             (key, value),
         )
 
-    def _usable(self) -> None:
+    def _check_open(self) -> None:
         if self._closed:
-            raise LedgerFault(f"ledger {self._path} is closed: another agent is active on this node")
+            raise LedgerError(f"ledger {self._path} is closed: another agent is active on this node")
 
 
 def _create(path: Path, on_commit: FaultPoint, *, lost: bool) -> None:
-    """Make an empty ledger beside its place and rename it, so that a file of that name is always a whole ledger."""
+    """Create an empty ledger beside its place and rename it, so that a file of that name is always a whole ledger."""
     if files.has_stray_log(path):
         files.set_aside(path)
     new = path.with_name(path.name + ".new")
@@ -335,7 +335,7 @@ def _create(path: Path, on_commit: FaultPoint, *, lost: bool) -> None:
     try:
         # A log would not be renamed together with its file.
         database.prepare(journal="DELETE")
-        # A death after a file was set aside leaves only that file to tell of it.
+        # After a crash, the file that was set aside is the only sign of the loss.
         schema.create(database, {_REBUILDING: "yes"} if lost or files.was_set_aside(path) else {})
     finally:
         database.close()

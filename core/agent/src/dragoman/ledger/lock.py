@@ -1,11 +1,11 @@
 """The lock of the node: one active agent for one state folder, and one for a driver.
 
 It is a ``flock`` on a file that is never removed. The kernel releases it with the process, however that ends, so there
-is no stale lock. What stands in the file is for people only.
+is no stale lock. The file's content is for people only.
 
 The second file is where agents of the driver reach each other: who finds the state folder wiped, or has another one,
 must ask the active agent all the same. It bears the driver's name, as agents of several drivers may meet there. The
-first one keeps the ledger, and is all that agents of former releases know of.
+first one keeps the ledger, and is all that agents of earlier releases know of.
 """
 
 from __future__ import annotations
@@ -20,7 +20,7 @@ import msgspec
 
 from dragoman.aio.clock import Clock
 from dragoman.ledger import files
-from dragoman.ledger.errors import LedgerFault
+from dragoman.ledger.errors import LedgerError
 
 _POLL = 0.05
 """Seconds between two attempts: a holder that releases is followed at once, and a system call costs nothing."""
@@ -51,7 +51,7 @@ class NodeLock:
         return bool(self._descriptors)
 
     def try_acquire(self) -> bool:
-        """Take the lock if nobody has it. Raises ``LedgerFault`` where a file of it cannot be used."""
+        """Take the lock if nobody has it. Raises ``LedgerError`` where a file of it cannot be used."""
         if self.held:
             return True
         taken: list[int] = []
@@ -69,7 +69,7 @@ class NodeLock:
         return True
 
     async def acquire(self, seconds: float | None = None) -> bool:
-        """Wait for the lock, at most so many seconds (None: for ever), and tell whether it is held now."""
+        """Wait for the lock, at most so many seconds (None: for ever), and return whether it is held now."""
         end = None if seconds is None else self._clock.monotonic() + seconds
         while not self.try_acquire():
             if end is not None and self._clock.monotonic() >= end:
@@ -78,7 +78,7 @@ class NodeLock:
         return True
 
     def release(self) -> None:
-        """Give the lock back; without it, do nothing."""
+        """Return the lock back; without it, do nothing."""
         descriptors, self._descriptors = self._descriptors, []
         for descriptor in descriptors:
             with suppress(OSError):
@@ -103,7 +103,7 @@ class NodeLock:
             return _locked(path)
         except OSError as error:
             hint = "; the agent has to run as root" if isinstance(error, PermissionError) else ""
-            raise LedgerFault(f"the lock of the node {path} cannot be used: {error}{hint}") from error
+            raise LedgerError(f"the lock of the node {path} cannot be used: {error}{hint}") from error
 
     def _sign(self, descriptor: int) -> None:
         since = datetime.fromtimestamp(self._clock.now(), UTC).isoformat(timespec="seconds")

@@ -8,7 +8,7 @@ from typing import Any, Generic, Protocol, TypeVar
 
 import msgspec
 
-from dragoman.ledger import codec, seal
+from dragoman.ledger import checksum, codec
 from dragoman.ledger.database import Database
 from dragoman.ledger.schema import ALLOCATION_KEY, ATTACHMENT_KEY
 from dragoman.model.records import AllocationKey, AllocationRow, AttachmentKey, AttachmentRow
@@ -35,11 +35,11 @@ _IN_COLUMNS = ("key", "state")
 
 @dataclass(frozen=True, slots=True)
 class Damaged:
-    """A row that is not as it was written. ``allocation`` has the bytes of its first key columns, as they stand."""
+    """A row that is not as it was written. ``allocation`` has the bytes of its first key columns, as stored."""
 
     table: str
     allocation: tuple[bytes, ...]
-    fault: str
+    error: str
     document: bytes = b""
 
     @property
@@ -49,7 +49,7 @@ class Damaged:
 
     def __str__(self) -> str:
         key = b" ".join(self.allocation).decode(errors="replace")
-        return f"{self.table}, {key}: {self.fault}; it reads {self.document.decode(errors='replace')}"
+        return f"{self.table}, {key}: {self.error}; it reads {self.document.decode(errors='replace')}"
 
 
 @dataclass(frozen=True, slots=True)
@@ -71,15 +71,15 @@ class Layout(Generic[K, R]):
         ):
             try:
                 *key, state = texts = [column.decode() for column in columns]
-                yield self.decode(key, state, seal.opened(texts, document))
+                yield self.decode(key, state, checksum.verified(texts, document))
             except (codec.Malformed, msgspec.MsgspecError, ValueError, TypeError) as error:
                 yield Damaged(self.table, tuple(columns[: len(ALLOCATION_KEY)]), str(error), document)
 
     def encoded(self, row: R) -> tuple[Sequence[Any], R]:
-        """Give the columns of a row, and the row as it will be read back."""
+        """Return the columns of a row, and the row as it will be read back."""
         columns = [*self.to_columns(row.key), row.state.value]
         document = codec.dump(row, without=_IN_COLUMNS)
-        return [*columns, seal.sealed(columns, document)], self.decode(columns[:-1], columns[-1], document)
+        return [*columns, checksum.added(columns, document)], self.decode(columns[:-1], columns[-1], document)
 
     def write(self, database: Database, columns: Sequence[Any]) -> None:
         """Insert or update by name: columns that a newer minor release added keep their values."""
@@ -105,7 +105,7 @@ def drop(database: Database, allocation: Sequence[bytes]) -> None:
 
 
 def as_bytes(key: AllocationKey) -> tuple[bytes, ...]:
-    """Give the bytes of a key, as ``Damaged`` has them."""
+    """Return the bytes of a key, as ``Damaged`` has them."""
     return tuple(column.encode() for column in _allocation_columns(key))
 
 

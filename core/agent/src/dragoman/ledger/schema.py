@@ -39,7 +39,7 @@ class Version:
 
     @property
     def number(self) -> int:
-        """How the version stands in the header of the file."""
+        """The version as stored in the header of the file."""
         return self.major << _MINOR_BITS | self.minor
 
     @classmethod
@@ -75,7 +75,7 @@ STEPS: Mapping[Version, tuple[str, ...]] = {
 
 
 def create(database: Database, facts: Mapping[str, str], steps: Mapping[Version, tuple[str, ...]] = STEPS) -> None:
-    """Make the tables in an empty file, with facts for ``meta``, in one transaction."""
+    """Create the tables in an empty file, with facts for ``meta``, in one transaction."""
     with database.transaction("create"):
         database.execute(f"PRAGMA application_id={APPLICATION_ID}")
         _run(database, sorted(steps), steps)
@@ -84,7 +84,7 @@ def create(database: Database, facts: Mapping[str, str], steps: Mapping[Version,
 
 
 def upgrade(database: Database, path: Path, steps: Mapping[Version, tuple[str, ...]] = STEPS) -> Version:
-    """Bring the tables to the newest version that this program knows, in one transaction, and give the file's version.
+    """Bring the tables to the newest version known, in one transaction, and return the file's version.
 
     A file of a newer minor number is left as it is. Raises ``LedgerTooNew``, or ``LedgerDamaged`` where the file is
     no ledger at all.

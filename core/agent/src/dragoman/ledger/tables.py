@@ -7,7 +7,7 @@ from collections.abc import Callable, Hashable, Iterable, Sequence
 from typing import Generic, TypeVar
 
 from dragoman.ledger.database import Database
-from dragoman.ledger.memory import Index
+from dragoman.ledger.index import Index
 from dragoman.ledger.rows import Damaged, K, Layout, R
 from dragoman.model.states import IllegalTransition
 
@@ -28,7 +28,7 @@ class Table(Generic[K, R, S]):
         self._index: Index[K, R] = Index(**groupings)
 
     def load(self, database: Database) -> list[Damaged]:
-        """Read the whole table, and give the rows that are damaged. Raises ``LedgerDamaged``."""
+        """Read the whole table, and return the rows that are damaged. Raises ``LedgerDamaged``."""
         damaged = []
         for row in self._layout.read(database):
             if isinstance(row, Damaged):
@@ -56,7 +56,7 @@ class Table(Generic[K, R, S]):
             key, new = row.key, row.state
             old = states[key] if key in states else self._state_of(key)
             if old is not new:
-                self._permit(key, old, new)
+                self._check_transition(key, old, new)
             states[key] = new
         if not rows:
             return
@@ -65,19 +65,19 @@ class Table(Generic[K, R, S]):
         self.take(written)
 
     def write(self, database: Database, rows: Sequence[R]) -> Sequence[R]:
-        """Write rows within a transaction, whatever their state; give them for ``take`` once it has succeeded."""
+        """Write rows within a transaction, whatever their state; return them for ``take`` once it has succeeded."""
         encoded = [self._layout.encoded(row) for row in rows]
         for columns, _ in encoded:
             self._layout.write(database, columns)
         return [row for _, row in encoded]
 
     def forget(self, keys: Iterable[K]) -> None:
-        """Show rows no longer that were deleted by other means."""
+        """Drop rows from the index that were deleted by other means."""
         for key in keys:
             self._index.remove(key)
 
     def take(self, rows: Sequence[R]) -> None:
-        """Show rows that ``write`` gave."""
+        """Index the rows that ``write`` returned."""
         for row in rows:
             self._index.put(row.key, row)
 
@@ -85,7 +85,7 @@ class Table(Generic[K, R, S]):
         """Delete those rows that exist, in one transaction, or none of them."""
         present = [key for key in keys if self._index.get(key)]
         for key in present:
-            self._permit(key, self._state_of(key), None)
+            self._check_transition(key, self._state_of(key), None)
         if not present:
             return
         with database.transaction(f"delete {self._layout.table}", durable=False):
@@ -98,7 +98,7 @@ class Table(Generic[K, R, S]):
         row = self._index.get(key)
         return None if row is None else row.state
 
-    def _permit(self, key: K, old: S | None, new: S | None) -> None:
+    def _check_transition(self, key: K, old: S | None, new: S | None) -> None:
         try:
             self._check(old, new)
         except IllegalTransition as error:

@@ -143,5 +143,5 @@ class PodDevice:
 
 
 def base_request(request: str) -> str:
-    """Give the top-level request name of ``request`` or ``request/subrequest``."""
+    """Return the top-level request name of ``request`` or ``request/subrequest``."""
     return request.partition("/")[0]

@@ -81,7 +81,7 @@ class Envelope:
 
 
 def encode(row: AllocationRow, attachment: AttachmentRow | None = None, boot_id: str = "") -> JsonObject:
-    """Give the data of a row's entry, with the attachment in which its device is."""
+    """Return the data of a row's entry, with the attachment in which its device is."""
     device = row.device
     data: JsonObject = {
         "apiVersion": VERSION,
@@ -198,7 +198,7 @@ def _plain(value: object) -> Any:
 
 
 def _short(value: object) -> Any:
-    """Give a value as JSON without what is its default anyway."""
+    """Return a value as JSON without what is its default anyway."""
     return _without_empty(msgspec.to_builtins(value))
 
 

@@ -3,8 +3,11 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Hashable
+from copy import deepcopy
 from dataclasses import MISSING, fields, replace
-from typing import Any
+from functools import lru_cache
+from typing import Any, cast
 
 import msgspec
 
@@ -13,6 +16,8 @@ from dragoman.model.addresses import with_addresses
 from dragoman.model.records import AllocationRow, AttachmentRow
 from dragoman_hookspecs import Allocation, InvalidConfig, JsonObject, Parameters, Record
 from dragoman_hookspecs.descriptors import Schema
+
+_IMMUTABLE = (type(None), str, int, tuple)
 
 
 def to_record(row: AllocationRow, attachment: AttachmentRow | None, kind: parameters.Kind | None) -> Record:
@@ -28,7 +33,7 @@ def to_record(row: AllocationRow, attachment: AttachmentRow | None, kind: parame
             device=row.device,
             share_id=row.key.share_id or None,
             consumed_capacity=dict(row.consumed_capacity),
-            parameters=with_addresses(stored_parameters(row.parameters, kind.own if kind else None), row.addresses),
+            parameters=with_addresses(_parameters(row.parameters, kind.own if kind else None), row.addresses),
             admin_access=row.admin_access,
         ),
         plan=_copy(row.plan),
@@ -40,7 +45,20 @@ def to_record(row: AllocationRow, attachment: AttachmentRow | None, kind: parame
     )
 
 
-def stored_parameters(values: JsonObject, own: Schema | None) -> Parameters:
+def _parameters(values: JsonObject, own: Schema | None) -> Parameters:
+    decoded = _cached(msgspec.json.encode(values), cast("Hashable", own))
+    # Other claims share the cached object, so what a plugin could change in place is copied.
+    mutable = {f.name: value for f in fields(decoded) if not isinstance(value := getattr(decoded, f.name), _IMMUTABLE)}
+    return replace(decoded, **{name: deepcopy(value) for name, value in mutable.items()})
+
+
+@lru_cache(maxsize=128)
+def _cached(document: bytes, own: Schema | None) -> Parameters:
+    """Validation costs more than most hooks, and the claims of one template have the same parameters."""
+    return _decode(msgspec.json.decode(document), own)
+
+
+def _decode(values: JsonObject, own: Schema | None) -> Parameters:
     """Decode parameters that were valid at prepare. Never fails: the device must still be detached and freed.
 
     After an upgrade of the agent or the manager, keys that are now unknown or invalid take their defaults. If the
@@ -51,8 +69,8 @@ def stored_parameters(values: JsonObject, own: Schema | None) -> Parameters:
     except InvalidConfig as error:
         invalid = {re.split(r"[.\[]", fault.path)[0] for fault in error.faults}
     if invalid & values.keys():
-        return stored_parameters({key: value for key, value in values.items() if key not in invalid}, own)
-    return replace(stored_parameters(values, None), own=_defaults(own)) if own else Parameters()
+        return _decode({key: value for key, value in values.items() if key not in invalid}, own)
+    return replace(_decode(values, None), own=_defaults(own)) if own else Parameters()
 
 
 def _defaults(own: Any) -> object:

@@ -70,14 +70,14 @@ class Planned:
 
 
 def own_results(claim: Claim, driver: str) -> list[AllocationResult]:
-    """Give this driver's results. Raises ``UnusableClaim`` where the claim is not allocated."""
+    """Return this driver's results. Raises ``UnusableClaim`` where the claim is not allocated."""
     if claim.results is None:
         raise UnusableClaim(f"{claim.ref} is not allocated; the kubelet will ask again once it is")
     return [result for result in claim.results if result.driver == driver]
 
 
 def key_of(claim: Claim, result: AllocationResult) -> AllocationKey:
-    """Give the ledger's key for a result."""
+    """Return the ledger's key for a result."""
     return AllocationKey(
         claim_uid=claim.uid,
         request=result.request,

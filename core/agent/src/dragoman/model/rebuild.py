@@ -42,12 +42,12 @@ class Node:
 
 
 def own_entries(claim: Claim, driver: str) -> Sequence[StatusEntry]:
-    """Give the driver's entries: a claim that has some was prepared before, here or on another node."""
+    """Return the driver's entries: a claim that has some was prepared before, here or on another node."""
     return [entry for entry in claim.entries if entry.driver == driver and entry.data is not None]
 
 
 def rebuild_claim(claim: Claim, node: Node) -> RebuiltClaim:
-    """Give the devices of a claim that this node had prepared. A bad entry is the problem of its device alone.
+    """Return the devices of a claim that this node had prepared. A bad entry is the problem of its device alone.
 
     A device without an entry is left out: either it was never prepared, or the agent died before it wrote the status.
     """

@@ -158,5 +158,5 @@ class AttachmentRow:
 
 
 def are_prepared(rows: Sequence[AllocationRow]) -> bool:
-    """Tell whether a claim, of which these are all rows, is prepared as a whole."""
+    """Return whether a claim, of which these are all rows, is prepared as a whole."""
     return bool(rows) and all(row.state is AllocationState.PREPARED for row in rows)

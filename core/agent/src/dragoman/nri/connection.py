@@ -9,18 +9,17 @@ from typing import Any
 
 from loguru import logger
 
-from dragoman.aio.clock import Clock
+from dragoman.aio.clock import Clock, finished
 from dragoman.nri import ttrpc
 from dragoman.nri.mux import MuxReader, frames
 from dragoman.nri.ttrpc import Call, CallError, Code
-from dragoman.nri.work import within
 
 Handler = Callable[[Call], Awaitable[bytes]]
 """Answers a call with a payload, or raises ``CallError``. Calls run side by side and start in the order of arrival."""
 
 
 class Connection:
-    """Life of one trunk: ``run`` reads until it ends, and then everything that belongs to it has ended too.
+    """One connection: ``run`` reads until it ends, and then everything that belongs to it has ended too.
 
     Tasks of handlers are cancelled with it; what should outlast the trunk must not live in them.
     """
@@ -46,7 +45,7 @@ class Connection:
         self._client = ttrpc.Client()
         self._waiting: dict[int, asyncio.Future[bytes]] = {}
         self._tasks: set[asyncio.Task[None]] = set()
-        self._ended = False
+        self.ended = False
 
     async def run(self) -> None:
         """Read and serve until the other end closes, or ``close`` is called. Raises ``MuxError`` on a broken frame."""
@@ -61,19 +60,19 @@ class Connection:
             await self._end()
 
     async def call(self, service: str, method: str, payload: bytes, limit: float) -> bytes:
-        """Call the other end and give the payload of its answer.
+        """Call the other end and return the payload of its answer.
 
         Raises ``CallError``: with the other end's code and text, DEADLINE_EXCEEDED after ``limit`` seconds, or
         UNAVAILABLE where the trunk has ended or ends meanwhile.
         """
-        if self._ended:
+        if self.ended:
             raise _unavailable()
         stream = self._client.call(service, method, payload, limit)
         future: asyncio.Future[bytes] = asyncio.get_running_loop().create_future()
         self._waiting[stream] = future
         self._flush()
         try:
-            if not await within(self._clock, limit, future):
+            if not await finished(self._clock, limit, future):
                 raise CallError(Code.DEADLINE_EXCEEDED, f"{method} was not answered within {limit:g} s")
             return future.result()
         finally:
@@ -104,7 +103,7 @@ class Connection:
             self._server.answer(call.stream, await self._handler(call))
         except CallError as error:
             self._server.fail(call.stream, error)
-        except Exception as error:  # noqa: BLE001  # one call's fault must not end the trunk, and needs an answer
+        except Exception as error:  # noqa: BLE001  # one failed call must not end the trunk, and needs an answer
             logger.opt(exception=True).error(f"NRI {call.method} failed")
             self._server.fail(call.stream, CallError(Code.INTERNAL, f"{call.method} failed: {error}"))
         self._flush()
@@ -124,7 +123,7 @@ class Connection:
                     self._writer.write(frames(connection, message))
 
     async def _end(self) -> None:
-        self._ended = True
+        self.ended = True
         self._writer.close()
         for future in self._waiting.values():
             if not future.done():

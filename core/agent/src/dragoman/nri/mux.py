@@ -105,7 +105,7 @@ class MuxReader:
 
 
 def frames(connection: int, message: bytes) -> bytes:
-    """Give the frames of one message. Each message starts a frame of its own; see the limits above for why."""
+    """Return the frames of one message. Each message starts a frame of its own; see the limits above for why."""
     count = min(max(math.ceil(len(message) / SAFE_PAYLOAD), 1), MAX_BURST)
     starts = [index * SAFE_PAYLOAD for index in range(count)]
     parts = [message[start:end] for start, end in zip(starts, [*starts[1:], len(message)], strict=True)]

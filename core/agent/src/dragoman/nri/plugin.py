@@ -17,27 +17,27 @@ from dragoman.nri._proto.nri_pb2 import RegisterPluginRequest
 from dragoman.nri.connection import Connection
 from dragoman.nri.mux import PLUGIN_ID, RUNTIME_ID, MuxError
 from dragoman.nri.ports import SandboxService
+from dragoman.nri.queues import Queues
 from dragoman.nri.session import DEFAULT_BUDGET, Session
-from dragoman.nri.state import Board, NriState
+from dragoman.nri.state import NriState, StateTracker
 from dragoman.nri.ttrpc import CallError, Code
-from dragoman.nri.work import Queues
 
 RUNTIME_SERVICE = "nri.pkg.api.v1alpha1.Runtime"
-REGISTRATION_LIMIT = 30.0
+REGISTRATION_TIMEOUT = 30.0
 """Seconds for the answer to registering. A runtime takes one plugin after the other and gives each 5 s."""
 FIRST_DELAY, LAST_DELAY = 0.1, 2.0
 """Back-off. It stays short, because pods that start meanwhile start without their devices."""
-LOOK_EVERY = 5.0
+SOCKET_CHECK_INTERVAL = 5.0
 """Seconds between looks whether the socket is still the one that we are connected to."""
-ASK_EVERY = 30.0
+PROBE_INTERVAL = 30.0
 """Seconds between questions whether the runtime still knows us: silence alone does not tell a node without new pods
 from a runtime that dropped us and whose end of the connection stayed open."""
-QUESTION = "AreYouThere"
+PROBE_METHOD = "AreYouThere"
 """A call that no runtime has, which its end of the connection answers by itself. UpdateContainers for no container, the
 only one that it has, can cost the node its runtime: up to NRI 0.12 a plugin's call and a pod's event take the runtime's
 two locks in opposite orders, and where many pods come or go, each then waits for the other for ever
 (containerd/containerd#13733)."""
-ASK_WITHIN = 10.0
+PROBE_TIMEOUT = 10.0
 """Seconds for the answer. A runtime calls its plugins one after the other, and gives each 2 s."""
 
 _Identity = tuple[int, int, int]
@@ -58,7 +58,7 @@ class NriPlugin:
         self._socket = socket
         self._registration = RegisterPluginRequest(plugin_name=name, plugin_idx=idx)
         self._clock = clock
-        self._board = Board(clock)
+        self._tracker = StateTracker(clock)
         self._queues = Queues()
         self._resync = Wakeup()
 
@@ -68,12 +68,12 @@ class NriPlugin:
 
     @property
     def state(self) -> NriState:
-        """Give the state of the connection."""
-        return self._board.state
+        """Return the state of the connection."""
+        return self._tracker.value
 
     async def wait_for(self, wanted: Callable[[NriState], bool]) -> NriState:
-        """Wait until the state is as wanted, and give it."""
-        return await self._board.wait_for(wanted)
+        """Wait until the state is as wanted, and return it."""
+        return await self._tracker.wait(wanted)
 
     async def run(self) -> None:
         """Connect and serve, again and again, until cancelled. Work in progress is then given one budget to end."""
@@ -81,19 +81,19 @@ class NriPlugin:
         try:
             while True:
                 began = self._clock.monotonic()
-                self._leave(await self._visit())
+                self._disconnected(await self._connect_once())
                 await self._clock.sleep(backoff.next(ran_for=self._clock.monotonic() - began))
         finally:
-            self._board.update(connected=False, synchronized=False, reason="stopped")
+            self._tracker.update(connected=False, synchronized=False, reason="stopped")
             await self._queues.close(self._clock, DEFAULT_BUDGET)
 
-    def _leave(self, reason: str) -> None:
+    def _disconnected(self, reason: str) -> None:
         if reason != self.state.reason:
             logger.warning(f"NRI not connected: {reason}")
-        self._board.update(connected=False, synchronized=False, reason=reason)
+        self._tracker.update(connected=False, synchronized=False, reason=reason)
 
-    async def _visit(self) -> str:
-        """Live through one connection and give the reason of its end."""
+    async def _connect_once(self) -> str:
+        """Serve one connection and return why it ended."""
         try:
             identity = _identify(self._socket)
             reader, writer = await asyncio.open_unix_connection(str(self._socket))
@@ -101,50 +101,50 @@ class NriPlugin:
             return f"no NRI socket at {self._socket}: enable NRI in the runtime"
         except OSError as error:
             return f"nobody answers at the NRI socket {self._socket}: {error.strerror or error}"
-        session = Session(self._service, self._board, self._queues, self._clock)
+        session = Session(self._service, self._tracker, self._queues, self._clock)
         connection = Connection(reader, writer, session.handle, serves=PLUGIN_ID, calls=RUNTIME_ID, clock=self._clock)
-        return await self._converse(connection, identity)
+        return await self._serve(connection, identity)
 
-    async def _converse(self, connection: Connection, identity: _Identity) -> str:
+    async def _serve(self, connection: Connection, identity: _Identity) -> str:
         reading = asyncio.ensure_future(connection.run())
-        steering = asyncio.ensure_future(self._steer(connection, identity))
+        probing = asyncio.ensure_future(self._register_and_probe(connection, identity))
         try:
-            await asyncio.wait({reading, steering}, return_when=asyncio.FIRST_COMPLETED)
-            if steering.done():
-                return steering.result()
+            await asyncio.wait({reading, probing}, return_when=asyncio.FIRST_COMPLETED)
+            if not connection.ended:
+                return probing.result()
             with contextlib.suppress(MuxError):
-                reading.result()
+                await reading
                 return "the runtime closed the connection" + ("" if self.state.connected else " before it synchronized")
             return f"the runtime sent what is not NRI: {reading.exception()}"
         finally:
             reading.cancel()
-            steering.cancel()
-            await asyncio.gather(reading, steering, return_exceptions=True)
+            probing.cancel()
+            await asyncio.gather(reading, probing, return_exceptions=True)
 
-    async def _steer(self, connection: Connection, identity: _Identity) -> str:
-        """Register, then watch the socket; give the reason to leave."""
+    async def _register_and_probe(self, connection: Connection, identity: _Identity) -> str:
+        """Register, then watch the socket; return why to disconnect."""
         self._resync.clear()
         request = self._registration.SerializeToString()
         try:
-            await connection.call(RUNTIME_SERVICE, "RegisterPlugin", request, REGISTRATION_LIMIT)
+            await connection.call(RUNTIME_SERVICE, "RegisterPlugin", request, REGISTRATION_TIMEOUT)
         except CallError as error:
             full = f"{self._registration.plugin_idx}-{self._registration.plugin_name}"
             return f"the runtime did not register plugin {full}: {error}"
         asked = self._clock.monotonic()
         while not _replaced(self._socket, identity):
-            if await self._resync.wait(self._clock, LOOK_EVERY):
+            if await self._resync.wait(self._clock, SOCKET_CHECK_INTERVAL):
                 return "reconnecting to list the sandboxes again, because a prepared claim has none"
-            if self._clock.monotonic() - asked >= ASK_EVERY:
-                if not await _knows_us(connection):
-                    return f"the runtime gave no answer within {ASK_WITHIN:g} s"
+            if self._clock.monotonic() - asked >= PROBE_INTERVAL:
+                if not await _answers_probe(connection):
+                    return f"the runtime gave no answer within {PROBE_TIMEOUT:g} s"
                 asked = self._clock.monotonic()
         return f"the NRI socket {self._socket} was replaced"
 
 
-async def _knows_us(connection: Connection) -> bool:
+async def _answers_probe(connection: Connection) -> bool:
     """Ask the runtime something. Any answer will do, and it will be that there is no such call."""
     try:
-        await connection.call(RUNTIME_SERVICE, QUESTION, b"", ASK_WITHIN)
+        await connection.call(RUNTIME_SERVICE, PROBE_METHOD, b"", PROBE_TIMEOUT)
     except CallError as error:
         return error.code is not Code.DEADLINE_EXCEEDED
     return True
@@ -156,7 +156,7 @@ def _identify(path: Path) -> _Identity:
 
 
 def _replaced(path: Path, identity: _Identity) -> bool:
-    """Tell whether another socket stands there. None at all is no reason to leave a connection that works."""
+    """Return whether another socket stands there. None at all is no reason to leave a connection that works."""
     with contextlib.suppress(OSError):
         return _identify(path) != identity
     return False

@@ -1,4 +1,4 @@
-"""What the NRI edge asks of the engine, and of time."""
+"""What the NRI plugin needs from the reconcile loop."""
 
 from __future__ import annotations
 
@@ -24,4 +24,4 @@ class SandboxService(Protocol):
         """Forget the sandbox; it may never have been stopped."""
 
     async def create_container(self, sandbox: Sandbox, container: Container) -> str | None:
-        """Give the reason why the container must not be created yet, or None."""
+        """Return the reason why the container must not be created yet, or None."""

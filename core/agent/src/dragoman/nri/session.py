@@ -11,13 +11,13 @@ from typing import TYPE_CHECKING
 from google.protobuf.message import DecodeError
 from loguru import logger
 
-from dragoman.aio.clock import Clock
+from dragoman.aio.clock import Clock, finished
 from dragoman.model.sandboxes import Container, Sandbox
 from dragoman.nri._proto import nri_pb2 as pb
 from dragoman.nri.ports import SandboxService
-from dragoman.nri.state import Board, NriState
+from dragoman.nri.queues import Queues
+from dragoman.nri.state import NriState, StateTracker
 from dragoman.nri.ttrpc import Call, CallError, Code
-from dragoman.nri.work import Queues, within
 
 if TYPE_CHECKING:
     from loguru import Logger
@@ -69,9 +69,9 @@ class Session:
     itself says where that is less.
     """
 
-    def __init__(self, service: SandboxService, board: Board, queues: Queues, clock: Clock) -> None:
+    def __init__(self, service: SandboxService, tracker: StateTracker, queues: Queues, clock: Clock) -> None:
         self._service = service
-        self._board = board
+        self._tracker = tracker
         self._queues = queues
         self._clock = clock
         self._budget = DEFAULT_BUDGET
@@ -107,7 +107,7 @@ class Session:
     async def _configure(self, call: Call) -> bytes:
         request = pb.ConfigureRequest.FromString(call.payload)
         self._budget = request.request_timeout / 1000 if request.request_timeout > 0 else DEFAULT_BUDGET
-        self._board.update(
+        self._tracker.update(
             reason="the runtime has not synchronized yet",
             runtime_name=request.runtime_name,
             runtime_version=request.runtime_version,
@@ -121,20 +121,20 @@ class Session:
         self._collected += [sandbox_of(pod) for pod in request.pods if not _has_ended(pod)]
         if not request.more:
             sandboxes, self._collected = self._collected, []
-            self._board.update(connected=True, reason="")
-            met = self._board.state
-            self._queues.add(_SYNCHRONIZE, lambda: self._work_through(sandboxes, met))
+            self._tracker.update(connected=True, reason="")
+            met = self._tracker.value
+            self._queues.add(_SYNCHRONIZE, lambda: self._apply_list(sandboxes, met))
         return pb.SynchronizeResponse(more=request.more).SerializeToString()
 
-    async def _work_through(self, sandboxes: list[Sandbox], met: NriState) -> None:
+    async def _apply_list(self, sandboxes: list[Sandbox], met: NriState) -> None:
         try:
             await self._service.synchronize(sandboxes)
         except Exception:  # noqa: BLE001  # the runtime was answered already: there is nobody else to tell
             logger.opt(exception=True).error(f"NRI: synchronizing {len(sandboxes)} sandboxes failed")
         else:
             logger.info(f"NRI: {len(sandboxes)} running sandboxes worked through")
-            if self._board.state is met:
-                self._board.update(synchronized=True)
+            if self._tracker.value is met:
+                self._tracker.update(synchronized=True)
 
     async def _shutdown(self, _call: Call) -> bytes:
         logger.info("NRI: the runtime shuts down")
@@ -142,18 +142,18 @@ class Session:
 
     async def _lifecycle(self, call: Call) -> bytes:
         event, pod_of = _LIFECYCLE[call.method]
-        return await self._happen(call, event, pod_of(call.payload))
+        return await self._dispatch(call, event, pod_of(call.payload))
 
     async def _state_change(self, call: Call) -> bytes:
         change = pb.StateChangeEvent.FromString(call.payload)
-        return await self._happen(call, change.event, change.pod) if change.event in self._serves else b""
+        return await self._dispatch(call, change.event, change.pod) if change.event in self._serves else b""
 
-    async def _happen(self, call: Call, event: int, pod: pb.PodSandbox) -> bytes:
+    async def _dispatch(self, call: Call, event: int, pod: pb.PodSandbox) -> bytes:
         sandbox, name = sandbox_of(pod), pb.Event.Name(event)
         budget = self._budget_of(call)
         due = self._clock.monotonic() + budget * SERVICE_SHARE
         work = self._queues.add(sandbox.id, lambda: self._serve(name, self._serves[event], sandbox, due))
-        if not await within(self._clock, budget * ANSWER_SHARE, work):
+        if not await finished(self._clock, budget * ANSWER_SHARE, work):
             _log(sandbox).warning(f"NRI {name} takes longer than the runtime waits; it goes on in the background")
         return b""
 
@@ -185,7 +185,7 @@ class Session:
             return f"{sandbox}: its devices are still being worked on; the kubelet tries again"
         asking = asyncio.ensure_future(self._service.create_container(sandbox, container))
         try:
-            if not await within(self._clock, limit, asking):
+            if not await finished(self._clock, limit, asking):
                 return f"{sandbox}: nobody could tell in time whether its devices are attached; see the agent's log"
             return asking.result()
         finally:
@@ -196,9 +196,9 @@ class Session:
 
 
 def _has_ended(pod: pb.PodSandbox) -> bool:
-    """Tell whether a listed sandbox has ended: runtimes list those as well, until they are removed.
+    """Return whether a listed sandbox has ended: runtimes list those as well, until they are removed.
 
-    Its process is gone, and so is its namespace, whose path may still be told. One that never had a namespace is of the
+    Its process is gone with its namespace, whose path may still be listed. One that never had a namespace is of the
     host's network, and one that runs without a process of its own has a namespace.
     """
     path = sandbox_of(pod).netns_path

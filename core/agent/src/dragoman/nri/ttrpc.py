@@ -87,7 +87,7 @@ class Streams:
         self._open: set[int] = set()
 
     def state(self, stream: int) -> State:
-        """Give the state of a stream."""
+        """Return the state of a stream."""
         if stream in self._open:
             return State.OPEN
         return State.IDLE if stream > self.last else State.DONE
@@ -122,7 +122,7 @@ class MessageReader:
         self._discard = 0
 
     def receive(self, data: bytes) -> Iterator[Message]:
-        """Take bytes, of any length, and give the messages that they complete."""
+        """Take bytes, of any length, and return the messages that they complete."""
         skipped = min(self._discard, len(data))
         self._discard -= skipped
         self._buffer += data[skipped:]
@@ -171,7 +171,7 @@ class _End:
         self._outgoing: list[bytes] = []
 
     def take(self) -> list[bytes]:
-        """Give the messages to be sent since the last call, each to be framed on its own."""
+        """Return the messages to be sent since the last call, each to be framed on its own."""
         outgoing, self._outgoing = self._outgoing, []
         return outgoing
 
@@ -186,7 +186,7 @@ class Server(_End):
         super().__init__(SERVER)
 
     def receive(self, data: bytes) -> Iterator[Call]:
-        """Take bytes and give the calls that they complete."""
+        """Take bytes and return the calls that they complete."""
         for message in self._reader.receive(data):
             if message.type == REQUEST:
                 try:
@@ -234,7 +234,7 @@ class Client(_End):
         super().__init__(CLIENT)
 
     def call(self, service: str, method: str, payload: bytes, timeout: float | None = None) -> int:
-        """Make a call and give its stream. Raises ``CallError`` if it is too large to be sent."""
+        """Make a call and return its stream. Raises ``CallError`` if it is too large to be sent."""
         nanoseconds = int(timeout * 1e9) if timeout else 0
         data = Request(service=service, method=method, payload=payload, timeout_nano=nanoseconds).SerializeToString()
         if len(data) > MAX_DATA:
@@ -249,7 +249,7 @@ class Client(_End):
         self._streams.step(stream, Step.ABANDON)
 
     def receive(self, data: bytes) -> Iterator[Answer]:
-        """Take bytes and give the answers that they complete; answers that nobody waits for are dropped."""
+        """Take bytes and return the answers that they complete; answers that nobody waits for are dropped."""
         for message in self._reader.receive(data):
             if message.type == RESPONSE and self._streams.state(message.stream) is State.OPEN:
                 self._streams.step(message.stream, Step.ANSWER)

@@ -7,10 +7,10 @@ from collections.abc import Container, Mapping, Sequence
 from dragoman.hooks import PluginMissing
 from dragoman.model.claims import PreparedDevice, base_request
 from dragoman.model.descriptions import device_status, metadata_claim, metadata_device
-from dragoman.model.records import AllocationKey, AllocationRow, AttachmentRow
+from dragoman.model.records import AllocationKey, AllocationRow
 from dragoman.model.status import ClaimStatus
 from dragoman.reconcile.context import EngineContext
-from dragoman_hookspecs import ContainerEdits, Metadata
+from dragoman_hookspecs import ContainerEdits, Metadata, Record
 
 
 async def write_files(context: EngineContext, rows: Sequence[AllocationRow]) -> Mapping[str, tuple[str, ...]]:
@@ -18,11 +18,13 @@ async def write_files(context: EngineContext, rows: Sequence[AllocationRow]) -> 
     claim, devices = metadata_claim(rows[0]), []
     for row in rows:
         attachment, edits = context.ledger.attached(row.key), ContainerEdits()
+        record = context.record(row, attachment)
         if not row.admin_access:
-            edits = await context.hooks.container_edits(row.manager, context.record(row, attachment))
+            edits = await context.hooks.container_edits(row.manager, record)
         await context.cdi.write_device(row.key, edits)
-        visible = None if claim.shared else attachment  # what one pod of a shared claim sees is not for the others
-        devices.append(metadata_device(row, visible, await _metadata(context, row, visible)))
+        if claim.shared:  # what one pod of a shared claim sees is not for the others
+            attachment, record = None, context.record(row)
+        devices.append(metadata_device(row, attachment, await _metadata(context, row, record)))
     ids: dict[str, tuple[str, ...]] = {}
     for written in await context.hooks.write_metadata(claim, devices):
         for request, names in written.cdi_devices.items():
@@ -61,15 +63,15 @@ async def status(
     devices, boot_id = [], context.ledger.boot_id
     for row in rows:
         attachment, problem = context.ledger.attached(row.key), problems.get(row.key, "")
-        metadata = await _metadata(context, row, attachment) if attachment else Metadata()
+        metadata = await _metadata(context, row, context.record(row, attachment)) if attachment else Metadata()
         devices.append(device_status(row, attachment, metadata, boot_id, problem=problem, lost=row.key in lost))
     return ClaimStatus(claim=rows[0].claim, devices=tuple(devices))
 
 
-async def _metadata(context: EngineContext, row: AllocationRow, attachment: AttachmentRow | None) -> Metadata:
+async def _metadata(context: EngineContext, row: AllocationRow, record: Record) -> Metadata:
     if row.admin_access:
         return Metadata()
     try:
-        return await context.hooks.device_metadata(row.manager, context.record(row, attachment))
+        return await context.hooks.device_metadata(row.manager, record)
     except PluginMissing:
         return Metadata()

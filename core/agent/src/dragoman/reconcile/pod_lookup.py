@@ -8,7 +8,7 @@ pod-resources socket is only a fallback: it omits claims that no regular contain
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Callable, Collection
+from collections.abc import Callable, Collection, Iterator
 from contextlib import suppress
 
 from loguru import logger
@@ -30,18 +30,18 @@ class PodLookup:
         self._found = found
         self._lookups: dict[str, tuple[asyncio.Task[None], asyncio.Task[bool]]] = {}
 
-    def candidates(self, sandbox: Sandbox) -> list[AllocationRow]:
+    def candidates(self, sandbox: Sandbox) -> Iterator[AllocationRow]:
         """Return the rows that the pod could be using without the ledger knowing."""
         ledger = self._context.ledger
         # By name, which also leaves out a leftover claim that one of the pod's own has replaced.
         own = {row.claim.name for row in ledger.of_pod(sandbox.pod_uid)}
         rows = (row for row in ledger.allocations() if row.claim.namespace == sandbox.pod_namespace)
-        return [row for row in rows if row.claim.name not in own and row.wants_sandbox]
+        return (row for row in rows if row.claim.name not in own and row.wants_sandbox)
 
     def start(self, running: RunningSandbox) -> None:
         """Start a lookup, unless its result cannot matter."""
         self.cancel(running.sandbox)
-        if self.candidates(running.sandbox):
+        if any(self.candidates(running.sandbox)):
             first = asyncio.create_task(self._attempt(running, "WARNING"))
             self._lookups[running.sandbox.id] = asyncio.create_task(self._retry(running, first)), first
 

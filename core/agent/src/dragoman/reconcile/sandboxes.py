@@ -156,4 +156,7 @@ class SandboxService:
 
     async def _wait(self, work: Collection[asyncio.Future[Any]], deadline: float) -> bool:
         clock = self._context.clock
-        return not work or await finished(clock, deadline - clock.monotonic(), asyncio.wait(work))
+        for task in work:
+            if not task.done() and not await finished(clock, deadline - clock.monotonic(), task):
+                return False
+        return True

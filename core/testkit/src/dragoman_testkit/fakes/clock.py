@@ -25,11 +25,11 @@ class VirtualClock:
         self._sleepers: list[tuple[float, int, asyncio.Future[None]]] = []
 
     def now(self) -> float:
-        """Give seconds since the epoch."""
+        """Return seconds since the epoch."""
         return self._epoch + self._time
 
     def monotonic(self) -> float:
-        """Give the seconds that were advanced so far."""
+        """Return the seconds that were advanced so far."""
         return self._time
 
     async def sleep(self, seconds: float) -> None:

@@ -99,7 +99,7 @@ class MemoryStatus:
             self._claims.apply(status)
 
     def last(self, claim_uid: str) -> ClaimStatus | None:
-        """Give the status that was written last for a claim."""
+        """Return the status that was written last for a claim."""
         return next((status for status in reversed(self.writes) if status.claim.uid == claim_uid), None)
 
 

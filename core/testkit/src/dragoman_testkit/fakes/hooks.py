@@ -157,7 +157,7 @@ class FakeHooks(Hooks):
         return sorted((fake.info() for fake in self.fakes.values()), key=lambda info: info.distribution)
 
     def manager(self, type_: str) -> ManagerInfo:
-        """Give one manager, or raise ``PluginMissing``."""
+        """Return one manager, or raise ``PluginMissing``."""
         return self._fake(type_).info()
 
     def set_records(self, records: Callable[[str], Sequence[Record]]) -> None:
@@ -180,11 +180,11 @@ class FakeHooks(Hooks):
         self._on_health.append(callback)
 
     def has_health(self, type_: str) -> bool:
-        """Tell what the manager's ``health`` says."""
+        """Return what the manager's ``health`` says."""
         return self._fake(type_).health
 
     async def discover_devices(self, type_: str) -> Inventory:
-        """Give the manager's ``inventory``."""
+        """Return the manager's ``inventory``."""
         return await self._run("discover_devices", type_, "", lambda: self._fake(type_).inventory)
 
     async def check_config(self, type_: str, device: Device, allocation: Allocation) -> InvalidConfig | None:
@@ -258,7 +258,7 @@ class FakeHooks(Hooks):
         return await self._run("recover_devices", type_, names, lambda: [outcome(r) for r in records], records)
 
     async def device_metadata(self, type_: str, record: Record) -> Metadata:
-        """Tell nothing more."""
+        """Return nothing more."""
         return await self._run("device_metadata", type_, record.allocation.device.name, Metadata, record)
 
     async def container_edits(self, type_: str, record: Record) -> ContainerEdits:

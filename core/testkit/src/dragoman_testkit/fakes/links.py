@@ -35,7 +35,7 @@ class MemoryLinks:
         self._made = 0
 
     def add_namespace(self, path: str) -> Netns:
-        """Make a namespace behind a path, another one than any before."""
+        """Create a namespace behind a path, another one than any before."""
         self._made += 1
         self.namespaces[path] = ["lo", "eth0"]
         self.cookies[path] = f"4:{self._made}"
@@ -75,7 +75,7 @@ class MemoryLinks:
         return Netns(path=path, cookie=self.cookies[path]) if path in self.cookies and not self.blind else None
 
     async def same_netns(self, netns: Netns) -> bool:
-        """Tell whether the path still names that namespace."""
+        """Return whether the path still names that namespace."""
         return self.find_netns(netns.path) == netns
 
     async def snapshot(self, link: Link) -> JsonObject:

@@ -5,8 +5,8 @@ claim = node.claim("a", "dummy0")
 await node.prepare(claim)
 sandbox = node.sandbox(claim)
 await node.sandboxes.run_sandbox(sandbox, 2)
-node = node.restart()      # a new life of the agent over the same disk and the same host
-node.close()               # in the end, by whichever life
+node = node.restart()      # a new run of the agent over the same disk and the same host
+node.close()               # in the end, by any run
 """
 
 from __future__ import annotations
@@ -36,12 +36,12 @@ DRIVER, POOL = "net.dragoman.dev", "node-1"
 
 
 def devices(*names: str, shareable: bool = False) -> tuple[Device, ...]:
-    """Make plain devices."""
+    """Create plain devices."""
     return tuple(Device(name=name, identity=f"tag:{name}", allow_multiple_allocations=shareable) for name in names)
 
 
 class FakeNode:
-    """One life of an agent's engine. The cluster, the managers, the links and the disk outlive it."""
+    """One run of an agent's engine. The cluster, the managers, the links and the disk outlive it."""
 
     def __init__(self, folder: Path, *managers: FakeManager, former: FakeNode | None = None, boot: str = "b1") -> None:
         self.folder = folder
@@ -102,7 +102,7 @@ class FakeNode:
         return FakeNode(self.folder, former=self, boot=boot)
 
     def close(self) -> None:
-        """Close the ledgers of this life, of those before and of those after it; in the thread that opened them."""
+        """Close the ledgers of this run, of those before and of those after it; in the thread that opened them."""
         for ledger in self.ledgers:
             ledger.close()
 
@@ -152,11 +152,11 @@ class FakeNode:
         return (await self.claims.prepare([claim.ref]))[claim.uid]
 
     async def unprepare(self, claim: Claim) -> str:
-        """Unprepare one claim as the kubelet does; gives the error text."""
+        """Unprepare one claim as the kubelet does; return the error text."""
         return (await self.claims.unprepare([claim.ref]))[claim.uid]
 
     def sandbox(self, claim: Claim, pod: str = "pod", number: int = 1) -> Sandbox:
-        """Make a sandbox with a new network namespace for a pod of the claim."""
+        """Create a sandbox with a new network namespace for a pod of the claim."""
         name = f"{claim.name}-{pod}"
         path = f"/run/netns/{name}-{number}"
         if path not in self.links.namespaces:
@@ -174,7 +174,7 @@ class FakeNode:
         return [name for name in await self.cdi.present() if "-guard_" in name]
 
     async def left(self) -> Mapping[str, object]:
-        """Give everything that is left on the node; all values are empty where nothing is."""
+        """Return everything that is left on the node; all values are empty where nothing is."""
         return {
             "rows": list(self.ledger.allocations()),
             "attachments": list(self.ledger.attachments()),
@@ -186,12 +186,12 @@ class FakeNode:
 
 
 def pod_consumer(name: str) -> Consumer:
-    """Make an entry of ``reservedFor`` for a pod; its UID is ``<name>-uid``."""
+    """Create an entry of ``reservedFor`` for a pod; its UID is ``<name>-uid``."""
     return Consumer(resource="pods", name=name, uid=f"{name}-uid")
 
 
 def opaque(parameters: Mapping[str, Any], *requests: str, source: str = "FromClaim") -> OpaqueConfig:
-    """Make an opaque configuration entry of this driver."""
+    """Create an opaque configuration entry of this driver."""
     return OpaqueConfig(source=source, driver=DRIVER, parameters=parameters, requests=requests)
 
 

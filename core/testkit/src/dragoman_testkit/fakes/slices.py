@@ -34,7 +34,7 @@ class MemorySlices:
         return self.warnings
 
     def devices(self) -> dict[str, Device]:
-        """Give the devices of the pool that was accepted last, by name."""
+        """Return the devices of the pool that was accepted last, by name."""
         if not self.pools:
             return {}
         return {device.name: device for spec in self.pools[-1].slices for device in spec.devices}

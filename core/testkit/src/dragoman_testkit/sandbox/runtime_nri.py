@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from dragoman.aio.clock import Clock
+from dragoman.aio.clock import Clock, finished
 from dragoman.aio.connections import ServerConnections, stop_listening
 from dragoman.nri._proto import nri_pb2 as pb
 from dragoman.nri.connection import Connection
@@ -16,7 +16,6 @@ from dragoman.nri.mux import PLUGIN_ID, RUNTIME_ID, MuxError
 from dragoman.nri.plugin import RUNTIME_SERVICE
 from dragoman.nri.session import PLUGIN_SERVICE
 from dragoman.nri.ttrpc import Call, CallError, Code
-from dragoman.nri.work import within
 from dragoman_testkit.sandbox.runtime_adjust import variables
 from dragoman_testkit.sandbox.runtime_frames import RoomyReader
 
@@ -86,7 +85,7 @@ class RemotePlugin:
     async def register(self) -> None:
         """Wait until it registers, and configure it. Raises ``CallError``, and ``Misnamed``."""
         options = self._options
-        await within(self._clock, options.registration_timeout, self._registered)
+        await finished(self._clock, options.registration_timeout, self._registered)
         if not self._registered.done() or self._registered.cancelled():
             raise CallError(Code.DEADLINE_EXCEEDED, "the plugin did not register")
         self._registered.result()

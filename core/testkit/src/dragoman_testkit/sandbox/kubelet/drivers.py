@@ -10,8 +10,8 @@ from typing import Any, Final
 import grpc
 
 from dragoman.aio.clock import Clock
+from dragoman.aio.observed import Observed
 from dragoman.kubelet._proto import dra_v1_pb2, dra_v1beta1_pb2, health_v1_pb2, health_v1alpha1_pb2
-from dragoman.kubelet.observed import Observed
 from dragoman.kubelet.rpc import call
 from dragoman_testkit.sandbox.kubelet.connection import dra_channel
 from dragoman_testkit.sandbox.kubelet.health import HealthCache

@@ -9,7 +9,7 @@ K = TypeVar("K", bound=Hashable)
 R = TypeVar("R")
 
 Grouping = Callable[[R], Iterable[Hashable]]
-"""Gives the names of the groups that a row belongs to."""
+"""Returns the names of the groups that a row belongs to."""
 
 
 class Index(Generic[K, R]):

@@ -4,22 +4,8 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Awaitable, Callable
-from typing import Any
 
-from dragoman.aio.clock import Clock
-
-
-async def within(clock: Clock, seconds: float, *futures: asyncio.Future[Any]) -> bool:
-    """Wait at most that long; tell whether all are done. What is not done goes on."""
-    timer = asyncio.ensure_future(clock.sleep(seconds))
-    everything = asyncio.ensure_future(asyncio.wait(futures))
-    try:
-        await asyncio.wait({timer, everything}, return_when=asyncio.FIRST_COMPLETED)
-    finally:
-        timer.cancel()
-        everything.cancel()
-        await asyncio.gather(timer, everything, return_exceptions=True)
-    return all(future.done() for future in futures)
+from dragoman.aio.clock import Clock, finished
 
 
 class Queues:
@@ -30,7 +16,7 @@ class Queues:
         self._tasks: set[asyncio.Task[None]] = set()
 
     def add(self, key: str, work: Callable[[], Awaitable[None]]) -> asyncio.Task[None]:
-        """Queue the work and give its task. The work does not raise."""
+        """Queue the work and return its task. The work does not raise."""
         task = asyncio.ensure_future(_after(self._last.get(key), work))
         self._last[key] = task
         self._tasks.add(task)
@@ -38,13 +24,13 @@ class Queues:
         return task
 
     def busy(self, key: str) -> bool:
-        """Tell whether work of that key has not ended."""
+        """Return whether work of that key has not ended."""
         return key in self._last
 
     async def close(self, clock: Clock, seconds: float) -> None:
         """Let the work end, at most that long; then cancel it."""
         if self._tasks:
-            await within(clock, seconds, *self._tasks)
+            await finished(clock, seconds, asyncio.wait(set(self._tasks)))
         for task in (left := set(self._tasks)):
             task.cancel()
         await asyncio.gather(*left, return_exceptions=True)

@@ -13,17 +13,17 @@ from collections.abc import Iterable
 
 from dragoman.ledger.codec import Malformed
 
-_SEALED = re.compile(rb'(\{.+),"check":"([0-9a-f]{8})"\}', re.DOTALL)
+_WITH_CHECKSUM = re.compile(rb'(\{.+),"check":"([0-9a-f]{8})"\}', re.DOTALL)
 
 
-def sealed(columns: Iterable[str], document: bytes) -> bytes:
+def added(columns: Iterable[str], document: bytes) -> bytes:
     """Add the checksum to a document, which is a JSON object with keys."""
     return b'%b,"check":"%b"}' % (document[:-1], _checksum(columns, document))
 
 
-def opened(columns: Iterable[str], document: bytes) -> bytes:
-    """Give the document without its checksum. Raises ``Malformed`` where the two do not fit."""
-    found = _SEALED.fullmatch(document)
+def verified(columns: Iterable[str], document: bytes) -> bytes:
+    """Return the document without its checksum. Raises ``Malformed`` where the two do not fit."""
+    found = _WITH_CHECKSUM.fullmatch(document)
     if found is None:
         return document
     bare = found[1] + b"}"

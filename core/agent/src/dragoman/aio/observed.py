@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Callable, Coroutine
-from typing import Any, Generic, TypeVar
+from collections.abc import Callable
+from typing import Generic, TypeVar
 
-from dragoman.aio.clock import Clock
+from dragoman.aio.clock import Clock, wait_for
 
 Value = TypeVar("Value")
 
@@ -30,25 +30,15 @@ class Observed(Generic[Value]):
         changed.set()
 
     async def wait(self, wanted: Callable[[Value], bool]) -> Value:
-        """Wait until the value is as wanted, and give it."""
+        """Wait until the value is as wanted, and return it."""
         while not wanted(self._value):
             await self._changed.wait()
         return self._value
 
-
-async def within(clock: Clock, seconds: float, work: Coroutine[Any, Any, Any]) -> bool:
-    """Tell whether the work ended within so many seconds of the clock; it is cancelled if not.
-
-    Raises what the work raises.
-    """
-    tasks = asyncio.ensure_future(work), asyncio.ensure_future(clock.sleep(seconds))
-    try:
-        await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED)
-        done = tasks[0].done()
-        if done:
-            tasks[0].result()
-        return done
-    finally:
-        for task in tasks:
-            task.cancel()
-        await asyncio.gather(*tasks, return_exceptions=True)
+    async def reaches(self, wanted: Callable[[Value], bool], clock: Clock, seconds: float) -> bool:
+        """Return whether the value is as wanted in time."""
+        try:
+            await wait_for(clock, seconds, self.wait(wanted))
+        except TimeoutError:
+            return False
+        return True

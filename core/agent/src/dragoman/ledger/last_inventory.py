@@ -1,4 +1,4 @@
-"""The last device list of each manager, kept in the ledger's facts.
+"""The last device list of each manager, kept in the ledger's ``meta`` table.
 
 After a restart a manager whose first scan fails still has the devices that it had: nothing is withdrawn.
 """
@@ -22,7 +22,7 @@ class _Document(msgspec.Struct):
     partition_type_attribute: str | None = None
 
 
-class KeptLists:
+class LastInventory:
     """Satisfies the inventory's ``LastLists`` over ``Ledger.meta`` and ``Ledger.set_meta``."""
 
     def __init__(self, meta: Callable[[str], str | None], set_meta: Callable[[str, str], None]) -> None:
@@ -30,7 +30,7 @@ class KeptLists:
         self._set_meta = set_meta
 
     def load(self, manager: str) -> Inventory | None:
-        """Give the list that was saved last; None where there is none, or where it cannot be read any more."""
+        """Return the list that was saved last; None where there is none, or where it cannot be read any more."""
         text = self._meta(_KEY + manager)
         if text is None:
             return None

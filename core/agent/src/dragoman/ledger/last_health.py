@@ -1,4 +1,4 @@
-"""The unhealthy devices, kept in the ledger's facts: a restart does not take their taints away."""
+"""The unhealthy devices, kept in the ledger's ``meta`` table: a restart does not take their taints away."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ class _Entry(msgspec.Struct):
     timeout: float
 
 
-class KeptReports:
+class LastHealth:
     """Satisfies the health board's ``LastReports`` over ``Ledger.meta`` and ``Ledger.set_meta``."""
 
     def __init__(self, meta: Callable[[str], str | None], set_meta: Callable[[str, str], None]) -> None:
@@ -27,7 +27,7 @@ class KeptReports:
         self._set_meta = set_meta
 
     def load(self) -> Sequence[tuple[str, HealthReport]]:
-        """Give what was saved last, by manager; nothing where it cannot be read any more."""
+        """Return what was saved last, by manager; nothing where it cannot be read any more."""
         try:
             entries = msgspec.json.decode(self._meta(_KEY) or "[]", type=list[_Entry])
         except msgspec.MsgspecError as error:
