@@ -107,7 +107,7 @@ def test_of_the_two_spellings_of_one_attribute_the_bare_one_stays() -> None:
 
 def test_list_attributes_are_dropped_where_the_cluster_does_not_take_them() -> None:
     device = with_attributes(numa=(0, 1))
-    for server in (Server(minor=35), Server(minor=37, lists=False)):
+    for server in (Server(minor=35), Server(minor=34)):
         assert "numa" not in kept(device, server=server).attributes
     assert "numa" in kept(device, server=Server(minor=36)).attributes
 

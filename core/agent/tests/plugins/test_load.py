@@ -243,7 +243,7 @@ DESCRIPTOR_FAULTS = {
     "parameters of a type that does not exist": ("parameters=Misspelt", "parameters: the fields of"),
     "common parameters that are no set": ("applies=None", "its descriptor cannot be used: TypeError"),
     "no threads": ("concurrent=0", "concurrent is 0"),
-    "an unknown parameter": ("applies=frozenset({'MTU'})", "applies names MTU: known are addresses"),
+    "an unknown parameter": ("applies=frozenset({'MTU'})", "applies names MTU: known are addressFrom, addresses"),
 }
 
 
