@@ -7,7 +7,7 @@ async def test_waiting_for_a_lease_does_not_exceed_the_runtimes_deadline(make_tr
     trial = await make_trial()  # Its runtime drops a plugin after 5 s; the wait for a lease takes 10 s.
     trial.offer_uplink()
     await trial.start()
-    before = (await trial.agent.ask("status"))["nri"]
+    before = (await trial.agent.ask("status"))["nri"]["since"]
 
     trial.start_pod("waiting", {"dhcp": True}, objects.request("net", "uplink"))
     trial.start_pod("static", {"addresses": ["192.0.2.10/24"]}, objects.request("net", "uplink"))
@@ -15,4 +15,4 @@ async def test_waiting_for_a_lease_does_not_exceed_the_runtimes_deadline(make_tr
     await trial.until(lambda: "no DHCP server answered" in str(trial.events("waiting")), "the pod says why it waits")
 
     assert trial.phase("waiting") == "Pending"
-    assert (await trial.agent.ask("status"))["nri"] == before
+    assert (await trial.agent.ask("status"))["nri"]["since"] == before

@@ -112,7 +112,9 @@ def _is_away(former: JsonObject, host: HostPaths) -> bool | None:
 
 
 def _find(netlink: Netlink, former: JsonObject) -> LinkInfo | None:
-    return identity.find(identity.candidates(netlink, former["identity"]), former["identity"], former["mac"])
+    # A VLAN or ipvlan link has its parent's MAC, and must not be mistaken for the parent while that is away.
+    links = [link for link in identity.candidates(netlink, former["identity"]) if link.kind == former["kind"]]
+    return identity.find(links, former["identity"], former["mac"])
 
 
 def _restore(outside: Netlink, link: LinkInfo, former: JsonObject, host: HostPaths) -> None:
