@@ -60,6 +60,7 @@ def test_pods_get_and_return_addresses_of_cni_plugins(dhcp_daemon, case):
     assert "198.51.100.0/24 via 192.0.2.1 dev net1" in case.exec("local", "ip", "route")
     assert (data / "local" / "192.0.2.2").exists()
     assert "203.0.113.77/24" in case.exec("leased", "ip", "address", "show", "net1")
+    assert "dev eth0" in case.exec("leased", "ip", "route", "get", "198.51.100.1")
     case.until(lambda: "203.0.113.77/24" in str(case.claim_of("leased", "leased")["status"]), "the claim reports it")
 
     case.agent.kill()

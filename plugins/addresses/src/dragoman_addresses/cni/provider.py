@@ -19,7 +19,7 @@ from dragoman_hookspecs import (
     ReleaseAddresses,
     hookimpl,
 )
-from dragoman_kit import configure, netns
+from dragoman_kit import configure, neighbours, netns, routing
 from dragoman_kit.netlink import Netlink
 
 
@@ -73,7 +73,9 @@ class CniProvider:
             for address in assigned.addresses:
                 configure.add_address(netlink, link.index, configure.address_entry(address), detect_duplicates=False)
             for entry in configure.in_order(map(configure.route_entry, assigned.routes)):
-                configure.add_route(netlink, link.index, entry)
+                # A default route learnt from the wire must not take the pod off the cluster network unasked.
+                configure.add_route(netlink, link.index, {"priority": routing.FALLBACK_METRIC + link.index} | entry)
+            neighbours.announce(request.netns, link, [address.partition("/")[0] for address in assigned.addresses])
         return assigned
 
     @hookimpl
