@@ -1,0 +1,34 @@
+# The agent, the controller and the command line. From the root of the repository:
+#
+#   docker build --file deploy/Dockerfile --tag dragoman:0.1.0 .
+
+# Any glibc image with a shell, Python 3.11 or newer and pip 22.3 or newer.
+ARG BASE=docker.io/library/python:3.11-slim
+
+FROM ${BASE} AS wheels
+RUN pip install --no-cache-dir --target /build hatchling
+COPY . /src
+# Folder names under plugins/, such as "sriov metadata". Empty selects all.
+ARG PLUGINS=""
+RUN python3 /src/tools/distributions.py requirements ${PLUGINS} > /requirements.txt \
+ && for folder in $(python3 /src/tools/distributions.py folders ${PLUGINS}); do \
+      (cd "$folder" && PYTHONPATH=/build python3 -m hatchling build --target wheel --directory /dist) || exit 1; \
+    done
+
+FROM ${BASE}
+# PIP_PYTHON points pip at Dragoman's environment, also in an image that adds a plugin to this one.
+ENV PATH=/opt/dragoman/bin:${PATH} PIP_PYTHON=/opt/dragoman/bin/python PIP_NO_CACHE_DIR=1 PYTHONUNBUFFERED=1
+COPY --from=wheels /requirements.txt /opt/dragoman/
+# pip byte-compiles what it installs. The official images ship the standard library without bytecode, which a read-only
+# root would then compile at every start.
+RUN python3 -m venv --without-pip /opt/dragoman \
+ && pip install --only-binary :all: --requirement /opt/dragoman/requirements.txt \
+ && python3 -m compileall -q -x '/(site-packages|tests?|idlelib|lib2to3|tkinter|turtledemo)/' \
+      "$(python3 -c 'import sysconfig; print(sysconfig.get_path("stdlib"))')"
+COPY --from=wheels /dist /opt/dragoman/wheels
+RUN pip install --no-index /opt/dragoman/wheels/*.whl
+LABEL org.opencontainers.image.title="Dragoman" \
+      org.opencontainers.image.description="Kubernetes DRA driver for network devices" \
+      org.opencontainers.image.licenses="Apache-2.0"
+ENTRYPOINT ["dragoman"]
+CMD ["agent"]

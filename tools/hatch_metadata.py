@@ -1,0 +1,50 @@
+"""Build hook of the root project: it depends on every distribution of this checkout, which are in no index."""
+
+from __future__ import annotations
+
+import subprocess
+import tomllib
+from pathlib import Path
+from typing import Any
+
+from hatchling.metadata.plugin.interface import MetadataHookInterface
+
+
+class WorkspaceDependencies(MetadataHookInterface):
+    """Fills in ``dependencies`` from the members of the workspace."""
+
+    def update(self, metadata: dict[str, Any]) -> None:
+        """Refer to each member, with all its extras, by URL."""
+        root = Path(self.root).resolve()
+        prefix = _pinned_url(root) or f"{root.as_uri()}/"
+        metadata["dependencies"] = [
+            f"{_name(_read(path)['project'])} @ {prefix}{path.parent.relative_to(root).as_posix()}"
+            for member in _read(root / "pyproject.toml")["tool"]["uv"]["workspace"]["members"]
+            for path in sorted(root.glob(f"{member}/pyproject.toml"))
+        ]
+
+
+def _pinned_url(root: Path) -> str | None:
+    """Return the repository's URL if pip has cloned one commit of it.
+
+    pip caches the wheel of a commit and deletes the clone, so paths into the clone would fail the second time.
+    """
+
+    def git(*arguments: str) -> str:
+        return subprocess.check_output(["git", *arguments], cwd=root, text=True).strip()  # noqa: S603, S607 - pip's git
+
+    temporary = root.name.startswith("pip-req-build-") or root.parent.name.startswith("pip-install-")
+    if not temporary or not (root / ".git").exists() or git("branch", "--show-current"):
+        return None
+    # Older versions of pip take no requirement whose URL lacks a host.
+    origin = git("remote", "get-url", "origin").replace("file:///", "file://localhost/")
+    return f"git+{origin}@{git('rev-parse', 'HEAD')}#subdirectory="
+
+
+def _name(project: dict[str, Any]) -> str:
+    extras = ",".join(project.get("optional-dependencies", ()))
+    return f"{project['name']}[{extras}]" if extras else str(project["name"])
+
+
+def _read(path: Path) -> dict[str, Any]:
+    return tomllib.loads(path.read_text("utf-8"))
