@@ -52,6 +52,7 @@ from dragoman.monitoring.metrics import AgentMetrics
 from dragoman.monitoring.problems import ReportedProblems
 from dragoman.nri.plugin import NriPlugin
 from dragoman.plugins import PluginSet
+from dragoman.preflight.checks import Preflight
 from dragoman.reconcile.engine import CurrentEngine, Engine
 from dragoman_hookspecs import DragomanError
 
@@ -143,6 +144,13 @@ class Agent:
             socket=settings.paths.nri_socket,
             name=settings.nri.name,
             idx=settings.nri.index,
+            clock=clock,
+        )
+        self._preflight = Preflight(
+            settings.paths,
+            sandboxes=lambda: self._current.engine.sandboxes.running(),  # noqa: PLW0108 - the engine changes
+            nri=lambda: self._nri.state,
+            report=lambda found: self.problems.report("preflight", found),
             clock=clock,
         )
         self._handover = Handover(
@@ -269,6 +277,8 @@ class Agent:
         else:
             await self.catch_up()
         await self._inventory.wait_first()
+        await self._preflight.check()
+        self._work.begin(self._preflight.run)
         await self._kubelet.serve()
         self._kubelet.register()
         self._serving = True

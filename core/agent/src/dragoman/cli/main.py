@@ -30,6 +30,7 @@ COMMANDS: Mapping[str, tuple[str, str]] = {
     "gather": ("dragoman.cli.gather:gather", "Write a support bundle without secrets."),
     "plugins": ("dragoman.cli.plugins:plugins", "Show the installed plugins and their state."),
     "status": ("dragoman.cli.status:status", "Show what is wrong on this node or in the cluster."),
+    "uninstall": ("dragoman.cli.uninstall:uninstall", "Remove what agents leave behind, on a node or in the cluster."),
 }
 """Commands of the agent: where each is, and its line in the help, so that the help imports none of them."""
 

@@ -33,6 +33,8 @@ class Paths:
     """Folder from which the container runtime reads CDI specs."""
     nri_socket: Path = Path("/var/run/nri/nri.sock")
     """The container runtime's NRI socket."""
+    runtime_socket: Path | None = None
+    """containerd's socket. If set, the agent asks there whether CDI is turned on."""
     state_dir: Path = Path("/var/lib/dragoman")
     """Holds the ledger, the last applied NodeConfig and a folder for each plugin. Must survive reboots."""
     run_dir: Path = Path("/run/dragoman")
@@ -43,7 +45,8 @@ class Paths:
     """The host's procfs."""
 
     def __post_init__(self) -> None:
-        checks.refuse((json_key(f.name), checks.absolute_path(getattr(self, f.name))) for f in fields(self))
+        paths = {json_key(f.name): getattr(self, f.name) for f in fields(self)}
+        checks.refuse((key, checks.absolute_path(path)) for key, path in paths.items() if path is not None)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -1,0 +1,49 @@
+"""``dragoman uninstall``: remove what agents leave behind, on one node or on all."""
+
+from __future__ import annotations
+
+import asyncio
+
+import click
+
+from dragoman.aio.clock import SystemClock
+from dragoman.cli.main import Options
+from dragoman.kube.access import Access
+from dragoman.kube.client import KubeClient
+from dragoman.uninstall.cluster import Uninstaller
+from dragoman.uninstall.node import remove_files
+
+
+@click.group("uninstall")
+def uninstall() -> None:
+    """Remove what agents leave behind. Refuses while claims are in use."""
+
+
+@uninstall.command("node")
+@click.option("--timeout", default=30.0, show_default=True, help="Seconds to wait for the agent to stop.")
+@click.pass_obj
+def node(options: Options, timeout: float) -> None:
+    """Delete the ledger, sockets and other files of this node's stopped agent."""
+    asyncio.run(remove_files(options.load().settings, SystemClock(), timeout))
+    click.echo("the agent's files are removed")
+
+
+@uninstall.command("cluster")
+@click.option("--namespace", "-n", default="dragoman", show_default=True, help="Namespace of the agents' DaemonSet.")
+@click.option("--daemonset", default="dragoman-agent", show_default=True, help="Its name.")
+@click.option("--timeout", default=180.0, show_default=True, help="Seconds to wait for the nodes.")
+@click.pass_obj
+def cluster(options: Options, namespace: str, daemonset: str, timeout: float) -> None:
+    """Stop all agents, clean their nodes and delete the slices. `helm uninstall` runs this first."""
+    settings = options.load().settings
+    access = Access(server=settings.kubernetes.server, kubeconfig=settings.kubernetes.kubeconfig)
+
+    async def run() -> list[str]:
+        async with KubeClient(access, timeout=60) as client:
+            return await Uninstaller(
+                client=client, clock=SystemClock(), driver=settings.driver_name, namespace=namespace, name=daemonset
+            ).run(timeout)
+
+    for name in asyncio.run(run()):
+        click.echo(f"node {name} was not cleaned within {timeout:g} s: its state folder stays", err=True)
+    click.echo("the agents are stopped and their slices are deleted")

@@ -1,0 +1,52 @@
+"""Checks that the agent sees the pods' network namespaces and can write their sysctls."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Collection, Mapping
+from pathlib import Path
+
+from dragoman.model.problems import Problem
+from dragoman_kit import netns
+
+
+def is_visible(path: str) -> bool:
+    """Return whether the path is a namespace here. Without mount propagation it is an empty file."""
+    try:
+        with netns.opened(path):
+            return True
+    except OSError:
+        return False
+
+
+def namespace_problems(hidden: Collection[str], pods: Mapping[str, str]) -> list[Problem]:
+    """Name the mount that the ``hidden`` namespaces need. ``pods`` maps each running pod's namespace to its name."""
+    for path in sorted(hidden):
+        if advice := _advice(Path(path), all_hidden=len(hidden) == len(pods)):
+            message = f"the agent cannot see the network namespace {path} of running pod {pods[path]}"
+            return [Problem(reason="NetnsNotVisible", message=message, advice=advice, blocks_readiness=True)]
+    return []
+
+
+def sysctl_problems(proc: Path) -> list[Problem]:
+    """Report a read-only ``/proc/sys``, which is what an unprivileged container has."""
+    folder = proc / "sys" / "net"
+    if folder.is_dir() and not os.statvfs(folder).f_flag & os.ST_RDONLY:
+        return []
+    return [
+        Problem(
+            reason="SysctlsReadOnly",
+            message=f"{folder} is missing or read-only, so interface sysctls cannot be set",
+            advice="mount the host's /proc at /host/proc and set paths.proc to /host/proc",
+        )
+    ]
+
+
+def _advice(path: Path, *, all_hidden: bool) -> str | None:
+    """Return the fix, or None if only this pod's namespace was removed."""
+    if path.is_relative_to("/proc"):
+        return "run the agent with hostPID: true (chart: agent.hostPID)" if all_hidden else None
+    if path.exists():
+        return f"give the agent's mount of {path.parent} mountPropagation: HostToContainer"
+    fix = f"mount the host's {path.parent} into the agent with mountPropagation: HostToContainer (chart: host.netnsDir)"
+    return fix if all_hidden else None

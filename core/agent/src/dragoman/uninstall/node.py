@@ -1,0 +1,50 @@
+"""Removes the files that agents have left on this node."""
+
+from __future__ import annotations
+
+import contextlib
+import shutil
+
+from dragoman.aio.clock import Clock
+from dragoman.app import wiring
+from dragoman.config import Settings
+from dragoman.ledger.ledger import Ledger
+from dragoman.ledger.lock import NodeLock
+from dragoman_hookspecs import DragomanError
+
+
+async def remove_files(settings: Settings, clock: Clock, seconds: float) -> None:
+    """Delete ledger, plugin state, sockets and CDI specs.
+
+    Raises ``DragomanError`` if claims are prepared, or an agent still runs after ``seconds``.
+    """
+    lock = NodeLock(settings.paths.state_dir, clock, also=wiring.driver_lock(settings))
+    if not await lock.acquire(seconds):
+        raise DragomanError("an agent runs on this node: stop it first")
+    try:
+        with contextlib.closing(Ledger.open(settings.paths.state_dir, wiring.boot_id(settings))) as ledger:
+            if ledger.allocations():
+                raise DragomanError(
+                    "claims are still prepared on this node, so nothing was removed: start the agent and delete the "
+                    "pods that `dragoman allocations` lists"
+                )
+        _delete(settings)
+    finally:
+        lock.release()
+
+
+def _delete(settings: Settings) -> None:
+    paths, driver = settings.paths, settings.driver_name
+    # By name, because each of these folders is a setting and may hold other programs' files.
+    for folder, patterns in (
+        (paths.cdi_dir, [f"{driver}-{kind}_*" for kind in ("device", "guard", "metadata")]),
+        (paths.kubelet_root / "plugins_registry", [f"{driver}-reg.sock", f"{driver}-*-reg.sock"]),
+        (paths.kubelet_root / "plugins" / driver, ["*"]),
+        (paths.run_dir, ["control.sock", "probe*.sock", wiring.driver_lock(settings).name]),
+        (paths.state_dir, ["ledger.db*", "plugins", "node-config.json", "lock"]),
+    ):
+        for path in (path for pattern in patterns for path in folder.glob(pattern)):
+            if path.is_dir() and not path.is_symlink():
+                shutil.rmtree(path)
+            else:
+                path.unlink()

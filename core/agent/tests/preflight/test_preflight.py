@@ -1,0 +1,77 @@
+"""The preflight checks. tests/cluster/daemonset runs them against real mounts and containerd."""
+
+from pathlib import Path
+
+import pytest
+
+from dragoman.aio.clock import SystemClock
+from dragoman.config.model import Paths
+from dragoman.model.sandboxes import Sandbox
+from dragoman.nri.state import NriState
+from dragoman.preflight import mounts, runtime
+from dragoman.preflight.checks import Preflight
+
+VISIBLE = "/proc/self/ns/net"
+
+
+async def advice(first, second=None):
+    """Return the advice for pods with these namespaces at the first and the second look."""
+    found, looks = [], iter([first, first if second is None else second])
+
+    def sandboxes():
+        return [Sandbox(id=p, pod_uid=p, pod_namespace="a", pod_name="b", netns_path=p) for p in map(str, next(looks))]
+
+    nri = NriState(connected=True)
+    await Preflight(Paths(), sandboxes=sandboxes, nri=lambda: nri, report=found.extend, clock=SystemClock()).check()
+    return " ".join(problem.advice for problem in found if problem.blocks_readiness)
+
+
+async def test_a_missing_folder_is_named(tmp_path):
+    assert f"mount the host's {tmp_path}/netns " in await advice([tmp_path / "netns" / "cni-1"])
+
+
+async def test_an_empty_file_in_place_of_a_namespace_means_missing_propagation(tmp_path):
+    (tmp_path / "cni-1").touch()
+    assert f"mount of {tmp_path} mountPropagation" in await advice([VISIBLE, tmp_path / "cni-1"])
+
+
+async def test_a_namespace_under_proc_needs_the_hosts_processes():
+    assert "hostPID" in await advice(["/proc/0/ns/net"])
+
+
+async def test_a_pod_that_stops_or_loses_its_namespace_is_no_problem_of_the_node(tmp_path):
+    assert await advice([tmp_path / "cni-1"], []) == ""
+    assert await advice([VISIBLE, tmp_path / "cni-1"]) == ""
+
+
+def test_missing_sysctls_are_reported(tmp_path):
+    assert [problem.reason for problem in mounts.sysctl_problems(tmp_path)] == ["SysctlsReadOnly"]
+    (tmp_path / "sys" / "net").mkdir(parents=True)
+    assert mounts.sysctl_problems(tmp_path) == []
+
+
+@pytest.mark.parametrize(
+    ("config", "reasons"),
+    [
+        ({"enableCDI": False}, ["CdiDisabled"]),
+        ({"enableCDI": True, "cdiSpecDirs": ["/etc/cdi"]}, ["CdiDirNotRead"]),
+        ({"enableCDI": True, "cdiSpecDirs": ["/etc/cdi", "/var/run/cdi/"]}, []),
+        ({}, []),
+    ],
+)
+def test_containerds_configuration(config, reasons):
+    assert [problem.reason for problem in runtime.config_problems(config, Path("/var/run/cdi"))] == reasons
+
+
+@pytest.mark.parametrize(
+    ("name", "version", "socket", "warnings"),
+    [
+        ("containerd", "v1.7.20", None, 1),
+        ("containerd", "2.1.0", None, 0),
+        ("containerd", "2.1.0", "missing.sock", 1),
+        ("cri-o", "1.34.0", "missing.sock", 0),
+    ],
+)
+async def test_a_runtime_that_cannot_be_asked_never_blocks_readiness(tmp_path, name, version, socket, warnings):
+    found = await runtime.check(socket and tmp_path / socket, tmp_path, name, version)
+    assert [(problem.reason, problem.blocks_readiness) for problem in found] == [("CdiUnverified", False)] * warnings
