@@ -1,96 +1,130 @@
-# The account of the node agent, and what it may do. Each rule names the requests that need it.
+# Rendered from deploy/chart by `python -m tests.cluster manifests`. Do not edit.
 apiVersion: v1
 kind: Namespace
 metadata:
   name: dragoman
+  labels:
+    pod-security.kubernetes.io/enforce: privileged
 ---
+# Source: dragoman/templates/agent-access.yaml
 apiVersion: v1
 kind: ServiceAccount
 metadata:
+  namespace: "dragoman"
   name: dragoman-agent
-  namespace: dragoman
+  labels:
+    app.kubernetes.io/name: dragoman
+    app.kubernetes.io/instance: "dragoman"
+    app.kubernetes.io/component: agent
 ---
+# Source: dragoman/templates/agent-access.yaml
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
   name: dragoman-agent
+  labels:
+    app.kubernetes.io/name: dragoman
+    app.kubernetes.io/instance: "dragoman"
+    app.kubernetes.io/component: agent
 rules:
-  # Devices of the node are published, watched, and withdrawn by `dragoman agent withdraw`.
+  # Publish the node's devices.
   - apiGroups: [resource.k8s.io]
     resources: [resourceslices]
     verbs: [get, list, watch, create, update, delete]
-  # A claim is read when it is prepared.
+  # Read a claim to prepare it.
   - apiGroups: [resource.k8s.io]
     resources: [resourceclaims]
     verbs: [get]
-  # What became of its devices is written to its status: patch, and update where the server is older than 1.34.
+  # Write device status: patch, or update before Kubernetes 1.34.
   - apiGroups: [resource.k8s.io]
     resources: [resourceclaims/status]
     verbs: [get, patch, update]
-  # Since 1.36 also by driver, and only for claims of the node that the token is bound to. The resource name is the
-  # setting driverName.
+  # Since 1.36, device status is also authorized by driver name and by the node that the token is bound to.
   - apiGroups: [resource.k8s.io]
     resources: [resourceclaims/driver]
-    resourceNames: [net.dragoman.dev]
+    resourceNames: ["net.dragoman.dev"]
     verbs: ["associated-node:patch", "associated-node:update"]
-  # Slices are owned by the Node, so that they go with it.
+  # The Node owns its slices and address blocks.
   - apiGroups: [""]
     resources: [nodes]
     verbs: [get]
-  # A lost ledger is rebuilt from the claims of the node's pods.
+  # Find the claims of the node's pods.
   - apiGroups: [""]
     resources: [pods]
     verbs: [list]
-  # Why a pod waits is told in events.
   - apiGroups: [""]
     resources: [events]
     verbs: [create, patch]
+  # Apply the node's NodeConfig and report the result.
+  - apiGroups: [dragoman.dev]
+    resources: [nodeconfigs]
+    verbs: [get, list, watch]
+  - apiGroups: [dragoman.dev]
+    resources: [nodeconfigs/status]
+    verbs: [patch]
+  # Take and return blocks of address pools.
+  - apiGroups: [dragoman.dev]
+    resources: [addresspools]
+    verbs: [get, list, watch]
+  - apiGroups: [dragoman.dev]
+    resources: [addressblocks]
+    verbs: [get, list, watch, create, delete]
 ---
+# Source: dragoman/templates/agent-access.yaml
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
 metadata:
   name: dragoman-agent
-roleRef:
-  apiGroup: rbac.authorization.k8s.io
-  kind: ClusterRole
-  name: dragoman-agent
+  labels:
+    app.kubernetes.io/name: dragoman
+    app.kubernetes.io/instance: "dragoman"
+    app.kubernetes.io/component: agent
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: dragoman-agent}
 subjects:
   - kind: ServiceAccount
     name: dragoman-agent
-    namespace: dragoman
+    namespace: "dragoman"
 ---
-# What the admission plugin NodeRestriction is for kubelets: who holds a token that is bound to a node, as the tokens of its
-# pods are, writes slices of that node only.
+# Source: dragoman/templates/agent-access.yaml
+# What NodeRestriction does for kubelets: a token that is bound to a node, as a pod's is, writes that node's objects only.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
   name: dragoman-agent
+  labels:
+    app.kubernetes.io/name: dragoman
+    app.kubernetes.io/instance: "dragoman"
+    app.kubernetes.io/component: agent
 spec:
   matchConstraints:
     resourceRules:
-      - apiGroups: [resource.k8s.io]
+      - apiGroups: [resource.k8s.io, dragoman.dev]
         apiVersions: ["*"]
         operations: [CREATE, UPDATE, DELETE]
-        resources: [resourceslices]
+        resources: [resourceslices, addressblocks, nodeconfigs/status]
   matchConditions:
     - name: is-the-agent
       expression: request.userInfo.username == "system:serviceaccount:dragoman:dragoman-agent"
+    # A token from a Secret has no extra fields at all.
     - name: is-bound-to-a-node
-      expression: '"authentication.kubernetes.io/node-name" in request.userInfo.extra'
-  variables:
-    - name: slice
-      expression: 'request.operation == "DELETE" ? oldObject : object'
+      expression: has(request.userInfo.extra) && "authentication.kubernetes.io/node-name" in request.userInfo.extra
   validations:
     - expression: >-
-        has(variables.slice.spec.nodeName) &&
-        variables.slice.spec.nodeName in request.userInfo.extra["authentication.kubernetes.io/node-name"]
-      message: the agent of a node writes slices of that node only
+        [object, oldObject].all(o, o == null ||
+        (request.resource.resource == "nodeconfigs" ? request.name : o.spec.?nodeName.orValue(""))
+        in request.userInfo.extra["authentication.kubernetes.io/node-name"])
+      messageExpression: '"the agent of a node writes " + request.resource.resource + " of that node only"'
       reason: Forbidden
 ---
+# Source: dragoman/templates/agent-access.yaml
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
 metadata:
   name: dragoman-agent
+  labels:
+    app.kubernetes.io/name: dragoman
+    app.kubernetes.io/instance: "dragoman"
+    app.kubernetes.io/component: agent
 spec:
   policyName: dragoman-agent
   validationActions: [Deny]

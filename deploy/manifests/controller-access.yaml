@@ -1,43 +1,110 @@
-# The account of `dragoman controller` with the plugin pool-status, and what it may do. Each rule names what needs it.
+# Rendered from deploy/chart by `python -m tests.cluster manifests`. Do not edit.
 apiVersion: v1
 kind: Namespace
 metadata:
   name: dragoman
+  labels:
+    pod-security.kubernetes.io/enforce: privileged
 ---
+# Source: dragoman/templates/controller-access.yaml
 apiVersion: v1
 kind: ServiceAccount
 metadata:
+  namespace: "dragoman"
   name: dragoman-controller
-  namespace: dragoman
+  labels:
+    app.kubernetes.io/name: dragoman
+    app.kubernetes.io/instance: "dragoman"
+    app.kubernetes.io/component: controller
 ---
+# Source: dragoman/templates/controller-access.yaml
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
   name: dragoman-controller
+  labels:
+    app.kubernetes.io/name: dragoman
+    app.kubernetes.io/instance: "dragoman"
+    app.kubernetes.io/component: controller
 rules:
-  # What a pool has, who holds it, and what is tainted. A cluster may serve no rules of taints.
+  # Count what is published, allocated and tainted.
   - apiGroups: [resource.k8s.io]
     resources: [resourceslices, resourceclaims, devicetaintrules]
     verbs: [list, watch]
-  # Requests are followed, and deleted when their time is over: those of the cluster, where it serves them, and those of
-  # deploy/crds/resourcepoolstatusrequests.yaml.
+  - apiGroups: [""]
+    resources: [events]
+    verbs: [create]
+  # pool-status: answer requests, and delete them when they expire.
   - apiGroups: [resource.k8s.io, resource.dragoman.dev]
     resources: [resourcepoolstatusrequests]
     verbs: [list, watch, delete]
-  # The answer to a request is its status.
   - apiGroups: [resource.k8s.io, resource.dragoman.dev]
     resources: [resourcepoolstatusrequests/status]
     verbs: [update]
+  # cluster-config: write a NodeConfig for each selected node.
+  - apiGroups: [""]
+    resources: [nodes]
+    verbs: [list, watch]
+  - apiGroups: [dragoman.dev]
+    resources: [clusterconfigs]
+    verbs: [get, list, watch]
+  - apiGroups: [dragoman.dev]
+    resources: [clusterconfigs/status]
+    verbs: [patch, update]
+  - apiGroups: [dragoman.dev]
+    resources: [nodeconfigs]
+    verbs: [get, list, watch, create, update, delete]
+  # addresses: report the usage of pools.
+  - apiGroups: [dragoman.dev]
+    resources: [addresspools, addressblocks]
+    verbs: [list, watch]
+  - apiGroups: [dragoman.dev]
+    resources: [addresspools/status]
+    verbs: [patch, update]
 ---
+# Source: dragoman/templates/controller-access.yaml
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
 metadata:
   name: dragoman-controller
-roleRef:
-  apiGroup: rbac.authorization.k8s.io
-  kind: ClusterRole
-  name: dragoman-controller
+  labels:
+    app.kubernetes.io/name: dragoman
+    app.kubernetes.io/instance: "dragoman"
+    app.kubernetes.io/component: controller
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: dragoman-controller}
 subjects:
   - kind: ServiceAccount
     name: dragoman-controller
-    namespace: dragoman
+    namespace: "dragoman"
+---
+# Source: dragoman/templates/controller-access.yaml
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  namespace: "dragoman"
+  name: dragoman-controller
+  labels:
+    app.kubernetes.io/name: dragoman
+    app.kubernetes.io/instance: "dragoman"
+    app.kubernetes.io/component: controller
+rules:
+  # Leader election.
+  - apiGroups: [coordination.k8s.io]
+    resources: [leases]
+    verbs: [get, create, update]
+---
+# Source: dragoman/templates/controller-access.yaml
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  namespace: "dragoman"
+  name: dragoman-controller
+  labels:
+    app.kubernetes.io/name: dragoman
+    app.kubernetes.io/instance: "dragoman"
+    app.kubernetes.io/component: controller
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: dragoman-controller}
+subjects:
+  - kind: ServiceAccount
+    name: dragoman-controller
+    namespace: "dragoman"

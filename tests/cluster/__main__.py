@@ -18,7 +18,7 @@ from loguru import logger
 
 from dragoman.kubelet.environment import prepare_environment
 from tests.cluster import agent as agents
-from tests.cluster import build, cgroups, image, objects, runtime
+from tests.cluster import agent_image, build, cgroups, helm, image, objects, runtime
 from tests.cluster.agent import Agent
 from tests.cluster.node import Node
 from tests.cluster.spaces import Spaces
@@ -37,7 +37,8 @@ def main() -> None:
     """Do what the words say."""
     parser = argparse.ArgumentParser(prog="python -m tests.cluster", description=__doc__)
     words = parser.add_subparsers(dest="word", required=True)
-    words.add_parser("build", help="get all programs, and start nothing")
+    words.add_parser("build", help="get all programs and build the image, and start nothing")
+    words.add_parser("manifests", help="render the chart into deploy/manifests")
     up = words.add_parser("up", help="start a node, with the agent and a class for each of its pools")
     up.add_argument("--no-agent", action="store_true", help="with everything but the agent")
     words.add_parser("down", help="end it; nothing is left")
@@ -58,7 +59,9 @@ def main() -> None:
 def _do(given: argparse.Namespace, rest: Sequence[str]) -> int:
     match given.word:
         case "build":
-            _say(f"{build.programs()}\n{runtime.installed()}")
+            _say(f"{build.programs()}\n{runtime.installed()}\n{helm.program()}\n{agent_image.archives()}")
+        case "manifests":
+            helm.write_manifests()
         case "up":
             _up(with_agent=not given.no_agent)
         case "down":

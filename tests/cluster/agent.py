@@ -134,6 +134,13 @@ class Agent:
         answer: JsonObject = self.ask("status")
         return answer
 
+    def answer(self) -> JsonObject:
+        """Return its status, or an empty object while it does not answer."""
+        try:
+            return self.status()
+        except DragomanError:
+            return {}
+
     def allocations(self) -> list[JsonObject]:
         """List the rows of its ledger."""
         answer: list[JsonObject] = self.ask("allocations")
@@ -159,11 +166,8 @@ class Agent:
         return default_settings(self._link_kind, self.complaints) | copy.deepcopy(self._given)
 
     def _is_ready(self) -> bool:
-        try:
-            status = self.status()
-        except DragomanError:
-            return False
-        return bool(status["ready"] and status["published"]["devices"])
+        status = self.answer()
+        return bool(status and status["ready"] and status["published"]["devices"])
 
 
 def install(node: Node) -> None:

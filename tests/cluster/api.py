@@ -27,6 +27,8 @@ _PLACES: dict[str, tuple[str, str, bool]] = {
     "Job": ("apis/batch/v1", "jobs", True),
     "ValidatingAdmissionPolicy": (_ADMISSION, "validatingadmissionpolicies", False),
     "ValidatingAdmissionPolicyBinding": (_ADMISSION, "validatingadmissionpolicybindings", False),
+    "Role": (_RBAC, "roles", True),
+    "RoleBinding": (_RBAC, "rolebindings", True),
     "ClusterRole": (_RBAC, "clusterroles", False),
     "ClusterRoleBinding": (_RBAC, "clusterrolebindings", False),
     "ResourceClaim": (_DRA, "resourceclaims", True),

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import contextlib
 import itertools
 import os
 from collections.abc import Generator, Iterator
@@ -18,7 +19,7 @@ from tests.cluster.node import Node, fresh
 HERE = Path(__file__).parent
 _LOGS = {"agent": 60, "controller": 30, "kubelet": 30, "containerd": 15}
 """Logs that a failure shows, and how many lines."""
-_NODE = pytest.StashKey[Node]()
+_NODE = pytest.StashKey[Node | None]()
 _NUMBERS = itertools.count(1)
 
 
@@ -55,18 +56,25 @@ def pytest_runtest_makereport(item: pytest.Item) -> Generator[None, pytest.TestR
     return report
 
 
-@pytest.fixture(scope="session")
-def session_node(request: pytest.FixtureRequest) -> Iterator[Node]:
-    """The node, with the agent's account and a class for each pool."""
+@contextlib.contextmanager
+def running_node(session: pytest.Session) -> Iterator[Node]:
+    """Start a node whose logs are shown when a test fails."""
     if os.geteuid() != 0:
         (pytest.fail if os.environ.get("CI") else pytest.skip)("a node needs root")
     with fresh() as node:
-        request.session.stash[_NODE] = node
+        previous, session.stash[_NODE] = session.stash.get(_NODE, None), node
+        yield node
+        session.stash[_NODE] = previous
+
+
+@pytest.fixture(scope="session")
+def session_node(request: pytest.FixtureRequest) -> Iterator[Node]:
+    """The node, with the agent's account and a class for each pool."""
+    with running_node(request.session) as node:
         agents.install(node)
         for pool in agents.POOLS:
             node.api.apply(objects.device_class(pool))
         yield node
-        del request.session.stash[_NODE]
 
 
 @pytest.fixture(scope="session")

@@ -134,9 +134,9 @@ class Node:
         """Run a program on the node and give its output. Raises ``Failed``."""
         return self.spaces.run(*command, stdin=stdin, limit=limit, check=check)
 
-    def ctr(self, *words: str | Path, check: bool = True) -> str:
+    def ctr(self, *words: str | Path, check: bool = True, limit: float = 120.0) -> str:
         """Ask containerd about what the kubelet had it make, and give its output. Raises ``Failed``."""
-        return self.run(self._runtime / "bin" / "ctr", "--namespace=k8s.io", *words, check=check)
+        return self.run(self._runtime / "bin" / "ctr", "--namespace=k8s.io", *words, check=check, limit=limit)
 
     def kubectl(self, *words: str, stdin: str = "", limit: float = 120.0) -> str:
         """Run kubectl as an administrator, and give its output. Raises ``Failed``."""

@@ -75,7 +75,7 @@ def _apiserver(disk: Path) -> list[str]:
     return [
         f"--etcd-servers={_CLIENT}",
         f"--cert-dir={disk / 'certs'}",
-        "--bind-address=127.0.0.1",
+        "--bind-address=0.0.0.0",  # of the node's own network namespace, for its pods
         "--secure-port=6443",
         f"--advertise-address={files.ADDRESS}",
         "--service-account-issuer=https://dragoman.invalid",
@@ -101,6 +101,7 @@ def _controllers(disk: Path) -> list[str]:
     return [
         *_client(disk, "controller-manager"),
         f"--service-account-private-key-file={disk / 'accounts.key'}",
+        f"--root-ca-file={authority(disk)}",
         "--use-service-account-credentials",
         f"--cert-dir={disk / 'certs'}",
     ]

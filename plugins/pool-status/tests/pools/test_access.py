@@ -54,6 +54,7 @@ def granted() -> set[Right]:
         right
         for rule in OBJECTS["ClusterRole"]["rules"]
         for right in product(rule["apiGroups"], rule["resources"], rule["verbs"])
+        if right[0].startswith("resource.")  # the other API groups are for other controllers
     }
 
 
@@ -79,5 +80,7 @@ def test_the_role_is_bound_to_the_account() -> None:
     role, account, binding = (OBJECTS[kind] for kind in ("ClusterRole", "ServiceAccount", "ClusterRoleBinding"))
 
     assert (binding["roleRef"]["kind"], binding["roleRef"]["name"]) == ("ClusterRole", role["metadata"]["name"])
-    assert binding["subjects"] == [{"kind": "ServiceAccount", **account["metadata"]}]
+    assert binding["subjects"] == [
+        {"kind": "ServiceAccount", "name": account["metadata"]["name"], "namespace": "dragoman"}
+    ]
     assert account["metadata"]["namespace"] == OBJECTS["Namespace"]["metadata"]["name"]

@@ -1,4 +1,4 @@
-"""Agent, kubelet, runtime and node start again, and an update changes the agent, while pods run and start."""
+"""Agent, kubelet, runtime and node start again while pods run and start."""
 
 from __future__ import annotations
 
@@ -7,9 +7,8 @@ from collections.abc import Iterator, Sequence
 
 import pytest
 
-from dragoman_hookspecs import DragomanError
 from tests.cluster import objects, witness
-from tests.cluster.agent import DRIVER, Agent
+from tests.cluster.agent import DRIVER
 from tests.cluster.case import Case
 from tests.cluster.files import NODE
 from tests.cluster.witness import restarts
@@ -72,63 +71,6 @@ def test_after_a_reboot_pods_get_their_devices_again(stand: Case) -> None:
     assert witness.notes(stand, "once") == []
     stand.create(witness.pod(stand, "after"))
     stand.running("after")
-
-
-@pytest.fixture
-def update(stand: Case) -> Iterator[tuple[Agent, Agent]]:
-    """Two agents as an update has them: the one that serves, and one that was not started."""
-    old = stand.agent
-    old.settings["podUid"] = "11111111-1111-4111-8111-111111111111"
-    old.restart()
-    new = Agent(stand.node, "newcomer", {"podUid": "22222222-2222-4222-8222-222222222222"})
-    yield old, new
-    for agent in (new, old):
-        if agent.pid is not None:
-            agent.terminate()
-    del stand.node.parts["newcomer"]
-
-
-def test_an_update_leaves_no_gap(stand: Case, update: tuple[Agent, Agent]) -> None:
-    old, new = update
-    known, begun = slices(stand), 0
-
-    def start_pod() -> None:
-        nonlocal begun
-        begun += 1
-        stand.create(witness.pod(stand, f"pod-{begun}"))
-
-    served = _serving(old)
-    with witness.held(stand, "across") as all_held:
-        stand.create(witness.pod(stand, "across"))
-        all_held()
-        start_pod()
-        new.launch()
-        start_pod()
-        stand.until(lambda: _serving(new) not in {None, served}, "the newcomer serves")
-        assert old.pid is not None
-        start_pod()
-        assert slices(stand) == known
-        assert old.terminate() == 0
-    start_pod()
-    pods = ["before", "uplinked", "across", *(f"pod-{number}" for number in range(1, begun + 1))]
-    stand.running(*pods)
-    assert {name: restarts(stand, name) for name in pods} == dict.fromkeys(pods, 0)
-    assert [stand.events(name, "FailedPrepareDynamicResources") for name in pods] == [[]] * len(pods)
-    unlucky = [
-        (name, reason) for name in pods for reason in ("Failed", "DeviceNotAttached") if stand.events(name, reason)
-    ]
-    assert unlucky == []
-    witness.saw(stand, *pods)
-    assert slices(stand) == known
-
-
-def _serving(agent: Agent) -> int | None:
-    """Give the process id, as the node sees it, of the agent that serves completely; None where none does."""
-    try:
-        status = agent.status()
-    except DragomanError:
-        return None
-    return int(status["pid"]) if status["ready"] and status["nri"]["synchronized"] else None
 
 
 def _start(case: Case, names: Sequence[str]) -> None:

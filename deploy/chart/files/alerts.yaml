@@ -1,0 +1,66 @@
+groups:
+  - name: dragoman
+    rules:
+      - alert: DragomanAgentDown
+        expr: up{job="dragoman-agent"} == 0
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: The agent on {{ $labels.node }} does not answer
+          description: New pods with devices wait on this node. Read the log of the agent's pod.
+      - alert: DragomanAgentNotReady
+        expr: dragoman_ready == 0
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: The agent on {{ $labels.node }} is not ready
+          description: Run `dragoman status` in the agent's pod.
+      - alert: DragomanConfigRejected
+        expr: dragoman_config_valid == 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: The agent on {{ $labels.node }} rejected its new settings
+          description: The previous settings stay in force. `dragoman status` names the field.
+      - alert: DragomanPluginDown
+        expr: dragoman_plugin_up == 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: Plugin {{ $labels.plugin }} does not work on {{ $labels.node }}
+          description: Run `dragoman plugins` in the agent's pod.
+      - alert: DragomanDevicesUnhealthy
+        expr: sum by (node, pool) (dragoman_devices{health="Unhealthy"}) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: Pool {{ $labels.pool }} has {{ $value }} unhealthy devices on {{ $labels.node }}
+          description: Run `dragoman devices` in the agent's pod.
+      - alert: DragomanPodsWaiting
+        expr: dragoman_pods_waiting > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: Pods on {{ $labels.node }} wait for their devices
+          description: Run `dragoman explain`, or read the pods' events.
+      - alert: DragomanOperationsFailing
+        expr: sum by (node, operation) (rate(dragoman_operation_errors_total[5m])) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: Operation {{ $labels.operation }} keeps failing on {{ $labels.node }}
+          description: Run `dragoman allocations` in the agent's pod.
+      - alert: DragomanNoLeader
+        expr: count(up{job="dragoman-controller"}) unless count(dragoman_controller_leader == 1)
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: No controller is the leader
+          description: Changes to ClusterConfigs do not reach the nodes. Read the controller's log.
+      - alert: DragomanClusterConfigNotApplied
+        expr: max by (state) (dragoman_cluster_configs{state=~"conflicting|invalid|rejected"}) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: A ClusterConfig is {{ $labels.state }}
+          description: Run `kubectl describe clusterconfigs`.

@@ -1,0 +1,96 @@
+{{- $name := print (include "dragoman.name" .) "-agent" -}}
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  {{- include "dragoman.metadata" (list . "agent") | nindent 2 }}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  {{- include "dragoman.clusterMetadata" (list . "agent") | nindent 2 }}
+rules:
+  # Publish the node's devices.
+  - apiGroups: [resource.k8s.io]
+    resources: [resourceslices]
+    verbs: [get, list, watch, create, update, delete]
+  # Read a claim to prepare it.
+  - apiGroups: [resource.k8s.io]
+    resources: [resourceclaims]
+    verbs: [get]
+  # Write device status: patch, or update before Kubernetes 1.34.
+  - apiGroups: [resource.k8s.io]
+    resources: [resourceclaims/status]
+    verbs: [get, patch, update]
+  # Since 1.36, device status is also authorized by driver name and by the node that the token is bound to.
+  - apiGroups: [resource.k8s.io]
+    resources: [resourceclaims/driver]
+    resourceNames: [{{ quote .Values.driverName }}]
+    verbs: ["associated-node:patch", "associated-node:update"]
+  # The Node owns its slices and address blocks.
+  - apiGroups: [""]
+    resources: [nodes]
+    verbs: [get]
+  # Find the claims of the node's pods.
+  - apiGroups: [""]
+    resources: [pods]
+    verbs: [list]
+  - apiGroups: [""]
+    resources: [events]
+    verbs: [create, patch]
+  # Apply the node's NodeConfig and report the result.
+  - apiGroups: [dragoman.dev]
+    resources: [nodeconfigs]
+    verbs: [get, list, watch]
+  - apiGroups: [dragoman.dev]
+    resources: [nodeconfigs/status]
+    verbs: [patch]
+  {{- if dig "addresses" "enabled" true .Values.plugins }}
+  # Take and return blocks of address pools.
+  - apiGroups: [dragoman.dev]
+    resources: [addresspools]
+    verbs: [get, list, watch]
+  - apiGroups: [dragoman.dev]
+    resources: [addressblocks]
+    verbs: [get, list, watch, create, delete]
+  {{- end }}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata:
+  {{- include "dragoman.clusterMetadata" (list . "agent") | nindent 2 }}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: {{ $name }}}
+{{ include "dragoman.subjects" (list . "agent") }}
+---
+# What NodeRestriction does for kubelets: a token that is bound to a node, as a pod's is, writes that node's objects only.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  {{- include "dragoman.clusterMetadata" (list . "agent") | nindent 2 }}
+spec:
+  matchConstraints:
+    resourceRules:
+      - apiGroups: [resource.k8s.io, dragoman.dev]
+        apiVersions: ["*"]
+        operations: [CREATE, UPDATE, DELETE]
+        resources: [resourceslices, addressblocks, nodeconfigs/status]
+  matchConditions:
+    - name: is-the-agent
+      expression: request.userInfo.username == "system:serviceaccount:{{ .Release.Namespace }}:{{ $name }}"
+    # A token from a Secret has no extra fields at all.
+    - name: is-bound-to-a-node
+      expression: has(request.userInfo.extra) && "authentication.kubernetes.io/node-name" in request.userInfo.extra
+  validations:
+    - expression: >-
+        [object, oldObject].all(o, o == null ||
+        (request.resource.resource == "nodeconfigs" ? request.name : o.spec.?nodeName.orValue(""))
+        in request.userInfo.extra["authentication.kubernetes.io/node-name"])
+      messageExpression: '"the agent of a node writes " + request.resource.resource + " of that node only"'
+      reason: Forbidden
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  {{- include "dragoman.clusterMetadata" (list . "agent") | nindent 2 }}
+spec:
+  policyName: {{ $name }}
+  validationActions: [Deny]

@@ -1,0 +1,123 @@
+{{- $agent := .Values.agent }}
+{{- $settings := include "dragoman.settings" . | fromYaml }}
+{{- $paths := $settings.paths }}
+{{- /*
+Folders have the same path as on the host, because the agent passes paths in them to the kubelet and the runtime.
+A socket is mounted with its folder, because its server recreates it. A folder that must exist has type Directory,
+so that a wrong kubelet root is reported as a failed mount.
+*/}}
+{{- $mounts := dict
+  "kubelet-registry" (dict "path" (print $paths.kubeletRoot "/plugins_registry") "type" "Directory")
+  "kubelet-plugin" (dict "path" (print $paths.kubeletRoot "/plugins/" .Values.driverName))
+  "pod-resources" (dict "path" (print $paths.kubeletRoot "/pod-resources") "type" "Directory" "readOnly" true)
+  "nri" (dict "path" (dir $paths.nriSocket) "readOnly" true)
+  "cdi" (dict "path" $paths.cdiDir)
+  "netns" (dict "path" .Values.host.netnsDir "readOnly" true "propagate" true)
+  "state" (dict "path" $paths.stateDir)
+  "run" (dict "path" $paths.runDir)
+  "net-sysctls" (dict "path" "/proc/sys/net" "prefix" "/host" "type" "Directory")
+  "boot-id" (dict "path" "/proc/sys/kernel/random" "prefix" "/host" "type" "Directory" "readOnly" true)
+}}
+{{- with $paths.runtimeSocket }}
+{{- $_ := set $mounts "runtime" (dict "path" (dir .) "readOnly" true "propagate" true) }}
+{{- end }}
+{{- if $paths.sys }}
+{{- $_ := set $mounts "sysfs" (dict "path" "/sys" "prefix" "/host" "type" "Directory") }}
+{{- end }}
+{{- $capabilities := concat (list "NET_ADMIN" "NET_BROADCAST" "NET_RAW" "SYS_ADMIN") (ternary (list "SYS_PTRACE") list $agent.hostPID) }}
+{{- range $name, $plugin := .Values.plugins }}
+{{- if dig "enabled" true $plugin }}
+{{- $capabilities = concat $capabilities ($plugin.capabilities | default list) }}
+{{- range $index, $mount := $plugin.hostPaths }}
+{{- $_ := set $mounts (printf "%s-%d" $name $index) $mount }}
+{{- end }}
+{{- end }}
+{{- end -}}
+apiVersion: apps/v1
+kind: DaemonSet
+metadata:
+  {{- include "dragoman.metadata" (list . "agent") | nindent 2 }}
+spec:
+  selector:
+    matchLabels:
+      {{- include "dragoman.selector" (list . "agent") | nindent 6 }}
+  minReadySeconds: {{ $agent.minReadySeconds }}
+  updateStrategy:
+    type: RollingUpdate
+    rollingUpdate:
+      maxSurge: {{ $agent.maxSurge }}
+      maxUnavailable: 0
+  template:
+    metadata:
+      labels:
+        {{- merge (include "dragoman.selector" (list . "agent") | fromYaml) $agent.podLabels | toYaml | nindent 8 }}
+      annotations:
+        # Covers the settings that need a restart. The agent reloads the others.
+        checksum/settings: {{ omit $settings "deviceManagerConfigs" "pluginConfigs" "pools" "logging" "monitoring" | toJson | sha256sum }}
+        {{- with $agent.podAnnotations }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
+    spec:
+      serviceAccountName: {{ include "dragoman.name" . }}-agent
+      hostNetwork: true
+      hostPID: {{ $agent.hostPID }}
+      {{- include "dragoman.podOptions" (list . $agent) | nindent 6 }}
+      containers:
+        - name: agent
+          {{- include "dragoman.image" . | nindent 10 }}
+          args: [agent]
+          env:
+            - {name: DRAGOMAN_NODE_NAME, valueFrom: {fieldRef: {fieldPath: spec.nodeName}}}
+            - {name: DRAGOMAN_POD_UID, valueFrom: {fieldRef: {fieldPath: metadata.uid}}}
+            {{- include "dragoman.env" . | nindent 12 }}
+            {{- with $agent.extraEnv }}
+            {{- toYaml . | nindent 12 }}
+            {{- end }}
+          # Two agents share the host's network during an update. A declared port would keep the new pod from being
+          # scheduled, and an HTTP probe would reach the old one.
+          startupProbe:
+            exec: {command: [dragoman-probe, healthz]}
+            periodSeconds: 2
+            timeoutSeconds: 10
+            failureThreshold: 150
+          readinessProbe:
+            exec: {command: [dragoman-probe, readyz]}
+            periodSeconds: 10
+            timeoutSeconds: 10
+          livenessProbe:
+            exec: {command: [dragoman-probe, healthz]}
+            periodSeconds: 60
+            timeoutSeconds: 10
+          terminationMessagePolicy: FallbackToLogsOnError
+          resources:
+            {{- toYaml $agent.resources | nindent 12 }}
+          securityContext:
+            runAsUser: 0
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop: [ALL]
+              add: {{ $capabilities | uniq | sortAlpha | toJson }}
+            seccompProfile: {type: RuntimeDefault}
+            seLinuxOptions: {type: spc_t}
+          volumeMounts:
+            - {name: settings, mountPath: /etc/dragoman, readOnly: true}
+            - {name: tmp, mountPath: /tmp}
+            {{- range $name, $mount := $mounts }}
+            - name: {{ $name }}
+              mountPath: {{ print ($mount.prefix | default "") $mount.path | quote }}
+              {{- if $mount.readOnly }}
+              readOnly: true
+              {{- end }}
+              {{- if $mount.propagate }}
+              mountPropagation: HostToContainer
+              {{- end }}
+            {{- end }}
+      volumes:
+        - name: settings
+          configMap: {name: {{ include "dragoman.name" . }}-settings}
+        - name: tmp
+          emptyDir: {}
+        {{- range $name, $mount := $mounts }}
+        - name: {{ $name }}
+          hostPath: {path: {{ quote $mount.path }}, type: {{ $mount.type | default "DirectoryOrCreate" }}}
+        {{- end }}

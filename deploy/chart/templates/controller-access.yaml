@@ -1,0 +1,77 @@
+{{- $name := print (include "dragoman.name" .) "-controller" }}
+{{- if .Values.controller.enabled -}}
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  {{- include "dragoman.metadata" (list . "controller") | nindent 2 }}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  {{- include "dragoman.clusterMetadata" (list . "controller") | nindent 2 }}
+rules:
+  # Count what is published, allocated and tainted.
+  - apiGroups: [resource.k8s.io]
+    resources: [resourceslices, resourceclaims, devicetaintrules]
+    verbs: [list, watch]
+  - apiGroups: [""]
+    resources: [events]
+    verbs: [create]
+  {{- if dig "pool-status" "enabled" true .Values.plugins }}
+  # pool-status: answer requests, and delete them when they expire.
+  - apiGroups: [resource.k8s.io, resource.dragoman.dev]
+    resources: [resourcepoolstatusrequests]
+    verbs: [list, watch, delete]
+  - apiGroups: [resource.k8s.io, resource.dragoman.dev]
+    resources: [resourcepoolstatusrequests/status]
+    verbs: [update]
+  {{- end }}
+  {{- if dig "cluster-config" "enabled" true .Values.plugins }}
+  # cluster-config: write a NodeConfig for each selected node.
+  - apiGroups: [""]
+    resources: [nodes]
+    verbs: [list, watch]
+  - apiGroups: [dragoman.dev]
+    resources: [clusterconfigs]
+    verbs: [get, list, watch]
+  - apiGroups: [dragoman.dev]
+    resources: [clusterconfigs/status]
+    verbs: [patch, update]
+  - apiGroups: [dragoman.dev]
+    resources: [nodeconfigs]
+    verbs: [get, list, watch, create, update, delete]
+  {{- end }}
+  {{- if dig "addresses" "enabled" true .Values.plugins }}
+  # addresses: report the usage of pools.
+  - apiGroups: [dragoman.dev]
+    resources: [addresspools, addressblocks]
+    verbs: [list, watch]
+  - apiGroups: [dragoman.dev]
+    resources: [addresspools/status]
+    verbs: [patch, update]
+  {{- end }}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata:
+  {{- include "dragoman.clusterMetadata" (list . "controller") | nindent 2 }}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: {{ $name }}}
+{{ include "dragoman.subjects" (list . "controller") }}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  {{- include "dragoman.metadata" (list . "controller") | nindent 2 }}
+rules:
+  # Leader election.
+  - apiGroups: [coordination.k8s.io]
+    resources: [leases]
+    verbs: [get, create, update]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  {{- include "dragoman.metadata" (list . "controller") | nindent 2 }}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: {{ $name }}}
+{{ include "dragoman.subjects" (list . "controller") }}
+{{- end }}

@@ -1,0 +1,60 @@
+{{- $controller := .Values.controller }}
+{{- if $controller.enabled -}}
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  {{- include "dragoman.metadata" (list . "controller") | nindent 2 }}
+spec:
+  replicas: {{ $controller.replicas }}
+  selector:
+    matchLabels:
+      {{- include "dragoman.selector" (list . "controller") | nindent 6 }}
+  template:
+    metadata:
+      labels:
+        {{- merge (include "dragoman.selector" (list . "controller") | fromYaml) $controller.podLabels | toYaml | nindent 8 }}
+      annotations:
+        checksum/settings: {{ pick (include "dragoman.settings" . | fromYaml) "pluginConfigs" "blockedPlugins" "logging" | toJson | sha256sum }}
+        {{- with $controller.podAnnotations }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
+    spec:
+      serviceAccountName: {{ include "dragoman.name" . }}-controller
+      {{- include "dragoman.podOptions" (list . $controller) | nindent 6 }}
+      containers:
+        - name: controller
+          {{- include "dragoman.image" . | nindent 10 }}
+          args: [controller, "--listen=:8080"]
+          env:
+            - {name: DRAGOMAN_PATHS__STATE_DIR, value: /tmp/dragoman}
+            {{- include "dragoman.env" . | nindent 12 }}
+            {{- with $controller.extraEnv }}
+            {{- toYaml . | nindent 12 }}
+            {{- end }}
+          ports:
+            - {name: metrics, containerPort: 8080}
+          startupProbe:
+            httpGet: {path: /healthz, port: metrics}
+            periodSeconds: 2
+            timeoutSeconds: 10
+            failureThreshold: 150
+          readinessProbe:
+            httpGet: {path: /readyz, port: metrics}
+            timeoutSeconds: 10
+          livenessProbe:
+            httpGet: {path: /healthz, port: metrics}
+            periodSeconds: 30
+            timeoutSeconds: 10
+          terminationMessagePolicy: FallbackToLogsOnError
+          resources:
+            {{- toYaml $controller.resources | nindent 12 }}
+          {{- include "dragoman.unprivileged" . | nindent 10 }}
+          volumeMounts:
+            - {name: settings, mountPath: /etc/dragoman, readOnly: true}
+            - {name: tmp, mountPath: /tmp}
+      volumes:
+        - name: settings
+          configMap: {name: {{ include "dragoman.name" . }}-settings}
+        - name: tmp
+          emptyDir: {}
+{{- end }}

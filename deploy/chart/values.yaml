@@ -1,0 +1,114 @@
+image:
+  # Where you pushed the image that deploy/Dockerfile builds.
+  repository: dragoman
+  # Empty: the chart's appVersion. A digest wins over the tag.
+  tag: ""
+  digest: ""
+  pullPolicy: IfNotPresent
+imagePullSecrets: []
+
+# Cannot change while claims are prepared.
+driverName: net.dragoman.dev
+
+# The settings file of every agent and of the controller (docs/settings.md). A ClusterConfig overrides it per node.
+settings: {}
+
+# DeviceClasses by name. `pool` and `selectors` (CEL) choose devices; `parameters` may have `locked` and `allowed`.
+#   storage: {pool: storage, parameters: {mtu: 9000, locked: [mtu]}}
+deviceClasses: {}
+
+# Host access by plugin. `enabled: false` blocks dragoman-<name> and removes its access. A plugin that is not listed
+# runs with the agent's own access. Add an entry for a third-party plugin that needs more.
+plugins:
+  sriov:
+    enabled: true
+    # VF counts and driver binding.
+    writableSysfs: true
+  addresses:
+    enabled: true
+    # For CNI IPAM plugins: [{path: /opt/cni/bin, readOnly: true}, {path: /var/lib/cni}, {path: /run/cni}]
+    hostPaths: []
+    capabilities: []
+
+host:
+  # Sets kubeletRoot and runtimeSocket: standard, k0s, k3s, rke2 or microk8s.
+  preset: standard
+  # Each of these two overrides the preset.
+  kubeletRoot: ""
+  runtimeSocket: ""
+  # Ask containerd whether CDI is on. This mounts the folder of its socket; false leaves the mount out.
+  checkRuntime: true
+  nriSocket: /var/run/nri/nri.sock
+  cdiDir: /var/run/cdi
+  netnsDir: /var/run/netns
+  stateDir: /var/lib/dragoman
+  runDir: /run/dragoman
+
+# For clusters in which the `kubernetes` Service cannot be reached, such as those without kube-proxy.
+apiServer:
+  host: ""
+  port: 6443
+
+agent:
+  # On the node's addresses: /metrics, /healthz and /readyz.
+  port: 9473
+  # Nodes that update at once. On each, the new pod takes over before the old one stops.
+  maxSurge: 10%
+  minReadySeconds: 5
+  # For runtimes that name a pod's network namespace /proc/<pid>/ns/net.
+  hostPID: false
+  priorityClassName: system-node-critical
+  resources:
+    requests: {cpu: 20m, memory: 128Mi}
+  nodeSelector:
+    kubernetes.io/os: linux
+  tolerations:
+    - operator: Exists
+  affinity: {}
+  podAnnotations: {}
+  podLabels: {}
+  extraEnv: []
+
+controller:
+  enabled: true
+  # One is the leader; the others stand by.
+  replicas: 1
+  priorityClassName: ""
+  resources:
+    requests: {cpu: 20m, memory: 128Mi}
+  nodeSelector:
+    kubernetes.io/os: linux
+  tolerations: []
+  affinity: {}
+  podAnnotations: {}
+  podLabels: {}
+  extraEnv: []
+
+crds:
+  install: true
+  # Keep the CRDs, and with them your ClusterConfigs and AddressPools, when the release is uninstalled.
+  keep: false
+
+# Checks the parameters of claims, templates and classes when they are created.
+admission:
+  enabled: true
+  actions: [Deny]
+  # A key that no standard plugin has may be a third-party manager's: Ignore, Warn or Deny.
+  unknownParameters: Warn
+  # Keys of third-party managers. They are neither unknown nor checked.
+  extraParameters: []
+
+monitoring:
+  # These two need the Prometheus Operator.
+  serviceMonitor: {enabled: false, interval: 30s, labels: {}}
+  alerts: {enabled: false, labels: {}}
+  # A ConfigMap for Grafana's dashboard sidecar.
+  dashboard:
+    enabled: false
+    labels: {grafana_dashboard: "1"}
+
+# `helm uninstall` refuses while claims are in use, and otherwise cleans the nodes.
+uninstall:
+  enabled: true
+  # Seconds to wait for the nodes. Keep it below helm's --timeout.
+  timeout: 180

@@ -1,0 +1,93 @@
+"""What the chart renders."""
+
+import json
+import re
+
+import pytest
+import yaml
+
+from dragoman import config
+from tests.cluster import helm
+from tests.cluster.tools import Failed
+
+VALUE_SETS = {
+    "default": {},
+    "minimal": dict.fromkeys(
+        [
+            *(
+                f"{name}.enabled"
+                for name in ("controller", "admission", "uninstall", "plugins.sriov", "plugins.addresses")
+            ),
+            *("crds.install", "host.checkRuntime"),
+        ],
+        False,
+    ),
+    "monitored": {
+        f"monitoring.{name}": {"enabled": True, "labels": {"release": "1"}}
+        for name in ("serviceMonitor", "alerts", "dashboard")
+    },
+    "microk8s": {"host.preset": "microk8s", "agent.maxSurge": 3, "controller.replicas": 2, "crds.keep": True},
+    "custom": {
+        "driverName": "nic.example.com",
+        "image.digest": "sha256:" + "0" * 64,
+        "imagePullSecrets": [{"name": "registry"}],
+        "agent": {"hostPID": True, "podLabels": {"team": "net"}, "podAnnotations": {"note": 'a: "b"'}},
+        "plugins.optics": {"capabilities": ["SYS_RAWIO"], "hostPaths": [{"path": "/opt/a b", "readOnly": True}]},
+        "deviceClasses.red": {"pool": "red", "selectors": ['"a" != "b"'], "parameters": {"txQueueLength": 1000000}},
+    },
+}
+
+
+def rendered(name, kind):
+    return next(
+        each
+        for each in yaml.load_all(helm.template(VALUE_SETS[name]), yaml.CSafeLoader)
+        if each and each["kind"] == kind
+    )
+
+
+@pytest.fixture(scope="module")
+def prometheus_kinds(session_node):
+    """The Prometheus Operator's two kinds, without their schemas."""
+    schema = {"openAPIV3Schema": {"type": "object", "x-kubernetes-preserve-unknown-fields": True}}
+    for kind in ("ServiceMonitor", "PrometheusRule"):
+        group, plural = "monitoring.coreos.com", f"{kind.lower()}s"
+        spec = {"group": group, "scope": "Namespaced", "names": {"kind": kind, "plural": plural}}
+        spec["versions"] = [{"name": "v1", "served": True, "storage": True, "schema": schema}]
+        crd = {"metadata": {"name": f"{plural}.{group}"}, "spec": spec}
+        session_node.api.request("POST", "/apis/apiextensions.k8s.io/v1/customresourcedefinitions", crd)
+    session_node.kubectl("wait", "--for=condition=Established", "--timeout=100s", "crds", "--all")
+
+
+@pytest.mark.usefixtures("agent", "prometheus_kinds")
+@pytest.mark.parametrize("name", VALUE_SETS)
+def test_the_api_server_accepts_the_values(node, name):
+    text = helm.template(VALUE_SETS[name], "--namespace=default")
+    options = ["--server-side", "--force-conflicts", "--dry-run=server", f"--cache-dir={node.disk / 'discovery'}"]
+    output = node.kubectl("apply", *options, "--filename=-", stdin=text)
+    assert output.count("(server dry run)") == len(re.findall(r"^kind: ", text, re.MULTILINE))
+
+
+def test_the_rendered_manifests_are_current():
+    stale = [path.name for path, text in helm.manifests().items() if path.read_text() != text]
+    assert stale == [], "run: python -m tests.cluster manifests"
+
+
+def test_a_preset_moves_the_settings_and_the_mounts(tmp_path):
+    root, file = "/var/snap/microk8s/common/var/lib/kubelet", tmp_path / "settings.yaml"
+    file.write_text(rendered("microk8s", "ConfigMap")["data"]["settings.yaml"])
+    assert str(config.load(file, environ={}).settings.paths.kubelet_root) == root
+    assert f"{root}/plugins_registry" in json.dumps(rendered("microk8s", "DaemonSet"))
+
+
+def test_only_enabled_plugins_get_their_host_access():
+    minimal, custom = (json.dumps(rendered(name, "DaemonSet")) for name in ("minimal", "custom"))
+    for access in ('"/host/sys"', "SYS_RAWIO", "/opt/a b", "/run/containerd"):
+        assert access in custom
+        assert access not in minimal
+
+
+@pytest.mark.parametrize("key", ["agent.nodeSelecter", "host.preset", "host.stateDir", "settings.driverName"])
+def test_a_mistake_in_the_values_is_named(key):
+    with pytest.raises(Failed, match=f"(?s)exit code.*{key.partition('.')[2]}"):
+        helm.template({key: "wrong"})

@@ -1,0 +1,111 @@
+"""The life of a release: configured with one object, upgraded, rolled back and uninstalled, with real Helm."""
+
+import json
+import sys
+
+import pytest
+
+from tests.cluster import agent_image, helm, objects, witness
+from tests.cluster.agent import DRIVER
+from tests.cluster.daemonset.release import is_ready
+from tests.cluster.daemonset.test_restarts import slices
+from tests.cluster.tools import Failed
+
+
+def runs_only(case, tag):
+    pods = case.agent.pods()
+    return len(pods) == 1 and is_ready(pods[0]) and pods[0]["spec"]["containers"][0]["image"].endswith(tag)
+
+
+def test_a_cluster_config_reaches_the_agent_through_the_controller(case):
+    spec = {"spec": {"deviceManagerConfigs": {"dummy": {"count": 9}}}}
+    config = {"apiVersion": "dragoman.dev/v1alpha1", "kind": "ClusterConfig", "metadata": {"name": "all"}, "spec": spec}
+
+    def published():
+        return "dummy8" in json.dumps(case.api.list("ResourceSlice"))
+
+    case.node.kubectl("apply", "--filename=-", stdin=json.dumps(config))
+    case.until(published, "the ninth device is published")
+    case.node.kubectl("delete", "clusterconfig", "all")
+    case.until(lambda: not published(), "it is withdrawn")
+    case.until(lambda: [is_ready(pod) for pod in case.agent.pods("controller")] == [True], "the controller is ready")
+
+
+def test_an_upgrade_and_a_rollback_lose_no_device_and_fail_no_pod(case):
+    names = []
+
+    def start(name):
+        names.append(name)
+        case.create(witness.pod(case, name, objects.of_template("nic")))
+
+    def roll(tag, command):
+        since = case.agent.status()["nri"]["since"]
+        with witness.held(case, f"across-{tag}") as all_held:
+            start(f"across-{tag}")
+            all_held()
+            command()
+            case.until(lambda: len(case.agent.pods()) == 2, "a second agent is created beside the first")
+            start(f"early-{tag}")
+            case.until(lambda: case.agent.answer().get("nri", {}).get("since", 0) > since, "the new agent answers")
+        start(f"late-{tag}")
+        case.until(lambda: runs_only(case, tag), f"only the {tag} image runs")
+        return {plugin["name"] for plugin in case.agent.ask("plugins")}
+
+    case.create(witness.nic())
+    start("before")
+    case.running("before")
+    # A DaemonSet replaces a pod that is not available without waiting for its successor.
+    case.node.kubectl("rollout", "status", f"--namespace={helm.NAME}", "daemonset/dragoman-agent")
+    known = slices(case)
+
+    assert "example" in roll(agent_image.EXTENDED, lambda: case.agent.upgrade({"image.tag": agent_image.EXTENDED}))
+    assert "example" not in roll(agent_image.STANDARD, lambda: case.agent.helm("rollback", helm.NAME))
+    case.agent.installed = case.agent.values()
+
+    case.running(*names)
+    witness.saw(case, *names)
+    assert "net1" in case.exec("before", "ip", "link")
+    reasons = {event["reason"] for name in names for event in case.events(name)}
+    assert not reasons & {"Failed", "DeviceNotAttached", "FailedPrepareDynamicResources"}
+    assert slices(case) == known
+
+
+def test_a_node_keeps_its_ledger_while_its_agent_runs_or_a_claim_is_prepared(case):
+    command = [sys.executable, "-m", "dragoman", "uninstall", "node", "--timeout=0"]
+    case.create(witness.nic(), witness.pod(case, "holder"))
+    case.running("holder")
+    with pytest.raises(Failed, match="an agent runs on this node"):
+        case.node.run(*command)
+    case.agent.terminate()
+    with pytest.raises(Failed, match="claims are still prepared"):
+        case.node.run(*command)
+    assert case.node.spaces.path("/var/lib/dragoman/ledger.db").exists()
+
+
+def test_uninstall_refuses_while_a_claim_is_prepared_and_then_leaves_nothing(case):
+    links = case.node.run("ls", "/sys/class/net").split()
+    case.create(witness.nic(), witness.pod(case, "holder"))
+    case.running("holder")
+
+    with pytest.raises(Failed, match=f"claims hold devices of {DRIVER}: {case.namespace}/holder"):
+        case.agent.helm("uninstall", helm.NAME)
+    assert "net1" in case.exec("holder", "ip", "link")
+    assert case.agent.status()["ready"]
+    case.agent.helm("rollback", helm.NAME, str(json.loads(case.agent.helm("status", helm.NAME, "-ojson"))["version"]))
+    assert "STATUS: deployed" in case.agent.helm("status", helm.NAME)
+
+    case.delete("holder")
+    case.until(lambda: not case.api.list("ResourceClaim"), "the claim is gone")
+    case.agent.installed = None
+    case.agent.helm("uninstall", helm.NAME, "--wait")
+
+    case.until(lambda: not case.api.within(helm.NAME).list("Pod"), "the release's pods are gone")
+    kinds = "all,cm,sa,secrets,leases,roles,rolebindings,clusterroles,clusterrolebindings,crds,resourceslices"
+    kinds += ",validatingadmissionpolicies,validatingadmissionpolicybindings"
+    left = case.node.kubectl("get", kinds, f"--namespace={helm.NAME}", "--output=name").split()
+    assert [name for name in left if "dragoman" in name] == []
+    assert case.api.get("DeviceClass", "lab") is None
+    folders = ["/var/lib/dragoman", "/run/dragoman", "/run/cdi"]
+    folders += [f"/var/lib/kubelet/plugins/{DRIVER}", "/var/lib/kubelet/plugins_registry"]
+    assert case.node.run("find", *folders, "-mindepth", "1").split() == []
+    assert {name for name in case.node.run("ls", "/sys/class/net").split() if name not in links} <= {"cni0"}

@@ -1,0 +1,73 @@
+"""The Helm program, and the chart rendered without a cluster."""
+
+from __future__ import annotations
+
+import json
+import shutil
+from collections.abc import Mapping
+from pathlib import Path
+from typing import Any
+
+from tests.cluster import cache, toolchain
+from tests.cluster.tools import again, run
+
+VERSION = "4.2.0"
+DEPLOY = Path(__file__).parents[2] / "deploy"
+CHART = DEPLOY / "chart"
+NAME = "dragoman"
+"""Of the release and of its namespace."""
+
+_NAMESPACE = f"""\
+# Rendered from deploy/chart by `python -m tests.cluster manifests`. Do not edit.
+apiVersion: v1
+kind: Namespace
+metadata:
+  name: {NAME}
+  labels:
+    pod-security.kubernetes.io/enforce: privileged
+"""
+_MANIFESTS = {
+    "agent-access.yaml": ["agent-access"],
+    "controller-access.yaml": ["controller-access"],
+    "install/dragoman.yaml": ["settings", "agent", "controller", "admission"],
+}
+"""Files under deploy/manifests and their templates. Agents that run on the host need only those at the top."""
+
+
+def program() -> Path:
+    """Return the path of ``helm``: conda-forge's package if micromamba is installed, or else built with Go."""
+
+    def install(folder: Path, _: Path) -> None:
+        if shutil.which("micromamba"):
+            package = f"kubernetes-helm={VERSION}"
+            again(lambda: run(["micromamba", "create", "-y", "-p", folder / "env", "-c", "conda-forge", package]))
+            (folder / "helm").symlink_to("env/bin/helm")
+        else:
+            env = toolchain.environment() | {"GOBIN": str(folder)}
+            again(lambda: run([toolchain.go(), "install", f"helm.sh/helm/v4/cmd/helm@v{VERSION}"], env=env))
+
+    return cache.kept(f"helm-{VERSION}", install) / "helm"
+
+
+def options(values: Mapping[str, Any]) -> list[str]:
+    """Return the options that set these values."""
+    return [f"--set-json={key}={json.dumps(value)}" for key, value in values.items()]
+
+
+def template(values: Mapping[str, Any], *more: str) -> str:
+    """Render the chart. Raises ``Failed``."""
+    return run([program(), "template", NAME, CHART, f"--namespace={NAME}", *options(values), *more])
+
+
+def manifests() -> dict[Path, str]:
+    """Return what the files under deploy/manifests must contain."""
+    return {
+        DEPLOY / "manifests" / file: _NAMESPACE + template({}, *(f"--show-only=templates/{n}.yaml" for n in names))
+        for file, names in _MANIFESTS.items()
+    }
+
+
+def write_manifests() -> None:
+    """Bring deploy/manifests up to date."""
+    for path, text in manifests().items():
+        path.write_text(text)
