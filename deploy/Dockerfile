@@ -19,12 +19,13 @@ FROM ${BASE}
 # PIP_PYTHON points pip at Dragoman's environment, also in an image that adds a plugin to this one.
 ENV PATH=/opt/dragoman/bin:${PATH} PIP_PYTHON=/opt/dragoman/bin/python PIP_NO_CACHE_DIR=1 PYTHONUNBUFFERED=1
 COPY --from=wheels /requirements.txt /opt/dragoman/
-# pip byte-compiles what it installs. The official images ship the standard library without bytecode, which a read-only
-# root would then compile at every start.
+# On a read-only root, what has no bytecode is compiled at every start, and the official images ship none for the standard
+# library. The Kubernetes client's asyncio copy and its models are two thirds of all dependencies and are never imported.
 RUN python3 -m venv --without-pip /opt/dragoman \
- && pip install --only-binary :all: --requirement /opt/dragoman/requirements.txt \
- && python3 -m compileall -q -x '/(site-packages|tests?|idlelib|lib2to3|tkinter|turtledemo)/' \
-      "$(python3 -c 'import sysconfig; print(sysconfig.get_path("stdlib"))')"
+ && pip install --no-compile --only-binary :all: --requirement /opt/dragoman/requirements.txt \
+ && rm -rf /opt/dragoman/lib/*/site-packages/kubernetes/aio \
+ && python3 -m compileall -q -x '/(kubernetes/client/(api|models)|pip|tests?|idlelib|lib2to3|tkinter)/' \
+      /opt/dragoman/lib "$(python3 -c 'import sysconfig; print(sysconfig.get_path("stdlib"))')"
 COPY --from=wheels /dist /opt/dragoman/wheels
 RUN pip install --no-index /opt/dragoman/wheels/*.whl
 LABEL org.opencontainers.image.title="Dragoman" \

@@ -5,7 +5,7 @@ import sys
 
 import pytest
 
-from tests.cluster import agent_image, helm, objects, witness
+from tests.cluster import agent_image, helm, image, objects, witness
 from tests.cluster.agent import DRIVER
 from tests.cluster.daemonset.release import is_ready
 from tests.cluster.daemonset.test_restarts import slices
@@ -17,17 +17,19 @@ def runs_only(case, tag):
     return len(pods) == 1 and is_ready(pods[0]) and pods[0]["spec"]["containers"][0]["image"].endswith(tag)
 
 
-def test_a_cluster_config_reaches_the_agent_through_the_controller(case):
-    spec = {"spec": {"deviceManagerConfigs": {"dummy": {"count": 9}}}}
-    config = {"apiVersion": "dragoman.dev/v1alpha1", "kind": "ClusterConfig", "metadata": {"name": "all"}, "spec": spec}
-
-    def published():
-        return "dummy8" in json.dumps(case.api.list("ResourceSlice"))
-
-    case.node.kubectl("apply", "--filename=-", stdin=json.dumps(config))
-    case.until(published, "the ninth device is published")
-    case.node.kubectl("delete", "clusterconfig", "all")
-    case.until(lambda: not published(), "it is withdrawn")
+def test_the_first_pod_of_the_install_page_gets_its_device(case):
+    page = (agent_image.WORKSPACE / "docs" / "install.md").read_text()
+    text = (
+        page.split("```yaml\n")[1].partition("```")[0].replace("eth1", "uplink0").replace("busybox:1.37", image.BUSYBOX)
+    )
+    case.api.apply(objects.device_class("lan"))
+    case.node.kubectl("apply", f"--namespace={case.namespace}", "--filename=-", stdin=text)
+    try:
+        case.running("first")
+        assert "192.0.2.10/24" in case.exec("first", "ip", "address", "show", "net1")
+    finally:
+        case.node.kubectl("delete", "clusterconfig/all-nodes", "deviceclass/lan")
+    case.until(lambda: "dummy0" in json.dumps(case.api.list("ResourceSlice")), "the chart's settings apply again")
     case.until(lambda: [is_ready(pod) for pod in case.agent.pods("controller")] == [True], "the controller is ready")
 
 
