@@ -27,6 +27,9 @@ detectConflicts:
 dhcp:
   condition: type(p["dhcp"]) == bool
   expected: true or false
+driver:
+  condition: p["driver"] == null || p["driver"] in ["kernel", "vfio-pci"]
+  expected: kernel or vfio-pci
 ethtool:
   condition: p["ethtool"] == null || type(p["ethtool"]) == map && p["ethtool"].all(k, k in ["features", "privateFlags",
     "rings", "channels"]) && (!("features" in p["ethtool"]) || type(p["ethtool"]["features"]) == map && p["ethtool"]["features"].all(v0,
@@ -78,6 +81,9 @@ interfaceSysctlIPv6:
   condition: (type(p["interfaceSysctlIPv6"]) == map && p["interfaceSysctlIPv6"].all(v0, type(p["interfaceSysctlIPv6"][v0])
     == string)) && p["interfaceSysctlIPv6"].all(k, k.matches("^[a-z0-9_]+$") && p["interfaceSysctlIPv6"][k] != "")
   expected: a map from names such as arp_filter to quoted values
+linkState:
+  condition: p["linkState"] == null || p["linkState"] in ["auto", "enable", "disable"]
+  expected: auto or enable or disable
 locked:
   condition: type(p["locked"]) == list && p["locked"].all(v0, type(v0) == string)
   expected: a list, each item a string
@@ -85,6 +91,12 @@ mac:
   condition: p["mac"] == null || (type(p["mac"]) == string) && p["mac"].matches("(?i)^[0-9a-f][02468ace](:[0-9a-f]{2}){5}$")
     && !p["mac"].matches("^[0:]+$")
   expected: a unicast MAC address
+maxTxRate:
+  condition: p["maxTxRate"] == null || type(p["maxTxRate"]) == int
+  expected: an integer
+minTxRate:
+  condition: p["minTxRate"] == null || type(p["minTxRate"]) == int
+  expected: an integer
 mtu:
   condition: p["mtu"] == null || (type(p["mtu"]) == int) && p["mtu"] >= 68 && p["mtu"] <= 65536
   expected: an integer from 68 to 65536
@@ -97,6 +109,9 @@ podIfName:
   condition: p["podIfName"] == null || (type(p["podIfName"]) == string) && p["podIfName"].matches("^[!-~]{1,15}$")
     && !p["podIfName"].matches("[/:%]|^(lo|all|default|[.][.]?)$")
   expected: 'an interface name of at most 15 characters, without /, : and %, and not lo'
+resourceName:
+  condition: p["resourceName"] == null || type(p["resourceName"]) == string
+  expected: a string
 routes:
   condition: type(p["routes"]) == list && p["routes"].all(v0, type(v0) == map && v0.all(k, k in ["destination",
     "gateway", "source", "metric", "table", "scope"]) && "destination" in v0 && ((type(v0["destination"]) == string)
@@ -119,6 +134,12 @@ rules:
     && (!("priority" in v0) || (type(v0["priority"]) == int) && v0["priority"] >= 0 && v0["priority"] <= 4294967295))
   expected: 'a list, each item {table (required): an integer from 1 to 4294967295; source: a prefix without host
     bits; destination: a prefix without host bits; priority: an integer from 0 to 4294967295}'
+spoofCheck:
+  condition: p["spoofCheck"] == null || type(p["spoofCheck"]) == bool
+  expected: true or false
+trust:
+  condition: p["trust"] == null || type(p["trust"]) == bool
+  expected: true or false
 txQueueLength:
   condition: p["txQueueLength"] == null || (type(p["txQueueLength"]) == int) && p["txQueueLength"] >= 0 && p["txQueueLength"]
     <= 1000000
@@ -126,6 +147,12 @@ txQueueLength:
 vlan:
   condition: p["vlan"] == null || (type(p["vlan"]) == int) && p["vlan"] >= 0 && p["vlan"] <= 4094
   expected: an integer from 0 to 4094
+vlanProtocol:
+  condition: p["vlanProtocol"] == null || p["vlanProtocol"] in ["802.1Q", "802.1ad"]
+  expected: 802.1Q or 802.1ad
+vlanQos:
+  condition: p["vlanQos"] == null || type(p["vlanQos"]) == int
+  expected: an integer
 vrf:
   condition: p["vrf"] == null || type(p["vrf"]) == map && p["vrf"].all(k, k in ["name", "table"]) && (!("name" in
     p["vrf"]) || (type(p["vrf"]["name"]) == string) && p["vrf"]["name"].matches("^[!-~]{1,15}$") && !p["vrf"]["name"].matches("[/:%]|^(lo|all|default|[.][.]?)$"))

@@ -318,6 +318,10 @@ spec:
       message: >-
         parameter dhcp must be true or false
     - expression: >-
+        variables.parameters.all(p, !("driver" in p) || p["driver"] == null || p["driver"] in ["kernel", "vfio-pci"])
+      message: >-
+        parameter driver must be kernel or vfio-pci
+    - expression: >-
         variables.parameters.all(p, !("ethtool" in p) || p["ethtool"] == null || type(p["ethtool"]) == map &&
         p["ethtool"].all(k, k in ["features", "privateFlags", "rings", "channels"]) && (!("features" in p["ethtool"])
         || type(p["ethtool"]["features"]) == map && p["ethtool"]["features"].all(v0,
@@ -384,6 +388,11 @@ spec:
       message: >-
         parameter interfaceSysctlIPv6 must be a map from names such as arp_filter to quoted values
     - expression: >-
+        variables.parameters.all(p, !("linkState" in p) || p["linkState"] == null || p["linkState"] in ["auto",
+        "enable", "disable"])
+      message: >-
+        parameter linkState must be auto or enable or disable
+    - expression: >-
         variables.parameters.all(p, !("locked" in p) || type(p["locked"]) == list && p["locked"].all(v0, type(v0) ==
         string))
       message: >-
@@ -393,6 +402,14 @@ spec:
         p["mac"].matches("(?i)^[0-9a-f][02468ace](:[0-9a-f]{2}){5}$") && !p["mac"].matches("^[0:]+$"))
       message: >-
         parameter mac must be a unicast MAC address
+    - expression: >-
+        variables.parameters.all(p, !("maxTxRate" in p) || p["maxTxRate"] == null || type(p["maxTxRate"]) == int)
+      message: >-
+        parameter maxTxRate must be an integer
+    - expression: >-
+        variables.parameters.all(p, !("minTxRate" in p) || p["minTxRate"] == null || type(p["minTxRate"]) == int)
+      message: >-
+        parameter minTxRate must be an integer
     - expression: >-
         variables.parameters.all(p, !("mtu" in p) || p["mtu"] == null || (type(p["mtu"]) == int) && p["mtu"] >= 68 &&
         p["mtu"] <= 65536)
@@ -409,6 +426,11 @@ spec:
         && p["podIfName"].matches("^[!-~]{1,15}$") && !p["podIfName"].matches("[/:%]|^(lo|all|default|[.][.]?)$"))
       message: >-
         parameter podIfName must be an interface name of at most 15 characters, without /, : and %, and not lo
+    - expression: >-
+        variables.parameters.all(p, !("resourceName" in p) || p["resourceName"] == null || type(p["resourceName"]) ==
+        string)
+      message: >-
+        parameter resourceName must be a string
     - expression: >-
         variables.parameters.all(p, !("routes" in p) || type(p["routes"]) == list && p["routes"].all(v0, type(v0) ==
         map && v0.all(k, k in ["destination", "gateway", "source", "metric", "table", "scope"]) && "destination" in v0
@@ -436,6 +458,14 @@ spec:
         parameter rules must be a list, each item {table (required): an integer from 1 to 4294967295; source: a prefix
         without host bits; destination: a prefix without host bits; priority: an integer from 0 to 4294967295}
     - expression: >-
+        variables.parameters.all(p, !("spoofCheck" in p) || p["spoofCheck"] == null || type(p["spoofCheck"]) == bool)
+      message: >-
+        parameter spoofCheck must be true or false
+    - expression: >-
+        variables.parameters.all(p, !("trust" in p) || p["trust"] == null || type(p["trust"]) == bool)
+      message: >-
+        parameter trust must be true or false
+    - expression: >-
         variables.parameters.all(p, !("txQueueLength" in p) || p["txQueueLength"] == null || (type(p["txQueueLength"])
         == int) && p["txQueueLength"] >= 0 && p["txQueueLength"] <= 1000000)
       message: >-
@@ -445,6 +475,15 @@ spec:
         && p["vlan"] <= 4094)
       message: >-
         parameter vlan must be an integer from 0 to 4094
+    - expression: >-
+        variables.parameters.all(p, !("vlanProtocol" in p) || p["vlanProtocol"] == null || p["vlanProtocol"] in
+        ["802.1Q", "802.1ad"])
+      message: >-
+        parameter vlanProtocol must be 802.1Q or 802.1ad
+    - expression: >-
+        variables.parameters.all(p, !("vlanQos" in p) || p["vlanQos"] == null || type(p["vlanQos"]) == int)
+      message: >-
+        parameter vlanQos must be an integer
     - expression: >-
         variables.parameters.all(p, !("vrf" in p) || p["vrf"] == null || type(p["vrf"]) == map && p["vrf"].all(k, k in
         ["name", "table"]) && (!("name" in p["vrf"]) || (type(p["vrf"]["name"]) == string) &&
@@ -489,10 +528,11 @@ spec:
         .map(c, c.opaque.parameters)
     - name: known
       expression: >-
-        ["addressFrom", "addresses", "allowed", "detachEbpf", "detectConflicts", "dhcp", "ethtool", "forwarding",
-        "groIPv4MaxSize", "groMaxSize", "gsoIPv4MaxSize", "gsoMaxSize", "inherit", "interfaceSysctlIPv4",
-        "interfaceSysctlIPv6", "locked", "mac", "mtu", "neighbours", "podIfName", "routes", "rules", "txQueueLength",
-        "vlan", "vrf"]
+        ["addressFrom", "addresses", "allowed", "detachEbpf", "detectConflicts", "dhcp", "driver", "ethtool",
+        "forwarding", "groIPv4MaxSize", "groMaxSize", "gsoIPv4MaxSize", "gsoMaxSize", "inherit",
+        "interfaceSysctlIPv4", "interfaceSysctlIPv6", "linkState", "locked", "mac", "maxTxRate", "minTxRate", "mtu",
+        "neighbours", "podIfName", "resourceName", "routes", "rules", "spoofCheck", "trust", "txQueueLength", "vlan",
+        "vlanProtocol", "vlanQos", "vrf"]
     - name: unknown
       expression: >-
         variables.parameters.map(p, (p.map(k, k) +
