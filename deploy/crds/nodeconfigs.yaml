@@ -416,8 +416,7 @@ spec:
                     nullable: true
                   metadata:
                     type: object
-                    description: '`versions`: what is written, in this order; v1beta1 must be among them (KEP-5304, Kubernetes
-                      1.37).'
+                    description: The device metadata files in containers.
                     x-kubernetes-preserve-unknown-fields: true
                     properties:
                       enabled:
@@ -426,14 +425,15 @@ spec:
                         nullable: true
                       versions:
                         type: array
+                        description: API versions to write, in this order; v1beta1 must be among them (KEP-5304, Kubernetes
+                          1.37).
                         items:
                           type: string
                         nullable: true
                     nullable: true
                   poolStatus:
                     type: object
-                    description: '`grace_seconds`: how long the cluster''s own controller may take to answer before this one
-                      does.'
+                    description: The controller that answers pool status requests.
                     x-kubernetes-preserve-unknown-fields: true
                     properties:
                       enabled:
@@ -442,6 +442,7 @@ spec:
                         nullable: true
                       graceSeconds:
                         type: integer
+                        description: How long the cluster's own controller may take to answer before this one does.
                         nullable: true
                     nullable: true
                 nullable: true
