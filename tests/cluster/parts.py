@@ -16,7 +16,7 @@ _CLIENT, _PEER = "http://127.0.0.1:2379", "http://127.0.0.1:2380"
 
 
 def authority(disk: Path) -> Path:
-    """Give the certificate with which the API server proves itself; it makes it at its first start."""
+    """Give the certificate with which the API server proves itself."""
     return disk / "certs" / "apiserver.crt"
 
 
@@ -37,6 +37,9 @@ def write_files(disk: Path, runtime: Path, cgroup: str) -> None:
     key, public = disk / "accounts.key", disk / "accounts.pub"
     run(["openssl", "genpkey", "-algorithm", "RSA", "-pkeyopt", "rsa_keygen_bits:2048", "-out", key])
     run(["openssl", "pkey", "-in", key, "-pubout", "-out", public])
+    names = f"subjectAltName=DNS:localhost,IP:127.0.0.1,IP:{files.ADDRESS}"
+    request = ["req", "-x509", "-newkey", "rsa:2048", "-nodes", "-subj", "/CN=kube-apiserver", "-addext", names]
+    run(["openssl", *request, "-keyout", authority(disk).with_suffix(".key"), "-out", authority(disk)])
 
 
 def make(disk: Path, runtime: Path, ready: Callable[[str], bool]) -> dict[str, Part]:
