@@ -2,7 +2,7 @@
 #
 #   docker build --file deploy/Dockerfile --tag dragoman:0.1.0 .
 
-# Any glibc image with a shell, Python 3.11 or newer and pip 22.3 or newer.
+# Any glibc image with a shell, libstdc++, Python 3.11 or newer and pip 22.3 or newer.
 ARG BASE=docker.io/library/python:3.11-slim
 
 FROM ${BASE} AS wheels
@@ -27,7 +27,8 @@ RUN python3 -m venv --without-pip /opt/dragoman \
  && python3 -m compileall -q -x '/(kubernetes/client/(api|models)|pip|tests?|idlelib|lib2to3|tkinter)/' \
       /opt/dragoman/lib "$(python3 -c 'import sysconfig; print(sysconfig.get_path("stdlib"))')"
 COPY --from=wheels /dist /opt/dragoman/wheels
-RUN pip install --no-index /opt/dragoman/wheels/*.whl
+# The import fails the build, and not every node, if the base lacks a shared library.
+RUN pip install --no-index /opt/dragoman/wheels/*.whl && python -c 'import dragoman.app.agent'
 LABEL org.opencontainers.image.title="Dragoman" \
       org.opencontainers.image.description="Kubernetes DRA driver for network devices" \
       org.opencontainers.image.licenses="Apache-2.0"

@@ -17,7 +17,9 @@ STANDARD, EXTENDED = "standard", "extended"
 WORKSPACE = Path(__file__).parents[2]
 _EXAMPLE = WORKSPACE / "docs" / "examples" / "dragoman-example"
 _SUITE, _PYTHON = "bookworm", "3.11"
-_BASE = f"localhost/dragoman-base:{_SUITE}"
+_PACKAGES = "python3,python3-pip,libstdc++6"
+_BASE_TAG = f"{_SUITE}-{cache.digest(_PACKAGES)}"
+_BASE = f"localhost/dragoman-base:{_BASE_TAG}"
 
 
 @functools.cache
@@ -34,7 +36,7 @@ def _sources() -> list[Path]:
 
 
 def _build(folder: Path, _: Path) -> None:
-    cache.kept(f"base-{_SUITE}", _bootstrap)
+    cache.kept(f"base-{_BASE_TAG}", _bootstrap)
     build = ["bud", "--isolation=chroot", "--layers", "--pull-never", f"--volume={_wheels()}:/wheels:ro"]
     build.append(f"--volume={_wheels() / 'pip.conf'}:/etc/pip.conf:ro")
     for tag, base, file, context in (
@@ -53,7 +55,7 @@ def _build(folder: Path, _: Path) -> None:
 
 def _bootstrap(folder: Path, _: Path) -> None:
     root = folder / "root.tar"
-    options = ["--variant=essential", "--include=python3,python3-pip", '--aptopt=Acquire::Check-Valid-Until "false"']
+    options = ["--variant=essential", f"--include={_PACKAGES}", '--aptopt=Acquire::Check-Valid-Until "false"']
     options += [f"--dpkgopt=path-exclude=/usr/share/{name}/*" for name in ("doc", "locale", "man")]
     again(lambda: run(["mmdebstrap", *options, _SUITE, root]))
     container = _buildah("from", "scratch").strip()
