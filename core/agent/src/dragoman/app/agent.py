@@ -278,7 +278,7 @@ class Agent:
             await self.catch_up()
         await self._inventory.wait_first()
         await self._preflight.check()
-        self._work.begin(self._preflight.run)
+        self._work.start(self._preflight.run)
         await self._kubelet.serve()
         self._kubelet.register()
         self._serving = True
