@@ -217,7 +217,7 @@ def _flatten(source: str, document: Any, *, in_list: bool = False) -> Iterator[M
     if _is_object_array(document):
         document = {"kind": "List", "items": document}
     if not isinstance(document, dict):
-        hint = "; use kubectl get -o yaml, not its table" if str(document).startswith("NAME") else ""
+        hint = _hint(document) if isinstance(document, str) else ""
         raise Unreadable(f"{source} is {type_name(document)} where an object of the API is expected{hint}")
     kind, items = document.get("kind"), document.get("items")
     if kind is None and items and _is_object_array(items):
@@ -233,6 +233,12 @@ def _flatten(source: str, document: Any, *, in_list: bool = False) -> Iterator[M
     for number, item in enumerate(items or ()):
         body = {**header, **item} if isinstance(item, dict) else item
         yield from _flatten(f"{source}, item {number}", body, in_list=True)
+
+
+def _hint(text: str) -> str:
+    if text.startswith("NAME"):
+        return "; use kubectl get -o yaml, not its table"
+    return "; replace its no-break spaces with ordinary ones" if "\N{NO-BREAK SPACE}" in text else ""
 
 
 def _identity(body: JsonObject, namespace: str) -> tuple[str, ...] | None:

@@ -54,6 +54,8 @@ def _syntax_error(error: yaml.MarkedYAMLError, data: bytes) -> DocumentError:
             break
     if line.lstrip(b" ").startswith(b"\t"):
         problem = "a tab is used for indentation; YAML allows only spaces"
+    elif line.startswith(b"```"):
+        problem = "remove the Markdown code fence"
     elif b"{{" in line:
         problem += "; if this is a template, render it first"
     elif "\N{NO-BREAK SPACE}".encode() in line:
