@@ -35,7 +35,6 @@ def test_only_one_pod_fits_if_its_devices_cost_most_of_the_memory(case):
     case.event("second", "FailedScheduling", "Insufficient memory")
 
     options = ["--namespace", case.namespace, "--kubeconfig", str(case.node.disk / "admin.kubeconfig"), "-o", "json"]
-    options += ["--features", "DRANodeAllocatableResources=true"]
     (report,) = json.loads(case.agent.cli("explain", "pod/second", *options, check=False))["subjects"]
     assert report["state"] == "stuck"
     assert "memory" in report["nodes"][0]["text"]

@@ -207,3 +207,12 @@ def test_a_holder_is_called_gone_only_if_its_namespace_can_be_listed():
     assert "gone" not in run("claim/mine", connect=connecting(server)).stdout
     server.lists["/api/v1/namespaces/shop/pods"] = []
     assert "reserved for pod db, which is gone\n" in run("claim/mine", connect=connecting(server)).stdout
+
+
+def test_a_stored_field_shows_that_its_feature_gate_is_on():
+    mapped = device("d1", nodeAllocatableResources={"memory": {"mapping": {"deviceMultiplier": "8Gi"}}})
+    small = node() | {"status": {"allocatable": {"memory": "4Gi"}}}
+    pods = [pod("web", {"name": "a", "resourceClaimName": "mine"})]
+    connect = connecting(cluster(resourceslices=[slice_(mapped)], nodes=[small], pods=pods, resourceclaimtemplates=[]))
+    assert "Insufficient memory" in run("pod/web", connect=connect).stdout
+    assert run("pod/web", "--features", "DRANodeAllocatableResources=false", connect=connect).exit_code == 0

@@ -45,12 +45,15 @@ class Live:
         """Give the release whose rules the cluster follows. Raises ``DragomanError``."""
         return release_of(self.cluster.get("/version"))
 
-    def store(self, namespaces: Collection[str] | None) -> Store:
-        """Read what matters to subjects in these namespaces, None for all. Raises ``DragomanError``.
-
-        Pods are those of the namespaces: whoever accounts for nodes needs ``namespaces`` None.
-        """
+    def slices(self) -> Store:
+        """Read the slices, which show feature gates that decide what else is needed. Raises ``DragomanError``."""
         store = Store()
+        for manifest in self._of_group(self.version, "resourceslices", "ResourceSlice"):
+            store.add(manifest, "default")
+        return store
+
+    def complete(self, store: Store, namespaces: Collection[str] | None) -> None:
+        """Add the rest that matters to subjects in these namespaces, None for all. Raises ``DragomanError``."""
         for manifest in self._everything(namespaces):
             store.add(manifest, "default")
         self._add_optional(store, "/apis/scheduling.k8s.io/v1/priorityclasses", "scheduling.k8s.io/v1", "PriorityClass")
@@ -58,7 +61,6 @@ class Live:
             if not self._add_optional(store, f"/api/v1/{scope}{_POD_EVENTS}", "v1", "Event"):
                 store.lacks_events = True
         store.pod_namespaces = None if namespaces is None else self._add_holders(store, namespaces)
-        return store
 
     def _add_holders(self, store: Store, listed: Collection[str]) -> set[str]:
         """Add the pods of other namespaces that hold devices; return all namespaces whose pods are now known."""
@@ -87,7 +89,6 @@ class Live:
 
     def _everything(self, namespaces: Collection[str] | None) -> Iterator[Manifest]:
         for resource, kind in (
-            ("resourceslices", "ResourceSlice"),
             ("deviceclasses", "DeviceClass"),
             ("resourceclaims", "ResourceClaim"),
         ):

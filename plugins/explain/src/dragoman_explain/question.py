@@ -14,7 +14,7 @@ from dragoman_allocator.features import Features
 from dragoman_explain import inputs, naming
 from dragoman_explain.explaining import explain
 from dragoman_explain.live import Live
-from dragoman_explain.release import features
+from dragoman_explain.release import features, implied_gates
 from dragoman_explain.report import Report
 from dragoman_explain.store import Key, Misused, Store, Unusable, key_of
 from dragoman_explain.subjects import subject
@@ -136,19 +136,21 @@ def _from_file(asked: _Asked, text: str, namespace: str) -> None:
 
 def _read(question: Question, asked: _Asked, connect: Connect) -> tuple[Features, Store]:
     if question.files:
-        gates = features(question.release, question.gates)
         store = Store(from_files=True)
         kinds = {key.kind for key in inputs.fill(store, question.files, question.home)}
         store.lacks_events = "Event" not in kinds
         if any("uid" in pod.body["metadata"] or "status" in pod.body for _, pod in store.of_kind("Pod")):
             store.pod_namespaces = None
-        return gates, store
+        return features(question.release, question.gates, implied_gates(store)), store
     with _cluster(question, connect) as cluster:
         live = Live.of(cluster)
-        gates = features(question.release or live.release(), question.gates)
-        everything = not asked.keys or gates.on(_ACCOUNTING)
+        release = question.release or live.release()
         named = [*asked.keys, *(naming.parse(text, question.home) for text in question.without)]
-        return gates, live.store(None if everything else sorted({key.namespace for key in named if key.namespace}))
+        store = live.slices()
+        gates = features(release, question.gates, implied_gates(store))
+        everything = not asked.keys or gates.on(_ACCOUNTING)
+        live.complete(store, None if everything else sorted({key.namespace for key in named if key.namespace}))
+        return gates, store
 
 
 def _cluster(question: Question, connect: Connect) -> AbstractContextManager[Cluster]:

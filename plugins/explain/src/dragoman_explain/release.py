@@ -3,26 +3,47 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from typing import Final
 
 from dragoman_allocator.errors import InvalidInput
 from dragoman_allocator.features import NEWEST, RELEASES, Features
-from dragoman_explain.store import Misused, Unusable
+from dragoman_explain.store import CLUSTER, Misused, Store, Unusable
 
+_GATED_FIELDS: Final = {
+    "nodeAllocatableResources": "DRANodeAllocatableResources",
+    "allowMultipleAllocations": "DRAConsumableCapacity",
+    "consumesCounters": "DRAPartitionableDevices",
+    "bindingConditions": "DRADeviceBindingConditions",
+    "taints": "DRADeviceTaints",
+}
 _GATE: Final = re.compile(r"(\w+)=(true|false)", re.IGNORECASE)
 
 
-def features(release: str | None, gates: str | None) -> Features:
-    """Give the gates of a release (None: the newest), changed by ``A=true,B=false``. Raises ``Misused``."""
+def features(release: str | None, gates: str | None, implied: Collection[str] = ()) -> Features:
+    """Return the gates of a release (None: the newest) and the ``implied`` ones, changed by ``A=true,B=false``.
+
+    Raises ``Misused``.
+    """
     try:
         known = Features.of_release(release or NEWEST)
-        changes = _changes(gates)
+        changes = dict.fromkeys(implied, True) | _changes(gates)
         Features.of(changes)  # refuses gates that are not known
     except InvalidInput as error:
         raise Misused(str(error)) from error
     on = {gate for gate, value in changes.items() if value}
     return Features((known.gates | on) - (changes.keys() - on), known.rules)
+
+
+def implied_gates(store: Store) -> set[str]:
+    """Return the gates that stored slices show to be on: the API server drops the fields of a gate that is off."""
+    fields: set[str] = set()
+    for _, each in store.of_kind("ResourceSlice"):
+        stored = each.source == CLUSTER or "resourceVersion" in each.body["metadata"]
+        match each.body:
+            case {"spec": {"devices": list(devices)}} if stored:
+                fields.update(*(device for device in devices if isinstance(device, dict)))
+    return {gate for field, gate in _GATED_FIELDS.items() if field in fields}
 
 
 def release_of(version: Mapping[str, object]) -> str:
