@@ -35,6 +35,8 @@ _PLACES: dict[str, tuple[str, str, bool]] = {
     "ResourceClaimTemplate": (_DRA, "resourceclaimtemplates", True),
     "ResourceSlice": (_DRA, "resourceslices", False),
     "DeviceClass": (_DRA, "deviceclasses", False),
+    "NodeConfig": ("apis/dragoman.dev/v1alpha1", "nodeconfigs", False),
+    "ClusterConfig": ("apis/dragoman.dev/v1alpha1", "clusterconfigs", False),
     "DeviceTaintRule": (_DRA, "devicetaintrules", False),
     "ResourcePoolStatusRequest": ("apis/resource.k8s.io/v1alpha3", "resourcepoolstatusrequests", False),
     "CustomResourceDefinition": ("apis/apiextensions.k8s.io/v1", "customresourcedefinitions", False),

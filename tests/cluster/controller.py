@@ -33,7 +33,7 @@ class Controller:
         self._file = node.disk / "controller.yaml"
         self._kubeconfig = node.disk / "controller.kubeconfig"
         command: list[str | Path] = [sys.executable, "-m", "dragoman", "--config", self._file]
-        command += ["controller", "--listen", f"127.0.0.1:{_PORT}"]
+        command += ["controller", "--listen", f"127.0.0.1:{_PORT}", "--lease-namespace", _ACCOUNT[0]]
         log = node.disk / "logs" / "controller.log"
         self.part = node.parts["controller"] = Part("controller", command, log=log, ready=self._is_ready)
 

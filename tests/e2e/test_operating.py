@@ -1,0 +1,139 @@
+"""What an operator uses on a running agent: status, metrics, probes, --verify, gather, and the NodeConfig."""
+
+import asyncio
+import contextlib
+import json
+import os
+import signal
+import socket
+import sys
+import tarfile
+from pathlib import Path
+
+import yaml
+
+from dragoman_kit import netns
+from dragoman_kit.netlink import Netlink
+from tests.e2e import objects
+from tests.e2e.trial import eventually
+
+PORT = 9473
+
+
+async def metrics():
+    reader, writer = await asyncio.open_connection("127.0.0.1", PORT)
+    with contextlib.closing(writer):
+        writer.write(b"GET /metrics HTTP/1.0\r\n\r\n")
+        lines = (await reader.read()).partition(b"\r\n\r\n")[2].decode().splitlines()
+    return {line.rpartition(" ")[0]: float(line.split()[-1]) for line in lines if not line.startswith("#")}
+
+
+async def probe(pod_uid, endpoint):
+    program, env = Path(sys.executable).with_name("dragoman-probe"), {**os.environ, "DRAGOMAN_POD_UID": pod_uid}
+    process = await asyncio.create_subprocess_exec(program, endpoint, env=env, stdout=asyncio.subprocess.DEVNULL)
+    return await process.wait()
+
+
+async def shows(trial, *reasons):
+    async def found():
+        return set(reasons) <= {each["reason"] for each in (await trial.agent.ask("overview"))["problems"]}
+
+    await eventually(found, f"the agent reports {reasons}")
+
+
+def node_config(spec):
+    return {"apiVersion": "dragoman.dev/v1alpha1", "kind": "NodeConfig", "metadata": {"name": "sandbox"}, "spec": spec}
+
+
+async def test_status_names_what_is_wrong_even_with_a_broken_settings_file(make_trial):
+    trial = await make_trial(limits={"setupDevice": 0.2})
+    trial.script("odd").play(setup_device="block")
+    filters = {"all": {}, "lab": {"deviceManagers": ["dummy"]}, "typo": {"deviceManagers": ["dumy"]}}
+    sections = {"macvlan": {"ifaces": [{"parentIfName": "absent0", "count": 1}]}, "macvlna": {}}
+    trial.configure(
+        pools=[{"name": name, "filter": each} for name, each in filters.items()],
+        deviceManagerConfigs=trial.settings()["deviceManagerConfigs"] | sections,
+    )
+    await trial.start()
+    trial.start_pod("odd", request=objects.request(device_class_name="odd"))
+    trial.node.settings_file.write_text(trial.node.settings_file.read_text() + "broken: [")
+    await shows(trial, "PluginDegraded", "InvalidSettings")
+
+    status, plugins = await asyncio.gather(trial.run("status"), trial.run("plugins", "-o", "yaml"))
+    trial.odd.play()
+    assert status.code == 3, status.err
+    assert "dummy" in {plugin["name"] for plugin in yaml.safe_load(plugins.out)}
+    expected = ("deviceManagers dumy (found: dummy, odd)", "all and lab", "setup_device", "mean macvlan?", "absent0")
+    assert [words for words in expected if words not in status.out] == [], status.out
+
+
+async def test_metrics_verify_and_gather_agree_with_the_node(make_trial):
+    trial = await make_trial(monitoring={"trafficCounters": True}, pluginConfigs={"other": {"login": "hunter2"}})
+    await trial.start()
+    for name in ("a", "b"):
+        trial.start_pod(name, {"podIfName": "net1"})
+    trial.start_pod("wrong", {"mtu": "large"})
+    await trial.running("a", "b")
+    await trial.attached("a", "b")
+    await trial.until(lambda: trial.events("wrong", "FailedPrepare"), "a prepare fails")
+    found, claim = await metrics(), trial.claim_of("b")
+    assert found['dragoman_operation_duration_seconds_count{operation="attach"}'] == 2
+    assert found['dragoman_operation_errors_total{operation="attach"}'] == 0
+    assert found['dragoman_operation_errors_total{operation="prepare"}'] >= 1
+    assert found['dragoman_devices_in_use{manager="dummy",pool=""}'] == 2
+    labels = f'claim="{claim["metadata"]["name"]}",interface="net1",namespace="default",pod="b"'
+    assert found[f"dragoman_pod_transmit_errors_total{{{labels}}}"] == 0
+
+    trial.api.update_status({**claim, "status": {**claim["status"], "devices": []}})
+    with netns.opened(str(trial.node.pods.netns("b"))) as handle, Netlink.inside(handle) as inside:
+        index = inside.link("net1").index
+        inside.set_link(index, up=False)
+        inside.set_link(index, ifname="mine")
+    bundle = trial.node.folder / "bundle.tar.gz"
+    verify, gather = await asyncio.gather(
+        trial.run("allocations", "--verify", "-o", "json"), trial.run("gather", str(bundle))
+    )
+    assert verify.code == 3, verify.err
+    rows = [
+        (row["kubelet"], row["kernel"], row["claimStatus"], len(row["differences"])) for row in json.loads(verify.out)
+    ]
+    assert rows == [("b", "mine", "nothing", 2), ("a", "net1", "attached", 0)]
+    assert (gather.code, gather.err) == (0, "")
+    with tarfile.open(bundle) as archive:
+        files = {Path(each.name).name: archive.extractfile(each).read() for each in archive}
+    assert len(json.loads(files["allocations.json"])) == 2
+    assert b"hunter2" not in b"".join([*files.values(), trial.agent.log.read_bytes()])
+
+
+async def test_the_port_follows_the_active_agent_and_each_probe_reaches_its_own(make_trial):
+    trial = await make_trial(podUid="old")
+    trial.api.faults.fail(403, path="nodeconfigs", count=10**6)
+    with socket.create_server(("127.0.0.1", PORT)):
+        await trial.start()
+        await shows(trial, "PortUnavailable")
+        assert [await probe(uid, "readyz") for uid in ("old", "new")] == [0, 1]
+
+    async def is_served():
+        return (await trial.agent.ask("status"))["monitoringPort"] == PORT
+
+    trial.agent.send(signal.SIGHUP)
+    await eventually(is_served, "the first agent has the port")
+    await trial.another_agent("new", podUid="new").start()
+    await eventually(is_served, "the second agent has the port")
+    assert (await metrics())["dragoman_ready"] == 1
+    assert [await probe("new", "readyz"), await probe("old", "readyz"), await probe("old", "healthz")] == [0, 1, 0]
+
+
+async def test_a_new_driver_name_in_the_node_config_waits_while_claims_are_prepared(make_trial):
+    trial = await make_trial()
+    await trial.start()
+    trial.start_pod("red", {"podIfName": "net1"})
+    await trial.running("red")
+    await trial.agent.kill()
+    trial.apply(node_config({"driverName": "other.example.com", "deviceManagerConfigs": {"dummy": {"count": 6}}}))
+    assert (await trial.start())["driver"] == "net.dragoman.dev"
+    await trial.until(lambda: "status" in trial.api.get("nodeconfigs", "sandbox"), "the status is written")
+    status = trial.api.get("nodeconfigs", "sandbox")["status"]
+    assert (status["conditions"][0]["reason"], status["devices"]["published"]) == ("RestartRequired", 6)
+    shown = await trial.run("config", "show")
+    assert "deviceManagerConfigs.dummy.count is 6 (from NodeConfig sandbox); on disk it is 4" in shown.err
