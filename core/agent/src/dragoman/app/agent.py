@@ -1,8 +1,8 @@
-"""The agent: builds everything, starts it in order, stops it in reverse. The only module that knows everything.
+"""The node agent: builds every component, starts them in order and stops them in reverse.
 
-Start: access to the API server, the lock of the node, the ledger, plugins, recovery; then the runtime (bounded), the
-kubelet, publishing. What stands before the ledger (sockets, the connection to the runtime, the inventory) outlives a
-handover; what stands on it is built anew each time this agent becomes the active one.
+Start order: API client, node lock, ledger, plugins, recovery, runtime, kubelet, publishing. The sockets, the runtime
+connection and the inventory survive a handover. The ledger and the engine are recreated each time this agent becomes
+active.
 """
 
 from __future__ import annotations
@@ -56,10 +56,10 @@ from dragoman.preflight.checks import Preflight
 from dragoman.reconcile.engine import CurrentEngine, Engine
 from dragoman_hookspecs import DragomanError
 
-NRI_WITHIN = 5.0
-"""Seconds that start-up waits for the runtime to tell its sandboxes. Without it the guards hold all the same."""
+NRI_SYNC_TIMEOUT = 5.0
+"""Seconds that start-up waits for the runtime to list its sandboxes. The guards protect pods even without it."""
 DRIVER_KEY = "driver name"
-"""Fact in the ledger: the driver name under which its rows were prepared."""
+"""Key in the ledger for the driver name under which its rows were prepared."""
 
 
 class DriverChanged(DragomanError):
@@ -126,7 +126,7 @@ class Agent:
             clock=self._clock,
         )
         self._outside.kube.slices.on_change(self._publisher.republish)
-        self._outside.kube.versions.on_server_change(self._meet_server)
+        self._outside.kube.versions.on_server_change(self._server_changed)
         self._inventory.on_change(self._publisher.schedule)
         self._inventory.on_change(self._current.retry_now)
         self._health.on_change(self._publisher.schedule)
@@ -232,9 +232,9 @@ class Agent:
         """Open the ledger and build the engine on it. Raises ``DriverChanged`` or ``LedgerTooNew``."""
         settings = self._live.now
         self._ledger = Ledger.open(settings.paths.state_dir, wiring.boot_id(settings), expected=await self._has_specs())
-        former = self._ledger.meta(DRIVER_KEY)
-        if former not in {None, settings.driver_name} and self._ledger.allocations():
-            raise DriverChanged(settings.driver_name, str(former))
+        previous = self._ledger.meta(DRIVER_KEY)
+        if previous not in {None, settings.driver_name} and self._ledger.allocations():
+            raise DriverChanged(settings.driver_name, str(previous))
         self._ledger.set_meta(DRIVER_KEY, settings.driver_name)
         context = replace(
             self._outside.engine_context(self._ledger, self.hooks, self._node, self._advertised.find),
@@ -249,30 +249,30 @@ class Agent:
         self._current.set(Engine(context, orphan_grace=settings.orphans.grace_time))
 
     async def _has_specs(self) -> bool:
-        """Tell whether devices may be prepared here: each has a spec until it is freed or the host is started anew."""
+        """Return whether devices may be prepared: each has a CDI spec until it is freed or the host reboots."""
         try:
             return bool(await self._outside.cdi.present())
         except DragomanError:
-            return True  # what cannot be listed does not tell that the ledger is new
+            return True  # an unreadable folder is no proof that the node is fresh
 
     async def recover(self) -> None:
-        """Start the plugins and bring the node in order."""
+        """Start the plugins and reconcile every claim in the ledger."""
         await self.hooks.start()
         await self._current.engine.recovery.recover()
 
     async def take_calls(self) -> None:
-        """Answer at the control socket."""
+        """Start listening on the control socket."""
         await self._control.publish()
 
     async def become_active(self) -> None:
-        """Serve: the runtime first (bounded), then the kubelet, then publishing."""
+        """Connect to the runtime (with a timeout), register with the kubelet, then publish."""
         self._work.start(self._inventory.run, self._health.run, self._status_queue.run)
         if self._runtime is None:
             self._runtime = Background(self._clock)
             self._runtime.start(self._nri.run)
             if self._live.now.paths.nri_socket.exists():
                 with contextlib.suppress(TimeoutError):
-                    async with asyncio.timeout(NRI_WITHIN):
+                    async with asyncio.timeout(NRI_SYNC_TIMEOUT):
                         await self._nri.wait_for(lambda state: state.synchronized)
         else:
             await self.catch_up()
@@ -290,11 +290,11 @@ class Agent:
         logger.info("node {} is served as driver {}", self._node, self._live.now.driver_name)
 
     async def catch_up(self) -> None:
-        """Learn the sandboxes that came and went while the gate was closed."""
+        """Process the sandboxes that started or stopped while the gate was closed."""
         await self._sandboxes.resynchronize()
 
     async def become_passive(self) -> None:
-        """End all work that changes devices, slices or claim status; the sockets stay."""
+        """Stop everything that changes devices, slices or claim status. The sockets stay open."""
         self._operations.listeners.set_passive(True)
         await self._work.stop()
         await self._kubelet.rest()
@@ -311,19 +311,19 @@ class Agent:
             ledger.close()
 
     async def _recover_manager(self, type_: str) -> None:
-        """Recover the devices of a manager that was made anew, or that could not start before."""
-        with contextlib.suppress(Unavailable):  # an agent that is not active recovers all when it becomes so
+        """Recover the devices of a manager that was recreated or started late."""
+        with contextlib.suppress(Unavailable):  # a passive agent recovers everything when it becomes active
             async with self._gate.operation(f"recover the devices of {type_}"):
                 await self._current.engine.recovery.recover_manager(type_)
 
     async def _publish(self, engine: Engine) -> None:
-        """Publish, as soon as the ledger tells which devices are in pods: they must not be withdrawn."""
+        """Publish once the ledger is complete, or devices that are in pods would be withdrawn."""
         await engine.rebuild.done()
-        await self._learn_server()
+        await self._discover_server()
         await self._publisher.run()
 
-    async def _learn_server(self) -> None:
-        """Find out what the API server takes: what it does not know would be published and withdrawn again."""
+    async def _discover_server(self) -> None:
+        """Wait for the API server's version, which decides the fields that slices may have."""
         while True:
             try:
                 api = await self._outside.kube.versions.renew()
@@ -334,8 +334,8 @@ class Agent:
                 self._server = Server(minor=api.server[1])
                 return
 
-    def _meet_server(self, api: Api) -> None:
-        """Take up what waits for an API server that was away, or for one of another release."""
+    def _server_changed(self, api: Api) -> None:
+        """Retry pending writes after the API server came back or changed its version."""
         self._server = Server(minor=api.server[1])
         self._publisher.republish()
         self._status_queue.retry_now()

@@ -90,10 +90,7 @@ class ControlApi:
         return await Verification(self.agent.ledger, self.agent.outside, sandboxes).run()
 
     async def _release(self, call: Call) -> JsonObject:
-        """Release the claim that ``uid`` names, as UID or ``namespace/name``.
-
-        ``force``: also from a running pod, which is refused without: an older command line does not warn its user.
-        """
+        """Release the claim that ``uid`` names, as UID or ``namespace/name``; from a running pod only with ``force``."""
         named, force = str(call.params.get("uid", "")), call.params.get("force") is True
         async with self.gate.operation(f"release {named}"):
             released = await self.agent.current.engine.claims.release(named, from_pods=force)
@@ -109,5 +106,5 @@ def _query(read: Callable[[], Any]) -> Handler:
 
 
 def _json(state: Any) -> JsonObject:
-    """Give the fields of a state object, which are plain values, under their JSON names."""
+    """Return the fields of a state object, which are plain values, under their JSON names."""
     return {json_key(name): value for name, value in asdict(state).items()}

@@ -1,4 +1,4 @@
-"""From settings to parts: the small translations that building the agent takes."""
+"""Translates settings into the arguments of the agent's components."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ from dragoman_hookspecs import Context, Fault, HostPaths, InvalidConfig
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Outside:
-    """What the engine meets of the outside, built from the settings."""
+    """The clients for the API server, the kubelet and the host."""
 
     settings: Settings
     clock: Clock
@@ -90,7 +90,7 @@ def plugin_set(settings: Settings, node: str) -> PluginSet:
 
 
 def sections(settings: Settings) -> Sections:
-    """Give the plugins' sections."""
+    """Return the plugins' sections."""
     return Sections(managers=settings.device_manager_configs, others=settings.plugin_configs)
 
 
@@ -115,19 +115,19 @@ def check_sections(plugins: PluginSet, old: Settings, new: Settings) -> None:
 
 
 def limits(settings: Settings) -> Limits:
-    """Give the time limits of hooks."""
+    """Return the hook timeouts."""
     given = settings.limits
     known = {field.name for field in fields(given)}
     return Limits(**{field.name: getattr(given, field.name) for field in fields(Limits) if field.name in known})
 
 
 def scan_times(settings: Settings) -> ScanTimes:
-    """Give the times of scans."""
+    """Return the scan intervals."""
     return ScanTimes(interval=settings.inventory.interval, settle=settings.inventory.settle)
 
 
 def kubelet(settings: Settings, node: str) -> KubeletOptions:
-    """Give what the kubelet edge needs."""
+    """Return the options of the kubelet plugin."""
     return KubeletOptions(
         driver=settings.driver_name,
         node=node,
@@ -142,12 +142,12 @@ def kubelet(settings: Settings, node: str) -> KubeletOptions:
 
 
 def control_socket(settings: Settings) -> Path:
-    """Give the path of the control socket."""
+    """Return the path of the control socket."""
     return settings.paths.run_dir / "control.sock"
 
 
 def driver_lock(settings: Settings) -> Path:
-    """Give the path of the lock that agents of one driver share, whatever their state folders are."""
+    """Return the path of the lock that agents of one driver share, whatever their state folders are."""
     return settings.paths.run_dir / f"{settings.driver_name}.lock"
 
 

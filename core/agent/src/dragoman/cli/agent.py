@@ -1,4 +1,4 @@
-"""``dragoman agent``: run the node agent, ask how it is, and withdraw it."""
+"""``dragoman agent``: run the node agent, show its state, or withdraw its slices."""
 
 from __future__ import annotations
 
@@ -51,7 +51,7 @@ def withdraw(options: Options) -> None:
 
 
 async def _runs(path: Path) -> bool:
-    """Tell whether an agent listens, which may be too busy to answer."""
+    """Return whether an agent is listening, even one that is too busy to answer."""
     try:
         (await Connection.open(path)).close()
     except AgentUnreachable:

@@ -1,4 +1,4 @@
-"""``dragoman allocations``: what is prepared and attached, from the running agent; and the way out of a stuck claim."""
+"""``dragoman allocations``: list, verify and release what the running agent has prepared."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from dragoman.cli.output import output_option, printable, show
 
 COLUMNS = ("claim", "pods", "request", "device", "share", "capacity", "state", "attachment", "interface", "failure")
 WIDE = (*COLUMNS, "uid", "manager", "prepared")
-"""What a terminal has no room for: the UID for ``release``, and the manager's own state."""
+"""Adds the UID for ``release``, and the manager's own state."""
 VERIFIED = ("claim", "device", "share", "ledger", "kernel", "kubelet", "claimStatus", "differences")
 
 
@@ -50,7 +50,7 @@ def _verify(options: Options, output: str) -> int:
 @click.option("--force", is_flag=True, help="Take the devices away from a running pod too, which goes on without them.")
 @click.pass_obj
 def release(options: Options, claim: str, force: bool) -> None:
-    """Give up the devices of a claim; dragoman allocations -o wide shows the UIDs.
+    """Free the devices of a claim; dragoman allocations -o wide shows the UIDs.
 
     Links return to the host from what the ledger recorded, files are removed and the rows deleted, also where the
     device manager that prepared them is not installed any more. A claim whose device a running pod has is refused:

@@ -1,4 +1,4 @@
-"""What the command line needs of the installed plugins without running them: schemas, kinds of devices, commands."""
+"""Reads descriptors and commands from the installed plugins without starting them."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ def installed(entries: Iterable[EntryPoint] | None = None, *, blocked: Collectio
 
 
 def kinds(descriptors: Iterable[Descriptor]) -> list[Kind]:
-    """Give the kinds of devices that the managers make, for checks of parameters where no device is."""
+    """Return the kinds of devices that the managers make, for checks of parameters where no device is."""
     managers = [each for each in descriptors if isinstance(each, DeviceManager)]
     return [Kind(type=each.type, applies=each.applies, own=each.parameters) for each in managers]
 
@@ -38,11 +38,9 @@ def kinds(descriptors: Iterable[Descriptor]) -> list[Kind]:
 def commands(
     taken: Collection[str], entries: Iterable[EntryPoint] | None = None, *, connect: Connect
 ) -> tuple[Mapping[str, click.Command], list[str]]:
-    """Have the plugins register their commands; gives them by name, and sentences about those left out.
+    """Return the plugins' commands by name, and a warning for each that is left out.
 
-    ``connect`` opens an API server for them.
-
-    Only plugins that name a ``Commands`` descriptor are made: the command line must not start a device manager.
+    Only ``Commands`` plugins are created: the command line must not start a device manager.
     """
     registry = _Registry(taken, connect)
     for entry in _entries(entries):
@@ -65,7 +63,7 @@ class _Registry:
         self._owners = dict.fromkeys(taken, "dragoman itself")
 
     def register(self, owner: str, plugin: loading.LoadedPlugin) -> None:
-        """Ask one plugin; whatever it raises costs its own commands only, and all of them."""
+        """Register one plugin's commands. If it raises, none of them is added."""
         offered: list[object] = []
         request = RegisterCommands(add=offered.append, connect=self._connect)
         try:

@@ -1,4 +1,4 @@
-"""The ``dragoman`` program: global options, commands loaded when they are asked for, errors in one line."""
+"""The ``dragoman`` program: global options, lazily imported commands, one-line errors."""
 
 from __future__ import annotations
 
@@ -75,16 +75,16 @@ class Options:
 
 
 class Program(click.Group):
-    """A group whose commands are imported by name, and whose plugins' commands are looked for last."""
+    """Imports a built-in command on demand, and loads plugins only for a name that is not built in."""
 
     table = COMMANDS
 
     def list_commands(self, ctx: click.Context) -> list[str]:
-        """Name all commands."""
+        """Return the names of all commands."""
         return sorted({*self.table, *self._of_plugins(ctx)})
 
     def get_command(self, ctx: click.Context, cmd_name: str) -> click.Command | None:
-        """Import one command. Raises ``Failure`` where a command of ours cannot be imported."""
+        """Import one command. Raises ``Failure`` if a built-in one cannot be imported."""
         if cmd_name not in self.table:
             found = self._of_plugins(ctx).get(cmd_name)
             if found is None and cmd_name in COMMAND_PACKAGES and not ctx.resilient_parsing:
@@ -101,7 +101,7 @@ class Program(click.Group):
         return command
 
     def format_commands(self, ctx: click.Context, formatter: click.HelpFormatter) -> None:
-        """Write the commands' lines of the help without importing ours."""
+        """Write the list of commands without importing the built-in ones."""
         plugins = self._of_plugins(ctx)
         lines = {name: line for name, (_, line) in self.table.items()}
         lines |= {name: command.get_short_help_str(limit=120) for name, command in plugins.items()}

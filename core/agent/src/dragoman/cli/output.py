@@ -1,4 +1,4 @@
-"""Tables for people, JSON for programs. Own code: it is short, and a library would cost more time than the command."""
+"""Command output: tables for people, JSON and YAML for programs."""
 
 from __future__ import annotations
 
@@ -14,23 +14,23 @@ from typing import Any
 import click
 
 FULL = frozenset({errno.ENOSPC, errno.EDQUOT, errno.EFBIG, errno.EIO})
-"""Errors of output that does not fit where it goes."""
+"""Errors of a full or failing output device."""
 
 
 def output_option(*more: str) -> Callable[[Callable[..., Any]], Callable[..., Any]]:
-    """Give the option ``-o``: ``table``, ``json``, ``yaml``, and what a command offers beside them."""
+    """Return the option ``-o`` with ``table``, ``json``, ``yaml`` and any further formats."""
     formats = click.Choice(["table", "json", "yaml", *more])
     return click.option("-o", "--output", type=formats, default="table", show_default=True, help="Form of the output.")
 
 
 @contextlib.contextmanager
 def complete() -> Iterator[None]:
-    """End the program with one line and exit code 1 where not all of its output could be written."""
+    """Exit with a one-line error if the output could not be written in full."""
     try:
         try:
             yield
         finally:
-            # What is flushed at exit only fails too late to be told.
+            # A flush at interpreter exit would fail too late to be reported.
             if sys.stdout is not None:
                 sys.stdout.flush()
     except OSError as error:
@@ -44,7 +44,7 @@ def complete() -> Iterator[None]:
 
 
 def waiting(limit: float) -> Callable[[str], None]:
-    """Give what tells the user what is waited for, so many seconds at most."""
+    """Return a callback that reports a slow operation and its timeout in seconds."""
     return lambda what: click.echo(f"Waiting for {what}, {limit:g} s at most", err=True)
 
 
@@ -76,7 +76,7 @@ def table(columns: Sequence[str], rows: Iterable[Sequence[Any]]) -> list[str]:
 
 
 def printable(text: str) -> str:
-    """Write control characters as escapes: what a user or a device named must not drive the terminal."""
+    """Escape control characters, so that names from users or devices cannot control the terminal."""
     return text if text.isprintable() else "".join(c if c.isprintable() else ascii(c)[1:-1] for c in text)
 
 

@@ -1,4 +1,4 @@
-"""``dragoman plugins``: what is installed here, and what became of it."""
+"""``dragoman plugins``: the installed plugins and their state."""
 
 from __future__ import annotations
 
@@ -50,7 +50,7 @@ def plugins(options: Options, output: str) -> None:
 
 
 def rows(statuses: Iterable[Mapping[str, Any]], columns: Sequence[str]) -> list[list[Any]]:
-    """Give one row of JSON values for each plugin."""
+    """Return one row of JSON values for each plugin."""
     return [
         [list(status[column]) if column == "hooks" else str(status[column]) for column in columns]
         for status in statuses
@@ -58,7 +58,7 @@ def rows(statuses: Iterable[Mapping[str, Any]], columns: Sequence[str]) -> list[
 
 
 def loaded_here(settings: Settings) -> tuple[Sequence[PluginStatus], str]:
-    """Load the plugins without a trace on this machine; gives their statuses, and why an agent would not start."""
+    """Load the plugins in a temporary folder; return their statuses, and why an agent would not start."""
     with TemporaryDirectory(prefix="dragoman-plugins-") as folder:
         base = Context(
             node_name=settings.node,
@@ -80,7 +80,7 @@ def loaded_here(settings: Settings) -> tuple[Sequence[PluginStatus], str]:
 
 
 def _without_commands(told: Collection[str]) -> Sequence[str]:
-    """Say which commands are left out, where no reason in the table tells it."""
+    """Return warnings about missing commands that the table does not explain already."""
     _, problems = descriptors.commands(taken=COMMANDS, connect=_nowhere)
     return [problem for problem in problems if not any(reason and reason in problem for reason in told)]
 

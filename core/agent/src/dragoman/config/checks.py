@@ -1,4 +1,4 @@
-"""Checks of single settings. Each gives what is wrong as text that follows the key, or None."""
+"""Validators for single settings. Each returns an error message to follow the key, or None."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ _UID = re.compile(r"[A-Za-z0-9][-A-Za-z0-9]{0,62}")
 
 
 def refuse(findings: Iterable[Finding]) -> None:
-    """Raise ``InvalidConfig`` with all that was found, if anything was."""
+    """Raise ``InvalidConfig`` if any finding has a message."""
     faults = [Fault(path, message) for path, message in findings if message]
     if faults:
         raise InvalidConfig(faults)
@@ -32,7 +32,7 @@ def between(value: float, low: float, high: float, unit: str) -> str | None:
 
 
 def _plain(number: float) -> str:
-    """Write a number as people do: with all its digits, without an exponent."""
+    """Format a number in full, without an exponent."""
     text = format(Decimal(str(number)), "f")
     return text.rstrip("0").rstrip(".") if "." in text else text
 
@@ -97,10 +97,9 @@ def uid(value: str) -> str | None:
 
 
 def pools(entries: Sequence[PoolConfig]) -> Iterator[Finding]:
-    """Check the pools: names usable as attribute value and unique, filter values not empty, no interface named twice.
+    """Check that pool names are valid and unique, filter values are not empty, and no interface is named twice.
 
-    Source: "Filter conflict rules" of the source document. An interface name that stands twice in one pool is refused
-    as well: it is a mistake, and dropping it silently would hide which of two names was meant.
+    A duplicate within one pool is refused too, because it is probably a typo for another name.
     """
     names: dict[str, int] = {}
     if_names: dict[str, str] = {}

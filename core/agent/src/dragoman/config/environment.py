@@ -32,7 +32,7 @@ SectionSchemas = Mapping[str, Mapping[str, Schema]]
 
 
 class Environment:
-    """Reads the variables, each as a layer of its own; ``below`` is what the layers under it say."""
+    """Reads each variable as a layer of its own. ``below`` is the merged content of the lower layers."""
 
     def __init__(self, sections: Callable[[], SectionSchemas], below: JsonObject) -> None:
         self._sections = functools.cache(sections)

@@ -1,4 +1,4 @@
-"""Faults in settings, with the layer that each came from."""
+"""Errors in settings, with the layer that each came from."""
 
 from __future__ import annotations
 
@@ -24,5 +24,5 @@ class SettingsError(InvalidConfig):
 
     @classmethod
     def of_layer(cls, layer: str, message: str, path: str = "") -> SettingsError:
-        """Make one with a single fault."""
+        """Create one with a single error."""
         return cls([LayeredFault(path, message, layer)])

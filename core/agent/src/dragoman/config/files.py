@@ -9,11 +9,11 @@ from pathlib import Path
 from typing import Any
 
 from dragoman.config.errors import SettingsError
+from dragoman.config.kinds import NODE_CONFIG
 from dragoman_hookspecs import JsonObject
 from dragoman_kit.documents import DocumentError, parse
 
 DEFAULT_FILE = Path("/etc/dragoman/settings.yaml")
-KIND = "NodeConfig"
 
 
 def documents(path: Path, *, required: bool = True) -> list[Any]:
@@ -48,10 +48,10 @@ def check_single(found: Sequence[Any], layer: str) -> None:
 
 
 def spec(document: Any, layer: str) -> JsonObject:
-    """Give the settings of a document: itself, or the ``spec`` of a whole NodeConfig. Raises ``SettingsError``."""
+    """Return the settings of a document: itself, or the ``spec`` of a whole NodeConfig. Raises ``SettingsError``."""
     if isinstance(document, Mapping) and "kind" in document:
-        if document["kind"] != KIND:
-            raise SettingsError.of_layer(layer, f"must be {KIND}, is {document['kind']!r}", "kind")
+        if document["kind"] != NODE_CONFIG:
+            raise SettingsError.of_layer(layer, f"must be {NODE_CONFIG}, is {document['kind']!r}", "kind")
         document = document.get("spec", {})
         document = {} if document is None else document
     if not isinstance(document, Mapping):
@@ -62,7 +62,7 @@ def spec(document: Any, layer: str) -> JsonObject:
 def drop_ins(main: Path) -> tuple[list[Path], list[str]]:
     """List ``conf.d/*.yaml`` and ``*.yml`` beside the main file in name order, and warnings about other files.
 
-    Hidden files are passed over: a mounted ConfigMap keeps its data in ``..data``. Raises ``SettingsError``.
+    Hidden files are skipped: a mounted ConfigMap keeps its data in ``..data``. Raises ``SettingsError``.
     """
     folder = main.parent / "conf.d"
     try:

@@ -1,9 +1,7 @@
-"""Layers of settings: merged key by key, later wins, lists replaced, null takes a key back to its default.
+"""Merges layers of settings: later wins key by key, lists are replaced, null resets a key to its default.
 
-dynaconf merges, and nothing more is asked of it. Its file and environment loaders cannot be made safe for us: they run
-tokens in values (``@format``, ``@read_file``), run Python beside a settings file, change the case of keys, concatenate
-lists and parse text as TOML. So all its loaders are off, and what it is given are sealed values under sealed keys: it
-finds no text in them that it could interpret.
+dynaconf only merges. Its loaders are off because they evaluate tokens (``@format``, ``@read_file``), run Python files,
+change the case of keys and parse text as TOML. Keys and values are wrapped so that it finds no string to interpret.
 """
 
 from __future__ import annotations
@@ -25,7 +23,7 @@ _ROOT = "SPEC"
 
 @dataclass(frozen=True, slots=True)
 class Layer:
-    """One source of settings. ``name`` is what a person is told: a path, or ``environment DRAGOMAN_X``."""
+    """One source of settings. ``name`` appears in messages: a path, or ``environment DRAGOMAN_X``."""
 
     name: str
     data: Mapping[str, Any]
@@ -40,13 +38,13 @@ class _Sealed:
 
 @dataclass(frozen=True, slots=True)
 class _Key:
-    """A key that is compared exactly. dynaconf would find text in any case, and knows magic words."""
+    """A key that is compared exactly. dynaconf ignores the case of strings and reserves some of them."""
 
     name: str
 
 
 def merge(layers: Sequence[Layer]) -> JsonObject:
-    """Merge the layers. A null stays, as a mark that a lower layer's value is not wanted: see ``without_nulls``."""
+    """Merge the layers. Nulls are kept, for ``without_nulls``."""
     store = Dynaconf(dynaconf_skip_loaders=True, load_dotenv=False)
     for layer in layers:
         store.set(_ROOT, _seal(layer.data), loader_identifier=layer.name, merge=True)
@@ -55,7 +53,7 @@ def merge(layers: Sequence[Layer]) -> JsonObject:
 
 
 def without_nulls(data: Mapping[str, Any], known: Callable[[Path], object], base: Path = ()) -> JsonObject:
-    """Leave out keys that are null, so that their default applies; those that are not known stay, to be refused."""
+    """Drop null keys so that their default applies. Unknown ones stay, to be reported."""
     return {
         key: without_nulls(value, known, (*base, key)) if isinstance(value, Mapping) else value
         for key, value in data.items()
@@ -64,12 +62,12 @@ def without_nulls(data: Mapping[str, Any], known: Callable[[Path], object], base
 
 
 def origins(layers: Sequence[Layer]) -> dict[str, str]:
-    """Give for each path the name of the last layer that mentions it. A list has one origin, that of the whole."""
+    """Return for each path the name of the last layer that mentions it. A list has one origin, that of the whole."""
     return {dotted(path): layer.name for layer in layers for path, _ in walk(layer.data)}
 
 
 def origin(known: Mapping[str, str], path: str, default: str) -> str:
-    """Give the layer of a path, or of the nearest object around it that a layer mentions."""
+    """Return the layer of a path, or of the nearest object around it that a layer mentions."""
     while path:
         if path in known:
             return known[path]
@@ -78,7 +76,7 @@ def origin(known: Mapping[str, str], path: str, default: str) -> str:
 
 
 def walk(data: Mapping[str, Any], base: Path = ()) -> Iterator[tuple[Path, Any]]:
-    """Give path and value of every key, objects before what is in them."""
+    """Yield the path and value of every key, parents first."""
     for key, value in data.items():
         path = (*base, key)
         yield path, value

@@ -1,4 +1,4 @@
-"""From layers to one checked, frozen ``Settings``."""
+"""Loads the layers into one validated, frozen ``Settings``."""
 
 from __future__ import annotations
 
@@ -12,6 +12,7 @@ from dragoman import schema
 from dragoman.config import files
 from dragoman.config.environment import Environment, SectionSchemas
 from dragoman.config.errors import LayeredFault, SettingsError
+from dragoman.config.kinds import NODE_CONFIG
 from dragoman.config.layers import Layer, merge, origin, origins, walk, without_nulls
 from dragoman.config.model import Paths, Settings
 from dragoman.schema.types import at, dotted
@@ -35,11 +36,11 @@ class Loaded:
     warnings: tuple[str, ...] = ()
 
     def origin(self, path: str) -> str:
-        """Name the layer to blame for a fault at a path: that of the path, or of the nearest object around it."""
+        """Return the layer that set a path, or else its nearest parent."""
         return origin(self.origins, path, DEFAULTS)
 
     def effective(self) -> JsonObject:
-        """Give all values, defaults included, in the form of a NodeConfig's ``spec``."""
+        """Return all values, defaults included, in the form of a NodeConfig's ``spec``."""
         return _complete(self.settings)
 
     def keeping(self, old: Loaded, names: Sequence[str]) -> Loaded:
@@ -125,7 +126,7 @@ class Source:
 
 
 def check(layers: list[Layer], warnings: tuple[str, ...] = ()) -> Loaded:
-    """Merge layers and check the result. Raises ``SettingsError`` with every fault, its path and its layer."""
+    """Merge layers and validate the result. Raises ``SettingsError`` with the path and layer of every error."""
     known = origins(layers)
     raw = without_nulls(merge(layers), lambda path: at(Settings, path))
     try:
@@ -146,7 +147,7 @@ def check_file(path: Path) -> Loaded:
 def _name(node_config: Mapping[str, Any]) -> str:
     metadata = node_config.get("metadata")
     name = metadata.get("name") if isinstance(metadata, Mapping) else None
-    return f"{files.KIND} {name}" if name else files.KIND
+    return f"{NODE_CONFIG} {name}" if name else NODE_CONFIG
 
 
 def _complete(instance: Any) -> JsonObject:

@@ -15,7 +15,7 @@ from urllib.parse import urlsplit
 
 
 def is_service_link(name: str, value: str) -> bool:
-    """Tell whether a variable is one of those that Kubernetes sets for a Service."""
+    """Return whether Kubernetes set this variable for a Service."""
     return any(pattern.search(name) and fits(value) for pattern, fits in _FORMS)
 
 

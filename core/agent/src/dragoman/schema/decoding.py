@@ -1,10 +1,8 @@
-"""Strict decoding of JSON-like data into frozen dataclasses: settings of core and plugins, opaque parameters.
+"""Decodes and encodes dataclasses. This is the only module that imports pydantic.
 
-Keys are ``dragoman_hookspecs.json_key`` of the field names; an unknown key is refused; types are exact (no ``"yes"``
-for a boolean, no ``"3"`` for a number), lists become tuples or frozensets. Every fault is reported with its path, those
-that a ``__post_init__`` raises as ``InvalidConfig`` too.
-
-Nobody else knows pydantic.
+Keys are the ``json_key`` of the field names, and unknown keys are refused. Types are exact: no ``"yes"`` for a boolean,
+no ``"3"`` for a number. Lists become tuples or frozensets. Every error has its path, including those that a
+``__post_init__`` raises as ``InvalidConfig``.
 """
 
 from __future__ import annotations
@@ -33,13 +31,13 @@ _INSTANCES = ConfigDict(strict=True, revalidate_instances="always", arbitrary_ty
 
 
 class UnusableSchema(DragomanError):
-    """A dataclass cannot be decoded from JSON, whatever the data: a fault of the program or of a plugin."""
+    """A dataclass cannot be decoded from any JSON: a bug in the agent or a plugin."""
 
 
 def decode(cls: type[T], data: object, path: str = "") -> T:
-    """Make an instance of a frozen dataclass from JSON-like data.
+    """Create a frozen dataclass from JSON-like data.
 
-    ``path`` is put before the paths of the faults. Raises ``InvalidConfig`` with all of them, or ``UnusableSchema``.
+    Raises ``InvalidConfig`` with every error, its path prefixed with ``path``, or ``UnusableSchema``.
     """
     faults = list(json_faults(data))
     hint: Any = cls
@@ -58,7 +56,7 @@ def decode(cls: type[T], data: object, path: str = "") -> T:
 
 
 def encode(instance: object) -> JsonObject:
-    """Give the JSON object that ``decode`` makes an equal instance of; fields that have their default are left out."""
+    """Return the inverse of ``decode``, without the fields that have their default."""
     assert dataclasses.is_dataclass(instance)
     assert not isinstance(instance, type)
     values = {field: getattr(instance, field.name) for field in dataclasses.fields(instance)}
@@ -71,7 +69,7 @@ def keys(cls: type) -> tuple[str, ...]:
 
 
 def cast(cls: type, path: Sequence[str], text: str) -> Any:
-    """Give the JSON value that ``text``, say of an environment variable, means at this path of the schema.
+    """Return the JSON value that ``text``, say of an environment variable, means at this path of the schema.
 
     ``007`` stays text where the field is text; numbers, ``true``, ``false``, lists and objects are written as JSON. An
     object may be partial: it is checked when all layers are merged. Raises ``InvalidConfig``.
@@ -91,7 +89,7 @@ def cast(cls: type, path: Sequence[str], text: str) -> Any:
 
 
 def json_faults(value: object) -> Iterable[Fault]:
-    """Find everything in ``value`` that JSON cannot hold; nothing for what survives a file or the ledger unchanged."""
+    """Return an error for each part of ``value`` that JSON cannot represent."""
     try:
         return list(not_json(value))
     except RecursionError:
@@ -99,7 +97,7 @@ def json_faults(value: object) -> Iterable[Fault]:
 
 
 def misfits(hint: Any, value: object) -> Sequence[Fault]:
-    """Check an object that a plugin made against a type, field by field, without changing it."""
+    """Check a plugin's result against a type, field by field, without changing it."""
     try:
         _adapter(hint, instances=True).validate_python([value])
     except ValidationError as error:
@@ -154,7 +152,7 @@ def _default(field: dataclasses.Field[Any]) -> Any:
 
 
 def _meaning(hints: Sequence[Any], text: str) -> Any:
-    """Keep the text where the type takes text, read it as JSON where it does not."""
+    """Keep the text if the type accepts a string, else parse it as JSON."""
     if Any not in hints and any(_misfit(hint, text) is None for hint in hints):
         return text
     with contextlib.suppress(ValueError):

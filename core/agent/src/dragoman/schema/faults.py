@@ -1,4 +1,4 @@
-"""Faults of decoded data as sentences: from what pydantic found, and from what JSON cannot hold."""
+"""Turns pydantic's errors, and values that JSON cannot represent, into messages with paths."""
 
 from __future__ import annotations
 
@@ -40,7 +40,7 @@ def from_errors(hint: Any, data: object, errors: Iterable[Mapping[str, Any]]) ->
 
 
 def not_json(value: object, path: tuple[Segment, ...] = ()) -> Iterator[Fault]:
-    """Find what JSON cannot hold: keys that are no text, tuples, dates, NaN and other objects."""
+    """Find what JSON cannot represent: non-string keys, tuples, dates, NaN and other objects."""
     if isinstance(value, dict):
         for key, item in value.items():
             if not isinstance(key, str):

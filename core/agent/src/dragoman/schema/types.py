@@ -1,4 +1,4 @@
-"""What a type annotation of a settings class says about a path: a small walk over dataclasses, mappings and lists."""
+"""Looks up paths in the type annotations of settings classes, and formats paths."""
 
 from __future__ import annotations
 
@@ -35,12 +35,12 @@ def members(hint: Any) -> Iterator[Any]:
 
 
 def is_object(hint: Any) -> bool:
-    """Tell whether some form of this type is a dataclass."""
+    """Return whether some form of this type is a dataclass."""
     return any(dataclasses.is_dataclass(member) for member in members(hint))
 
 
 def at(hint: Any, path: Sequence[Segment]) -> list[Any]:
-    """Give the types that a value at this path can have; none where the path leads nowhere."""
+    """Return the types that a value at this path can have; none for an unknown path."""
     hints = list(members(hint))
     for segment in path:
         hints = [member for parent in hints for child in _children(parent, segment) for member in members(child)]
@@ -54,13 +54,13 @@ def known_keys(hint: Any, path: Sequence[Segment]) -> list[str]:
 
 
 def close_keys(key: str, known: Iterable[str]) -> list[str]:
-    """Give up to three keys that a misspelt one may stand for, the closest first."""
+    """Return up to three keys that a misspelt one may stand for, the closest first."""
     lower = {name.lower(): name for name in known}
     return [lower[name] for name in difflib.get_close_matches(key.lower().replace("_", ""), lower, n=3)]
 
 
 def unknown_key(key: str, known: Iterable[str]) -> str:
-    """Say that a key is not known, and which ones are close."""
+    """Return the message for an unknown key, with suggestions."""
     known = list(known)
     if close := close_keys(key, known):
         return f"is not a known key; did you mean {' or '.join(close)}?"
@@ -68,7 +68,7 @@ def unknown_key(key: str, known: Iterable[str]) -> str:
 
 
 def dotted(path: Iterable[Segment]) -> str:
-    """Write a path as ``pools[1].filter.vendorIDs[0]``; a key that is no plain word stands in brackets and quotes."""
+    """Format a path as ``pools[1].filter.vendorIDs[0]``; a key that is not an identifier is quoted in brackets."""
     text = ""
     for segment in path:
         if isinstance(segment, int):
@@ -81,12 +81,12 @@ def dotted(path: Iterable[Segment]) -> str:
 
 
 def below(prefix: str, path: str) -> str:
-    """Put a written path below another one."""
+    """Join two formatted paths."""
     return prefix + path if not prefix or not path or path.startswith("[") else f"{prefix}.{path}"
 
 
 def _children(hint: Any, segment: Segment) -> list[Any]:
-    """Give the type of one part of a value. From the environment an index comes as text."""
+    """Return the type of one part of a value. From the environment an index comes as text."""
     if hint is Any:
         return [Any]
     if dataclasses.is_dataclass(hint):
@@ -103,7 +103,7 @@ def _children(hint: Any, segment: Segment) -> list[Any]:
 
 
 def _element(args: Sequence[Any], index: int) -> list[Any]:
-    """Give the element type of ``list[X]``, ``tuple[X, ...]`` or ``tuple[X, Y]``."""
+    """Return the element type of ``list[X]``, ``tuple[X, ...]`` or ``tuple[X, Y]``."""
     if len(args) == 1 or args[-1] is Ellipsis:
         return [args[0]]
     return list(args[index : index + 1])
