@@ -51,6 +51,11 @@ class ScriptedSettings:
 class Scripted(NetdevManager[ScriptedSettings]):
     """Each hook plays its part before it does its work."""
 
+    def __init__(self, context, settings) -> None:
+        if settings.count > 1000:
+            raise DeviceError("too many devices")
+        super().__init__(context, settings)
+
     def inventory(self) -> Inventory:
         names = [f"{self.type}{index}" for index in range(self.settings.count)]
         return Inventory(

@@ -137,3 +137,25 @@ async def test_a_new_driver_name_in_the_node_config_waits_while_claims_are_prepa
     assert (status["conditions"][0]["reason"], status["devices"]["published"]) == ("RestartRequired", 6)
     shown = await trial.run("config", "show")
     assert "deviceManagerConfigs.dummy.count is 6 (from NodeConfig sandbox); on disk it is 4" in shown.err
+
+
+async def test_a_change_that_one_plugin_refuses_is_taken_back_from_the_others(trial):
+    before = await trial.agent.ask("settings")
+    trial.apply(node_config({"deviceManagerConfigs": {"dummy": {"count": 1}, "odd": {"count": 1001}}}))
+    await trial.until(lambda: trial.events("sandbox", "InvalidSpec"), "an event reports it")
+    assert trial.events("sandbox", "InvalidSpec")[0].startswith("spec.deviceManagerConfigs.odd: ")
+    assert await trial.agent.ask("settings") == before
+    await trial.until(lambda: "dummy3" in trial.published(), "all dummy devices are published")
+    trial.api.delete("nodeconfigs", "sandbox")
+
+
+async def test_a_failed_attach_is_counted_and_shown(trial):
+    trial.odd.play(attach_device="refuse")
+    trial.start_pod("odd", request=objects.request(device_class_name="odd"))
+    await shows(trial, "ClaimFailing")
+
+    async def is_counted():
+        return 'errors_total{operation="attach"} 1.0' in await trial.agent.ask("metrics")
+
+    await eventually(is_counted, "the error is counted")
+    assert "dragoman_pods_waiting 1.0" in await trial.agent.ask("metrics")

@@ -128,7 +128,7 @@ class Reconciler:
         if self._stopped.is_set():
             return None  # another replica may be the leader by now
         current = self._state.node_configs.get(node)
-        metadata = current.metadata if current else {"name": node}
+        metadata: JsonObject = current.metadata if current else {"name": node}
         try:
             if config is None:
                 self._cluster.delete(f"{NODE_CONFIGS}/{node}", uid=metadata["uid"])

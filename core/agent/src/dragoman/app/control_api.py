@@ -90,7 +90,7 @@ class ControlApi:
         return await Verification(self.agent.ledger, self.agent.outside, sandboxes).run()
 
     async def _release(self, call: Call) -> JsonObject:
-        """Release the claim that ``uid`` names, as UID or ``namespace/name``; from a running pod only with ``force``."""
+        """Release claim ``uid``, a UID or ``namespace/name``; from a running pod only with ``force``."""
         named, force = str(call.params.get("uid", "")), call.params.get("force") is True
         async with self.gate.operation(f"release {named}"):
             released = await self.agent.current.engine.claims.release(named, from_pods=force)

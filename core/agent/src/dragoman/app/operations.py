@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 import functools
-from collections.abc import Awaitable, Callable
+from collections.abc import Callable, Coroutine
+from typing import Any
 
 from dragoman.aio.clock import Clock
 from dragoman.aio.tasks import Background
@@ -25,7 +26,11 @@ class Operations:
     """
 
     def __init__(
-        self, inspector: Inspector, plugins: PluginSet, clock: Clock, recover: Callable[[str], Awaitable[None]]
+        self,
+        inspector: Inspector,
+        plugins: PluginSet,
+        clock: Clock,
+        recover: Callable[[str], Coroutine[Any, Any, None]],
     ) -> None:
         self._inspector = inspector
         self._live = live = inspector.live

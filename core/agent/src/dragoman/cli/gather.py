@@ -40,7 +40,7 @@ _METADATA = ("name", "namespace", "uid", "generation", "creationTimestamp", "del
 @click.argument("file", required=False, type=click.Path(dir_okay=False, allow_dash=True))
 @scope_options
 @click.pass_obj
-def gather(options: Options, file: str | None, **where: Any) -> None:
+def gather(options: Options, /, file: str | None, **where: Any) -> None:
     """Write a support bundle of this node or the cluster to FILE (.tar.gz; - for standard output).
 
     What cannot be collected is listed in its errors.json. It holds names and IP addresses, but no credentials.

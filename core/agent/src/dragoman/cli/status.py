@@ -30,7 +30,7 @@ _NODE_INTERVAL, _CLUSTER_INTERVAL = 1.0, 5.0
 @click.option("-w", "--watch", is_flag=True, help="Keep the screen up to date until interrupted.")
 @output_option()
 @click.pass_obj
-def status(options: Options, watch: bool, output: str, **where: Any) -> None:
+def status(options: Options, /, watch: bool, output: str, **where: Any) -> None:
     """Show pool usage, what is wrong and what to do about it. Exit code 3 if there is a problem."""
     scope = Scope(options, **where)
     with contextlib.ExitStack() as stack:
