@@ -108,7 +108,6 @@ def test_a_cluster_config_through_drift_conflict_a_typo_and_deletion(case, api, 
     admin, bundle = case.node.disk / "status.kubeconfig", case.node.disk / "bundle.tar.gz"
     admin.write_text(files.kubeconfig("admin", authority(case.node.disk)))
     screen = case.agent.cli("status", "--kubeconfig", str(admin), check=False)
-    print(screen, case.node.kubectl("get", "dcc,dnc"))
     assert typo in screen
     assert re.search(r"^one +3 +0 ", screen, re.MULTILINE)
     case.agent.cli("gather", "--kubeconfig", str(admin), str(bundle))
