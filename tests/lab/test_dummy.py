@@ -2,7 +2,8 @@
 
 
 async def test_a_dummy_link_stays_in_its_pod_while_the_agent_restarts(lab):
-    await lab.offer("dummy0", deviceManagerConfigs={"dummy": {"count": 1}})
+    pools = [{"name": "fast-net", "filter": {"deviceManagers": ["dummy"]}}]
+    await lab.offer("dummy0", "dummy2", deviceManagerConfigs={"dummy": {"enabled": True, "count": 3}}, pools=pools)
     lab.start_pod("app", {"podIfName": "net1", "addresses": ["192.0.2.1/24"]})
     await lab.running("app")
 

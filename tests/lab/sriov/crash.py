@@ -18,7 +18,7 @@ def install():
 
 def _audit(event, arguments):
     if event == "dragoman_kit.request" and arguments[0] % 4 != _RTM_GET:
-        _reach(f"netlink {arguments[0]} {arguments[1].get('IFLA_VFINFO_LIST') or sorted(arguments[1])}")
+        _reach(f"netlink {arguments[0]} {arguments[1].get('vfinfo_list') or sorted(arguments[1])}")
     elif event == "open" and arguments[1] == "w" and str(arguments[0]).startswith("/sys/"):
         _reach(f"write {arguments[0]}")
 
