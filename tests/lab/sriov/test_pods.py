@@ -66,7 +66,7 @@ async def test_a_class_grants_trust_a_claim_cannot_and_rejected_settings_name_th
     lab.start_pod("tenant", {"trust": True, "spoofCheck": False})
     lab.start_pod("unsupported", {"vlan": 8, "linkState": "enable"})
     await lab.until(lambda: refusal(lab, "tenant") and refusal(lab, "unsupported"), "both claims are refused")
-    assert all(word in refusal(lab, "tenant") for word in ("trust", "spoofCheck", "DeviceClass"))
+    assert all(word in refusal(lab, "tenant") for word in ("trust", "spoofCheck", "device class"))
     assert "link state enable on VF 2 of pf0: Operation not supported" in refusal(lab, "unsupported")
 
     await end(lab, "router", "tenant", "unsupported")

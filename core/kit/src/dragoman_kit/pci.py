@@ -3,8 +3,11 @@
 ``sysfs`` is where sysfs is mounted: pass ``context.host.sys``. An address is in the form ``0000:03:00.1``.
 """
 
+# ruff: noqa: PTH115, PTH119, PTH123, PTH207, PTH208 - pathlib would double the cost of scanning a thousand functions
+
 from __future__ import annotations
 
+import glob
 import os
 import re
 from dataclasses import dataclass
@@ -50,28 +53,28 @@ def is_address(text: str) -> bool:
 
 def device_path(sysfs: Path, address: str) -> Path:
     """Return the sysfs folder of a function, whether or not it exists."""
-    return sysfs / f"bus/pci/devices/{address}"
+    return Path(_folder(sysfs, address))
 
 
 def read(sysfs: Path, address: str) -> PciDevice:
     """Read the facts of a function. Raises ``OSError`` if it does not exist or its IDs cannot be read."""
-    path = device_path(sysfs, address)
-    group = _link_target(path / "iommu_group")
+    path = _folder(sysfs, address)
+    group = _link_target(f"{path}/iommu_group")
     return PciDevice(
         address=address,
-        vendor=(path / "vendor").read_text().strip(),
-        device=(path / "device").read_text().strip(),
-        driver=_link_target(path / "driver"),
+        vendor=_value(f"{path}/vendor"),
+        device=_value(f"{path}/device"),
+        driver=_link_target(f"{path}/driver"),
         numa_node=_numa_node(path),
-        pcie_root=next(filter(_ROOT.fullmatch, path.readlink().parts), None),
+        pcie_root=next(filter(_ROOT.fullmatch, os.readlink(path).split("/")), None),
         iommu_group=None if group is None else int(group),
-        physical_function=_link_target(path / "physfn"),
+        physical_function=_link_target(f"{path}/physfn"),
     )
 
 
 def driver(sysfs: Path, address: str) -> str | None:
     """Return the driver that a function is bound to, or None."""
-    return _link_target(device_path(sysfs, address) / "driver")
+    return _link_target(f"{_folder(sysfs, address)}/driver")
 
 
 def address_of_link(sysfs: Path, name: str) -> str | None:
@@ -84,25 +87,32 @@ def address_of_link(sysfs: Path, name: str) -> str | None:
 
 def link_names(sysfs: Path, address: str) -> list[str]:
     """Return the sorted names of a function's links. Sysfs hides those in other network namespaces."""
-    path = device_path(sysfs, address)
+    path = _folder(sysfs, address)
     try:
-        folder = path / "net"
-        links = folder.iterdir() if folder.is_dir() else path.glob("virtio*/net/*")
-        return sorted(link.name for link in links)
+        return sorted(os.listdir(f"{path}/net"))
     except FileNotFoundError:
-        return []
+        return sorted(os.path.basename(link) for link in glob.glob("virtio*/net/*", root_dir=path))
 
 
-def _link_target(path: Path) -> str | None:
+def _folder(sysfs: Path, address: str) -> str:
+    return f"{sysfs}/bus/pci/devices/{address}"
+
+
+def _value(path: str) -> str:
+    with open(path, "rb", buffering=0) as file:
+        return file.read(64).decode().strip()
+
+
+def _link_target(path: str) -> str | None:
     try:
-        return path.readlink().name
+        return os.readlink(path).rpartition("/")[2]
     except FileNotFoundError:
         return None
 
 
-def _numa_node(path: Path) -> int | None:
+def _numa_node(path: str) -> int | None:
     try:
-        node = int((path / "numa_node").read_text())
+        node = int(_value(f"{path}/numa_node"))
     except (FileNotFoundError, ValueError):
         return None
     return node if node >= 0 else None

@@ -6,7 +6,9 @@ import errno
 import socket
 import threading
 import time
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
+
+from dragoman_kit.linkinfo import parse_link
 
 _NETLINK_KOBJECT_UEVENT = 15
 _GROUP = 1
@@ -28,20 +30,29 @@ def changes(requested: threading.Event, stopped: threading.Event) -> Iterator[No
         devices.bind((0, _GROUP))
         resync_at = 0.0
         while not stopped.wait(_TICK_SECONDS):
-            # The second word matches the device path, so it covers a function's RDMA device too.
-            received = [_drain(links, b""), _drain(devices, b"/pci")]
+            received = [_drain(links, _is_hardware_link), _drain(devices, _is_on_pci)]
             if any(received) or requested.is_set() or time.monotonic() >= resync_at:
                 requested.clear()
                 resync_at = time.monotonic() + _RESYNC_SECONDS
                 yield
 
 
-def _drain(events: socket.socket, word: bytes) -> bool:
-    """Read all pending messages; return whether one contained ``word``, or some were lost."""
+def _is_hardware_link(message: bytes) -> bool:
+    """Every pod of the node creates a virtual link, which is no reason to scan."""
+    return parse_link(message).kind is None
+
+
+def _is_on_pci(uevent: bytes) -> bool:
+    """This matches the device path, so it covers a function's RDMA device too."""
+    return b"/pci" in uevent
+
+
+def _drain(events: socket.socket, is_relevant: Callable[[bytes], bool]) -> bool:
+    """Read all pending messages; return whether one was relevant, or some were lost."""
     found = False
     while True:
         try:
-            found |= word in events.recv(8192, socket.MSG_DONTWAIT)
+            found |= is_relevant(events.recv(1 << 16, socket.MSG_DONTWAIT))
         except BlockingIOError:
             return found
         except OSError as error:

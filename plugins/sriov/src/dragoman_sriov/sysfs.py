@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Callable
 from dataclasses import dataclass
+from functools import cached_property
 from pathlib import Path
 
 from dragoman_kit import hardware, pci, pci_drivers
@@ -24,7 +25,7 @@ class Vf:
     unavailable: str
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, kw_only=True)
 class Pf:
     """A physical function. ``name`` is None unless it has exactly one interface of its own on the host."""
 
@@ -42,7 +43,7 @@ class Pf:
         names = [name for name in names if ports[name]] or names
         return cls(sys=sys, address=address, name=names[0] if len(names) == 1 else None)
 
-    @property
+    @cached_property
     def path(self) -> Path:
         """Its folder in sysfs."""
         return pci.device_path(self.sys, self.address)
@@ -79,7 +80,7 @@ class Pf:
 
     def _unavailable(self, function: pci.PciDevice, link: str | None) -> str:
         if link is not None:
-            master = pci.device_path(self.sys, function.address) / f"net/{link}/master"
+            master = self.sys / f"class/net/{link}/master"
             return f"its interface {link} is a port of {master.readlink().name}" if master.is_symlink() else ""
         if function.driver is None or pci_drivers.is_vfio(function.driver):
             return "a process has it open through vfio" if pci_drivers.is_open(self.sys, function.address) else ""
