@@ -147,3 +147,16 @@ def test_a_count_changes_only_if_asked_after_recovery_and_while_the_host_uses_no
     (pf / "virtfn1/net/ens1v1/flags").write_text("0x1002\n")
     assert reconciler.run() == []
     assert vf_count(pf) == 4
+
+
+def test_a_failed_count_is_not_retried_at_once_unless_the_card_was_plugged_in_again(tree):
+    pf = tree.add_pf("ens1", bus=3, vfs=0)
+    (pf / "sriov_numvfs").unlink()
+    (pf / "sriov_numvfs").mkdir()
+    creator = provisioner(tree, ens1=4)
+    [failure] = creator.run()
+    (pf / "sriov_numvfs").rmdir()
+    assert creator.run() == [failure]
+    (pf / "net/ens1/ifindex").write_text("99\n")
+    assert creator.run() == []
+    assert vf_count(pf) == 4

@@ -17,6 +17,9 @@ from dragoman_sriov.sysfs import Pf
 _RETRY_SECONDS = 300.0
 """A failed attempt causes device events itself, which must not trigger the next one."""
 
+_Instance = tuple[str, int | None]
+"""A PF's address and interface index. The index changes when the card is plugged in again or its driver reloaded."""
+
 
 class Provisioner:
     """Sets VF counts. It removes no VF until ``holdings_complete`` is set: before that, any VF may be a claim's."""
@@ -26,8 +29,8 @@ class Provisioner:
         self._sys = sys
         self._settings = settings
         self._holdings = holdings
-        self._provisioned: set[tuple[str, int | None]] = set()
-        self._failures: dict[str, tuple[float, str]] = {}
+        self._provisioned: set[_Instance] = set()
+        self._failures: dict[_Instance, tuple[float, str]] = {}
 
     def run(self) -> list[str]:
         """Do what is possible now, and return why PFs differ from their settings."""
@@ -53,22 +56,21 @@ class Provisioner:
         return pf
 
     def _provision(self, pf: Pf, wanted: int) -> None:
-        # A hot-plugged card or a reloaded driver has a new interface index.
-        appearance, current = (pf.address, pf.link_number("ifindex")), len(pf.vf_indexes())
+        instance, current = (pf.address, pf.link_number("ifindex")), len(pf.vf_indexes())
         if current:
-            self._provisioned.add(appearance)
+            self._provisioned.add(instance)
         if current == wanted:
             return
         if wanted > (total := int((pf.path / "sriov_totalvfs").read_text())):
             raise DeviceError(f"vfCount is {wanted}, but it supports at most {total} VFs")
         # An administrator changes the count by way of 0, so that alone is no reason to create VFs again.
-        if appearance in self._provisioned and not self._settings.reconcile_vfs:
+        if instance in self._provisioned and not self._settings.reconcile_vfs:
             raise DeviceError(f"it keeps its {current} VFs although vfCount is {wanted}; set reconcileVfs to change it")
         with self._holdings.lock(pf.address):
             if current and (obstacle := next(self._obstacles(pf), None)):
                 raise DeviceError(f"the change from {current} to {wanted} VFs is postponed: {obstacle}")
-            self._resize(pf, current, wanted)
-        self._provisioned.add(appearance)
+            self._resize(pf, instance, current, wanted)
+        self._provisioned.add(instance)
 
     def _obstacles(self, pf: Pf) -> Iterator[str]:
         if not self.holdings_complete:
@@ -80,8 +82,8 @@ class Provisioner:
             if vf.unavailable or sysfs.is_up(self._sys, vf):
                 yield f"VF {vf.function.address} is in use: {vf.unavailable or f'its interface {vf.link} is up'}"
 
-    def _resize(self, pf: Pf, current: int, wanted: int) -> None:
-        retry_at, message = self._failures.get(pf.address, (0.0, ""))
+    def _resize(self, pf: Pf, instance: _Instance, current: int, wanted: int) -> None:
+        retry_at, message = self._failures.get(instance, (0.0, ""))
         if time.monotonic() < retry_at:
             raise DeviceError(message)
         try:
@@ -89,7 +91,7 @@ class Provisioner:
                 _write_count(pf, 0)
             _write_count(pf, wanted)
         except DeviceError as error:
-            self._failures[pf.address] = (time.monotonic() + _RETRY_SECONDS, str(error))
+            self._failures[instance] = (time.monotonic() + _RETRY_SECONDS, str(error))
             if current:
                 _write_count(pf, current)
             raise
