@@ -112,7 +112,7 @@ def test_every_distribution_is_in_the_table_of_the_first_page() -> None:
     found = {
         re.search('^name = "(.*)"$', path.read_text(), re.MULTILINE)[1]: str(path.parent.relative_to(WORKSPACE))  # type: ignore[index]  # no project is without a name
         for path in WORKSPACE.glob("*/**/pyproject.toml")
-        if "docs" not in path.parts and ".tox" not in path.parts
+        if not {"docs", "tests", ".tox"} & set(path.parts)
     }
 
     assert dict(rows) == found
