@@ -32,6 +32,7 @@ spec:
     - cel:
         expression: >-
           device.driver == "net.dragoman.dev" && device.attributes["net.dragoman.dev"].pool == "storage"
+          && device.attributes["net.dragoman.dev"].parentIfName == "eth1" && device.allowMultipleAllocations
   config:
     - opaque:
         driver: net.dragoman.dev
