@@ -116,7 +116,9 @@ class Lab(Trial):
 @asynccontextmanager
 async def running_lab() -> AsyncIterator[Lab]:
     """Yield the node with a ready agent that publishes nothing, and the class ``devices`` of all its devices."""
-    timings = Timings(reconcile=0.5, dial=TIMEOUT, get_info=TIMEOUT, notify=TIMEOUT, call=TIMEOUT, wipe=3600)
+    timings = Timings(
+        reconcile=0.5, longest_backoff=2, dial=TIMEOUT, get_info=TIMEOUT, notify=TIMEOUT, call=TIMEOUT, wipe=3600
+    )
     nri = NriOptions(request_timeout=TIMEOUT, registration_timeout=TIMEOUT)
     node = SandboxNode(_FOLDER, settings=_SETTINGS, pauses=Pauses(prepare=2, container=1), timings=timings, nri=nri)
     node.agent = ForkedAgent(settings=node.settings_file, log=node.agent.log, control=_FOLDER / "run/control.sock")

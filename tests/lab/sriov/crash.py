@@ -8,8 +8,7 @@ from pathlib import Path
 
 STEPS = Path("/run/crash-steps")
 _HOOKS = ("setup_device", "attach_device", "detach_device", "free_device")
-_RTM_GET = 2
-"""rtnetlink numbers its messages in fours: new, delete, get, set."""
+_RTM_SETLINK = 19
 
 
 def install():
@@ -17,8 +16,8 @@ def install():
 
 
 def _audit(event, arguments):
-    if event == "dragoman_kit.request" and arguments[0] % 4 != _RTM_GET:
-        _reach(f"netlink {arguments[0]} {arguments[1].get('vfinfo_list') or sorted(arguments[1])}")
+    if event == "dragoman_kit.request" and arguments[0] == _RTM_SETLINK:
+        _reach(f"set link {arguments[1].get('vfinfo_list') or sorted(arguments[1])}")
     elif event == "open" and arguments[1] == "w" and str(arguments[0]).startswith("/sys/"):
         _reach(f"write {arguments[0]}")
 
