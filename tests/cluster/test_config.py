@@ -22,7 +22,8 @@ def controller(session_node, session_agent):
     session_node.repair()
     configs.install(session_node)
     # A running agent would look for the new CRD only once a minute.
-    session_agent.kill()
+    if session_agent.pid:
+        session_agent.kill()
     running = Controller(session_node)
     running.start()
     yield running
@@ -66,6 +67,7 @@ def test_a_node_config_applies_live_and_survives_a_bad_edit_and_a_restart_withou
     configs.wait_for(api, "NodeConfig", files.NODE, "Applied")
     counts = {"published": 10, "inUse": 1}.items()
     until(lambda: counts <= api.get("NodeConfig", files.NODE)["status"]["devices"].items(), "the status counts them")
+    until(lambda: not case.agent.status()["pendingStatus"], "the claim status is written")
     (row,) = json.loads(case.agent.cli("allocations", "--verify", "-o", "json"))
     assert (row["kubelet"], row["claimStatus"], row["differences"]) == ("p", "attached", [])
 

@@ -22,8 +22,8 @@ from dragoman_hookspecs import ApiRefused, DragomanError, JsonObject, RunControl
 
 _WATCHED: Final = (CLUSTER_CONFIGS, NODE_CONFIGS, NODES)
 _WRITERS: Final = 8
-_BATCH: Final = 400
-"""NodeConfigs written in one pass, so that an edit during a large rollout is seen within seconds."""
+_PASS: Final = 2.0
+"""Seconds after which a pass stops writing, so that an edit during a large rollout is seen soon."""
 _TICK: Final = 0.5
 """Seconds over which events are gathered into one pass."""
 _RETRY: Final = 10.0
@@ -110,16 +110,21 @@ class Reconciler:
         changes = dict(self._state.changes(plan))
         self._refused = {node: reason for node, reason in self._refused.items() if node in changes}
         self._write_statuses(plan, threads)
-        # Nodes that were refused go last, or they could fill every batch.
+        # Nodes that were refused go last, or they could fill every pass.
         due = (node for node in sorted(changes, key=self._refused.__contains__) if self._is_due(NODE_CONFIGS, node))
-        batch = list(itertools.islice(due, _BATCH))
-        errors = list(filter(None, threads.map(lambda node: self._write_node_config(node, changes[node]), batch)))
+        results: list[DragomanError | None] = []
+        deadline = time.monotonic() + _PASS
+        while (batch := list(itertools.islice(due, 4 * _WRITERS))) and time.monotonic() < deadline:
+            results += threads.map(lambda node: self._write_node_config(node, changes[node]), batch)
+        errors = list(filter(None, results))
         if errors:
-            self._logger.warning("cannot write %d of %d NodeConfigs, retrying: %s", len(errors), len(batch), errors[0])
+            self._logger.warning(
+                "cannot write %d of %d NodeConfigs, retrying: %s", len(errors), len(results), errors[0]
+            )
             self._stopped.wait(_TICK)
-        elif batch:
-            self._logger.info("wrote %d NodeConfigs", len(batch))
-        return bool(errors) or len(batch) == _BATCH
+        elif results:
+            self._logger.info("wrote %d NodeConfigs", len(results))
+        return bool(errors or batch)
 
     def _is_due(self, path: str, name: str) -> bool:
         return (path, name) not in self._written
