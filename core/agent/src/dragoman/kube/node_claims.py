@@ -104,8 +104,8 @@ class NodeClaimReader:
             unreadable=tuple(each for each in found if isinstance(each, str)),
         )
 
-    async def of_pod(self, sandbox: Sandbox) -> set[str]:
-        """Return the names of one pod's claims; none if it is gone. Raises ``Unavailable`` or ``Refused``."""
+    async def of_pod(self, sandbox: Sandbox) -> set[str] | None:
+        """Return the names of one pod's claims; None if it is gone. Raises ``Unavailable`` or ``Refused``."""
         # A list by name is as cheap as a get, and needs no further RBAC verb.
         path = f"/api/v1/namespaces/{sandbox.pod_namespace}/pods"
         query = {"fieldSelector": f"spec.nodeName={self._node},metadata.name={sandbox.pod_name}"}
@@ -114,7 +114,8 @@ class NodeClaimReader:
                 page = await self._page(query, path)
         except TimeoutError:
             raise Unavailable(f"the API server did not answer within {_POD_TIMEOUT:g} s") from None
-        return {name for pod in page.items or () if pod.metadata.uid == sandbox.pod_uid for _, name in pod.claims()}
+        pod = next((pod for pod in page.items or () if pod.metadata.uid == sandbox.pod_uid), None)
+        return None if pod is None else {name for _, name in pod.claims()}
 
     async def _read(self, name: Name) -> Claim | str | None:
         try:

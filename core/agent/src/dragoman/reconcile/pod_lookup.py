@@ -64,14 +64,16 @@ class PodLookup:
     async def _attempt(self, running: RunningSandbox, level: str) -> bool:
         context, sandbox = self._context, running.sandbox
         try:
-            self._add(running, await context.node_claims.of_pod(sandbox))
+            names, answered = await context.node_claims.of_pod(sandbox), True
         except DragomanError as error:
             logger.bind(pod=sandbox.label).log(level, "cannot read the claims of {}, will retry: {}", sandbox, error)
+            names, answered = None, False
+        if names is None:
             with suppress(Unavailable):
                 devices = await context.pod_resources.devices_of(sandbox.pod_namespace, sandbox.pod_name)
-                self._add(running, {device.claim_name for device in devices})
-            return False
-        return True
+                names = {device.claim_name for device in devices}
+        self._add(running, names or ())
+        return answered
 
     def _add(self, running: RunningSandbox, names: Collection[str]) -> None:
         if uids := {row.claim.uid for row in self.candidates(running.sandbox) if row.claim.name in names}:

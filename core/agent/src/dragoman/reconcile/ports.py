@@ -26,8 +26,8 @@ class NodeClaims(Protocol):
     async def of_node(self) -> NodeClaimsRead:
         """Read the claims of all pods. One that cannot be read does not hide the others."""
 
-    async def of_pod(self, sandbox: Sandbox) -> Collection[str]:
-        """Return the names of one pod's claims; none if the pod is gone."""
+    async def of_pod(self, sandbox: Sandbox) -> Collection[str] | None:
+        """Return the names of one pod's claims; None if the API server does not have the pod."""
 
 
 class ClaimStatusSink(Protocol):
