@@ -62,7 +62,7 @@ async def test_pods_reach_only_their_vlan_which_lives_as_long_as_its_claims(lab)
             "net", kind, **({"capacity": {"requests": {"bandwidth": "30M"}}} if pod == "a" else {})
         )
         lab.start_pod(pod, {"vlan": vlan, "addresses": [f"192.0.2.{number}/24"]}, request)
-    await lab.running(*pods)
+        await lab.running(pod)
     assert [await lab.pings("far", f"192.0.2.{number}") for number in (1, 2, 4)] == [True, True, False]
     assert "rate 30Mbit" in await lab.sh("tc qdisc", "a")
     assert "rate 250Mbit" in await lab.sh("tc qdisc", "b")
