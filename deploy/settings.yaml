@@ -1,6 +1,6 @@
 deviceManagerConfigs:
   dummy:
-    count: 4                       # dummy0 to dummy3, links that end nowhere
+    count: 4                       # dummy0 to dummy3, which carry no traffic
   macvlan:
     ifaces:
       - parentIfName: eth1         # two links, each for one claim

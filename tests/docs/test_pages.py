@@ -1,118 +1,189 @@
-"""What the pages say is so: links, generated parts, settings and manifests, commands, environments."""
+"""The pages agree with the product: links, generated parts, settings and manifests, commands, environments."""
 
-from __future__ import annotations
-
+import configparser
+import logging
 import re
+import shlex
 import subprocess
 import sys
-from collections.abc import Iterator
+import textwrap
+import tomllib
 from pathlib import Path
 
+import click
 import pytest
+from click.testing import CliRunner
+from loguru import logger
+
+from dragoman.cli.main import main
 
 WORKSPACE = Path(__file__).resolve().parents[2]
-PAGES = sorted(
-    path
-    for pattern in ("*.md", "docs/*.md", "hookspecs/*.md", "core/*/*.md", "plugins/*/*.md")
-    for path in WORKSPACE.glob(pattern)
-)
-TEXT = {str(path.relative_to(WORKSPACE)): path.read_text("utf-8") for path in PAGES}
+TEXT = {
+    str(path.relative_to(WORKSPACE)): path.read_text("utf-8")
+    for pattern in ("*.md", "docs/*.md", "docs/development/*.md", "hookspecs/*.md", "core/*/*.md", "plugins/*/*.md")
+    for path in sorted(WORKSPACE.glob(pattern))
+}
+FIRST_CLAIM = "docs/first-claim.md"
+CLAIM = "apiVersion: resource.k8s.io/v1\nkind: ResourceClaim\nmetadata: {name: fragment}\nspec:\n  devices:\n"
+REQUESTS = "requests: [{name: net, exactly: {deviceClassName: any}}]\n"
 
 
-def run(*arguments: str) -> subprocess.CompletedProcess[str]:
-    return subprocess.run((sys.executable, *arguments), capture_output=True, text=True, check=False, cwd=WORKSPACE)
+@pytest.fixture(autouse=True, scope="module")
+def _restore_logging():
+    """Commands run in this process and set up logging, which later tests must not inherit."""
+    root, plugins = logging.getLogger(), logging.getLogger("dragoman.plugin")
+    handlers, level, plugin_level = root.handlers[:], root.level, plugins.level
+    yield
+    logger.remove()
+    root.handlers[:] = handlers
+    root.setLevel(level)
+    plugins.setLevel(plugin_level)
 
 
-def blocks(page: str, language: str) -> list[str]:
-    """Give the code blocks of a language."""
-    return re.findall(rf"^```{language}\n(.*?)^```$", TEXT[page], re.DOTALL | re.MULTILINE)
+def blocks(page, language):
+    found = re.findall(rf"^ *```{language}\n(.*?)^ *```$", TEXT[page], re.DOTALL | re.MULTILINE)
+    return [textwrap.dedent(block) for block in found]
 
 
-def commands(program: str) -> Iterator[str]:
-    """Give the commands of a program that the pages tell a reader to type."""
-    for page in TEXT:
-        for block in blocks(page, "console"):
-            for line in re.findall(r"^\$ (.*)$", block, re.MULTILINE):
-                plain = line.partition("#")[0]
-                yield from (part.strip() for part in plain.split("&&") if part.split()[0] == program)
+def links(page):
+    """Yield each local link as a workspace path and an anchor. A folder stands for its README, if it has one."""
+    for path, anchor in re.findall(r"\]\((?!https?:)([^)#]*)#?([^)]*)\)", TEXT[page]):
+        target = str((WORKSPACE / page).parent.joinpath(path).resolve().relative_to(WORKSPACE)) if path else page
+        yield (f"{target}/README.md" if f"{target}/README.md" in TEXT else target), anchor
 
 
-def test_the_generated_parts_are_up_to_date() -> None:
-    done = run("tools/docs.py", "--check")
+def anchors(page):
+    headings = re.findall(r"^#+ (.*)$", TEXT[page], re.MULTILINE)
+    return {re.sub(r"[^\w -]", "", heading).lower().replace(" ", "-") for heading in headings}
+
+
+def config_check(texts, folder):
+    """Check YAML blocks together. A fragment of a claim's ``spec.devices`` is completed to a claim."""
+    files = [folder / f"{number}.yaml" for number in range(len(texts))]
+    for file, text in zip(files, texts, strict=True):
+        body = REQUESTS + text if text.startswith("config:") else text
+        file.write_text(CLAIM + textwrap.indent(body, "    ") if body.startswith("requests:") else body)
+    return CliRunner().invoke(main, ["config", "check", *map(str, files)])
+
+
+def commands(page):
+    """Return the arguments of each ``dragoman`` command in code blocks and inline code."""
+    return re.findall(r"(?:^ *\$ |^ {4,}|`|&& |\| |-- )dragoman (.*?)(?= -- | [#|>&]|`|$)", TEXT[page], re.MULTILINE)
+
+
+@pytest.fixture(scope="module")
+def program():
+    """The command tree, with the plugins' commands loaded once."""
+    context = click.Context(main)
+    found = {name: main.get_command(context, name) for name in main.list_commands(context)}
+    return click.Group("dragoman", found, params=main.params)
+
+
+def unknown_word(command, arguments):
+    """Return the first subcommand or option that does not exist, or None."""
+    words = iter(shlex.split(arguments))
+    for word in words:
+        if re.match(r"--?\w", word) and word != "--help":
+            options = {name: each for each in command.params for name in (*each.opts, *each.secondary_opts)}
+            name, equals, _ = word.partition("=")
+            if name not in options:
+                return name
+            if not options[name].is_flag and not equals:
+                next(words, None)
+        elif isinstance(command, click.Group) and word[0].islower():
+            command = command.get_command(click.Context(command), word)
+            if command is None:
+                return word
+    return None
+
+
+def test_the_generated_parts_are_up_to_date():
+    command = (sys.executable, "tools/docs.py", "--check")
+
+    done = subprocess.run(command, capture_output=True, text=True, check=False, cwd=WORKSPACE)
 
     assert (done.returncode, done.stdout) == (0, ""), done.stderr
 
 
-def test_every_link_to_a_file_leads_to_one() -> None:
-    links = [(page, link) for page in TEXT for link in re.findall(r"\]\((?!https?:)([^)#]+)", TEXT[page])]
+def test_every_link_leads_to_a_file_and_heading():
+    found = [(page, target, anchor) for page in TEXT for target, anchor in links(page)]
 
-    assert ("README.md", "docs/states.md") in links
-    assert [link for page, link in links if not (WORKSPACE / page).parent.joinpath(link).exists()] == []
+    assert ("README.md", "docs/guarantees.md", "later-versions") in found
+    assert [(page, target) for page, target, _ in found if not (WORKSPACE / target).exists()] == []
+    assert [(page, anchor) for page, target, anchor in found if anchor and anchor not in anchors(target)] == []
+
+
+@pytest.mark.parametrize(("index", "folder"), [("README.md", "docs"), ("CONTRIBUTING.md", "docs/development")])
+def test_every_page_is_linked_from_its_index(index, folder):
+    pages = {page for page in TEXT if Path(page).parent == Path(folder)}
+
+    assert pages
+    assert pages - {target for target, _ in links(index)} == set()
 
 
 @pytest.mark.parametrize("page", [page for page in TEXT if blocks(page, "yaml")])
-def test_settings_and_manifests_pass_the_check_of_the_command_line(page: str, tmp_path: Path) -> None:
-    files = [tmp_path / f"{number}.yaml" for number, _ in enumerate(blocks(page, "yaml"))]
-    for file, text in zip(files, blocks(page, "yaml"), strict=True):
-        file.write_text(text)
+def test_settings_and_manifests_pass_config_check(page, tmp_path):
+    done = config_check(blocks(page, "yaml"), tmp_path)
 
-    done = run("-m", "dragoman", "config", "check", *map(str, files))
-
-    assert done.returncode == 0, done.stdout
+    assert done.exit_code == 0, done.output
     assert "0 faults" in done.stderr
 
 
-def test_what_the_first_page_shows_is_what_runs_on_a_real_node() -> None:
-    deploy = WORKSPACE / "deploy"
-    examples = {file.read_text("utf-8") for file in (deploy / "settings.yaml", *(deploy / "examples").glob("*.yaml"))}
+@pytest.mark.parametrize("page", [FIRST_CLAIM, "docs/parameters.md"])
+def test_config_check_would_find_a_misspelt_parameter_in_a_manifest_or_fragment(page, tmp_path):
+    done = config_check([block.replace("podIfName", "podIfname") for block in blocks(page, "yaml")], tmp_path)
 
-    assert len(blocks("README.md", "yaml")) >= 2
-    assert [block for block in blocks("README.md", "yaml") if block not in examples] == []
-
-
-def test_that_check_would_find_a_misspelt_parameter_on_the_page(tmp_path: Path) -> None:
-    (block,) = [text for text in blocks("README.md", "yaml") if "podIfName" in text]
-    (tmp_path / "misspelt.yaml").write_text(block.replace("podIfName", "podIfname"))
-
-    done = run("-m", "dragoman", "config", "check", str(tmp_path / "misspelt.yaml"))
-
-    assert done.returncode == 1
+    assert done.exit_code == 1
     assert "podIfname" in done.stdout
 
 
-@pytest.mark.parametrize("command", sorted(set(commands("dragoman"))))
-def test_a_command_on_a_page_exists(command: str) -> None:
-    ours = command.partition(" -- ")[0]
-    words = [word for word in ours.split()[1:] if re.fullmatch("[a-z]+", word)]
+def test_the_first_claim_is_the_one_that_runs_on_a_real_node():
+    files = ("deploy/settings.yaml", "deploy/examples/storage.yaml")
 
-    done = run("-m", "dragoman", *words, "--help")
+    assert blocks(FIRST_CLAIM, "yaml") == [(WORKSPACE / file).read_text("utf-8") for file in files]
 
-    assert done.returncode == 0, done.stderr
-    assert f"Usage: dragoman {' '.join(words)}" in done.stdout
+
+def test_every_command_and_option_on_a_page_exists(program):
+    unknown = {(page, word) for page in TEXT for each in commands(page) if (word := unknown_word(program, each))}
+
+    # That page's example plugin adds the command, and test_snippets.py runs it.
+    assert unknown == {("docs/writing-a-manager.md", "count-claims")}
+    assert unknown_word(program, "--config x allocations release --froce") == "--froce"
+
+
+def test_every_command_is_on_the_page_of_commands(program):
+    assert set(program.commands) <= {each.split()[0] for each in commands("docs/commands.md")}
 
 
 @pytest.mark.parametrize("page", [page for page in TEXT if blocks(page, "python") and page != "docs/hooks.md"])
-def test_a_program_on_a_page_is_one(page: str) -> None:
+def test_python_on_a_page_compiles(page):
     for number, block in enumerate(blocks(page, "python")):
         compile(block, f"{page}, block {number}", "exec")
 
 
-def test_every_environment_on_a_page_is_one_of_tox() -> None:
+def test_the_pages_name_exactly_the_environments_of_tox():
     named = {name for page in TEXT for name in re.findall(r"tox run -e ([a-z-]+)", TEXT[page])}
-    sections = re.findall(r"^\[testenv:(.*)\]$", (WORKSPACE / "tox.ini").read_text(), re.MULTILINE)
-    known = {"py", *(section for section in sections if "{" not in section)}
-    known |= {f"isolated-{folder.name}" for folder in (WORKSPACE / "plugins").iterdir()}
+    sections = re.findall(r"^\[testenv:([a-z-]+)\]$", (WORKSPACE / "tox.ini").read_text(), re.MULTILINE)
+    isolated = {f"isolated-{folder.name}" for folder in (WORKSPACE / "plugins").iterdir()}
 
-    assert {"py", "demo", "lint"} <= named
-    assert named <= known
+    assert named - isolated == {"py", *sections}
 
 
-def test_every_distribution_is_in_the_table_of_the_first_page() -> None:
-    rows = re.findall(r"^\| `([a-z-]+)` \| \[`(.*?)`\]", TEXT["README.md"], re.MULTILINE)
+def test_contributing_shows_the_layers_that_are_enforced():
+    contracts = configparser.ConfigParser()
+    contracts.read(WORKSPACE / ".importlinter")
+    layers = contracts["importlinter:contract:layers"]["layers"].removeprefix("\n__main__")
+
+    assert textwrap.indent(layers, "    ") in TEXT["CONTRIBUTING.md"]
+
+
+def test_every_distribution_is_in_the_table():
+    rows = re.findall(r"^\| `([a-z-]+)` \| \[`(.*?)`\]", TEXT["docs/development/architecture.md"], re.MULTILINE)
+    members = tomllib.loads((WORKSPACE / "pyproject.toml").read_text())["tool"]["uv"]["workspace"]["members"]
     found = {
-        re.search('^name = "(.*)"$', path.read_text(), re.MULTILINE)[1]: str(path.parent.relative_to(WORKSPACE))  # type: ignore[index]  # no project is without a name
-        for path in WORKSPACE.glob("*/**/pyproject.toml")
-        if not {"docs", "tests", ".tox"} & set(path.parts)
+        tomllib.loads(path.read_text())["project"]["name"]: str(path.parent.relative_to(WORKSPACE))
+        for member in members
+        for path in WORKSPACE.glob(f"{member}/pyproject.toml")
     }
 
     assert dict(rows) == found
