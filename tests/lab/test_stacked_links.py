@@ -11,7 +11,9 @@ import dragoman_ipvlan
 import dragoman_vlan
 from dragoman_hookspecs import DeviceError, Parameters, Record
 from dragoman_testkit.bench import allocate
-from dragoman_testkit.contract import ManagerContract
+from dragoman_testkit.contract.attaching import Attaching
+from dragoman_testkit.contract.inventory import Inventories
+from dragoman_testkit.contract.preparing import Preparing
 from dragoman_testkit.death import dies
 from tests.e2e import objects
 from tests.lab.hardware import sh
@@ -24,7 +26,9 @@ def net(tmp_path):
         yield created
 
 
-class TestIpvlan(ManagerContract):
+class TestIpvlan(Inventories, Preparing, Attaching):
+    """The rest of the contract exercises only code shared with macvlan, which runs it outside the slow guest."""
+
     descriptor = dragoman_ipvlan.plugin
 
     def settings(self):
