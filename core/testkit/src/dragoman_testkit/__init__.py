@@ -1,1 +1,1 @@
-"""Contract suite for device managers, shipped fakes, and a node to play with."""
+"""Contract suite for device managers, fakes, and a local sandbox node."""

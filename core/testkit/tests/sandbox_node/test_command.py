@@ -141,7 +141,7 @@ def test_exec_takes_its_own_options_and_leaves_those_that_it_does_not_know(words
 
 def test_the_help_of_the_program_has_the_whole_line_of_a_plugins_command(tmp_path: Path) -> None:
     said = " ".join(Terminal(str(tmp_path / "settings.yaml")).run("--help").split())
-    assert "sandbox Run a node to play with, in namespaces of its own, until Ctrl-C; or talk to one that runs." in said
+    assert "sandbox Run a local node in private namespaces until Ctrl-C." in said
 
 
 @pytest.mark.parametrize("was_there", [False, True])

@@ -19,7 +19,7 @@ from dragoman.kubelet.sockets import remove_dead_sockets
 @click.group("agent", invoke_without_command=True)
 @click.pass_context
 def agent(ctx: click.Context) -> None:
-    """Run the node agent until SIGTERM. SIGHUP reloads the settings, SIGUSR1 writes all stacks to the log."""
+    """Run the node agent until SIGTERM. SIGHUP reloads the settings, SIGUSR1 logs all thread stacks."""
     if ctx.invoked_subcommand is None:
         prepare_environment()
         from dragoman.app.startup import run_agent  # noqa: PLC0415 - gRPC reads that environment at import
@@ -41,7 +41,7 @@ def status(options: Options, output: str) -> None:
 @agent.command("withdraw")
 @click.pass_obj
 def withdraw(options: Options) -> None:
-    """Delete the slices of this node, when Dragoman is uninstalled. Nothing else does."""
+    """Delete this node's ResourceSlices, to uninstall. Stopping the agent leaves them in place."""
     # The NodeConfig may have set the driver name.
     settings = options.source.load(last_applied.read(options.load().settings.paths.state_dir)).settings
     if asyncio.run(_runs(options.control_socket)):

@@ -21,7 +21,7 @@ VERIFIED = ("claim", "device", "share", "ledger", "kernel", "kubelet", "claimSta
 @output_option("wide")
 @click.pass_context
 def allocations(ctx: click.Context, verify: bool, output: str) -> None:
-    """Show what is prepared and attached on this node; ``-o wide`` and ``-o json`` show all that is known."""
+    """Show what is prepared and attached on this node. Use -o wide or -o json for all fields."""
     if ctx.invoked_subcommand is None:
         options: Options = ctx.obj
         if verify:
@@ -47,7 +47,7 @@ def _verify(options: Options, output: str) -> int:
 
 @allocations.command("release")
 @click.argument("claim", metavar="UID|NAMESPACE/NAME")
-@click.option("--force", is_flag=True, help="Take the devices away from a running pod too, which goes on without them.")
+@click.option("--force", is_flag=True, help="Also take devices from a running pod, which keeps running.")
 @click.pass_obj
 def release(options: Options, claim: str, force: bool) -> None:
     """Free the devices of a claim; dragoman allocations -o wide shows the UIDs.
@@ -61,7 +61,7 @@ def release(options: Options, claim: str, force: bool) -> None:
         raise click.ClickException(
             f"no claim {claim} (UID, or namespace/name) is prepared on this node; see dragoman allocations -o wide"
         )
-    # An agent that was started before its update does not name the claim.
+    # An older agent does not return the claim's name.
     click.echo(f"released {', '.join(answer['released'])} of claim {answer.get('claim', claim)}")
     for taken in answer.get("taken", ()):
         click.echo(f"pod {taken['pod']} runs on without {taken['device']}")

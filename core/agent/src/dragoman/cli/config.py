@@ -1,4 +1,4 @@
-"""``dragoman config``: what is set and where it comes from, and checks of files without a node or a cluster."""
+"""``dragoman config``: show settings with their origins, and check files offline."""
 
 from __future__ import annotations
 
@@ -25,8 +25,8 @@ _INPUT = click.Path(exists=True, allow_dash=True, path_type=Path)
 
 @config.command("check")
 @click.argument("files", nargs=-1, type=_INPUT)
-@click.option("-f", "--filename", "more", multiple=True, type=_INPUT, help="The same as an argument.")
-@click.option("--driver", metavar="NAME", help="Driver whose parameters are checked. [default: of the settings files]")
+@click.option("-f", "--filename", "more", multiple=True, type=_INPUT, help="A file or folder, like an argument.")
+@click.option("--driver", metavar="NAME", help="Driver whose parameters are checked. [default: from the settings]")
 @click.pass_context
 def check_config(ctx: click.Context, files: Sequence[Path], more: Sequence[Path], driver: str | None) -> None:
     """Check settings, NodeConfigs, ClusterConfigs, claims, templates, classes and pods, without a cluster.

@@ -19,7 +19,7 @@ from dragoman.schema.types import dotted
 from dragoman_hookspecs import DragomanError
 
 _PLAIN = re.compile(r"(?!(?:y|n|yes|no|on|off|true|false|null)\Z)[a-z][a-z0-9]*", re.IGNORECASE | re.ASCII)
-"""Keys that YAML reads as texts without quotes."""
+"""Keys that YAML reads as strings without quotes."""
 
 
 class _Setting(NamedTuple):
@@ -93,7 +93,7 @@ def _print_differences(on_disk: _Leaves, running: _Leaves) -> None:
 
 
 def _quoted(value: Any) -> str:
-    """Write a value as JSON that is YAML too: what does not show is escaped, also where JSON would not do so."""
+    """Format a value as JSON that is also valid YAML, escaping all unprintable characters."""
     text = json.dumps(value, ensure_ascii=False)
     return text if text.isprintable() else "".join(map(_escaped, text))
 

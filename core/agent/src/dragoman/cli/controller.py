@@ -30,7 +30,7 @@ class Address(click.ParamType[tuple[str, int] | None]):
     def convert(
         self, value: str | tuple[str, int] | None, param: click.Parameter | None, ctx: click.Context | None
     ) -> tuple[str, int] | None:
-        """Read it."""
+        """Parse the address."""
         if not isinstance(value, str):
             return value
         try:
@@ -56,7 +56,7 @@ class Address(click.ParamType[tuple[str, int] | None]):
 def controller(
     options: Options, listen: tuple[str, int] | None, leader_elect: bool, lease_namespace: str | None
 ) -> None:
-    """Run the cluster controllers of the installed plugins until SIGTERM; once for a cluster, not on every node."""
+    """Run the installed plugins' controllers until SIGTERM. Run it per cluster, not per node."""
     if lease_namespace and (error := dns_label(lease_namespace)):
         raise click.BadParameter(error, param_hint="--lease-namespace")
     settings = options.load().settings

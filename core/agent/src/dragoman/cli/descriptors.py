@@ -84,7 +84,7 @@ class _Registry:
 
 
 def _context(name: str) -> Context:
-    # Registration does no work, so nothing is made on the host for it.
+    # Registering commands needs no state, so no folder is created for it.
     return Context(node_name="", driver_name="", state_dir=Path("/var/lib/dragoman/plugins") / name, cdi_dir=Path("/"))
 
 

@@ -23,5 +23,5 @@ def devices(options: Options, output: str) -> None:
 
 
 def _capacity(capacity: dict[str, dict[str, str]]) -> str:
-    """Write free of total, by name."""
+    """Format each capacity as free and total."""
     return ", ".join(f"{name} {amount['free']}/{amount['total']}" for name, amount in sorted(capacity.items()))

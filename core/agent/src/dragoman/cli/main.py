@@ -32,7 +32,7 @@ COMMANDS: Mapping[str, tuple[str, str]] = {
     "status": ("dragoman.cli.status:status", "Show what is wrong on this node or in the cluster."),
     "uninstall": ("dragoman.cli.uninstall:uninstall", "Remove what agents leave behind, on a node or in the cluster."),
 }
-"""Commands of the agent: where each is, and its line in the help, so that the help imports none of them."""
+"""Import path and help line of each built-in command, so that ``--help`` imports none of them."""
 
 
 class Failure(click.ClickException):
@@ -135,7 +135,7 @@ class Program(click.Group):
         ) -> AbstractContextManager[Cluster]:
             return open_cluster(ctx, kubeconfig, context, request_timeout)
 
-        # Commands are looked for before the callback of the program runs.
+        # click resolves commands before the group's callback runs.
         _configure_logs(debug=bool(ctx.params.get("debug")))
         found, problems = descriptors.commands(taken=self.table, connect=connect)
         for problem in problems:
@@ -177,6 +177,6 @@ def open_cluster(
 @click.version_option(package_name="dragoman", prog_name="dragoman")
 @click.pass_context
 def main(ctx: click.Context, config: Path | None, debug: bool) -> None:
-    """Hand network devices of a node to pods, by DRA, NRI and CDI."""
+    """Give Kubernetes pods network devices through Dynamic Resource Allocation."""
     _configure_logs(debug=debug)
     ctx.obj = Options(config=config, debug=debug)

@@ -20,7 +20,7 @@ FULL = frozenset({errno.ENOSPC, errno.EDQUOT, errno.EFBIG, errno.EIO})
 def output_option(*more: str) -> Callable[[Callable[..., Any]], Callable[..., Any]]:
     """Return the option ``-o`` with ``table``, ``json``, ``yaml`` and any further formats."""
     formats = click.Choice(["table", "json", "yaml", *more])
-    return click.option("-o", "--output", type=formats, default="table", show_default=True, help="Form of the output.")
+    return click.option("-o", "--output", type=formats, default="table", show_default=True, help="Output format.")
 
 
 @contextlib.contextmanager
@@ -38,7 +38,7 @@ def complete() -> Iterator[None]:
             raise
         with contextlib.suppress(OSError):
             click.echo(f"Error: cannot write: {error.strerror}", err=True)
-        # Otherwise the interpreter tries again at exit, and complains in its own way.
+        # Otherwise the interpreter retries the flush at exit and prints its own error.
         os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())
         raise SystemExit(1) from None
 
@@ -68,7 +68,7 @@ def dump(value: Any, output: str) -> None:
 
 
 def table(columns: Sequence[str], rows: Iterable[Sequence[Any]]) -> list[str]:
-    """Lay out rows in aligned columns under a head line."""
+    """Lay out rows in aligned columns under a header."""
     head = [re.sub(r"(?<=[a-z])(?=[A-Z])", " ", column).upper() for column in columns]
     lines = [head, *([_cell(value) for value in row] for row in rows)]
     widths = [max(map(len, column)) for column in zip(*lines, strict=True)]

@@ -32,8 +32,8 @@ TABLE = ("name", "version", "api", "kind", "state", "reason", "hooks")
 def plugins(options: Options, output: str) -> None:
     """Show the installed plugins: name, version, API, hooks, state and reason.
 
-    Asks the running agent. Where none runs, the plugins are loaded here, with the settings of this machine, and not
-    started; exit code 1 if an agent would refuse to start.
+    Asks the running agent. Without one, loads the plugins with this machine's settings but does not start them, and
+    exits with 1 if an agent would refuse to start.
     """
     try:
         statuses = ask(options, "plugins")

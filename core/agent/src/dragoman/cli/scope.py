@@ -18,7 +18,9 @@ from dragoman_hookspecs import Cluster
 def scope_options(command: Callable[..., Any]) -> Callable[..., Any]:
     """Add the options that ``Scope`` takes."""
     for option in (
-        click.option("--driver", metavar="NAME", help="Driver to look for in the cluster. [default: of the settings]"),
+        click.option(
+            "--driver", metavar="NAME", help="Driver to look for in the cluster. [default: from the settings]"
+        ),
         click.option("--context", metavar="NAME", help="Context in the kubeconfig."),
         click.option("--kubeconfig", type=click.Path(path_type=Path), metavar="FILE", help="Implies --cluster."),
         click.option(

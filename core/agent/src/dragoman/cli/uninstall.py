@@ -30,7 +30,7 @@ def node(options: Options, timeout: float) -> None:
 
 @uninstall.command("cluster")
 @click.option("--namespace", "-n", default="dragoman", show_default=True, help="Namespace of the agents' DaemonSet.")
-@click.option("--daemonset", default="dragoman-agent", show_default=True, help="Its name.")
+@click.option("--daemonset", default="dragoman-agent", show_default=True, help="Name of the DaemonSet.")
 @click.option("--timeout", default=180.0, show_default=True, help="Seconds to wait for the nodes.")
 @click.pass_obj
 def cluster(options: Options, namespace: str, daemonset: str, timeout: float) -> None:

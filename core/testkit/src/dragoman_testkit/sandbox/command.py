@@ -31,7 +31,7 @@ class NoSandbox(DragomanError):
 )
 @click.pass_context
 def sandbox(ctx: click.Context, given: Path | None) -> None:
-    """Run a node to play with, in namespaces of its own, until Ctrl-C; or talk to one that runs."""
+    """Run a local node in private namespaces until Ctrl-C. Subcommands talk to the running node."""
     if ctx.invoked_subcommand is None:
         from dragoman_testkit.sandbox import private  # noqa: PLC0415
 
@@ -72,7 +72,7 @@ def apply(options: Any, files: Sequence[Path]) -> None:
 @click.option("-n", "--namespace", default="default", show_default=True)
 @click.pass_obj
 def delete(options: Any, kind: str, name: str, namespace: str) -> None:
-    """Delete an object; a pod gives its devices back first."""
+    """Delete an object. For a pod, wait until its devices are released."""
     click.echo(_ask(options, "delete", kind=kind, name=name, namespace=namespace))
 
 
@@ -125,7 +125,7 @@ def _names(word: str) -> set[str]:
 
 @sandbox.command("exec", cls=_Execute, context_settings={"ignore_unknown_options": True})
 @click.argument("pod")
-@click.option("-c", "--container", default="", help="Its first container by default.")
+@click.option("-c", "--container", default="", help="Container name. [default: the first]")
 @click.option("-n", "--namespace", default="default", show_default=True)
 @click.argument("command", nargs=-1, required=True, type=click.UNPROCESSED)
 @click.pass_obj
@@ -142,7 +142,7 @@ def execute(options: Any, pod: str, container: str, namespace: str, command: tup
 @click.argument("command", nargs=-1, required=True, type=click.UNPROCESSED)
 @click.pass_obj
 def host(options: Any, command: tuple[str, ...]) -> None:
-    """Run a command where the node's links and API server are: dragoman sandbox host -- dragoman pools."""
+    """Run a command in the node's network namespace: dragoman sandbox host -- dragoman pools."""
     _enter(str(_ask(options, "host")["pid"]), ["--net"], command, dict(os.environ))
 
 

@@ -27,27 +27,27 @@ async def crash(scene: Scene) -> None:
     scene.hold.let_go("violet")
     await node.until(lambda: "waiting" in scene.container_status("violet")["state"], "the container of violet waits")
     waiting = scene.container_status("violet")["state"]["waiting"]
-    story.say("Pod violet's sandbox starts with nobody there to attach its device. Its container is held by the guard:")
+    story.say("Pod violet starts while the agent is down. A missing CDI device, the guard, blocks its container:")
     story.show(f"pod violet, container app waits: {waiting['reason']}", [waiting["message"]])
     story.check("the container of violet cannot be created", waiting["reason"], "CreateContainerError")
-    story.check("the guard is what is missing", "/guard=" in waiting["message"], True)
+    story.check("the error names the guard", "/guard=" in waiting["message"], True)
     story.check("its device is not in the pod", [link.name for link in scene.pod_links("violet")], ["eth0"])
     kept = {name: scene.link(name, link).mac for name, link in (("red", "net1"), ("green", "lan"))}
-    story.check("pods red and green do not notice", kept, macs)
+    story.check("pods red and green keep their links", kept, macs)
 
     status = await node.agent.start()
     story.check(f"the agent is back, with process id {node.agent.pid}", status["ready"], True)
     await scene.running("violet")
     story.show("pod violet", lines([scene.link("violet", "net1")]))
     restarts = scene.container_status("violet")["restartCount"]
-    story.check("violet's sandbox was repaired and its container started by itself, with no restart", restarts, 0)
+    story.check("violet's device was attached and its container started by itself, with no restart", restarts, 0)
     scene.hold.let_go("amber")
     await scene.running("amber")
     story.show("pod amber", lines([scene.link("amber", "net1")]))
-    story.check("amber starts as if nothing had been", scene.container_status("amber")["restartCount"], 0)
+    story.check("amber starts normally", scene.container_status("amber")["restartCount"], 0)
     addresses = [list(scene.link(name, "net1").addresses) for name in ("violet", "amber")]
     story.check("each has its own address", addresses, [["192.0.2.42/24"], ["192.0.2.41/24"]])
-    story.show("what the agent knows", _allocations(await node.agent.ask("allocations")))
+    story.show("the agent's allocations", _allocations(await node.agent.ask("allocations")))
 
 
 def _allocations(rows: Iterable[JsonObject]) -> Iterator[str]:

@@ -36,7 +36,7 @@ for _ in range(600):
 async def publish(scene: Scene) -> None:
     """Start the agent; its devices appear in the API server."""
     story, node = scene.story, scene.node
-    story.step("The agent starts, and publishes what the node has")
+    story.step("The agent starts and publishes the node's devices")
     scene.show_host()
     status = await node.agent.start()
     await node.until(lambda: len(_devices(scene)) == 7, "7 devices are published")
@@ -60,7 +60,7 @@ async def attach(scene: Scene) -> None:
     """Two pods get devices of their own."""
     story = scene.story
     story.step("Two pods get a device of their own")
-    story.say("Each claim asks a class for one device and says how it shall look in the pod; red's class adds an MTU.")
+    story.say("Each claim asks a class for one device and configures its link; red's class adds an MTU.")
     route = {"destination": "198.51.100.0/24", "gateway": "192.0.2.1"}
     sysctl = {"forwarding": "1"}
     scene.start_pod(
@@ -91,16 +91,14 @@ async def attach(scene: Scene) -> None:
     )
     entry = await scene.condition("red", "NetworkReady", "True")
     seen = {"interfaceName": "net1", "hardwareAddress": red.mac, "ips": ["192.0.2.10/24"]}
-    story.check(
-        "the claim's status tells the same: NetworkReady, with what the kernel shows", entry["networkData"], seen
-    )
+    story.check("the claim's status is NetworkReady and matches the kernel", entry["networkData"], seen)
 
 
 async def share(scene: Scene) -> None:
     """Two claims get shares of one device."""
     story = scene.story
     story.step("Two pods share one uplink")
-    story.say("uplink1 is one device that several claims may have; it has room for four links.")
+    story.say("uplink1 is one device that up to four claims can share, with a link each.")
     for index, name in enumerate(("blue", "cyan")):
         scene.start_pod(name, "shared", {"podIfName": "net1", "addresses": [f"192.0.2.{index + 31}/24"]})
     await scene.running("blue", "cyan")
@@ -108,7 +106,7 @@ async def share(scene: Scene) -> None:
         story.show(f"pod {name}, share {scene.result(name)['shareID']}", lines([scene.link(name, "net1")]))
     results = [scene.result(name) for name in ("blue", "cyan")]
     story.check("both claims have the same device", {result["device"] for result in results}, {"uplink1-mv"})
-    story.check("with a share of its own each", len({result["shareID"] for result in results}), 2)
+    story.check("each has its own share", len({result["shareID"] for result in results}), 2)
     views: list[JsonObject] = await scene.node.agent.ask("devices")
     left = next(view["capacity"]["links"] for view in views if view["device"] == "uplink1-mv")
     story.check("2 of 4 links are left", left, {"total": "4", "free": "2"})
@@ -116,13 +114,13 @@ async def share(scene: Scene) -> None:
     listening = asyncio.create_task(blue.exec(sys.executable, "-c", _LISTEN, "192.0.2.31"))
     answer = await cyan.exec(sys.executable, "-c", _SPEAK, "192.0.2.31")
     heard = (answer.strip(), (await listening).strip())
-    story.check("and they reach each other over it: pod blue hears hello", heard, ("heard", "hello from 192.0.2.32"))
+    story.check("pod cyan reaches pod blue over it", heard, ("heard", "hello from 192.0.2.32"))
 
 
 async def describe(scene: Scene) -> None:
     """A container reads what it was given."""
     story = scene.story
-    story.step("A container is told what it got")
+    story.step("A container reads its device metadata")
     story.say("The files are mounted into the container; dragoman-metadata reads them without any agent or API server.")
     command = (sys.executable, "-m", "dragoman_metadata.cli", "show", "--pod-claim", "nic")
     container = scene.node.pods.container("red")
@@ -130,8 +128,8 @@ async def describe(scene: Scene) -> None:
     interface = (await container.exec(*command, "--get", "interface")).strip()
     pool = (await container.exec(*command, "--get", "pool")).strip()
     mac = (await container.exec(*command, "--get", "mac")).strip()
-    story.check("interface and MAC are those of the kernel", (interface, mac), ("net1", scene.link("red", "net1").mac))
-    story.check("the pool of the slices is the node's", pool, scene.node.name)
+    story.check("interface and MAC match the kernel", (interface, mac), ("net1", scene.link("red", "net1").mac))
+    story.check("the ResourceSlice pool is named after the node", pool, scene.node.name)
 
 
 async def refuse(scene: Scene) -> None:
@@ -141,11 +139,11 @@ async def refuse(scene: Scene) -> None:
     before = host_links()
     bad = {"podIfName": "a-name-of-far-too-many-letters", "vlan": 5000, "adresses": ["192.0.2.66/24"]}
     scene.start_pod("gray", "lab", bad)
-    await node.until(lambda: bool(_events(scene, "gray")), "the refusal is told as an event")
+    await node.until(lambda: bool(_events(scene, "gray")), "an event reports the refusal")
     message = _events(scene, "gray")[0]["message"]
     story.show("pod gray, event FailedPrepareDynamicResources", [message])
-    story.check("the event names every fault by its key", [key for key in bad if key in message], list(bad))
-    story.check("no link was made", host_links(), before)
+    story.check("the event names every invalid key", [key for key in bad if key in message], list(bad))
+    story.check("no link was created", host_links(), before)
     node.api.delete("pods", "gray", "default", grace_seconds=None)
     await node.until(lambda: not _exists(scene, "gray"), "pod gray is gone")
 
@@ -153,19 +151,19 @@ async def refuse(scene: Scene) -> None:
 async def end(scene: Scene) -> None:
     """All pods end, and nothing is left."""
     story, node = scene.story, scene.node
-    story.step("The pods end, and nothing is left")
+    story.step("The pods are deleted, and nothing is left")
     slices = _slice_versions(scene)
     await node.drain()
     await node.until(lambda: _slice_versions(scene) == slices, "the slices are as before")
-    story.check("no link but those of the beginning", host_links(), scene.links_before)
+    story.check("the host has only its original links", host_links(), scene.links_before)
     scene.show_host()
     story.check("no network namespace", list(node.netns_dir.iterdir()), [])
     story.check("no row in the ledger", await node.agent.ask("allocations"), [])
     files = [path.name for folder in (node.cdi_dir, node.state_dir) for path in folder.rglob("*.json")]
     story.check("no CDI spec, guard or metadata file", files, [])
     story.check("no claim in the API server", node.api.list("resourceclaims"), [])
-    story.check("the agent ends with code 0", await node.agent.terminate(), 0)
-    story.check("and its slices stay, untouched, for the next one", _slice_versions(scene), slices)
+    story.check("the agent exits with code 0", await node.agent.terminate(), 0)
+    story.check("its ResourceSlices stay unchanged for the next agent", _slice_versions(scene), slices)
 
 
 def _devices(scene: Scene) -> list[JsonObject]:

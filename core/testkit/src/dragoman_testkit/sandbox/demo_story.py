@@ -63,7 +63,7 @@ class Story:
 
     def end(self, seconds: float) -> None:
         """Tell that all is well."""
-        self._line(f"\n  {self._paint('green', self._ok)}  {self.checks} checks held, in {seconds:.0f} s.\n")
+        self._line(f"\n  {self._paint('green', self._ok)}  {self.checks} checks passed in {seconds:.0f} s.\n")
 
     def failure(self, error: Exception, pods: Iterable[str], log: Iterable[str]) -> None:
         """Tell what went wrong, with what is known of the pods and the end of the agent's log."""
