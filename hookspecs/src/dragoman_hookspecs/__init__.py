@@ -1,8 +1,8 @@
 """The plugin API of Dragoman.
 
-A plugin is a distribution with an entry point in group ``dragoman.plugins`` that names a descriptor
-(``DeviceManager``, ``Writer``, ``Controller`` or ``Commands``). Everything a plugin needs of core is importable from
-here; the contracts of the hooks are in ``dragoman_hookspecs.hooks``.
+A plugin is a distribution whose entry point in the group ``dragoman.plugins`` names a descriptor: ``DeviceManager``,
+``AddressProvider``, ``Writer``, ``Controller`` or ``Commands``. Import all types from this package. The hooks are
+specified in ``dragoman_hookspecs.hooks``.
 """
 
 from dragoman_hookspecs.allocations import (

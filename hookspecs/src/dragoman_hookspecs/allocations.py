@@ -12,7 +12,7 @@ from dragoman_hookspecs.devices import AttributeValue, Device
 from dragoman_hookspecs.interface import Ethtool, Neighbour, Rule, Vrf
 
 JsonObject = dict[str, Any]
-"""A JSON object: plain dicts, lists, strings, numbers, booleans and None, so that it survives the ledger."""
+"""A JSON object of plain dicts, lists, strings, numbers, booleans and None, which the ledger can store."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -40,10 +40,10 @@ class Route:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Parameters:
-    """The effective opaque parameters of one device: class first, then claim, key by key, checked against the kind.
+    """The validated parameters of one device, merged key by key from its class and then its claim.
 
-    JSON names are the camelCase forms (``podIfName``, ``interfaceSysctlIPv4``). ``own`` is an object of the class that
-    the manager's descriptor names in ``parameters``, or None where it names none.
+    JSON names are camelCase (``podIfName``, ``interfaceSysctlIPv4``). ``own`` is an instance of the descriptor's
+    ``parameters`` class, or None if it has none.
     """
 
     pod_if_name: str | None = None
@@ -123,12 +123,12 @@ class InPlace:
 
 
 Target = Link | InPlace | None
-"""What attach acts on; None where nothing is attached (a device node, say)."""
+"""What attach acts on; None if there is nothing to attach, as for a device node."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Prepared:
-    """Result of ``setup_device``: JSON-able state that the other hooks get back, and what will be attached."""
+    """Result of ``setup_device``: JSON state that is passed to later hooks, and the target to attach."""
 
     state: JsonObject = field(default_factory=dict)
     target: Target = None
@@ -136,9 +136,9 @@ class Prepared:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Netns:
-    """A network namespace: path of its handle as this process can open it, and its identity.
+    """A network namespace: a path that this process can open, and its identity.
 
-    ``cookie`` is ``"<device>:<inode>"`` of the handle and tells whether the path still names the same namespace.
+    ``cookie`` is ``"<device>:<inode>"`` and detects a path that was reused for another namespace.
     """
 
     path: str
@@ -195,12 +195,13 @@ class AddressLease:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Record:
-    """A device that the ledger holds: everything its manager needs to go on, also after a restart.
+    """A device in the ledger, with everything that its manager needs, also after a restart.
 
-    ``plan`` is what ``plan_device`` gave. ``prepared`` is None while setup has not answered: free then has only the
-    plan. ``state_version`` is the version of the distribution that wrote the state. ``snapshot`` is the host side of
-    the link before it was moved; ``attached`` what attach answered; both None while not attached. A snapshot alone: the
-    device may be inside a pod, as an attach has not ended or could not be undone.
+    ``plan`` is the result of ``plan_device``. ``prepared`` is None until setup has returned, so free must work from the
+    plan alone. ``state_version`` is the version of the distribution that wrote the state. ``snapshot`` is the link's
+    state on the host before the move, and ``attached`` the result of attach; both are None while the device is
+    detached. A snapshot without ``attached`` means that an attach is unfinished or could not be undone, so the device
+    may be in a pod.
     """
 
     allocation: Allocation
@@ -249,7 +250,7 @@ class Mount:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ContainerEdits:
-    """What a container gets beside the interface; becomes part of the device's CDI spec."""
+    """Additions to a container besides the interface. They go into the device's CDI spec."""
 
     env: Mapping[str, str] = field(default_factory=dict)
     device_nodes: tuple[DeviceNode, ...] = ()

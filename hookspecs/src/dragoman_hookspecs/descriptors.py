@@ -1,4 +1,4 @@
-"""What an entry point of group ``dragoman.plugins`` names: a descriptor, made without side effects at import.
+"""Descriptors, which entry points in ``dragoman.plugins`` name. Importing one must have no side effects.
 
     plugin = DeviceManager(type="dummy", settings_key="dummy", settings=DummySettings, create=Dummy)
 
@@ -64,11 +64,11 @@ class HostPaths:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Context:
-    """What a plugin may know of the agent. Core never passes itself.
+    """The agent's information for a plugin.
 
-    ``state_dir`` is a folder of this plugin's own that survives reboots and is made before ``create``;
-    ``cdi_dir`` is the folder of CDI specs. ``driver_name`` is the CDI vendor and attribute domain.
-    ``logger`` writes into the agent's log with the plugin's name.
+    ``state_dir`` is the plugin's own folder; it exists before ``create`` and survives reboots. ``cdi_dir`` is the
+    folder of CDI specs. ``driver_name`` is the CDI vendor and attribute domain. ``logger`` writes to the agent's log
+    under the plugin's name.
     """
 
     node_name: str

@@ -1,7 +1,7 @@
-"""What a device manager discovers: devices, counter sets, and how pool filters see a device.
+"""The results of a scan: devices, counter sets, and values for pool filters.
 
-Field names and limits follow the ResourceSlice of resource.k8s.io/v1. Core checks the limits when it publishes;
-a value that the API would reject is cut or dropped with a warning and never costs the other devices their slice.
+Field names and limits follow the ResourceSlice of resource.k8s.io/v1. When it publishes, the agent truncates or drops a
+value that the API would reject, with a warning, so that other devices are not affected.
 """
 
 from __future__ import annotations
@@ -24,7 +24,7 @@ AttributeValue = bool | int | str | Version | tuple[bool, ...] | tuple[int, ...]
 
 
 class Match(enum.Enum):
-    """How a device answers a pool filter field for which it has no value."""
+    """The result of a pool filter field for which a device has no value."""
 
     ALWAYS = "always"
     """The field does not concern this kind of device; any value in the filter matches."""
@@ -33,7 +33,7 @@ class Match(enum.Enum):
 
 
 FilterValue = str | frozenset[str] | Match
-"""A value to compare, several values of which one must be listed, or a constant answer."""
+"""One value, several of which any may match, or a fixed result."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -97,7 +97,7 @@ class NodeAllocatableMapping:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class NodeAllocatableOverhead:
-    """What using the device costs on the node beside it. At least one is set; quantities are strings."""
+    """The node resources that using the device consumes. At least one field is set; quantities are strings."""
 
     per_pod: str | None = None
     """Quantity for each pod that uses the claim."""

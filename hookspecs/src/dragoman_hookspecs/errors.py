@@ -22,7 +22,7 @@ class Fault:
 
 
 class InvalidConfig(DragomanError, ValueError):
-    """Configuration that cannot be used, with every fault and its path. Permanent: a retry does not help.
+    """Invalid configuration, with every error and its path. Retrying does not help.
 
     A dataclass for settings or parameters raises it from ``__post_init__``; paths are relative to that object.
     """
@@ -46,11 +46,11 @@ class ApiRefused(DragomanError):
 
 
 class DeviceError(DragomanError):
-    """The device cannot do what was asked now; the operation may be tried again."""
+    """A device operation failed, and may be retried."""
 
 
 class LinkMissing(DeviceError):
-    """The link to attach does not exist on the host; core asks the manager to recover it once, then tries again."""
+    """The link to attach is not on the host. The agent has the manager recover it, then retries."""
 
 
 class ForeignLink(DeviceError):

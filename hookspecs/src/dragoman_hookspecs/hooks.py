@@ -325,8 +325,8 @@ def run_controller(request: req.RunController) -> None:
 
     When: ``dragoman controller`` runs.
     How often: once; again with back-off when it returns early or raises.
-    May already be true: another process did half of the work, or does it now: nothing is elected, so that every write
-    bears a second controller (a resourceVersion, a UID, server-side apply).
+    May already be true: a previous leader did half of the work. Leader election can be off, so every write
+    must tolerate a second controller (use a resourceVersion, a UID or server-side apply).
     Never: outlive ``request.stopped`` by more than a second.
     Raises: anything is logged and the controller is started again.
     """

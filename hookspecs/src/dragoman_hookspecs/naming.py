@@ -1,8 +1,8 @@
-"""How Python names and the JSON names of settings and parameters correspond."""
+"""Map Python field names to the JSON keys of settings and parameters."""
 
 from __future__ import annotations
 
-# The source document writes these with capitals that camelCase alone would not give.
+# These keys have capitals that plain camelCase would not produce.
 _WORDS = {"ids": "IDs", "ipv4": "IPv4", "ipv6": "IPv6"}
 
 

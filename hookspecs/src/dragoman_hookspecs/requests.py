@@ -36,7 +36,7 @@ class ApplySettings:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class WatchDevices:
-    """``changed()`` hints that a scan is due and may be called from any thread; return soon after ``stopped``."""
+    """Call ``changed()`` from any thread to request a scan. Return soon after ``stopped`` is set."""
 
     changed: Callable[[], None]
     stopped: threading.Event
@@ -44,7 +44,7 @@ class WatchDevices:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CheckConfig:
-    """The device and the allocation that would be made of it; ``allocation.parameters`` is the configuration."""
+    """The allocation to check; ``allocation.parameters`` is its configuration."""
 
     device: Device
     allocation: Allocation
@@ -133,10 +133,10 @@ class MetadataClaim:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class MetadataDevice:
-    """One device of the claim with all that may be told of it.
+    """One device of the claim, with its metadata.
 
-    ``request`` is the full reference. ``attributes`` are those published for the device, ``pool`` and
-    ``deviceManager`` among them, and those of ``device_metadata`` (which win). Bare names are of the driver's domain.
+    ``request`` includes the subrequest, if any. ``attributes`` are the published ones, including ``pool`` and
+    ``deviceManager``, overridden by those of ``device_metadata``. Unqualified names are in the driver's domain.
     """
 
     request: str
@@ -165,7 +165,7 @@ class PruneMetadata:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RemoveMetadata:
-    """The claim whose files go away."""
+    """The claim whose files are to be removed."""
 
     claim_uid: str
 
@@ -185,11 +185,11 @@ class Cluster(Protocol):
         """Read all objects of a collection. Here and in ``watch``, the path may carry selectors as a query."""
 
     def watch(self, path: str, changed: Callable[[str, JsonObject], None], stopped: threading.Event) -> None:
-        """Follow a collection: ``changed(type, object)`` for each event, until ``stopped``.
+        """Watch a collection, calling ``changed(type, object)`` for each event until ``stopped`` is set.
 
-        It begins with ``ADDED`` for every object that exists, then one ``SYNCED`` with an empty object; after that come
-        ``ADDED``, ``MODIFIED`` and ``DELETED``. A connection that is lost is made again here: what went meanwhile comes
-        as ``DELETED``.
+        The first events are ``ADDED`` for every existing object, then one ``SYNCED`` with an empty object. ``ADDED``,
+        ``MODIFIED`` and ``DELETED`` follow. The watch reconnects by itself, and reports objects that disappeared
+        meanwhile as ``DELETED``.
         """
 
     def apply(self, path: str, body: JsonObject) -> JsonObject:
@@ -199,10 +199,10 @@ class Cluster(Protocol):
         """Create an object in the collection at ``path``. Status 409 means that the name is taken."""
 
     def update(self, path: str, body: JsonObject) -> JsonObject:
-        """Replace an object, or its status where ``path`` ends in ``/status``; its resourceVersion must still hold."""
+        """Replace an object, or its status if ``path`` ends in ``/status``. Its resourceVersion must be current."""
 
     def delete(self, path: str, *, uid: str | None = None) -> None:
-        """Delete an object, with a UID only that very one; an object that is gone is no error."""
+        """Delete an object if it exists. A UID, if given, is a precondition."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -249,13 +249,13 @@ class DetachAddresses:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RunController:
-    """Access to the cluster; return soon after ``stopped``.
+    """Access to the cluster. Return soon after ``stopped`` is set.
 
-    ``metrics(text)`` has a function called for each read of ``/metrics``; it gives metrics in the text format of
-    Prometheus, from any thread. The last one that was given counts.
+    ``metrics(function)`` registers a function that returns Prometheus text. It is called, from any thread, for each
+    request to ``/metrics``, and replaces an earlier one.
 
-    ``ready(reason)`` does the same for ``/readyz``: the function says why the controller is not ready yet, such as
-    lists that it still reads, or "" once it is. A controller that gives none is ready once it runs.
+    ``ready(function)`` does the same for ``/readyz``: the function returns why the controller is not ready, or "" once
+    it is. Without one, a controller is ready as soon as it runs.
 
     ``check_settings(object)`` returns the errors that ``dragoman config check`` finds in a NodeConfig or ClusterConfig.
     """
@@ -268,15 +268,15 @@ class RunController:
 
 
 class Connect(Protocol):
-    """Opens an API server: the path of a kubeconfig and the name of a context in it, or None for either.
+    """Connects to an API server, given an optional kubeconfig path and an optional context name.
 
-    ``request_timeout``: seconds that one request may take, and an exec plugin of the kubeconfig; None for 60.
+    ``request_timeout`` limits each request and exec plugin, in seconds; None means 60.
     """
 
     def __call__(
         self, kubeconfig: Path | None, context: str | None, /, request_timeout: float | None = None
     ) -> AbstractContextManager[Cluster]:
-        """Open it. Raises ``DragomanError``."""
+        """Connect. Raises ``DragomanError``."""
 
 
 def _nowhere(
@@ -289,10 +289,9 @@ def _nowhere(
 class RegisterCommands:
     """``add(command)`` adds one ``click.Command`` to the ``dragoman`` program.
 
-    ``connect(kubeconfig, context)`` opens the API server that a command was pointed to: a context manager that gives a
-    ``Cluster``. Neither given: what the settings, the environment or the pod say. It raises ``DragomanError`` without
-    a usable configuration. With ``request_timeout`` it gives up a request after so many seconds; what takes more than
-    five is told on standard error.
+    ``connect(kubeconfig, context)`` is a context manager that yields a ``Cluster``. If both are None, it uses the
+    settings, the environment or the pod's service account, and raises ``DragomanError`` if none is usable.
+    ``request_timeout`` limits each request, in seconds. One that takes more than five is reported on standard error.
     """
 
     add: Callable[[Any], None]

@@ -19,7 +19,7 @@ class Health(enum.Enum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class HealthReport:
-    """Health of one device. ``timeout`` in seconds: without a new report for so long the health is unknown."""
+    """Health of one device. It becomes unknown after ``timeout`` seconds without a new report."""
 
     device: str
     health: Health
@@ -40,7 +40,7 @@ class Recovery(enum.Enum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Recovered:
-    """Answer for one record of ``recover_devices``, in the order of the records."""
+    """Result of ``recover_devices`` for one record. Results are in the order of the records."""
 
     outcome: Recovery
     prepared: Prepared | None = None

@@ -1,4 +1,4 @@
-"""What device managers build on: links, network namespaces, sysctls, files, CDI specs, a manager base."""
+"""Building blocks for device managers: links, network namespaces, sysctls, files, CDI specs and base classes."""
 
 from dragoman_kit import packages
 

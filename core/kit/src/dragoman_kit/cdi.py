@@ -1,7 +1,6 @@
-"""CDI specs: building them with the least version that their content needs.
+"""Build CDI specs that declare the lowest version their content needs.
 
-Rules from the CDI specification: a runtime refuses a spec that declares less than its content needs, and one that
-declares more than the runtime knows, so the least sufficient version is always declared.
+By the CDI specification, a runtime refuses a version that is too low for the content or newer than it knows.
 """
 
 from __future__ import annotations
@@ -23,7 +22,7 @@ class InvalidCdiName(DragomanError):
 
 
 def qualified(vendor: str, class_: str, device: str) -> str:
-    """Give ``vendor/class=device``. Raises ``InvalidCdiName``."""
+    """Return ``vendor/class=device``. Raises ``InvalidCdiName``."""
     for pattern, text, what in ((_VENDOR, vendor, "vendor"), (_CLASS, class_, "class"), (_NAME, device, "device name")):
         if not pattern.fullmatch(text):
             raise InvalidCdiName(f"{text!r} cannot be a CDI {what}")
@@ -31,7 +30,7 @@ def qualified(vendor: str, class_: str, device: str) -> str:
 
 
 def edits_json(edits: ContainerEdits) -> dict[str, Any]:
-    """Give the ``containerEdits`` of a device."""
+    """Return the ``containerEdits`` of a device."""
     out: dict[str, Any] = {}
     if edits.env:
         out["env"] = [f"{name}={value}" for name, value in sorted(edits.env.items())]
@@ -51,17 +50,17 @@ def edits_json(edits: ContainerEdits) -> dict[str, Any]:
 
 
 def minimum_version(devices: Sequence[Mapping[str, Any]]) -> str:
-    """Give the least version for devices that use env, device nodes and mounts only."""
+    """Return the lowest CDI version for devices that use only env, device nodes and mounts."""
     leading_digit = any(device["name"][0].isdigit() for device in devices)
     host_path = any("hostPath" in node for d in devices for node in d["containerEdits"].get("deviceNodes", ()))
     return "0.5.0" if leading_digit or host_path else "0.3.0"
 
 
 def spec(vendor: str, class_: str, devices: Mapping[str, ContainerEdits]) -> bytes:
-    """Give the bytes of a spec file: device names to edits, in the order of the names.
+    """Encode a spec file from a mapping of device names to edits, sorted by name.
 
-    Raises ``InvalidCdiName`` for a name that CDI does not allow, and for a device without any edit, which a runtime
-    would refuse together with the whole file.
+    Raises ``InvalidCdiName`` for a name that CDI does not allow, and for a device without edits, which would make a
+    runtime refuse the whole file.
     """
     entries = []
     for name, edits in sorted(devices.items()):

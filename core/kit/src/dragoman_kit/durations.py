@@ -1,4 +1,4 @@
-"""Lengths of time as kubectl and Go write them."""
+"""Durations in the format of kubectl and Go."""
 
 from __future__ import annotations
 
@@ -11,9 +11,9 @@ LONGEST: Final = 24 * 3600.0
 
 
 def seconds(text: str) -> float:
-    """Read a length of time, such as ``30``, ``30s`` or ``1m30s``.
+    """Parse a duration, such as ``30``, ``30s`` or ``1m30s``.
 
-    Raises ``ValueError`` for what is none, and for one that is not above 0 or longer than a day.
+    Raises ``ValueError`` if it is malformed, not positive, or longer than a day.
     """
     whole = f"{text}s" if text.isascii() and text.isdigit() else text
     parts = _PART.findall(whole)

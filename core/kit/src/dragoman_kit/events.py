@@ -1,4 +1,4 @@
-"""Changes of links, as hints that a scan is due."""
+"""Link events, which trigger scans."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from dragoman_kit.rtnl import Rtnl
 
 _RTMGRP_LINK = 0x1
 _WAKE_SECONDS = 0.25
-"""How often ``stopped`` is looked at: a hook has a second to return."""
+"""Polling interval for ``stopped``; a watch hook must return within a second."""
 
 
 def watch_links(
@@ -27,7 +27,7 @@ def watch_links(
                 continue
             deadline = time.monotonic() + longest
             socket.drain()
-            # Asleep rather than reading each one: whoever makes the changes, a move into a pod, may be this process.
+            # Sleep instead of reading each event, so as not to slow a move into a pod by this same process.
             while time.monotonic() < deadline and not stopped.wait(quiet) and socket.readable(0):
                 socket.drain()
             changed()

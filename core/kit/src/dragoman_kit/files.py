@@ -1,4 +1,4 @@
-"""Files that appear whole or not at all."""
+"""Atomic file writes."""
 
 from __future__ import annotations
 
@@ -8,15 +8,13 @@ from pathlib import Path
 
 
 def write_atomic(path: Path, content: bytes, *, mode: int = 0o644, durable: bool = True) -> bool:
-    """Replace ``path`` with ``content`` so that no reader and no crash ever sees a part of it.
+    """Replace ``path`` atomically with ``content``, and return whether anything was written.
 
-    What is not ``durable`` is safe from the end of this process, but not of the power: for files that are made anew
-    when the system starts.
+    Without ``durable`` the file survives a process crash but not a power loss, which suits files that are recreated at
+    boot. An identical file is left alone, because its inode may be mounted into containers.
 
-    A file that has that content already is left alone (its inode may be mounted into containers). Gives True where
-    something was written. One writer for each path at a time: the temporary file beside it, ``.<name>.tmp``, which CDI
-    caches do not read, has always the same name, so that the next ``write_atomic`` or ``remove`` takes away what a
-    crash left. Raises ``OSError``.
+    A path must have one writer at a time. The temporary file ``.<name>.tmp``, which CDI caches ignore, has a fixed name
+    so that the next ``write_atomic`` or ``remove`` cleans up after a crash. Raises ``OSError``.
     """
     temporary = _temporary(path)
     temporary.unlink(missing_ok=True)
@@ -41,7 +39,7 @@ def write_atomic(path: Path, content: bytes, *, mode: int = 0o644, durable: bool
 
 
 def remove(path: Path, *, durable: bool = True) -> bool:
-    """Remove a file, and what a crash left of writing it; give False where there was none. Raises ``OSError``."""
+    """Remove a file and any leftover temporary file. Return False if it did not exist. Raises ``OSError``."""
     _temporary(path).unlink(missing_ok=True)
     try:
         path.unlink()

@@ -1,7 +1,7 @@
-"""What a link is, whatever it is called: the tag of a link that Dragoman made, a PCI address, a permanent MAC.
+"""Stable link identities: Dragoman's own tag, a PCI address or a permanent MAC.
 
-An identity is a string with its sort: ``tag:…``, ``pci:0000:03:00.1``, ``mac:02:00:00:00:00:01``. It holds in any
-network namespace, after a rename, and for another interface index.
+An identity is a prefixed string: ``tag:…``, ``pci:0000:03:00.1``, ``mac:02:00:00:00:00:01``. It survives a rename, a
+new interface index and a move to another network namespace.
 """
 
 from __future__ import annotations
@@ -12,26 +12,26 @@ from dragoman_hookspecs import ForeignLink, LinkMissing
 from dragoman_kit.netlink import LinkInfo, Netlink
 
 ALIAS_PREFIX = "dragoman:"
-"""A link that Dragoman made carries its tag in its alias (``IFLA_IFALIAS``), which stays on it between namespaces."""
+"""A created link has its tag in its alias (``IFLA_IFALIAS``), which survives a move between namespaces."""
 
 
 def of_tag(tag: str) -> str:
-    """Give the identity of a link with that tag."""
+    """Return the identity of a link with that tag."""
     return f"tag:{tag}"
 
 
 def alias_of(tag: str) -> str:
-    """Give the alias of a link with that tag."""
+    """Return the alias of a link with that tag."""
     return ALIAS_PREFIX + tag
 
 
 def tag_of(link: LinkInfo) -> str | None:
-    """Give the tag of a link that Dragoman made, or None."""
+    """Return the tag of a link that Dragoman created, or None."""
     return link.alias.removeprefix(ALIAS_PREFIX) if link.alias.startswith(ALIAS_PREFIX) else None
 
 
 def identify(link: LinkInfo) -> str:
-    """Give the best identity of a link: its tag, its PCI address, its permanent MAC, at last its present MAC."""
+    """Return a link's tag, PCI address, permanent MAC or current MAC, in that order of preference."""
     if (tag := tag_of(link)) is not None:
         return of_tag(tag)
     if link.parent_bus == "pci":
@@ -40,7 +40,7 @@ def identify(link: LinkInfo) -> str:
 
 
 def matches(identity: str, link: LinkInfo) -> bool:
-    """Tell whether the link has that identity. A present MAC counts only where there is no permanent one."""
+    """Whether the link has that identity. The current MAC counts only if there is no permanent one."""
     sort, _, value = identity.partition(":")
     if sort == "tag":
         return tag_of(link) == value
@@ -50,12 +50,12 @@ def matches(identity: str, link: LinkInfo) -> bool:
 
 
 def is_surely(identity: str, link: LinkInfo) -> bool:
-    """Tell whether the link has that identity and need not be compared with others: many may wear one present MAC."""
+    """Whether the link has that identity unambiguously. Several links can share a current MAC."""
     return matches(identity, link) and not hangs_on_mac(identity, link)
 
 
 def hangs_on_mac(identity: str, link: LinkInfo) -> bool:
-    """Tell whether the link would not be known again under another MAC."""
+    """Whether changing the link's MAC would change its identity."""
     return identity.startswith("mac:") and not link.permanent_mac
 
 
@@ -65,8 +65,8 @@ def find(links: Iterable[LinkInfo], identity: str, mac: str | None = None) -> Li
     Raises ``ForeignLink`` when several claim it.
     """
     found = [link for link in links if matches(identity, link)]
-    # Links that are stacked on hardware wear its MAC; the hardware itself has it for good. And in a pod anybody who may
-    # change links can give our tag to another one.
+    # Stacked links inherit the hardware's MAC, but only the hardware has it as its permanent MAC. A pod with NET_ADMIN
+    # can also copy our tag to another link.
     found = [link for link in found if link.permanent_mac] or found
     found = [link for link in found if link.mac == mac] or found
     if len(found) > 1:
@@ -86,9 +86,9 @@ def candidates(netlink: Netlink, identity: str) -> list[LinkInfo]:
 
 
 def require(netlink: Netlink, identity: str, name: str) -> LinkInfo:
-    """Find the link with that identity: the one of that name if it has it, else under whatever name.
+    """Find the link with that identity, trying the given name first.
 
-    Raises ``LinkMissing`` when there is none, ``ForeignLink`` when another one has its name.
+    Raises ``LinkMissing`` if there is none, and ``ForeignLink`` if another link has taken its name.
     """
     other = netlink.link(name)
     if other and is_surely(identity, other):

@@ -187,7 +187,7 @@ class NetdevManager(Generic[S]):
         self.__leases.resume()
         if request.complete:
             self._set_up |= {tags.tag(self._owner, record.allocation) for record in request.records}
-            # The set itself, which grows before a link is made: another call may set one up now.
+            # Pass the live set, not a copy: a concurrent setup adds to it before it creates its link.
             for name in made.prune(self._owner, self._set_up):
                 self.context.logger.warning("link %s of a claim that is no longer known was deleted", name)
         with step(f"look for the links of {self.type} devices"), Netlink() as netlink:
@@ -208,7 +208,7 @@ class NetdevManager(Generic[S]):
         return Prepared(state=plan, target=Link(name=name, identity=identity.of_tag(tag))), was_made
 
     def _recover(self, record: Record, present: Mapping[str, LinkInfo]) -> Recovered:
-        # One that is or may be inside a pod cannot be seen by this thread; core verifies that by itself.
+        # This thread cannot see a link that may be in a pod. The agent verifies those itself.
         away = record.attached is not None or record.snapshot is not None
         if away or record.allocation.device.effective_link_source is LinkSource.NONE or _is_there(record, present):
             return Recovered(outcome=Recovery.INTACT)

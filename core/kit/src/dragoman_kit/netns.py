@@ -1,7 +1,6 @@
-"""Network namespaces: naming them, entering them in the calling thread, making and removing them.
+"""Identify, enter, create and remove network namespaces.
 
-Nothing here forks. A namespace belongs to a thread (setns(2)); every entering ends with the thread in the namespace
-that it came from.
+Nothing here forks. setns(2) acts on one thread, and that thread always returns to its original namespace.
 """
 
 from __future__ import annotations
@@ -26,21 +25,21 @@ _libc = ctypes.CDLL(None, use_errno=True)
 
 
 def own() -> Netns:
-    """Name the namespace of the calling thread. The path is good in this thread only."""
+    """Return the calling thread's namespace. The path is valid only in this thread."""
     return identify(_OWN)
 
 
 def identify(path: str) -> Netns:
-    """Name the namespace behind a path, with its cookie.
+    """Return the namespace at a path, with its cookie.
 
-    Raises ``FileNotFoundError`` when there is none, also when the path is a file that no longer is a namespace.
+    Raises ``FileNotFoundError`` if the path is missing or is no longer a namespace.
     """
     with opened(path) as handle:
         return Netns(path=path, cookie=cookie(handle))
 
 
 def same(netns: Netns) -> bool:
-    """Tell whether the path still names the namespace with that cookie."""
+    """Whether the path still refers to the namespace with that cookie."""
     try:
         return identify(netns.path).cookie == netns.cookie
     except FileNotFoundError:
@@ -48,20 +47,20 @@ def same(netns: Netns) -> bool:
 
 
 def cookie(handle: int) -> str:
-    """Give the identity of an open namespace: ``"<device>:<inode>"``."""
+    """Return the identity of an open namespace: ``"<device>:<inode>"``."""
     status = os.fstat(handle)
     return f"{status.st_dev}:{status.st_ino}"
 
 
 @contextlib.contextmanager
 def opened(netns: Netns | str) -> Iterator[int]:
-    """Give a descriptor of the namespace.
+    """Yield a file descriptor of the namespace.
 
-    Raises ``FileNotFoundError`` when the path names no namespace, or another one than ``netns`` tells.
+    Raises ``FileNotFoundError`` if the path is not a namespace, or its cookie differs from that of ``netns``.
     """
     path = netns if isinstance(netns, str) else netns.path
     try:
-        # Not blocking: a path that somebody made a FIFO must not hang the caller.
+        # Non-blocking, so that a FIFO at this path cannot hang the caller.
         handle = os.open(path, os.O_RDONLY | os.O_NONBLOCK)
     except (NotADirectoryError, IsADirectoryError, ValueError) as error:
         raise _gone(path) from error
@@ -92,7 +91,7 @@ def entered(handle: int) -> Iterator[None]:
 
 
 def fresh() -> int:
-    """Make a namespace that lives as long as the descriptor that this gives (or whoever else holds it)."""
+    """Create an anonymous namespace, which lives while its file descriptor or another reference does."""
     made: list[int] = []
     failed: list[OSError] = []
 
@@ -103,7 +102,7 @@ def fresh() -> int:
         except OSError as error:
             failed.append(error)
 
-    # A thread of its own takes the new namespace with it when it ends, so the caller never leaves its own.
+    # Unshare in a short-lived thread, so that the caller never leaves its own namespace.
     thread = threading.Thread(target=make, name="netns")
     thread.start()
     thread.join()
@@ -113,7 +112,7 @@ def fresh() -> int:
 
 
 def create(path: str) -> Netns:
-    """Make a namespace with a handle at ``path``, as container runtimes do. Raises ``FileExistsError``."""
+    """Create a namespace and bind-mount it at ``path``, as container runtimes do. Raises ``FileExistsError``."""
     handle = fresh()
     try:
         os.close(os.open(path, os.O_CREAT | os.O_EXCL | os.O_RDONLY, 0o444))
@@ -129,7 +128,7 @@ def create(path: str) -> Netns:
 
 
 def remove(path: str) -> None:
-    """Remove a handle that ``create`` made; absent is success. The namespace ends when nothing else holds it."""
+    """Remove a mount from ``create``, if it exists. The kernel destroys the namespace with its last reference."""
     if _libc.umount2(path.encode(), _MNT_DETACH) and ctypes.get_errno() not in (errno.EINVAL, errno.ENOENT):
         _check(-1, path)
     Path(path).unlink(missing_ok=True)

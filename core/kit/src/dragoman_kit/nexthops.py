@@ -12,7 +12,7 @@ from dragoman_kit.wire import Entry, entry_of
 
 _RTM_GETNEXTHOP = 106
 _MEMBER = struct.Struct("=IBBH")
-"""nexthop.h, ``struct nexthop_grp``: id, weight less one, and what is not read here."""
+"""``struct nexthop_grp`` of nexthop.h: id, weight minus one, and unused fields."""
 
 
 def expanded(netlink: Rtnl, routes: Sequence[Entry]) -> list[Entry]:

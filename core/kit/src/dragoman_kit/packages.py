@@ -1,4 +1,4 @@
-"""Large packages of which a small part is used."""
+"""Import parts of a large package without loading all of it."""
 
 from __future__ import annotations
 
@@ -9,11 +9,10 @@ from typing import Any
 
 
 def spare(name: str) -> None:
-    """Let parts of a package be imported without its ``__init__``, which would import all the others.
+    """Defer a package's ``__init__``, so that importing one submodule does not import all the others.
 
-    Everybody else finds the package complete: a name that it has not got yet is imported as a part of it, and where
-    there is no such part, the ``__init__`` runs after all. A package that is imported already, or is not installed, is
-    left alone.
+    The package still looks complete: a missing attribute is imported as a submodule, and if there is none, ``__init__``
+    runs. Does nothing if the package is already imported or is not installed.
     """
     if name in sys.modules:
         return

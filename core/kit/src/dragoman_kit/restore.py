@@ -77,7 +77,7 @@ def _send_home(outside: Netlink, inside: Netlink, link: LinkInfo, home: int, for
     try:
         inside.set_link(link.index, net_ns_fd=home, ifname=name)
     except FileExistsError:
-        # Somebody took the name since. The kernel may have moved the link all the same, and only not renamed it.
+        # The name was taken meanwhile. The kernel may still have moved the link, without renaming it.
         if _find(inside, former):
             inside.set_link(link.index, net_ns_fd=home, ifname=SPARE_NAME)
 
@@ -183,7 +183,7 @@ def _rename(outside: Netlink, link: LinkInfo, former: JsonObject) -> bool:
     if (other := outside.link(former["name"])) and other.index != link.index:
         return False
     if link.up:
-        # Before Linux 6.2 a link that is up keeps its name.
+        # Before Linux 6.2 a link cannot be renamed while it is up.
         outside.set_link(link.index, up=False)
     for entry in former["addresses"]:
         # An earlier attempt may have restored them already, and a rename would change their labels.

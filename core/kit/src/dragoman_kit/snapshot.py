@@ -13,7 +13,7 @@ from dragoman_kit.wire import Entry
 
 _SNAPSHOT_VERSION = 1
 
-# rtnetlink(7): who made a route, and what kind of route it is.
+# Route protocols and types from rtnetlink(7).
 _PROTO_REDIRECT, _PROTO_KERNEL, _PROTO_RA = 1, 2, 9
 _TYPE_UNICAST = 1
 _FLAG_CLONED = 0x200
@@ -40,7 +40,7 @@ def snapshot(link: Link, *, host: HostPaths | None = None) -> JsonObject:
     """
     with step(f"read link {link.name} on the host"), Netlink() as netlink:
         found = identity.require(netlink, link.identity, link.name)
-        # The kernel takes all routes from a link that goes down, and allows no new ones.
+        # A link that is down has no routes: the kernel deletes them and refuses new ones.
         routes = _routes(netlink, found) if found.up else []
         return shown(link, found, _master(netlink, found)) | {
             **_host_settings(netlink, found, routes, host or HostPaths()),

@@ -1,4 +1,4 @@
-"""Which host links carry the node: the uplinks of default routes, and everything that these are made of."""
+"""Find the links that must stay on the host: those with a default route, and the links they are built on."""
 
 from __future__ import annotations
 
