@@ -1,4 +1,4 @@
-"""Device manager for dummy links: ``dummy0``, ``dummy1``, … made when a claim is prepared, deleted when it is freed."""
+"""Device manager for dummy links, which are created when a claim is prepared and deleted when it is freed."""
 
 from __future__ import annotations
 

@@ -1,6 +1,6 @@
-"""Why a claim or pod is stuck, or what would be allocated for it: the command ``dragoman explain``.
+"""``dragoman explain``: why a claim or pod is stuck, or what would be allocated for it.
 
-Imported with every start of ``dragoman``, so everything heavy is imported where it is used.
+This module is imported whenever plugins are loaded, so heavy imports are deferred.
 """
 
 from __future__ import annotations
@@ -17,7 +17,7 @@ class ExplainCommands:
 
     @hookimpl
     def register_commands(self, request: RegisterCommands) -> None:
-        """Add it."""
+        """Register ``dragoman explain``."""
         request.add(command(request.connect))
 
 

@@ -1,4 +1,4 @@
-"""What is said of claims that are allocated: devices, nodes, conditions that they wait for, pods that have to go."""
+"""Describe allocated claims: devices, nodes, pending binding conditions and evictions."""
 
 from __future__ import annotations
 

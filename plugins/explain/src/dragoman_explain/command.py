@@ -1,4 +1,4 @@
-"""``dragoman explain``: its options."""
+"""The options of ``dragoman explain``."""
 
 from __future__ import annotations
 
@@ -21,11 +21,11 @@ _existing = click.Path(path_type=Path, exists=True, allow_dash=True)
 
 
 def command(connect: Connect) -> click.Command:
-    """Make the command; ``connect`` opens clusters."""
+    """Build the command; ``connect`` connects to a cluster."""
 
     @click.command("explain", help=_HELP, short_help="Show what would be allocated for claims, or why they are stuck.")
     @click.argument("subjects", nargs=-1, metavar="[SUBJECT]...")
-    @click.option("-n", "--namespace", help="Namespace of objects that name none. [default: default]")
+    @click.option("-n", "--namespace", help="Namespace for objects without one. [default: default]")
     @click.option(
         "-f",
         "--filename",
@@ -50,13 +50,13 @@ def command(connect: Connect) -> click.Command:
         multiple=True,
         type=_existing,
         metavar="FILE",
-        help="Manifests that are added, or replace others, before anything is tried. May be repeated.",
+        help="Add or replace these objects first. May be repeated.",
     )
     @click.option(
         "--without",
         multiple=True,
         metavar="KIND/NAME",
-        help="An object that is left out, such as pod/NAME with its claims. May be repeated.",
+        help="Leave out an object, such as pod/NAME with its claims. May be repeated.",
     )
     @click.option("--release", metavar="1.N", help="Rules and default gates of a release. [default: the server's]")
     @click.option("--features", "gates", metavar="GATE=BOOL,...", help="Feature gates that differ from the release's.")

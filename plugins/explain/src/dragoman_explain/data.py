@@ -1,4 +1,4 @@
-"""The answer for programs."""
+"""Machine-readable output."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from dragoman_kit.documents import to_yaml
 
 
 def render(answer: Answer, output: str = "json") -> str:
-    """Give ``{"release": …, "subjects": […]}``; the README describes the members. Raises ``Unusable``."""
+    """Return ``{"release": …, "subjects": […]}``; the README describes the fields. Raises ``Unusable``."""
     try:
         body = {"release": answer.release, "subjects": [_report(report) for report in answer.reports]}
         if output == "yaml":

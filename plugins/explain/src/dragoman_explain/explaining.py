@@ -71,7 +71,7 @@ def _allocated_text(found: Subject) -> str:
 def _verdict(found: Subject, nodes: Sequence[NodeReport]) -> tuple[State, str]:
     itself = claim_name(found.claims[0]) if found.pod is None else None
     fits = [each for each in nodes if each.state is State.FITS]
-    # The scheduler ends its attempt at such an error, whatever it found on other nodes.
+    # Such an error aborts the scheduling attempt, whatever the other nodes offer.
     fatal = next((each.reasons.failure for each in nodes if each.fatal and each.reasons), None)
     if found.blocked:
         then = f"; once that is fixed, it would fit on {_on(fits, nodes)}" if fits and fatal is None else ""

@@ -11,7 +11,7 @@ _NOT_FOUND = 127
 
 
 def main() -> None:
-    """Become ``dragoman``; exit code 127 where it is not installed."""
+    """Exec ``dragoman``, or exit with 127 if it is not installed."""
     program = program_beside(Path(sys.argv[0]))
     if program is None:
         sys.stderr.write("kubectl-dragoman: the program dragoman is not installed: pip install dragoman\n")

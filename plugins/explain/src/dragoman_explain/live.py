@@ -28,7 +28,7 @@ class Live:
 
     @classmethod
     def of(cls, cluster: Cluster) -> Live:
-        """Choose the newest version that both know. Raises ``DragomanError``."""
+        """Choose the newest supported version that the server serves. Raises ``DragomanError``."""
         try:
             served = cluster.get(f"/apis/{GROUP}").get("versions")
         except ApiRefused as refused:
@@ -42,7 +42,7 @@ class Live:
         raise Unusable(f"the cluster serves none of {', '.join(VERSIONS)} of {GROUP}: it has no claims to explain")
 
     def release(self) -> str:
-        """Give the release whose rules the cluster follows. Raises ``DragomanError``."""
+        """Return the Kubernetes release whose rules the cluster follows. Raises ``DragomanError``."""
         return release_of(self.cluster.get("/version"))
 
     def slices(self) -> Store:
@@ -133,5 +133,5 @@ class Live:
 
 
 def _manifest(body: JsonObject, version: str, kind: str) -> Manifest:
-    # Items of a list carry neither.
+    # List items have no kind or apiVersion.
     return Manifest(CLUSTER, {**body, "apiVersion": version, "kind": kind})

@@ -1,4 +1,4 @@
-"""What the command line calls objects: ``claim/NAME``, ``pod/NAMESPACE/NAME``, a file."""
+"""Object names on the command line: ``claim/NAME``, ``pod/NAMESPACE/NAME`` or a file."""
 
 from __future__ import annotations
 
@@ -33,6 +33,6 @@ def parse(text: str, namespace: str) -> Key:
 
 
 def short(key: Key) -> str:
-    """Give an object as the command line calls it, such as ``claim default/nic``."""
+    """Return an object's display name, such as ``claim default/nic``."""
     name = f"{key.namespace}/{key.name}" if key.namespace else key.name
     return f"{_WORDS[key.kind][0]} {name}"

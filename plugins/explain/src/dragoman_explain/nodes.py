@@ -1,4 +1,4 @@
-"""One node after the other, in several processes where there are many: what would be allocated there, or why not."""
+"""Try an allocation on each node, using several processes for a large cluster."""
 
 from __future__ import annotations
 
@@ -25,15 +25,15 @@ from dragoman_explain.subjects import Subject
 from dragoman_explain.world import World
 
 PAYS_FROM: Final = 20_000
-"""Devices on all nodes together from which a process more is worth its start."""
+"""Devices in the cluster per worker process; with fewer, starting one costs more than it saves."""
 STEPS: Final = 5_000_000
-"""Steps of the searches on all nodes together, about a minute; one node has a tenth of it at most."""
+"""Search steps for all nodes together, about a minute. One node gets at most a tenth."""
 FEWEST_STEPS: Final = 20_000
-"""What a node has in any case: nearly all claims need less than a hundred."""
+"""Minimum steps for each node. Nearly all claims need fewer than a hundred."""
 
 
 class Trying:
-    """Tries the claims of a subject on nodes of a world."""
+    """Tries to allocate a subject's claims on nodes."""
 
     def __init__(self, world: World, subject: Subject, *, nearest: int | None) -> None:
         """``nearest`` limits the devices that are kept per request and node. Raises ``InvalidInput``."""
@@ -77,14 +77,14 @@ class Trying:
         return _fitting(node, wanted, reasons)
 
     def _extended(self, node: Node) -> list[ResourceClaim]:
-        """Give the claim that the scheduler makes for extended resources on the node. Raises ``Unfit``."""
+        """Return the claim that the scheduler would generate for extended resources. Raises ``Unfit``."""
         if self._pod is None or not self._takes_extended:
             return []
         claim, is_needed = claim_on_node(new_claim(self._pod), self._pod, node, self._world.extended)
         return [claim] if is_needed else []
 
     def _with_pod(self, pod: Pod, node: Node, wanted: Sequence[ResourceClaim], reasons: NodeReasons) -> NodeReport:
-        """Ask also what only the pod makes a matter: its other claims, and what the node has left (KEP-5517)."""
+        """Add the pod-level checks: its other claims, and the node's remaining resources (KEP-5517)."""
         attempt = self._cluster.try_pod(pod, node, self._world.running[node.metadata.name])
         said = [status for status in (attempt.pre_filter, attempt.filter) if status is not None and not status.good]
         if said and said[0].reasons:
@@ -119,7 +119,7 @@ class Trying:
 
 
 def at_all(trying: Trying, devices: int) -> list[NodeReport]:
-    """Try all nodes, near misses first; ``devices`` of the world tell whether more processes pay."""
+    """Try all nodes and sort near misses first. The count ``devices`` decides how many processes are used."""
     nodes = trying.nodes
     processes = min(_processors(), devices // PAYS_FROM, len(nodes))
     if processes > 1 and _can_fork():
@@ -141,7 +141,7 @@ def _take(trying: Trying) -> None:
 
 
 def _end_with(parent: BaseProcess) -> None:
-    """End when the parent was killed: it cannot end its pool, whose processes would wait for work for ever."""
+    """Exit if the parent is killed; otherwise the pool's workers would wait forever."""
     parent.join()
     os._exit(1)
 
@@ -155,7 +155,7 @@ def _processors() -> int:
 
 
 def _can_fork() -> bool:
-    """Tell whether a forked process works: not beside other threads, which may hold locks for ever in it."""
+    """Whether forking is safe. A lock that another thread holds would stay locked in the child."""
     return "fork" in multiprocessing.get_all_start_methods() and threading.active_count() == 1
 
 

@@ -1,4 +1,4 @@
-"""What is asked on the command line, and the answer to it."""
+"""Turn the command's options into reports."""
 
 from __future__ import annotations
 
@@ -45,7 +45,7 @@ class Question:
 
     @property
     def home(self) -> str:
-        """The namespace of what names none."""
+        """The default namespace."""
         return self.namespace or "default"
 
 
@@ -59,7 +59,7 @@ class Answer:
 
 @dataclass(slots=True)
 class _Asked:
-    """Subjects by key, those that are in files as they stand there."""
+    """The subjects by key, with the manifests of those that come from files."""
 
     keys: list[Key]
     new: dict[Key, Manifest]
@@ -67,7 +67,7 @@ class _Asked:
 
 
 def answer(question: Question, connect: Connect, now: datetime) -> Answer:
-    """Answer. Raises ``DragomanError``."""
+    """Report on every subject. Raises ``DragomanError``."""
     try:
         return _answer(question, connect, now)
     except AllocatorError as error:
@@ -127,7 +127,7 @@ def _from_file(asked: _Asked, text: str, namespace: str) -> None:
             asked.new[key] = manifest
         else:
             asked.beside.append(manifest)
-    # Templates are asked about only where nothing is that uses them.
+    # A template is a subject only if the file has no pod or claim.
     wanted = [key for key in subjects if key.kind != "ResourceClaimTemplate"] or subjects
     if not wanted:
         raise Unusable(f"{text} has no claim, template or pod to explain: give a cluster's manifests with -f")
@@ -159,7 +159,7 @@ def _cluster(question: Question, connect: Connect) -> AbstractContextManager[Clu
 
 
 def _change(question: Question, store: Store) -> set[Key]:
-    """Make the changes of ``--without`` and ``--what-if``; give what was added."""
+    """Apply ``--without`` and ``--what-if``, and return what was added."""
     for text in question.without:
         store.remove(naming.parse(text, question.home))
     return inputs.fill(store, question.what_if, question.home)

@@ -1,4 +1,4 @@
-"""Which release's rules and which gates hold: as the server says, or as the options do."""
+"""Choose the Kubernetes release and feature gates, from the server or the options."""
 
 from __future__ import annotations
 
@@ -47,7 +47,7 @@ def implied_gates(store: Store) -> set[str]:
 
 
 def release_of(version: Mapping[str, object]) -> str:
-    """Give the release whose rules come nearest to those of a server's ``/version``. Raises ``Unusable``."""
+    """Return the supported release that is closest to a server's ``/version``. Raises ``Unusable``."""
     major, minor = (re.match(r"\d+", str(version.get(part))) for part in ("major", "minor"))
     if major is None or minor is None:
         raise Unusable("the API server does not report its version: give --release")

@@ -1,4 +1,4 @@
-"""What is said of one subject, before it is put into words or JSON."""
+"""The result for one subject, independent of the output format."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from dragoman_explain.store import Key
 
 
 class State(StrEnum):
-    """What became of a subject, or would become of it."""
+    """A subject's actual or predicted outcome."""
 
     ALLOCATED = "allocated"
     FITS = "would be allocated"
@@ -53,7 +53,7 @@ class NodeReport:
 
     @property
     def fatal(self) -> bool:
-        """Tell whether an error here ends the scheduler's attempt on all nodes."""
+        """Whether an error on this node aborts the scheduling attempt for all nodes."""
         return self.reasons is not None and self.reasons.everywhere
 
     @property
@@ -94,7 +94,7 @@ class Report:
 
 
 def exit_code(reports: Sequence[Report]) -> Exit:
-    """Give the exit code for all subjects together."""
+    """Return the exit code for all subjects together."""
     states = {report.state for report in reports}
     if State.STUCK in states:
         return Exit.STUCK

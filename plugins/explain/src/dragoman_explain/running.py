@@ -1,4 +1,4 @@
-"""Runs the command: the question from its options, the answer as text or JSON, the exit code."""
+"""Run the command and render its result."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from dragoman_hookspecs import Connect
 
 
 def run(given: Mapping[str, Any], connect: Connect, *, output: str, nodes: int, devices: int) -> tuple[str, int]:
-    """Give what is to be shown, and the exit code; JSON has all devices. Raises ``DragomanError``."""
+    """Return the output and the exit code. JSON lists all devices. Raises ``DragomanError``."""
     question = Question(**given, devices=devices if output == "text" else None)
     found = answer(question, connect, datetime.now(UTC))
     shown = text.render(found, nodes=nodes) if output == "text" else data.render(found, output)

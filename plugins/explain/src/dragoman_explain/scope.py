@@ -1,4 +1,4 @@
-"""Node selectors and allocated devices in words."""
+"""Format node selectors and allocated devices."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ _SIGNS: Mapping[str, str] = {"In": "in", "NotIn": "not in", "Gt": ">", "Lt": "<"
 
 
 def selector_text(selector: NodeSelector | None) -> str:
-    """Give a node selector as a person reads it."""
+    """Format a node selector."""
     if selector is None:
         return "all nodes"
     terms = [
@@ -31,7 +31,7 @@ def selector_text(selector: NodeSelector | None) -> str:
 
 
 def misses(claim: ResourceClaim, node: Node) -> str | None:
-    """Say why an allocated claim cannot be used on a node; None where it can, or is not allocated."""
+    """Return why a claim's allocation is unusable on a node; None if it is usable or there is none."""
     allocation = claim.status.allocation
     if allocation is None or allocation.node_selector is None:
         return None
@@ -57,7 +57,7 @@ def excludes(pod: PodDetails, node: Node) -> str:
 
 
 def device_text(result: DeviceResult) -> str:
-    """Give one result: request, device, share and amounts."""
+    """Format one allocation result: request, device, share and amounts."""
     text = f"{result.request}: {result.driver}/{result.pool}/{result.device}"
     if result.consumed_capacity:
         text += f" ({', '.join(f'{name} {amount}' for name, amount in sorted(result.consumed_capacity.items()))})"
@@ -65,7 +65,7 @@ def device_text(result: DeviceResult) -> str:
 
 
 def allocation_text(allocation: AllocationResult) -> str:
-    """Give all results of one allocation."""
+    """Format all results of one allocation."""
     return ", ".join(map(device_text, allocation.devices.results or ())) or "no devices"
 
 

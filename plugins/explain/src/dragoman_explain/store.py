@@ -1,4 +1,4 @@
-"""The objects of a cluster or of manifests as JSON, which can be added to and taken from before they are read."""
+"""A mutable set of JSON objects from a cluster or manifests, before they are decoded."""
 
 from __future__ import annotations
 
@@ -26,16 +26,16 @@ _BY_GROUP: Final = {
 
 
 class Unusable(DragomanError):
-    """An object cannot be used, or a name means nothing."""
+    """An object is invalid or cannot be found."""
 
 
 class Misused(Unusable):
-    """A word of the command line that means nothing, whatever the cluster has."""
+    """A command-line argument is malformed."""
 
 
 @dataclass(frozen=True, slots=True, order=True)
 class Key:
-    """What an object is called; ``namespace`` is empty where the kind has none."""
+    """Identifies an object; ``namespace`` is empty for cluster-scoped kinds."""
 
     kind: str
     namespace: str
@@ -47,7 +47,7 @@ class Key:
 
 @dataclass(slots=True)
 class Store:
-    """Objects by key; other kinds than those that matter are left aside."""
+    """Objects by key. Irrelevant kinds are ignored."""
 
     objects: dict[Key, Manifest] = field(default_factory=dict)
     from_files: bool = False
@@ -56,7 +56,7 @@ class Store:
     """Namespaces whose pods were listed, so that a missing pod is gone; None for all."""
 
     def add(self, manifest: Manifest, namespace: str) -> Key | None:
-        """Add or replace an object, of this ``namespace`` if it names none; None where its kind does not matter.
+        """Add or replace an object, with ``namespace`` as its default. Return None for an irrelevant kind.
 
         Raises ``Unusable``.
         """
@@ -66,7 +66,7 @@ class Store:
         return key
 
     def copy(self) -> Store:
-        """Give another one with the same objects."""
+        """Return a new store with the same objects."""
         return replace(self, objects=dict(self.objects))
 
     def get(self, key: Key) -> Manifest:
@@ -88,11 +88,11 @@ class Store:
         return next((f" (did you mean {each}?)" for each in related if each.name == name), "")
 
     def of_kind(self, kind: str) -> Iterator[tuple[Key, Manifest]]:
-        """Give the objects of a kind."""
+        """Return the objects of a kind."""
         return ((key, each) for key, each in self.objects.items() if key.kind == kind)
 
     def remove(self, key: Key) -> None:
-        """Remove an object, and what goes with a pod: claims made for it, and its reservations.
+        """Remove an object. Removing a pod also removes its generated claims and its reservations.
 
         A claim that nobody else reserves is deallocated, as the claim controller does. Raises ``Unusable``.
         """
@@ -117,7 +117,7 @@ class Store:
 
 
 def key_of(manifest: Manifest, namespace: str) -> Key | None:
-    """Give the key of an object, None where its kind does not matter. Raises ``Unusable``."""
+    """Return an object's key, or None for an irrelevant kind. Raises ``Unusable``."""
     if problem := header_problem(manifest.body):
         raise Unusable(f"{manifest.source}: {problem}")
     kind = manifest.body["kind"]

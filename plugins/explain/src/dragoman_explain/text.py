@@ -1,4 +1,4 @@
-"""The answer for a person."""
+"""Human-readable output."""
 
 from __future__ import annotations
 

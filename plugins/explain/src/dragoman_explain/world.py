@@ -1,4 +1,4 @@
-"""Objects as the allocator reads them, from a store."""
+"""The cluster's state, decoded from a store for the allocator."""
 
 from __future__ import annotations
 
@@ -192,7 +192,7 @@ def _decode(store: Store, key: Key, kind: type[_T], *, uid: str) -> _T:
 
 
 def _nodes_of(slices: Iterable[ResourceSlice]) -> list[Node]:
-    """Give the nodes that slices name where none are given, else one that has no name in them."""
+    """Derive nodes from the slices when no Node is given, or a placeholder if the slices name none."""
     names = {part.spec.node_name for part in slices}
     names |= {device.node_name for part in slices for device in part.spec.devices or ()}
     return [Node(metadata=Metadata(name=name)) for name in sorted(filter(None, names)) or ["any-node"]]

@@ -1,4 +1,4 @@
-"""``dragoman-metadata``: what a shell script in a container asks."""
+"""``dragoman-metadata``: device metadata for shell scripts in a container."""
 
 from __future__ import annotations
 
@@ -18,17 +18,17 @@ from dragoman_metadata.validation import validate
 
 
 def main(arguments: Sequence[str] | None = None) -> int:
-    """Run the command; give the exit code: 0 shown, 1 no metadata, not readable or not written, 2 wrong usage."""
+    """Run the command. Return 0, 1 if metadata is missing or I/O fails, or 2 for wrong usage."""
     try:
         try:
             return _show(arguments)
         finally:
-            # What is flushed at exit only fails too late to be told.
+            # Flush now: a failure at exit could not be reported.
             sys.stdout.flush()
     except OSError as error:
         if error.errno != errno.EPIPE:
             sys.stderr.write(f"dragoman-metadata: cannot write: {error.strerror}\n")
-        # Otherwise the interpreter tries again at exit, and complains in its own way.
+        # Otherwise the interpreter retries the flush at exit and prints its own error.
         os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())
         return 1
 
@@ -94,7 +94,7 @@ def _render(metadata: DeviceMetadata, options: argparse.Namespace) -> str:
 
 
 def _check_known(metadata: DeviceMetadata, what: str) -> None:
-    """Raise ``MetadataError`` for what no device can have, or has: a script would go on with an empty text."""
+    """Raise ``MetadataError`` for an unknown field, so that a script does not continue with an empty value."""
     attributes = sorted({name for device in metadata.devices() for name in device.attributes})
     if what not in _MEMBERS and what not in attributes:
         there = f"there are {', '.join(attributes)}" if attributes else "there are none"

@@ -50,7 +50,7 @@ class Request:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DeviceMetadata:
-    """The metadata of one claim, as one driver wrote it, or merged over drivers (then without name to generation)."""
+    """The metadata of one claim. If merged from several drivers, it has no name, UID or generation."""
 
     name: str = ""
     namespace: str = ""
@@ -65,10 +65,9 @@ class DeviceMetadata:
 
 
 def relative_path(*, claim: str | None = None, pod_claim: str | None = None, request: str) -> str:
-    """Give the folder of a request below the base: of a direct claim, or of one made from a template.
+    """Return a request's folder relative to the base, for a direct claim or one generated from a template.
 
-    Only the top-level name of the request is part of the path. Raises ``ValueError`` for a name that is no single path
-    component.
+    The path omits the subrequest. Raises ``ValueError`` if a name is not a single path component.
     """
     kind, name = ("resourceclaims", claim) if claim is not None else ("resourceclaimtemplates", pod_claim)
     parts = [kind, name or "", request.partition("/")[0]]

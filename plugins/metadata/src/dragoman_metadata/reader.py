@@ -1,4 +1,4 @@
-"""What a workload uses: the metadata of a claim or of one of its requests, by name, merged over drivers.
+"""Read the metadata of a claim or request in a container, merged across drivers.
 
 from dragoman_metadata import read_template_claim
 

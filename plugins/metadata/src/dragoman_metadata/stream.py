@@ -1,8 +1,8 @@
-"""The file format: JSON documents one after the other, the same content once for each API version.
+"""The file format: concatenated JSON documents with the same content, one for each API version.
 
-Decoding follows the protocol: the first document of a known version counts and nothing behind it is looked at; unknown
-versions are skipped whatever their shape; a malformed document of a known version is an error. Whether values are
-valid is another question (``validation``): it never keeps a decoded document from its reader.
+As the protocol requires, the first document of a known version is used and the rest is not read. Unknown versions are
+skipped whatever their shape, and a malformed document of a known version is an error. Values are checked separately, in
+``validation``.
 """
 
 from __future__ import annotations
@@ -17,11 +17,11 @@ T = TypeVar("T")
 
 
 class MetadataError(Exception):
-    """The metadata cannot be had; the text says which file and why."""
+    """The metadata cannot be read. The message names the file and the cause."""
 
 
 class MalformedMetadata(MetadataError):
-    """The file is not what the protocol says."""
+    """The file does not follow the protocol."""
 
 
 class UnknownVersions(MetadataError):
@@ -75,7 +75,7 @@ def _documents(content: bytes, where: str) -> Iterator[Mapping[str, Any]]:
 
 
 def _whole(value: Any) -> Any:
-    """Put U+FFFD in the place of half a surrogate pair, as Go does: JSON may escape it, and no text holds it."""
+    """Replace lone surrogates with U+FFFD, as Go does. JSON can escape them, but UTF-8 cannot encode them."""
     if isinstance(value, str):
         return value.encode("utf-16", "surrogatepass").decode("utf-16", "replace")
     if isinstance(value, dict):

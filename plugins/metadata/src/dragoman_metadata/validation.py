@@ -1,4 +1,4 @@
-"""Are the values what the API allows? Apart from decoding: a document with faults is still handed to its reader."""
+"""Check values against the API's rules. This is separate from decoding, which accepts invalid values."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ _KINDS = {"int": int, "bool": bool, "string": str, "version": str}
 
 
 def validate(metadata: DeviceMetadata) -> Sequence[str]:
-    """List the faults, each with its path; nothing where all is well."""
+    """List the errors, each with its path."""
     return list(_faults(metadata))
 
 

@@ -1,4 +1,4 @@
-"""The plugin: one metadata file for each request of a claim, exposed read-only through one CDI spec a claim."""
+"""The writer plugin: one metadata file per request, mounted read-only through one CDI spec per claim."""
 
 from __future__ import annotations
 
@@ -56,7 +56,7 @@ class MetadataSettings:
 
 
 class InvalidMetadata(DragomanError):
-    """What is to be told of a device is not what the API allows."""
+    """A device's metadata breaks the API's rules."""
 
 
 class MetadataWriter:
@@ -72,7 +72,7 @@ class MetadataWriter:
 
     @hookimpl
     def apply_settings(self, request: ApplySettings) -> None:
-        """Write other versions from now on."""
+        """Use the new versions for later writes."""
         self._settings = request.new
 
     @hookimpl
@@ -116,7 +116,7 @@ class MetadataWriter:
         if faults := validate(metadata):
             raise InvalidMetadata(f"the metadata of request {request} is not valid: {'; '.join(faults)}")
         former = _former(path)
-        # The generation counts changes of this file and never goes back, also not when the claim is prepared again.
+        # The generation counts changes of this file and never decreases, even if the claim is prepared again.
         if former is not None:
             same = replace(former, generation=0) == replace(metadata, generation=0)
             metadata = replace(metadata, generation=former.generation + (0 if same else 1))

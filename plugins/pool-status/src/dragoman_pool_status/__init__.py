@@ -1,6 +1,6 @@
-"""What is free in the pools of a cluster: the command ``dragoman pools``, and a controller that answers requests.
+"""Pool usage: the command ``dragoman pools``, and the controller for ResourcePoolStatusRequests.
 
-Imported with every start of ``dragoman``, so everything heavy is imported where it is used.
+This module is imported whenever plugins are loaded, so heavy imports are deferred.
 """
 
 from __future__ import annotations
@@ -40,7 +40,7 @@ class PoolCommands:
 
     @hookimpl
     def register_commands(self, request: RegisterCommands) -> None:
-        """Add it."""
+        """Register ``dragoman pools``."""
         request.add(command(request.connect))
 
 

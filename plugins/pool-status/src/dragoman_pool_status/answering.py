@@ -1,8 +1,8 @@
-"""The controller's protocol without I/O: what is seen goes in, what is to be written comes out, time is an argument.
+"""The controller's state machine, without I/O: it takes events and the time, and returns writes.
 
-The rules are those of resourcepoolstatusrequest-controller (KEP-5677, as of 1.37): a request is answered once; one with
-an incomplete pool is tried again with back-off, six times in all, and then left until something changes; answered
-requests go after an hour, pending ones after a day. Where the cluster may have that controller, this one waits first.
+The rules are those of resourcepoolstatusrequest-controller (KEP-5677, as of 1.37). A request is answered once. With an
+incomplete pool it gets six attempts with backoff, then waits for a change. Answered requests are deleted after an hour,
+pending ones after a day. If the cluster may run that controller, it gets a grace period first.
 """
 
 from __future__ import annotations
@@ -27,13 +27,13 @@ ATTEMPTS: Final = 6
 FIRST_PAUSE: Final = 1.0
 """Seconds before the second attempt; it doubles for each further one."""
 AWAY_PAUSE: Final = 15.0
-"""Seconds before a write is tried again that the API server did not answer."""
+"""Seconds before retrying a write that got no response."""
 SWEEP: Final = 600.0
 ANSWERED_FOR: Final = 3600.0
 PENDING_FOR: Final = 24 * 3600.0
 
 Calculate: TypeAlias = Callable[[PoolStatusRequest, str], PoolStatusRequestStatus]
-"""Answers a request at a time. Raises ``PoolIncomplete`` and ``InvalidInput``."""
+"""Computes a request's status at the given time. Raises ``PoolIncomplete`` and ``InvalidInput``."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -60,7 +60,7 @@ _Key: TypeAlias = tuple[RequestKind, str]
 
 @dataclass(slots=True)
 class _Known:
-    """A request: ``due`` is its next attempt or None; ``not_before`` ends the turn of the cluster's own controller."""
+    """A request. ``due`` is its next attempt, if any; ``not_before`` is the end of the grace period."""
 
     body: JsonObject
     not_before: float
@@ -96,7 +96,7 @@ class Answering:
     _next_sweep: float | None = None
 
     def seen(self, kind: RequestKind, body: JsonObject, now: float) -> None:
-        """Take a request as it is now: added, changed, or read again."""
+        """Record a request that was added, changed or relisted."""
         key = (kind, str(body["metadata"]["name"]))
         known = self._known.get(key)
         if known is None or known.uid != body["metadata"].get("uid", ""):
@@ -110,33 +110,33 @@ class Answering:
         self._known.pop((kind, name), None)
 
     def absent(self, kind: RequestKind) -> None:
-        """Forget all requests of a kind that is served no longer."""
+        """Forget all requests of a kind that is no longer served."""
         self._known = {key: known for key, known in self._known.items() if key[0] != kind}
 
     def pools_changed(self, driver: str, now: float) -> None:
-        """Take up again what was given up because a pool of this driver was incomplete."""
+        """Retry the requests that ran out of attempts on an incomplete pool of this driver."""
         for known in self._known.values():
             if known.attempts >= ATTEMPTS and known.due is None and not known.answered and known.driver == driver:
                 known.attempts, known.due = 0, now + FIRST_PAUSE
 
     def step(self, now: float) -> list[Write]:
-        """Give what is to be written now; each is followed by ``written`` or ``refused``."""
+        """Return the writes that are due. Report each outcome to ``written``, ``refused`` or ``unanswered``."""
         return [*self._answers(now), *self._sweep(now)]
 
     def wakes(self, now: float) -> float:
-        """Give the time at which ``step`` has something to do, if nothing is seen before."""
+        """Return when ``step`` next has work, unless an event arrives first."""
         moments = [known.due for known in self._known.values() if known.due is not None]
         return min([*moments, now if self._next_sweep is None else self._next_sweep])
 
     def written(self, write: WriteStatus, now: float) -> None:
-        """Take the success of a write; what the API server made of it is seen later."""
+        """Record a successful write. The resulting object arrives through the watch."""
         known = self._known.get((write.kind, write.name))
         if known is not None and known.uid == write.body["metadata"].get("uid", ""):
             known.body, known.expires, known.due = write.body, now + ANSWERED_FOR, None
         self.processed[_driver(write)] += 1
 
     def refused(self, write: WriteStatus, now: float) -> None:
-        """Take the refusal of a write: somebody changed, answered or deleted the request."""
+        """Record a refused write: the request was changed, answered or deleted meanwhile."""
         known = self._known.get((write.kind, write.name))
         if known is not None and not known.answered:
             self._try_again(known, now)
@@ -144,7 +144,7 @@ class Answering:
         self.errors[_driver(write)] += 1
 
     def unanswered(self, write: WriteStatus, now: float) -> None:
-        """Take a write that nobody answered: the API server is away, which uses up no attempt."""
+        """Record a write that got no response. An outage does not count as an attempt."""
         known = self._known.get((write.kind, write.name))
         if known is not None and not known.answered:
             known.due = now + AWAY_PAUSE
@@ -178,7 +178,7 @@ class Answering:
             return
         self._next_sweep = now + SWEEP
         for (kind, name), known in self._known.items():
-            # The cluster's own controller sweeps as often: what is left one sweep later is not swept by it.
+            # The built-in controller sweeps at the same interval, so delete only what outlasts one more sweep.
             patience = 0.0 if kind.own else SWEEP + self.grace
             if known.expires is not None and now - known.expires > patience:
                 yield Delete(kind, name, known.uid)

@@ -1,4 +1,4 @@
-"""``dragoman pools``: its options."""
+"""The options of ``dragoman pools``."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from dragoman_hookspecs import Connect
 
 
 def command(connect: Connect) -> click.Command:
-    """Make the command; ``connect`` opens the cluster that it is pointed to."""
+    """Build the command; ``connect`` connects to a cluster."""
 
     @click.command("pools")
     @click.option(

@@ -1,4 +1,4 @@
-"""Runs the protocol against a cluster: one thread for each collection that is watched, all else in the caller's."""
+"""Run the state machine against a cluster. Each watch has a thread; the rest runs in the caller's."""
 
 from __future__ import annotations
 
@@ -20,14 +20,14 @@ from dragoman_pool_status.world import World
 
 _NOT_SERVED: Final = 404
 _LOOK_AGAIN: Final = 60.0
-"""Seconds until a kind that is not served is looked for again: its CRD may be installed, its gate turned on."""
+"""Seconds between checks for a kind that is not served; its CRD or feature gate may appear later."""
 _LONGEST_WAIT: Final = 0.25
 _REQUESTS: Final = {kind.path: kind for kind in (BUILT_IN, OWN)}
 
 
 @dataclass(frozen=True, slots=True)
 class _Event:
-    """What a watch saw. ``collection`` is that of the newest version of a kind; type ABSENT: it is not served."""
+    """A watch event. ``collection`` is the path of the kind's newest version; ABSENT means not served."""
 
     collection: str
     type: str
@@ -35,7 +35,7 @@ class _Event:
 
 
 class Controlling:
-    """The controller. ``clock`` gives seconds since the epoch."""
+    """The controller. ``clock`` returns seconds since the epoch."""
 
     def __init__(
         self, cluster: Cluster, logger: logging.Logger, *, grace: float, clock: Callable[[], float] = time.time
@@ -46,7 +46,7 @@ class Controlling:
         self._world = World()
         self._answering = Answering(self._world.answer, grace)
         self._inbox: queue.SimpleQueue[_Event | Exception] = queue.SimpleQueue()
-        # Requests too: the first sweep is for those that are there at the start, the next one is ten minutes later.
+        # Wait for the requests too, or the first sweep would miss them and the next is ten minutes later.
         self._unlisted = {SLICES, CLAIMS, RULES[0], *_REQUESTS}
         self._absent: set[str] = set()
 
@@ -66,12 +66,12 @@ class Controlling:
             ended.set()
 
     def metrics(self) -> str:
-        """Give the gauges of all pools and the counters of requests, as Prometheus reads them; from any thread."""
+        """Return the pool gauges and request counters as Prometheus text. Thread-safe."""
         processed, errors = dict(self._answering.processed), dict(self._answering.errors)
         return gauges.exposition(self._world.pools()) + gauges.counters(processed, errors)
 
     def unready(self) -> str:
-        """Say what was not read yet, "" once all was: until then nothing is answered; from any thread."""
+        """Return which collections are not listed yet, or "" once all are. Thread-safe."""
         unread = sorted(self._unlisted.copy())
         return f"it still reads {', '.join(unread)}" if unread else ""
 
@@ -110,7 +110,7 @@ class Controlling:
             self._listed_requests(event)
 
     def _listed_requests(self, event: _Event) -> None:
-        """Forget what is served no longer; say once of a cluster that serves neither kind that nobody can ask it."""
+        """Forget kinds that are no longer served, and log once if the cluster serves neither."""
         known = event.collection in self._absent
         if event.type == "ABSENT":
             self._answering.absent(_REQUESTS[event.collection])
@@ -142,7 +142,7 @@ class Controlling:
                     take(write, self._clock())
 
     def _watch(self, paths: Sequence[str], ended: threading.Event) -> None:
-        """Follow the first of the paths that is served; only slices and claims must be."""
+        """Watch the first path that is served. Only slices and claims are required."""
         while not ended.is_set():
             try:
                 self._follow(paths, ended)

@@ -1,4 +1,4 @@
-"""Where the API server has the objects that pool status is made of and answered to."""
+"""API paths of the objects that the plugin reads and writes."""
 
 from __future__ import annotations
 
@@ -15,13 +15,13 @@ RULES: Final = tuple(f"{_GROUP}/{version}/devicetaintrules" for version in ("v1"
 
 @dataclass(frozen=True, slots=True)
 class RequestKind:
-    """A kind of request: its collection, and whether nobody but this controller answers it."""
+    """A kind of request: its collection, and whether only this controller answers it."""
 
     path: str
     own: bool
 
     def of(self, name: str) -> str:
-        """Give the path of one object."""
+        """Return the path of one object."""
         return f"{self.path}/{name}"
 
 

@@ -1,4 +1,4 @@
-"""Slices, claims and rules of a cluster, page by page, so that never all of them are there as plain JSON."""
+"""Read a cluster's slices, claims and taint rules page by page, to bound memory."""
 
 from __future__ import annotations
 
@@ -23,11 +23,11 @@ _T = TypeVar("_T")
 
 
 class UnreadableList(DragomanError):
-    """The API server lists something else than was asked for."""
+    """The API server's response is not the requested list."""
 
 
 def read(cluster: Cluster, *, holders: bool) -> Objects:
-    """Read a cluster of 1.34 or later; claims are whole if it is asked for holders. Raises ``DragomanError``."""
+    """Read a cluster of 1.34 or later, with full claims if holders are wanted. Raises ``DragomanError``."""
     objects = Objects(slices=everything(cluster, SLICES, LeanSlice), rules=_rules(cluster))
     if holders:
         objects.whole_claims = everything(cluster, CLAIMS, ResourceClaim)
@@ -60,7 +60,7 @@ def everything(cluster: Cluster, path: str, kind: type[_T]) -> list[_T]:
         except ApiRefused as refused:
             if refused.status != _EXPIRED or "continue" not in query:
                 raise
-            # The list became too old between two pages; in one piece it cannot.
+            # The continue token expired. An unpaginated list cannot expire.
             found, query = [], {"limit": 0}
             continue
         try:

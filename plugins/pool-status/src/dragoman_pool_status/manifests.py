@@ -23,7 +23,7 @@ KINDS: Final = ("DeviceTaintRule", "ResourceClaim", "ResourceSlice")
 
 
 def read(files: Sequence[Path], *, holders: bool = False) -> Objects:
-    """Read what is given; other kinds of resource are left aside. Raises ``Unreadable``, for files without any too."""
+    """Read the files, ignoring other kinds. Raises ``Unreadable``, also if they hold no relevant object."""
     objects, seen = Objects(), set()
     for each in manifests.unique(manifests.read(files, KINDS)):
         seen.add(str(each.body.get("kind", "documents without a kind")))

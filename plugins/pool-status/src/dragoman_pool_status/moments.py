@@ -6,12 +6,12 @@ from datetime import UTC, datetime
 
 
 def text_of(seconds: float) -> str:
-    """Write a time as the API does."""
+    """Format a time as the API does."""
     return datetime.fromtimestamp(int(seconds), UTC).strftime("%Y-%m-%dT%H:%M:%SZ")
 
 
 def seconds_of(text: str | None) -> float | None:
-    """Read a time, None where there is none or it cannot be read: then nothing expires by it."""
+    """Parse a time. Return None if it is missing or invalid, so that it causes no expiry."""
     try:
         return datetime.fromisoformat(text).timestamp() if text else None
     except ValueError:

@@ -1,4 +1,4 @@
-"""What is read of a cluster or of manifests."""
+"""The objects read from a cluster or from manifests."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from dragoman_allocator.pool_status.consumers import ConsumerState, consumer_sta
 
 @dataclass(slots=True)
 class Objects:
-    """Claims are whole where it is asked who holds devices, else lean."""
+    """Claims are fully decoded only if holders are wanted."""
 
     slices: list[LeanSlice] = field(default_factory=list)
     whole_claims: list[ResourceClaim] = field(default_factory=list)

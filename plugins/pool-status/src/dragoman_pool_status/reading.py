@@ -1,4 +1,4 @@
-"""Objects as this plugin keeps them, from plain JSON."""
+"""Decode plain JSON into the plugin's structs."""
 
 from __future__ import annotations
 
@@ -15,8 +15,8 @@ _T = TypeVar("_T")
 def read(body: JsonObject, kind: type[_T]) -> _T:
     """Read one object. Raises ``msgspec.ValidationError``."""
     try:
-        # Through JSON: lean objects keep parts of it unread.
+        # Go through JSON text, because the lean structs leave parts of it undecoded.
         return msgspec.json.decode(msgspec.json.encode(body), type=kind)
     except RecursionError:
-        # What nests so deeply is opaque to the API, and of no concern here.
+        # Only opaque parameters and data nest this deeply, and pool status ignores them.
         return msgspec.convert(without_nulls(kind, body), kind)

@@ -28,7 +28,7 @@ Evictions: TypeAlias = Mapping[tuple[str, str, str, str], Cause]
 
 
 class NoEvictions(DragomanError):
-    """Nobody can tell which claims must leave their devices, and when."""
+    """Evictions cannot be computed."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -47,9 +47,9 @@ class Question:
 
 @dataclass(frozen=True, slots=True)
 class Report:
-    """Pools by driver and name, and who holds their devices, and for how long, where that was asked.
+    """Pools sorted by driver and name, with holders and evictions if requested.
 
-    ``note``: why there are none. ``stale``: by claim, the states of its pods that are not active.
+    ``note`` explains an empty result. ``stale`` maps a claim to the states of its inactive pods.
     """
 
     pools: Sequence[PoolStatus]
@@ -59,7 +59,7 @@ class Report:
     stale: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
 
     def json(self) -> str:
-        """Give a list of pools as ``status.pools`` of a request has them, with ``holders`` where they were asked."""
+        """Return the pools in the form of a request's ``status.pools``, with ``holders`` if requested."""
         pools = [msgspec.to_builtins(pool) for pool in self.pools]
         for pool, held in zip(pools, self.holders or (), strict=bool(self.holders)):
             pool["holders"] = [_holder(each) | self._eviction(pool, each) | self._pod_states(each) for each in held]
@@ -70,7 +70,7 @@ class Report:
         return to_yaml(msgspec.json.decode(self.json()))
 
     def table(self) -> str:
-        """Give a table of pools, followed by one of holders."""
+        """Return a table of pools, followed by one of holders."""
         columns = ("driver", "pool", "node", "devices", "allocated", "available", "unavailable", "partitions", "shares")
         text = table((*columns, "fault"), [_row(pool) for pool in self.pools])
         if self.holders is None:
@@ -104,7 +104,7 @@ class Report:
 
 
 def report(question: Question, connect: Connect) -> Report:
-    """Answer. Raises ``DragomanError``."""
+    """Read the objects and compute the report. Raises ``DragomanError``."""
     objects = _objects(question, connect)
     selection = Selection(
         driver=question.driver,
@@ -130,7 +130,7 @@ def report(question: Question, connect: Connect) -> Report:
 
 
 def _evictions(objects: Objects) -> Evictions:
-    """Give, for each held device that pods have to leave, the taint that sends them away first."""
+    """Return, for each held device with an eviction, the taint that evicts first."""
     taints = Taints(objects.slices, objects.rules)
     first: dict[tuple[str, str, str, str], Cause] = {}
     for claim in objects.whole_claims:

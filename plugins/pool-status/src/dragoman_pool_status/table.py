@@ -9,7 +9,7 @@ from dragoman_kit.terminal import printable
 
 
 def table(columns: Sequence[str], rows: Iterable[Sequence[Any]]) -> str:
-    """Lay out rows under a head line; a column that is empty everywhere is left out, a missing value is ``-``."""
+    """Lay out rows under a header. An empty column is omitted, and a missing value is ``-``."""
     lines = [[name.upper() for name in columns], *([_cell(value) for value in row] for row in rows)]
     filled = [column for column in zip(*lines, strict=True) if len(lines) == 1 or set(column[1:]) != {"-"}]
     widths = [max(map(len, column)) for column in filled]

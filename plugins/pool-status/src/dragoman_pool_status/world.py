@@ -1,4 +1,4 @@
-"""Slices, claims and rules as they are now, and what follows from them."""
+"""A cache of slices, claims and taint rules, and the pool status computed from it."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ _FEATURES: Final = Features()
 
 
 class World:
-    """The objects by collection. Gates of the cluster do not matter here: rules count where they are served."""
+    """The objects by collection. Taint rules apply if they are served, regardless of feature gates."""
 
     def __init__(self) -> None:
         self._slices: dict[str, LeanSlice] = {}
@@ -26,7 +26,7 @@ class World:
         self._rules: dict[str, DeviceTaintRule] = {}
 
     def event(self, collection: str, type_: str, body: JsonObject) -> str | None:
-        """Take an event of a watch; give the driver whose pools it may complete. Raises ``msgspec.ValidationError``."""
+        """Apply a watch event and return the driver whose pools it may complete. Raises ``msgspec.ValidationError``."""
         if collection == SLICES:
             part = _take(self._slices, type_, body, LeanSlice)
             return part.spec.driver if part else None
@@ -37,7 +37,7 @@ class World:
         return None
 
     def forget_rules(self) -> None:
-        """Forget all rules: they are served no more, or will be read again."""
+        """Forget all taint rules, because they are no longer served or will be relisted."""
         self._rules.clear()
 
     def answer(self, request: PoolStatusRequest, now: str) -> PoolStatusRequestStatus:
@@ -45,8 +45,8 @@ class World:
         return pool_status(self._slices.values(), self._claims.values(), self._rules.values(), request, _FEATURES, now)
 
     def pools(self) -> Sequence[PoolStatus]:
-        """Describe the pools of all drivers; from any thread."""
-        # Copies, each made in one step of the interpreter: another thread may ask while events come.
+        """Describe the pools of all drivers. Thread-safe."""
+        # Each copy is atomic under the GIL, so another thread can read while events arrive.
         slices, claims, rules = list(self._slices.values()), list(self._claims.values()), list(self._rules.values())
         return describe(slices, claims, rules, _FEATURES, Selection())[1]
 
