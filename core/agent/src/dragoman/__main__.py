@@ -1,4 +1,4 @@
-"""``python -m dragoman``: the program, also where its script is not on the path."""
+"""``python -m dragoman``, for when the script is not on the PATH."""
 
 from dragoman.cli.main import main
 

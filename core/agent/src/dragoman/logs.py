@@ -1,8 +1,8 @@
-"""The log: loguru with sinks of our own, one record a line, on standard error.
+"""Logging to standard error through loguru, one record per line.
 
-Each record carries claim, device, plugin and request id, as bound by ``logger.contextualize`` around the work (context
-variables, so they follow tasks; a thread needs the context copied). Own sinks, because loguru's ``serialize`` is three
-times slower and its ``diagnose`` prints the values of variables, secrets among them.
+Each record carries the claim, device, plugin and request id bound by ``logger.contextualize``. These are context
+variables: tasks inherit them, but a thread needs a copy. The sinks are custom because loguru's ``serialize`` is three
+times slower and its ``diagnose`` prints variables, which may hold secrets.
 """
 
 from __future__ import annotations
@@ -73,7 +73,7 @@ class InterceptHandler(logging.Handler):
 
 
 def _is_cancelled(record: logging.LogRecord) -> bool:
-    """Tell whether a library complains that its work was cancelled, as gRPC may of a stream when its server stops."""
+    """Whether the record only reports a cancellation, as gRPC's do for streams when the server stops."""
     return bool(record.exc_info and record.exc_info[0] and issubclass(record.exc_info[0], asyncio.CancelledError))
 
 
@@ -115,7 +115,7 @@ def _pairs(extra: Mapping[str, Any]) -> str:
 
 
 def _one_line(text: str) -> str:
-    # What a user named must not be able to forge a line of the log.
+    # Escape control characters, so that user input cannot forge a log line.
     return text if text.isprintable() else "".join(c if c.isprintable() else ascii(c)[1:-1] for c in text)
 
 

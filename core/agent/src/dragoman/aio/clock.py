@@ -11,7 +11,7 @@ T = TypeVar("T")
 
 
 class Clock(Protocol):
-    """Time."""
+    """A source of time that tests can replace."""
 
     def now(self) -> float:
         """Return seconds since the epoch."""

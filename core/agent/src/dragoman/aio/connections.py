@@ -17,7 +17,7 @@ async def stop_listening(server: asyncio.Server) -> None:
     """
     for listener in server.sockets:
         asyncio.get_running_loop().remove_reader(listener)
-    # The tasks of those who were accepted in this turn take their first step in the next one.
+    # Tasks of connections accepted in this loop iteration start in the next one.
     await asyncio.sleep(0)
     server.close()
 
@@ -53,12 +53,12 @@ class ServerConnections:
             task.cancel()
         if tasks:
             await asyncio.wait(tasks)
-        # An aborted transport closes its socket in the loop's next turn. Not wait_closed(): a task that was cancelled
-        # in it has cancelled it for everybody.
+        # An aborted transport closes its socket in the next loop iteration. Avoid wait_closed(): cancelling one waiter
+        # cancels it for all.
         await asyncio.sleep(0)
 
     def _close(self, task: asyncio.Task[None]) -> None:
         writer = self._tasks.pop(task)
         writer.close()
-        # A peer that does not read keeps its connection until the end of all.
+        # A peer that does not read keeps its connection until shutdown.
         self._unsent = [one for one in (*self._unsent, writer) if one.transport.get_write_buffer_size()]

@@ -24,7 +24,7 @@ class Observed(Generic[Value]):
         return self._value
 
     def set(self, value: Value) -> None:
-        """Replace the value and wake those who wait."""
+        """Replace the value and wake the waiters."""
         self._value = value
         changed, self._changed = self._changed, asyncio.Event()
         changed.set()

@@ -198,7 +198,7 @@ class Agent:
     # --- life ------------------------------------------------------------------------------------------------------
 
     async def run(self, stopped: asyncio.Event) -> None:
-        """Serve until ``stopped``. Raises what kept it from becoming the active agent."""
+        """Serve until ``stopped`` is set. Raises the error that prevented becoming the active agent."""
         try:
             if await run_until(stopped, self._begin()):
                 await stopped.wait()

@@ -40,7 +40,7 @@ class Outside:
 
     @classmethod
     def build(cls, settings: Settings, node: str, clock: Clock) -> Outside:
-        """Build it; nothing is connected yet."""
+        """Build the components without connecting anything."""
         access = Access(server=settings.kubernetes.server, kubeconfig=settings.kubernetes.kubeconfig)
         return cls(
             settings=settings,

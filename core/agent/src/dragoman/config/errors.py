@@ -9,7 +9,7 @@ from dragoman_hookspecs import Fault, InvalidConfig
 
 @dataclass(frozen=True, slots=True)
 class LayeredFault(Fault):
-    """A fault and its layer: a file, ``environment DRAGOMAN_X``, a NodeConfig, or the built-in defaults."""
+    """An error and its layer: a file, ``environment DRAGOMAN_X``, a NodeConfig, or the built-in defaults."""
 
     layer: str
 

@@ -17,7 +17,7 @@ DEFAULT_FILE = Path("/etc/dragoman/settings.yaml")
 
 
 def documents(path: Path, *, required: bool = True) -> list[Any]:
-    """Read all documents of a YAML file that are not empty; none of one that is absent and not ``required``.
+    """Read the non-empty documents of a YAML file. A missing file has none, unless it is ``required``.
 
     Raises ``SettingsError`` that names file and line.
     """

@@ -20,7 +20,7 @@ LIVE = frozenset({"device_manager_configs", "plugin_configs", "pools", "logging"
 """Fields that a running agent applies at once; the others keep their value until it restarts."""
 
 Section = Mapping[str, Any]
-"""The section of one plugin as it stands; the schema in the plugin's descriptor checks it."""
+"""A plugin's raw section. The schema in its descriptor validates it."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

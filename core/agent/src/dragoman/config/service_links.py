@@ -1,4 +1,4 @@
-"""Variables that Kubernetes sets for a Service whose name begins with ours, and that are no settings.
+"""Recognise the variables that Kubernetes sets for a Service named ``dragoman…``, which are not settings.
 
 For each Service of the namespace a container gets ``<NAME>_SERVICE_HOST``, ``<NAME>_SERVICE_PORT`` and, for each port,
 ``<NAME>_SERVICE_PORT_<PORT NAME>``, ``<NAME>_PORT``, ``<NAME>_PORT_<number>_<PROTOCOL>`` and that with ``_PROTO``,

@@ -1,1 +1,1 @@
-"""The control socket: what the command line and a second agent of the node ask this one."""
+"""The control socket, through which the command line and a second agent reach this agent."""

@@ -86,6 +86,6 @@ def call_now(
     seconds: float = 30.0,
     tell: Callable[[str], None] = lambda _: None,
 ) -> Any:
-    """As ``call``, for a program that has no event loop: the command line. ``tell`` gets what takes long."""
+    """A blocking ``call``, for the command line. ``tell`` receives a notice if the call is slow."""
     answer = call(path, method, params, seconds=seconds)
     return asyncio.run(WaitPolicy(notify=tell).wait(f"the agent at {path} to answer", answer))

@@ -37,7 +37,7 @@ class ActiveAgent:
         return await self._ask("unprepare", {"claims": claims}, dict[str, str])
 
     async def container_gate(self, sandbox: Sandbox, container: Container) -> str | None:
-        """Ask why the container must not be created yet; None where it may."""
+        """Return why the container must not be created yet, or None if it may."""
         params = {"sandbox": sandbox, "container": container}
         return await self._ask("container_gate", params, str | None)  # type: ignore[arg-type] # a union is no type[T]
 

@@ -25,10 +25,10 @@ RESPONSE_TIMEOUT = 60.0
 
 
 class Holder(Protocol):
-    """The agent that is asked."""
+    """The agent that holds the node lock."""
 
     async def hand_over(self, new_agent: NewAgent, name: str) -> None:
-        """Give up the lock. Raises ``DragomanError`` where that cannot be now."""
+        """Release the lock. Raises ``DragomanError`` if that is not possible now."""
 
     async def new_agent_serves(self, new_agent: NewAgent) -> None:
         """Learn that the new agent is active."""

@@ -16,9 +16,9 @@ from dragoman_hookspecs import DragomanError, JsonObject
 
 VERSION = 1
 REQUEST_LIMIT = 1 << 20
-"""Bytes of one request at most: a batch of a thousand claims has a tenth of it."""
+"""Maximum request size in bytes. A batch of a thousand claims needs a tenth of it."""
 ANSWER_LIMIT = 64 << 20
-"""Bytes of one answer at most."""
+"""Maximum response size in bytes."""
 
 
 class RemoteError(DragomanError):
@@ -86,7 +86,7 @@ def parse_request(line: bytes) -> Request:
 
 
 def result(value: object) -> bytes:
-    """Encode an answer as one line; dataclasses are objects. Raises ``TypeError`` for what is no JSON."""
+    """Encode a response as one line, with dataclasses as objects. Raises ``TypeError`` for non-JSON values."""
     return msgspec.json.encode(_Answer(version=VERSION, result=value)) + b"\n"
 
 

@@ -27,7 +27,7 @@ class Peer:
 
     @property
     def lost(self) -> bool:
-        """Whether the connection has ended, known at once also while a handler runs for it."""
+        """Whether the connection is closed. Up to date even while a handler runs."""
         return self._lost.is_set() or self._reader.at_eof() or self._writer.is_closing()
 
     async def wait_lost(self) -> None:
@@ -130,7 +130,7 @@ async def _line(reader: asyncio.StreamReader) -> bytes | None:
 
 
 def _pid(writer: asyncio.StreamWriter) -> int:
-    """Ask the kernel which process connected; 0 where it is of another pid namespace."""
+    """Return the peer's process id, or 0 if it is in another PID namespace."""
     peer: socket.socket = writer.get_extra_info("socket")
     credentials = peer.getsockopt(socket.SOL_SOCKET, socket.SO_PEERCRED, struct.calcsize("3i"))
     pid: int = struct.unpack("3i", credentials)[0]

@@ -1,4 +1,4 @@
-"""The file of the control socket: short enough, private, replaced in one step, removed only by its owner."""
+"""The control socket's file: private, replaced atomically, and removed only by its owner."""
 
 from __future__ import annotations
 
@@ -10,11 +10,11 @@ from pathlib import Path
 from dragoman_hookspecs import DragomanError
 
 LONGEST = 107
-"""Bytes of a socket's path at most: ``sun_path`` has 108 with the zero at its end (unix(7))."""
+"""Maximum socket path length in bytes: ``sun_path`` holds 108, including the NUL (unix(7))."""
 
 
 class SocketFault(DragomanError):
-    """The control socket cannot be made."""
+    """The control socket cannot be created."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -47,7 +47,7 @@ def listen(path: Path) -> Listening:
         path.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
         new.unlink(missing_ok=True)
         listener.bind(os.fspath(new))
-        # Nobody can connect before it listens, and then the mode stands.
+        # No client can connect before listen(), and by then the mode is set.
         new.chmod(0o600)
         listener.listen()
         listener.setblocking(False)

@@ -111,7 +111,7 @@ class Handover:
 
     @property
     def state(self) -> State:
-        """Where this agent is."""
+        """This agent's handover state."""
         return self._state.state
 
     @property
@@ -289,7 +289,7 @@ class Handover:
         await self._take_back()
 
     async def _take_back(self) -> None:
-        # Calls go to whoever answers, and are tried again, until this agent has the lock.
+        # Until this agent has the lock, calls are forwarded to the other agent and retried.
         self._gate.forward()
         while True:
             try:

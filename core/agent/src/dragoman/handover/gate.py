@@ -20,18 +20,18 @@ class NotActive(Unavailable):
 
 
 class StillRunning(DragomanError):
-    """Operations did not end in time. Names them."""
+    """Operations did not finish in time. The message names them."""
 
 
 class Mode(enum.Enum):
     """What happens to a new operation."""
 
     CLOSED = "closed"
-    """It waits: who the active agent will be is not settled."""
+    """Operations wait, because it is not yet decided which agent is active."""
     OPEN = "open"
-    """It passes: this agent is the active one."""
+    """Operations run, because this agent is active."""
     FORWARD = "elsewhere"
-    """It is refused with ``NotActive``: another agent does it."""
+    """Operations raise ``NotActive``, so that the caller forwards them to the active agent."""
 
 
 @dataclass(eq=False, slots=True)
@@ -62,7 +62,7 @@ class Gate:
         self._set(Mode.OPEN)
 
     def close(self) -> None:
-        """Let new operations wait; those that run go on."""
+        """Make new operations wait. Running ones continue."""
         self._set(Mode.CLOSED)
 
     def forward(self) -> None:
@@ -111,7 +111,7 @@ class Gate:
         return _TICKET.get() in self._running
 
     async def drain(self, clock: Clock, seconds: float) -> None:
-        """Wait until no operation runs. Raises ``StillRunning`` after so many seconds."""
+        """Wait until no operation is running. Raises ``StillRunning`` on timeout."""
         end = clock.monotonic() + seconds
         while self._running:
             left = end - clock.monotonic()

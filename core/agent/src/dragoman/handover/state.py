@@ -14,7 +14,7 @@ class State(enum.StrEnum):
     """The role of an agent on its node."""
 
     LOADING = "loading"
-    """Plugins and settings are loaded; the lock was not asked for."""
+    """Plugins and settings are loading; the lock has not been requested yet."""
     ASKING = "asking"
     """Another agent holds the lock and is asked for it."""
     LOCKING = "locking"
@@ -38,7 +38,7 @@ TRANSITIONS: Mapping[State, frozenset[State]] = {
     State.DRAINING: frozenset({State.ACTIVE, State.PASSIVE}),
     State.PASSIVE: frozenset({State.PASSIVE, State.RECOVERING}),
 }
-"""From a state to the next. RECOVERING goes back to where it came from when recovery fails."""
+"""Allowed transitions. If recovery fails, RECOVERING returns to the previous state."""
 
 
 class AgentState:

@@ -85,7 +85,7 @@ def about(allocation: Allocation) -> About:
 
 
 class PluginCalls:
-    """Calls the hooks of one plugin. A scan has a thread apart, so that an attach never waits for one.
+    """Calls the hooks of one plugin. Scans have their own thread, so that an attach never waits for one.
 
     ``down``: why no hook but ``start`` and ``stop`` may be called; empty while the plugin works.
     """
@@ -108,7 +108,7 @@ class PluginCalls:
         return [call for call in self._worker.abandoned_calls() if call.partition(" ")[0] not in _HARMLESS]
 
     def close(self) -> None:
-        """Let idle threads end; none is waited for."""
+        """Let idle threads exit, without joining them."""
         self._worker.close()
         self._scanner.close()
 
@@ -140,7 +140,7 @@ class PluginCalls:
 
     async def _run(self, hook: str, request: object, about: About, *, wait_for_abandoned: bool) -> Any:
         plugin, limit = self.plugin, getattr(self._limits, hook)
-        # A plugin that hangs must not hold up the end of the agent for longer than its own stop may.
+        # A hanging plugin must not delay shutdown beyond its stop timeout.
         queue = limit if hook == "stop" else self._limits.queue
         call = Call(
             lambda: plugin.call(hook, request),

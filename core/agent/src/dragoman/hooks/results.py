@@ -35,7 +35,7 @@ _TYPES: dict[str, Any] = {
     "attach_addresses": AssignedAddresses,
     "write_metadata": WrittenMetadata,
 }
-"""What the hooks must return; the others return nothing, or are looked at apart."""
+"""Required result types. The other hooks return nothing or are checked separately."""
 
 
 def result_errors(hook: str, request: Any, result: Any) -> list[str]:
@@ -68,7 +68,7 @@ def _type_fault(result: object, expected: type) -> list[Fault]:
 
 def _field_faults(expected: type, result: object) -> Iterator[Fault]:
     for fault in misfits(expected, result):
-        # One attribute that the API would refuse must not cost a scan: it is dropped when slices are made.
+        # One invalid attribute must not fail the scan. It is dropped when slices are built.
         if not (expected is Inventory and ".attributes" in fault.path):
             yield fault
 

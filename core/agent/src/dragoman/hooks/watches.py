@@ -20,7 +20,7 @@ class WatchClock(Protocol):
         """Return seconds of a clock that never goes back."""
 
     def wait(self, stopped: threading.Event, seconds: float) -> None:
-        """Wait, but not longer than until ``stopped``."""
+        """Sleep, returning early if ``stopped`` is set."""
 
 
 class RealClock:

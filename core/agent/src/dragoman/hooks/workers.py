@@ -35,7 +35,7 @@ class TimedOut(Exception):
 
 
 class NotStarted(Exception):
-    """The threads were busy with other calls for too long; this one will not run. ``args[0]`` names those."""
+    """The call timed out in the queue and will not run. ``args[0]`` names the calls that held the threads."""
 
 
 class StillRunning(Exception):
@@ -168,7 +168,7 @@ class Worker:
             if call.begun is not None:
                 left = call.begun + call.limit - now
             else:
-                # Looks again after its own limit at the latest: it may have begun in the meantime.
+                # Check again within the call's own timeout, because it may have started meanwhile.
                 left = min(queued + call.queue - now, call.limit)
             if left <= 0 and self._abandon(call):
                 raise TimedOut
@@ -214,7 +214,7 @@ class Worker:
 
 
 class Inline:
-    """Runs calls in the caller, without limits: for tests of the engine in virtual time."""
+    """Runs calls in the caller's thread without timeouts, for tests in virtual time."""
 
     async def run(self, call: Call) -> None:
         """Run the call here and now."""
@@ -234,5 +234,5 @@ def _call_on_loop(loop: asyncio.AbstractEventLoop, function: Callable[[Call], No
     try:
         loop.call_soon_threadsafe(function, call)
     except RuntimeError:
-        # The loop has ended, and with it everybody who waited.
+        # The event loop is closed, so no waiter is left.
         call.error = None

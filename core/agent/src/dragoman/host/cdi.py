@@ -1,12 +1,11 @@
-"""CDI specs of devices and guards on disk.
+"""CDI specs of devices and their guards.
 
-A device has one spec (class ``device``), written at prepare; its id is the first of the answer and so carries the
-health identity of the device in the pod's status. Its guard (class ``guard``) is named in the same answer, but its spec
-is written only after the attach: until then the runtime cannot resolve the name and refuses to create the container.
-The guard mounts the handle of the network namespace, so a spec left over from a dead sandbox stays closed as well.
+A device's spec (class ``device``) is written at prepare. Its id comes first in the response, so the kubelet uses it for
+the device's health in the pod's status. The same response names the guard (class ``guard``), whose spec is written only
+after the attach. Until then the runtime cannot resolve it and refuses to create the container. The guard mounts the
+pod's network namespace, so a stale spec from a dead sandbox blocks the container too.
 
-No spec has to outlive the power: a reboot may empty the folder anyhow, and recovery writes all of them again before a
-container can need one.
+Specs need no fsync: a reboot may empty the folder anyway, and recovery rewrites them before a container needs one.
 """
 
 from __future__ import annotations
@@ -104,7 +103,7 @@ class CdiFolder:
             files.remove(path, durable=False)
 
     def _path(self, class_: str, key: AllocationKey) -> Path:
-        # The full name can be longer than a file name may be; the digest stands for it.
+        # Use a digest, because the full name can exceed the limit for file names.
         return self._folder / f"{self._driver}-{class_}_{key.claim_uid}_{_digest(key)}.json"
 
 

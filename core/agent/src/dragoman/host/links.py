@@ -22,10 +22,10 @@ _THREADS = 4
 
 
 class HostLinks:
-    """Satisfies the engine's ``Links``.
+    """Implements the engine's ``Links``.
 
-    The threads are its own: a hook that hangs occupies none of them, and a call that hangs keeps no process alive. They
-    work in the network namespace that this process started in.
+    It has its own daemon threads, so a hanging hook cannot block them and a hanging call cannot keep the process alive.
+    They run in the process's initial network namespace.
     """
 
     def __init__(self, host: HostPaths | None = None, *, threads: int = _THREADS) -> None:
@@ -33,7 +33,7 @@ class HostLinks:
         self._threads = DaemonThreads("links", threads)
 
     def close(self) -> None:
-        """Let the threads end after what they do now."""
+        """Let the threads exit after their current calls."""
         self._threads.close()
 
     def find_netns(self, path: str) -> Netns | None:
@@ -50,7 +50,7 @@ class HostLinks:
         await watch_removed_links(removed)
 
     async def own_netns(self) -> Netns:
-        """Name the namespace that all this is done in; the path is good for nothing. Raises ``DeviceError``."""
+        """Return the agent's network namespace; only its cookie is meaningful. Raises ``DeviceError``."""
         return await self._run(_own)
 
     async def same_netns(self, namespace: Netns) -> bool:
@@ -62,7 +62,7 @@ class HostLinks:
         return await self._run(links.snapshot, link, host=self._host)
 
     async def interfaces(self, namespace: Netns) -> Sequence[str]:
-        """List the interface names inside a namespace, alternative names too: they are as taken as the others.
+        """List the names in use in a namespace, including alternative names.
 
         Raises ``DeviceError``.
         """
@@ -77,7 +77,7 @@ class HostLinks:
         return await self._run(links.find_inside, link, namespace)
 
     async def restore(self, snapshot: JsonObject, namespace: Netns | None) -> None:
-        """Bring a link back to the host and make it as it was; a link that is gone is success.
+        """Return a link to the host and restore its snapshot. Succeeds if the link no longer exists.
 
         Raises ``ForeignLink`` or ``DeviceError``.
         """

@@ -1,4 +1,4 @@
-"""Calls of the kubelet that run to their end, whatever becomes of the RPC that brought them."""
+"""Run the kubelet's calls to completion, even if their RPC is cancelled."""
 
 from __future__ import annotations
 
@@ -17,8 +17,8 @@ Answer = TypeVar("Answer")
 class Calls:
     """Runs calls, each with a request id in the log context.
 
-    The kubelet gives up after 45 s and sends the same call again much later. Work that is cut off half way would
-    only have to be undone, so it goes on, and the repetition finds it done.
+    The kubelet times out after 45 s and retries much later. Interrupted work would have to be undone, so it continues,
+    and the retry finds it done.
     """
 
     def __init__(self, clock: Clock) -> None:

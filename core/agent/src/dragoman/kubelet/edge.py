@@ -23,12 +23,12 @@ from dragoman.kubelet.sockets import dra_socket, registration_socket, remove_dea
 KUBELET_ROOT: Final = Path("/var/lib/kubelet")
 DRAIN_SECONDS: Final = 10.0
 REPLY_SECONDS: Final = 1.0
-"""Time for replies on their way when the DRA server ends."""
+"""Grace period for responses in flight when the DRA server stops."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class KubeletOptions:
-    """Who we are to the kubelet. ``pod_uid`` goes into the socket names, for rolling updates; "" leaves it out."""
+    """The driver's identity. A ``pod_uid`` makes the socket names unique, for rolling updates."""
 
     driver: str
     node: str
@@ -64,7 +64,7 @@ class KubeletEdge:
         return self._registrar.state
 
     async def serve(self) -> None:
-        """Listen on the DRA socket, and make it again when it is lost. Raises ``SocketFailed``."""
+        """Listen on the DRA socket, and recreate it if it is removed. Raises ``SocketFailed``."""
         remove_dead_sockets(self._options.root, self._options.driver, keep=self._sockets)
         if self._dra.lost():
             await self._dra.open()
@@ -75,9 +75,9 @@ class KubeletEdge:
         self._start(self._registrar.run())
 
     async def rest(self) -> None:
-        """Go on answering, but make no socket again, until ``serve`` and ``register``.
+        """Keep answering, but stop recreating sockets until the next ``serve`` and ``register``.
 
-        An agent that has handed over would otherwise take a name back that both use.
+        After a handover, the old agent would otherwise take back a path that both agents use.
         """
         for task in self._tasks:
             task.cancel()
@@ -85,7 +85,7 @@ class KubeletEdge:
         self._tasks.clear()
 
     async def stop(self, drain: float = DRAIN_SECONDS) -> None:
-        """Take the registration back, let running calls end within ``drain`` seconds, then close the DRA socket."""
+        """Deregister, give running calls ``drain`` seconds to finish, then close the DRA socket."""
         await self.rest()
         await self._registrar.stop()
         if left := await self._calls.drain(drain):

@@ -1,4 +1,4 @@
-"""What gRPC wants to find in the environment. It imports nothing of gRPC, so that it can run before gRPC does."""
+"""Environment variables for gRPC. This module does not import gRPC, because they must be set first."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from typing import Final
 GRPC_ENVIRONMENT: Final = {
     # Its fork handlers log a line for every fork of a process with a server, and nothing here forks to serve.
     "GRPC_ENABLE_FORK_SUPPORT": "false",
-    # Its C++ core writes to standard error, past the log of the agent: only what is broken.
+    # Its C++ core bypasses the agent's log and writes to standard error, so limit it to errors.
     "GRPC_VERBOSITY": "ERROR",
 }
 

@@ -50,9 +50,9 @@ class _HealthStreams:
         return service(self._messages.DESCRIPTOR, "DRAResourceHealth", {"NodeWatchResources": self._watch})
 
     async def _watch(self, _request: Any, _context: Any) -> AsyncIterator[Any]:
-        """Stream until the kubelet cancels. A stream that ends makes every device of the driver unknown.
+        """Stream until the kubelet cancels, because a closed stream makes every device's health unknown.
 
-        So a source that ends or fails is asked again; meanwhile the devices age to unknown, each in its own time.
+        A source that ends or fails is restarted. Meanwhile each device becomes unknown when its report times out.
         """
         while not self._ending.is_set():
             try:
@@ -96,7 +96,7 @@ def timeout_seconds(timeout: float) -> int:
 
 
 def short_message(message: str) -> str:
-    """Cut a message to the API's limit, at a character: the kubelet would cut inside one."""
+    """Truncate a message to the API's limit on a character boundary, which the kubelet would not respect."""
     text = clean(message)
     if len(text.encode()) <= MESSAGE_BYTES:
         return text

@@ -49,7 +49,7 @@ class Listener:
         server.add_generic_rpc_handlers(self._services)
         hidden = self._bind(server)
         self._servers.append(server)
-        # Started first: gRPC gives the socket of a server that never was back to nobody.
+        # Start it first: gRPC never closes the socket of a server that was not started.
         await server.start()
         try:
             self._put_in_place(hidden)
@@ -112,7 +112,7 @@ class Listener:
 
     async def _end(self, server: grpc.aio.Server, grace: float) -> None:
         self._servers.remove(server)
-        # In a task of its own: gRPC waits in a way that swallows a cancellation of the moment at which it is done.
+        # Use a separate task: gRPC swallows a cancellation that arrives just as it finishes.
         stopping = asyncio.ensure_future(server.stop(grace))
         self._ending.add(stopping)
         stopping.add_done_callback(self._ending.discard)

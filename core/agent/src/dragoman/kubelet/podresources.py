@@ -18,7 +18,7 @@ from dragoman.model.errors import Unavailable
 FIRST_PAUSE: Final = 0.02
 LONGEST_PAUSE: Final = 0.2
 PASSING: Final = (grpc.StatusCode.UNAVAILABLE, grpc.StatusCode.RESOURCE_EXHAUSTED)
-"""The socket is missing or the kubelet restarts; and its limit of 100 calls a second for all who ask."""
+"""Transient errors: a missing socket, a kubelet restart, or its shared limit of 100 calls a second."""
 
 
 class PodResourcesClient:
@@ -50,7 +50,7 @@ class PodResourcesClient:
             await self._clock.sleep(pause)
 
     async def _get(self, request: Any, seconds: float) -> Any:
-        # A channel for each call: one that was kept would wait out its back-off after the kubelet was away.
+        # Use a new channel for each call. A reused one would stay in backoff after a kubelet restart.
         options = [("grpc.use_local_subchannel_pool", 1)]
         async with grpc.aio.insecure_channel(f"unix:{self._socket}", options=options) as channel:
             get = call(channel, podresources_pb2.DESCRIPTOR, "PodResourcesLister.Get")

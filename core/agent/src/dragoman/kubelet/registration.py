@@ -1,4 +1,4 @@
-"""Registration with the kubelet: what the kubelet asks, what it decided, and the attempts until it says yes."""
+"""Register with the kubelet, and retry until it accepts."""
 
 from __future__ import annotations
 
@@ -18,15 +18,15 @@ from dragoman.kubelet.sockets import SocketFailed
 
 PLUGIN_TYPE: Final = "DRAPlugin"
 CLOSE_SECONDS: Final = 1.0
-"""How long an answer that is being sent may take when the socket is taken back."""
+"""Grace period for a response in flight when the socket is removed."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Retry:
-    """How registration is tried: the settings ``draRegistration*``, with the defaults of the source document.
+    """The settings ``draRegistration*``.
 
-    An attempt waits ``timeout`` seconds for the kubelet's yes. Then, or after a no, the socket is taken back, and
-    made again ``interval`` seconds later, which the kubelet sees as a new plugin.
+    An attempt waits ``timeout`` seconds for the kubelet to accept. After a timeout or rejection the socket is removed
+    and recreated ``interval`` seconds later, which the kubelet sees as a new plugin.
     """
 
     interval: float = 1.0
@@ -51,7 +51,7 @@ class RegistrationState:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PluginInfo:
-    """What the kubelet is told: the driver, the absolute path of its DRA socket, and the services in order."""
+    """The response to GetInfo: the driver, the absolute path of its DRA socket, and the services in order."""
 
     driver: str
     endpoint: Path
@@ -59,10 +59,10 @@ class PluginInfo:
 
 
 class Registrar:
-    """Announces the driver until the kubelet has registered it, and again whenever that is undone.
+    """Keeps the driver registered with the kubelet.
 
-    ``state`` is for readiness. Once all attempts are used up the socket stays: the kubelet comes back to it by its
-    own back-off (up to two minutes for a path), and a call of it, or a change in the folder, starts a new round.
+    ``state`` feeds readiness. After the last attempt the socket stays, because the kubelet retries with its own backoff
+    of up to two minutes. A call from the kubelet, or a change in the folder, starts a new round.
     """
 
     def __init__(self, path: Path, info: PluginInfo, retry: Retry, clock: Clock) -> None:
@@ -73,13 +73,13 @@ class Registrar:
         self._listener = Listener(path, [self._service()], own_folder=False)
 
     async def run(self) -> None:
-        """Announce, and watch over it, until cancelled."""
+        """Register, and register again when needed, until cancelled."""
         while True:
             await self._round()
             await self._settled()
 
     async def stop(self) -> None:
-        """Take the socket back, so that the kubelet forgets the driver."""
+        """Remove the socket, so that the kubelet deregisters the driver."""
         await self._listener.close(CLOSE_SECONDS)
         self._update(registered=False, reason="the agent is stopping")
 
@@ -104,7 +104,7 @@ class Registrar:
             self._update(reason=f"attempt {attempt} of {self._retry.attempts}: no answer of the kubelet yet")
 
     async def _accepted(self) -> bool:
-        """Wait for the kubelet's word. One that has asked who we are gets the full time from then on."""
+        """Wait for the kubelet's verdict. The timeout restarts when it calls GetInfo."""
         asked = self.state.value.asked
         await self._watch(lambda state: state.registered or state.refused or state.asked > asked, self._retry.timeout)
         if self.state.value.asked > asked:
@@ -112,7 +112,7 @@ class Registrar:
         return self.state.value.registered
 
     async def _settled(self) -> None:
-        """Stay until a new round is due."""
+        """Wait until a new round is needed."""
         if not self.state.value.registered:
             await self._idle()
             return
@@ -123,7 +123,7 @@ class Registrar:
             self._update(registered=False, reason=f"the registration socket {self._listener.path} was lost")
 
     async def _idle(self) -> None:
-        """Wait for the kubelet to call, or for somebody to touch the folder."""
+        """Wait for a call from the kubelet or a change in the folder."""
         if self._listener.lost():
             await self._clock.sleep(POLL_SECONDS)
         asked = self.state.value.asked

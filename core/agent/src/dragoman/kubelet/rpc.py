@@ -37,7 +37,7 @@ def call(channel: grpc.aio.Channel, file: FileDescriptor, path: str) -> Any:
 
 
 def clean(text: str) -> str:
-    """Make a text fit for protobuf: what is no Unicode (a byte of a file name) becomes a question mark."""
+    """Make a string valid for protobuf: undecodable bytes, as from a file name, become question marks."""
     return text.encode("utf-8", "replace").decode("utf-8")
 
 

@@ -25,11 +25,11 @@ PATH_LIMIT: Final = 108
 
 
 class SocketPathTooLong(DragomanError):
-    """No name of the socket leaves its path below the kernel's limit."""
+    """Every candidate for the socket's path exceeds the kernel's limit."""
 
 
 class SocketFailed(Unavailable):
-    """A socket could not be made; the text names the path and what the kernel said."""
+    """A socket could not be created. The message has the path and the kernel's error."""
 
 
 def registration_socket(registry: Path, driver: str, pod_uid: str = "") -> Path:

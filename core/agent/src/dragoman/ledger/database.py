@@ -1,4 +1,4 @@
-"""SQLite behind what the ledger needs: durable transactions, and errors that say what it means for the ledger."""
+"""A SQLite wrapper with durable transactions, which translates errors to the ledger's own."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ _PRIMARY_CODE = 0xFF
 """SQLite puts the details of an error into the upper bits of its code."""
 _DAMAGE = frozenset({sqlite3.SQLITE_CORRUPT, sqlite3.SQLITE_NOTADB})
 
-# NORMAL may lose the last commits of a WAL with the power; a side effect would then have no row.
+# NORMAL can lose the last WAL commits on power loss, which would leave a side effect without its row.
 _DURABLE = "PRAGMA synchronous=FULL"
 _UNSYNCED = "PRAGMA synchronous=NORMAL"
 
@@ -44,7 +44,7 @@ class Database:
             self._connection.execute("PRAGMA foreign_keys=ON")
 
     def close(self) -> None:
-        """Close the connection, which also folds the log into the main file; closing again does nothing."""
+        """Close the connection, which checkpoints the WAL. Idempotent."""
         with self._translated():
             self._connection.close()
 
@@ -54,8 +54,8 @@ class Database:
             try:
                 return self._connection.execute(statement, values).fetchall()
             except sqlite3.OperationalError as error:
-                # The statements are fixed, so they can only fail where tables are not as every version has them
-                # (SQLITE_ERROR), or where text is not UTF-8 (no code).
+                # The statements are fixed, so they fail only on a damaged schema (SQLITE_ERROR) or on text that is not
+                # UTF-8 (no code).
                 if getattr(error, "sqlite_errorcode", sqlite3.SQLITE_ERROR) == sqlite3.SQLITE_ERROR:
                     raise LedgerDamaged(f"ledger {self._path} is damaged: {error}") from error
                 raise
@@ -102,7 +102,7 @@ class Database:
         try:
             yield
         except UnicodeDecodeError as error:
-            # SQLite quotes what it cannot read, and Python cannot read that either.
+            # SQLite's message quotes the damaged bytes, which Python then fails to decode.
             raise LedgerDamaged(f"ledger {self._path} is damaged: {error}") from error
         except sqlite3.Error as error:
             code = getattr(error, "sqlite_errorcode", None)

@@ -1,4 +1,4 @@
-"""What can go wrong with the ledger, apart from an illegal transition."""
+"""Ledger errors, other than illegal transitions."""
 
 from __future__ import annotations
 
@@ -14,4 +14,4 @@ class LedgerTooNew(DragomanError):
 
 
 class LedgerDamaged(LedgerError):
-    """The file is not a ledger, or not a whole one. ``Ledger.open`` handles it: the file is set aside."""
+    """The file is corrupt or not a ledger. ``Ledger.open`` renames it and starts a new one."""

@@ -1,4 +1,4 @@
-"""The files of the ledger: private, durable in their folder, and set aside as a whole."""
+"""Create, sync, rename and remove the ledger's files."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ import os
 from pathlib import Path
 
 _COMPANIONS = ("", "-wal", "-shm")
-"""What SQLite keeps beside the main file. The log comes into effect with the main file of the same name only."""
+"""Suffixes of SQLite's files. A WAL applies only to the main file of the same name."""
 
 
 def make_folder(folder: Path) -> None:

@@ -13,7 +13,7 @@ Grouping = Callable[[R], Iterable[Hashable]]
 
 
 class Index(Generic[K, R]):
-    """Rows in the order in which their keys came first; groups keep that order and cost nothing once empty."""
+    """Rows in insertion order. Groups keep that order and are deleted when empty."""
 
     def __init__(self, **groupings: Grouping[R]) -> None:
         self._rows: dict[K, R] = {}

@@ -51,11 +51,12 @@ class Ledger:
     ) -> Ledger:
         """Open or create ``ledger.db`` in the folder.
 
-        A corrupt file is set aside as ``ledger.db.corrupt-<n>`` and an empty ledger takes its place: it counts as lost,
-        as does one that is not there although the node shows that it was (``expected``). Of a whole file a damaged row
-        is lost, with its attachment or allocation, and no other. ``rebuilt`` is then True, and stays True over restarts
-        until ``finish_rebuild``. A changed boot id drops attachment rows.
-        Raises ``LedgerTooNew`` or ``LedgerError``. ``on_commit`` is called around every commit; see ``FaultPoint``.
+        A corrupt file is renamed to ``ledger.db.corrupt-<n>`` and replaced by an empty ledger. It counts as lost, and
+        so does a missing file that is ``expected``. A damaged row loses only itself and its attachment or allocation.
+        After any loss ``rebuilt`` is True, across restarts, until ``finish_rebuild``. A changed boot id drops the
+        attachment rows.
+
+        ``on_commit`` is called around every commit; see ``FaultPoint``. Raises ``LedgerTooNew`` or ``LedgerError``.
         """
         try:
             files.make_folder(folder)
@@ -74,7 +75,7 @@ class Ledger:
             raise LedgerError(f"ledger in {folder} cannot be opened: {error}") from error
 
     rebuilt: bool
-    """Rows may be missing; which, is to be found out elsewhere."""
+    """Rows may be missing, and must be restored from the API server."""
 
     def __init__(self, path: Path, boot_id: str, on_commit: FaultPoint) -> None:
         self._path = path
@@ -102,7 +103,7 @@ class Ledger:
             self._load(boot_id)
         except BaseException as error:
             if isinstance(error, LedgerDamaged):
-                # Before SQLite closes: it would fold the log into the broken file and remove it.
+                # Do this before closing, which would checkpoint the WAL into the corrupt file and delete it.
                 files.set_aside(path)
             with suppress(LedgerError):
                 self._database.close()
@@ -127,7 +128,7 @@ class Ledger:
         except LedgerDamaged as damage:
             if version in schema.STEPS:
                 raise
-            # What looks broken may be meant for the newer program only: losing it would be worse than not starting.
+            # A newer release's data can look damaged to this one. Refusing to start is better than losing it.
             raise LedgerTooNew(
                 f"ledger {self._path} has schema {version} and cannot be read by this release ({damage}): start the "
                 "release that wrote it or a newer one"
@@ -170,14 +171,14 @@ class Ledger:
 
     @property
     def boot_id(self) -> str:
-        """The boot of the host for which the ledger was opened."""
+        """The host's boot id when the ledger was opened."""
         return str(self._meta[_BOOT_ID])
 
     def restore(self, allocations: Sequence[AllocationRow], attachments: Sequence[AttachmentRow]) -> None:
-        """Insert rows that were lost, as they were found again, in one transaction.
+        """Insert recovered rows in one transaction.
 
-        Raises ``IllegalTransition`` where the ledger is not being rebuilt or has such a row, and what
-        ``put_allocations`` raises; then none is written.
+        Raises ``IllegalTransition`` if the ledger is not being rebuilt or already has one of them, and the errors of
+        ``put_allocations``. Nothing is written then.
         """
         self._check_open()
         if not self.rebuilt:
@@ -200,7 +201,7 @@ class Ledger:
         return bool(self.of_claim(claim_uid)) and claim_uid not in self._partial
 
     def finish_rebuild(self) -> None:
-        """Remember that what was lost has been found again as far as it can be; ``rebuilt`` is then False."""
+        """Record that the rebuild is complete, which clears ``rebuilt``."""
         self._check_open()
         with self._database.transaction("finish_rebuild"):
             self._database.execute("DELETE FROM meta WHERE key=?", (_REBUILDING,))
@@ -307,7 +308,7 @@ class Ledger:
         return self._meta.get(key)
 
     def set_meta(self, key: str, value: str) -> None:
-        """Write one."""
+        """Write one metadata value."""
         self._check_open()
         with self._database.transaction("set_meta"):
             self._write_meta(key, value)
@@ -333,7 +334,7 @@ def _create(path: Path, on_commit: FaultPoint, *, lost: bool) -> None:
     files.make_private(new)
     database = Database(new, on_commit)
     try:
-        # A log would not be renamed together with its file.
+        # A WAL would not be renamed together with its database.
         database.prepare(journal="DELETE")
         # After a crash, the file that was set aside is the only sign of the loss.
         schema.create(database, {_REBUILDING: "yes"} if lost or files.was_set_aside(path) else {})

@@ -1,11 +1,11 @@
-"""The lock of the node: one active agent for one state folder, and one for a driver.
+"""The node lock: one active agent per state folder, and one per driver.
 
-It is a ``flock`` on a file that is never removed. The kernel releases it with the process, however that ends, so there
-is no stale lock. The file's content is for people only.
+It is a ``flock`` on a file that is never removed. The kernel releases it when the process exits, so it cannot go stale.
+The file's content is only informational.
 
-The second file is where agents of the driver reach each other: who finds the state folder wiped, or has another one,
-must ask the active agent all the same. It bears the driver's name, as agents of several drivers may meet there. The
-first one keeps the ledger, and is all that agents of earlier releases know of.
+The first file, in the state folder, protects the ledger, and is the only one that earlier releases know. The second is
+named after the driver and lies beside the control socket, so that an agent with a wiped or different state folder still
+has to ask the active agent.
 """
 
 from __future__ import annotations
@@ -23,11 +23,11 @@ from dragoman.ledger import files
 from dragoman.ledger.errors import LedgerError
 
 _POLL = 0.05
-"""Seconds between two attempts: a holder that releases is followed at once, and a system call costs nothing."""
+"""Seconds between attempts. They are cheap, and a short interval keeps handovers fast."""
 
 
 class Holder(msgspec.Struct, frozen=True):
-    """Who wrote itself into the lock: its process id (in its own pid namespace) and since when (RFC 3339)."""
+    """The lock's holder: its process id, in its own PID namespace, and when it took the lock (RFC 3339)."""
 
     pid: int
     since: str
@@ -86,7 +86,7 @@ class NodeLock:
             os.close(descriptor)
 
     def holder(self) -> Holder | None:
-        """Read who has signed the lock last: a hint for messages, None where nobody has."""
+        """Return the last recorded holder, or None. Only for messages, because it may be stale."""
         for path in self._paths:
             with suppress(OSError, msgspec.MsgspecError, ValueError):
                 return msgspec.json.decode(path.read_bytes(), type=Holder)
@@ -97,7 +97,7 @@ class NodeLock:
             if path.parent == self._folder:
                 files.make_folder(path.parent)
             else:
-                # It may be a folder of the host that is others' too: its mode stays as it is.
+                # Other programs may share this host folder, so leave its mode alone.
                 path.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
             files.make_private(path)
             return _locked(path)
@@ -107,7 +107,7 @@ class NodeLock:
 
     def _sign(self, descriptor: int) -> None:
         since = datetime.fromtimestamp(self._clock.now(), UTC).isoformat(timespec="seconds")
-        # A full disk must not keep the lock from being had: the name is a hint.
+        # The content is only informational, so a full disk must not prevent locking.
         with suppress(OSError):
             os.ftruncate(descriptor, 0)
             os.pwrite(descriptor, msgspec.json.encode(Holder(os.getpid(), since)) + b"\n", 0)

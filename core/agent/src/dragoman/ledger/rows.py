@@ -1,4 +1,4 @@
-"""Statements and codecs of the two tables: what a row is in SQLite, and back."""
+"""SQL statements and row codecs of the two tables."""
 
 from __future__ import annotations
 
@@ -64,7 +64,7 @@ class Layout(Generic[K, R]):
 
     def read(self, database: Database) -> Iterable[R | Damaged]:
         """Read all rows. Raises ``LedgerDamaged`` where the table is not ours."""
-        # As bytes: SQLite gives none of the rows where one has text that is not UTF-8.
+        # Read bytes: one value that is not UTF-8 would otherwise fail the whole query.
         names = ", ".join(f"CAST({name} AS BLOB)" for name in (*self.columns, "state", "document"))
         for *columns, document in database.query(
             f"SELECT {names} FROM {self.table} ORDER BY {self.order}"  # noqa: S608 - constants above

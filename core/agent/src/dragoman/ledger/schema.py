@@ -71,7 +71,7 @@ STEPS: Mapping[Version, tuple[str, ...]] = {
         )""",
     ),
 }
-"""What leads to each version from the one before. A released step never changes."""
+"""The migration to each version from the previous one. A released migration never changes."""
 
 
 def create(database: Database, facts: Mapping[str, str], steps: Mapping[Version, tuple[str, ...]] = STEPS) -> None:
@@ -104,7 +104,7 @@ def upgrade(database: Database, path: Path, steps: Mapping[Version, tuple[str, .
 
 
 def verify(database: Database, path: Path) -> None:
-    """Raise ``LedgerDamaged`` unless SQLite finds the file whole."""
+    """Raise ``LedgerDamaged`` if SQLite's integrity check fails."""
     findings = [str(finding) for (finding,) in database.query("PRAGMA quick_check(1)")]
     if findings != ["ok"]:
         raise LedgerDamaged(f"ledger {path} is damaged: {'; '.join(findings)}")

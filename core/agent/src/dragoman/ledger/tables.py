@@ -1,4 +1,4 @@
-"""A table on disk with its copy in memory, and the rule of which state may follow which."""
+"""A table with an in-memory copy and checked state transitions."""
 
 from __future__ import annotations
 
@@ -38,7 +38,7 @@ class Table(Generic[K, R, S]):
         return damaged
 
     def rows(self) -> Sequence[R]:
-        """List all rows in the order in which they came."""
+        """List all rows in insertion order."""
         return list(self._index)
 
     def get(self, key: K) -> R | None:
@@ -46,7 +46,7 @@ class Table(Generic[K, R, S]):
         return self._index.get(key)
 
     def group(self, grouping: str, name: Hashable) -> Sequence[R]:
-        """List the rows of one group, in the order in which they came."""
+        """List the rows of one group in insertion order."""
         return self._index.group(grouping, name)
 
     def put(self, database: Database, rows: Sequence[R]) -> None:

@@ -15,10 +15,10 @@ _MOST_ZEROS = 1000
 
 
 def amount(text: object) -> Quantity:
-    """Read a quantity that a manager wrote. Raises ``InvalidQuantity``.
+    """Parse a manager's quantity. Raises ``InvalidQuantity``.
 
-    Also for more than a thousand zeros: the API accepts them, but no device has them, and a scheduler that compares
-    such an amount with another may not come to an end.
+    More than a thousand zeros are refused too. The API accepts them, but comparing such an amount can hang the
+    scheduler.
     """
     if not isinstance(text, str):
         raise InvalidQuantity(f"{text!r} is not a quantity: a quantity is a text such as '4' or '1.5Gi'")

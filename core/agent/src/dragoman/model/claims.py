@@ -25,7 +25,7 @@ class ClaimRef:
 
     @property
     def label(self) -> str:
-        """Name and UID, as every record of the log has them."""
+        """Name and UID, for log records."""
         return f"{self.namespace}/{self.name} ({self.uid})"
 
 

@@ -35,8 +35,10 @@ VERSION = "status.dragoman.dev/v1"
 """``apiVersion`` of the envelope."""
 
 DISPENSABLE = ("config", "advertised", "snapshot")
-"""Parts that may be cut where the entry would be too large, first one first: the claim, the inventory and the kernel
-can supply them, if less exactly."""
+"""Parts to drop, in this order, if the entry is too large.
+
+The claim, the inventory and the kernel can supply approximations.
+"""
 
 CUT = "truncated"
 """Key that lists the parts that were cut."""
@@ -63,11 +65,11 @@ _ATTACHMENT_KEYS = {
 
 
 class BadEnvelope(DragomanError):
-    """An entry cannot be understood. Says why."""
+    """A status entry cannot be decoded."""
 
 
 class UnknownVersion(BadEnvelope):
-    """An entry was written by a release with another form of it."""
+    """A status entry has a format version that this release does not know."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

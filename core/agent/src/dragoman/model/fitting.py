@@ -17,7 +17,7 @@ from dragoman.model.slice_attributes import CORE_ATTRIBUTES, Warn, fit_attribute
 from dragoman_hookspecs import CounterConsumption, CounterSet, Device, Taint
 
 _EFFECTS = ("NoExecute", "NoSchedule", "None")
-"""Taint effects, the gravest first."""
+"""Taint effects, the most severe first."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -1,4 +1,4 @@
-"""What the API takes in a ResourceSlice: limits and name rules of ``resource.k8s.io/v1`` (Kubernetes 1.35 to 1.37)."""
+"""Limits and name rules of a ``resource.k8s.io/v1`` ResourceSlice (Kubernetes 1.35 to 1.37)."""
 
 from __future__ import annotations
 
@@ -108,5 +108,5 @@ def is_semver(text: str) -> bool:
 
 
 def cut(text: str, limit: int = STRING_BYTES) -> str:
-    """Shorten to so many bytes of UTF-8, on a character boundary. What is not Unicode becomes a question mark."""
+    """Truncate to a number of UTF-8 bytes, on a character boundary. Invalid Unicode becomes a question mark."""
     return text.encode(errors="replace")[:limit].decode(errors="ignore")

@@ -1,4 +1,4 @@
-"""From a claim to what this node has to do: which devices, of which managers, with which parameters.
+"""Plan a claim: its devices on this node, their managers and their parameters.
 
 Nothing here touches the node; everything that can be refused without looking at hardware is refused here.
 """

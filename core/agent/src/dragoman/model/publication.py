@@ -83,7 +83,7 @@ class _Build:
         try:
             return self._decide(item)
         except (TypeError, ValueError, AttributeError) as error:
-            # Types are the plugin's promise; breaking it must cost that device only.
+            # A value of the wrong type from a plugin must affect only that device.
             return self._refuse(item, f"its manager gave a value of a wrong type: {error}")
 
     def _decide(self, item: NodeDevice) -> Decision:
@@ -94,7 +94,7 @@ class _Build:
         if assignment.ambiguity:
             self._warn(device.name, "pool", f"{assignment.ambiguity}; {assignment.pool or 'none'} is used")
         if assignment.refusal:
-            # That no pool wants a device is an answer, not a fault.
+            # Matching no pool is not an error.
             conflict = bool(self._pinned.get(device.name))
             return self._refuse(item, assignment.refusal, tell=conflict)
         attributes = with_core_attributes(

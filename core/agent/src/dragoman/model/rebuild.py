@@ -1,4 +1,4 @@
-"""Rows of the ledger from what the API server knows of a claim: for a ledger that was lost."""
+"""Rebuild the rows of a lost ledger from claims."""
 
 from __future__ import annotations
 

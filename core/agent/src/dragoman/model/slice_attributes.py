@@ -8,10 +8,10 @@ from dragoman.model.limits import VALUES_PER_DEVICE, cut, is_qualified_name, is_
 from dragoman_hookspecs import AttributeValue, Version
 
 Warn = Callable[[str, str], None]
-"""Takes what was changed and why."""
+"""Receives what was changed and why."""
 
 CORE_ATTRIBUTES = ("deviceManager", "pool")
-"""Attributes that core owns, whatever a manager gives under these names."""
+"""Attributes that the agent sets, overriding a manager's values."""
 
 _STANDARD_DOMAIN = "resource.kubernetes.io/"
 
@@ -73,7 +73,7 @@ def _name_fault(name: str, attributes: Mapping[str, AttributeValue], driver: str
     if not is_qualified_name(name):
         return "the name is not a C identifier of at most 32 characters, with or without a domain"
     domain, slash, bare = name.rpartition("/")
-    # Selectors see both spellings as one attribute, and which of the two wins is left to chance.
+    # Selectors treat both spellings as one attribute, and which one wins is undefined.
     if slash and domain == driver and bare in attributes:
         return f"it is the same attribute as {bare}"
     return ""

@@ -33,7 +33,7 @@ class DeviceStatus:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ClaimStatus:
-    """All entries of this driver for one claim; an empty tuple takes them back."""
+    """All of this driver's entries for one claim. An empty tuple removes them."""
 
     claim: ClaimRef
     devices: tuple[DeviceStatus, ...]

@@ -15,7 +15,7 @@ from dragoman.nri.mux import MuxReader, frames
 from dragoman.nri.ttrpc import Call, CallError, Code
 
 Handler = Callable[[Call], Awaitable[bytes]]
-"""Answers a call with a payload, or raises ``CallError``. Calls run side by side and start in the order of arrival."""
+"""Returns a call's response payload, or raises ``CallError``. Calls run concurrently and start in arrival order."""
 
 
 class Connection:

@@ -20,9 +20,9 @@ RUNTIME_ID = 2
 """Connection on which the plugin calls the runtime."""
 
 MAX_PAYLOAD = (4 << 20) + 10
-"""What a header may claim: the largest ttrpc message. A runtime closes the trunk on more, and so do we."""
+"""Largest payload length in a header: one ttrpc message. Both ends close the connection on more."""
 SAFE_PAYLOAD = 4096
-"""What a frame may carry: runtimes read a whole frame into a buffer of this size, and drop the plugin if it is full."""
+"""Largest payload to send. Runtimes read each frame into a buffer of this size, and disconnect on overflow."""
 MAX_BURST = 255
 """Frames of one message: runtimes queue 256 per connection, and drop the plugin that sends more before they are read.
 

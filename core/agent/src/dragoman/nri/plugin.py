@@ -1,4 +1,4 @@
-"""The agent as an NRI plugin: connects, registers, serves, and comes back."""
+"""The agent as an NRI plugin: connect, register, serve and reconnect."""
 
 from __future__ import annotations
 
@@ -24,24 +24,27 @@ from dragoman.nri.ttrpc import CallError, Code
 
 RUNTIME_SERVICE = "nri.pkg.api.v1alpha1.Runtime"
 REGISTRATION_TIMEOUT = 30.0
-"""Seconds for the answer to registering. A runtime takes one plugin after the other and gives each 5 s."""
+"""Registration timeout in seconds. A runtime registers plugins one at a time and allows each 5 s."""
 FIRST_DELAY, LAST_DELAY = 0.1, 2.0
-"""Back-off. It stays short, because pods that start meanwhile start without their devices."""
+"""Reconnect backoff. It is short, because new pods wait for their devices meanwhile."""
 SOCKET_CHECK_INTERVAL = 5.0
-"""Seconds between looks whether the socket is still the one that we are connected to."""
+"""Seconds between checks whether the socket file was replaced."""
 PROBE_INTERVAL = 30.0
-"""Seconds between questions whether the runtime still knows us: silence alone does not tell a node without new pods
-from a runtime that dropped us and whose end of the connection stayed open."""
+"""Seconds between liveness probes.
+
+Without them, an idle node looks the same as a runtime that dropped the plugin but left the connection open.
+"""
 PROBE_METHOD = "AreYouThere"
-"""A call that no runtime has, which its end of the connection answers by itself. UpdateContainers for no container, the
-only one that it has, can cost the node its runtime: up to NRI 0.12 a plugin's call and a pod's event take the runtime's
-two locks in opposite orders, and where many pods come or go, each then waits for the other for ever
-(containerd/containerd#13733)."""
+"""A method that does not exist, so the runtime's ttrpc server answers without taking a lock.
+
+The only real method, UpdateContainers, can deadlock the runtime: up to NRI 0.12, a plugin's call and a pod event take
+two locks in opposite orders (containerd/containerd#13733).
+"""
 PROBE_TIMEOUT = 10.0
-"""Seconds for the answer. A runtime calls its plugins one after the other, and gives each 2 s."""
+"""Probe timeout in seconds. A runtime calls its plugins one at a time and allows each 2 s."""
 
 _Identity = tuple[int, int, int]
-"""Device, inode, and when the inode was last changed: a freed number is given again."""
+"""Device, inode and ctime. Inode numbers alone are reused."""
 
 
 class NriPlugin:
@@ -76,7 +79,7 @@ class NriPlugin:
         return await self._tracker.wait(wanted)
 
     async def run(self) -> None:
-        """Connect and serve, again and again, until cancelled. Work in progress is then given one budget to end."""
+        """Connect, serve and reconnect until cancelled. Running work then gets one request timeout to finish."""
         backoff = Backoff(FIRST_DELAY, LAST_DELAY)
         try:
             while True:
@@ -142,7 +145,7 @@ class NriPlugin:
 
 
 async def _answers_probe(connection: Connection) -> bool:
-    """Ask the runtime something. Any answer will do, and it will be that there is no such call."""
+    """Whether the runtime answers a probe. Any response counts; the expected one is UNIMPLEMENTED."""
     try:
         await connection.call(RUNTIME_SERVICE, PROBE_METHOD, b"", PROBE_TIMEOUT)
     except CallError as error:

@@ -1,4 +1,4 @@
-"""Work that may outlast the call that asked for it: one piece after the other for each sandbox."""
+"""Per-sandbox queues for work that may outlast the NRI call that started it."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from dragoman.aio.clock import Clock, finished
 
 
 class Queues:
-    """A queue for each key. A piece of work starts when the one before it has ended, whether or not anybody waits."""
+    """One queue per key. A job starts when the previous one has finished, even if no caller waits for it."""
 
     def __init__(self) -> None:
         self._last: dict[str, asyncio.Task[None]] = {}
@@ -28,7 +28,7 @@ class Queues:
         return key in self._last
 
     async def close(self, clock: Clock, seconds: float) -> None:
-        """Let the work end, at most that long; then cancel it."""
+        """Wait for running jobs until the timeout, then cancel them."""
         if self._tasks:
             await finished(clock, seconds, asyncio.wait(set(self._tasks)))
         for task in (left := set(self._tasks)):

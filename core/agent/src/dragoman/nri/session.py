@@ -1,4 +1,4 @@
-"""What the runtime calls: each call of NRI's Plugin service, for the life of one connection."""
+"""NRI's Plugin service, for one connection to the runtime."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ EVENTS = 0x000F
 """Run, stop and remove sandboxes, create containers: bit (number - 1). Bits that a runtime does not know make it refuse
 the plugin, and none at all means all, which makes the plugin a validator of every container."""
 FAILURE_POLICY = pb.FailurePolicy(fail_request=False, keep_connected=True)
-"""Sandboxes are never failed (containerd leaks those), and a late answer does not cost the connection."""
+"""Never fail a sandbox, which containerd would leak, and stay connected after a late response."""
 
 DEFAULT_BUDGET = 2.0
 SERVICE_SHARE = 0.75
@@ -36,7 +36,7 @@ ANSWER_SHARE = 0.9
 """Part of the budget after which the answer goes out whatever the service does."""
 
 _NUMBERS = itertools.count(1)
-"""For the ids of requests in the log, which go on over connections."""
+"""Request ids for the log, unique across connections."""
 _SYNCHRONIZE = ""
 """Queue of synchronizing; no sandbox has this id."""
 
@@ -160,7 +160,7 @@ class Session:
     async def _serve(self, name: str, serve: _Serve, sandbox: Sandbox, due: float) -> None:
         began = self._clock.monotonic()
         with logger.contextualize(request=f"{name.partition('_')[0].lower()}-{next(_NUMBERS)}"):
-            # Most pods of a node have no devices: what is done for those that have is logged where it is done.
+            # Most pods have no devices. Work for those that do is logged by the engine.
             _log(sandbox).debug(f"NRI {name} begins")
             try:
                 await serve(sandbox, max(due - began, 0.0))
@@ -179,8 +179,11 @@ class Session:
         return pb.CreateContainerResponse().SerializeToString()
 
     async def _refusal(self, sandbox: Sandbox, container: Container, limit: float) -> str | None:
-        """Ask the service. Refuse at once while an event of the sandbox is worked on: the runtime holds one lock for
-        the whole node, so that waiting here would delay every other pod, and the kubelet tries again soon."""
+        """Return why the container must wait, if it must.
+
+        Refuse at once while an event of its sandbox is being handled. The runtime holds a node-wide lock, so waiting
+        here would delay every other pod, and the kubelet retries soon.
+        """
         if self._queues.busy(sandbox.id):
             return f"{sandbox}: its devices are still being worked on; the kubelet tries again"
         asking = asyncio.ensure_future(self._service.create_container(sandbox, container))

@@ -11,12 +11,12 @@ from dragoman.aio.observed import Observed
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class NriState:
-    """State of the connection.
+    """State of the NRI connection.
 
-    ``connected``: the runtime has registered and synchronized us, so that events arrive. ``synchronized``: its
-    running sandboxes were worked through since then. ``reason`` says in a sentence why not connected, and is empty
-    otherwise. ``since``: seconds since the epoch of the last change of ``connected`` or ``reason``. The versions are
-    those of the last runtime that was met; empty before, ``nri_version`` also for runtimes before NRI 0.12.
+    ``connected``: the plugin is registered and receives events. ``synchronized``: the running sandboxes have been
+    processed since. ``reason``: why it is not connected, or empty. ``since``: when ``connected`` or ``reason`` last
+    changed, in seconds since the epoch. The versions are those of the last runtime, and empty before the first
+    connection; ``nri_version`` is also empty before NRI 0.12.
     """
 
     connected: bool = False

@@ -49,7 +49,7 @@ class IllegalStep(DragomanError):
 
 
 class State(enum.Enum):
-    """Where a stream is."""
+    """The state of a stream."""
 
     IDLE = "idle"
     OPEN = "open"
@@ -73,7 +73,7 @@ SERVER: Table = {
 CLIENT: Table = {
     (State.IDLE, Step.CALL): State.OPEN,
     (State.OPEN, Step.ANSWER): State.DONE,
-    # There is no message for it: the caller just stops waiting, and a late answer finds nobody.
+    # ttrpc has no cancel message. The caller stops waiting, and a late response is dropped.
     (State.OPEN, Step.ABANDON): State.DONE,
 }
 
@@ -180,7 +180,7 @@ class _End:
 
 
 class Server(_End):
-    """The end that is called. What a request does wrong is answered here and never seen outside."""
+    """The server side. It answers malformed requests itself."""
 
     def __init__(self) -> None:
         super().__init__(SERVER)
@@ -228,7 +228,7 @@ class Server(_End):
 
 
 class Client(_End):
-    """The end that calls."""
+    """The client side."""
 
     def __init__(self) -> None:
         super().__init__(CLIENT)

@@ -74,7 +74,7 @@ def implemented(plugin: object) -> tuple[str, ...]:
 
 
 def _marked(plugin: object) -> Iterator[tuple[str, Callable[..., Any]]]:
-    """Find the marked methods without running properties: those are code of the plugin."""
+    """Find the marked methods without evaluating properties, which would run plugin code."""
     for name in dir(plugin):
         static = inspect.getattr_static(plugin, name, None)
         if hasattr(getattr(static, "__func__", static), _MARK):

@@ -81,7 +81,7 @@ class PluginSet:
         return iter(self.loaded)
 
     def check(self, sections: Sections) -> None:
-        """Check the sections of all plugins that are known here. Raises ``InvalidConfig`` with every fault."""
+        """Validate the sections of all known plugins. Raises ``InvalidConfig`` with every error."""
         faults: list[Fault] = []
         for descriptor in self.descriptors:
             try:
@@ -132,7 +132,7 @@ class PluginSet:
         self.statuses = (*self.statuses[:position], new, *self.statuses[position + 1 :])
 
     def replace(self, old: LoadedPlugin, new: LoadedPlugin) -> None:
-        """Put the new form of a plugin in the place of the old one."""
+        """Replace a loaded plugin with its new instance."""
         self.loaded = tuple(new if plugin is old else plugin for plugin in self.loaded)
         self._record(old.status, new.status)
 
@@ -159,11 +159,11 @@ def load(
     limit: float = 20.0,
     log_level: str = "WARNING",
 ) -> PluginSet:
-    """Load plugins in the order of their names; by default all that are installed.
+    """Load plugins in name order; by default all that are installed.
 
-    ``required`` and ``blocked`` name entry points or distributions. ``only``: descriptors of other kinds are left
-    alone. ``limit`` in seconds holds for each import and each creation. ``log_level``: of what is left out; DEBUG is
-    for those who show the statuses themselves. Raises ``StartupRefused``; whatever else goes wrong stands in
+    ``required`` and ``blocked`` name entry points or distributions. ``only`` restricts the kinds of descriptor.
+    ``limit`` is the timeout in seconds for each import and creation. Skipped plugins are logged at ``log_level``; use
+    DEBUG if the caller shows the statuses itself. Raises ``StartupRefused``. All other failures are reported in
     ``PluginSet.statuses``.
     """
     loading = _Loader(sections or Sections(), context, limit, only, log_level)
@@ -234,7 +234,7 @@ class _Loader:
             status = _with_descriptor(status, descriptor)
             self._claim(owner, status, f"the settings section {section_path(descriptor)}")
             if status.type:
-                # Settings may be shared by the descriptors of one entry point, a type not even by these.
+                # Descriptors of one entry point may share a settings key, but never a type.
                 self._claim(descriptor, status, f"the device manager type {status.type}")
             if isinstance(descriptor, AddressProvider):
                 self._claim(descriptor, status, f"the address provider type {descriptor.type}")
@@ -268,7 +268,7 @@ class _Loader:
         """Reserve all of these names for one plugin. Raises ``Rejected`` if another plugin has one."""
         for name in names:
             holder, held = self._owners.get(name, (owner, status))
-            # Entry points of two distributions are equal where their text is.
+            # Entry points compare by their text, even across distributions.
             if holder is not owner:
                 reason = f"{name} belongs to {held} already: {status} is left out, uninstall or block one of them"
                 raise Rejected(reason, PluginState.DUPLICATE)
@@ -281,7 +281,7 @@ class _Loader:
         bound.opt(exception=error).debug(f"where {status} failed")
 
     def _report_unclaimed(self) -> None:
-        """Report the sections that belong to no plugin: on a mixed cluster that is no error of this node."""
+        """Report sections without an installed plugin. This is not an error, because nodes may differ."""
         known = set(map(section_path, self._descriptors))
         for path, key in self._sections.paths():
             if path not in known:

@@ -26,7 +26,7 @@ from dragoman_hookspecs import DragomanError, Fault, InvalidConfig, JsonObject, 
 T = TypeVar("T")
 
 _CONFIG = ConfigDict(strict=True, extra="forbid", alias_generator=json_key)
-# Results of plugins are objects already, whatever a plugin put into their fields.
+# Plugins return instances, whose fields can hold anything and need validation too.
 _INSTANCES = ConfigDict(strict=True, revalidate_instances="always", arbitrary_types_allowed=True)
 
 
@@ -117,7 +117,7 @@ def check_schema(cls: type) -> None:
 
 @functools.cache
 def _adapter(hint: Any, *, instances: bool = False) -> TypeAdapter[list[Any]]:
-    # A configuration reaches standard dataclasses from around them only, hence the list.
+    # pydantic applies a config to a standard dataclass only through an enclosing type, hence the list.
     try:
         adapter = TypeAdapter(list[hint], config=_INSTANCES if instances else _CONFIG)
         adapter.rebuild(raise_errors=True)  # a name that is not known would be left for the first use
