@@ -1,6 +1,6 @@
 """Merges layers of settings: later wins key by key, lists are replaced, null resets a key to its default.
 
-dynaconf only merges. Its loaders are off because they evaluate tokens (``@format``, ``@read_file``), run Python files,
+dynaconf only merges. Its loaders are unused: they evaluate tokens (``@format``, ``@read_file``), run Python files,
 change the case of keys and parse text as TOML. Keys and values are wrapped so that it finds no string to interpret.
 """
 
@@ -8,17 +8,17 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
+from functools import reduce
 from typing import Any
-
-from dynaconf import Dynaconf
 
 from dragoman.schema.types import dotted
 from dragoman_hookspecs import JsonObject
+from dragoman_kit import packages
+
+packages.spare("dynaconf")  # its loaders and their bundled parsers take 4 MB
 
 Path = tuple[str, ...]
 """Keys from the top to a value."""
-
-_ROOT = "SPEC"
 
 
 @dataclass(frozen=True, slots=True)
@@ -45,11 +45,10 @@ class _Key:
 
 def merge(layers: Sequence[Layer]) -> JsonObject:
     """Merge the layers. Nulls are kept, for ``without_nulls``."""
-    store = Dynaconf(dynaconf_skip_loaders=True, load_dotenv=False)
-    for layer in layers:
-        store.set(_ROOT, _seal(layer.data), loader_identifier=layer.name, merge=True)
-    merged = store.get(_ROOT)
-    return {} if merged is None else _open(merged)
+    from dynaconf.utils import object_merge  # noqa: PLC0415 - after packages.spare
+
+    merged: JsonObject = _open(reduce(object_merge, (_seal(layer.data) for layer in layers), {}))
+    return merged
 
 
 def without_nulls(data: Mapping[str, Any], known: Callable[[Path], object], base: Path = ()) -> JsonObject:
