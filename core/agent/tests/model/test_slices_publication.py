@@ -178,3 +178,25 @@ def test_a_value_of_a_wrong_type_costs_that_device_only(fields: dict[str, Any]) 
     result = publication(replace(RULES, pools=pools), known(device("bad", **fields), device()))
     assert published(result).keys() == {"dummy0"}
     assert "wrong type" in refusals(result)["bad"]
+
+
+def test_a_cached_decision_is_reused_until_one_of_its_inputs_changes() -> None:
+    pools = [PoolConfig(name=name, filter=EVERYTHING) for name in "ab"]
+    first = {"rules": replace(RULES, pools=pools), "merged": known(device(attributes={"pool": "vip"}))}
+    consumer = known(device(counters=(CounterConsumption(counter_set="pf", counters={"rate": "1"}),)))
+    changes = [
+        {"pinned": {"dummy0": frozenset({"b"})}},
+        {"taints": {"dummy0": Taint(key="broken", value="true", effect="NoSchedule")}},
+        {"merged": consumer},
+        {"merged": replace(consumer, counter_sets={"dummy": [CounterSet(name="pf", counters={"rate": "2"})]})},
+        {"pinned": {}},
+        {"rules": RULES},
+        {"merged": known(device("dummy1"))},
+    ]
+    cache, inputs = {}, {}
+    for change in (first, *changes):
+        inputs |= change
+        fresh, again = publication(**inputs, cache=cache), publication(**inputs, cache=cache)
+        assert fresh == again == publication(**inputs)
+        assert again.decisions[0] is fresh.decisions[0]
+    assert list(cache) == ["dummy1"]

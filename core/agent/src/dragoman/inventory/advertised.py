@@ -11,7 +11,7 @@ from dragoman.inventory.scanner import NodeInventory
 from dragoman.model.parameters import Kind
 from dragoman.model.plan import Known
 from dragoman.model.pools import pins
-from dragoman.model.publication import Decision, Publication, Publishing, publication
+from dragoman.model.publication import Decision, DecisionCache, Publication, Publishing, publication
 from dragoman.model.records import AllocationRow
 from dragoman.model.slice_attributes import without_core_attributes
 from dragoman_hookspecs import Device, Health
@@ -47,11 +47,12 @@ class Advertised:
         self._health = health
         self._rows = rows
         self._rules = rules
+        self._decisions: DecisionCache = {}
 
     def publication(self) -> Publication:
         """Decide for every device whether and how it is published."""
-        merged = self._inventory.merged()
-        return publication(self._rules(), merged, pinned=pins(self._rows()), taints=self._health.taints())
+        merged, taints = self._inventory.merged(), self._health.taints()
+        return publication(self._rules(), merged, pinned=pins(self._rows()), taints=taints, cache=self._decisions)
 
     def find(self, name: str) -> Known | None:
         """Find a device to prepare, without the attributes that core adds.

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from typing import Any
 
 from dragoman.model.host_links import LinkUsage, Topology, dependency_problem, moved_link, taken
 from dragoman.model.records import AllocationRow
@@ -137,14 +138,18 @@ def _as_held(listed: NodeDevice | None, row: AllocationRow, listing: Inventory |
     """Keep a device as it was recorded: while it is in a pod, its manager sees less of it or nothing."""
     if listed and row.key.share_id:
         return listed
-    live = listed.device if listed else replace(row.device, unhealthy="")
+    live, unhealthy = (listed.device, listed.device.unhealthy) if listed else (row.device, "")
     # The API rejects a device that consumes from a counter set which is no longer published.
     sets = {each.name for each in listing.counter_sets} if listing else set()
     counters = tuple(each for each in row.device.counters if each.counter_set in sets)
-    device = replace(
-        row.device, counters=counters, taints=live.taints, unhealthy=live.unhealthy, depends_on=live.depends_on
-    )
+    device = _with(row.device, counters=counters, taints=live.taints, unhealthy=unhealthy, depends_on=live.depends_on)
     return NodeDevice(device=device, manager=row.manager, seen=listed is not None)
+
+
+def _with(device: Device, **values: Any) -> Device:
+    """Like ``replace``, but an unchanged device stays the same object, which is far cheaper to create and compare."""
+    same = all(getattr(device, name) == value for name, value in values.items())
+    return device if same else replace(device, **values)
 
 
 def _name_collision(owner: str, manager: str) -> str:

@@ -43,16 +43,27 @@ class Publishing:
     server: Server = field(default_factory=Server)
 
 
+DecisionCache = dict[str, tuple[object, Decision, Sequence[SliceWarning]]]
+"""By device name: the inputs of the last decision, the decision and its warnings."""
+
+
 def publication(
     rules: Publishing,
     merged: MergedInventory,
     *,
     pinned: Mapping[str, frozenset[str | None]] | None = None,
     taints: Mapping[str, Taint] | None = None,
+    cache: DecisionCache | None = None,
 ) -> Publication:
-    """Decide for every device. ``pinned`` are the pools of allocated devices, ``taints`` those of health, by name."""
+    """Decide for every device. ``pinned`` are the pools of allocated devices, ``taints`` those of health, by name.
+
+    Every claim causes publications. With the same ``cache`` each time, only devices that changed are decided again.
+    """
+    cache = {} if cache is None else cache
+    for name in cache.keys() - {item.device.name for item in merged.devices}:
+        del cache[name]
     build = _Build(rules, merged, pinned or {}, taints or {})
-    decisions = [build.decide(item) for item in merged.devices]
+    decisions = [build.decide(item, cache) for item in merged.devices]
     placed = [build.place(decision) for decision in decisions if not decision.refusal]
     sets = [item for of_manager in build.sets.values() for item in of_manager.values()]
     return Publication(
@@ -79,9 +90,17 @@ class _Build:
             if (name := self._partition_type(manager, given))
         }
 
-    def decide(self, item: NodeDevice) -> Decision:
+    def decide(self, item: NodeDevice, cache: DecisionCache) -> Decision:
+        name, earlier = item.device.name, len(self.warnings)
+        of_manager = self.sets.get(item.manager), self._partition_types.get(item.manager)
+        inputs = (item, self._rules, self._pinned.get(name), self._taints.get(name), of_manager)
         try:
-            return self._decide(item)
+            if name in cache and cache[name][0] == inputs:
+                self.warnings += cache[name][2]
+            else:
+                decision = self._decide(item)
+                cache[name] = inputs, decision, self.warnings[earlier:]
+            return cache[name][1]
         except (TypeError, ValueError, AttributeError) as error:
             # A value of the wrong type from a plugin must affect only that device.
             return self._refuse(item, f"its manager gave a value of a wrong type: {error}")
