@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import functools
 import struct
 import sys
 from dataclasses import dataclass
@@ -73,8 +74,13 @@ class LinkInfo:
 
 def parse_link(message: bytes) -> LinkInfo:
     """Read an ``RTM_NEWLINK`` message, netlink header included."""
-    _, _, index, flags, _ = _INFO.unpack_from(message, _INFO_OFFSET)
-    found = dict(nlattr.split(message, _ATTRIBUTES_OFFSET))
+    return _parse_body(bytes(message[_INFO_OFFSET:]))
+
+
+@functools.lru_cache(maxsize=256)  # most links are unchanged from one listing to the next
+def _parse_body(body: bytes) -> LinkInfo:
+    _, _, index, flags, _ = _INFO.unpack_from(body)
+    found = dict(nlattr.split(body, _INFO.size))
     info = dict(nlattr.split(found.get(_LINKINFO, b"")))
     kind = _text(info.get(_INFO_KIND))
     data = dict(nlattr.split(info.get(_INFO_DATA, b""))) if kind in ("macvlan", "macvtap", "vlan", "vrf") else {}

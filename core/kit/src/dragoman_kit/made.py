@@ -52,7 +52,8 @@ def by_name(links: Iterable[LinkInfo]) -> dict[str, LinkInfo]:
 def prune(owner: str, keep: Collection[str]) -> list[str]:
     """Delete the owner's host links whose tag is not in ``keep``, and return their names."""
     with step(f"delete links of {owner} that nobody claims"), Netlink() as netlink:
-        stale = [link for link in netlink.links() if is_of(owner, link) and identity.tag_of(link) not in keep]
+        links = netlink.links(mentioning=(identity.alias_of(f"{owner}/"),))
+        stale = [link for link in links if is_of(owner, link) and identity.tag_of(link) not in keep]
         for link in stale:
             netlink.delete_link(link.index)
     return [link.name for link in stale]

@@ -190,6 +190,8 @@ class NetdevManager(Generic[S]):
             # Pass the live set, not a copy: a concurrent setup adds to it before it creates its link.
             for name in made.prune(self._owner, self._set_up):
                 self.context.logger.warning("link %s of a claim that is no longer known was deleted", name)
+        if not request.records:
+            return []
         with step(f"look for the links of {self.type} devices"), Netlink() as netlink:
             present = made.by_name(netlink.links())
         return [self._recover(record, present) for record in request.records]

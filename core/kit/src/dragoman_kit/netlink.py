@@ -123,12 +123,12 @@ class Netlink(rtnl.Rtnl):
                 found += self.dump(layouts.ROUTE, _RTM_ROUTE + 2, {"family": family, "table": number})
         return nexthops.expanded(self, [wire.entry_of(layouts.ROUTE, message) for message in found])
 
-    def default_routes(self) -> list[Entry]:
-        """List the default routes of all tables."""
+    def default_routes(self, *, type_: int = 0) -> list[Entry]:
+        """List the default routes of all tables; with ``type_``, only those of that type (``RTN_*``)."""
         found = [
             wire.entry_of(layouts.ROUTE, message)
             for family in _FAMILIES
-            for message in self.dump(layouts.ROUTE, _RTM_ROUTE + 2, {"family": family})
+            for message in self.dump(layouts.ROUTE, _RTM_ROUTE + 2, {"family": family, "type": type_})
             if message[_DST_LEN_OFFSET] == 0  # a node may have a hundred thousand others
         ]
         return nexthops.expanded(self, found)

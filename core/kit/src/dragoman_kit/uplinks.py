@@ -23,7 +23,8 @@ def protected_links() -> frozenset[str]:
 
 def protected_among(netlink: Netlink, links: Sequence[LinkInfo]) -> frozenset[str]:
     """Like ``protected_links``, for a caller that has already listed all links."""
-    protected = _with_lower({index for entry in netlink.default_routes() for index in _outgoing(entry)}, links)
+    routes = netlink.default_routes(type_=_TYPE_UNICAST)  # the kernel then skips the local routes of every link
+    protected = _with_lower({index for entry in routes for index in _outgoing(entry)}, links)
     return frozenset(link.name for link in links if link.index in protected)
 
 

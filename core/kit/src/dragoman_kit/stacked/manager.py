@@ -25,6 +25,7 @@ from dragoman_hookspecs import (
     PlanDevice,
     RecoverDevices,
     Recovered,
+    WatchDevices,
     hookimpl,
 )
 from dragoman_kit import identity, made, neighbours, shaping, tags
@@ -138,6 +139,13 @@ class StackedManager(NetdevManager[Settings[P]]):
         """Forget who uses the VLANs: another agent may serve claims before this one starts again."""
         super().stop()
         self._vlans = OnDemandVlans(self._owner, self.context.host.proc)
+
+    @hookimpl
+    def watch_devices(self, request: WatchDevices) -> None:
+        """Follow link events, unless no parent is configured."""
+        if self.settings.ifaces:
+            super().watch_devices(request)
+        request.stopped.wait()
 
     @hookimpl
     def check_config(self, request: CheckConfig) -> InvalidConfig | None:
