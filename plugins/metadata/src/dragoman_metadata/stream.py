@@ -30,9 +30,9 @@ class UnknownVersions(MetadataError):
 
 def encode(metadata: DeviceMetadata, versions: Sequence[str]) -> bytes:
     """Write the document once for each version (``v1beta1`` and the like), in that order."""
-    return b"".join(
-        json.dumps(_document(metadata, version), indent=2, ensure_ascii=False).encode() + b"\n" for version in versions
-    )
+    # Encoded once, because json indents in pure Python. The group first appears in apiVersion, before any user's text.
+    text = json.dumps(_document(metadata), indent=2, ensure_ascii=False) + "\n"
+    return "".join(text.replace(GROUP, f"{GROUP}/{version}", 1) for version in versions).encode()
 
 
 def decode(content: bytes, where: str = "metadata", known: Sequence[str] = VERSIONS) -> DeviceMetadata:
@@ -90,14 +90,14 @@ def _text(document: Mapping[str, Any], key: str, where: str) -> str:
     return value
 
 
-def _document(metadata: DeviceMetadata, version: str) -> dict[str, Any]:
+def _document(metadata: DeviceMetadata) -> dict[str, Any]:
     identity = {
         "name": metadata.name,
         "namespace": metadata.namespace,
         "uid": metadata.uid,
         "generation": metadata.generation,
     }
-    return {"kind": KIND, "apiVersion": f"{GROUP}/{version}"} | _present(
+    return {"kind": KIND, "apiVersion": GROUP} | _present(
         {
             "metadata": _present(identity),
             "podClaimName": metadata.pod_claim_name,
