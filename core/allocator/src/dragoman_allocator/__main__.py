@@ -13,7 +13,7 @@ _EXIT_INTERRUPTED = 130
 
 
 def main(arguments: Sequence[str] | None = None) -> int:
-    """Answer the lines of standard input on standard output until it ends; give the exit status."""
+    """Answer each line of standard input on standard output, and return the exit status."""
     parser = argparse.ArgumentParser(prog="dragoman-allocator", description=__doc__)
     parser.add_argument(
         "command",

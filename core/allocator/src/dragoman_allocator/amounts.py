@@ -13,7 +13,7 @@ from dragoman_allocator.errors import InvalidInput
 SMALLEST: Final = -(2**63)
 LARGEST: Final = 2**63 - 1
 MOST_DIGITS: Final = 3900
-"""Decimal digits of the widest amount; the API has no such limit, and never ends with numbers such as 1e-2000000000."""
+"""Maximum decimal digits of an amount. The API has no limit, and hangs on numbers such as 1e-2000000000."""
 
 _MOST_BITS: Final = MOST_DIGITS * 10 // 3
 _INT64_DIGITS: Final = 19
@@ -26,36 +26,36 @@ class InvalidQuantity(InvalidInput):
 
 
 def wrap64(value: int) -> int:
-    """Give what a signed 64-bit integer holds of the value."""
+    """Wrap the value to a signed 64-bit integer."""
     return (value - SMALLEST & 2**64 - 1) + SMALLEST
 
 
 def wrap32(value: int) -> int:
-    """Give what a signed 32-bit integer holds of the value."""
+    """Wrap the value to a signed 32-bit integer."""
     return (value + 2**31 & 2**32 - 1) - 2**31
 
 
 def fits64(value: int) -> bool:
-    """Tell whether a signed 64-bit integer holds the value."""
+    """Return whether a signed 64-bit integer holds the value."""
     return SMALLEST <= value <= LARGEST
 
 
 def shift(mantissa: int, digits: int) -> int:
-    """Multiply by ten to the power of ``digits``. Raises ``InvalidQuantity`` where the result would be too wide."""
+    """Multiply by ten to the power of ``digits``. Raises ``InvalidQuantity`` if the result would be too wide."""
     if digits > MOST_DIGITS and mantissa:
         raise InvalidQuantity(f"a quantity with more than {MOST_DIGITS} digits cannot be calculated with")
     return bounded(mantissa * 10**digits) if mantissa else 0
 
 
 def bounded(mantissa: int) -> int:
-    """Give the mantissa. Raises ``InvalidQuantity`` where it is too wide."""
+    """Return the mantissa. Raises ``InvalidQuantity`` if it is too wide."""
     if mantissa.bit_length() > _MOST_BITS:
         raise InvalidQuantity(f"a quantity with more than {MOST_DIGITS} digits cannot be calculated with")
     return mantissa
 
 
 def away_from_zero(mantissa: int, digits: int) -> tuple[int, bool]:
-    """Divide by ten to the power of ``digits``, rounding away from zero; also tell whether nothing was lost."""
+    """Divide by ten to the power of ``digits``, rounding away from zero; also return whether nothing was lost."""
     if digits > MOST_DIGITS + _INT64_DIGITS:
         return (mantissa > 0) - (mantissa < 0), mantissa == 0
     quotient, rest = divmod(abs(mantissa), 10**digits)
@@ -64,7 +64,7 @@ def away_from_zero(mantissa: int, digits: int) -> tuple[int, bool]:
 
 
 def narrow_scaled(mantissa: int, digits: int) -> int | None:
-    """Multiply a 64-bit mantissa by ten to the power of ``digits``; None where 64 bits do not hold the result."""
+    """Multiply a 64-bit mantissa by ten to the power of ``digits``; None if 64 bits do not hold the result."""
     if digits == 0 or mantissa == 0:
         return mantissa
     if digits >= _INT64_DIGITS:
@@ -74,7 +74,7 @@ def narrow_scaled(mantissa: int, digits: int) -> int | None:
 
 
 def narrow_value(mantissa: int, exponent: int) -> int:
-    """Give a narrow amount as an integer, rounded away from zero; beyond 64 bits it wraps or is 0, by exponent."""
+    """Return a narrow amount as an integer, rounded away from zero; beyond 64 bits it wraps or is 0, by exponent."""
     if exponent < 0:
         return away_from_zero(mantissa, -exponent)[0]
     if exponent in _WRAPPING and mantissa != SMALLEST:
@@ -83,7 +83,7 @@ def narrow_value(mantissa: int, exponent: int) -> int:
 
 
 def wide_value(mantissa: int, exponent: int) -> int:
-    """Give a wide amount as an integer: wraps beyond 64 bits; negative ones are rounded as in the API (-1.5 to 0)."""
+    """Return a wide amount as an integer: wraps beyond 64 bits; negative ones are rounded as in the API (-1.5 to 0)."""
     if exponent >= 0:
         power = 10**exponent if exponent < _INT64_DIGITS else SMALLEST
         return wrap64(wrap64(mantissa) * power)
@@ -113,7 +113,7 @@ def compare(mantissa: int, exponent: int, other_mantissa: int, other_exponent: i
 
 
 def without_factors(mantissa: int, factor: int) -> tuple[int, int]:
-    """Take all powers of the factor out of a mantissa other than zero; give what remains and how many there were."""
+    """Take all powers of the factor out of a mantissa other than zero; return what remains and how many there were."""
     times = 0
     while mantissa % factor == 0:
         mantissa //= factor

@@ -25,7 +25,7 @@ REQUEST_MEMBERS: Final = (
     "capacity",
     "derivedAttributes",
 )
-"""What a request of v1beta1 has in itself, and one of v1 in ``exactly``."""
+"""Fields that a v1beta1 request has at its top level, and a v1 request in ``exactly``."""
 
 _UNSET: Final[Mapping[str, Any]] = {
     "nodeName": "",
@@ -34,7 +34,7 @@ _UNSET: Final[Mapping[str, Any]] = {
     "allocationMode": "",
     "count": 0,
 }
-"""Zero values of the members that are no pointers in v1beta1, where they mean "not set"."""
+"""Zero values of v1beta1's non-pointer fields, which mean "not set"."""
 
 
 def from_version(version: str | None, kind: type[Struct], json: Mapping[str, Any]) -> Mapping[str, Any]:
@@ -78,9 +78,9 @@ def _wrap_capacities(device: Any) -> Any:
 
 
 def to_v1(kind: type[Struct], json: Mapping[str, Any]) -> Mapping[str, Any]:
-    """Give the v1 form of an object in v1beta1 form; kinds that have the same form are returned as they are.
+    """Return the v1 form of an object in v1beta1 form; kinds that have the same form are returned as they are.
 
-    Raises ``InvalidMember`` where a part that has to be moved is no object or list.
+    Raises ``InvalidMember`` if a part that has to be moved is no object or list.
     """
     convert = _CONVERSIONS.get(kind)
     return json if convert is None else convert(json)
@@ -128,7 +128,7 @@ def _is_set(name: str, value: Any) -> bool:
 
 
 def _changed(json: Mapping[str, Any], name: str, change: Callable[[Any, str], Any], at: str) -> JsonObject:
-    """Give the object with one member changed, if it has that member."""
+    """Return the object with one member changed, if it has that member."""
     if json.get(name) is None:
         return dict(json)
     return {**json, name: change(json[name], f"{at}.{name}" if at else name)}

@@ -31,11 +31,11 @@ class _Head(msgspec.Struct, rename="camel"):
 
 
 def decode(kind: type[T], json: Json | Mapping[str, Any], *, defaults: bool = True) -> T:
-    """Read one object as the struct ``kind``, by its ``apiVersion`` (v1 where it has none).
+    """Decode one object into the struct ``kind``, according to its ``apiVersion`` (default v1).
 
-    Unknown members are ignored, null is the zero value, as it is to Kubernetes. ``defaults`` fills in what the API
-    server would. Raises ``InvalidMember``, an ``InvalidInput``, for what is no JSON, has a member of a wrong type, or
-    is of another kind or an unknown version.
+    As in Kubernetes, unknown fields are ignored and null is the zero value. ``defaults`` applies the API server's
+    defaults. Raises ``InvalidMember``, an ``InvalidInput``, for invalid JSON, a field of the wrong type, another kind
+    or an unknown version.
     """
     decoded = _from_mapping(kind, json) if isinstance(json, Mapping) else _from_text(kind, json)
     if defaults:
@@ -58,13 +58,13 @@ def decode_list(kind: type[T], json: Json | list[Any] | None, *, defaults: bool 
 
 
 def to_json(struct: Struct) -> JsonObject:
-    """Give plain JSON values; a number that had been written bare where a quantity stands is a ``BareNumber``."""
+    """Convert to plain JSON values. A quantity that was written as a number becomes a ``BareNumber``."""
     plain: JsonObject = _ANY.decode(encode(struct))
     return plain
 
 
 def encode(value: Any) -> bytes:
-    """Give compact JSON of a struct, or of plain values that hold structs."""
+    """Return compact JSON of a struct, or of plain values that hold structs."""
     return _ENCODER.encode(value)
 
 

@@ -1,4 +1,4 @@
-"""What the API server fills in when an object is written (``timeAdded`` of taints aside, which needs a clock)."""
+"""The API server's defaults, except a taint's ``timeAdded``, which needs a clock."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ POOL_STATUS_LIMIT: Final = 100
 
 
 def fill(kind: type[Struct], decoded: Iterable[Any]) -> None:
-    """Fill in the defaults of objects that were just decoded and nobody else knows: structs are immutable later on."""
+    """Apply defaults in place. Only for freshly decoded objects, because shared structs must not change."""
     apply = _DEFAULTS.get(kind)
     if apply is not None:
         for struct in decoded:

@@ -1,4 +1,4 @@
-"""What the library raises; every error is one sentence for a person."""
+"""The library's exceptions. Each message is one sentence for the user."""
 
 from __future__ import annotations
 
@@ -28,11 +28,11 @@ class AllocatorError(Exception):
 
 
 class InvalidInput(AllocatorError, ValueError):
-    """An object, quantity or expression is not what the API takes."""
+    """An object, quantity or expression that the API would reject."""
 
 
 class InvalidMember(InvalidInput):
-    """A member of an object is not what the API takes; ``at`` is its path, empty for the whole."""
+    """An invalid field. ``at`` is its path, or empty for the whole object."""
 
     def __init__(self, what: str, at: str = "") -> None:
         """Say what is wrong, and where."""
@@ -41,7 +41,7 @@ class InvalidMember(InvalidInput):
         self.at = at
 
     def below(self, parent: str) -> InvalidMember:
-        """Give the same error, seen from the parent of the object."""
+        """Return the same error with its path relative to the parent object."""
         dot = "." if self.at and not self.at.startswith("[") else ""
         return InvalidMember(self.what, f"{parent}{dot}{self.at}")
 
@@ -56,7 +56,7 @@ class AllocationFailed(AllocatorError):
 
 
 class TooManySteps(AllocatorError):
-    """A search was given up at its limit of steps or by its caller, so nobody knows whether the claims fit."""
+    """A search reached its step limit or was cancelled, so it is unknown whether the claims fit."""
 
     def __init__(self, steps: int) -> None:
         """``steps`` is how far it came."""

@@ -28,9 +28,10 @@ _NEVER: Final = datetime.max.replace(tzinfo=UTC)
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Cause:
-    """A taint that an allocated device has and its claim does not tolerate for ever. ``rule``: its name, "" if none.
+    """A taint on an allocated device that its claim does not tolerate indefinitely.
 
-    ``at`` is when pods have to go: the taint's time plus ``tolerationSeconds``, or None where the time is not known.
+    ``rule`` names its DeviceTaintRule, or is "". ``at`` is the eviction time: the taint's time plus
+    ``tolerationSeconds``, or None if unknown.
     """
 
     claim: str
@@ -44,7 +45,7 @@ class Cause:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Eviction:
-    """A running pod that goes at ``at`` (at once where None), with every cause."""
+    """A running pod that is evicted at ``at``, or immediately if that is None, with every cause."""
 
     namespace: str
     name: str
@@ -65,7 +66,7 @@ class Taints:
                 self._devices.setdefault((each.spec.driver, each.spec.pool.name, device.name), taints)
 
     def of(self, result: DeviceResult) -> Iterator[tuple[str, DeviceTaint]]:
-        """Give the name of the rule ("" for the driver's own) and the taint."""
+        """Return the name of the rule ("" for the driver's own) and the taint."""
         for taint in self._devices.get((result.driver, result.pool, result.device), ()):
             yield "", taint
         for rule in self._rules:
@@ -80,7 +81,7 @@ class Taints:
 
 
 def causes(claim: ResourceClaim, taints: Taints) -> tuple[Cause, ...]:
-    """Give the taints for which pods of an allocated claim go; none where it is not allocated or tolerates all."""
+    """Return the taints that evict a claim's pods; none if it is unallocated or tolerates them all."""
     allocation = claim.status.allocation
     return tuple(
         Cause(
@@ -99,7 +100,7 @@ def causes(claim: ResourceClaim, taints: Taints) -> tuple[Cause, ...]:
 
 
 def evictions(pods: Iterable[Pod], claims: Claims, taints: Taints) -> list[Eviction]:
-    """Give the pods that go, the first ones first. Only pods on a node that hold a reservation are looked at."""
+    """Return the evictions, earliest first. Only bound pods that hold a reservation are considered."""
     found = [eviction for pod in pods if (eviction := _eviction(pod, claims, taints)) is not None]
     return sorted(found, key=lambda each: (each.at or _AT_ONCE, each.namespace, each.name))
 
@@ -122,7 +123,7 @@ def _eviction(pod: Pod, claims: Claims, taints: Taints) -> Eviction | None:
 
 
 def _when(taint: DeviceTaint, tolerations: Iterable[DeviceToleration]) -> datetime:
-    """Give the time, ``_NEVER`` where one toleration has no end. Only the effect NoExecute itself tolerates here."""
+    """Return the time, ``_NEVER`` where one toleration has no end. Only the effect NoExecute itself tolerates here."""
     seconds = None
     for toleration in tolerations:
         if toleration.effect != NO_EXECUTE or not tolerates(toleration, taint):

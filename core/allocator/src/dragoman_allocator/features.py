@@ -40,12 +40,12 @@ _SINCE: Final[Mapping[str, tuple[str | None, str]]] = {
 
 
 def known_gates(release: str = NEWEST) -> frozenset[str]:
-    """Give the gates that the release knows."""
+    """Return the gates that the release knows."""
     return frozenset(gate for gate, (_, known) in _SINCE.items() if known <= release)
 
 
 def default_gates(release: str = NEWEST) -> frozenset[str]:
-    """Give the gates that are on in a cluster of the release with default settings."""
+    """Return the gates that are on in a cluster of the release with default settings."""
     return frozenset(gate for gate, (on, _) in _SINCE.items() if on is not None and on <= release)
 
 
@@ -83,15 +83,15 @@ class Features:
 
     @classmethod
     def of_release(cls, release: str) -> Self:
-        """Give default gates and rules of a release such as ``"1.36"``. Raises ``InvalidInput``."""
+        """Return default gates and rules of a release such as ``"1.36"``. Raises ``InvalidInput``."""
         return cls(default_gates(_release(release)), release)
 
     def on(self, gate: str) -> bool:
-        """Tell whether the gate is on."""
+        """Return whether the gate is on."""
         return gate in self.gates
 
     def since(self, release: str) -> bool:
-        """Tell whether the rules are those of this release or a later one."""
+        """Return whether the rules are those of this release or a later one."""
         return self.rules >= release
 
 

@@ -1,8 +1,7 @@
-"""The name rules of the Kubernetes API: each function gives the complaints about a name, none for a good one.
+"""The name rules of the Kubernetes API. Each check returns a list of errors, empty for a valid name.
 
-The texts are those that the API server puts into ``detail`` of a field error, so that a tool reads the same from both.
-Lengths count bytes of UTF-8, as the server does; its rules written by hand call them characters, its declared ones
-bytes, which ``unit`` chooses.
+The messages match the ``detail`` of the API server's field errors. Lengths count UTF-8 bytes. The server's handwritten
+rules call them characters and its declarative rules bytes; ``unit`` chooses the word.
 """
 
 from __future__ import annotations
@@ -38,12 +37,12 @@ Complaints = tuple[str, ...]
 
 
 def size(text: str) -> int:
-    """Give the length in bytes of UTF-8; lone surrogates count three."""
+    """Return the length in bytes of UTF-8; lone surrogates count three."""
     return len(text.encode("utf-8", "surrogatepass"))
 
 
 def lowered(text: str) -> str:
-    """Give the text in lower case, letter by letter as the server does: a capital I with a dot becomes one letter."""
+    """Return the text in lower case, letter by letter as the server does: a capital I with a dot becomes one letter."""
     return text.replace("\u0130", "i").lower()
 
 
@@ -155,18 +154,18 @@ def reason(text: str) -> Complaints:
 
 
 def path_segment(name: str, *, whole: bool = True) -> Complaints:
-    """Check what stands for an object in a URL: any object's name, or with ``whole`` unset its beginning."""
+    """Check that a name is a valid URL path segment, or a prefix of one if ``whole`` is false."""
     if whole and name in (".", ".."):
         return (f"may not be '{name}'",)
     return tuple(f"may not contain '{part}'" for part in ("/", "%") if part in name)
 
 
 def extended_resource(name: str) -> bool:
-    """Tell whether the name can be that of an extended resource: a domain other than kubernetes.io, and a label key."""
+    """Return whether the name is a valid extended resource: a label key with a domain other than kubernetes.io."""
     native = "/" not in name or "kubernetes.io/" in name
     return not native and not name.startswith("requests.") and not label_key(f"requests.{name}")
 
 
 def node_allocatable(name: str) -> bool:
-    """Tell whether devices may add to or take from this resource of a node (KEP-5517)."""
+    """Return whether devices may add to or take from this resource of a node (KEP-5517)."""
     return name in ("cpu", "memory") or name.startswith("hugepages-")

@@ -1,4 +1,4 @@
-"""JSON null as Kubernetes reads it: the zero value of what stands there, or nothing where nothing is allowed."""
+"""JSON null as Kubernetes reads it: the field's zero value, or unset for an optional field."""
 
 from __future__ import annotations
 
@@ -22,9 +22,9 @@ _ZEROS: Final[Mapping[type[inspect.Type], Any]] = {
 
 
 def without_nulls(kind: Any, json: Any) -> Any:
-    """Give plain JSON that is to become ``kind`` with zero values for null where the type does not take null.
+    """Replace null with the zero value wherever the type ``kind`` does not allow it.
 
-    What is of another type than ``kind`` says stays as it is; members that no struct has are left out.
+    Values of the wrong type are kept, and unknown fields are dropped.
     """
     hashable: Any = kind
     return _mend_type(hashable)(json)
@@ -52,7 +52,7 @@ def _mend(info: inspect.Type) -> Mend:
 
 
 def _zero(info: inspect.Type) -> Any:
-    """Give the plain zero value; None for a type that takes null, as that of quantities does."""
+    """Return the plain zero value; None for a type that takes null, as that of quantities does."""
     return _mend(info)(_ZEROS.get(type(info)))
 
 

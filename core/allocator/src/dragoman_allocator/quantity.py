@@ -27,7 +27,7 @@ DECIMAL: Final[Format] = "DecimalSI"
 EXPONENT: Final[Format] = "DecimalExponent"
 
 LONGEST_TEXT: Final = 1024
-"""Characters of the longest text that is read; the API has no limit but that of the object."""
+"""Maximum characters of a quantity. The API limits only the size of the whole object."""
 
 _FORM: Final = re.compile(r"([+-]?)(0*)(\d*)(?:\.(\d*))?([eEinumkKMGTP]*[+-]?\d*)", re.ASCII)
 _DECIMALS: Final = {"n": -9, "u": -6, "m": -3, "": 0, "k": 3, "M": 6, "G": 9, "T": 12, "P": 15, "E": 18}
@@ -45,7 +45,7 @@ class Quantity:
     """An exact amount with the format it is printed in; immutable, ordered, equal and hashed by value.
 
     ``1Gi`` equals ``1024Mi``. Arithmetic keeps the left operand's format, or takes the right one's where the left is
-    zero, and raises ``InvalidQuantity`` where a result would have thousands of digits.
+    zero, and raises ``InvalidQuantity`` if a result would have thousands of digits.
     """
 
     __slots__ = ("_exponent", "_format", "_key", "_mantissa", "_text", "_wide")
@@ -63,12 +63,12 @@ class Quantity:
 
     @classmethod
     def of_int(cls, value: int, style: Format = DECIMAL) -> Self:
-        """Give a whole amount of 64 bits (``resource.NewQuantity``)."""
+        """Return a whole amount of 64 bits (``resource.NewQuantity``)."""
         return cls(amounts.wrap64(value), 0, style)
 
     @classmethod
     def of_millis(cls, value: int, style: Format = DECIMAL) -> Self:
-        """Give an amount of thousandths of 64 bits (``resource.NewMilliQuantity``)."""
+        """Return an amount of thousandths of 64 bits (``resource.NewMilliQuantity``)."""
         return cls(amounts.wrap64(value), -3, style)
 
     @property
@@ -85,12 +85,12 @@ class Quantity:
 
     @property
     def units(self) -> int:
-        """``Value()``: rounded away from zero to an integer; beyond 64 bits it wraps, as there."""
+        """``Value()``: rounded away from zero to an integer. Beyond 64 bits it wraps, as in Go."""
         return self._scaled(0)
 
     @property
     def millis(self) -> int:
-        """``MilliValue()``: rounded away from zero to thousandths; beyond 64 bits it wraps, as there."""
+        """``MilliValue()``: rounded away from zero to thousandths. Beyond 64 bits it wraps, as in Go."""
         return self._scaled(-3)
 
     @property
@@ -127,7 +127,7 @@ class Quantity:
         return (self._mantissa > 0) - (self._mantissa < 0)
 
     def compare(self, other: Quantity) -> int:
-        """Give -1, 0 or 1 as this amount is smaller than, equal to or greater than the other."""
+        """Return -1, 0 or 1 as this amount is smaller than, equal to or greater than the other."""
         return amounts.compare(self._mantissa, self._exponent, other._mantissa, other._exponent)
 
     def __add__(self, other: Quantity) -> Quantity:
@@ -230,7 +230,7 @@ class Quantity:
         return f"{mantissa}{_DECIMAL_SUFFIX.get(exponent, '')}"
 
     def _whole(self) -> int | None:
-        """Give the amount where binary format can show it: an integer of at least 1024 or at most -1024."""
+        """Return the amount where binary format can show it: an integer of at least 1024 or at most -1024."""
         if amounts.compare(abs(self._mantissa), self._exponent, 1024, 0) < 0:
             return None
         if self._exponent >= 0:
@@ -255,11 +255,9 @@ class BareNumber(float):
 
 
 def parse(raw: str | float | Quantity | None) -> Quantity:
-    """Read a quantity as it stands in JSON: a text (blanks around it are dropped) or a bare number; None is zero.
+    """Parse a quantity from a JSON string or number. Surrounding blanks are ignored, and None is zero.
 
-    One that was calculated stands for itself.
-
-    Raises ``InvalidQuantity``, which is an ``InvalidInput``.
+    A ``Quantity`` is returned unchanged. Raises ``InvalidQuantity``, which is an ``InvalidInput``.
     """
     if isinstance(raw, str):
         return parse_text(raw.strip(_BLANKS))

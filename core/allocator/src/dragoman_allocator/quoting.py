@@ -1,4 +1,4 @@
-"""Texts in quotes as Go prints them."""
+"""Quote strings as Go does."""
 
 from __future__ import annotations
 

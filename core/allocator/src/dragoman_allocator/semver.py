@@ -48,7 +48,7 @@ class Version:
 
 
 def is_version(text: str) -> bool:
-    """Tell whether the API takes the text as a version: also numbers beyond 64 bits, which ``parse`` refuses."""
+    """Return whether the API takes the text as a version: also numbers beyond 64 bits, which ``parse`` refuses."""
     return _FORM.fullmatch(text) is not None
 
 

@@ -1,4 +1,4 @@
-"""Makes JSON that the API server's decoder takes into JSON that ours takes."""
+"""Repair JSON that Go's decoder accepts and msgspec does not."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ _ESCAPE: Final = re.compile(
 
 
 def well_formed(text: bytes) -> bytes:
-    """Put U+FFFD in the place of what is no text: bytes that are not UTF-8, and halves of surrogate pairs.
+    """Replace invalid UTF-8 and lone surrogates with U+FFFD.
 
     Go's decoder, and with it the API server, does so too. An escape keeps its length, on which limits of size depend.
     """

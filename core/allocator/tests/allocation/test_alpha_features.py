@@ -1,4 +1,4 @@
-"""Derived attributes, compatibility groups and optional node operations (api-semantics 7.15)."""
+"""Derived attributes, compatibility groups and optional node operations."""
 
 from __future__ import annotations
 

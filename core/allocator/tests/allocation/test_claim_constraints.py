@@ -1,4 +1,4 @@
-"""matchAttribute and distinctAttribute (api-semantics 7.4)."""
+"""matchAttribute and distinctAttribute."""
 
 from __future__ import annotations
 

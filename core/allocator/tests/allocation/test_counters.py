@@ -1,4 +1,4 @@
-"""Shared counters (api-semantics 7.7) and sharing with counters (rows of 7.9)."""
+"""Shared counters and sharing with counters (rows of 7.9)."""
 
 from __future__ import annotations
 

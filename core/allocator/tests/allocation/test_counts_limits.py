@@ -1,4 +1,4 @@
-"""Counts, requests for all devices, the limit of results, and errors of selectors (api-semantics 7.3)."""
+"""Counts, requests for all devices, the limit of results, and errors of selectors."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Generations, completeness and validity of pools as seen from node n1 (api-semantics 7.2)."""
+"""Generations, completeness and validity of pools as seen from node n1."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What a share consumes of a capacity (api-semantics 7.8)."""
+"""What a share consumes of a capacity."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Configuration and node selector of a result (api-semantics 7.10)."""
+"""Configuration and node selector of a result."""
 
 from __future__ import annotations
 

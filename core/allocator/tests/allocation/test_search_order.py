@@ -1,4 +1,4 @@
-"""The order of the search, and how many steps it takes (api-semantics 7.1 and 7.5)."""
+"""The order of the search, and how many steps it takes."""
 
 from __future__ import annotations
 

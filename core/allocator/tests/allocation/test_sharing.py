@@ -1,4 +1,4 @@
-"""Devices that several claims share (api-semantics 7.9; rows with counters are in test_counters)."""
+"""Devices that several claims share (rows with counters are in test_counters)."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Taints, rules and admin access (api-semantics 7.6)."""
+"""Taints, rules and admin access."""
 
 from __future__ import annotations
 

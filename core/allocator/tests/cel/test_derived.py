@@ -1,4 +1,4 @@
-"""Derived attributes (api-semantics 2.9 and 7.15): which results become attributes."""
+"""Derived attributes: which results become attributes."""
 
 from __future__ import annotations
 

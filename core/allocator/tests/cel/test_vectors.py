@@ -1,4 +1,4 @@
-"""The CEL vectors of api-semantics 7.11 and the rules of 3.1 to 3.4, row by row."""
+"""CEL selectors and their expected verdicts."""
 
 from __future__ import annotations
 

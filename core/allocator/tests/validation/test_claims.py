@@ -1,4 +1,4 @@
-"""Rows of api-semantics 7.16 about claims and templates: limits, modes, tolerations, constraints, parameters."""
+"""Validation of claims and templates: limits, modes, tolerations, constraints, parameters."""
 
 from __future__ import annotations
 

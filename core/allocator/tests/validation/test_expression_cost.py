@@ -1,4 +1,4 @@
-"""Estimated costs: the figures of api-semantics 3.7, which were read from Kubernetes 0.37.2, and the limits of 7.16."""
+"""Estimated costs: figures read from Kubernetes 0.37.2, and the API's limits."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Rows of api-semantics 7.16 about names: attributes, drivers, pools, fully qualified names."""
+"""Validation of names: attributes, drivers, pools, fully qualified names."""
 
 from __future__ import annotations
 

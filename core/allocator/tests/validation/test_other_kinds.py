@@ -1,4 +1,4 @@
-"""Rows of api-semantics 7.16 about classes, taint rules and pool status requests, and metadata of all kinds."""
+"""Validation of classes, taint rules and pool status requests, and metadata of all kinds."""
 
 from __future__ import annotations
 

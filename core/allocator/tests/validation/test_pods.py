@@ -1,4 +1,4 @@
-"""What a pod's status says of claims that use allocatable resources of the node (api-semantics 5.2)."""
+"""What a pod's status says of claims that use allocatable resources of the node."""
 
 from __future__ import annotations
 

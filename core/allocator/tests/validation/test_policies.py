@@ -1,4 +1,4 @@
-"""Rows of api-semantics 7.16 and 1.5 about request policies."""
+"""Validation of request policies."""
 
 from __future__ import annotations
 

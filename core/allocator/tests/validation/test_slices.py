@@ -1,4 +1,4 @@
-"""Rows of api-semantics 7.16 about slices: devices, limits, values, scope, and what 1.37's alpha gates add."""
+"""Validation of slices: devices, limits, values, scope, and what 1.37's alpha gates add."""
 
 from __future__ import annotations
 

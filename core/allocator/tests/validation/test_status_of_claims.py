@@ -1,4 +1,4 @@
-"""Rows of api-semantics 7.16 about the status of claims."""
+"""Validation of the status of claims."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Binding conditions of allocated claims (KEP-5007): when the scheduler takes a claim for failed or late."""
+"""Binding conditions of allocated claims (KEP-5007): when the scheduler treats binding as failed or timed out."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ BINDING_TIMEOUT: Final = timedelta(seconds=600)
 
 
 def binding_is_lost(claim: ResourceClaim, now: datetime) -> bool:
-    """Tell whether a device failed to bind, or the claim waits for one for longer than the scheduler does."""
+    """Return whether a device failed to bind, or the scheduler's binding timeout has passed."""
     ready, failed = _readiness(claim)
     return failed or (not ready and _is_late(claim, now))
 

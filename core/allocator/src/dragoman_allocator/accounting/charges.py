@@ -1,4 +1,4 @@
-"""What the claims of a pod add to its needs on a node: ``status.nodeAllocatableResourceClaimStatuses`` (KEP-5517)."""
+"""Node resources that claims add to a pod: ``status.nodeAllocatableResourceClaimStatuses`` (KEP-5517)."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ class AllocatedClaim:
 
 
 def charges(pod: Pod, claims: Iterable[AllocatedClaim], devices: Devices) -> list[NodeAllocatableClaimStatus]:
-    """Give what each claim adds, by claim name; claims that add nothing are left out.
+    """Return what each claim adds, by claim name; claims that add nothing are left out.
 
     A claim none of whose devices is found and has ``nodeAllocatableResources`` adds nothing. Raises ``UnknownCharge``.
     """
@@ -48,12 +48,12 @@ def charges(pod: Pod, claims: Iterable[AllocatedClaim], devices: Devices) -> lis
 
 
 def charged(pod: Pod, statuses: list[NodeAllocatableClaimStatus] | None) -> Pod:
-    """Give the pod with what its claims add in its status."""
+    """Return the pod with its claims' node resources in its status."""
     return replace(pod, status=replace(pod.status, node_allocatable_resource_claim_statuses=statuses))
 
 
 def contributes(results: Iterable[DeviceResult], devices: Devices, *, mapped: bool = False) -> bool:
-    """Tell whether a device that is found adds something, or maps a resource if ``mapped``."""
+    """Return whether a device that is found adds something, or maps a resource if ``mapped``."""
     for result in results:
         try:
             resources = devices.find(result).node_allocatable_resources

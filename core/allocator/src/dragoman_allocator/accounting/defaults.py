@@ -10,7 +10,7 @@ from dragoman_allocator.objects import Container, Pod, RawQuantity
 
 
 def complete(pod: Pod) -> Pod:
-    """Give the pod with requests of its containers set where only limits are stated."""
+    """Return the pod with requests of its containers set where only limits are stated."""
     spec = pod.spec
     return replace(
         pod,

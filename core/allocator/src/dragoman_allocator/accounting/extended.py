@@ -1,4 +1,4 @@
-"""Extended resources that devices provide (KEP-5004): the claim that the scheduler makes for a pod that wants them."""
+"""Extended resources backed by devices (KEP-5004), and the claim that the scheduler generates for them."""
 
 from __future__ import annotations
 
@@ -27,17 +27,17 @@ CLAIM_NAME: Final = "<extended-resources>"
 """The name of the claim until it is written."""
 ANNOTATION: Final = "resource.kubernetes.io/extended-resource-claim"
 IMPLICIT: Final = "deviceclass.resource.kubernetes.io/"
-"""The extended resource that every class provides is this and its name."""
+"""This prefix and a class's name form the extended resource that every class provides."""
 
 _BEGINNING: Final = datetime.min.replace(tzinfo=UTC)
 
 
 class Unfit(Exception):
-    """The node does not provide a resource, in the words of the scheduler."""
+    """The node does not provide a resource. The message is the scheduler's."""
 
 
 class ExtendedClasses:
-    """Which class provides an extended resource: of several with one name the newest, then the first by name."""
+    """Maps extended resources to classes. If several provide one, the newest wins, then the first by name."""
 
     def __init__(self, classes: Iterable[DeviceClass]) -> None:
         self._classes: dict[str, DeviceClass] = {}
@@ -53,12 +53,12 @@ class ExtendedClasses:
         self._classes[IMPLICIT + new.metadata.name] = new
 
     def provider(self, resource: str) -> str | None:
-        """Give the name of the class."""
+        """Return the name of the class."""
         found = self._classes.get(resource)
         return None if found is None else found.metadata.name
 
     def wanted_by(self, pod: Pod) -> bool:
-        """Tell whether the pod requests a resource that a class provides."""
+        """Return whether the pod requests a resource that a class provides."""
         requests = footprint.pod_requests(pod, claims=False)
         return any(
             amount and _is_extended(name) and self.provider(name) is not None for name, amount in requests.items()
@@ -66,7 +66,7 @@ class ExtendedClasses:
 
 
 def former_claim(pod: Pod, claims: Iterable[ResourceClaim]) -> ResourceClaim | None:
-    """Give the claim that an earlier attempt has left for the pod's extended resources."""
+    """Return the claim that an earlier attempt has left for the pod's extended resources."""
     for claim in claims:
         if (claim.metadata.annotations or {}).get(ANNOTATION) != "true":
             continue
@@ -77,16 +77,16 @@ def former_claim(pod: Pod, claims: Iterable[ResourceClaim]) -> ResourceClaim | N
 
 
 def new_claim(pod: Pod) -> ResourceClaim:
-    """Give the claim for a pod, without requests: these depend on the node."""
+    """Return the claim for a pod, without requests: these depend on the node."""
     return ResourceClaim(
         metadata=Metadata(name=CLAIM_NAME, namespace=pod.metadata.namespace, uid=f"{CLAIM_NAME} of {pod.metadata.uid}")
     )
 
 
 def claim_on_node(claim: ResourceClaim, pod: Pod, node: Node, classes: ExtendedClasses) -> tuple[ResourceClaim, bool]:
-    """Give the claim with requests for what the node does not provide otherwise, and tell whether there are any.
+    """Return the claim with requests for the resources that the node itself lacks, and whether there are any.
 
-    Raises ``Unfit`` where a resource comes from nowhere.
+    Raises ``Unfit`` if neither the node nor a class provides a resource.
     """
     allocatable = lists.read(node.status.allocatable)
     resources = []
@@ -125,7 +125,7 @@ def _largest_brief(
     class_name: str,
     lasting: Mapping[int, DeviceRequest],
 ) -> list[DeviceRequest]:
-    """Give the one request for what ordinary init containers need beyond the devices of those that run after them."""
+    """Return one request for what ordinary init containers need beyond later containers' devices."""
     largest: DeviceRequest | None = None
     for index, container in enumerate(containers):
         if not is_brief[index]:

@@ -14,7 +14,7 @@ _PLAIN: Final = ("cpu", "memory", "ephemeral-storage")
 
 
 def shortages(node: Node, pods: Iterable[Pod], needed: Amounts, *, claims: bool) -> tuple[list[str], bool]:
-    """Name what a node lacks (``Insufficient cpu``), and tell whether it would lack it even without other pods.
+    """Name what a node lacks (``Insufficient cpu``), and return whether it would lack it even without other pods.
 
     ``pods`` are those on the node, charged with their claims if ``claims``. Amounts are compared as the scheduler
     does: cpu in thousandths, all else in whole units, each rounded up, with integers of 64 bits that wrap around.
@@ -35,7 +35,7 @@ def shortages(node: Node, pods: Iterable[Pod], needed: Amounts, *, claims: bool)
 
 
 def budget_fault(pod: Pod) -> str | None:
-    """Say why ``spec.resources`` of a pod do not cover its containers and claims; None where they do."""
+    """Return why a pod's ``spec.resources`` do not cover its containers and claims, or None if they do."""
     resources = pod.spec.resources
     if resources is None or not pod.status.node_allocatable_resource_claim_statuses:
         return None
@@ -76,7 +76,7 @@ def _limits_fault(pod: Pod, stated: Amounts) -> str | None:
 
 
 def _whole(amounts: Amounts) -> dict[str, int]:
-    """Give the amounts that are compared, in the units of the comparison and the order of the messages."""
+    """Return the amounts that are compared, in the units of the comparison and the order of the messages."""
     plain = {name: amounts[name] for name in _PLAIN if name in amounts}
     huge = {name: amounts[name] for name in sorted(amounts) if name.startswith(lists.HUGEPAGES)}
     return {name: each.millis if name == "cpu" else each.units for name, each in (plain | huge).items()}

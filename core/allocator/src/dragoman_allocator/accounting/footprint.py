@@ -15,7 +15,7 @@ Part = Callable[[ResourceRequirements], Mapping[str, RawQuantity] | None]
 
 
 def pod_requests(pod: Pod, *, claims: bool, pod_level: bool = True) -> Amounts:
-    """Give what the scheduler charges a pod for.
+    """Return what the scheduler charges a pod for.
 
     ``claims``: with the amounts of ``status.nodeAllocatableResourceClaimStatuses``. ``pod_level``: with
     ``spec.resources``, which replace everything but the pod's overhead.
@@ -29,7 +29,7 @@ def pod_requests(pod: Pod, *, claims: bool, pod_level: bool = True) -> Amounts:
 
 
 def pod_limits(pod: Pod, *, claims: bool, pod_level: bool = True) -> Amounts:
-    """Give the limits of a pod; the overhead adds to limits that are not zero. Arguments as of ``pod_requests``."""
+    """Return the limits of a pod; the overhead adds to limits that are not zero. Arguments as of ``pod_requests``."""
     limits = container_limits(pod, claims=claims)
     if pod_level and pod.spec.resources is not None:
         stated = lists.read(pod.spec.resources.limits)
@@ -40,7 +40,7 @@ def pod_limits(pod: Pod, *, claims: bool, pod_level: bool = True) -> Amounts:
 
 
 def container_requests(pod: Pod, *, claims: bool) -> Amounts:
-    """Give what all containers request together, plus what the claims need if ``claims``."""
+    """Return what all containers request together, plus what the claims need if ``claims``."""
     requests = _together(pod, lambda resources: resources.requests)
     if claims:
         _charge_claims(requests, pod)
@@ -48,7 +48,7 @@ def container_requests(pod: Pod, *, claims: bool) -> Amounts:
 
 
 def container_limits(pod: Pod, *, claims: bool) -> Amounts:
-    """Give the limits of all containers together; what claims need adds to those that are stated, and to hugepages."""
+    """Return the limits of all containers together; claims add to the stated limits and to hugepages."""
     limits = _together(pod, lambda resources: resources.limits)
     if claims:
         needed: Amounts = {}
@@ -60,7 +60,7 @@ def container_limits(pod: Pod, *, claims: bool) -> Amounts:
 
 
 def container_claims(pod: Pod, container: str) -> Amounts:
-    """Give what one container gets through the claims it names: the pod's part and its own part of each."""
+    """Return what one container gets through the claims it names: the pod's part and its own part of each."""
     total: Amounts = {}
     for status in _statuses(pod):
         if container not in (status.containers or ()):

@@ -1,4 +1,4 @@
-"""Amounts by resource name, as the API's resource lists calculate with them."""
+"""Arithmetic on resource lists, by the API's rules."""
 
 from __future__ import annotations
 
@@ -44,12 +44,12 @@ def raise_to(total: Amounts, other: Mapping[str, Quantity]) -> None:
 
 
 def is_pod_level(name: str) -> bool:
-    """Tell whether a pod may state the resource as a whole (``spec.resources``)."""
+    """Return whether a pod may state the resource as a whole (``spec.resources``)."""
     return name in {"cpu", "memory"} or name.startswith(HUGEPAGES)
 
 
 def texts(amounts: Mapping[str, Quantity]) -> dict[str, str]:
-    """Give the amounts as the API prints them."""
+    """Return the amounts as the API prints them."""
     return {name: amount.text for name, amount in amounts.items()}
 
 

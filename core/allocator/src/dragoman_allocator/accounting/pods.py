@@ -10,7 +10,7 @@ from dragoman_allocator.objects.pods import PodClaim
 
 
 class UnusableClaim(AllocatorError):
-    """A claim of a pod is missing, going away or somebody else's."""
+    """A pod's claim is missing, being deleted or owned by another pod."""
 
 
 class Claims:
@@ -23,7 +23,7 @@ class Claims:
         return iter(self._claims.values())
 
     def of_pod(self, pod: Pod) -> list[tuple[str, ResourceClaim]]:
-        """Give the pod's names for its claims, with the claims; one that no claim was needed for is left out.
+        """Return the pod's names for its claims, with the claims; one that no claim was needed for is left out.
 
         Raises ``UnusableClaim`` for the first that the pod cannot have.
         """
@@ -34,7 +34,7 @@ class Claims:
         ]
 
     def claim(self, pod: Pod, wanted: PodClaim) -> ResourceClaim | None:
-        """Give one claim of ``spec.resourceClaims``; None where none was needed. Raises ``UnusableClaim``."""
+        """Return one claim of ``spec.resourceClaims``; None if none was needed. Raises ``UnusableClaim``."""
         name = _claim_name(pod, wanted)
         if name is None:
             return None
@@ -49,7 +49,7 @@ class Claims:
         return claim
 
     def reserved_for(self, pod: Pod) -> list[ResourceClaim]:
-        """Give the claims that a running pod uses, each once: also those being deleted, which stay until it ends.
+        """Return the claims that a running pod uses, each once: also those being deleted, which stay until it ends.
 
         The claim for extended resources is one of them, as for the eviction controller since 1.37.
         """
@@ -76,7 +76,7 @@ def _claim_name(pod: Pod, wanted: PodClaim) -> str | None:
 
 
 def _names_in_use(pod: Pod) -> Iterator[tuple[str, bool]]:
-    """Give names of claims, and whether they were made for this pod; what cannot be named yet is not in use."""
+    """Return names of claims, and whether they were made for this pod; what cannot be named yet is not in use."""
     for wanted in pod.spec.resource_claims or ():
         try:
             name = _claim_name(pod, wanted)

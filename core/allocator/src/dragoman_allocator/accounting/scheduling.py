@@ -1,4 +1,4 @@
-"""A pod's way through the scheduler's DynamicResources plugin on one node: PreFilter, Filter, Reserve."""
+"""The scheduler's DynamicResources plugin for one pod on one node: PreFilter, Filter, Reserve."""
 
 from __future__ import annotations
 
@@ -41,7 +41,7 @@ class Code(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class Status:
-    """What a step said."""
+    """The result of one scheduling step."""
 
     code: Code = Code.SUCCESS
     reasons: tuple[str, ...] = ()
@@ -54,10 +54,10 @@ class Status:
 
 @dataclass(slots=True)
 class Attempt:
-    """What became of a pod on a node; steps that were not reached are None.
+    """The result of trying a pod on a node. Steps that were not reached are None.
 
-    ``allocations``: by UID of the claim, what Reserve took. ``statuses``: what the pod's status would list, None where
-    nothing was found out.
+    ``allocations`` holds the results of Reserve by claim UID. ``statuses`` is what the pod's status would list, or None
+    if it was not computed.
     """
 
     pre_filter: Status
@@ -196,7 +196,7 @@ class _Trial:
         return False
 
     def _is_unavailable(self, claim: ResourceClaim) -> bool:
-        """Tell whether an allocated claim cannot be used on this node; a mapped one in use elsewhere ends the step."""
+        """Whether an allocated claim cannot be used on this node; a mapped one in use elsewhere ends the step."""
         allocation = claim.status.allocation
         if allocation is None:
             return False

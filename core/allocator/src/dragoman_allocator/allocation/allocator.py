@@ -1,4 +1,4 @@
-"""The allocator: what does not depend on the attempt is worked out once, what stored claims hold is kept up to date."""
+"""The allocator. It caches what is the same for every attempt, and tracks what existing claims hold."""
 
 from __future__ import annotations
 
@@ -37,16 +37,16 @@ def _environment(features: Features) -> Environment:
 
 @dataclass(frozen=True, slots=True)
 class Outcome:
-    """``results``: one per claim, or None where the claims do not fit; ``steps``: size of the search."""
+    """``results``: one per claim, or None if the claims do not fit; ``steps``: size of the search."""
 
     results: list[AllocationResult] | None
     steps: int
 
 
 class Allocator:
-    """Says what the scheduler would allocate (KEP-4381 and its follow-ups, as in Kubernetes 1.37.2).
+    """Computes what the scheduler would allocate (KEP-4381 and its follow-ups, as in Kubernetes 1.37.2).
 
-    Slices, classes and rules are fixed; what claims hold changes with ``assume`` and ``forget``. One thread only.
+    Slices, classes and rules are fixed; allocations change with ``assume`` and ``forget``. Not thread-safe.
     """
 
     def __init__(
@@ -74,17 +74,17 @@ class Allocator:
         self._views: dict[tuple[str, frozenset[tuple[str, str]]], NodeView] = {}
 
     def assume(self, claim: ResourceClaim, result: AllocationResult) -> None:
-        """Count the allocation of a claim as stored. Raises ``InvalidInput`` for a broken quantity."""
+        """Count a claim's allocation as in use. Raises ``InvalidInput`` for an invalid quantity."""
         self.allocated.add(result.devices.results or ())
 
     def forget(self, claim: ResourceClaim, result: AllocationResult) -> None:
-        """Take back an allocation that was counted. Raises ``InvalidInput`` for a broken quantity."""
+        """Undo ``assume``. Raises ``InvalidInput`` for an invalid quantity."""
         self.allocated.remove(result.devices.results or ())
 
     def plan(
         self, claims: Sequence[ResourceClaim], node: Node, observer: Observer | None = None
     ) -> tuple[NodeView, list[ClaimPlan]]:
-        """Read the claims for one node, which is all but the search. Raises ``AllocationFailed``."""
+        """Prepare the claims for a search on one node. Raises ``AllocationFailed``."""
         view = self._view(node)
         preparation = Preparation(self.library, view, observer)
         return view, [preparation.plan(index, claim) for index, claim in enumerate(claims)]
@@ -98,11 +98,11 @@ class Allocator:
         steps_limit: int | None = None,
         give_up: Callable[[], bool] | None = None,
     ) -> Outcome:
-        """Find devices for all claims together on one node; nothing is assumed.
+        """Find devices for all claims together on one node, without marking them as in use.
 
-        ``give_up`` is asked every few thousand steps whether the search has gone on for too long: there is no clock
-        here. Raises ``FailedOnNode`` where only this node has a problem, ``AllocationFailed`` where every node would
-        have it, ``TooManySteps`` where the search needs more steps than ``steps_limit`` or was given up.
+        The library has no clock, so ``give_up`` is polled every few thousand steps to implement a timeout. Raises
+        ``FailedOnNode`` for a problem of this node, ``AllocationFailed`` for one of every node, and ``TooManySteps`` if
+        the search exceeds ``steps_limit`` or ``give_up`` returns True.
         """
         view, plans = self.plan(claims, node, observer)
         search = Search(node, plans, self._rules, limit=steps_limit, give_up=give_up)

@@ -28,7 +28,7 @@ class AttributeTable:
         self._values: dict[DeviceRecord, Value | None] = {}
 
     def value(self, device: DeviceRecord) -> Value | None:
-        """Give the device's value under the full name, or its own driver's under the bare name; None for neither."""
+        """Return the device's value under the full name, or its own driver's under the bare name; None for neither."""
         try:
             return self._values[device]
         except KeyError:
@@ -46,7 +46,7 @@ class AttributeTable:
 
 
 class DerivedTable:
-    """The values of one derived attribute on all devices; the name only stands in errors."""
+    """The values of one derived attribute on all devices. The name is used only in errors."""
 
     def __init__(self, expression: str, environment: Environment, *, lists: bool) -> None:
         self._expression = expression
@@ -55,7 +55,7 @@ class DerivedTable:
         self._values: dict[DeviceRecord, Value] = {}
 
     def value(self, name: str, device: DeviceRecord) -> Value:
-        """Evaluate the expression, or give the value known. Raises ``AllocationFailed``."""
+        """Return the expression's value, cached per device. Raises ``AllocationFailed``."""
         value = self._values.get(device)
         if value is None:
             value = self._values[device] = comparable(self._derive(name, device), lists=self._lists)
@@ -75,7 +75,7 @@ class DerivedTable:
 
 
 def comparable(attribute: Attribute, *, lists: bool) -> Value:
-    """Give what constraints compare of an attribute."""
+    """Return an attribute in the form that constraints compare."""
     return _as_set(attribute) if lists else _as_scalar(attribute)
 
 

@@ -1,4 +1,4 @@
-"""Consumable capacity: what a request takes of a device, worked out once per device, and whether that is free."""
+"""Consumable capacity: what a request takes of a device, computed once per device, and whether that is free."""
 
 from __future__ import annotations
 
@@ -25,11 +25,11 @@ class Amounts:
         self._alone = all(amount <= limit for (_, amount), limit in zip(taken, limits, strict=True))
 
     def fit_alone(self) -> bool:
-        """Tell whether the device has enough when nobody else uses it."""
+        """Return whether the device has enough when nobody else uses it."""
         return self._alone
 
     def fit(self, use: DeviceUse) -> bool:
-        """Tell whether the device has enough beside what it is used for now."""
+        """Return whether the device has enough capacity left."""
         stored, attempt = use.consumed, use.attempt_consumed
         if not stored and not attempt:
             return self._alone
@@ -52,9 +52,9 @@ class Demand:
         self._on: dict[DeviceRecord, Amounts | None] = {}
 
     def on(self, device: DeviceRecord) -> Amounts | None:
-        """Give what is taken of the device; None where it lacks a capacity or its policy forbids the amount.
+        """Return what is taken of the device; None if it lacks a capacity or its policy forbids the amount.
 
-        Raises ``InvalidInput`` where the whole attempt must end.
+        Raises ``InvalidInput`` if the whole attempt must end.
         """
         try:
             return self._on[device]

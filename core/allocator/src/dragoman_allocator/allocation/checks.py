@@ -1,4 +1,4 @@
-"""The checks a device goes through before it is allocated, in their order, and who may watch them fail."""
+"""The checks that a device must pass to be allocated, in order, and an observer for failures."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ class Check(Enum):
 
 
 class Observer(Protocol):
-    """Is told of every device that a search turned down, as often as that happens."""
+    """Called each time that a search rejects a device."""
 
     def __call__(self, claim: int, request: str, device: DeviceId, check: Check) -> None:
         """Take note: index of the claim in the attempt, ``request`` or ``request/subrequest``, first failed check."""

@@ -1,4 +1,4 @@
-"""Configuration that goes with an allocation: from classes first, then from the claim (api-semantics 2.13)."""
+"""Configuration that goes with an allocation: from classes first, then from the claim."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from dragoman_allocator.objects import AllocationConfig, ClaimConfig, ResourceCl
 
 
 def allocation_config(claim: ResourceClaim, targets: Sequence[Target], rules: Rules) -> list[AllocationConfig]:
-    """Give the entries; ``targets`` has the target of every request."""
+    """Return the entries; ``targets`` has the target of every request."""
     entries = _from_classes(targets) + _from_claim(claim.spec.devices.config or (), targets, rules)
     if not rules.fixed:
         return entries

@@ -14,13 +14,13 @@ class Constraint(Protocol):
     attribute: str
 
     def applies(self, names: Iterable[str]) -> bool:
-        """Tell whether it applies to a request that goes by one of these names."""
+        """Return whether it applies to a request that goes by one of these names."""
 
     def push(self, value: Value) -> bool:
         """Add a device with the value if the constraint still holds then; False changes nothing."""
 
     def pop(self) -> None:
-        """Take back the device added last."""
+        """Remove the device that was added last."""
 
 
 class _Named:

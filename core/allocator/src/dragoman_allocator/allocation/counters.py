@@ -51,7 +51,7 @@ class CounterLedger:
         return True
 
     def give(self, device: DeviceRecord) -> None:
-        """Return what ``take`` charged."""
+        """Undo ``take``."""
         self._add(self.charges[device], 1)
 
     def _add(self, charge: Charge, sign: int) -> None:

@@ -1,4 +1,4 @@
-"""Slices and devices as the search reads them: everything that does not depend on the attempt, worked out once."""
+"""Slices and devices, preprocessed once for all searches."""
 
 from __future__ import annotations
 
@@ -17,10 +17,10 @@ Consumption = tuple[tuple[str, str, int], ...]
 
 
 class DeviceLedger(Protocol):
-    """What keeps account of the devices of a pool."""
+    """Tracks the allocated devices of a pool."""
 
     def settle(self, device: DeviceRecord, sign: int) -> None:
-        """Take note that the device is allocated now (1), or no longer (-1)."""
+        """Record that the device was allocated (1) or released (-1)."""
 
 
 class DeviceRecord:
@@ -60,12 +60,12 @@ class DeviceRecord:
         return "/".join(self.id)
 
     def settle(self, sign: int) -> None:
-        """Pass on to the ledgers that the device is allocated now (1), or no longer (-1)."""
+        """Notify the ledgers that the device was allocated (1) or released (-1)."""
         for ledger in self.ledgers:
             ledger.settle(self, sign)
 
     def consumption(self) -> Consumption:
-        """Give what the device takes from counters. Raises ``InvalidInput`` for a broken quantity."""
+        """Return what the device takes from counters. Raises ``InvalidInput`` for an invalid quantity."""
         return tuple(
             (part.counter_set, name, parse(counter.value).nanos)
             for part in self.spec.consumes_counters or ()
@@ -102,7 +102,7 @@ class SliceRecord:
 
     @cached_property
     def uses_groups(self) -> bool:
-        """Tell whether a device declares compatibility groups."""
+        """Return whether a device declares compatibility groups."""
         return any(
             part.compatibility_groups
             for device in self.object.spec.devices or ()
@@ -111,7 +111,7 @@ class SliceRecord:
 
     @cached_property
     def holds_counters(self) -> bool:
-        """Tell whether the slice declares counter sets, and so no devices of its own."""
+        """Return whether the slice declares counter sets, and so no devices of its own."""
         return bool(self.object.spec.shared_counters)
 
 
@@ -134,12 +134,12 @@ class Catalog:
             self._by_pool.setdefault(record.pool_id, []).append(record)
 
     def possible(self, node_name: str) -> list[SliceRecord]:
-        """Give the slices that may concern a node, in the order in which the running copy looks at them."""
+        """Return the slices that may apply to a node, in the order that the selected upstream allocator uses."""
         if self.rules.stable:
             return self._all
         own = self._by_node.get(node_name, []) if node_name else []
         return own + self._by_node.get("", [])
 
     def of_pool(self, pool_id: tuple[str, str]) -> list[SliceRecord]:
-        """Give all slices of a pool, of every generation and node, in the order given."""
+        """Return all slices of a pool, of every generation and node, in the order given."""
         return self._by_pool.get(pool_id, [])

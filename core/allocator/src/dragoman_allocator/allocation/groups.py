@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from dragoman_allocator.allocation.devices import DeviceRecord
 
 Members = frozenset[str] | None
-"""What the devices on a counter set have in common; None where they declare no groups at all."""
+"""What the devices on a counter set have in common; None if they declare no groups at all."""
 
 Saved = list[tuple[str, Members, bool]]
 
@@ -25,11 +25,11 @@ class GroupLedger:
             device.ledgers.append(self)
 
     def settle(self, device: DeviceRecord, sign: int) -> None:
-        """See ``DeviceLedger``: an intersection cannot be taken back, so it is worked out again."""
+        """See ``DeviceLedger``. An intersection cannot be undone, so it is recomputed."""
         self._stale = True
 
     def take(self, device: DeviceRecord) -> Saved | None:
-        """Add the device to its counter sets and give what ``give`` needs; None where it is not compatible."""
+        """Add the device to its counter sets. Return the undo state for ``give``, or None if it is incompatible."""
         if self._stale:
             self._read_stored()
         saved: Saved = []

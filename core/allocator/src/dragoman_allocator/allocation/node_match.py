@@ -10,9 +10,9 @@ from dragoman_allocator.objects import Node, NodeSelector, NodeSelectorRequireme
 
 
 def node_matches(node: Node, node_name: str | None, all_nodes: bool | None, selector: NodeSelector | None) -> bool:
-    """Tell whether the scope of a slice or device holds the node; no scope at all holds none.
+    """Return whether the scope of a slice or device includes the node. A missing scope includes none.
 
-    Raises ``InvalidInput`` for a selector that the API server would not have taken.
+    Raises ``InvalidInput`` for a selector that the API server would reject.
     """
     if node_name:
         return node.metadata.name == node_name
@@ -22,7 +22,7 @@ def node_matches(node: Node, node_name: str | None, all_nodes: bool | None, sele
 
 
 def selector_matches(selector: NodeSelector, node: Node) -> bool:
-    """Tell whether one term holds for the node; terms without requirements hold for none. Raises ``InvalidInput``."""
+    """Return whether any term matches the node. An empty term matches none. Raises ``InvalidInput``."""
     if fault := problem(selector):
         raise InvalidInput(f"failed to parse node selector: {fault}")
     terms = [term for term in selector.node_selector_terms if term.match_expressions or term.match_fields]

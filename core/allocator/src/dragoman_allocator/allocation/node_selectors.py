@@ -17,7 +17,7 @@ _FOR_FIELDS: Final = ("In", "NotIn")
 
 
 def problem(selector: NodeSelector) -> str | None:
-    """Give what keeps it from being read; a term without requirements is never looked at."""
+    """Return why the selector is invalid, if it is. Empty terms are skipped."""
     found = dict.fromkeys(
         text
         for index, term in enumerate(selector.node_selector_terms)

@@ -18,14 +18,14 @@ class CapacityFault(InvalidInput):
 
 
 class Amount(NamedTuple):
-    """What a share consumes, and how that was written; None where it was calculated."""
+    """What a share consumes, and how that was written; None if it was calculated."""
 
     value: Quantity
     written: RawQuantity | None
 
 
 def consumed(requested: RawQuantity | None, capacity: Capacity, rules: Rules) -> Amount:
-    """Give the amount that a request takes of a capacity. Raises ``CapacityFault`` or ``InvalidInput``."""
+    """Return the amount that a request takes of a capacity. Raises ``CapacityFault`` or ``InvalidInput``."""
     policy = capacity.request_policy
     if requested is None:
         return _written(capacity.value if policy is None or policy.default is None else policy.default)
@@ -42,7 +42,7 @@ def _written(raw: RawQuantity) -> Amount:
 
 
 def violates(amount: Amount, policy: RequestPolicy | None, rules: Rules) -> bool:
-    """Tell whether the policy forbids the amount; the default as it is written is always allowed."""
+    """Return whether the policy forbids the amount; the default as it is written is always allowed."""
     if policy is None or (policy.default is not None and _is_default(amount, policy.default)):
         return False
     if policy.valid_range is not None:

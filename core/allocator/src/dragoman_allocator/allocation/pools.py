@@ -1,4 +1,4 @@
-"""The pools that a node can reach: newest generation, completeness, validity and order (api-semantics 2.3 and 2.4)."""
+"""The pools that a node can reach: newest generation, completeness, validity and order."""
 
 from __future__ import annotations
 
@@ -42,7 +42,7 @@ class Pool:
 
     @property
     def binds(self) -> bool:
-        """Tell whether a device has binding conditions, which moves the pool behind all others."""
+        """Return whether a device has binding conditions, which moves the pool behind all others."""
         return any(device.spec.binding_conditions is not None for device in self.devices)
 
 
@@ -56,7 +56,7 @@ class PoolBuilder:
         self._ledgers: dict[frozenset[int], CounterLedger] = {}
 
     def gather(self, node: Node) -> list[Pool]:
-        """Give the pools in search order. Raises ``AllocationFailed`` for a broken node selector or quantity."""
+        """Return the pools in search order. Raises ``AllocationFailed`` for a broken node selector or quantity."""
         kept: dict[PoolId, list[SliceRecord]] = {}
         for record in self._catalog.possible(node.metadata.name):
             if self._relevant(record, node):
@@ -138,7 +138,7 @@ class PoolBuilder:
 
 
 def device_reaches(device: DeviceRecord, node: Node) -> bool:
-    """Tell whether a device with a scope of its own can be used on the node. Raises ``InvalidInput``."""
+    """Return whether a device with a scope of its own can be used on the node. Raises ``InvalidInput``."""
     return node_matches(node, device.spec.node_name, device.spec.all_nodes, device.spec.node_selector)
 
 

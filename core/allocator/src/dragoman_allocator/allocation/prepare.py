@@ -1,4 +1,4 @@
-"""Reads the claims of an attempt and refuses what cannot be searched for (api-semantics 2.5)."""
+"""Turn claims into search plans, and reject those that cannot be searched."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ Request = ExactRequest | DeviceSubRequest
 
 
 class Library:
-    """What attempts share: selectors, demands and attribute tables, each made once."""
+    """A cache of selectors, demands and attribute tables, shared between attempts."""
 
     def __init__(self, classes: Mapping[str, DeviceClass], environment: Environment, rules: Rules) -> None:
         self.classes = classes
@@ -45,14 +45,14 @@ class Library:
         self._derived: dict[str, DerivedTable] = {}
 
     def demand(self, requests: Mapping[str, RawQuantity]) -> Demand:
-        """Give what asking for these capacities means; the spelling counts, as it may be recorded."""
+        """Return the demand for these capacities. Their spelling matters, because results may record it."""
         key = tuple((name, raw if isinstance(raw, str) else parse(raw).text) for name, raw in requests.items())
         if key not in self._demands:
             self._demands[key] = Demand(requests, self.rules)
         return self._demands[key]
 
     def look(self, name: str, derived: Mapping[str, str]) -> Look:
-        """Give how to look up an attribute for a request that derives these."""
+        """Return the lookup function for an attribute, given the request's derived attributes."""
         expression = derived.get(name)
         if expression is None:
             if name not in self._attributes:

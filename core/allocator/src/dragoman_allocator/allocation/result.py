@@ -1,4 +1,4 @@
-"""Turns the choices of a search into the allocation of a claim (api-semantics 2.13)."""
+"""Turns the choices of a search into the allocation of a claim."""
 
 from __future__ import annotations
 
@@ -24,16 +24,16 @@ from dragoman_allocator.objects import (
 )
 
 ShareIds = Callable[[], str]
-"""Gives a new share ID, a lower-case UUID."""
+"""Returns a new share ID, a lower-case UUID."""
 
 
 def new_share_id() -> str:
-    """Give a random UUID."""
+    """Return a random UUID."""
     return str(uuid.uuid4())
 
 
 def build(claim: ResourceClaim, solution: Solution, node: Node, rules: Rules, ids: ShareIds) -> AllocationResult:
-    """Give the allocation. Raises ``AllocationFailed`` where devices have node selectors that cannot be joined."""
+    """Return the allocation. Raises ``AllocationFailed`` if devices have node selectors that cannot be joined."""
     results = [_device_result(claim, choice, rules, ids) for choice in solution.choices]
     try:
         selector = _node_selector([choice.device for choice in solution.choices], node.metadata.name, rules)

@@ -1,4 +1,4 @@
-"""Which copy of the scheduler's allocator runs for a set of gates, and what it does (api-semantics 2.1, section 6)."""
+"""Which of the scheduler's allocator implementations a set of feature gates selects, and its behaviour."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ _INCUBATING = ("DRAConsumableCapacity", "DRAFractionalCapacityRange")
 
 
 class Copy(IntEnum):
-    """The three copies of the allocator in Kubernetes 1.34 and later; each adds to the one before."""
+    """The three allocator implementations of Kubernetes 1.34 and later. Each extends the previous one."""
 
     STABLE = 0
     INCUBATING = 1
@@ -30,7 +30,7 @@ class Copy(IntEnum):
 
 @dataclass(frozen=True, slots=True)
 class Rules:
-    """The switches of one allocator; a feature that the running copy does not have is off."""
+    """The behaviour of one allocator. Features that its implementation lacks are off."""
 
     copy: Copy
     admin_access: bool
@@ -50,7 +50,7 @@ class Rules:
 
     @classmethod
     def of(cls, features: Features) -> Self:
-        """Read the gates and choose the copy."""
+        """Choose the implementation from the feature gates."""
         on = features.on
         binding = on("DRADeviceBindingConditions") and on("DRAResourceClaimDeviceStatus")
         return cls(
@@ -72,12 +72,12 @@ class Rules:
 
     @property
     def stable(self) -> bool:
-        """Tell whether the oldest copy runs: it sorts nothing, tries permutations, knows no bindsToNode."""
+        """Whether this is the oldest implementation, which does not sort, tries permutations and lacks bindsToNode."""
         return self.copy is Copy.STABLE
 
     @property
     def counter_slices_everywhere(self) -> bool:
-        """Tell whether slices with counters matter on every node, whatever their scope."""
+        """Return whether slices with counters matter on every node, whatever their scope."""
         return self.stable or not self.fixed
 
 

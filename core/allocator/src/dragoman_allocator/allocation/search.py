@@ -1,4 +1,4 @@
-"""The search: depth first, one device after the other, the first complete solution wins (api-semantics 2.6 and 2.7).
+"""The search: depth first, one device after the other, the first complete solution wins.
 
 The stack is a list of frames rather than Python's own, so that its depth has no limit; one *step* is one call of the
 recursion that upstream has.
@@ -35,7 +35,7 @@ class _Outcome(Enum):
 
 
 class Choice:
-    """A device being chosen for a target, and what has to be given back for it."""
+    """A candidate device for a target, with the state needed to undo the choice."""
 
     __slots__ = ("_charged", "_groups", "_pushed", "_taken", "amounts", "device", "index", "pool", "position", "target")
 
@@ -48,9 +48,9 @@ class Choice:
         self._pushed = 0
 
     def take(self, device: DeviceRecord, pool: Pool, amounts: Amounts, rules: Rules) -> Check | None:
-        """Run the checks that depend on other devices and take the device; give the check that failed.
+        """Run the checks that depend on other devices and take the device. Return the failed check, if any.
 
-        Raises ``AllocationFailed``; whatever was charged until then, ``release`` returns.
+        Raises ``AllocationFailed``; ``release`` undoes any partial charge.
         """
         self.device, self.pool, self.amounts = device, pool, amounts
         failed = self._charge(rules) if device.consumes else None
@@ -71,7 +71,7 @@ class Choice:
         return None
 
     def release(self) -> None:
-        """Give back the device, or what was charged for one that was not taken."""
+        """Release the device, or the partial charge of one that was rejected."""
         if self._taken:
             self._taken = False
             if self.device.shareable:
@@ -136,7 +136,7 @@ class _ClaimEnd:
 
 
 class Search:
-    """One attempt on one node, of at most ``limit`` steps and until ``give_up`` says so, where these are given."""
+    """One attempt on one node, optionally bounded by ``limit`` steps and by ``give_up``."""
 
     def __init__(
         self,
@@ -162,9 +162,9 @@ class Search:
         self._go_to(0, 0)
 
     def run(self) -> list[Solution] | None:
-        """Give what was chosen for each claim, or None where there is no solution.
+        """Return the choices for each claim, or None if there is no solution.
 
-        Nothing is used any more afterwards. Raises ``AllocationFailed``, ``TooManySteps``.
+        All devices are released again afterwards. Raises ``AllocationFailed`` or ``TooManySteps``.
         """
         try:
             return self._solutions() if self._solve() else None

@@ -1,4 +1,4 @@
-"""CEL selectors of classes and requests: each verdict is worked out once per expression and device."""
+"""CEL selectors of classes and requests: each verdict is computed once per expression and device."""
 
 from __future__ import annotations
 
@@ -44,7 +44,7 @@ class Selector:
         self._program: Program | None = None
 
     def matches(self, device: DeviceRecord) -> bool:
-        """Evaluate, or give the verdict known. Raises ``CompileError`` and ``EvaluationError``."""
+        """Return the verdict, cached per device. Raises ``CompileError`` or ``EvaluationError``."""
         verdict = self.verdicts.get(device)
         if verdict is None:
             if self._program is None:
@@ -66,9 +66,9 @@ class Chain:
         self._steps = [(True, i, s) for i, s in enumerate(of_class)] + [(False, i, s) for i, s in enumerate(of_request)]
 
     def first_false(self, device: DeviceRecord) -> tuple[bool, int] | None:
-        """Give the first selector that turns the device down: whether it is the class's, and its index.
+        """Return the first selector that rejects the device: whether it is the class's, and its index.
 
-        None where all match. Raises ``SelectorFailed``.
+        None if all match. Raises ``SelectorFailed``.
         """
         for of_class, index, selector in self._steps:
             if selector is None:
@@ -95,7 +95,7 @@ class SelectorCache:
         self._chains: dict[tuple[Expressions, Expressions], Chain] = {}
 
     def chain(self, of_class: Expressions, of_request: Expressions) -> Chain:
-        """Give the chain of these expressions; nothing is compiled yet."""
+        """Return the chain of these expressions; nothing is compiled yet."""
         key = (of_class, of_request)
         chain = self._chains.get(key)
         if chain is None:

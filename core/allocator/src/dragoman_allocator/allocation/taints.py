@@ -8,7 +8,7 @@ from dragoman_allocator.objects import DeviceTaint, DeviceTaintRule, DeviceToler
 
 
 def tolerates(toleration: DeviceToleration, taint: DeviceTaint) -> bool:
-    """Tell whether the toleration covers the taint: an empty effect or key covers all, an unknown operator nothing."""
+    """Return whether the toleration covers the taint. An empty effect or key matches all, a bad operator none."""
     if toleration.effect not in ("", taint.effect) or toleration.key not in ("", taint.key):
         return False
     if toleration.operator in ("", "Equal"):
@@ -17,14 +17,14 @@ def tolerates(toleration: DeviceToleration, taint: DeviceTaint) -> bool:
 
 
 def untolerated(taints: Iterable[DeviceTaint], tolerations: Sequence[DeviceToleration]) -> bool:
-    """Tell whether one of the taints is covered by no toleration."""
+    """Return whether one of the taints is covered by no toleration."""
     return any(not any(tolerates(toleration, taint) for toleration in tolerations) for taint in taints)
 
 
 def rules_for(
     rule_set: Sequence[DeviceTaintRule], slice_: ResourceSlice, *, fixed: bool
 ) -> list[tuple[str | None, DeviceTaint]]:
-    """Give device name (None: every device) and taint of the rules that concern the slice, in the order of the rules.
+    """Return device name (None: every device) and taint of the rules that concern the slice, in the order of the rules.
 
     A rule without a selector taints nothing; before 1.37.1 it tainted everything (``fixed`` False).
     """
@@ -40,5 +40,5 @@ def rules_for(
 
 
 def blocking(taints: Iterable[DeviceTaint]) -> tuple[DeviceTaint, ...]:
-    """Give the taints whose effect keeps a device from being allocated unless tolerated."""
+    """Return the taints whose effect keeps a device from being allocated unless tolerated."""
     return tuple(taint for taint in taints if taint.effect in ("NoSchedule", "NoExecute"))

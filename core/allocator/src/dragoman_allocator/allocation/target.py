@@ -15,7 +15,7 @@ from dragoman_allocator.allocation.wanted import Wanted
 from dragoman_allocator.objects import ResourceClaim
 
 Look = Callable[[DeviceRecord], Value | None]
-"""Gives what a constraint compares of a device; may raise ``AllocationFailed``."""
+"""Returns what a constraint compares of a device; may raise ``AllocationFailed``."""
 
 
 @dataclass(slots=True, eq=False, kw_only=True)
@@ -45,6 +45,6 @@ class ClaimPlan:
 
 
 def claim_name(claim: ResourceClaim) -> str:
-    """Give the name as errors have it: ``namespace/name``."""
+    """Return the name as errors have it: ``namespace/name``."""
     namespace, name = claim.metadata.namespace, claim.metadata.name
     return f"{namespace}/{name}" if namespace else name

@@ -1,4 +1,4 @@
-"""What allocated claims hold: whole devices, shares of devices and consumed capacity (api-semantics 2.2)."""
+"""What allocated claims hold: whole devices, shares of devices and consumed capacity."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ class Watcher(Protocol):
     """What changes when a stored result takes or releases a device."""
 
     def settle(self, sign: int) -> None:
-        """Take note that the device is allocated now (1), or no longer (-1)."""
+        """Record that the device was allocated (1) or released (-1)."""
 
 
 class DeviceUse:
@@ -37,12 +37,12 @@ class DeviceUse:
 
     @property
     def shared(self) -> bool:
-        """Tell whether a stored result shares the device."""
+        """Return whether a stored result shares the device."""
         return bool(self.recorded or self.shares)
 
     @property
     def allocated(self) -> bool:
-        """Tell whether a stored result uses the device, so that its counters are taken."""
+        """Return whether a stored result uses the device, so that its counters are taken."""
         return bool(self.held or self.recorded or self.shares)
 
     def share(self, amounts: Iterable[tuple[str, int]], sign: int) -> None:
@@ -64,18 +64,18 @@ class AllocatedState:
         self._uses: dict[DeviceId, DeviceUse] = {}
 
     def of(self, device: DeviceId) -> DeviceUse:
-        """Give the use of a device, which need not be in any slice."""
+        """Return the use of a device, which need not be in any slice."""
         use = self._uses.get(device)
         if use is None:
             use = self._uses[device] = DeviceUse()
         return use
 
     def add(self, results: Iterable[DeviceResult]) -> None:
-        """Count stored results; admin access uses nothing. Raises ``InvalidInput`` for a broken quantity."""
+        """Count stored results; admin access uses nothing. Raises ``InvalidInput`` for an invalid quantity."""
         self._apply(results, 1)
 
     def remove(self, results: Iterable[DeviceResult]) -> None:
-        """Take back results that were added. Raises ``InvalidInput`` for a broken quantity."""
+        """Take back results that were added. Raises ``InvalidInput`` for an invalid quantity."""
         self._apply(results, -1)
 
     def _apply(self, results: Iterable[DeviceResult], sign: int) -> None:

@@ -1,4 +1,4 @@
-"""What one node offers, and the devices of it that a request may take as far as a search has come."""
+"""A node's devices, and the lazily computed candidates for each request."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from dragoman_allocator.errors import AllocationFailed, InvalidInput
 from dragoman_allocator.objects import Node
 
 Member = tuple[DeviceRecord, Pool, Amounts | None]
-"""A device, its pool and what the request takes of it; None where that was not looked at yet."""
+"""A device, its pool and what the request takes of it; None if that was not looked at yet."""
 
 
 class NodeView:
@@ -27,7 +27,7 @@ class NodeView:
         self._selections: dict[tuple[Chain, Demand], Selection] = {}
 
     def selection(self, wanted: Wanted, *, fresh: bool = False) -> Selection:
-        """Give what is known about the devices for such a request; ``fresh`` forgets it, so refusals are seen again."""
+        """Return the cached candidates for such a request. ``fresh`` resets them, to observe rejections again."""
         key = (wanted.chain, wanted.demand)
         selection = None if fresh else self._selections.get(key)
         if selection is None:
@@ -71,9 +71,9 @@ class NodeView:
 
 
 class Selection:
-    """The devices of a node that pass ``NodeView.examine``, in search order, found only as a search gets to them.
+    """The devices of a node that pass ``NodeView.examine``, in search order, computed lazily.
 
-    A device in use is put in unexamined: its selectors may fail the attempt, and must not while nobody can take it.
+    A device in use is added unexamined, because a selector error on it must not abort the attempt.
     """
 
     __slots__ = ("_scanned", "_view", "members")
@@ -102,7 +102,7 @@ class Selection:
         return False
 
     def settle(self, position: int, wanted: Wanted) -> Amounts | None:
-        """Examine a member that was in use before; None where it is none after all. Raises ``AllocationFailed``."""
+        """Examine a candidate that was in use earlier. Return None if it fails. Raises ``AllocationFailed``."""
         member = self.members[position]
         assert member is not None
         device, pool, _ = member

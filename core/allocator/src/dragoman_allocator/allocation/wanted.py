@@ -50,10 +50,10 @@ class Wanted:
         return self.claim_name, f"request {self.label}"
 
     def blocked(self, use: DeviceUse) -> bool:
-        """Tell whether the device is somebody else's: for admin access only this claim's own devices are."""
+        """Return whether the device is somebody else's: for admin access only this claim's own devices are."""
         return self.claim in use.marks if self.admin else bool(use.held or use.marks)
 
     def report(self, device: DeviceId, check: Check) -> None:
-        """Tell the observer, if there is one, that the device was turned down."""
+        """Tell the observer, if there is one, that the device was rejected."""
         if self.observer is not None:
             self.observer(self.claim, self.name, device, check)

@@ -61,16 +61,16 @@ class World:
         )
 
     def allocator(self) -> Allocator:
-        """Give an allocator for it. Raises ``InvalidInput``."""
+        """Return an allocator for it. Raises ``InvalidInput``."""
         return Allocator(self.slices, self.classes, self.rules, self.allocated, self.features)
 
     def explainer(self) -> reasons.Explainer:
-        """Give one that also says why not. Raises ``InvalidInput``."""
+        """Return an explainer for these objects. Raises ``InvalidInput``."""
         return reasons.Explainer(self.allocator(), self.slices, self.rules, self.allocated, self.features)
 
 
 def cached(claims: Iterable[ResourceClaim]) -> list[ResourceClaim]:
-    """Give the claims that the scheduler's cache would hold: of several with one name, the first."""
+    """Return the claims that the scheduler's cache would hold: of several with one name, the first."""
     kept: dict[tuple[str, str], ResourceClaim] = {}
     for claim in claims:
         kept.setdefault((claim.metadata.namespace, claim.metadata.name), claim)

@@ -25,10 +25,10 @@ def _environment() -> Environment:
 
 
 def answer(line: Line) -> JsonObject:
-    """Answer with ``compileError``, or with ``runtimeError``, or with ``result``.
+    """Answer with ``compileError``, ``runtimeError`` or ``result``.
 
-    Expressions count as stored ones, which is what the scheduler runs: feature gates do not matter to them. Raises
-    ``InvalidInput`` for a device that is none.
+    Expressions are treated as stored ones, as in the scheduler, so feature gates do not affect them. Raises
+    ``InvalidInput`` for an invalid device.
     """
     expression = line.text("expression")
     given = line.typed("device", _Device, _Device())

@@ -10,7 +10,7 @@ from dragoman_allocator.batch.line import Line
 from dragoman_allocator.objects.meta import JsonObject
 
 Answer: TypeAlias = Callable[[Line], JsonObject]
-"""Gives the members of the answer. Raises ``InvalidInput`` for a bad line; whatever else it raises is our fault."""
+"""Returns the fields of the response. Raises ``InvalidInput`` for a bad line; any other exception is a bug."""
 
 KINDS: Final[Mapping[str, Answer]] = {
     "allocate": allocate.answer,

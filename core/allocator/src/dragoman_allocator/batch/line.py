@@ -46,26 +46,26 @@ class Line(Mapping[str, Any]):
         return len(self._members)
 
     def raw(self, name: str) -> memoryview | None:
-        """Give the JSON of a member, which is not copied, or None where it is missing or null."""
+        """Return the JSON of a member, which is not copied, or None if it is missing or null."""
         member = self._members.get(name)
         return None if member is None or bytes(memoryview(member)[:5]) == b"null" else memoryview(member)
 
     def typed(self, name: str, kind: type[T], default: T) -> T:
-        """Give a member as the type, the default where it is missing or null."""
+        """Return a member as the type, the default where it is missing or null."""
         member = self.raw(name)
         return default if member is None else _named(name, lambda: read(kind, member))
 
     def text(self, name: str, default: str = "") -> str:
-        """Give a member that is a text."""
+        """Return a string field."""
         return self.typed(name, str, default)
 
     def object(self, name: str, kind: type[S]) -> S | None:
-        """Give a member that is an object of the API, with the API server's defaults; None where it is missing."""
+        """Return a member that is an object of the API, with the API server's defaults; None if it is missing."""
         member = self.raw(name)
         return None if member is None else _named(name, lambda: decode(kind, member))
 
     def objects(self, name: str, kind: type[S]) -> list[S]:
-        """Give a member that is a list of objects of the API, with the API server's defaults."""
+        """Return a member that is a list of objects of the API, with the API server's defaults."""
         return _named(name, lambda: decode_list(kind, self.raw(name)))
 
 

@@ -1,4 +1,4 @@
-"""Lines of a file descriptor, with word of the moment when no more input waits."""
+"""Read lines from a file descriptor, with a callback before blocking."""
 
 from __future__ import annotations
 
@@ -14,9 +14,9 @@ _CHUNK: Final = 2**20
 
 
 def lines(source: int, idle: Callable[[], object], longest: int = LONGEST_LINE) -> Iterator[bytes | None]:
-    """Give each line without its end, also a last one that has none; None for a line longer than ``longest`` bytes.
+    """Yield each line without its newline, or None for one longer than ``longest`` bytes.
 
-    ``idle`` is called before a read that would wait.
+    The last line needs no newline. ``idle`` is called before a read that would block.
     """
     line = _Line(longest)
     while chunk := _read(source, idle):

@@ -22,7 +22,7 @@ def serve(source: int, sink: BinaryIO) -> None:
 
 
 def answer(text: bytes | None) -> bytes:
-    """Give the line that answers a line (None: one too long): its ``id``, then what its kind says, or ``error``."""
+    """Return the response to a line: its ``id``, and the result or ``error``. None is an overlong line."""
     identity: msgspec.Raw | None = None
     try:
         if text is None:

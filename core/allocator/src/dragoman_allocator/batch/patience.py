@@ -1,4 +1,4 @@
-"""When a search has gone on for too long: the library itself has no clock."""
+"""The search timeout of the batch interface. The library itself has no clock."""
 
 from __future__ import annotations
 
@@ -7,10 +7,10 @@ from collections.abc import Callable
 from typing import Final
 
 SECONDS: Final = 8.5
-"""The scheduler gives a node 10 s (DRASchedulerFilterTimeout); the rest is for saying why."""
+"""The scheduler allows 10 s per node (DRASchedulerFilterTimeout); the remainder is for computing reasons."""
 
 
 def until(seconds: float) -> Callable[[], bool]:
-    """Give what tells whether so many seconds have passed since now."""
+    """Return a function that becomes true after this many seconds."""
     end = time.monotonic() + seconds
     return lambda: time.monotonic() >= end

@@ -1,4 +1,4 @@
-"""Kind ``podAllocatable``: a pod's way through the scheduler's plugin on one node, and what the pod is charged."""
+"""Kind ``podAllocatable``: the scheduler's steps for a pod on one node, and the resources that it is charged."""
 
 from __future__ import annotations
 

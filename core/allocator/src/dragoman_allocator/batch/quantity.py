@@ -1,4 +1,4 @@
-"""Kind ``quantity``: what the API makes of a text or bare number, and of two of them together."""
+"""Kind ``quantity``: parse a quantity, or compare, add and subtract two."""
 
 from __future__ import annotations
 

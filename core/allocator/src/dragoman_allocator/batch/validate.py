@@ -1,4 +1,4 @@
-"""Kind ``validate``: what the API server would say of an object."""
+"""Kind ``validate``: the API server's errors for an object."""
 
 from __future__ import annotations
 

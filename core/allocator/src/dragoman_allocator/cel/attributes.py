@@ -38,7 +38,7 @@ class Step:
     optional: bool = False
 
     def key_in(self, frame: Frame) -> Value:
-        """Give the key. Raises ``EvaluationError`` if it is nothing that a map or list can be asked for."""
+        """Return the key. Raises ``EvaluationError`` if it is nothing that a map or list can be asked for."""
         if self.evaluate is None:
             return self.key
         key = self.evaluate(frame)
@@ -49,7 +49,7 @@ class Step:
 
 
 def valid_key(key: Value) -> bool:
-    """Tell whether maps and lists can be asked for the key."""
+    """Return whether maps and lists can be asked for the key."""
     return type(key) in _KEYS
 
 
@@ -63,7 +63,7 @@ class Attribute:
     test: bool = False
 
     def then(self, step: Step) -> Attribute:
-        """Give the chain with one more step."""
+        """Return the chain with one more step."""
         return replace(self, steps=(*self.steps, step))
 
     def evaluation(self, *, counted: bool = True) -> Evaluate:
@@ -163,7 +163,7 @@ def walk(frame: Frame, value: Value, steps: tuple[Step, ...], cost: int) -> Valu
 
 
 def step_to(value: Value, key: Value) -> Value:
-    """Give the entry or element. Raises ``EvaluationError`` if there is none."""
+    """Return the entry or element. Raises ``EvaluationError`` if there is none."""
     found = find(value, key)
     if found is MISSING:
         missing = "index out of bounds" if type(value) in LISTS else "no such key"
@@ -172,7 +172,7 @@ def step_to(value: Value, key: Value) -> Value:
 
 
 def find(value: Value, key: Value) -> Value:
-    """Give the entry or element, ``MISSING`` if there is none or the value has none at all."""
+    """Return the entry or element, ``MISSING`` if there is none or the value has none at all."""
     cls = type(value)
     if cls in MAPS:
         return value.look_up(key)

@@ -221,7 +221,7 @@ def _evaluated(frame: Frame, args: tuple[Evaluate, ...]) -> tuple[tuple[Value, .
 
 
 def implementation(function: Function, overload: str | None, constants: Sequence[Value]) -> Run:
-    """Give what runs a call: one overload if the checker found one, else whichever takes the values.
+    """Return what runs a call: one overload if the checker found one, else whichever takes the values.
 
     ``constants`` are arguments known already (``MISSING`` if not); a constant regular expression is compiled here.
     Raises ``ProgramError``.

@@ -271,7 +271,7 @@ class Checker:
 
 
 def qualified_name(node: Node) -> str | None:
-    """Give ``a.b.c`` for a chain of names, None for anything else."""
+    """Return ``a.b.c`` for a chain of names, None for anything else."""
     if isinstance(node, Ident):
         return node.name
     if isinstance(node, Select) and not node.test:

@@ -46,7 +46,7 @@ _SIZES: Final[dict[Path, int]] = {
 
 
 def _size_of_path(path: Path) -> Span | None:
-    """Give the size of a part of the device; None for anything else."""
+    """Return the size of a part of the device; None for anything else."""
     if path[:1] != ("device",):
         return None
     rest = tuple("@values" if part == "@items" else part for part in path[1:])
@@ -98,7 +98,7 @@ class Estimator:
         }
 
     def cost(self, node: Node) -> Span:
-        """Give the least and the most that the expression can cost."""
+        """Return the least and the most that the expression can cost."""
         return self._visit[type(node)](node)
 
     def _ident(self, node: Ident) -> Span:

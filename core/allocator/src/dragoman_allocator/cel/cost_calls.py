@@ -58,7 +58,7 @@ class Prices:
     standard: Mapping[str, Price]
 
     def ordered(self, overload: str, function: str) -> tuple[tuple[Mapping[str, Price], str], ...]:
-        """Give tables, and what is looked up in each."""
+        """Return tables, and what is looked up in each."""
         return (self.overloads, overload), (self.functions, function), (self.standard, overload)
 
 
@@ -78,7 +78,7 @@ def _scan_target(_: str, target: Operand | None, __: list[Operand]) -> Estimate 
 
 
 def _format(_: str, target: Operand | None, __: list[Operand]) -> Estimate | None:
-    """Give the price of reading the template; the text that comes of it may be of any size."""
+    """Return the cost of reading the template; the text that comes of it may be of any size."""
     return None if target is None else Estimate(target.sized.times(SCAN))
 
 
@@ -107,7 +107,7 @@ def _replace(_: str, target: Operand | None, args: list[Operand]) -> Estimate | 
 
 
 def _replaced(size: int, old: int, none: bool) -> tuple[int, int]:
-    """Give how often a text of this size is found in another, and how much of that stays."""
+    """Return how often a text of this size is found in another, and how much of that stays."""
     if old == 0:
         return min(size + 1, LARGEST), size
     return (0, size) if none else (min(ceil(float(size) / float(old)), LARGEST), 0)
@@ -161,7 +161,7 @@ def _validate(_: str, __: Operand | None, args: list[Operand]) -> Estimate | Non
 
 
 def _equal(_: str, __: Operand | None, args: list[Operand]) -> Estimate | None:
-    """Give the price of comparing Kubernetes' own types; None for all others."""
+    """Return the cost of comparing Kubernetes' own types; None for all others."""
     left, right = args
     if left.type != right.type:
         return None

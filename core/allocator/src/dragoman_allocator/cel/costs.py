@@ -49,7 +49,7 @@ _SIZES: Final[dict[type, Callable[[Value], int]]] = {}
 
 
 def size(value: Value) -> int:
-    """Give what counts as the length of a value; 1 for all that have none."""
+    """Return what counts as the length of a value; 1 for all that have none."""
     cls = type(value)
     if cls in _WHOLE:
         return len(value)
@@ -63,7 +63,7 @@ def _part(length: int, factor: float) -> int:
 
 
 def traversal(value: Value) -> int:
-    """Give the cost of looking at all elements once."""
+    """Return the cost of looking at all elements once."""
     cls = type(value)
     if cls in LISTS or cls in MAPS:
         work.container(len(value))
@@ -187,6 +187,6 @@ _BY_STANDARD_OVERLOAD: Final[dict[str, Price]] = {
 
 
 def price_of(function: str, overload: str | None) -> Price | None:
-    """Give the price of a call; None where it always costs 1. The overload is None if the checker found several."""
+    """Return the cost of a call; None where it always costs 1. The overload is None if the checker found several."""
     by_overload = BY_OVERLOAD.get(overload or "")
     return by_overload or BY_FUNCTION.get(function) or _BY_STANDARD_OVERLOAD.get(overload or "")

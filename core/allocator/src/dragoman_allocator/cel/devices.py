@@ -15,7 +15,7 @@ from dragoman_allocator.semver import Version
 
 
 def device_value(driver: str, device: Device) -> Map:
-    """Give the value of the variable ``device``.
+    """Return the value of the variable ``device``.
 
     Names without a domain belong to the driver's. Raises ``EvaluationError`` for an attribute whose value is unknown
     or no version:
@@ -71,7 +71,7 @@ def _version(name: str, text: str) -> Version:
 
 
 def to_bool(value: Value) -> bool:
-    """Give the verdict of a selector. Raises ``EvaluationError`` if its value is no bool."""
+    """Return the verdict of a selector. Raises ``EvaluationError`` if its value is no bool."""
     found = _unwrapped(value)
     if type(found) is not bool:
         raise EvaluationError(
@@ -102,7 +102,7 @@ _GO_TYPES: Final = {
 
 
 def to_attribute(value: Value) -> Attribute:
-    """Give the derived attribute that a value makes: bool, int, string, version or a list of one of them (KEP-6080).
+    """Convert a value to a derived attribute: bool, int, string, version or a list of one of them (KEP-6080).
 
     Raises ``EvaluationError`` for other values and for lists of several types.
     """

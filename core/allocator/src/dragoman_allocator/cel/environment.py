@@ -45,19 +45,19 @@ class Program:
         self._slots = slots
 
     def evaluate(self, driver: str, device: Device) -> bool:
-        """Tell whether the selector takes the device. Raises ``EvaluationError``, which ends a scheduling attempt."""
+        """Return whether the selector takes the device. Raises ``EvaluationError``, which ends a scheduling attempt."""
         return to_bool(self.value(device_value(driver, device)))
 
     def derive(self, driver: str, device: Device) -> Attribute:
-        """Give the derived attribute of the device. Raises ``EvaluationError``."""
+        """Return the derived attribute of the device. Raises ``EvaluationError``."""
         return to_attribute(self.value(device_value(driver, device)))
 
     def value(self, device: Value, limit: int = LIMIT) -> Value:
-        """Give the value for a device as ``devices.device_value`` makes it. Raises ``EvaluationError``."""
+        """Return the value for a device as ``devices.device_value`` makes it. Raises ``EvaluationError``."""
         return self.measured(device, limit)[0]
 
     def measured(self, device: Value, limit: int = LIMIT) -> tuple[Value, int]:
-        """Give the value and what its evaluation cost in CEL's units. Raises ``EvaluationError``."""
+        """Return the value and what its evaluation cost in CEL's units. Raises ``EvaluationError``."""
         return with_room(lambda: self._measured(device, limit))
 
     def _measured(self, device: Value, limit: int) -> tuple[Value, int]:
@@ -100,7 +100,7 @@ class Environment:
         return found
 
     def _estimate(self, expression: str) -> int:
-        """Give what the expression may cost at most; 2**64 - 1 also for "unknown". Raises ``CompileError``."""
+        """Return what the expression may cost at most; 2**64 - 1 also for "unknown". Raises ``CompileError``."""
         return with_room(lambda: Estimator().cost(self._checked(expression)[0]).most)
 
     def _compiled_selector(self, expression: str) -> Program | CompileError:

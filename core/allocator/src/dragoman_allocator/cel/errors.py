@@ -43,5 +43,5 @@ class BudgetExceeded(Abort):
 
 
 def no_such_overload(function: str = "") -> EvaluationError:
-    """Give the error of an operator or function that the types of its arguments do not have."""
+    """Return the error of an operator or function that the types of its arguments do not have."""
     return EvaluationError(f"no such overload: {function}" if function else "no such overload")

@@ -29,7 +29,7 @@ class Overload:
     guarded: bool = True
 
     def takes(self, args: Sequence[Value]) -> bool:
-        """Tell whether values fit, as far as they are looked at: of a list or map only the first element."""
+        """Return whether values fit, as far as they are looked at: of a list or map only the first element."""
         return len(args) == len(self.params) and (not self.guarded or all(map(_takes, self.params, args)))
 
 

@@ -24,7 +24,7 @@ _Macro: TypeAlias = Callable[[Node, Sequence[Node], int], Node | None]
 
 
 def expand(name: str, target: Node | None, args: Sequence[Node], at: int) -> Node | None:
-    """Give what the call expands to; None if it is no macro. Raises ``MacroError``."""
+    """Return what the call expands to; None if it is no macro. Raises ``MacroError``."""
     if target is None:
         return _has(args[0], at) if name.removeprefix(".") == "has" and name == "has" and len(args) == 1 else None
     macro = _MACROS.get((name, len(args)))

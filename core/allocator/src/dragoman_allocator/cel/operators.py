@@ -47,7 +47,7 @@ def register_equality(cls: type, equal_values: Callable[[Value, Value], bool]) -
 
 
 def equal(a: Value, b: Value) -> bool:
-    """Tell whether ``a == b``.
+    """Return whether ``a == b``.
 
     Raises ``EvaluationError`` if a quantity, version, address ... is compared with another type.
     """
@@ -60,7 +60,7 @@ def equal(a: Value, b: Value) -> bool:
 
 
 def same(a: Value, b: Value) -> bool:
-    """Tell the same without the exception for null on the right, as the search in lists does."""
+    """Compare without the exception for null on the right, as the search in lists does."""
     cls = type(a)
     if cls in _PLAIN and cls is type(b):
         if cls is str:
@@ -130,7 +130,7 @@ _EQUALITIES: Final[tuple[tuple[frozenset[type], Callable[[Value, Value], bool]],
 
 
 def contains(elements: list[Value], value: Value) -> bool:
-    """Tell whether a list has an element equal to the value; elements that cannot be compared with it are not."""
+    """Return whether a list has an element equal to the value; elements that cannot be compared with it are not."""
     work.container(len(elements))
     for element in elements:
         try:
@@ -142,7 +142,7 @@ def contains(elements: list[Value], value: Value) -> bool:
 
 
 def is_in(value: Value, container: Value) -> bool:
-    """Tell whether ``value in container`` for lists and maps. Raises ``EvaluationError`` for others."""
+    """Return whether ``value in container`` for lists and maps. Raises ``EvaluationError`` for others."""
     cls = type(container)
     if cls in LISTS:
         return contains(container, value)
@@ -152,7 +152,7 @@ def is_in(value: Value, container: Value) -> bool:
 
 
 def has_key(entries: Map, key: Value) -> bool:
-    """Tell whether the map has the key; the default of ``device.attributes`` does not count."""
+    """Return whether the map has the key; the default of ``device.attributes`` does not count."""
     if isinstance(entries, Named):
         return type(key) is str and key in entries
     return entries.look_up(key) is not MISSING
@@ -174,7 +174,7 @@ def _compare_numbers(a: float, b: float) -> int:
 
 
 def compare(a: Value, b: Value) -> int:
-    """Give -1, 0 or 1 for values that have an order. Raises ``EvaluationError`` for others, and for NaN."""
+    """Return -1, 0 or 1 for values that have an order. Raises ``EvaluationError`` for others, and for NaN."""
     cls = type(a)
     if cls in NUMBERS:
         if type(b) not in NUMBERS:
@@ -192,7 +192,7 @@ def compare(a: Value, b: Value) -> int:
 
 
 def is_ordered(value: Value) -> bool:
-    """Tell whether values of this type have an order."""
+    """Return whether values of this type have an order."""
     return type(value) in _ORDERED
 
 
@@ -213,7 +213,7 @@ def bounded(cls: type, value: int) -> Value:
 
 
 def add(a: Value, b: Value) -> Value:
-    """Give ``a + b`` of numbers, strings, bytes, lists, durations and points in time. Raises ``EvaluationError``."""
+    """Return ``a + b`` of numbers, strings, bytes, lists, durations and points in time. Raises ``EvaluationError``."""
     cls = type(a)
     if cls is type(b):
         if cls in _BOUNDS and cls is not Timestamp:
@@ -246,7 +246,7 @@ def _moved(moment: Timestamp, nanoseconds: int) -> Timestamp:
 
 
 def subtract(a: Value, b: Value) -> Value:
-    """Give ``a - b``. Raises ``EvaluationError``."""
+    """Return ``a - b``. Raises ``EvaluationError``."""
     cls, other = type(a), type(b)
     if cls is other:
         if cls is float:
@@ -261,7 +261,7 @@ def subtract(a: Value, b: Value) -> Value:
 
 
 def multiply(a: Value, b: Value) -> Value:
-    """Give ``a * b`` of numbers. Raises ``EvaluationError``."""
+    """Return ``a * b`` of numbers. Raises ``EvaluationError``."""
     cls = type(a)
     if cls is not type(b) or cls not in NUMBERS:
         raise no_such_overload()
@@ -269,7 +269,7 @@ def multiply(a: Value, b: Value) -> Value:
 
 
 def divide(a: Value, b: Value) -> Value:
-    """Give ``a / b``; integers are rounded towards zero. Raises ``EvaluationError``."""
+    """Return ``a / b``; integers are rounded towards zero. Raises ``EvaluationError``."""
     cls = type(a)
     if cls is not type(b) or cls not in NUMBERS:
         raise no_such_overload()
@@ -290,7 +290,7 @@ def _divide_doubles(a: float, b: float) -> float:
 
 
 def modulo(a: Value, b: Value) -> Value:
-    """Give ``a % b`` with the sign of ``a``. Raises ``EvaluationError``."""
+    """Return ``a % b`` with the sign of ``a``. Raises ``EvaluationError``."""
     cls = type(a)
     if cls is not type(b) or cls not in (int, Uint):
         raise no_such_overload()
@@ -303,7 +303,7 @@ def modulo(a: Value, b: Value) -> Value:
 
 
 def negate(a: Value) -> Value:
-    """Give ``-a`` of an int, double or duration. Raises ``EvaluationError``."""
+    """Return ``-a`` of an int, double or duration. Raises ``EvaluationError``."""
     if type(a) is float:
         return -a
     if type(a) in (int, Duration):
@@ -321,11 +321,11 @@ class Members:
 
     @staticmethod
     def fit(elements: list[Value]) -> bool:
-        """Tell whether a list of constants is searched in this way."""
+        """Return whether a list of constants is searched in this way."""
         return all(type(element) in (bool, int, Uint, float, str) for element in elements)
 
     def holds(self, value: Value) -> bool:
-        """Tell whether the value is one of them. Raises ``Abort`` for values that cannot be hashed."""
+        """Return whether the value is one of them. Raises ``Abort`` for values that cannot be hashed."""
         key = key_of(value)
         return type(value) in _HASHED and key in self._keys
 

@@ -127,7 +127,7 @@ def _compile(pattern: str) -> Any:
 
 
 def _in_words_of_go(error: Exception) -> str:
-    """Tell an error of RE2, which gives its sentences as bytes, as ``regexp/syntax.Error`` does."""
+    """Format an RE2 error, whose message is bytes, as ``regexp/syntax.Error`` does."""
     sentence = error.args[0] if error.args else None
     if not isinstance(sentence, bytes):
         return f"error parsing regexp: {error}"
@@ -136,18 +136,18 @@ def _in_words_of_go(error: Exception) -> str:
 
 
 def matches(text: str, pattern: str) -> bool:
-    """Tell whether the pattern matches anywhere in the text."""
+    """Return whether the pattern matches anywhere in the text."""
     return compiled(pattern).search(text) is not None
 
 
 def find(text: str, pattern: str) -> str:
-    """Give the first match, an empty text if there is none."""
+    """Return the first match, an empty text if there is none."""
     found = _compiled_for_find(pattern).search(text)
     return "" if found is None else str(found[0])
 
 
 def find_all(text: str, pattern: str, limit: int = -1) -> list[str]:
-    """Give all matches, or the first ``limit``; an empty match right after another match does not count."""
+    """Return all matches, or the first ``limit``; an empty match right after another match does not count."""
     found: list[str] = []
     end = -1
     for match in _compiled_for_find(pattern).finditer(text):

@@ -23,7 +23,7 @@ class Span:
         return Span(min(self.least * other.least, LARGEST), min(self.most * other.most, LARGEST))
 
     def union(self, other: Span) -> Span:
-        """Give what covers both."""
+        """Return what covers both."""
         return Span(min(self.least, other.least), max(self.most, other.most))
 
     def times(self, factor: float) -> Span:

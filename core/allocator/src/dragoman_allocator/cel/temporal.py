@@ -75,7 +75,7 @@ def _nanoseconds(whole: str, part: str, unit: int) -> int:
 
 
 def _part_of_unit(digits: str, unit: int) -> int:
-    """Give the fraction of a unit as Go calculates it: in doubles, from as many digits as 64 bits hold."""
+    """Return the fraction of a unit as Go calculates it: in doubles, from as many digits as 64 bits hold."""
     value, scale = 0, 1.0
     work.characters(len(digits))
     for digit in digits:
@@ -135,14 +135,14 @@ class Civil(NamedTuple):
 
 
 def civil(seconds: int) -> Civil:
-    """Give date and time of seconds since 1970."""
+    """Return date and time of seconds since 1970."""
     cycles = (seconds > _SAFE) - (seconds < -_SAFE)
     moment = datetime(1970, 1, 1) + timedelta(seconds=seconds - cycles * _CYCLE)
     return Civil(moment.year + 400 * cycles, moment)
 
 
 def local(value: Timestamp, zone: str = "UTC") -> Civil:
-    """Give date and time in a zone: a name of the IANA data base or an offset. Raises ``EvaluationError``."""
+    """Return date and time in a zone: a name of the IANA data base or an offset. Raises ``EvaluationError``."""
     seconds = int(value) // _SECOND
     return civil(seconds + _offset_at(seconds, zone))
 
@@ -168,7 +168,7 @@ def _zone(name: str) -> tzinfo:
 
 
 def _offset(text: str) -> int:
-    """Give the seconds of ``hours:minutes``, which may be any numbers: what is too large wraps at 64 bits."""
+    """Return the seconds of ``hours:minutes``, which may be any numbers: what is too large wraps at 64 bits."""
     hours, minutes = map(_number, text.split(":", 1))
     total = amounts.wrap64(hours * 60 - minutes if text[0] == "-" else hours * 60 + minutes)
     return trunc(amounts.wrap64(total * 60 * _SECOND) / _SECOND)

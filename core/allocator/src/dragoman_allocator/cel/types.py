@@ -87,27 +87,27 @@ DEVICE: Final = Type(Kind.STRUCT, "kubernetes.DRADevice")
 
 
 def list_of(element: Type) -> Type:
-    """Give ``list(element)``."""
+    """Return ``list(element)``."""
     return Type(Kind.LIST, "list", (element,))
 
 
 def map_of(key: Type, value: Type) -> Type:
-    """Give ``map(key, value)``."""
+    """Return ``map(key, value)``."""
     return Type(Kind.MAP, "map", (key, value))
 
 
 def optional_of(value: Type) -> Type:
-    """Give ``optional_type(value)``."""
+    """Return ``optional_type(value)``."""
     return Type(Kind.OPAQUE, "optional_type", (value,))
 
 
 def type_of_type(value: Type) -> Type:
-    """Give the type of the type ``value``."""
+    """Return the type of the type ``value``."""
     return Type(Kind.TYPE, "type", (value,))
 
 
 def param(name: str) -> Type:
-    """Give a type parameter, which stands for one type throughout a signature."""
+    """Return a type parameter, which stands for one type throughout a signature."""
     return Type(Kind.PARAM, name)
 
 

@@ -25,7 +25,7 @@ class Unifier:
         self._variables = 0
 
     def variable(self) -> Type:
-        """Give a parameter that nothing else uses."""
+        """Return a parameter that nothing else uses."""
         self._variables += 1
         return param(f"_var{self._variables}")
 
@@ -55,11 +55,11 @@ class Unifier:
         return Type(t.kind, t.name, tuple(self.substitute(p, free_to_dyn=free_to_dyn) for p in t.params))
 
     def assignable(self, first: Type, second: Type) -> bool:
-        """Tell whether the first type can stand where the second does; parameters are bound only if so."""
+        """Return whether the first type can stand where the second does; parameters are bound only if so."""
         return self.all_assignable((first,), (second,))
 
     def all_assignable(self, first: Sequence[Type], second: Sequence[Type]) -> bool:
-        """Tell the same of two lists of types, which must be equally long."""
+        """Do the same for two lists of types, which must be equally long."""
         mark = len(self._journal)
         if self._list(first, second):
             return True
@@ -95,7 +95,7 @@ class Unifier:
         return a == b or (a.kind is Kind.TYPE and b.kind is Kind.TYPE)
 
     def _substitutes(self, t: Type, variable: Type) -> tuple[bool, bool]:
-        """Tell whether the variable may stand for the type, and whether it stood for something already."""
+        """Return whether the variable may stand for the type, and whether it stood for something already."""
         if t == variable:
             return True, True
         current = self._bound.get(variable.name)
@@ -114,7 +114,7 @@ class Unifier:
         return False, True
 
     def _absent(self, variable: Type, within: Type) -> bool:
-        """Tell whether the variable does not occur in the type."""
+        """Return whether the variable does not occur in the type."""
         if variable == within:
             return False
         if within.kind is Kind.PARAM:
@@ -124,7 +124,7 @@ class Unifier:
 
 
 def most_general(a: Type, b: Type) -> Type:
-    """Give the more general one of two types that fit."""
+    """Return the more general one of two types that fit."""
     return a if _less_specific(a, b) else b
 
 

@@ -82,7 +82,7 @@ def _type(node: Node, *, optional: bool = False) -> Type:
 
 
 def children(node: Node) -> Iterator[Node]:
-    """Give the parts of a node."""
+    """Return the parts of a node."""
     if isinstance(node, Select):
         yield node.operand
     elif isinstance(node, Call):

@@ -58,7 +58,7 @@ class Timestamp(int):
     offset = 0
 
     def at(self, offset: int) -> Timestamp:
-        """Give the same point in time, to be printed with an offset."""
+        """Return the same point in time, to be printed with an offset."""
         self.offset = offset
         return self
 
@@ -90,7 +90,7 @@ class Map(dict[Value, Value]):
         return cls((key_of(key), value) for key, value in entries.items())
 
     def look_up(self, key: Value) -> Value:
-        """Give the value or ``MISSING``; a number finds the entry of another numeric class that is equal to it."""
+        """Return the value or ``MISSING``; a number finds the entry of another numeric class that is equal to it."""
         if type(key) is str:
             return self.get(key, MISSING)
         if not self:  # which upstream need not hash anything for
@@ -110,7 +110,7 @@ class Map(dict[Value, Value]):
         return MISSING
 
     def cel_keys(self) -> Iterator[Value]:
-        """Give the keys as CEL sees them."""
+        """Return the keys as CEL sees them."""
         return (key if type(key) is str else key[-1] if type(key) is tuple else key.value for key in self)
 
 
@@ -126,7 +126,7 @@ class Named(Map):
     __slots__ = ()
 
     def look_up(self, key: Value) -> Value:
-        """Give the value or ``MISSING``."""
+        """Return the value or ``MISSING``."""
         return self.get(key, MISSING) if type(key) is str else MISSING
 
 
@@ -136,7 +136,7 @@ class Domains(Named):
     __slots__ = ()
 
     def look_up(self, key: Value) -> Value:
-        """Give the attributes of the domain, none if it has none."""
+        """Return the attributes of the domain, none if it has none."""
         return self.get(key, NO_ENTRIES) if type(key) is str else NO_ENTRIES
 
 
@@ -159,7 +159,7 @@ class _Identity:
 
 
 def key_of(key: Value) -> Value:
-    """Give what a ``Map`` holds for a key. Raises ``Abort`` for bytes and versions, which upstream cannot hash."""
+    """Return what a ``Map`` holds for a key. Raises ``Abort`` for bytes and versions, which upstream cannot hash."""
     cls = type(key)
     if cls is str:
         return key
@@ -232,5 +232,5 @@ def register(cls: type, kind: Type) -> None:
 
 
 def type_of(value: Value) -> Type:
-    """Give the type of a value; lists, maps and optionals have ``dyn`` parameters."""
+    """Return the type of a value; lists, maps and optionals have ``dyn`` parameters."""
     return KINDS[type(value)]

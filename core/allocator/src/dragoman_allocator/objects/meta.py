@@ -10,7 +10,7 @@ if TYPE_CHECKING:
     from dragoman_allocator.quantity import Quantity
 
     RawQuantity: TypeAlias = str | int | float | Quantity
-    """A quantity as it stands in JSON; ``quantity.parse`` reads it, and refuses what is neither text nor number."""
+    """A quantity as written in JSON. ``quantity.parse`` accepts a string or a number."""
 else:
     # msgspec hands the text of a number only to members of any type, and 1e3 is another quantity than 1000.0.
     RawQuantity = Any

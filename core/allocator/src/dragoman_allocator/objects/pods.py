@@ -50,7 +50,7 @@ class PodSpec(Struct):
 
 
 class PodClaimStatus(Struct):
-    """``status.resourceClaimStatuses[]``: the generated claim of a template; None where none is needed."""
+    """``status.resourceClaimStatuses[]``: the generated claim of a template; None if none is needed."""
 
     name: str = ""
     resource_claim_name: str | None = None

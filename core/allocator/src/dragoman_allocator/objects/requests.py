@@ -41,7 +41,7 @@ class ShareableSummary(Struct):
 
 
 class PoolStatus(Struct):
-    """``status.pools[]``; counts are None where the pool is incomplete."""
+    """``status.pools[]``; counts are None if the pool is incomplete."""
 
     driver: str
     pool_name: str
@@ -66,7 +66,7 @@ class PoolStatusRequestStatus(Struct):
 
 
 class PoolStatusRequest(Struct):
-    """A question about the pools of a driver."""
+    """A request for the status of a driver's pools."""
 
     metadata: Metadata = Metadata()
     spec: PoolStatusRequestSpec = PoolStatusRequestSpec()

@@ -50,7 +50,7 @@ class PoolSlices:
         return [each for part in self.slices for each in part.spec.shared_counters or ()]
 
     def devices(self) -> Iterator[Device | LeanDevice]:
-        """Go through the devices of all slices; a name that two slices have comes twice."""
+        """Iterate over the devices of all slices, including duplicates."""
         for part in self.slices:
             yield from part.spec.devices or ()
 

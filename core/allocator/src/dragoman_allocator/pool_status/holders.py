@@ -24,7 +24,7 @@ class Holder:
 
 
 def holders(claims: Iterable[ResourceClaim]) -> dict[PoolKey, list[Holder]]:
-    """Give the holders by pool, sorted by device and claim; also those of devices that are gone, and admin access."""
+    """Return the holders by pool, sorted by device and claim; also those of devices that are gone, and admin access."""
     found: defaultdict[PoolKey, list[Holder]] = defaultdict(list)
     for claim in claims:
         allocation = claim.status.allocation

@@ -26,7 +26,7 @@ class _Group:
 
 
 def partition_summary(pool: PoolSlices, in_use: Container[str], default: str | None) -> list[PartitionSummary]:
-    """Give the summary sorted by attribute and type; empty where nothing names a grouping attribute.
+    """Return the summary sorted by attribute and type; empty if nothing names a grouping attribute.
 
     ``default`` is the request's ``defaultPartitionTypeAttribute``: it applies, to every device of the pool, only where
     no slice with devices declares one. Raises ``NoView``.

@@ -17,7 +17,7 @@ _ZERO: Final = "0"
 
 
 def shareable_summary(pool: PoolSlices, used: PoolUsage) -> ShareableSummary | None:
-    """Give the summary, or None if no device of the pool can be shared. Raises ``NoView``.
+    """Return the summary, or None if no device of the pool can be shared. Raises ``NoView``.
 
     A device with any share counts as partially available, also when nothing of it is left.
     """

@@ -53,7 +53,7 @@ def describe(
     features: Features,
     selection: Selection,
 ) -> tuple[int, list[PoolStatus]]:
-    """Give the number of pools that were selected, and the status of those within the limit.
+    """Return the number of pools that were selected, and the status of those within the limit.
 
     Raises ``InvalidInput`` for a quantity that cannot be read.
     """
@@ -85,7 +85,7 @@ def pool_status(
 ) -> PoolStatusRequestStatus:
     """Answer a request as the controller of kube-controller-manager does; ``now`` is RFC 3339 in whole seconds.
 
-    Raises ``PoolIncomplete`` where it would try again, and ``InvalidInput`` for a limit that is out of range.
+    Raises ``PoolIncomplete`` if it would try again, and ``InvalidInput`` for a limit that is out of range.
     """
     spec = request.spec
     if spec.limit is not None and spec.limit < 0:
@@ -107,7 +107,7 @@ def pool_status(
 
 
 def failed(message: str, now: str) -> PoolStatusRequestStatus:
-    """Give the status that says that nothing could be calculated, for instance because claims cannot be listed."""
+    """Return the status for a failed calculation, for instance when claims cannot be listed."""
     return _status(0, [], "Failed", "CalculationFailed", message, now)
 
 

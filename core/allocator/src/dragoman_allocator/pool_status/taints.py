@@ -13,7 +13,7 @@ _EFFECTIVE: Final = ("NoSchedule", "NoExecute")
 
 
 def effective_selectors(rules: Iterable[DeviceTaintRule]) -> list[TaintSelector]:
-    """Give the selectors of rules that keep devices from being allocated; a rule without a selector selects nothing."""
+    """Return the selectors of rules that block allocation. A rule without a selector selects nothing."""
     return [
         rule.spec.device_selector
         for rule in rules

@@ -24,7 +24,7 @@ class PoolUsage:
 
 
 def usage(claims: Iterable[AnyClaim], pools: Container[PoolKey]) -> defaultdict[PoolKey, PoolUsage]:
-    """Give the usage of these pools by claims of all namespaces."""
+    """Return the usage of these pools by claims of all namespaces."""
     found: defaultdict[PoolKey, PoolUsage] = defaultdict(PoolUsage)
     for claim in claims:
         allocation = claim.status.allocation

@@ -1,4 +1,4 @@
-"""What the partition and the shareable view have in common: their bound, and how they say that they cannot be made."""
+"""The size limit and the error that the partition and shareable summaries have in common."""
 
 from __future__ import annotations
 
@@ -9,4 +9,4 @@ MAX_ENTRIES: Final = 32
 
 
 class NoView(Exception):
-    """The view cannot be made; the text is what ``validationError`` says."""
+    """A summary cannot be computed. The message becomes ``validationError``."""

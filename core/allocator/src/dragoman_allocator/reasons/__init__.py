@@ -1,4 +1,4 @@
-"""Why claims do not fit: failed checks of every device, faults of pools, conflicts of requests, what would help."""
+"""Why claims do not fit: failed checks per device, unusable pools, conflicting requests, and remedies."""
 
 from dragoman_allocator.reasons.data import to_json
 from dragoman_allocator.reasons.explainer import Explainer

@@ -50,9 +50,9 @@ class Checking:
         )
 
     def findings(self, device: DeviceRecord, pool: Pool, request: Request) -> tuple[Finding, ...]:
-        """Give what the device fails, in the scheduler's order.
+        """Return the checks that the device fails, in the scheduler's order.
 
-        Raises ``AllocationFailed`` where the scheduler would get so far with the device that it ends the attempt.
+        Raises ``AllocationFailed`` if the scheduler would reach an error on this device that aborts the attempt.
         """
         held = self._held(device)
         try:

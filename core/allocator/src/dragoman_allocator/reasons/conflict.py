@@ -1,4 +1,4 @@
-"""The smallest part of claims that does not fit, found by leaving out one thing after the other."""
+"""Find a minimal set of requests and constraints that does not fit, by removing them one at a time."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ Refusals = Mapping[tuple[str, str], Mapping[DeviceId, Counter[Check]]]
 
 
 class Core:
-    """Requests and constraints of claims that do not fit, made smaller."""
+    """An unsatisfiable set of requests and constraints, which ``shrink`` minimises."""
 
     def __init__(self, trials: Trials, claims: Sequence[ResourceClaim]) -> None:
         self._trials = trials
@@ -29,7 +29,7 @@ class Core:
         self.constraints = [(n, index) for n, claim in enumerate(claims) for index in range(len(_constraints(claim)))]
 
     def shrink(self) -> None:
-        """Leave out what is not needed for a misfit: one request alone if that is enough, else one after the other."""
+        """Remove what the conflict does not need. Try each request alone first, then remove parts one at a time."""
         for part in self.requests:
             if self._misfits([part], []):
                 self.requests, self.constraints, self.minimal = [part], [], True
@@ -46,11 +46,11 @@ class Core:
         self.constraints = [part for part in self.constraints if self._binds(part, names)]
 
     def kept(self) -> list[ResourceClaim]:
-        """Give the claims with what is left."""
+        """Return the claims with what is left."""
         return reduced(self.claims, self.requests, self.constraints)
 
     def administers(self) -> bool:
-        """Tell whether what is left asks for administrator's access."""
+        """Return whether what is left asks for administrator's access."""
         asked = (_requests(self.claims[n])[index].exactly for n, index in self.requests)
         return any(request is not None and request.admin_access for request in asked)
 
@@ -68,7 +68,7 @@ class Core:
 
 
 def describe(core: Core, surveyed: Sequence[RequestReasons], refusals: Refusals, values: Values) -> Conflict:
-    """Say what is left of the claims, and why it does not fit."""
+    """Describe the remaining conflict."""
     names = [
         RequestName(claim=claim_name(core.claims[n]), request=_requests(core.claims[n])[index].name)
         for n, index in core.requests
@@ -101,7 +101,7 @@ def _cause(
 
 
 def _least(reasons: Iterable[RequestReasons]) -> int:
-    """Give how many devices the requests take with the smallest of the subrequests that they could have alone."""
+    """Return how many devices the requests take with the smallest of the subrequests that they could have alone."""
     least: dict[tuple[str, str], int] = {}
     for each in reasons:
         if not each.missing and each.error is None:

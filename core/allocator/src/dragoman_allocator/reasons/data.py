@@ -9,7 +9,7 @@ from dragoman_allocator.reasons.model import Conflict, DeviceReasons, NodeReason
 
 
 def to_json(reasons: NodeReasons) -> JsonObject:
-    """Give everything but results; members that would be empty are left out."""
+    """Return everything but results; members that would be empty are left out."""
     members = {
         "text": words.summary(reasons),
         "error": reasons.error,
@@ -26,7 +26,7 @@ def to_json(reasons: NodeReasons) -> JsonObject:
 
 
 def word(check: Check) -> str:
-    """Give the name of a check as JSON has it, such as ``InUse``."""
+    """Return the name of a check as JSON has it, such as ``InUse``."""
     return check.name.title().replace("_", "")
 
 

@@ -1,4 +1,4 @@
-"""Tells for claims and a node what would be allocated, or why not."""
+"""Compute what claims would be allocated on a node, or why they do not fit."""
 
 from __future__ import annotations
 
@@ -32,9 +32,9 @@ ALL_TRIALS: Final = 100_000
 
 
 class Explainer:
-    """Reasons beside an allocator. Objects are those that the allocator was made of; one thread only.
+    """Explains an allocator's results. Pass the objects that the allocator was built from. Not thread-safe.
 
-    ``nearest`` limits the devices that are listed per request beside those that fit, None lists all.
+    ``nearest`` limits the non-fitting devices listed per request; None lists all.
     """
 
     def __init__(
@@ -63,10 +63,11 @@ class Explainer:
         give_up: Callable[[], bool] | None = None,
         remedies: bool = False,
     ) -> NodeReasons:
-        """Allocate the claims together on the node, and say why where they do not fit; ``steps`` is None for no limit.
+        """Allocate the claims together on the node, or explain why they do not fit.
 
-        ``give_up`` is that of ``Allocator.allocate``. ``remedies`` has single changes tried that would make them fit.
-        Raises ``InvalidInput`` for a broken quantity.
+        ``steps`` limits the search; None means no limit. ``give_up`` is as for ``Allocator.allocate``. With
+        ``remedies``, single changes that might make them fit are tried. Raises ``InvalidInput`` for an invalid
+        quantity.
         """
         found = NodeReasons(node=node.metadata.name)
         try:

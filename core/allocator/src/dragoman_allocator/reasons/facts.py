@@ -1,4 +1,4 @@
-"""What findings name beside a device: who holds it, the rule behind a taint, what is left of counters."""
+"""Context for findings: a device's holders, the rule behind a taint, and remaining counters."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from dragoman_allocator.quantity import Quantity, parse
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Shortage:
-    """A counter that would fall below zero, ``for_ever``: also if nobody used it; amounts as the API prints them."""
+    """A counter that would fall below zero; with ``for_ever``, even if it were unused. Amounts are API strings."""
 
     counter_set: str
     counter: str
@@ -53,17 +53,17 @@ class Facts:
                     self._holders.setdefault((driver, pool, holder.device), []).append(holder)
 
     def pools(self, node: str) -> list[PoolId]:
-        """Give the pools with slices that name the node or none, sorted."""
+        """Return the pools with slices that name the node or none, sorted."""
         return sorted(self._pools.get(node, set()) | self._pools.get(None, set()))
 
     def holders(self, device: DeviceId) -> Sequence[Holder]:
-        """Give who holds the device or shares of it; admin access holds nothing."""
+        """Return who holds the device or shares of it; admin access holds nothing."""
         return self._holders.get(device, ())
 
     def taints(
         self, device: DeviceRecord, tolerations: Sequence[DeviceToleration]
     ) -> Iterator[tuple[DeviceTaint, str]]:
-        """Give the taints that keep the device from such a request, and the name of their rule ("" for the driver)."""
+        """Return the taints that block the device for the request, each with its rule ("" for the driver)."""
         sources: list[tuple[str, Sequence[DeviceTaint]]] = [("", device.spec.taints or ())]
         for rule in self._taint_rules:
             for name, taint in rules_for([rule], device.slice, fixed=self.rules.fixed):
@@ -75,7 +75,7 @@ class Facts:
                     yield taint, rule_name
 
     def shortages(self, device: DeviceRecord, ledger: CounterLedger) -> list[Shortage]:
-        """Give the counters of the pool that would be short with the device, also those that it does not consume."""
+        """Return the counters of the pool that would be short with the device, also those that it does not consume."""
         totals = self._totals(device)
         left = _left(totals, ledger)
         needed: dict[tuple[str, str], Quantity] = {}

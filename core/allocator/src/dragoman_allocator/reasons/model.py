@@ -18,7 +18,7 @@ TEMPORARY: Final = frozenset({Check.IN_USE, Check.CAPACITY_USED, Check.COUNTERS,
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Finding:
-    """A check that a device fails for a request. ``data`` names what stands in its way, in JSON."""
+    """A check that a device fails for a request. ``data`` has the details as JSON."""
 
     check: Check
     text: str
@@ -27,10 +27,10 @@ class Finding:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DeviceReasons:
-    """All checks that a device fails when nothing else of the attempt is considered, in the scheduler's order.
+    """All checks that a device fails on its own, in the scheduler's order.
 
-    The scheduler ends at the first one; none at all means that the device fits as far as it alone is concerned.
-    ``refused``: what the search turned it down for nevertheless, because of devices that it had chosen before.
+    The scheduler stops at the first. With none, the device fits on its own. ``refused`` lists why the search rejected
+    it anyway, because of devices chosen earlier.
     """
 
     device: DeviceId
@@ -44,7 +44,7 @@ class DeviceReasons:
 
     @property
     def foreign(self) -> bool:
-        """Whether it is not of the request's class, so that nothing that happens to it would help."""
+        """Whether the device is outside the request's class, so that freeing it would not help."""
         return any(each.check is Check.CLASS_SELECTOR for each in self.findings)
 
 
@@ -111,9 +111,9 @@ class ConstraintName:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Conflict:
-    """Requests and constraints that cannot be satisfied together on the node, though any part of them can.
+    """Requests and constraints that cannot be satisfied together on the node, although any subset can.
 
-    ``minimal`` is False where that was not found out within the limit of steps: then some may be left out.
+    ``minimal`` is False if the step limit was reached first, so the set may be larger than necessary.
     """
 
     requests: tuple[RequestName, ...]
@@ -124,7 +124,7 @@ class Conflict:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Remedy:
-    """One change after which the claims fit on the node, which was tried. ``kind`` is a word for programs."""
+    """A change that was verified to make the claims fit on the node. ``kind`` is machine-readable."""
 
     kind: str
     text: str
@@ -133,10 +133,10 @@ class Remedy:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class NodeReasons:
-    """What became of the claims on a node: ``results`` where they fit, else why not.
+    """The outcome on one node: ``results`` if the claims fit, otherwise the reasons.
 
-    ``error`` ended the attempt, ``everywhere`` on all nodes. ``undecided``: the search was given up.
-    ``failure`` is the error with its subject apart.
+    ``error`` aborted the attempt, on all nodes if ``everywhere``. ``undecided`` means that the search hit its limit.
+    ``failure`` is the error with its subject as a separate field.
     """
 
     node: str

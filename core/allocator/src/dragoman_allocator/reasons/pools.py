@@ -13,7 +13,7 @@ from dragoman_allocator.reasons.model import Fault, PoolFault
 
 
 def faults(facts: Facts, node: Node, pools: Sequence[Pool]) -> list[PoolFault]:
-    """Give the faults by driver and pool; ``pools`` are those that the allocator gathered for the node."""
+    """Return the faults by driver and pool; ``pools`` are those that the allocator gathered for the node."""
     gathered = {pool.id: pool for pool in pools}
     return [
         fault

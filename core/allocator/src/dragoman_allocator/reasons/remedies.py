@@ -1,4 +1,4 @@
-"""Single changes after which claims fit on a node: each one that is named was tried."""
+"""Find single changes that make claims fit on a node, and verify each."""
 
 from __future__ import annotations
 
@@ -40,7 +40,7 @@ class Remedies:
         self._holders = holders
 
     def found(self, reasons: Sequence[RequestReasons], conflict: Conflict | None) -> list[Remedy]:
-        """Give the changes that help: a claim released, a taint tolerated, a constraint left out."""
+        """Return the changes that help: a claim released, a taint tolerated, a constraint left out."""
         near = [finding for request in reasons for device in request.devices for finding in device.findings[:2]]
         remedies = [*self._constraints(conflict), *self._releases(near), *self._tolerations(near)]
         return [remedy for remedy in remedies if remedy is not None]

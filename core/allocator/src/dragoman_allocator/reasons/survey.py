@@ -27,7 +27,7 @@ class Survey:
         self._nearest = nearest
 
     def of(self, claims: Iterable[ResourceClaim]) -> list[RequestReasons]:
-        """Give the reasons of every request of the claims, of every subrequest where it has such."""
+        """Return the reasons of every request of the claims, of every subrequest where it has such."""
         return [
             self._request(claim, request, name, part)
             for claim in claims
@@ -75,14 +75,14 @@ class Survey:
 
 
 def parts(request: DeviceRequest) -> list[tuple[str, Request]]:
-    """Give the subrequests as ``request/subrequest``, or the request itself where it has none."""
+    """Return the subrequests as ``request/subrequest``, or the request itself where it has none."""
     if request.first_available:
         return [(f"{request.name}/{sub.name}", sub) for sub in request.first_available]
     return [(request.name, request.exactly or ExactRequest())]
 
 
 def _alone(claim: ResourceClaim, request: DeviceRequest, name: str) -> ResourceClaim:
-    """Give the claim with one device for this part of one request, and with its constraints."""
+    """Return the claim with one device for this part of one request, and with its constraints."""
     only = {"allocation_mode": "ExactCount", "count": 1}
     if request.first_available:
         subs = [sub for sub in request.first_available if f"{request.name}/{sub.name}" == name]

@@ -1,4 +1,4 @@
-"""Allocates parts of the claims, within a number of steps for all of it, so that no clock is needed."""
+"""Trial allocations of parts of the claims, bounded by a shared step budget instead of a clock."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ Part: TypeAlias = tuple[int, int]
 
 
 class Verdict(Enum):
-    """What a trial came to."""
+    """The result of a trial."""
 
     FITS = auto()
     MISFITS = auto()
@@ -37,7 +37,7 @@ class Trials:
         self._left = total
 
     def verdict(self, claims: Sequence[ResourceClaim], observer: Observer | None = None) -> Verdict:
-        """Tell whether the claims fit; unknown where the steps are used up or an error ends the attempt."""
+        """Return whether the claims fit; unknown where the steps are used up or an error ends the attempt."""
         if self._left <= 0:
             return Verdict.UNKNOWN
         self._left -= sum(len(claim.spec.devices.requests or ()) for claim in claims)
@@ -59,7 +59,7 @@ class Trials:
 def reduced(
     claims: Sequence[ResourceClaim], requests: Sequence[Part], constraints: Sequence[Part]
 ) -> list[ResourceClaim]:
-    """Give the claims with these requests and constraints only; a claim without requests is left out."""
+    """Return the claims with these requests and constraints only; a claim without requests is left out."""
     kept_requests, kept_constraints = frozenset(requests), frozenset(constraints)
     found = []
     for number, claim in enumerate(claims):

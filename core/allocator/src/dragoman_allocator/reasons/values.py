@@ -1,4 +1,4 @@
-"""What constraints compare of devices, in words."""
+"""Format the attribute values that constraints compare."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ class Values:
         self._devices = {device.id: device for device, _ in view.candidates} if view is not None else {}
 
     def of(self, claim: ResourceClaim, request: RequestReasons, attribute: str) -> list[str]:
-        """Give values of devices that fit the request alone, the last one as dots if there are many.
+        """Return values of devices that fit the request alone, the last one as dots if there are many.
 
         The kind follows a value that looks like one of another kind, for these two do not match. A request that
         derives the attribute compares what it derives, whatever devices publish (KEP-6080).
@@ -42,7 +42,7 @@ class Values:
         return texts if len(texts) <= _SHOWN else [*texts[:_SHOWN], "…"]
 
     def shareable(self, request: RequestReasons) -> bool:
-        """Tell whether several requests may take one of the devices that fit the request alone."""
+        """Return whether several requests may take one of the devices that fit the request alone."""
         return any(self._devices[each.device].shareable for each in request.devices if not each.findings)
 
 
@@ -57,7 +57,7 @@ def _derived(claim: ResourceClaim, request: str) -> dict[str, str]:
 
 
 def _pairs(value: Value | None) -> Iterator[tuple[str, str]]:
-    """Give text and kind of what is compared."""
+    """Return text and kind of what is compared."""
     if value == UNKNOWN:
         yield "a list", UNKNOWN  # with lists off, the one kind of value that a server stores and nothing equals
     elif isinstance(value, tuple):

@@ -18,13 +18,13 @@ _SHOWN = 3
 
 
 def summary(reasons: NodeReasons) -> str:
-    """Say in one sentence what became of the claims on the node, with the nearest device where one is missing."""
+    """Summarise the outcome on the node in one sentence, with the nearest device if one is missing."""
     near = [] if reasons.everywhere else [nearest(each) for each in reasons.requests if each.missing]
     return "; nearest: ".join(filter(None, [gist(reasons), *near[:1]]))
 
 
 def gist(reasons: NodeReasons) -> str:
-    """Say the same without a device."""
+    """Return the summary without the nearest device."""
     if reasons.results is not None:
         return "the claims fit"
     parts = [reasons.error] if reasons.error is not None and reasons.everywhere else _parts(reasons)
@@ -74,7 +74,7 @@ def tallied(tally: Mapping[Check, int]) -> str:
 
 
 def nearest(request: RequestReasons) -> str:
-    """Name the device that fails the fewest checks, with them; empty where there is none."""
+    """Name the device that fails the fewest checks, with them; empty if there is none."""
     first = next((each for each in request.devices if each.findings), None)
     if first is None:
         return ""
@@ -82,24 +82,24 @@ def nearest(request: RequestReasons) -> str:
 
 
 def unsatisfied(requests: Sequence[RequestName], constraints: Sequence[ConstraintName]) -> str:
-    """Say that constraints keep requests from being had."""
+    """Describe constraints that make requests unsatisfiable."""
     broken = listed([_constraint(each) for each in constraints])
     return f"no choice of devices for {_named(requests)} satisfies {broken}"
 
 
 def over_limit(requests: Sequence[RequestName], least: int) -> str:
-    """Say that the requests of a claim take more devices than fit into it."""
+    """Describe a claim that exceeds the limit on devices."""
     verb = "take" if len(requests) > 1 else "takes"
     return f"{_named(requests)} {verb} at least {least} devices, more than the {RESULTS_LIMIT} that a claim can hold"
 
 
 def scarce(requests: Sequence[RequestName], wanted: int, fitting: Collection[DeviceId]) -> str:
-    """Say that requests want more devices together than fit any of them."""
+    """Describe requests that together need more devices than match them."""
     return f"{_named(requests)} want {count(wanted, 'device')} together, only {len(fitting)} fit: {_devices(fitting)}"
 
 
 def clash(requests: Sequence[RequestName], refused: Mapping[Check, int]) -> str:
-    """Say that devices fit the requests, though not all at once, and what they were turned down for."""
+    """Describe requests that fit separately but not together, and why devices were rejected."""
     why = f": {tallied(refused)}" if refused else ""
     if len(requests) == 1:
         return f"the devices of {_named(requests)} cannot be had together, though they fit one by one{why}"
@@ -107,7 +107,7 @@ def clash(requests: Sequence[RequestName], refused: Mapping[Check, int]) -> str:
 
 
 def count(number: int, what: str) -> str:
-    """Give a number with its noun."""
+    """Return a number with its noun."""
     return f"{number} {what}" if number == 1 else f"{number} {what}s"
 
 

@@ -1,7 +1,7 @@
-"""What the API server would say of an object of resource.k8s.io: decoding, defaults, gates, and all rules of 1.37.
+"""Validate resource.k8s.io objects as the API server does: decoding, defaults, feature gates and all rules.
 
-``check`` gives everything, ``validate`` the errors about fields only. Fields, types, texts and bad values are those of
-Kubernetes 1.37.2, so that a tool can read either's.
+``check`` returns a full report, ``validate`` only the field errors. Paths, types, messages and bad values match
+Kubernetes 1.37.2.
 """
 
 from __future__ import annotations
@@ -25,15 +25,12 @@ from dragoman_allocator.validation.strategies import Setting, strategy
 __all__ = ["DecodeError", "FieldError", "Report", "check", "validate"]
 
 Object = JsonObject | bytes | memoryview
-"""An object of the API as a dict or as JSON; limits on its size hold for the text, so give that if you have it."""
+"""An API object as a dict or as JSON text. Prefer the text, because size limits apply to it."""
 
 
 @dataclass(frozen=True, slots=True)
 class Report:
-    """What is wrong with an object: errors about fields, in order, and paths of fields that strict decoding refuses.
-
-    Those are fields that the API does not know, and fields or keys that stand twice in the text.
-    """
+    """An object's field errors, in order, and the unknown or duplicate fields that strict decoding refuses."""
 
     errors: list[FieldError] = field(default_factory=list)
     unknown: list[str] = field(default_factory=list)
@@ -70,7 +67,7 @@ def check(
 def validate(
     obj: Object, old: Object | None = None, subresource: str | None = None, features: Features | None = None
 ) -> list[FieldError]:
-    """Give the errors of ``check``. Raises as ``check`` does."""
+    """Return the errors of ``check``. Raises as ``check`` does."""
     return check(obj, old, subresource, features).errors
 
 

@@ -40,6 +40,6 @@ def _shown(address: IPv4Address | IPv6Address) -> str:
 
 
 def _prefix(address: IPv4Address | IPv6Address, prefix: int) -> int:
-    """Give the prefix length that belongs to the address as shown."""
+    """Return the prefix length that belongs to the address as shown."""
     mapped = isinstance(address, IPv6Address) and address.ipv4_mapped
     return prefix - 96 if mapped and prefix > 32 else prefix

@@ -1,4 +1,4 @@
-"""Rules about what devices take from or add to a node's allocatable resources (KEP-5517, api-semantics 5.2)."""
+"""Rules about what devices take from or add to a node's allocatable resources (KEP-5517)."""
 
 from __future__ import annotations
 

@@ -39,7 +39,7 @@ _DELETING: Final = "new entries may not be added while `deallocationRequested` o
 
 
 def drop_deallocated(new: JsonObject, old: JsonObject, features: Features) -> None:
-    """Take out what drivers reported about devices that this update deallocates."""
+    """Remove the status entries of devices that this update deallocates."""
     status = new["status"]
     if not features.on("DRAResourceClaimDeviceStatus") and not old["status"].get("devices"):
         return
@@ -50,7 +50,7 @@ def drop_deallocated(new: JsonObject, old: JsonObject, features: Features) -> No
 
 
 def device_key(value: JsonObject) -> tuple[str, ...]:
-    """Give driver, pool, device and share of a result or report; no share is as good as an empty one."""
+    """Return driver, pool, device and share of a result or report; no share is as good as an empty one."""
     return tuple(value.get(name, "") for name in ("driver", "pool", "device", "shareID"))
 
 

@@ -1,4 +1,4 @@
-"""Rules about DeviceClasses, DeviceTaintRules and ResourcePoolStatusRequests (api-semantics 1.7, 4.1)."""
+"""Rules about DeviceClasses, DeviceTaintRules and ResourcePoolStatusRequests."""
 
 from __future__ import annotations
 

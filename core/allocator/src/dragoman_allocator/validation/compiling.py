@@ -23,7 +23,7 @@ class CelCompiler:
         self._environment = _environment(features)
 
     def cost(self, expression: str, *, derived: bool) -> int:
-        """Give the estimated cost. Raises ``CompileError``."""
+        """Return the estimated cost. Raises ``CompileError``."""
         if not expression:
             raise InvalidInput(_NOTHING)
         self._environment.compile(expression, derived=derived)

@@ -34,7 +34,7 @@ def _number(name: str, least: int, *, required: bool = False) -> Field:
 
 
 def _new(name: str, *, required: bool = False, **rules: Any) -> Field:
-    """Give a field of a kind that has no rules written by hand beside the declared ones."""
+    """Return a field of a kind that has no rules written by hand beside the declared ones."""
     return Field(name, required=required, beta=False, **rules)
 
 
@@ -254,7 +254,7 @@ _TABLE: Final = {**_CLAIMS, **_SLICES, **_OTHERS, **_PODS}
 
 @lru_cache(maxsize=4)
 def table(version: str) -> Mapping[str, Struct]:
-    """Give the declarations of a version; v1beta1 has requests without ``exactly``, devices with ``basic``."""
+    """Return the declarations of a version; v1beta1 has requests without ``exactly``, devices with ``basic``."""
     if version != "v1beta1":
         return _TABLE
     exactly, *rest = _TABLE["DeviceRequest"].fields

@@ -31,7 +31,7 @@ Check = Callable[[Any, str], Errors]
 class Field:
     """What is declared about a field.
 
-    ``beta`` declarations replace what the rules written by hand say; others stand beside them. ``unique`` names the
+    ``beta`` declarations replace what the handwritten rules say; others stand beside them. ``unique`` names the
     members that tell the items of a list apart (none: the item itself), ``matched`` that an item is compared with the
     old one of the same key.
     ``inline`` fields have no name in paths, ``suffix`` stands behind every item.
@@ -73,7 +73,7 @@ class Walk:
     update: bool
 
     def struct(self, name: str, path: str, new: JsonObject, old: JsonObject | None) -> Errors:
-        """Check a struct; ``old`` is None where there is nothing to compare with."""
+        """Check a struct; ``old`` is None if there is nothing to compare with."""
         row = self.table[name]
         errors = [replace(one, declared=row.beta) for one in self._union(row, path, new, old)]
         for field in row.fields:
@@ -168,7 +168,7 @@ class Walk:
 
 
 def _members(row: Struct, value: JsonObject) -> list[str]:
-    """Give the members of the union that are set; an empty list is not."""
+    """Return the members of the union that are set; an empty list is not."""
     return [name for name in row.union if name in value and value[name] != []]
 
 

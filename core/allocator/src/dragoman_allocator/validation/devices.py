@@ -131,7 +131,7 @@ def _version(value: str, path: str) -> Errors:
 
 
 def counters(value: JsonObject, path: str) -> Errors:
-    """Check the counters of a set or of a consumption; any amount is good."""
+    """Check the counters of a set or a consumption. Any amount is valid."""
     found = value.get("counters", {})
     if not found:
         return covered([required(f"{path}.counters")])

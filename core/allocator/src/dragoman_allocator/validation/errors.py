@@ -73,42 +73,42 @@ def _shown(value: Any) -> str:
 
 
 def required(path: str, detail: str = "") -> FieldError:
-    """Give the error of a missing value."""
+    """Return the error of a missing value."""
     return FieldError(path, REQUIRED, detail)
 
 
 def invalid(path: str, value: Any, detail: str, origin: str = "") -> FieldError:
-    """Give the error of a value that a rule refuses."""
+    """Return the error of a value that a rule refuses."""
     return FieldError(path, INVALID, detail, value, origin)
 
 
 def forbidden(path: str, detail: str = "") -> FieldError:
-    """Give the error of a value that would be good elsewhere."""
+    """Return the error for a value that is not allowed here."""
     return FieldError(path, FORBIDDEN, detail)
 
 
 def duplicate(path: str, value: Any) -> FieldError:
-    """Give the error of a value that stands twice."""
+    """Return the error for a duplicate value."""
     return FieldError(path, DUPLICATE, "", value)
 
 
 def not_found(path: str, value: Any) -> FieldError:
-    """Give the error of a reference to nothing."""
+    """Return the error for a dangling reference."""
     return FieldError(path, NOT_FOUND, "", value)
 
 
 def not_supported(path: str, value: str, supported: Iterable[str]) -> FieldError:
-    """Give the error of a value that is not one of the known ones."""
+    """Return the error of a value that is not one of the known ones."""
     return FieldError(path, NOT_SUPPORTED, "supported values: " + ", ".join(f'"{one}"' for one in supported), value)
 
 
 def too_long(path: str, limit: int, origin: str = "", unit: str = "bytes") -> FieldError:
-    """Give the error of a text with more than ``limit`` bytes or characters."""
+    """Return the error of a text with more than ``limit`` bytes or characters."""
     return FieldError(path, TOO_LONG, f"may not be more than {limit} {unit}", "<value omitted>", origin)
 
 
 def too_many(path: str, count: int, limit: int, origin: str = "maxItems") -> FieldError:
-    """Give the error of a list with more than ``limit`` items."""
+    """Return the error of a list with more than ``limit`` items."""
     return FieldError(path, TOO_MANY, f"must have at most {limit} items", count, origin)
 
 
@@ -118,5 +118,5 @@ def covered(errors: Iterable[FieldError], origin: str | None = None) -> Errors:
 
 
 def complaints(path: str, value: Any, texts: Iterable[str], origin: str = "") -> Errors:
-    """Give one error for each complaint of a name rule."""
+    """Return one error for each complaint of a name rule."""
     return [invalid(path, value, text, origin) for text in texts]

@@ -20,10 +20,10 @@ _ALL_TOO_COMPLEX: Final = "too complex, total cost of derived attribute CEL expr
 
 
 class Compiler(Protocol):
-    """What compiles expressions and estimates what the worst device would cost them."""
+    """Compiles expressions and estimates their worst-case cost."""
 
     def cost(self, expression: str, *, derived: bool) -> int:
-        """Give the estimated cost, at most. Raises ``InvalidInput`` for what does not compile."""
+        """Return the estimated maximum cost. Raises ``InvalidInput`` if the expression does not compile."""
         ...
 
 

@@ -1,4 +1,4 @@
-"""Formats that the rules written by hand check, with the origins by which declared rules replace them."""
+"""Formats that the handwritten rules check, with the origins by which declared rules replace them."""
 
 from __future__ import annotations
 
@@ -40,7 +40,7 @@ _NOT_NORMAL: Final = (
 
 
 def driver(value: str, path: str) -> Errors:
-    """Check a driver name; upper case is tolerated (api-semantics 1.2)."""
+    """Check a driver name; upper case is tolerated."""
     if not value:
         return [required(path)]
     errors = [too_long(path, names.DRIVER_LENGTH)] if names.size(value) > names.DRIVER_LENGTH else []
@@ -123,7 +123,7 @@ def _uuid_fault(value: str) -> str:
 
 
 def shown_key(key: str, limit: int = KEY_SIZE) -> str:
-    """Give a map key as a path shows it: a long one without its middle."""
+    """Return a map key as a path shows it: a long one without its middle."""
     raw = key.encode("utf-8", "surrogatepass")
     if len(raw) <= limit:
         return key
@@ -143,7 +143,7 @@ def listed(items: list[Any], path: str, most: int | None, check: Check, *, size_
 
 
 def repeated(items: Iterable[Any], path: str, *, by_rule: bool = True) -> Errors:
-    """Give an error for every item that stood before; ``by_rule`` tells that a declared rule says so too."""
+    """Return an error for each duplicate item. ``by_rule`` means that a declarative rule reports it too."""
     seen: set[Any] = set()
     errors: list[FieldError] = []
     for index, item in enumerate(items):

@@ -1,6 +1,6 @@
-"""What a gate that is off takes out of an object before it is validated, unless the stored object already uses it.
+"""Drop the fields of disabled feature gates before validation, unless the stored object already uses them.
 
-One row per gate and kind (api-semantics 6): the gates that all must be on, what counts as use, and what is taken out.
+There is one row per gate and kind: the required gates, what counts as use, and the fields to drop.
 """
 
 from __future__ import annotations

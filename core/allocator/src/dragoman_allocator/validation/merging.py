@@ -1,4 +1,4 @@
-"""Puts both kinds of rules together: a declared one replaces what one written by hand says of the same (KEP-5073)."""
+"""Merge errors: a declarative rule's error replaces the matching handwritten one (KEP-5073)."""
 
 from __future__ import annotations
 
@@ -13,11 +13,11 @@ _RULES: Final = (
     (re.compile(rf"spec\.devices\.requests\[(\d+)\]\.({_OF_REQUEST})"), r"spec.devices.requests[\1].exactly.\2"),
     (re.compile(r"spec\.devices\[(\d+)\]\.basic\."), r"spec.devices[\1]."),
 )
-"""Paths of v1beta1, and the ones of v1 that errors of rules written by hand have."""
+"""Paths of v1beta1, and the ones of v1 that errors of handwritten rules have."""
 
 
 def merged(by_hand: Iterable[FieldError], declared: Errors) -> Errors:
-    """Give the errors that the API server answers, sorted; each message of a rule written by hand comes once."""
+    """Return the errors that the API server answers, sorted; each message of a rule written by hand comes once."""
     replacing = {
         (one.type, path, one.origin) for one in declared if one.declared for path in (one.field, _normal(one.field))
     }

@@ -1,4 +1,4 @@
-"""From any version of the API to one shape, that of v1, with the API server's defaults (api-semantics 1.1)."""
+"""From any version of the API to one shape, that of v1, with the API server's defaults."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ LIMIT: Final = 100
 
 
 def internal(reading: Reading) -> JsonObject:
-    """Give the object with defaults, in the shape of v1; ``reading`` is used up."""
+    """Return the object in v1 form with defaults. This modifies ``reading``."""
     value = reading.value
     if reading.kind == "ResourceSlice":
         _slice(value, flat=reading.version != "v1beta1")
@@ -34,25 +34,25 @@ def internal(reading: Reading) -> JsonObject:
 
 
 def results(claim: JsonObject) -> list[JsonObject]:
-    """Give the allocation results of a claim."""
+    """Return the allocation results of a claim."""
     allocation = claim["status"].get("allocation")
     return [] if allocation is None else allocation["devices"].get("results", [])
 
 
 def devices(slice_: JsonObject) -> list[JsonObject]:
-    """Give the devices of a slice."""
+    """Return the devices of a slice."""
     found: list[JsonObject] = slice_["spec"].get("devices", [])
     return found
 
 
 def requests(spec: JsonObject) -> list[JsonObject]:
-    """Give the requests of a claim's spec."""
+    """Return the requests of a claim's spec."""
     found: list[JsonObject] = spec["devices"].get("requests", [])
     return found
 
 
 def askings(spec: JsonObject) -> Iterator[JsonObject]:
-    """Give what asks for devices: ``exactly`` and the members of ``firstAvailable`` of every request."""
+    """Return what asks for devices: ``exactly`` and the members of ``firstAvailable`` of every request."""
     for request in requests(spec):
         if "exactly" in request:
             yield request["exactly"]
@@ -69,7 +69,7 @@ def _slice(value: JsonObject, *, flat: bool) -> None:
 
 
 def _unwrapped(device: JsonObject) -> JsonObject:
-    """Give a device without ``basic``; conversion loses empty lists and maps, which v1 keeps apart from none."""
+    """Return a device without ``basic``; conversion loses empty lists and maps, which v1 keeps apart from none."""
     basic: dict[str, Any] = device.pop("basic", {})
     lost = ("attributes", "capacity", "consumesCounters", "taints")
     return device | {key: value for key, value in basic.items() if value or key not in lost}
@@ -106,10 +106,10 @@ def _tolerations(owners: list[JsonObject]) -> None:
 
 
 def is_set(value: JsonObject, *names: str) -> bool:
-    """Tell whether any of the members is set, empty or not."""
+    """Return whether any of the members is set, empty or not."""
     return any(name in value for name in names)
 
 
 def has_items(value: JsonObject, *names: str) -> bool:
-    """Tell whether any of the members is a list or map that is not empty."""
+    """Return whether any of the members is a list or map that is not empty."""
     return any(value.get(name) for name in names)

@@ -1,4 +1,4 @@
-"""Rules about what pods say of claims that use a node's allocatable resources (KEP-5517, api-semantics 5.2).
+"""Rules about what pods say of claims that use a node's allocatable resources (KEP-5517).
 
 Only these; a pod has many more, which have nothing to do with claims.
 """

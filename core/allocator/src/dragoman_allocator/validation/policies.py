@@ -1,4 +1,4 @@
-"""Rules about ``requestPolicy``: what a share of a capacity may consume (api-semantics 1.5)."""
+"""Rules about ``requestPolicy``: what a share of a capacity may consume."""
 
 from __future__ import annotations
 
@@ -55,13 +55,13 @@ def _values(default: Quantity, capacity: Quantity, values: list[Quantity], path:
 
 
 def _compared(values: list[Quantity]) -> list[Quantity]:
-    """Give the values as upstream holds them once it has compared them: one before a wide one is wide as well."""
+    """Return the values as upstream holds them once it has compared them: one before a wide one is wide as well."""
     pairs = zip(values, [*values[1:], values[-1]], strict=True)
     return [Quantity(*one.decimal, one.format, wide=one.is_wide or later.is_wide) for one, later in pairs]
 
 
 def _decimal(value: Quantity) -> str:
-    """Give an amount with as many digits after the point as it is held with, so that 1 and 1000m differ."""
+    """Return an amount with as many digits after the point as it is held with, so that 1 and 1000m differ."""
     mantissa, exponent = value.decimal
     if exponent >= 0:
         return str(mantissa * 10**exponent)

@@ -1,4 +1,4 @@
-"""Decodes an object as the API server does: by type, without a word about unknown fields but in the list of them.
+"""Decode an object as the API server does, collecting unknown fields instead of failing on them.
 
 What comes out is plain: a dict for a struct (fields that are missing, null or the zero value of their type are left
 out, structs that cannot be missing are always there), ``Map`` for a map, a list, a text, a number, a truth value,
@@ -31,7 +31,7 @@ _INLINE: Final = {"opaque": "DeviceConfiguration"}
 
 TOO_DEEP: Final = "the object is nested too deeply"
 MOST_TOLD: Final = 100
-"""Unknown fields that are told, in the order of the text, and as many that stand twice."""
+"""Maximum number of unknown fields reported, in document order. The same limit applies to duplicates."""
 
 
 class DecodeError(InvalidInput):
@@ -48,7 +48,7 @@ class Json(bytes):
 
 @dataclass(slots=True)
 class Reading:
-    """A decoded object: the fields of ``value``, and paths of fields that are not known or stand twice, by the text."""
+    """A decoded object: its ``value``, and the paths of unknown and duplicate fields in document order."""
 
     kind: str
     version: str
@@ -140,7 +140,7 @@ class _Reader:
         return {key: value for key, value in found.items() if fields[key].kind not in _PLAIN or value}
 
     def zero(self, kind: Type) -> Any:
-        """Give what stands for a missing element: an empty struct, text, list …"""
+        """Return the zero value of a type."""
         if kind.kind == "struct":
             return self._filled({}, self._types[kind.name])
         if kind.kind == "Quantity":
@@ -215,7 +215,7 @@ def _quantity(text: bytes, _place: _Place) -> Any:
 
 
 def _refusal(text: str) -> str:
-    """Give the API server's text for what is no quantity."""
+    """Return the API server's text for what is no quantity."""
     form = re.fullmatch(r"[+-]?0*\d*(?:\.\d*)?([eEinumkKMGTP]*[+-]?\d*)", text, re.ASCII)
     if form is None or not text:
         return "quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'"
@@ -252,7 +252,7 @@ _OPENS: Final = {
 
 
 def same(one: Any, other: Any) -> bool:
-    """Tell whether the API server takes two values for equal: an empty list or map is as good as none."""
+    """Return whether the API server treats two values as equal. An empty list or map equals a missing one."""
     if isinstance(one, dict) and isinstance(other, dict):
         return all(same(one.get(key), other.get(key)) for key in one.keys() | other.keys())
     if isinstance(one, list) and isinstance(other, list):

@@ -1,7 +1,7 @@
-"""Members that stand twice in the text of an object, which the API server tells beside fields that it does not know.
+"""Find duplicate keys in an object's JSON text, which the API server reports with unknown fields.
 
-Its decoder looks into structs and maps of the API only: what it keeps as it was written, such as parameters, may repeat
-members. Of members that stand twice the last one counts here; the API server puts structs and maps together.
+Its decoder checks only the API's structs and maps, so raw JSON such as parameters may repeat keys. Here the last
+duplicate wins, whereas the API server merges structs and maps.
 """
 
 from __future__ import annotations
@@ -20,7 +20,7 @@ class _Members(tuple[tuple[str, Any], ...]):
 
 
 def repeated(text: bytes, kind: str, types: Schema) -> list[str]:
-    """Give the paths of members that stand more than once in an object of this kind."""
+    """Return the paths of duplicate keys in an object of this kind."""
     found = False
 
     def members(pairs: list[tuple[str, Any]]) -> _Members:

@@ -1,4 +1,4 @@
-"""Rules about what a claim asks for (api-semantics 1.6)."""
+"""Rules about what a claim asks for."""
 
 from __future__ import annotations
 
@@ -89,7 +89,7 @@ def config(value: JsonObject, path: str, known: References, *, stored: bool) -> 
 
 
 def selectors(found: list[JsonObject], path: str, budget: Budget | None) -> Errors:
-    """Check selectors; without a budget their expressions are stored ones, which are good."""
+    """Check selectors. Without a budget, their expressions count as stored and are not compiled."""
 
     def selector(value: JsonObject, at: str) -> Errors:
         if "cel" not in value:
@@ -101,7 +101,7 @@ def selectors(found: list[JsonObject], path: str, budget: Budget | None) -> Erro
 
 
 def _constrained(constraints: Iterable[JsonObject]) -> dict[str, set[str]]:
-    """Give the attributes that constraints name, by request; ``""`` stands for all requests."""
+    """Return the attributes that constraints name, by request; ``""`` stands for all requests."""
     found: dict[str, set[str]] = {}
     for constraint in constraints:
         attribute = constraint.get("matchAttribute", constraint.get("distinctAttribute"))

@@ -1,4 +1,4 @@
-"""Rules about ResourceSlices (api-semantics 1.4)."""
+"""Rules about ResourceSlices."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ def create(slice_: JsonObject, features: Features) -> Errors:
 
 
 def update(slice_: JsonObject, old: JsonObject, features: Features) -> Errors:
-    """Check an update; capacity and taints that did not change stay as good as they were."""
+    """Check an update. Unchanged capacity and taints remain valid."""
     errors = metadata.check_update(slice_["metadata"], old["metadata"])
     return errors + _spec(slice_["spec"], old["spec"], features)
 

@@ -39,7 +39,7 @@ class Strategy:
     namespaced: bool = False
 
     def check(self, new: JsonObject, old: JsonObject | None, setting: Setting) -> Errors:
-        """Prepare ``new`` and check it by the rules written by hand."""
+        """Prepare ``new`` and check it by the handwritten rules."""
         if old is None:
             if self.create is None:
                 raise InvalidInput("a status is only ever updated: give the stored object as old")
@@ -56,7 +56,7 @@ class Strategy:
 
 
 def strategy(kind: str, subresource: str | None) -> Strategy:
-    """Give the strategy. Raises ``InvalidInput`` for a subresource that the kind does not have."""
+    """Return the strategy. Raises ``InvalidInput`` for a subresource that the kind does not have."""
     found = STRATEGIES.get((kind, subresource or ""))
     if found is None:
         raise InvalidInput(f"{kind} has no subresource {subresource!r}")

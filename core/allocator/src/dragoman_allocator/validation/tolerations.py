@@ -1,4 +1,4 @@
-"""Rules about taints and tolerations (api-semantics 1.4, 1.6)."""
+"""Rules about taints and tolerations."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ def toleration(value: JsonObject, path: str) -> Errors:
 
 
 def taint(value: JsonObject, path: str, old: JsonObject | None = None) -> Errors:
-    """Check a taint; an effect that the stored one has already is good."""
+    """Check a taint. An effect that the stored taint already has is accepted."""
     key, text, effect = value.get("key", ""), value.get("value", ""), value.get("effect", "")
     errors = formats.label_key(key, f"{path}.key")
     if text:

@@ -21,7 +21,7 @@ KINDS: Final[Mapping[str, frozenset[str]]] = {
     "v1alpha3": frozenset({"DeviceTaintRule", "ResourcePoolStatusRequest"}),
     CORE: frozenset({"Pod"}),
 }
-"""Kinds that the API server of 1.37 knows, by version (api-semantics 1.1)."""
+"""Kinds that the API server of 1.37 knows, by version."""
 
 _TEXTS: Final = frozenset(
     {
@@ -70,7 +70,7 @@ class Type:
 
     @property
     def of(self) -> Type:
-        """Give the type of the elements, or what is pointed to."""
+        """Return the type of the elements, or what is pointed to."""
         assert self.element is not None
         return self.element
 
@@ -80,7 +80,7 @@ Schema = Mapping[str, Mapping[str, Type]]
 
 @lru_cache(maxsize=8)
 def schema(version: str) -> Schema:
-    """Give the fields by struct for an API version."""
+    """Return the fields by struct for an API version."""
     tables = _table(V1) | _table({"v1beta1": V1BETA1, CORE: PODS}.get(version, ""))
     for kind in KINDS[version]:
         tables[kind] = {"kind": "string", "apiVersion": "string"} | tables[kind]

@@ -1,7 +1,4 @@
-"""The functions of the environment, one table per library (api-semantics of Kubernetes 1.37.
-
-Base environment and DRA).
-"""
+"""The functions of the environment, one table per library: Kubernetes 1.37's base environment and DRA."""
 
 from __future__ import annotations
 
@@ -38,7 +35,7 @@ _LIBRARIES = (
 
 
 def functions(*, includes: bool = True) -> dict[str, Function]:
-    """Give all functions by name, with or without ``includes`` (list attributes, or Kubernetes 1.37)."""
+    """Return all functions by name, with or without ``includes`` (list attributes, or Kubernetes 1.37)."""
     overloads = [overload for library in _LIBRARIES for overload in library.OVERLOADS]
     singletons = {name: run for library in _LIBRARIES for name, run in getattr(library, "SINGLETONS", {}).items()}
     return table((o for o in overloads if includes or o.function != "includes"), singletons)

@@ -43,7 +43,7 @@ class Prefix:
         return Prefix(type(self.ip)(int(self.ip) >> drop << drop), self.length)
 
     def covers(self, ip: _Address) -> bool:
-        """Tell whether an address is within."""
+        """Return whether an address is within."""
         drop = self.ip.max_prefixlen - self.length
         return type(ip) is type(self.ip) and int(ip) >> drop == int(self.ip) >> drop
 

@@ -45,7 +45,7 @@ class Location:
     fragment: str = ""
 
     def escaped_path(self) -> str:
-        """Give the path escaped: as written where that is valid."""
+        """Return the path escaped: as written where that is valid."""
         return self.raw_path if _consists_of(self.raw_path, _VALID_PATH) else _escape(self.path, _IN_PATH)
 
     def host_and_port(self) -> tuple[str, str]:
@@ -190,7 +190,7 @@ def _url(text: str) -> Location:
 
 
 def is_request(text: str) -> bool:
-    """Tell whether the text is an absolute URL or path."""
+    """Return whether the text is an absolute URL or path."""
     try:
         parse(text, request=True)
     except ValueError:
