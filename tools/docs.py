@@ -52,7 +52,7 @@ def main(arguments: Sequence[str] | None = None) -> int:
 
 
 def renewed(page: str) -> str:
-    """Give a page with its generated parts made anew."""
+    """Return a page with its generated parts updated."""
     return _PART.sub(lambda part: f"{part[1]}\n{content(part['name'])}\n{part[4]}", page)
 
 
@@ -70,7 +70,7 @@ def hook_chapters() -> str:
 
 
 def specs() -> Iterator[FunctionType]:
-    """Give the hook specifications in the order of their module."""
+    """Return the hook specifications in the order of their module."""
     for member in vars(hooks).values():
         if inspect.isfunction(member) and hasattr(member, f"{hooks.PROJECT}_spec"):
             yield member
@@ -126,7 +126,7 @@ def values() -> str:
 
 
 def is_value(kind: object) -> bool:
-    """Tell whether it is a dataclass that plugins import from the top of the package."""
+    """Return whether it is a dataclass that plugins import from the top of the package."""
     public = isinstance(kind, type) and kind.__name__ in dragoman_hookspecs.__all__
     return public and dataclasses.is_dataclass(kind) and bool(dataclasses.fields(kind))
 
@@ -147,7 +147,7 @@ def machine(kind: type[enum.StrEnum], transitions: Transitions) -> str:
 
 
 def node(state: enum.StrEnum | None) -> str:
-    """Give the name of a state in the diagram; no row is both the beginning and the end."""
+    """Return the name of a state in the diagram; no row is both the beginning and the end."""
     return "[*]" if state is None else state.value
 
 

@@ -1,4 +1,4 @@
-"""JSON names of fields, as the source document writes them."""
+"""JSON names of fields."""
 
 from __future__ import annotations
 

@@ -147,7 +147,7 @@ def test_wrong_versions_are_refused(versions: tuple[str, ...], path: str) -> Non
     with pytest.raises(InvalidConfig) as caught:
         MetadataSettings(versions=versions)
     assert [fault.path for fault in caught.value.faults] == [path]
-    assert plugin.strict_settings  # so says the source document: the start of the agent stops
+    assert plugin.strict_settings  # invalid settings stop the agent's start
 
 
 @pytest.mark.parametrize("versions", [("v1beta1",), ("v1alpha1", "v1beta1")])

@@ -48,7 +48,7 @@ CLAIMS = ("c1a10000-0000-4000-8000-000000000001", "c1a10000-0000-4000-8000-00000
 
 
 class Blocked(AssertionError):
-    """A hook did not return within its limit."""
+    """A hook timed out."""
 
 
 class Strayed(AssertionError):
@@ -88,7 +88,7 @@ class Bench:
         return result
 
     def scan(self) -> Inventory:
-        """Scan."""
+        """Call ``discover_devices``."""
         inventory = self.call("discover_devices")
         assert isinstance(inventory, Inventory), f"discover_devices gave {type(inventory).__name__}, not an Inventory"
         return inventory
@@ -99,40 +99,40 @@ class Bench:
         return durable(self.call("plan_device", request)) if self.has("plan_device") else {}
 
     def setup(self, allocation: Allocation, plan: JsonObject) -> Prepared:
-        """Set up; the state as the ledger gives it back."""
+        """Call ``setup_device``, and round-trip its state through JSON as the ledger does."""
         prepared: Prepared = self.call("setup_device", SetupDevice(allocation=allocation, plan=plan))
         return replace(prepared, state=durable(prepared.state))
 
     def prepare(self, allocation: Allocation, others: Sequence[Record] = ()) -> Record:
-        """Plan and set up; what the ledger holds then."""
+        """Plan and set up. Return the resulting record."""
         plan = self.plan(allocation, others)
         return Record(allocation=allocation, plan=plan, prepared=self.setup(allocation, plan))
 
     def remember(self, record: Record) -> Record:
-        """Take the snapshot, as before each attach; what the ledger holds then."""
+        """Take the snapshot that precedes each attach. Return the resulting record."""
         assert record.prepared is not None
         if not isinstance(record.prepared.target, Link):
             return record
         return replace(record, snapshot=durable(within(self.limit, "snapshot", snapshot, record.prepared.target)))
 
     def attach(self, record: Record, netns: Netns) -> Record:
-        """Take the snapshot and attach; what the ledger holds then."""
+        """Take the snapshot and attach. Return the resulting record."""
         record = self.remember(record)
         attached: Attached = self.call("attach_device", AttachDevice(record=record, netns=netns))
         return replace(record, attached=replace(attached, state=durable(attached.state)))
 
     def detach(self, record: Record, netns: Netns | None) -> Record:
-        """Detach; what the ledger holds then."""
+        """Detach. Return the resulting record."""
         assert record.prepared is not None
         state = durable(self.call("detach_device", DetachDevice(record=record, netns=netns)))
         return replace(record, prepared=replace(record.prepared, state=state), snapshot=None, attached=None)
 
     def free(self, record: Record) -> None:
-        """Free."""
+        """Call ``free_device``."""
         self.call("free_device", FreeDevice(record=record))
 
     def recover(self, *records: Record, complete: bool = False) -> list[Recovered]:
-        """Recover."""
+        """Call ``recover_devices``."""
         answers = list(self.call("recover_devices", RecoverDevices(records=records, complete=complete)))
         assert len(answers) == len(records), "recover_devices gives one answer for each record, in order"
         return answers

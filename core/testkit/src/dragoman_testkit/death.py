@@ -1,4 +1,4 @@
-"""The death of the agent at a chosen change of the kernel, in this process: what a ``kill -9`` would leave."""
+"""Simulate ``kill -9`` within this process, at a chosen change to the kernel."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ _MESSAGE_KINDS, _GET = 4, 2
 
 
 class Died(BaseException):
-    """The agent is dead: whatever is still tried on the way out fails too."""
+    """The simulated crash. Any change attempted during clean-up fails too."""
 
 
 @dataclass(slots=True)
@@ -31,7 +31,7 @@ class _Life:
 
 
 def dies(changes: int, function: Callable[..., object], *arguments: object) -> bool:
-    """Run a function that may make so many changes and no more; False if that was enough for it.
+    """Run a function, and crash it after a number of changes. Return False if it finished first.
 
     Changes are the requests of ``dragoman_kit.netlink`` and the sysctls and sysfs files that are opened for writing.
     Raises what the function raises.

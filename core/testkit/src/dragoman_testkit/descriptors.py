@@ -1,4 +1,4 @@
-"""The descriptors that this process holds, for tests of what leaves none behind."""
+"""This process's open file descriptors, for leak tests."""
 
 from __future__ import annotations
 
@@ -10,10 +10,10 @@ _OWN = "/proc/self/fd"
 
 
 def held() -> frozenset[tuple[str, str]]:
-    """Give number and target of each open descriptor.
+    """Return the number and target of each open file descriptor, after a garbage collection.
 
-    What is new between two calls stayed open. What is missing tells nothing: other threads, and what the garbage
-    collector ends, close theirs at any time; what is garbage already ends here.
+    An entry that is new between two calls has leaked. A missing one means nothing, because other threads and the
+    garbage collector can close descriptors at any time.
     """
     gc.collect()
     found = set()

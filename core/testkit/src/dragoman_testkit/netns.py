@@ -11,14 +11,14 @@ from dragoman_kit import netns
 
 
 class Pod:
-    """A namespace that lives as long as this object holds it, with a path that ends with it."""
+    """A network namespace, and a path to it, that exist while this object holds them."""
 
     def __init__(self) -> None:
         self._handle = netns.fresh()
         self.netns: Netns = netns.identify(f"/proc/{os.getpid()}/fd/{self._handle}")
 
     def end(self) -> None:
-        """Let the namespace go, as a runtime does when a sandbox stops; again is nothing."""
+        """Release the namespace, as a runtime does when a sandbox stops. Idempotent."""
         if self._handle >= 0:
             os.close(self._handle)
             self._handle = -1
@@ -32,7 +32,7 @@ class Pod:
 
 @contextlib.contextmanager
 def pod() -> Iterator[Pod]:
-    """Give a namespace to be a pod's."""
+    """Create a network namespace for a pod."""
     made = Pod()
     try:
         yield made
@@ -42,6 +42,6 @@ def pod() -> Iterator[Pod]:
 
 @contextlib.contextmanager
 def private_host() -> Iterator[None]:
-    """Run the body with the calling thread, and every thread that it starts, in a new namespace that is the host's."""
+    """Run the body, and the threads that it starts, in a new network namespace that acts as the host."""
     with pod() as host, host.entered():
         yield

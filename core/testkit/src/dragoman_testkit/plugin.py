@@ -1,8 +1,8 @@
-"""A pytest plugin: tests marked ``kernel`` run where the kernel lets them, and say why where it does not.
+"""A pytest plugin for tests marked ``kernel``, which create network namespaces.
 
-Such tests make network namespaces. Where that is not allowed they are skipped with the reason, and where ``CI`` is
-``true`` they fail with it: a machine that is there to check must not pass by not looking. With ``--user-namespace``
-an ordinary user runs the whole session as root of a user namespace (user_namespaces(7)), where it is allowed.
+If that is not permitted they are skipped with the reason, or fail if ``CI`` is ``true``, so that CI cannot pass without
+running them. With ``--user-namespace``, an ordinary user's session runs as root of a user namespace
+(user_namespaces(7)).
 """
 
 from __future__ import annotations
@@ -28,13 +28,13 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 
 
 def pytest_configure(config: pytest.Config) -> None:
-    """Make the marker known."""
+    """Register the marker."""
     config.addinivalue_line("markers", "kernel: needs network namespaces and real links of the kernel")
 
 
 @pytest.hookimpl(tryfirst=True)
 def pytest_cmdline_main(config: pytest.Config) -> None:
-    """Start again inside a user namespace if that was asked for, is needed and works."""
+    """Re-execute pytest in a user namespace, if that is requested, needed and possible."""
     if config.getoption("--user-namespace") and os.geteuid() != 0 and _may_enter():
         sys.stdout.flush()
         again = (sys.executable, "-m", "pytest", *config.invocation_params.args)

@@ -27,4 +27,4 @@ __all__ = ["AddressProviderContract", "ManagerContract"]
 
 @pytest.mark.kernel
 class ManagerContract(Inventories, Preparing, Attaching, InPlaceDevices, Restarting, Dying, Describing):
-    """What core relies on, whatever the device is. ``limit`` is the time that each hook may take, in seconds."""
+    """The behaviour that the agent needs from every manager. ``limit`` is each hook's timeout in seconds."""

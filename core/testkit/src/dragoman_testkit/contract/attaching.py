@@ -1,4 +1,4 @@
-"""Into the pod and back."""
+"""Contract tests for attach and detach."""
 
 # ruff: noqa: D102 - a test's name says what it shows
 
@@ -91,7 +91,7 @@ class Attaching(Ground):
             bench.attach(replace(gone, prepared=answer.prepared or gone.prepared), second.netns)
 
     def recovered(self, bench: Bench, record: Record) -> Recovered:
-        """Recover, and again as core would: the kernel ends a namespace, and what its links held, in the background."""
+        """Recover, with retries as in the agent, because the kernel destroys namespaces asynchronously."""
         for _ in range(round(_GONE_SECONDS / _AGAIN_SECONDS)):
             (answer,) = bench.recover(record)
             if answer.outcome is not Recovery.LOST or record.allocation.device.effective_link_source is LinkSource.HOST:

@@ -29,7 +29,7 @@ class Ground:
         return self.descriptor.settings()
 
     def prepare_host(self, netlink: Netlink) -> None:
-        """Make what the manager needs on the host, such as a parent link. Override where it needs something."""
+        """Override to create what the manager needs on the host, such as a parent link."""
 
     def prepare_pod(self, pod: Pod) -> None:
         """Create what an ``InPlace`` device needs in a new pod, such as its ``eth0``."""
@@ -67,7 +67,7 @@ class Ground:
 
     @pytest.fixture
     def pod(self, bench: Bench) -> Iterator[Pod]:
-        """A namespace that is a pod's."""
+        """A pod's network namespace."""
         del bench
         with self.new_pod() as made:
             yield made
@@ -123,5 +123,5 @@ def target_link(record: Record) -> Link:
 
 
 def without_index(links: Any) -> dict[str, tuple[object, ...]]:
-    """Leave out the indexes: the kernel may number a link anew when it comes back."""
+    """Drop the interface indexes, which may change when a link returns."""
     return {name: values[1:] for name, values in links.items()}

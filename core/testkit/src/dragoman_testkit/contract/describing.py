@@ -1,4 +1,4 @@
-"""Descriptions and watches."""
+"""Contract tests for metadata, container edits and watches."""
 
 # ruff: noqa: D102 - a test's name says what it shows
 
@@ -67,7 +67,7 @@ class Describing(Ground):
         assert any(self.ends_within_a_second(getattr(bench.manager, hook), hook) for _ in range(_TRIES))
 
     def ends_within_a_second(self, watch: Callable[[Any], None], hook: str) -> bool:
-        """Begin a watch, let it come to where it waits, and tell it to end. Fails where it does not end at all."""
+        """Start a watch, let it settle, and stop it. Fails if it never returns."""
         stopped = threading.Event()
         request: Any = (
             WatchDevices(changed=stopped.set, stopped=stopped)

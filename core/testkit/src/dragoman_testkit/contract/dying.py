@@ -1,4 +1,4 @@
-"""The agent dies in the middle of a hook, after any change that the hook made through the kit."""
+"""Contract tests that crash the agent after each change that a hook makes through the kit."""
 
 # ruff: noqa: D102 - a test's name says what it shows
 

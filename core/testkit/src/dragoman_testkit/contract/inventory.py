@@ -1,4 +1,4 @@
-"""What is declared, and what the scans say."""
+"""Contract tests for the descriptor and scans."""
 
 # ruff: noqa: D102 - a test's name says what it shows
 

@@ -1,4 +1,4 @@
-"""Prepare and free."""
+"""Contract tests for prepare and free."""
 
 # ruff: noqa: D102 - a test's name says what it shows
 
@@ -17,7 +17,7 @@ from dragoman_testkit.contract.base import FOREIGN_MAC, Ground, target, target_l
 
 
 class Preparing(Ground):
-    """A device is made ready for an allocation, and as it was again."""
+    """A device is set up for an allocation, and restored when it is freed."""
 
     def test_checking_and_planning_change_nothing_and_repeat(self, bench: Bench) -> None:
         before = host_links()
@@ -87,7 +87,7 @@ class Preparing(Ground):
         assert host_links()[name] == foreign
 
     def refusal(self, bench: Bench, record: Record) -> str:
-        """Prepare again while a foreign link has the name; give the refusal, or nothing if another name was taken."""
+        """Prepare again while a foreign link has the name; return the refusal, or nothing if another name was taken."""
         try:
             again = bench.prepare(record.allocation)
         except DeviceError as refused:

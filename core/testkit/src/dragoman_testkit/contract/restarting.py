@@ -1,4 +1,4 @@
-"""The agent starts again."""
+"""Contract tests for recovery after a restart."""
 
 # ruff: noqa: D102 - a test's name says what it shows
 

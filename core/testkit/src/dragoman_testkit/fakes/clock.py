@@ -11,7 +11,7 @@ _SPINS = 64
 
 
 class VirtualClock:
-    """Satisfies the engine's ``Clock``. Time stands still until ``advance``.
+    """Implements the engine's ``Clock``. Time stands still until ``advance``.
 
     >>> clock = VirtualClock()
     >>> task = asyncio.create_task(retry(clock))  # doctest: +SKIP
@@ -61,5 +61,5 @@ class VirtualClock:
         self._time = end
 
     def pending(self) -> int:
-        """Count those who sleep now."""
+        """Count the sleeping tasks."""
         return sum(not future.done() for _, _, future in self._sleepers)

@@ -1,4 +1,4 @@
-"""What the engine meets of the cluster, in memory: claims, status, events, pod resources. Needs the agent."""
+"""In-memory fakes of the cluster: claims, status, events and pod resources. Needs the agent."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from dragoman.model.status import ClaimStatus, Event
 
 
 class MemoryClaims:
-    """Satisfies ``ClaimSource`` and ``NodeClaims``.
+    """Implements ``ClaimSource`` and ``NodeClaims``.
 
     ``reads`` counts the reads of one claim, ``away`` makes every read fail with ``Unavailable``. ``unreadable`` are the
     names of claims that ``of_node`` cannot read.
@@ -80,9 +80,9 @@ class MemoryClaims:
 
 
 class MemoryStatus:
-    """Satisfies ``ClaimStatusSink``; ``writes`` holds all, ``errors`` are raised one by one by the next writes.
+    """Implements ``ClaimStatusSink``; ``writes`` holds all, ``errors`` are raised one by one by the next writes.
 
-    What is written becomes part of ``claims`` where they are given.
+    What is written becomes part of ``claims`` if they are given.
     """
 
     def __init__(self, claims: MemoryClaims | None = None) -> None:
@@ -91,7 +91,7 @@ class MemoryStatus:
         self._claims = claims
 
     async def write(self, status: ClaimStatus) -> None:
-        """Take a status, or raise the next of ``errors``."""
+        """Record a status, or raise the next of ``errors``."""
         if self.errors:
             raise self.errors.pop(0)
         self.writes.append(status)
@@ -104,18 +104,18 @@ class MemoryStatus:
 
 
 class MemoryEvents:
-    """Satisfies ``EventSink``."""
+    """Implements ``EventSink``."""
 
     def __init__(self) -> None:
         self.events: list[Event] = []
 
     def enqueue(self, event: Event) -> None:
-        """Take an event."""
+        """Record an event."""
         self.events.append(event)
 
 
 class MemoryPodResources:
-    """Satisfies ``PodResources``; ``asked`` lists the pods that were asked for."""
+    """Implements ``PodResources``; ``asked`` lists the pods that were asked for."""
 
     def __init__(self) -> None:
         self.pods: dict[tuple[str, str], list[PodDevice]] = {}

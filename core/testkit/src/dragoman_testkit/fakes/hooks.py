@@ -172,11 +172,11 @@ class FakeHooks(Hooks):
         self.running = False
 
     def on_change(self, callback: Callable[[str], None]) -> None:
-        """Take a callback for ``hint``."""
+        """Register a callback for ``hint``."""
         self._on_change.append(callback)
 
     def on_health(self, callback: Callable[[str, Sequence[HealthReport] | None], None]) -> None:
-        """Take a callback for ``report`` and ``health_failed``."""
+        """Register a callback for ``report`` and ``health_failed``."""
         self._on_health.append(callback)
 
     def has_health(self, type_: str) -> bool:
@@ -188,7 +188,7 @@ class FakeHooks(Hooks):
         return await self._run("discover_devices", type_, "", lambda: self._fake(type_).inventory)
 
     async def check_config(self, type_: str, device: Device, allocation: Allocation) -> InvalidConfig | None:
-        """Find everything fine."""
+        """Accept any parameters."""
         return await self._run("check_config", type_, device.name, lambda: None, device, allocation)
 
     async def plan_device(self, type_: str, allocation: Allocation, others: Sequence[Record] = ()) -> JsonObject:

@@ -13,7 +13,7 @@ from dragoman_hookspecs import Attached, DeviceError, ForeignLink, JsonObject, L
 
 
 class MemoryLinks:
-    """Satisfies the engine's ``Links``.
+    """Implements the engine's ``Links``.
 
     ``host`` maps the name of a host link to its identity. ``namespaces`` maps a path to its interface names, ``inside``
     the identity of a link that ``put_inside`` has moved to its path and name there.
@@ -42,12 +42,12 @@ class MemoryLinks:
         return Netns(path=path, cookie=self.cookies[path])
 
     def remove_namespace(self, path: str) -> None:
-        """Let a namespace die, and the links in it."""
+        """Destroy a namespace and the links in it."""
         del self.namespaces[path], self.cookies[path]
         self.inside = {identity: place for identity, place in self.inside.items() if place[0] != path}
 
     def put_inside(self, path: str, name: str, identity: str) -> None:
-        """Have a link of that identity inside a namespace: it is not on the host then."""
+        """Move a link with that identity from the host into a namespace."""
         if before := self.inside.get(identity):
             self.namespaces[before[0]].remove(before[1])
         self.namespaces[path].append(name)

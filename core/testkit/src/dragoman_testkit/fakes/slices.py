@@ -10,7 +10,7 @@ from dragoman_hookspecs import Device
 
 
 class MemorySlices:
-    """Satisfies the engine's ``SliceSink``.
+    """Implements the engine's ``SliceSink``.
 
     ``pools`` holds every pool that was accepted, in order. ``warnings`` is what ``publish`` answers. ``errors`` are
     raised one by one by the next calls, before anything is stored. While ``gate`` is not set, calls wait.

@@ -60,7 +60,7 @@ class AgentProcess:
 
     @property
     def pid(self) -> int | None:
-        """Give its process id while it runs."""
+        """Return its process id while it runs."""
         return self._process.pid if self._process and self._process.returncode is None else None
 
     async def start(self, limit: float = 60.0) -> JsonObject:
@@ -123,7 +123,7 @@ class AgentProcess:
                 await self.kill()
 
     def log_tail(self, lines: int = 30) -> list[str]:
-        """Give the last lines of its log."""
+        """Return the last lines of its log."""
         if not self.log.exists():
             return []
         with self.log.open(errors="replace") as log:

@@ -51,7 +51,7 @@ class Edits:
         self.device_nodes |= {node["path"]: node.get("hostPath", node["path"]) for node in edits.get("deviceNodes", ())}
 
     def sorted_mounts(self) -> list[CdiMount]:
-        """Give the mounts, outer paths first."""
+        """Return the mounts, outer paths first."""
         return sorted(self.mounts.values(), key=lambda mount: mount.container_path.count("/"))
 
 
@@ -95,7 +95,7 @@ class CdiRegistry:
         self._latest = latest
 
     def resolve(self, devices: Sequence[str]) -> Edits:
-        """Give the edits of the devices, with those of a spec file added once. Raises ``Unresolvable``.
+        """Return the edits of the devices, with those of a spec file added once. Raises ``Unresolvable``.
 
         ``errors`` then tells by path why a file was skipped.
         """

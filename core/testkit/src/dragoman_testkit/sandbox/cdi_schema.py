@@ -85,14 +85,14 @@ def _expect(fits: bool, fault: str) -> None:
 
 
 def read_version(text: str) -> tuple[int, ...]:
-    """Give a version as numbers. Raises ``InvalidSpec`` unless it is a known one."""
+    """Return a version as numbers. Raises ``InvalidSpec`` unless it is a known one."""
     plain = text.removeprefix("v")
     _expect(plain in VERSIONS, f"cdiVersion {text!r} is not known")
     return tuple(map(int, plain.split(".")))
 
 
 def least_version(spec: dict[str, Any]) -> tuple[int, ...]:
-    """Give the least version that allows what the spec has."""
+    """Return the least version that allows what the spec has."""
     return read_version(max(_needs(spec), key=read_version))
 
 

@@ -1,6 +1,6 @@
-"""``dragoman sandbox``: a node to play with, and the few words of kubectl that are needed there.
+"""``dragoman sandbox``: a local node, with a few kubectl-like subcommands.
 
-Imported with every start of ``dragoman``, so everything heavy is imported where it is used.
+This module is imported whenever plugins are loaded, so heavy imports are deferred.
 """
 
 from __future__ import annotations
@@ -93,7 +93,7 @@ class _Execute(click.Command):
     """Refuses what would be taken from the command to run: its ``-c`` looks like the option of this one."""
 
     def parse_args(self, ctx: click.Context, args: list[str]) -> list[str]:
-        """Parse, and hint at ``--`` where an option of this command stands after the first word of the other."""
+        """Parse, and hint at ``--`` if an option of this command stands after the first word of the other."""
         if (taken := self._taken(ctx, args)) is not None:
             raise click.UsageError(
                 f"{taken} would be an option of exec itself: write -- before the command to run, as in "
@@ -119,7 +119,7 @@ class _Execute(click.Command):
 
 
 def _names(word: str) -> set[str]:
-    """Give the options that click reads from a word: ``-lan`` is ``-l -a -n``."""
+    """Return the options that click reads from a word: ``-lan`` is ``-l -a -n``."""
     return {word.partition("=")[0]} if word.startswith("--") else {f"-{letter}" for letter in word[1:]}
 
 
@@ -184,7 +184,7 @@ class SandboxCommands:
 
     @hookimpl
     def register_commands(self, request: RegisterCommands) -> None:
-        """Add it."""
+        """Register ``dragoman sandbox``."""
         request.add(sandbox)
 
 

@@ -1,7 +1,7 @@
-"""``python -m dragoman_testkit.sandbox.demo``: the whole way of a device on one node, told and checked step by step.
+"""``python -m dragoman_testkit.sandbox.demo``: a device's life cycle on one node, shown and checked step by step.
 
-Needs no cluster and no hardware, and no root where user namespaces are allowed. Exits with 0 if every step was as it
-should be, with 1 if one differed, with 2 where the demo cannot run, with 130 if it was interrupted.
+Needs root or user namespaces, but no cluster or hardware. Exits with 0 on success, 1 if a check fails, 2 if the demo
+cannot run here, and 130 if it is interrupted.
 """
 
 from __future__ import annotations
@@ -15,7 +15,7 @@ from dragoman_testkit.sandbox import private
 
 
 def main() -> int:
-    """Run the demo in namespaces of its own; give the exit code."""
+    """Run the demo in namespaces of its own; return the exit code."""
     try:
         private.enter()
     except DragomanError as error:

@@ -14,7 +14,7 @@ ANY = "any"
 
 
 def settings(link_kind: str) -> JsonObject:
-    """Give the agent's settings: what a node's owner offers.
+    """Return the agent's settings: what a node's owner offers.
 
     Three logical pools: dummy links, macvlan links of the first uplink, shares of the second.
     """
@@ -40,7 +40,7 @@ def settings(link_kind: str) -> JsonObject:
 
 
 def device_class(pool: str, parameters: Mapping[str, Any] | None = None) -> JsonObject:
-    """Give a class of the devices of one logical pool, of that name; ``any`` takes those of every pool and of none."""
+    """Return a class named after a pool, which selects its devices. ``any`` selects all devices."""
     expression = f'device.driver == "{DRIVER}"'
     if pool != ANY:
         expression += f' && device.attributes["{DRIVER}"].pool == "{pool}"'
@@ -56,7 +56,7 @@ def device_class(pool: str, parameters: Mapping[str, Any] | None = None) -> Json
 
 
 def template(name: str, pool: str, parameters: Mapping[str, Any]) -> JsonObject:
-    """Give a template for claims of one device, request ``net``."""
+    """Return a template for claims of one device, request ``net``."""
     return {
         "apiVersion": "resource.k8s.io/v1",
         "kind": "ResourceClaimTemplate",
@@ -73,7 +73,7 @@ def template(name: str, pool: str, parameters: Mapping[str, Any]) -> JsonObject:
 
 
 def pod(name: str, template_name: str, command: Sequence[str] = ()) -> JsonObject:
-    """Give a pod with one container that uses one claim, ``nic``, made from a template."""
+    """Return a pod with one container that uses one claim, ``nic``, made from a template."""
     container: JsonObject = {"name": "app", "image": "any", "resources": {"claims": [{"name": "nic"}]}}
     if command:
         container["command"] = list(command)

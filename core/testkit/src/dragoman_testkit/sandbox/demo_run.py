@@ -28,7 +28,7 @@ STEPS: Sequence[Step] = (
 
 
 def run(steps: Sequence[Step] = STEPS) -> int:
-    """Run the steps in the namespaces of this process, which must be its own; give 0 or 1, the exit code."""
+    """Run the steps in the namespaces of this process, which must be its own; return 0 or 1, the exit code."""
     began, story, folder = time.monotonic(), Story(sys.stdout), make_folder()
     story.title("Dragoman", f"a node in private namespaces; its files are in {folder}")
     try:

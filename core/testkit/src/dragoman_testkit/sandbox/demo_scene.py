@@ -45,7 +45,7 @@ class Hold:
 
 
 class Scene:
-    """The node and the story that is told of it."""
+    """The demo's node and its output."""
 
     def __init__(self, node: SandboxNode, story: Story, link_kind: str) -> None:
         self.node = node
@@ -92,7 +92,7 @@ class Scene:
         return result
 
     async def condition(self, pod: str, type_: str, status: str) -> JsonObject:
-        """Wait until the device of a pod's claim has a condition, and give its status entry."""
+        """Wait until the device of a pod's claim has a condition, and return its status entry."""
 
         def entry() -> JsonObject:
             entries = self.claim(pod)["status"].get("devices") or [{}]
@@ -106,7 +106,7 @@ class Scene:
         return entry()
 
     def link(self, pod: str, name: str) -> LinkView:
-        """Ask the kernel for a link in a pod. Raises ``Differs`` where there is none."""
+        """Ask the kernel for a link in a pod. Raises ``Differs`` if there is none."""
         found = self.pod_links(pod)
         for link in found:
             if link.name == name:
@@ -128,7 +128,7 @@ class Scene:
         self.story.show("the host", lines(views))
 
     async def run(self, *arguments: str) -> str:
-        """Run a command of ``dragoman`` as a user would, and give what it writes. Raises ``Differs`` if it fails."""
+        """Run a command of ``dragoman`` as a user would, and return what it writes. Raises ``Differs`` if it fails."""
         process = await asyncio.create_subprocess_exec(
             sys.executable,
             "-m",
@@ -150,7 +150,7 @@ def host_links() -> list[str]:
 
 
 def lines(links: Iterable[LinkView]) -> list[str]:
-    """Give links in aligned lines."""
+    """Return links in aligned lines."""
     return [line for link in links for line in link.lines()]
 
 

@@ -1,4 +1,4 @@
-"""The steps of the demo while the agent lives: publish, attach, share, describe, refuse, and leave nothing."""
+"""The demo's steps, except the crash: publish, attach, share, describe, refuse and clean up."""
 
 from __future__ import annotations
 

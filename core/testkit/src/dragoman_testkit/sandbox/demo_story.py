@@ -1,4 +1,4 @@
-"""How the demo tells: steps, what the kernel says, and checks. Plain text; with colours on a terminal."""
+"""The demo's output: steps, kernel state and checks. Coloured on a terminal."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ _COLOURS = {"bold": "1", "dim": "2", "green": "32", "red": "31", "cyan": "36"}
 
 
 class Differs(DragomanError):
-    """A step did not show what it should."""
+    """A check failed."""
 
     def __init__(self, what: str, expected: object, actual: object) -> None:
         self.expected = expected
@@ -23,7 +23,7 @@ class Differs(DragomanError):
 
 
 class Story:
-    """Tells on a stream. ``checks`` counts what was found as it should be."""
+    """Prints the demo to a stream. ``checks`` counts the checks that passed."""
 
     def __init__(self, out: TextIO) -> None:
         self.checks = 0
@@ -34,7 +34,7 @@ class Story:
         self._steps = 0
 
     def title(self, text: str, line: str) -> None:
-        """Begin."""
+        """Print the title."""
         self._line(f"\n  {self._paint('bold', text)}   {self._paint('dim', line)}")
 
     def step(self, text: str) -> None:
@@ -43,30 +43,30 @@ class Story:
         self._line(f"\n  {self._paint('cyan', str(self._steps))}  {self._paint('bold', text)}")
 
     def say(self, text: str) -> None:
-        """Say what is about to be seen."""
+        """Print an explanation."""
         for line in textwrap.wrap(" ".join(text.split()), _WIDTH - 5):
             self._line(f"     {self._paint('dim', line)}")
 
     def show(self, head: str, lines: Iterable[str]) -> None:
-        """Show what somebody else says: the kernel, a command, the API server."""
+        """Print output from the kernel, a command or the API server."""
         self._line(f"     {head}")
         for line in lines:
             for part in textwrap.wrap(line, _WIDTH, subsequent_indent="  ") or [""]:
                 self._line(f"     {self._paint('dim', self._bar)} {part.rstrip()}")
 
     def check(self, what: str, actual: object, expected: object) -> None:
-        """Compare, and say so. Raises ``Differs``."""
+        """Compare two values and print the result. Raises ``Differs``."""
         if actual != expected:
             raise Differs(what, expected, actual)
         self.checks += 1
         self._line(f"     {self._paint('green', self._ok)} {what}")
 
     def end(self, seconds: float) -> None:
-        """Tell that all is well."""
+        """Print the summary of a successful run."""
         self._line(f"\n  {self._paint('green', self._ok)}  {self.checks} checks passed in {seconds:.0f} s.\n")
 
     def failure(self, error: Exception, pods: Iterable[str], log: Iterable[str]) -> None:
-        """Tell what went wrong, with what is known of the pods and the end of the agent's log."""
+        """Print the error, the pods' states and the end of the agent's log."""
         self._line(f"\n  {self._paint('red', self._bad)}  {error}")
         if isinstance(error, Differs):
             self._line(f"     expected  {error.expected!r}")

@@ -30,7 +30,7 @@ class LinkView:
     routes: Sequence[str] = ()
 
     def lines(self) -> list[str]:
-        """Give it in aligned lines."""
+        """Return it in aligned lines."""
         state = "up" if self.up else "down"
         head = f"{self.name:<14} {self.kind:<8} {state:<5} {self.mac}  mtu {self.mtu:<6} {' '.join(self.addresses)}"
         return [head.rstrip(), *(f"{'':<14} route {route}" for route in self.routes)]

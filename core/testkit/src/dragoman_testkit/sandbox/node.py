@@ -1,4 +1,4 @@
-"""A node to play with: API server, kubelet, runtime and pods around a real agent, in one folder."""
+"""A local node in one folder: a fake API server, kubelet and runtime around a real agent."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ DRIVER = "net.dragoman.dev"
 
 
 class NotReached(DragomanError):
-    """What was waited for did not happen in time."""
+    """A wait timed out."""
 
 
 def make_folder() -> Path:
@@ -120,7 +120,7 @@ class SandboxNode:
         await asyncio.shield(self._leading)
 
     def describe_pods(self) -> list[str]:
-        """Tell of each pod where it is, and what was said of it: for messages when something went wrong."""
+        """Describe each pod's state and events, for failure messages."""
         pods = self.api.list("pods")
         told = [(pod["metadata"]["name"], json.dumps(pod.get("status") or {})) for pod in pods]
         told += [(e["involvedObject"]["name"], f"{e['reason']}: {e['message']}") for e in self.api.list("events")]

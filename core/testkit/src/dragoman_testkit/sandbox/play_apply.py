@@ -18,7 +18,7 @@ class Applying:
         """By the UID of the object."""
 
     def write(self, obj: JsonObject, plural: str, namespace: str) -> str:
-        """Give what was done: ``created``, ``changed`` or ``unchanged``. Raises ``ApiFault``."""
+        """Return what was done: ``created``, ``changed`` or ``unchanged``. Raises ``ApiFault``."""
         try:
             made = self._api.create(obj, namespace)
         except ApiFault as fault:
@@ -37,7 +37,7 @@ class Applying:
 
 
 def _merged(live: Mapping[str, Any], before: Mapping[str, Any], given: Mapping[str, Any]) -> JsonObject:
-    """Give ``live`` with what is ``given``, without what only ``before`` gave; lists are replaced as a whole."""
+    """Return ``live`` with what is ``given``, without what only ``before`` gave; lists are replaced as a whole."""
     kept = {key: value for key, value in live.items() if key in given or key not in before}
     return kept | {key: _value(live.get(key), before.get(key), value) for key, value in given.items()}
 

@@ -23,7 +23,7 @@ class Requests:
         self._applying = Applying(node.api)
 
     def handlers(self) -> Mapping[str, Handler]:
-        """Give the methods by name."""
+        """Return the methods by name."""
         return {
             "apply": self._apply,
             "delete": self._delete,

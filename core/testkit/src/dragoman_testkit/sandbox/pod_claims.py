@@ -22,7 +22,7 @@ class PodClaims:
     api: ApiServer
 
     def resolve(self, pod: JsonObject) -> list[tuple[str, JsonObject]]:
-        """Give the pod's claims by their names in it; those of templates are made. Raises ``ClaimMissing``."""
+        """Return the pod's claims by their names in it; those of templates are made. Raises ``ClaimMissing``."""
         return [(entry["name"], self._claim(pod, entry)) for entry in pod["spec"].get("resourceClaims") or ()]
 
     def release(self, pod: JsonObject) -> None:

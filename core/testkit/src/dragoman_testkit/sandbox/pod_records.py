@@ -23,39 +23,39 @@ class PodRecords:
     _events: dict[tuple[str, str, str], str] = field(default_factory=dict)
 
     def wanted(self, pod: JsonObject) -> bool:
-        """Tell whether the pod still exists and is not being deleted."""
+        """Return whether the pod still exists and is not being deleted."""
         current = self._read(pod)
         return current is not None and "deletionTimestamp" not in current["metadata"]
 
     def unschedulable(self, pod: JsonObject, why: str) -> None:
-        """Tell that the pod waits for devices; the same reason twice is written once."""
+        """Report that the pod waits for devices; the same reason twice is written once."""
         condition = {"type": "PodScheduled", "status": "False", "reason": "Unschedulable", "message": why}
         self._change(pod, phase="Pending", conditions=[condition])
 
     def scheduled(self, pod: JsonObject) -> None:
-        """Tell that the pod's claims are allocated."""
+        """Report that the pod's claims are allocated."""
         current = self._read(pod)
         if current and not current["spec"].get("nodeName"):
             self.api.update({**current, "spec": {**current["spec"], "nodeName": self.node_name}})
         self._change(pod, phase="Pending", conditions=[{"type": "PodScheduled", "status": "True"}])
 
     def waiting(self, pod: JsonObject, container: str, reason: str, message: str, restarts: int) -> None:
-        """Tell that a container could not be made or started; also as an event, as kubelets do."""
+        """Report that a container could not be made or started; also as an event, as kubelets do."""
         state = {"waiting": {"reason": reason, "message": message}}
         self._container(pod, container, state, restarts)
         self.event(pod, "Failed", f"{reason}: {message}")
 
     def running(self, pod: JsonObject, container: str, restarts: int, ips: Sequence[str]) -> None:
-        """Tell that a container runs; the pod does once none of its containers waits."""
+        """Report that a container runs; the pod does once none of its containers waits."""
         self._container(pod, container, {"running": {}}, restarts)
         self._change(pod, podIP=ips[0], podIPs=[{"ip": ip} for ip in ips])
 
     def ended(self, pod: JsonObject, container: str, code: int, restarts: int) -> None:
-        """Tell that a container's process has ended."""
+        """Report that a container's process has ended."""
         self._container(pod, container, {"terminated": {"exitCode": code}}, restarts)
 
     def phase(self, pod: JsonObject, phase: str) -> None:
-        """Tell the phase."""
+        """Report the phase."""
         self._change(pod, phase=phase)
 
     def gone(self, pod: JsonObject) -> None:
@@ -109,7 +109,7 @@ class PodRecords:
 
 
 def pod_spec(pod: JsonObject, claims: Sequence[tuple[str, JsonObject]]) -> PodSpec:
-    """Give the pod to the kubelet stand-in, with its claims resolved."""
+    """Pass the pod to the fake kubelet, with its claims resolved."""
     metadata = pod["metadata"]
     refs = [
         (name, ClaimRef(uid=c["metadata"]["uid"], namespace=c["metadata"]["namespace"], name=c["metadata"]["name"]))
@@ -132,5 +132,5 @@ def pod_spec(pod: JsonObject, claims: Sequence[tuple[str, JsonObject]]) -> PodSp
 
 
 def command(container: JsonObject) -> list[str]:
-    """Give what a container runs."""
+    """Return what a container runs."""
     return [*(container.get("command") or ()), *(container.get("args") or ())] or list(IDLE)

@@ -47,7 +47,7 @@ class Pods:
         raise LookupError(f"no container{f' {container}' if container else ''} of pod {namespace}/{pod} runs")
 
     def netns(self, pod: str, namespace: str = "default") -> Path:
-        """Give the handle of a pod's network namespace. Raises ``LookupError``."""
+        """Return the handle of a pod's network namespace. Raises ``LookupError``."""
         path = self.sandbox(pod, namespace).netns_path
         if path is None:
             raise LookupError(f"pod {namespace}/{pod} is in the host's network")

@@ -40,7 +40,7 @@ def enter() -> None:
 
 
 def _command() -> list[str]:
-    """Give the command that works here: root in a container may lack the capability, and still may be root of its own.
+    """Return the command that works here: even root in a container may need a user namespace.
 
     Raises ``NoNamespaces``.
     """

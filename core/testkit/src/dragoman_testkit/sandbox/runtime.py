@@ -45,11 +45,11 @@ class FakeSandbox:
 
     @property
     def netns_path(self) -> Path | None:
-        """Give the handle of its network namespace, whether or not it is still there."""
+        """Return the handle of its network namespace, whether or not it is still there."""
         return self.network.path if self.network else None
 
     def message(self, *, with_netns: bool) -> pb.PodSandbox:
-        """Give it as NRI tells it."""
+        """Return it as an NRI message."""
         spaces = [pb.LinuxNamespace(type="ipc"), pb.LinuxNamespace(type="uts")]
         if self.network and with_netns:
             spaces.append(pb.LinuxNamespace(type="network", path=str(self.network.path)))
@@ -213,7 +213,7 @@ class FakeRuntime:
         return FakeSandbox(sandbox_id, uid, namespace, name, annotations, network, (address,))
 
     def _pods(self) -> list[pb.PodSandbox]:
-        """Give what is listed: also what was stopped, until it is removed."""
+        """Return what is listed: also what was stopped, until it is removed."""
         return [each.message(with_netns=True) for each in self.sandboxes.values() if each.ready or each.stopped]
 
     def _containers(self) -> list[pb.Container]:

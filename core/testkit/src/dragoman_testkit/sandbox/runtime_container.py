@@ -43,12 +43,12 @@ class FakeContainer:
 
     @property
     def running(self) -> bool:
-        """Tell whether its process runs."""
+        """Return whether its process runs."""
         return self._process is not None and self._process.returncode is None
 
     @property
     def pid(self) -> int | None:
-        """Give the id of its process while it runs."""
+        """Return the id of its process while it runs."""
         return self._process.pid if self._process and self._process.returncode is None else None
 
     async def start(self) -> None:
@@ -68,7 +68,7 @@ class FakeContainer:
         return await self._process.wait()
 
     def output(self) -> str:
-        """Give what its process has written so far."""
+        """Return what its process has written so far."""
         self._output.seek(0)
         return self._output.read().decode()
 
@@ -84,7 +84,7 @@ class FakeContainer:
         return output.decode()
 
     def resolve(self, path: str) -> Path:
-        """Give the host path behind a path of its mounts. Raises ``FileNotFoundError`` for any other path."""
+        """Return the host path behind a path of its mounts. Raises ``FileNotFoundError`` for any other path."""
         for mount in reversed(self._mounts):
             if PurePosixPath(path).is_relative_to(mount.container_path) and mount.container_path in self._held:
                 inner = PurePosixPath(path).relative_to(mount.container_path)

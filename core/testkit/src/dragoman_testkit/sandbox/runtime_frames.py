@@ -60,7 +60,7 @@ class RoomyReader:
         return data
 
     def _frame(self) -> Chunk | None:
-        """Give the next frame, once it is there as a whole."""
+        """Return the next frame, once it is there as a whole."""
         connection, length = int.from_bytes(self._bytes[:4], "big"), int.from_bytes(self._bytes[4:8], "big")
         end = 8 + length
         if len(self._bytes) < max(end, 8):

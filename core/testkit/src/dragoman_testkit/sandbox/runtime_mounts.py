@@ -25,7 +25,7 @@ exec "$@"
 
 
 def inside(mounts: Sequence[CdiMount], argv: Sequence[str]) -> list[str]:
-    """Give the command that runs ``argv`` where the mounts, outer paths first, can be seen."""
+    """Return the command that runs ``argv`` where the mounts, outer paths first, can be seen."""
     pairs = [path for m in mounts if m.container_path.startswith(_PLACES) for path in (m.host_path, m.container_path)]
     if not pairs:
         return list(argv)

@@ -48,7 +48,7 @@ class PodNetwork:
 
     @property
     def exists(self) -> bool:
-        """Tell whether the handle is there."""
+        """Return whether the handle is there."""
         return self.path.exists()
 
     async def create(self) -> None:

@@ -45,12 +45,12 @@ class NriOptions:
 
     @property
     def nri_version(self) -> str:
-        """Give the version that Configure tells; older ones tell none."""
+        """Return the version sent in Configure; older runtimes send none."""
         return "v0.12.5" if self.dedicated_calls else ""
 
     @property
     def valid_events(self) -> int:
-        """Give the mask of the events that exist."""
+        """Return the mask of the events that exist."""
         return 0x3FFF if self.dedicated_calls else 0x07FF
 
 
@@ -103,7 +103,7 @@ class RemotePlugin:
         self._policy = answer.failure_policy if options.knows_failure_policy else pb.FailurePolicy()
 
     async def synchronize(self, pods: Sequence[pb.PodSandbox], containers: Sequence[pb.Container]) -> None:
-        """Tell pods and containers, in parts if so configured. Raises ``CallError``."""
+        """Send pods and containers, in parts if so configured. Raises ``CallError``."""
         total = max(len(pods), len(containers), 1)
         size = self._options.chunk or total
         for start in range(0, total, size):
@@ -114,7 +114,7 @@ class RemotePlugin:
                 raise CallError(Code.INTERNAL, f"plugin {self.name} does not handle split sync requests")
 
     async def happen(self, event: int, pod: pb.PodSandbox) -> None:
-        """Tell an event of a sandbox, if it wants to know. Raises ``CallError``."""
+        """Send a sandbox event, if the plugin subscribed to it. Raises ``CallError``."""
         if not self._wants(event):
             return
         if self._dedicated:
@@ -137,12 +137,12 @@ class RemotePlugin:
         return variables(await self._call("CreateContainer", request.SerializeToString()))
 
     def survives(self, error: CallError) -> bool:
-        """Tell whether it stays connected after a fatal error: only if it was late and asked for that."""
+        """Return whether it stays connected after a fatal error: only if it was late and asked for that."""
         return error.code == Code.DEADLINE_EXCEEDED and self._policy.keep_connected
 
     @property
     def fails_requests(self) -> bool:
-        """Tell whether it asked that what it does not answer fails."""
+        """Return whether it asked that what it does not answer fails."""
         return self._policy.fail_request
 
     def _wants(self, event: int) -> bool:
@@ -240,7 +240,7 @@ class NriEnd:
         await self._notify()
 
     async def happen(self, event: int, pod: pb.PodSandbox) -> None:
-        """Tell all plugins. Raises ``CallError`` with the text of one that refuses."""
+        """Notify all plugins. Raises ``CallError`` with the text of one that refuses."""
         await self._each(lambda plugin: plugin.happen(event, pod))
 
     async def create_container(self, pod: pb.PodSandbox, container: pb.Container) -> dict[str, str]:

@@ -9,12 +9,12 @@ from dragoman_testkit.sandbox.apiserver.resources import Resource
 
 
 def to_stored(resource: Resource, version: str, obj: JsonObject) -> JsonObject:
-    """Give an object of some API version in the shape of v1."""
+    """Return an object of some API version in the shape of v1."""
     return _converted(resource, version, obj, _flat_device, _nested_request, "v1")
 
 
 def to_version(resource: Resource, version: str, obj: JsonObject) -> JsonObject:
-    """Give a stored object in the shape of some API version."""
+    """Return a stored object in the shape of some API version."""
     return _converted(resource, version, obj, _basic_device, _flat_request, version)
 
 

@@ -40,7 +40,7 @@ class ApiFault(Exception):
         self.retry_after = retry_after
 
     def status(self) -> JsonObject:
-        """Give the body of the answer."""
+        """Return the body of the answer."""
         details = dict(self.details)
         if self.causes:
             details["causes"] = [{"field": c.field, "reason": c.reason, "message": c.message} for c in self.causes]

@@ -93,7 +93,7 @@ class Faults:
         self._wake()
 
     def spelled(self, answer: bytes) -> bytes:
-        """Give an answer, or an event, as it is sent."""
+        """Return an answer, or an event, as it is sent."""
         for written, sent in self.spellings.items():
             answer = answer.replace(written, sent)
         return answer

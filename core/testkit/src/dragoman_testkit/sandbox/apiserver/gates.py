@@ -35,7 +35,7 @@ GATED_FIELDS: Mapping[str, Sequence[str]] = {
 
 
 def drop_gated(obj: JsonObject, old: JsonObject | None, off: Iterable[str]) -> JsonObject:
-    """Give the object without the fields of gates that are off and that the stored object does not use."""
+    """Return the object without the fields of gates that are off and that the stored object does not use."""
     result = copy.deepcopy(obj)
     for gate in off:
         paths = [path.split(".") for path in GATED_FIELDS[gate]]

@@ -23,7 +23,7 @@ _REST, _ALLOCATION = 2, 1
 
 
 def encode(claim: JsonObject) -> bytes:
-    """Give a stored claim."""
+    """Return a stored claim."""
     metadata, status = claim["metadata"], dict(claim.get("status") or {})
     entries, allocation = status.pop("devices", None) or (), status.pop("allocation", None)
     known = pb.ResourceClaim(
@@ -36,7 +36,7 @@ def encode(claim: JsonObject) -> bytes:
 
 
 def decode(content: bytes) -> JsonObject:
-    """Give the claim that was sent. Raises ``ApiFault`` 400."""
+    """Return the claim that was sent. Raises ``ApiFault`` 400."""
     try:
         envelope = pb.Unknown.FromString(content.removeprefix(_MAGIC))
         known = pb.ResourceClaim.FromString(envelope.raw)
@@ -49,7 +49,7 @@ def decode(content: bytes) -> JsonObject:
 
 
 def failure(fault: ApiFault) -> bytes:
-    """Give a failure; it cannot be read as JSON."""
+    """Return a failure; it cannot be read as JSON."""
     return _MAGIC + pb.Unknown(raw=fault.message.encode()).SerializeToString()
 
 

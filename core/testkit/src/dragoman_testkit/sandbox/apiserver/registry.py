@@ -100,7 +100,7 @@ class Registry:
         return self._store.put(resource, {**old, "metadata": {**old["metadata"], **marks}})
 
     def timestamp(self) -> str:
-        """Give the present time as the API writes it."""
+        """Return the present time as the API writes it."""
         return dt.datetime.fromtimestamp(int(self._now()), dt.UTC).strftime("%Y-%m-%dT%H:%M:%SZ")
 
     def _new_metadata(self, resource: Resource, given: JsonObject, namespace: str) -> JsonObject:

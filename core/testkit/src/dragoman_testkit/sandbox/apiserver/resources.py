@@ -33,7 +33,7 @@ class Resource:
         return f"{self.plural}.{self.group}" if self.group else self.plural
 
     def api_version(self, version: str = "v1") -> str:
-        """Give the ``apiVersion`` of its objects."""
+        """Return the ``apiVersion`` of its objects."""
         version = OWN_VERSION if self.group == OWN_GROUP else version
         return f"{self.group}/{version}" if self.group else version
 
@@ -104,11 +104,11 @@ class Catalogue:
         return found[0]
 
     def served(self, group: str) -> tuple[str, ...]:
-        """Give the versions of a group, best first."""
+        """Return the versions of a group, best first."""
         return self.versions.get(group, (OWN_VERSION if group == OWN_GROUP else "v1",))
 
     def groups(self) -> Iterable[str]:
-        """Give the named groups that are served."""
+        """Return the named groups that are served."""
         return [g for g in dict.fromkeys(r.group for r in self.resources) if g and self.served(g)]
 
     def resolve(self, path: str) -> Target | None:
@@ -138,12 +138,12 @@ class Catalogue:
         return None
 
     def knows_group(self, path: str) -> bool:
-        """Tell whether a path is in a group that is served, whatever follows."""
+        """Return whether a path is in a group that is served, whatever follows."""
         root, group, *_ = [*path.strip("/").split("/"), "", ""]
         return (root == "apis" and group in self.groups()) or (root, group) == ("api", "v1")
 
     def document(self, path: str, version: tuple[int, int]) -> JsonObject | None:
-        """Give the answer to a discovery path, or None where there is none."""
+        """Return the answer to a discovery path, or None where there is none."""
         parts = path.strip("/").split("/")
         if parts == ["version"]:
             major, minor = version

@@ -62,7 +62,7 @@ class Store:
         return last
 
     def since(self, version: int) -> list[Change]:
-        """Give the changes after a version. Raises ``ApiFault`` 410 when they are compacted."""
+        """Return the changes after a version. Raises ``ApiFault`` 410 when they are compacted."""
         if version < self.compacted:
             raise expired(version, self.compacted)
         return [change for change in self._log if change.version > version]
@@ -105,6 +105,6 @@ class Store:
 
 
 def key_of(obj: JsonObject) -> Key:
-    """Give the key of an object."""
+    """Return the key of an object."""
     metadata = obj["metadata"]
     return metadata.get("namespace", ""), metadata["name"]

@@ -24,12 +24,12 @@ DeviceKey = tuple[str, str, str, str | None]
 
 
 def device_key(entry: JsonObject) -> DeviceKey:
-    """Give the key of an entry of ``status.devices`` or of an allocation result."""
+    """Return the key of an entry of ``status.devices`` or of an allocation result."""
     return entry.get("driver", ""), entry.get("pool", ""), entry.get("device", ""), entry.get("shareID") or None
 
 
 def allocated(obj: JsonObject) -> set[DeviceKey]:
-    """Give the keys of the devices that the claim has."""
+    """Return the keys of the devices that the claim has."""
     allocation = (obj.get("status") or {}).get("allocation") or {}
     return {device_key(result) for result in (allocation.get("devices") or {}).get("results") or ()}
 

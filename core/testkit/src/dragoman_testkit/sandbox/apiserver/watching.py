@@ -28,7 +28,7 @@ class Watch:
 
 
 async def events(store: Store, faults: Faults, watch: Watch) -> AsyncIterator[JsonObject]:
-    """Give events until the time-out or a cut; objects are in stored shape."""
+    """Return events until the time-out or a cut; objects are in stored shape."""
     loop = asyncio.get_running_loop()
     deadline = loop.time() + _or_never(watch.timeout)
     due = loop.time() + _or_never(watch.bookmarks)

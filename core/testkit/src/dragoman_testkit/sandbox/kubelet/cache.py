@@ -26,7 +26,7 @@ class Entry:
     unpreparing: bool = False
 
     def devices(self) -> Iterator[tuple[str, PreparedDevice]]:
-        """Give each device with its driver."""
+        """Return each device with its driver."""
         return ((driver, device) for driver, devices in self.drivers.items() for device in devices)
 
 
@@ -41,7 +41,7 @@ class ClaimCache:
                 self._put(_load(item))
 
     def get(self, ref: ClaimRef) -> Entry | None:
-        """Give the entry of that namespace and name, whatever its UID."""
+        """Return the entry of that namespace and name, whatever its UID."""
         return self._entries.get((ref.namespace, ref.name))
 
     def add(self, ref: ClaimRef, drivers: Mapping[str, Any], pod_uid: str) -> Entry:

@@ -59,7 +59,7 @@ class Claims:
         self.cache.save()
 
     async def _check(self, pod: PodSpec, ref: ClaimRef) -> list[str]:
-        """Give the drivers of the claim, if the pod may use it now."""
+        """Return the drivers of the claim, if the pod may use it now."""
         claim = await self._read(ref.namespace, ref.name)
         if claim is None:
             raise PrepareFailed(f"{ref}: not found")

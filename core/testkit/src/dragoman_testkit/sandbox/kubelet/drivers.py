@@ -87,7 +87,7 @@ class Drivers:
         self._connections_changed(instance.driver)
 
     def pick(self, driver: str) -> Instance | None:
-        """Give the instance to call: the latest that is connected, else the latest."""
+        """Return the instance to call: the latest that is connected, else the latest."""
         instances: list[Instance | None] = [known for known in self._instances if known.driver == driver]
         connected = [known for known in instances if known and known.connected]
         return (connected or instances or [None])[-1]

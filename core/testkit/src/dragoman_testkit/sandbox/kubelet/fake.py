@@ -103,11 +103,11 @@ class FakeKubelet:
         ]
 
     def health(self) -> dict[Device, tuple[str, str]]:
-        """Give state and message of each device (driver, pool, name) that was reported."""
+        """Return state and message of each device (driver, pool, name) that was reported."""
         return {device: self._health.read(device) for device in self._health}
 
     def pod_status(self, pod: PodSpec) -> dict[str, list[dict[str, Any]]]:
-        """Give ``allocatedResourcesStatus`` of each container, by its name."""
+        """Return ``allocatedResourcesStatus`` of each container, by its name."""
         return {spec.name: [self._claim_status(pod, *entry) for entry in spec.claims] for spec in pod.containers}
 
     @property

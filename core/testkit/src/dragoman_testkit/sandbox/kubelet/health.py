@@ -48,7 +48,7 @@ class HealthCache:
         self._reports = {device: report for device, report in self._reports.items() if device[0] != driver}
 
     def read(self, device: Device) -> tuple[str, str]:
-        """Give state and message of a device now."""
+        """Return state and message of a device now."""
         report = self._reports.get(device)
         if report is None or self._clock.monotonic() > report.deadline:
             return UNKNOWN

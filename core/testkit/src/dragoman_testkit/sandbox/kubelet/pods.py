@@ -46,7 +46,7 @@ class PodSpec:
     group_uid: str = ""
 
     def claim_of(self, pod_claim_name: str) -> ClaimRef:
-        """Give the claim of that name in the pod. Raises ``KeyError``."""
+        """Return the claim of that name in the pod. Raises ``KeyError``."""
         return dict(self.claims)[pod_claim_name]
 
 
