@@ -43,7 +43,8 @@ def main() -> None:
     up.add_argument("--no-agent", action="store_true", help="with everything but the agent")
     words.add_parser("down", help="end it; nothing is left")
     words.add_parser("record", help="write the golden files of the tests of the wire anew, from a node of its own")
-    words.add_parser("bench", help="measure the agent on a node of its own")
+    bench = words.add_parser("bench", help="measure the agent on a node of its own")
+    bench.add_argument("--dranet", type=Path, metavar="BINARY", help="compare it with this dranet instead")
     for name, what in _FORWARDED.items():
         words.add_parser(name, help=what)
     # What follows these words is for the program, also its --help and --.
@@ -73,9 +74,9 @@ def _do(given: argparse.Namespace, rest: Sequence[str]) -> int:
             record.record()
         case "bench":
             _quietly()
-            from tests.cluster import bench  # noqa: PLC0415  # see _quietly
+            from tests.cluster import bench, dranet_bench  # noqa: PLC0415  # see _quietly
 
-            return bench.bench()
+            return dranet_bench.bench(given.dranet) if given.dranet else bench.bench()
         case "kubectl":
             return _on_node(str(build.programs() / "kubectl"), *rest)
         case "dragoman":
