@@ -217,7 +217,7 @@ def _items(hint: Any) -> list[Any]:
 
 @functools.cache
 def _class_only(cls: type, parents: tuple[type, ...] = ()) -> tuple[tuple[str, Collection[Any]], ...]:
-    found = []
+    found: list[tuple[str, Collection[Any]]] = []
     for each in dataclasses.fields(cls):
         key = json_key(each.name)
         if CLASS_ONLY in each.metadata:
