@@ -40,6 +40,8 @@ class AddressHooks:
         self._cluster = cluster
         self._leases: dict[str, AddressLease] = {}
         self._complete = False
+        self._released: set[str] = set()
+        """Leases released during a rebuild of the ledger. Their rows may still exist when the rebuild ends."""
         self._recovered: dict[str, object] = {}
         """Provider type to the plugin object (by its hook relay) that has seen the leases."""
         self._recovering: defaultdict[str, asyncio.Lock] = defaultdict(asyncio.Lock)
@@ -47,6 +49,8 @@ class AddressHooks:
     async def recover(self, records: Sequence[Record], *, complete: bool) -> None:
         """Show every provider its leases. ``complete`` is false while a lost ledger is being rebuilt. Never raises."""
         leases = [_lease(record) for record in records if record.allocation.parameters.address_from]
+        leases = [each for each in leases if each.id not in self._released]
+        self.forget_releases()
         # An assignment in progress has its answer here before it is in the ledger.
         self._leases = {each.id: each if each.assigned else self._leases.get(each.id, each) for each in leases}
         self._complete = complete
@@ -54,6 +58,10 @@ class AddressHooks:
         for type_, calls in self._providers().items() if complete else ():
             with contextlib.suppress(DragomanError):  # logged by the call, and retried before the next assignment
                 await self._recover(type_, calls)
+
+    def forget_releases(self) -> None:
+        """Trust the ledger alone at the next recovery: after a handover, another agent may assign a lease again."""
+        self._released.clear()
 
     async def assign(
         self, allocation: Allocation, *, pod_name: str = "", pod_uid: str = ""
@@ -79,11 +87,14 @@ class AddressHooks:
         if not record.allocation.parameters.address_from:
             return
         lease = _lease(record)
+        # Before the call, or a recovery that starts meanwhile would give the lease back to the provider.
+        self._leases.pop(lease.id, None)
+        if not self._complete:
+            self._released.add(lease.id)
         # A missing provider must not block the claim. If it comes back, recovery releases what no lease names.
         if calls := self._providers().get(lease.provider):
             request = ReleaseAddresses(lease=lease)
             await calls.call("release_addresses", request, about=about(record.allocation), wait_for_abandoned=True)
-        self._leases.pop(lease.id, None)
 
     async def attach(self, record: Record, netns: Netns, attached: Attached) -> Attached:
         """Let a provider that needs the link in the pod configure it, and add its addresses to ``attached``."""

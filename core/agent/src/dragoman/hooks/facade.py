@@ -117,6 +117,7 @@ class Hooks:
 
     async def stop(self) -> None:
         """Stop in reverse."""
+        self.addresses.forget_releases()
         await self._life.stop()
 
     async def apply_settings(self, sections: Sections) -> Applied:

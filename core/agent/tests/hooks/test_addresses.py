@@ -1,0 +1,48 @@
+"""Which leases an address provider is shown when a rebuild of the ledger ends."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+import pytest
+
+from dragoman.hooks import Hooks
+from dragoman.plugins import load_descriptors
+from dragoman_hookspecs import AddressProvider, AssignedAddresses, Context, Parameters, Record, hookimpl
+
+ASSIGNED = AssignedAddresses(addresses=("192.0.2.7/24",))
+
+
+class Provider:
+    def __init__(self):
+        self.held = {}
+
+    @hookimpl
+    def recover_addresses(self, request):
+        self.held = {lease.id: lease.assigned for lease in request.leases}
+
+    @hookimpl
+    def assign_addresses(self, request):
+        return self.held.setdefault(request.lease.id, ASSIGNED)
+
+    @hookimpl
+    def release_addresses(self, request):
+        self.held.pop(request.lease.id, None)
+
+
+@pytest.mark.parametrize(("handover", "held"), [(False, []), (True, [ASSIGNED])])
+async def test_a_release_during_a_rebuild_holds_unless_another_agent_ran_since(tmp_path, alloc, handover, held):
+    provider = Provider()
+    descriptor = AddressProvider(type="test", settings_key="test", create=lambda *_: provider)
+    context = Context(node_name="n", driver_name="d", state_dir=tmp_path, cdi_dir=tmp_path)
+    hooks = Hooks(load_descriptors([("test", descriptor)], None, context=lambda _: context))
+    record = Record(allocation=replace(alloc(), parameters=Parameters(address_from={"test": "a"})), addresses=ASSIGNED)
+    await hooks.start()
+    await hooks.addresses.recover([record], complete=False)
+    await hooks.addresses.release(record)
+    if handover:
+        await hooks.stop()
+        await hooks.start()
+    await hooks.addresses.recover([record], complete=True)
+    await hooks.stop()
+    assert list(provider.held.values()) == held
