@@ -135,6 +135,17 @@ def test_check_of_nothing_is_wrong_usage(args: list[str]) -> None:
     assert CliRunner().invoke(main, ["config", "check", *args]).exit_code == 2
 
 
+@pytest.mark.parametrize(("name", "code"), [("settings.yaml", 0), ("conf.d/20.yml", 0), ("node-1.yaml", 1)])
+def test_check_allows_host_paths_in_a_node_config_that_is_a_settings_file(folder: Path, name: str, code: int) -> None:
+    (folder / name).write_text("apiVersion: dragoman.dev/v1alpha1\nkind: NodeConfig\nspec: {paths: {cdiDir: /cdi}}\n")
+    assert check(folder / name).exit_code == code
+
+
+def test_check_of_a_folder_reads_the_drop_ins_that_the_agent_reads(folder: Path) -> None:
+    (folder / "conf.d" / "20.yml").write_text("nri: {index: 5}\n")
+    assert "20.yml: nri.index: " in check(folder).stdout
+
+
 def test_check_takes_a_whole_node_config(tmp_path: Path) -> None:
     path = tmp_path / "n.yaml"
     path.write_text("apiVersion: a/v1\nkind: NodeConfig\nmetadata: {name: n}\nspec: {nri: {index: 5}}\n")

@@ -42,15 +42,18 @@ def section_schemas(installed: Sequence[Descriptor]) -> dict[str, dict[str, Sche
     return schemas
 
 
-def check_document(document: Any, installed: Sequence[Descriptor]) -> Report:
-    """Check bare settings, a NodeConfig or a ClusterConfig; plugin sections as far as the plugins are installed."""
+def check_document(document: Any, installed: Sequence[Descriptor], *, on_node: bool = False) -> Report:
+    """Check bare settings, a NodeConfig or a ClusterConfig; plugin sections as far as the plugins are installed.
+
+    ``on_node``: the document is known to be a settings file, whatever its ``apiVersion``.
+    """
     if not isinstance(document, Mapping) or "kind" not in document:
         return _check_settings(document, installed)
     if document["kind"] not in (NODE_CONFIG, CLUSTER_CONFIG):
         return Report([Fault("kind", f"must be {NODE_CONFIG} or {CLUSTER_CONFIG}, is {document['kind']!r}")])
     spec, prefix = {} if document.get("spec") is None else document["spec"], "spec"
-    if document["kind"] == NODE_CONFIG and document.get("apiVersion") != API_VERSION:
-        # No API server takes this, so it is a settings file, which may set everything.
+    if document["kind"] == NODE_CONFIG and (on_node or document.get("apiVersion") != API_VERSION):
+        # No API server takes another version, so that is a settings file too, which may set everything.
         return _check_settings(spec, installed)
     faults = [Fault(key, unknown_key(key, _OBJECT_KEYS)) for key in document if key not in _OBJECT_KEYS]
     if document.get("apiVersion") != API_VERSION:

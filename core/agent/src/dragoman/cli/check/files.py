@@ -49,10 +49,7 @@ class _Checker:
 
     def read(self, file: manifests.File) -> None:
         # In a folder, settings cannot be told from unrelated YAML by their lack of a kind.
-        named = file.path.stem == "settings" or file.path.parent.name == "conf.d"
-        filtered = (
-            file.in_folder and not (named and file.path.suffix == ".yaml") and not _SETTINGS_KEY.search(file.content)
-        )
+        filtered = file.in_folder and not _is_settings_path(file.path) and not _SETTINGS_KEY.search(file.content)
         try:
             found = list(file.objects(_KINDS if filtered else None))
             if not filtered and _holds_settings(found) and (found or b"items" not in file.content):
@@ -71,7 +68,7 @@ class _Checker:
         except SettingsError as error:
             self.results.faults += error.faults
         else:
-            self._settings(file.name, found[0])
+            self._settings(file.name, found[0], on_node=_is_settings_path(file.path))
 
     def _manifests(self, name: str, bodies: Iterable[JsonObject]) -> None:
         skipped: Counter[str] = Counter()
@@ -89,8 +86,8 @@ class _Checker:
         if skipped:
             self.results.note(name, "not checked: " + ", ".join(f"{count} {kind}" for kind, count in skipped.items()))
 
-    def _settings(self, name: str, document: Any) -> None:
-        report = check_document(document, self._installed)
+    def _settings(self, name: str, document: Any, *, on_node: bool = False) -> None:
+        report = check_document(document, self._installed, on_node=on_node)
         is_object = isinstance(document, dict) and "apiVersion" in document
         self.results.checked += 1
         self.results.add(f"{name}: {title(document)}" if is_object else name, report.faults)
@@ -101,6 +98,12 @@ class _Checker:
                 not report.faults
             ):
                 self.pools += pools
+
+
+def _is_settings_path(path: Path) -> bool:
+    return path.name == "settings.yaml" or (
+        path.absolute().parent.name == "conf.d" and path.suffix in {".yaml", ".yml"}
+    )
 
 
 def _may_be_ours(body: JsonObject) -> bool:
