@@ -134,6 +134,7 @@ async def test_impersonation_becomes_headers(echo, tmp_path):
 
 async def test_the_first_file_chooses_the_context_and_missing_files_are_skipped(echo, tmp_path, monkeypatch):
     files = [tmp_path / "absent", *(write_config(tmp_path, echo, {"token": name}, name=name) for name in "ab")]
+    monkeypatch.delenv("KUBERNETES_SERVICE_HOST", raising=False)
     monkeypatch.setenv("KUBECONFIG", ":".join(map(str, files)))
     async with KubeClient(Access()) as first, KubeClient(Access(context="b")) as second:
         assert (await first.get("/"), await second.get("/")) == (b"Bearer a", b"Bearer b")
@@ -160,7 +161,7 @@ async def test_loopback_is_proxied_only_by_proxy_url(echo, tmp_path, monkeypatch
 async def test_a_pod_uses_its_service_account(tls, tmp_path, monkeypatch):
     (tmp_path / "token").write_text("of-the-pod\n")
     with serving(tls) as server:
-        monkeypatch.setenv("KUBECONFIG", str(tmp_path / "absent"))
+        monkeypatch.setenv("KUBECONFIG", str(write_config(tmp_path, server, {"token": "ignored"})))
         monkeypatch.setenv("KUBERNETES_SERVICE_HOST", "127.0.0.1")
         monkeypatch.setenv("KUBERNETES_SERVICE_PORT", str(server.server_port))
         async with KubeClient(Access(service_account=tmp_path)) as client:

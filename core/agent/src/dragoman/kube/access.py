@@ -17,8 +17,8 @@ from dragoman.model.errors import Refused
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Access:
-    """Where to look, in this order: ``server`` (no credentials), ``kubeconfig``, ``$KUBECONFIG`` or else
-    ``~/.kube/config``, and in a pod the ``service_account`` folder.
+    """Where to look, in this order: ``server`` (no credentials), ``kubeconfig``, in a pod the ``service_account``
+    folder, ``$KUBECONFIG``, ``~/.kube/config``.
 
     ``context`` names a context of the kubeconfig. ``wait_policy`` limits how long its exec plugin may run.
     """
@@ -65,12 +65,11 @@ async def _load(access: Access, context: Context) -> credentials.Credentials:
 def _context(access: Access) -> Context:
     if access.server:
         return Context(Cluster(access.server))
-    names = str(access.kubeconfig or os.environ.get("KUBECONFIG") or "~/.kube/config").split(os.pathsep)
-    files = [Path(os.path.expanduser(name)) for name in names if name]  # noqa: PTH111 - pathlib raises without a home
-    present = list(filter(os.path.exists, files))
     host = os.environ.get("KUBERNETES_SERVICE_HOST")
-    if present or access.kubeconfig or access.context or not host:
-        return kubeconfig.load(present or files, access.context)
+    if access.kubeconfig or not host:
+        names = str(access.kubeconfig or os.environ.get("KUBECONFIG") or "~/.kube/config").split(os.pathsep)
+        files = [Path(os.path.expanduser(name)) for name in names if name]  # noqa: PTH111 - pathlib needs a home
+        return kubeconfig.load(list(filter(os.path.exists, files)) or files, access.context)
     port = os.environ.get("KUBERNETES_SERVICE_PORT") or "443"
     server = f"https://[{host}]:{port}" if ":" in host else f"https://{host}:{port}"
     folder = access.service_account
