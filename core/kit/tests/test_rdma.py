@@ -22,18 +22,19 @@ def sys(tmp_path):
         (tmp_path / name).parent.mkdir(parents=True)
         (tmp_path / name).write_text(text + "\n")
     (tmp_path / "class/infiniband/mlx5_1/device").symlink_to(tmp_path / "bus/pci/devices/0000:3b:00.1")
+    (tmp_path / "0000:3b:00.0").mkdir()
+    (tmp_path / "class/infiniband/mlx5_0/device").symlink_to(tmp_path / "0000:3b:00.0")
     return tmp_path
 
 
-def test_roce_infiniband_and_software_devices_are_found(sys):
+def test_roce_and_infiniband_devices_are_found_but_software_ones_are_not(sys):
     assert [(device.name, device.parent, device.links) for device in rdma.devices(sys)] == [
-        ("mlx5_0", None, {"ens1f0"}),
+        ("mlx5_0", "0000:3b:00.0", {"ens1f0"}),
         ("mlx5_1", "0000:3b:00.1", set()),
-        ("rxe0", None, {"eth1"}),
     ]
     assert rdma.of_link(rdma.devices(sys), "ib0", "0000:3b:00.1") == ["mlx5_1"]
-    assert rdma.of_link(rdma.devices(sys), "eth1", None) == ["rxe0"]
-    assert rdma.of_link(rdma.devices(sys), "eth2", None) == []
+    assert rdma.of_link(rdma.devices(sys), "ens1f0", "0000:3b:00.0") == ["mlx5_0"]
+    assert rdma.of_link(rdma.devices(sys), "eth1", None) == []
 
 
 def test_a_device_with_two_ports_goes_with_neither_link(sys):

@@ -5,6 +5,7 @@ import itertools
 import os
 from contextlib import ExitStack, contextmanager, nullcontext
 from dataclasses import replace
+from pathlib import Path
 
 import pytest
 
@@ -18,6 +19,7 @@ from dragoman_testkit.death import dies
 from dragoman_testkit.sysfs import FakeSysfs
 from tests.lab import hardware
 from tests.lab.hardware import ip, sh
+from tests.lab.rdma import rdma_devices
 from tests.lab.sriov import vfs
 
 
@@ -193,13 +195,13 @@ def test_what_the_card_cannot_do_is_refused_with_the_reason_and_undone(sriov):
 
 
 def test_the_rdma_device_of_a_vf_comes_with_it(sriov):
-    sh("modprobe --all rdma_rxe rdma_ucm; rdma link add rxe0 type rxe netdev pf0v0")
-    allocation = claim(sriov, Parameters())
-    assert allocation.device.attributes["rdma"] is True
-    record = sriov.prepare(allocation)
-    assert [each.name for each in record.prepared.target.companions] == ["rxe0"]
-    nodes = {node.path for node in sriov.describe("container_edits", record).device_nodes}
-    assert nodes == {"/dev/infiniband/uverbs0", "/dev/infiniband/rdma_cm"}
+    with rdma_devices(Path("/sys/class/net/pf0v0/device").resolve()):
+        allocation = claim(sriov, Parameters())
+        assert allocation.device.attributes["rdma"] is True
+        record = sriov.prepare(allocation)
+        assert [each.name for each in record.prepared.target.companions] == ["rxe0"]
+        nodes = {node.path for node in sriov.describe("container_edits", record).device_nodes}
+        assert nodes == {"/dev/infiniband/uverbs0", "/dev/infiniband/rdma_cm"}
 
 
 def test_the_fake_sysfs_of_the_unit_tests_gives_the_same_devices_as_the_kernel(sriov, tmp_path):

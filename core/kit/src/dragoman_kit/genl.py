@@ -17,8 +17,8 @@ _SOL_NETLINK, _NETLINK_EXT_ACK = 270, 11
 class GenericNetlink:
     """A socket for one family in the calling thread's network namespace. A context manager, for one thread at a time.
 
-    Raises ``FileNotFoundError`` if the kernel lacks the family. ``commands`` holds the command numbers that this
-    kernel implements. A refused request raises ``OSError`` with the kernel's errno and message.
+    Raises ``FileNotFoundError`` if the kernel lacks the family. A refused request raises ``OSError`` with the
+    kernel's errno and message.
     """
 
     def __init__(self, family: str) -> None:
@@ -34,7 +34,12 @@ class GenericNetlink:
                 raise OSError(errno.ENOENT, f"this kernel has no generic netlink family {family!r}") from None
             raise
         self._id, self._version = found.get_attr("CTRL_ATTR_FAMILY_ID"), found.get_attr("CTRL_ATTR_VERSION")
-        self.commands = frozenset[int](op.get_attr("CTRL_ATTR_OP_ID") for op in found.get_attr("CTRL_ATTR_OPS") or ())
+        self._family = found
+
+    @property
+    def commands(self) -> frozenset[int]:
+        """The command numbers that this kernel implements."""
+        return frozenset(op.get_attr("CTRL_ATTR_OP_ID") for op in self._family.get_attr("CTRL_ATTR_OPS") or ())
 
     def __enter__(self) -> Self:
         return self

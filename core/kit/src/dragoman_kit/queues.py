@@ -7,6 +7,7 @@ with that interface. All functions act in the calling thread's network namespace
 from __future__ import annotations
 
 import contextlib
+import functools
 from dataclasses import dataclass
 from typing import Any
 
@@ -39,6 +40,7 @@ class RxQueue:
     busy: bool = False
 
 
+@functools.cache
 def can_lease() -> bool:
     """Return whether the kernel has queue leasing. The NIC's driver must support it too."""
     try:

@@ -28,26 +28,28 @@ _GET, _SET, _SYS_GET = (5 << 10 | command for command in (1, 2, 6))
 class RdmaDevice:
     """An RDMA device on the host, such as ``mlx5_0``.
 
-    ``parent`` is the sysfs name of its hardware (a PCI address), None for a software device. ``links`` names the
+    ``parent`` is the sysfs name of its hardware (a PCI address). ``links`` names the
     Ethernet interfaces of its ports and is empty on InfiniBand.
     """
 
     name: str
-    parent: str | None
+    parent: str
     links: frozenset[str]
     ports: int
 
 
 def devices(sys: Path) -> list[RdmaDevice]:
-    """List the RDMA devices in the sysfs mounted at ``sys``; none on a host without RDMA."""
+    """List the hardware RDMA devices in the sysfs mounted at ``sys``.
+
+    Software devices (rxe, siw) are left out: the kernel deletes them when their link changes namespace.
+    """
     found = []
     for folder in sorted(sys.glob("class/infiniband/*")):
-        hardware = folder / "device"
-        # A port that is down may have no GID. rdma_rxe also names its link in "parent".
-        names = (_read(path) for path in (folder / "parent", *folder.glob("ports/*/gid_attrs/ndevs/0")))
-        parent = hardware.resolve().name if hardware.exists() else None
-        ports = len(list(folder.glob("ports/*")))
-        found.append(RdmaDevice(name=folder.name, parent=parent, links=frozenset(filter(None, names)), ports=ports))
+        hardware, ports = folder / "device", list(folder.glob("ports/*"))
+        # Old kernels give rxe the hardware of its link, but only rxe has "parent".
+        if hardware.exists() and not (folder / "parent").exists():
+            links = frozenset(filter(None, (_read(port / "gid_attrs/ndevs/0") for port in ports)))
+            found.append(RdmaDevice(name=folder.name, parent=hardware.resolve().name, links=links, ports=len(ports)))
     return found
 
 
@@ -59,8 +61,7 @@ def of_link(known: Iterable[RdmaDevice], name: str, pci_address: str | None) -> 
     return [
         device.name
         for device in known
-        if (device.links == {name} if device.links else pci_address is not None and device.parent == pci_address)
-        and device.ports <= 1
+        if (device.links == {name} if device.links else device.parent == pci_address) and device.ports <= 1
     ]
 
 

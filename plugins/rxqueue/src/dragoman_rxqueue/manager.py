@@ -112,14 +112,14 @@ class RxQueues:
     def attach_device(self, request: AttachDevice) -> Attached:
         """Lease the reserved queue to the pod's netkit interface."""
         allocation, queue = request.record.allocation, _queue(request.record)
-        parameters, nic = allocation.parameters, Nic.of(allocation.device)
+        parameters, device = allocation.parameters, allocation.device
         name = parameters.pod_if_name or _PRIMARY_INTERFACE
-        with step(f"lease RX queue {queue} of {nic.link.name} to {name}"), netns.opened(request.netns) as pod:
+        with step(f"lease RX queue {queue} of {device.name} to {name}"), netns.opened(request.netns) as pod:
             interface = pod_interface(pod, name)
             with netns.entered(pod):
                 sysctl.write(self._context.host.proc, "ipv4", interface.name, parameters.interface_sysctl_ipv4)
                 sysctl.write(self._context.host.proc, "ipv6", interface.name, parameters.interface_sysctl_ipv6)
-            virtual = ensure_lease(nic, queue, pod, interface)
+            virtual = ensure_lease(Nic.of(device), queue, pod, interface)
         return Attached(interface=name, mac=interface.mac, state={_PHYSICAL: queue, _VIRTUAL: virtual})
 
     @hookimpl

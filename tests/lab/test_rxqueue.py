@@ -1,0 +1,205 @@
+"""RX queue leases from netdevsim to netkit: with the agent, the contract suite, and every refusal of the kernel."""
+
+import contextlib
+import json
+import os
+import socket
+from dataclasses import replace
+from pathlib import Path
+
+import pytest
+import yaml
+
+from dragoman_hookspecs import DeviceError, Parameters, Recovery
+from dragoman_kit import queues
+from dragoman_rxqueue import plugin
+from dragoman_rxqueue.settings import Iface, RxQueueSettings
+from dragoman_testkit import netns
+from dragoman_testkit.bench import Bench, allocate
+from dragoman_testkit.contract import ManagerContract
+from tests.e2e import objects
+from tests.lab.hardware import add_netdevsim, reset, sh
+from tests.lab.node import eventually
+
+EXAMPLE = Path(__file__).parents[2] / "deploy/examples/rx-queue.yaml"
+SETTINGS = {
+    "deviceManagerConfigs": {"rxQueue": {"enabled": True, "ifaces": [{"ifName": "ens1f0", "count": 4}]}},
+    "pools": [{"name": "rx-queue-pool", "filter": {"deviceManagers": ["rxQueue"], "ifNames": ["ens1f0"]}}],
+}
+
+
+def netkit(rx_queues=3):
+    """Return the command for a pair whose peer end is eth0."""
+    return f"ip link add primary numrxqueues {rx_queues} type netkit mode l2 peer name eth0 numrxqueues {rx_queues}"
+
+
+def leases(name="ens1f0"):
+    """Return the virtual queue id for each leased physical one."""
+    found = queues.rx_queues(socket.if_nametoindex(name))
+    return {number: queue.lease.queue for number, queue in found.items() if queue.lease}
+
+
+async def switch_to_netkit(lab, pod):
+    """The sandbox gives pods a veth. Replace it as a netkit CNI plugin would, once the agent has complained."""
+    await lab.until(lambda: any("can only be leased to netkit" in event for event in lab.events(pod)), "the reason")
+    await lab.until(lambda: lab.waits(pod), "the container is held back")
+    await lab.sh(f"ip link del eth0; {netkit()}; ip link set primary netns {os.getpid()} name {pod} up", pod)
+    await lab.running(pod)
+
+
+def metadata(lab, pod):
+    """Return interface and queue id of each request, as the pod's container reads them."""
+    claim = lab.claim_of(pod)
+    name = claim["metadata"]["annotations"]["resource.kubernetes.io/pod-claim-name"]
+    found = []
+    for result in lab.results(claim):
+        folder = f"/var/run/kubernetes.io/dra-device-attributes/resourceclaimtemplates/{name}/{result['request']}"
+        text = lab.node.pods.container(pod).read(f"{folder}/{result['driver']}-metadata.json").decode()
+        [device] = json.JSONDecoder().raw_decode(text)[0]["requests"][0]["devices"]
+        found.append((device["networkData"]["interfaceName"], device["attributes"]["rxQueueID"]["int"]))
+    return sorted(found)
+
+
+async def test_pods_lease_the_highest_queues_and_keep_them_across_a_restart(lab):
+    add_netdevsim("ens1f0", 8)
+    await lab.offer("ens1f0", **SETTINGS)
+    assert lab.published()["ens1f0"]["capacity"]["rxQueues"]["value"] == "4"
+    lab.apply(*yaml.safe_load_all(EXAMPLE.read_text()))
+    await switch_to_netkit(lab, "rx-queue-app")
+    assert leases() == {7: 1}
+
+    await lab.agent.kill()
+    await lab.agent.start()
+    two = objects.devices([objects.request("a"), objects.request("b")])
+    lab.apply(objects.template("two", two), objects.pod("two", templates={"nic": "two"}))
+    await switch_to_netkit(lab, "two")
+    assert leases().keys() == {5, 6, 7}
+    assert metadata(lab, "rx-queue-app") == [("eth0", 1)]
+    assert metadata(lab, "two") == [("eth0", 1), ("eth0", 2)]
+    assert '"physicalQueueID": 7' in json.dumps(lab.claim_of("rx-queue-app")["status"]["devices"])
+
+    lab.delete_pod("rx-queue-app")
+    await lab.ended("rx-queue-app")
+    assert leases().keys() == {5, 6}
+
+
+async def test_queue_count_and_link_changes_are_published_live(lab):
+    add_netdevsim("ens1f0", 8)
+    await lab.offer("ens1f0", **SETTINGS)
+    await lab.sh("ethtool -L ens1f0 combined 4")
+    await eventually(lambda: lab.published()["ens1f0"].get("taints"), "too few queues taint the device")
+    assert "needs 5 active RX queues" in (await lab.run("devices")).out
+    await lab.sh("ethtool -L ens1f0 combined 5")
+    await eventually(lambda: not lab.published()["ens1f0"].get("taints"), "the taint is removed")
+    await lab.sh("ip link set ens1f0 name other")
+    await eventually(lambda: not lab.published(), "the device is withdrawn")
+
+
+class TestRefusals:
+    @pytest.fixture(scope="class", autouse=True)
+    @staticmethod
+    def _nics():
+        add_netdevsim("ens1f0")
+        add_netdevsim("ens2f0")
+        yield
+        reset()
+
+    @pytest.fixture
+    def bench(self, tmp_path):
+        ifaces = (Iface(if_name="ens1f0", count=2), Iface(if_name="ens2f0"), Iface(if_name="pf0"))
+        return Bench.of(plugin, RxQueueSettings(ifaces=ifaces), tmp_path, 120)
+
+    @pytest.fixture
+    def pod(self):
+        with netns.pod() as pod:
+            sh(netkit(2), pod.netns.path)
+            yield pod
+            sh("ip link del eth0 || true", pod.netns.path)
+
+    def prepare(self, bench, nic=0, others=(), **parameters):
+        return bench.prepare(allocate(bench.scan().devices[nic], Parameters(**parameters), len(others)), others)
+
+    @pytest.mark.parametrize(
+        ("name", "reason"), [("primary", "only lease against the peer device"), ("net9", "has no interface net9")]
+    )
+    def test_the_wrong_pod_interface(self, bench, pod, name, reason):
+        with pytest.raises(DeviceError, match=reason):
+            bench.attach(self.prepare(bench, pod_if_name=name), pod.netns)
+        assert leases() == {}
+
+    @pytest.mark.parametrize(("nic", "reason"), [(0, "maximum queue limit reached"), (1, "from different devices")])
+    def test_a_second_queue(self, bench, pod, nic, reason):
+        first = bench.attach(self.prepare(bench), pod.netns)
+        with pytest.raises(DeviceError, match=reason):
+            bench.attach(self.prepare(bench, nic, [first]), pod.netns)
+        assert leases() == {3: 1}
+
+    def test_a_driver_without_leasing(self, bench, pod):
+        # With one CPU igb has one queue, so no plan would get this far.
+        record = self.prepare(bench)
+        allocation = replace(record.allocation, device=bench.scan().devices[2])
+        record = replace(record, allocation=allocation, prepared=bench.setup(allocation, {"physicalQueueID": 0}))
+        with pytest.raises(DeviceError, match="does not support queue management operations"):
+            bench.attach(record, pod.netns)
+
+    def test_a_leased_queue_is_not_leased_planned_or_freed_until_its_interface_is_gone(self, bench, pod):
+        record = bench.attach(self.prepare(bench, interface_sysctl_ipv4={"arp_filter": "1"}), pod.netns)
+        assert sh("cat /proc/sys/net/ipv4/conf/eth0/arp_filter", pod.netns.path) == "1\n"
+        record = bench.detach(record, pod.netns)
+        with netns.pod() as second:
+            sh(netkit(), second.netns.path)
+            with pytest.raises(DeviceError, match="Device queue in use"):
+                bench.attach(record, second.netns)
+        assert self.prepare(bench).plan == {"physicalQueueID": 2}
+        with pytest.raises(DeviceError, match="RX queue 3 of ens1f0 is still leased"):
+            bench.free(record)
+        sh("ip link del eth0", pod.netns.path)
+        bench.free(record)
+        assert self.prepare(bench).plan == {"physicalQueueID": 3}
+
+    @pytest.mark.parametrize(
+        ("change", "reason", "outcome"),
+        [
+            ("ip link set ens3f0 down", "ens3f0 is down", Recovery.INTACT),
+            ("ethtool -L ens3f0 combined 2", "fewer queues than when the claim was prepared", Recovery.LOST),
+            ("echo 3 > /sys/bus/netdevsim/del_device", "does not exist on the host", Recovery.LOST),
+        ],
+    )
+    def test_a_nic_that_changed_after_prepare(self, pod, tmp_path, change, reason, outcome):
+        add_netdevsim("ens3f0")
+        bench = Bench.of(plugin, RxQueueSettings(ifaces=(Iface(if_name="ens3f0"),)), tmp_path, 120)
+        record = self.prepare(bench)
+        sh(change)
+        with pytest.raises(DeviceError, match=reason):
+            bench.attach(record, pod.netns)
+        assert bench.recover(record)[0].outcome is outcome
+        bench.free(record)
+        sh("echo 3 > /sys/bus/netdevsim/del_device || true")
+
+
+class TestContract(ManagerContract):
+    descriptor = plugin
+    limit = 120
+
+    @contextlib.contextmanager
+    def host_namespace(self):
+        """A netdevsim appears, as eth0, in the namespace of the thread that creates it."""
+        with netns.private_host():
+            Path("/sys/bus/netdevsim/new_device").write_text("9 1 4")
+            yield
+            Path("/sys/bus/netdevsim/del_device").write_text("9")
+
+    def prepare_host(self, netlink):
+        netlink.set_link(socket.if_nametoindex("eth0"), ifname="ens1f0", up=True)
+
+    def prepare_pod(self, pod):
+        sh(netkit(), pod.netns.path)
+
+    def settings(self):
+        return RxQueueSettings(ifaces=(Iface(if_name="ens1f0", count=2),))
+
+    def parameters(self):
+        return Parameters()
+
+    def device_state(self):
+        return leases()
