@@ -680,6 +680,9 @@ spec:
                       removeMetadata:
                         type: number
                         nullable: true
+                      pruneMetadata:
+                        type: number
+                        nullable: true
                       registerCommands:
                         type: number
                         nullable: true

@@ -635,6 +635,9 @@ spec:
                   removeMetadata:
                     type: number
                     nullable: true
+                  pruneMetadata:
+                    type: number
+                    nullable: true
                   registerCommands:
                     type: number
                     nullable: true

@@ -179,6 +179,11 @@ async def test_a_scan_that_fails_or_hangs_withdraws_nothing(limited: Trial) -> N
         await trial.ended(f"odd-{part}", f"hint-{part}")
         trial.odd.play()
 
+    async def has_recovered() -> bool:
+        return await state_of(trial, "odd") == "loaded"
+
+    await eventually(has_recovered, "a scan has succeeded again", limit=120)
+
 
 async def test_an_unprepare_waits_for_a_setup_that_hangs(limited: Trial) -> None:
     trial = limited

@@ -91,6 +91,7 @@ class Limits:
     detach_addresses: float = 30
     write_metadata: float = 10
     remove_metadata: float = 10
+    prune_metadata: float = 60
     register_commands: float = 5
 
     def __post_init__(self) -> None:
