@@ -6,7 +6,6 @@ import re
 import pytest
 import yaml
 
-from dragoman.config.loading import load
 from tests.cluster import helm
 from tests.cluster.tools import Failed
 
@@ -73,10 +72,9 @@ def test_the_rendered_manifests_are_current():
     assert stale == [], "run: python -m tests.cluster manifests"
 
 
-def test_a_preset_moves_the_settings_and_the_mounts(tmp_path):
-    root, file = "/var/snap/microk8s/common/var/lib/kubelet", tmp_path / "settings.yaml"
-    file.write_text(rendered("microk8s", "ConfigMap")["data"]["settings.yaml"])
-    assert str(load(file, environ={}).settings.paths.kubelet_root) == root
+def test_a_preset_moves_the_settings_and_the_mounts():
+    root = "/var/snap/microk8s/common/var/lib/kubelet"
+    assert yaml.safe_load(rendered("microk8s", "ConfigMap")["data"]["settings.yaml"])["paths"]["kubeletRoot"] == root
     assert f"{root}/plugins_registry" in json.dumps(rendered("microk8s", "DaemonSet"))
 
 
