@@ -15,7 +15,7 @@ class Own:
 
 
 KIND = Kind(type="vf", applies=COMMON_KEYS, own=Own)
-V4 = "interfaceSysctlIPv4"
+V4, V6 = "interfaceSysctlIPv4", "interfaceSysctlIPv6"
 VLANS = {"vlan": 10, "allowed": {"vlan": {"min": 100, "max": 199, "values": [300]}}}
 RANGE = {"allowed": {"addresses": {"within": ["192.0.2.64/26", "2001:db8::/64"]}}}
 ROUTES = {"allowed": {"routes.destination": {"within": ["10.0.0.0/16"]}}}
@@ -73,6 +73,13 @@ def test_a_claim_within_the_rules_is_accepted(of_class, of_claim):
         (NO_FORWARDING, {V4: {"forwarding": "1"}}, f"{V4}.forwarding", "locked"),
         ({"locked": [V4]}, {"forwarding": True}, "forwarding", f"restricts {V4}"),
         ({"vrf": {"name": "red"}, "locked": ["vrf.name"]}, {"vrf": None}, "vrf.name", "locked"),
+        ({"locked": ["forwarding"]}, {V6: {"force_forwarding": "1"}}, f"{V6}.force_forwarding", "restricts"),
+        (
+            {"locked": ["ethtool.features.rx-gro"]},
+            {"ethtool": {"features": {"gro": True}}},
+            "ethtool.features.gro",
+            "restricts",
+        ),
         (ONLY, {"mtu": None}, "mtu", "locked"),
         (ONLY, {V4: {"rp_filter": "0"}}, f"{V4}.rp_filter", "locked"),
         ({}, {"trust": True}, "trust", "only if the device class"),

@@ -29,7 +29,8 @@ CLASS_ONLY = "class_only"
 _ALTERNATIVES = (
     ("addresses", "addressFrom", "dhcp"),
     ("forwarding", "interfaceSysctlIPv4.forwarding"),
-    ("forwarding", "interfaceSysctlIPv6.forwarding"),
+    ("forwarding", "interfaceSysctlIPv6.forwarding", "interfaceSysctlIPv6.force_forwarding"),
+    ("ethtool.features",),  # a feature has several names
 )
 """Parameters with the same effect. A rule for one locks the other, unless that has a rule of its own."""
 _SYSCTLS = {"interfaceSysctlIPv4": "IPv4", "interfaceSysctlIPv6": "IPv6"}
