@@ -6,10 +6,11 @@ between, the next attempt recognises it by that name.
 
 from __future__ import annotations
 
+import os
 from collections.abc import Callable, Collection, Iterable
 
 from dragoman_hookspecs import DeviceError, ForeignLink
-from dragoman_kit import identity, tags, uplinks
+from dragoman_kit import identity, netns, tags, uplinks
 from dragoman_kit.configure import step
 from dragoman_kit.netlink import LinkInfo, Netlink
 
@@ -37,6 +38,16 @@ def remove(tag: str) -> None:
         for link in (find(links, tag), _staged(links, tag)):
             if link is not None:
                 netlink.delete_link(link.index)
+
+
+def probe_kind(kind: str) -> None:
+    """Create a link of that kind in a throwaway namespace. Raises ``OSError``: EOPNOTSUPP if the kernel lacks it."""
+    handle = netns.fresh()
+    try:
+        with Netlink.inside(handle) as netlink:
+            netlink.add_link("probe", kind)
+    finally:
+        os.close(handle)
 
 
 def find(links: Iterable[LinkInfo], tag: str) -> LinkInfo | None:

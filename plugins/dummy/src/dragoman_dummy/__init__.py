@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import os
 from dataclasses import dataclass
 
 from dragoman_hookspecs import (
@@ -16,7 +15,7 @@ from dragoman_hookspecs import (
     WatchDevices,
     hookimpl,
 )
-from dragoman_kit import netns
+from dragoman_kit import made
 from dragoman_kit.manager import NetdevManager
 from dragoman_kit.netlink import Netlink
 
@@ -52,14 +51,11 @@ class Dummy(NetdevManager[DummySettings]):
 
     def _probe(self) -> str:
         """Create a link in a throwaway namespace. A failure is tried again at each scan: a module may get loaded."""
-        kind, handle = self.settings.link_kind, netns.fresh()
+        kind = self.settings.link_kind
         try:
-            with Netlink.inside(handle) as netlink:
-                netlink.add_link("probe", kind)
+            made.probe_kind(kind)
         except OSError as error:
             return f"the kernel cannot create {kind} links ({error.strerror}); load its module or set linkKind to ifb"
-        finally:
-            os.close(handle)
         self._kind_works = True
         return ""
 

@@ -104,7 +104,7 @@ class StackedManager(NetdevManager[Settings[P]]):
             return Inventory(devices=())
         with step(f"look for the parents of {self.type} links"), Netlink() as netlink:
             links = netlink.links()
-            self._kernel_support = self._kernel_support or _kernel_supports(netlink, self.type)
+            self._kernel_support = self._kernel_support or _kernel_supports(self.type)
         by_name, found, warnings = made.by_name(links), list[Device](), []
         for iface in ifaces:
             if (parent := by_name.get(iface.parent_if_name)) is None:
@@ -232,10 +232,10 @@ def _rate(allocation: Allocation) -> int:
     return bits_per_second(consumed.get(BANDWIDTH, ""))
 
 
-def _kernel_supports(netlink: Netlink, kind: str) -> bool:
+def _kernel_supports(kind: str) -> bool:
     """Ask for a link without a parent. That always fails, but only after the kernel has loaded the kind's module."""
     try:
-        netlink.add_link(tags.staging_name(kind), kind)
+        made.probe_kind(kind)
     except OSError as error:
         return error.errno != errno.EOPNOTSUPP
     return True
