@@ -11,5 +11,6 @@ from tests.lab import forkserver, hardware
 def run():
     forkserver.preload()
     if hardware.in_guest():
+        sys.setswitchinterval(0.1)  # the default, scaled to the speed of emulation
         forkserver.start()
     sys.exit(pytest.main(["-c", str(Path(__file__).with_name("lab.ini")), "--rootdir", ".", *sys.argv[1:]]))

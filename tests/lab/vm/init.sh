@@ -22,6 +22,8 @@ mount -t tmpfs tmpfs run
 mkdir -p dev/shm run/lab
 ln -s /proc/self/fd dev/fd
 mount -t 9p -o "$options,cache=none" job run/lab
+# QEMU flushes its caches at every switch between processes.
+echo 30000000 >sys/kernel/debug/sched/base_slice_ns || true
 hostname lab
 ip link set lo up
 exec <dev/hvc0 >dev/hvc0 2>&1

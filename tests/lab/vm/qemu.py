@@ -21,9 +21,10 @@ _KERNEL_ARGUMENTS = (
     "rcupdate.rcu_expedited=1 cryptomgr.notests randomize_kstack_offset=off init_on_alloc=0 "
     "numa_balancing=disable norandmaps transparent_hugepage=never lsm=capability hardened_usercopy=off"
 )
-# With more than 2.75 GiB of memory, QEMU maps the registers of igb's VFs at the wrong address.
+# With more than 2.75 GiB of memory, QEMU maps the registers of igb's VFs at the wrong address. On a newer
+# CPU model the guest would copy memory with instructions that QEMU emulates byte by byte.
 _MACHINE = """
-    -machine q35 -accel tcg,tb-size=512 -cpu max,la57=off -smp 1 -m 2560
+    -machine q35 -accel tcg,tb-size=512 -cpu Nehalem,rdrand=on -smp 1 -m 2560
     -nodefaults -no-user-config -display none -no-reboot
     -object memory-backend-ram,id=memory0,size=2304M -numa node,nodeid=0,memdev=memory0,cpus=0
     -object memory-backend-ram,id=memory1,size=256M -numa node,nodeid=1,memdev=memory1
