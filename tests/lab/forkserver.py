@@ -19,13 +19,16 @@ from typing import Any, NoReturn
 import dragoman
 import dragoman_kit
 from dragoman.cli.main import main
+from dragoman.config import Settings
 from dragoman.kubelet.environment import prepare_environment
+from dragoman.schema import decode
 
 _SOCKET = "/run/forkserver.sock"
+_IMPORTED_AT_START = ("kubernetes.client.rest", "kubernetes.client.configuration", "encodings.idna")
 
 
 def preload() -> None:
-    """Import the agent and the plugins."""
+    """Import the agent and the plugins, and build the validators of their settings."""
     prepare_environment()
     gc.disable()
     for package in (dragoman, dragoman_kit):
@@ -33,7 +36,11 @@ def preload() -> None:
             if not module.name.endswith("__main__"):
                 importlib.import_module(module.name)
     for entry in importlib.metadata.entry_points(group="dragoman.plugins"):
-        entry.load()
+        for descriptor in loaded if isinstance(loaded := entry.load(), tuple) else (loaded,):
+            decode(descriptor.settings, {})
+    decode(Settings, {})
+    for name in _IMPORTED_AT_START:
+        importlib.import_module(name)
     gc.freeze()
     gc.set_threshold(20_000)
     gc.enable()

@@ -92,7 +92,9 @@ class Lab(Trial):
     async def clean(self) -> None:
         """Delete what a test created, check that the agent freed everything, and reset settings and hardware."""
         self.api.faults.clear()
-        self.agent.prelude = ""
+        if self.agent.pid and (self.agent.prelude or self.agent.environ):
+            await self.agent.kill()
+        self.agent.prelude, self.agent.environ = "", {}
         if self.agent.pid is None:
             await self.agent.start()
         try:

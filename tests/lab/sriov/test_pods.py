@@ -2,6 +2,7 @@
 
 import asyncio
 import json
+from importlib.metadata import entry_points
 from pathlib import Path
 
 import yaml
@@ -197,6 +198,9 @@ async def test_a_vf_survives_a_kill_of_the_agent_at_each_step_of_its_life(lab):
     vfs.create(1)
     before = vfs.state()
     await lab.offer(FIRST, deviceManagerConfigs=vfs.section())
+    # Loading the other plugins would be most of each restart.
+    others = [each.dist.name for each in entry_points(group="dragoman.plugins") if each.name != "sriov"]
+    lab.agent.environ["DRAGOMAN_BLOCKED_PLUGINS"] = json.dumps(others)
     crash.STEPS.write_text("")
     lab.agent.prelude = f"{crash.__name__}:install"
     await lab.agent.kill()
@@ -207,7 +211,6 @@ async def test_a_vf_survives_a_kill_of_the_agent_at_each_step_of_its_life(lab):
     assert vfs.settings()[0]["vlan_list"] == [{"vlan": 100}]
     lab.delete_pod("app")
     await restart_until(lambda: not lab.api.list("pods"))
-    await lab.agent.kill()
 
     assert vfs.state() == before
     hooks = {step.split()[0] for step in crash.STEPS.read_text().splitlines()}
