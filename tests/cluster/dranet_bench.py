@@ -5,6 +5,7 @@ Only one driver runs at a time, since each would react to the other's pods and l
 
 from __future__ import annotations
 
+import os
 import signal
 import sys
 import time
@@ -23,7 +24,7 @@ from tests.cluster.part import Part
 from tests.cluster.tools import Failed
 
 PODS = 16
-WAVES = 3
+WAVES = 2
 """Measured waves of pods in each of a driver's two turns."""
 _ADDRESS = "192.0.2.10/24"
 _SETTLE_SECONDS = 3.0
@@ -37,6 +38,9 @@ class Wave:
     start: float
     cpu: float
     memory: float
+
+    def __str__(self) -> str:
+        return f"start {self.start:.1f} s, CPU {self.cpu:.0f} ms, {self.memory:.1f} MB"
 
 
 @dataclass(frozen=True, slots=True)
@@ -58,7 +62,9 @@ def bench(binary: Path) -> int:
         for driver in (ours, theirs, theirs, ours):  # this order cancels a steady drift of the machine
             driver.part.start(node.spaces)
             _wave(case, driver, 1)  # warms up
-            driver.waves.extend(_wave(case, driver, PODS) for _ in range(WAVES))
+            for _ in range(WAVES):
+                driver.waves.append(_wave(case, driver, PODS))
+                sys.stderr.write(f"{driver.name}: {driver.waves[-1]}, load {os.getloadavg()[0]:.0f}\n")
             driver.part.end(signal.SIGTERM)
     write_table(sys.stdout, _figures(ours.waves, theirs.waves))
     return 0
