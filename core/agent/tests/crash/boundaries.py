@@ -99,7 +99,9 @@ class Boundaries:
 
     def _audit(self, event: str, arguments: tuple[Any, ...]) -> None:
         if event == "dragoman_kit.request" and arguments[0] % 4 != _GET:
-            self.pass_(f"netlink {arguments[0]}", changes=True)
+            # Managers test for a kind of link in a throwaway namespace, which changes nothing on the node.
+            if arguments[1].get("ifname") != "probe":
+                self.pass_(f"netlink {arguments[0]}", changes=True)
         elif event in _FILES and self._armed:
             path = str(arguments[0])
             if path.startswith(self._folders) and not _is_idle(event, path, arguments):

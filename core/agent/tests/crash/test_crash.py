@@ -36,7 +36,6 @@ SCENARIOS = {
     "handover-take": "an agent takes the lock over, and the one that gave it up takes it back",
 }
 NO_COMMITS = frozenset({"handover-take"})
-"""Its only netlink requests are the probes of the first scans for their kind of link."""
 
 
 @pytest.fixture
@@ -65,7 +64,7 @@ def test_wherever_the_agent_dies_nothing_is_left_wrong_and_no_guard_is_open_with
         for number, problems in failures.items()
     ]
     assert not told, "\n".join([f"{len(told)} of {report['tried']} places", *told])
-    kinds = {"commit", "hook", "netlink", "file"} - ({"commit"} if scenario in NO_COMMITS else set())
+    kinds = {"commit", "hook", "netlink", "file"} - ({"commit", "netlink"} if scenario in NO_COMMITS else set())
     assert {label.split()[0] for label in boundaries} == kinds
     assert not list(folder.iterdir())
 
