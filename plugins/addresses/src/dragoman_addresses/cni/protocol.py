@@ -65,7 +65,7 @@ def parse_result(output: bytes) -> AssignedAddresses:
         result = json.loads(output)
         addresses = [ipaddress.ip_interface(str(entry["address"])) for entry in result["ips"]]
         pairs = zip(addresses, result["ips"], strict=True)
-        gateways = {address.version: entry["gateway"] for address, entry in pairs if entry.get("gateway")}
+        gateways = {int(address.version): entry["gateway"] for address, entry in pairs if entry.get("gateway")}
         routes = tuple(_route(entry, gateways) for entry in result.get("routes") or ())
     except KeyError as error:
         raise ValueError(f"the field {error} is missing") from None
