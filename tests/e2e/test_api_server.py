@@ -141,6 +141,10 @@ async def test_older_servers_get_what_they_know_and_no_slice_changes_over_a_rest
         trial.api.faults.needs_share_id = True
     await trial.start()
     assert set(trial.published()) == {"dummy0", "dummy1", "dummy2", "dummy3"}  # shares are known since 1.34
+    await eventually(
+        lambda: any(verb == "watch" and "resourceslices" in path for verb, path in trial.api.requests),
+        "there is a watch to cut",
+    )
     slices = trial.slice_versions()
     trial.start_pod("served", {"podIfName": "net1"})
     await trial.running("served")
@@ -161,6 +165,10 @@ async def test_a_control_plane_that_is_upgraded_under_the_agent_gets_what_it_kno
     trial.api.serve_versions(("v1beta2", "v1beta1"))
     await trial.start()
     assert "uplink0-mv" not in trial.published()  # shares are known since 1.34
+    await eventually(
+        lambda: any(verb == "watch" and "resourceslices" in path for verb, path in trial.api.requests),
+        "there is a watch to cut",
+    )
     trial.api.server_version = (1, 37)
     trial.api.serve_versions(("v1", "v1beta2", "v1beta1"))
     trial.api.faults.cut_watches()

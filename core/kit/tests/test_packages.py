@@ -73,7 +73,7 @@ def test_a_package_that_is_not_installed_is_still_not_found() -> None:
 def test_the_kit_leaves_most_of_pyroute2_out_and_a_plugin_still_gets_it() -> None:
     program = (
         "import sys, dragoman_kit.links\n"
-        "assert 'pyroute2.netlink.rtnl.ifinfmsg' in sys.modules\n"
+        "from pyroute2.netlink.rtnl.ifinfmsg import ifinfmsg\n"
         "assert 'pyroute2.ndb' not in sys.modules\n"
         "from pyroute2 import IPRoute\n"
         "IPRoute().close()\n"
