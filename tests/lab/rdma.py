@@ -21,7 +21,7 @@ def rdma_devices(*functions: Path, exclusive: bool = False) -> Iterator[None]:
     mode = Path("/sys/module/ib_core/parameters/netns_mode")
     if mode.exists() and (mode.read_text() == "N\n") != exclusive:
         # `rdma system set` fails while any other network namespace exists.
-        sh("modprobe --remove rdma_ucm rdma_rxe ib_uverbs ib_core")
+        _unload("ib_core")
     sh(f"modprobe ib_core netns_mode={int(not exclusive)}; modprobe --all rdma_rxe rdma_ucm")
     for number in range(len(functions)):
         sh(f"ip link add soft{number} type dummy; rdma link add rxe{number} type rxe netdev soft{number}")
@@ -33,3 +33,9 @@ def rdma_devices(*functions: Path, exclusive: bool = False) -> Iterator[None]:
         yield
     finally:
         sh(f"umount --lazy {_CLASS}")
+
+
+def _unload(module: str) -> None:
+    while holder := next(Path("/sys/module", module, "holders").iterdir(), None):
+        _unload(holder.name)
+    sh(f"rmmod {module} || {{ cat /proc/modules >&2; false; }}")
