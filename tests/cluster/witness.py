@@ -139,7 +139,7 @@ def end(case: Case) -> None:
     case.until(lambda: not case.agent.allocations(), "no device is allocated")
     case.until(lambda: not running(case), "no sandbox of it runs")
     # A sandbox that ends has no process any more when its network namespace is taken down.
-    case.until(lambda: not list(case.node.spaces.path("/run/netns").iterdir()), "no network namespace is left")
+    case.until(lambda: _unowned_namespaces(case) <= 0, "no network namespace is left")
     case.until(lambda: not list(case.node.spaces.path("/run/cdi").glob(f"{DRIVER}-*")), "no CDI file is left")
 
 
@@ -180,6 +180,12 @@ def is_done(case: Case, job: str) -> bool:
     """Tell whether the pod of a job has done its work."""
     found = case.api.get("Job", job)
     return bool(found and found["status"].get("succeeded"))
+
+
+def _unowned_namespaces(case: Case) -> int:
+    """Count the network namespaces beyond those of the chart's controller."""
+    controllers = case.api.list("Pod", everywhere=True, labelSelector="app.kubernetes.io/component=controller")
+    return len(list(case.node.spaces.path("/run/netns").iterdir())) - len(controllers)
 
 
 def _folder(case: Case) -> Path:

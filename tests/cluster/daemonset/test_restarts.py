@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import functools
+import time
 from collections.abc import Iterator, Sequence
 
 import pytest
@@ -42,16 +43,19 @@ def test_pods_that_run_go_on_and_pods_that_start_get_their_devices(stand: Case, 
     with witness.held(stand, "held") as all_held:
         stand.create(witness.pod(stand, "held"))
         all_held()
+        ended = time.monotonic()
         for name in names:
             stand.node.parts[name].end()
     stand.create(witness.pod(stand, "meanwhile", policy="Never"), witness.job(stand, "job"))
     _start(stand, names)
+    # The kubelet deletes a driver's slices when it starts, and when the driver has been away for 30 s.
+    may_be_wiped = "kubelet" in names or ("agent" in names and time.monotonic() - ended >= 30)
     stand.create(witness.pod(stand, "after"))
     pods = ("before", "uplinked", "held", "meanwhile", "after")
     _running(stand, (*pods, witness.pod_of(stand, "job")))
     witness.saw(stand, *pods, "job")
     assert {name: restarts(stand, name) for name in pods} == dict.fromkeys(pods, 0)
-    if "kubelet" not in names:  # which deletes all slices of its node at its start
+    if not may_be_wiped:
         assert slices(stand) == known
     stand.until(lambda: slices(stand), "the devices are published")
 
