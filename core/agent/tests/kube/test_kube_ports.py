@@ -11,7 +11,6 @@ from dragoman.kube.slices import SlicePublisher
 from dragoman.kube.status import StatusWriter
 from dragoman.reconcile.ports import ClaimSource, ClaimStatusSink, EventSink
 
-# Checked by mypy: each class satisfies its port.
 _READER: type[ClaimSource] = ClaimReader
 _STATUS: type[ClaimStatusSink] = StatusWriter
 _SLICES: type[SliceSink] = SlicePublisher
@@ -24,7 +23,7 @@ _EVENTS: type[EventSink] = EventWriter
         (_READER, ClaimSource, "read"),
         (_STATUS, ClaimStatusSink, "write"),
         (_SLICES, SliceSink, "publish"),
-        (_EVENTS, EventSink, "emit"),
+        (_EVENTS, EventSink, "enqueue"),
     ],
 )
 def test_an_edge_takes_what_the_engine_gives(edge: type, port: type, method: str) -> None:
