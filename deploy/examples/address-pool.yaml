@@ -1,4 +1,5 @@
-# Every replica gets a second interface with an address of its own. storage-vlan.yaml does the same in a VLAN.
+# Every replica gets a second interface with an address of its own.
+# The links come from the device pool "storage" of deploy/settings.yaml. storage-vlan.yaml adds a VLAN.
 apiVersion: dragoman.dev/v1alpha1
 kind: AddressPool
 metadata:
