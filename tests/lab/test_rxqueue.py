@@ -43,7 +43,9 @@ async def switch_to_netkit(lab, pod):
     """The sandbox gives pods a veth. Replace it as a netkit CNI plugin would, once the agent has complained."""
     await lab.until(lambda: any("can only be leased to netkit" in event for event in lab.events(pod)), "the reason")
     await lab.until(lambda: lab.waits(pod), "the container is held back")
-    await lab.sh(f"ip link del eth0; {netkit()}; ip link set primary netns {os.getpid()} name {pod} up", pod)
+    # Under the veth's name, the host end is deleted when the pod stops, as CNI DEL does.
+    host_end = socket.if_indextoname((await lab.ip("link show eth0", pod))[0]["link_index"])
+    await lab.sh(f"ip link del eth0; {netkit()}; ip link set primary netns {os.getpid()} name {host_end} up", pod)
     await lab.running(pod)
 
 
