@@ -49,7 +49,12 @@ CORE = (
         selectors=("spec.nodeName", "status.phase"),
         graceful=True,
     ),
-    Resource(group="", plural="events", kind="Event", selectors=("involvedObject.uid", "reason")),
+    Resource(
+        group="",
+        plural="events",
+        kind="Event",
+        selectors=("involvedObject.kind", "involvedObject.name", "involvedObject.uid", "reason"),
+    ),
 )
 SLICES = Resource(
     group=RESOURCE_GROUP,
