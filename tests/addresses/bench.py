@@ -93,6 +93,7 @@ def bench_blocks(count):
             node.boot()
             node.kubectl("apply", f"--filename={CRD}")
             node.kubectl("wait", "--for=condition=Established", f"--filename={CRD}")
+            node.kubectl("get", "addressblocks")  # waits out the 429s of a kind whose storage is still starting
             (disk / "bench.kubeconfig").write_text(files.kubeconfig("admin", parts.authority(disk)))
             with node.spaces.network():
                 return asyncio.run(on_api_server(disk / "bench.kubeconfig", count))
