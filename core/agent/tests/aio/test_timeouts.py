@@ -1,4 +1,4 @@
-"""Work that is given up leaves no program behind."""
+"""Cancelled work leaves no process behind."""
 
 from __future__ import annotations
 
@@ -6,31 +6,42 @@ import asyncio
 import os
 import select
 import subprocess
-from pathlib import Path
+import sys
 
 import pytest
 
 from dragoman.aio.timeouts import WaitPolicy
 
+# Mappings make each fork slow and children make each listing slow, so a fork is in progress when SIGSTOP arrives.
+FORKING = """
+import mmap, os, sys, time
 
-@pytest.mark.parametrize("attempt", range(5))
-async def test_a_program_that_starts_others_while_it_is_ended_leaves_none_of_them(tmp_path: Path, attempt: int) -> None:
-    pipe = tmp_path / "pipe"
-    os.mkfifo(pipe)
-    reader = os.open(pipe, os.O_RDONLY | os.O_NONBLOCK)
-    many = "echo begun; n=0; while [ $n -lt 300 ]; do sleep 1000 & n=$((n+1)); done; wait"
-    begun = asyncio.Event()
-    asyncio.get_running_loop().add_reader(reader, begun.set)
+def fork(count):
+    for _ in range(count):
+        if not os.fork():
+            time.sleep(120)
+            os._exit(0)
+
+fork(40)
+mappings = [mmap.mmap(-1, 4096) for _ in range(int(sys.argv[1]))]
+os.write(1, b"x")
+fork(100)
+time.sleep(120)
+"""
+
+
+@pytest.mark.parametrize("mappings", range(0, 20_000, 2_000))
+async def test_cancelling_kills_a_process_that_is_forking_and_all_its_children(mappings):
+    reader, writer = os.pipe()
+    command = ["sh", "-c", '"$@"; exit', "sh", sys.executable, "-S", "-c", FORKING, str(mappings)]
     work = asyncio.create_task(
-        WaitPolicy().run_blocking("it", lambda: subprocess.run(["sh", "-c", f"({many}) > {pipe}"], check=False))
+        WaitPolicy().run_blocking("it", lambda: subprocess.run(command, stdout=writer, check=False))
     )
-    await begun.wait()
-    asyncio.get_running_loop().remove_reader(reader)
+    await asyncio.to_thread(os.read, reader, 1)
+    os.close(writer)
     work.cancel()
     with pytest.raises(asyncio.CancelledError):
         await work
-    while True:
-        assert select.select([reader], [], [], 30)[0], "nobody holds the pipe any more"
-        if not os.read(reader, 100):
-            break
+    assert select.select([reader], [], [], 30)[0], "a process still holds the pipe"
+    assert os.read(reader, 1) == b""
     os.close(reader)

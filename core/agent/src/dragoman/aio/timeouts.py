@@ -3,15 +3,13 @@
 from __future__ import annotations
 
 import asyncio
-import contextlib
-import os
-import signal
 import threading
-from collections.abc import Awaitable, Callable, Iterator
+from collections.abc import Awaitable, Callable
 from concurrent.futures import Future
 from dataclasses import dataclass
-from pathlib import Path
 from typing import Final, TypeVar
+
+from dragoman.aio.processes import kill_descendants
 
 _T = TypeVar("_T")
 
@@ -44,7 +42,7 @@ class WaitPolicy:
         finally:
             # Also on Ctrl-C: a credential plugin that waits for input would never exit.
             if not future.done() and thread.native_id is not None:
-                _kill(Path(f"/proc/self/task/{thread.native_id}/children"))
+                kill_descendants(thread.native_id)
 
 
 DEFAULT_WAIT: Final = WaitPolicy()
@@ -55,27 +53,3 @@ def _settle(work: Callable[[], _T], future: Future[_T]) -> None:
         future.set_result(work())
     except BaseException as error:  # noqa: BLE001 - it is raised again where the result is waited for
         future.set_exception(error)
-
-
-def _kill(children: Path) -> None:
-    """Kill a thread's descendants. All are stopped first, so that none can fork a child that escapes."""
-    stopped, found = set[int](), set(_descendants(children))
-    while found != stopped:
-        _signal(found - stopped, signal.SIGSTOP)
-        stopped, found = found, set(_descendants(children))
-    _signal(found, signal.SIGKILL)
-
-
-def _signal(processes: set[int], number: int) -> None:
-    for process in processes:
-        with contextlib.suppress(ProcessLookupError, PermissionError):  # it has ended, or become another user's
-            os.kill(process, number)
-
-
-def _descendants(children: Path) -> Iterator[int]:
-    """Yield the process ids in a ``children`` file of procfs, recursively."""
-    with contextlib.suppress(OSError):
-        for process in map(int, children.read_text().split()):
-            yield process
-            for task in Path(f"/proc/{process}/task").iterdir():
-                yield from _descendants(task / "children")

@@ -1,0 +1,58 @@
+"""Kills a process tree that has no process group of its own, because it may need the terminal."""
+
+from __future__ import annotations
+
+import contextlib
+import os
+import signal
+import time
+from collections.abc import Iterable
+from pathlib import Path
+
+_STOP_TIMEOUT = 5.0
+"""Seconds to wait for the whole tree to stop. A process in uninterruptible sleep may never do so."""
+
+
+def kill_descendants(thread_id: int) -> None:
+    """Kill all processes that a thread of this process has started, directly or not.
+
+    SIGSTOP is asynchronous and a fork in progress still completes, so a process's list of children is final only
+    once procfs shows all its threads as stopped.
+    """
+    deadline = time.monotonic() + _STOP_TIMEOUT
+    stopped: list[int] = []
+    tasks = [Path(f"/proc/self/task/{thread_id}")]
+    while level := [pid for task in tasks for pid in _children(task) if _signal(pid, signal.SIGSTOP)]:
+        stopped += level
+        while not all(map(_is_stopped, tasks := _tasks(level))) and time.monotonic() < deadline:
+            time.sleep(0.001)
+    for pid in stopped:
+        _signal(pid, signal.SIGKILL)
+
+
+def _signal(pid: int, number: int) -> bool:
+    try:
+        os.kill(pid, number)
+    except (ProcessLookupError, PermissionError):  # it has exited, or changed its user
+        return False
+    return True
+
+
+def _tasks(pids: Iterable[int]) -> list[Path]:
+    tasks: list[Path] = []
+    for pid in pids:
+        with contextlib.suppress(OSError):
+            tasks += Path(f"/proc/{pid}/task").iterdir()
+    return tasks
+
+
+def _children(task: Path) -> list[int]:
+    with contextlib.suppress(OSError):
+        return [int(pid) for pid in (task / "children").read_text().split()]
+    return []
+
+
+def _is_stopped(task: Path) -> bool:
+    with contextlib.suppress(OSError):
+        return (task / "stat").read_bytes().rpartition(b") ")[2][:1] in b"TtZX"
+    return True
