@@ -257,7 +257,7 @@ async def test_a_closed_server_ends_its_connections_and_leaves_nothing(serve: Se
 
 def test_a_path_that_no_socket_can_have_is_refused_by_name(tmp_path: Path) -> None:
     path = tmp_path / ("d" * 100) / "control.sock"
-    with pytest.raises(sockets.SocketFault, match="longer than 107 bytes: set a shorter run folder"):
+    with pytest.raises(sockets.SocketError, match="longer than 107 bytes: set a shorter run folder"):
         sockets.listen(path)
 
 
@@ -265,7 +265,7 @@ def test_a_path_that_no_socket_can_have_is_refused_by_name(tmp_path: Path) -> No
 def test_the_longest_path_is_used(tmp_path: Path, length: int) -> None:
     path = tmp_path / ("x" * (length - len(os.fspath(tmp_path)) - len("/.new")))
     if length > sockets.LONGEST:
-        with pytest.raises(sockets.SocketFault):
+        with pytest.raises(sockets.SocketError):
             sockets.listen(path)
         return
     listening = sockets.listen(path)
@@ -278,7 +278,7 @@ def test_the_longest_path_is_used(tmp_path: Path, length: int) -> None:
 
 def test_a_folder_that_cannot_be_made_is_a_clear_fault(tmp_path: Path) -> None:
     (tmp_path / "run").write_text("in the way")
-    with pytest.raises(sockets.SocketFault, match=r"run/control\.sock cannot be made"):
+    with pytest.raises(sockets.SocketError, match=r"run/control\.sock cannot be made"):
         sockets.listen(tmp_path / "run" / "control.sock")
 
 

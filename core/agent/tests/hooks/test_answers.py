@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 from loguru import logger
 
-from dragoman.hooks import PluginFault, PluginMissing
+from dragoman.hooks import PluginError, PluginMissing
 from dragoman.plugins import Sections
 from dragoman_hookspecs import (
     Attached,
@@ -101,7 +101,7 @@ async def test_any_other_exception_is_a_fault_of_the_plugin_named_with_hook_and_
 ) -> None:
     node = make(dummy="plain", inline=inline)
     node.script("dummy", "setup_device", raiser(error))
-    with pytest.raises(PluginFault) as caught:
+    with pytest.raises(PluginError) as caught:
         await node.hooks.setup_device("dummy", alloc("dev0"), {})
     assert "setup_device of plugin dummy of dragoman-dummy 0 for device dev0" in str(caught.value)
     assert type(error).__name__ in str(caught.value)
@@ -152,7 +152,7 @@ async def test_a_wrong_answer_is_a_fault_of_the_plugin_and_says_what_was_expecte
         "discover_devices": (),
         "check_config": (alloc().device, alloc()),
     }
-    with pytest.raises(PluginFault) as caught:
+    with pytest.raises(PluginError) as caught:
         await getattr(node.hooks, hook)("dummy", *arguments[hook])
     assert f"{hook} of plugin dummy of dragoman-dummy 0" in str(caught.value)
     assert expected in str(caught.value)
@@ -168,7 +168,7 @@ async def test_an_attribute_that_the_api_would_refuse_does_not_cost_the_scan(mak
 async def test_a_target_without_a_hook_that_attaches_it_is_a_fault(make: Any, alloc: Any) -> None:
     node = make(dummy="unattached")
     node.script("dummy", "setup_device", lambda _: Prepared(target=InPlace(name="eth0")))
-    with pytest.raises(PluginFault, match="the plugin has no attach_device"):
+    with pytest.raises(PluginError, match="the plugin has no attach_device"):
         await node.hooks.setup_device("dummy", alloc(), {})
 
 
@@ -228,7 +228,7 @@ async def test_a_record_in_the_log_carries_plugin_hook_device_claim_and_the_requ
     with logger.contextualize(request="r1"):
         await node.hooks.setup_device("dummy", alloc("dev0", share_id="s"), {})
     node.script("dummy", "setup_device", raiser(ValueError("no")))
-    with pytest.raises(PluginFault):
+    with pytest.raises(PluginError):
         await node.hooks.setup_device("dummy", alloc("dev0"), {})
     logger.remove(sink)
     inside, done, failed = (

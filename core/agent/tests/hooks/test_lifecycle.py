@@ -10,7 +10,7 @@ from typing import Any
 
 import pytest
 
-from dragoman.hooks import Hooks, Limits, PluginFault
+from dragoman.hooks import Hooks, Limits, PluginError
 from dragoman.plugins import PluginState, Sections, load_descriptors
 from dragoman_hookspecs import (
     Context,
@@ -80,7 +80,7 @@ async def test_a_start_that_raises_is_tried_again_with_growing_pauses_and_the_ot
     bad, good = node.hooks.statuses()
     assert (bad.state, good.state) == (PluginState.DEGRADED, PluginState.LOADED)
     assert "OSError: no card" in bad.reason
-    with pytest.raises(PluginFault, match=r"it is not started: start of plugin bad .* raised OSError: no card"):
+    with pytest.raises(PluginError, match=r"it is not started: start of plugin bad .* raised OSError: no card"):
         await node.hooks.setup_device("bad", alloc(), {})
     assert await node.hooks.setup_device("good", alloc(), {}) == Prepared()
     for _ in range(3):

@@ -13,7 +13,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from dragoman.schema import UnusableSchema, check_schema, decode, encode, json_faults, keys
+from dragoman.schema import UnusableSchema, check_schema, decode, encode, json_errors, keys
 from dragoman_hookspecs import Fault, InvalidConfig
 
 
@@ -232,7 +232,7 @@ JSON = st.recursive(
 )
 def test_what_was_encoded_decodes_to_an_equal_object(root: Root) -> None:
     data = encode(root)
-    assert list(json_faults(data)) == []
+    assert list(json_errors(data)) == []
     assert decode(Root, data) == root
 
 

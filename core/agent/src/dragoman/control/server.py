@@ -62,7 +62,7 @@ class ControlServer:
         self._accepted = ServerConnections(self._serve)
 
     async def publish(self) -> None:
-        """Listen, replacing any socket at the path. Existing connections stay open. Raises ``SocketFault``."""
+        """Listen, replacing any socket at the path. Existing connections stay open. Raises ``SocketError``."""
         listening = sockets.listen(self._path)
         server = await asyncio.start_unix_server(
             self._accepted.accept, sock=listening.socket, limit=messages.REQUEST_LIMIT, start_serving=True

@@ -13,7 +13,7 @@ LONGEST = 107
 """Maximum socket path length in bytes: ``sun_path`` holds 108, including the NUL (unix(7))."""
 
 
-class SocketFault(DragomanError):
+class SocketError(DragomanError):
     """The control socket cannot be created."""
 
 
@@ -35,13 +35,13 @@ class Listening:
 
 
 def listen(path: Path) -> Listening:
-    """Listen at a path, atomically replacing any socket there. Raises ``SocketFault``.
+    """Listen at a path, atomically replacing any socket there. Raises ``SocketError``.
 
     The caller holds the node lock, so no other agent does the same concurrently.
     """
     new = path.with_name(path.name + ".new")
     if len(os.fsencode(new)) > LONGEST:
-        raise SocketFault(f"path {new} of the control socket is longer than {LONGEST} bytes: set a shorter run folder")
+        raise SocketError(f"path {new} of the control socket is longer than {LONGEST} bytes: set a shorter run folder")
     listener = socket.socket(socket.AF_UNIX, socket.SOCK_STREAM)
     try:
         path.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
@@ -55,5 +55,5 @@ def listen(path: Path) -> Listening:
         new.rename(path)
     except OSError as error:
         listener.close()
-        raise SocketFault(f"control socket {path} cannot be made: {error}") from error
+        raise SocketError(f"control socket {path} cannot be made: {error}") from error
     return Listening(listener, path, inode)

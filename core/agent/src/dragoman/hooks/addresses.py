@@ -8,7 +8,7 @@ from collections import defaultdict
 from collections.abc import Callable, Sequence
 from dataclasses import replace
 
-from dragoman.hooks.calls import PluginCalls, PluginFault, PluginMissing, about
+from dragoman.hooks.calls import PluginCalls, PluginError, PluginMissing, about
 from dragoman_hookspecs import (
     AddressLease,
     AddressProvider,
@@ -103,7 +103,7 @@ class AddressHooks:
         lease = _lease(record)
         calls = self._provider(lease.provider)
         if not calls.plugin.has("attach_addresses"):
-            raise PluginFault(f"{calls.plugin.status} set needs_link but has no attach_addresses")
+            raise PluginError(f"{calls.plugin.status} set needs_link but has no attach_addresses")
         request = AttachAddresses(lease=lease, netns=netns, interface=attached.interface)
         assigned: AssignedAddresses = await calls.call("attach_addresses", request, about=about(record.allocation))
         return replace(attached, ips=tuple(dict.fromkeys((*attached.ips, *assigned.addresses))))

@@ -12,14 +12,14 @@ from loguru import logger
 from dragoman.hooks.results import result_errors
 from dragoman.hooks.workers import Call, Inline, NotStarted, Runner, StillRunning, TimedOut, Worker
 from dragoman.plugins import LoadedPlugin
-from dragoman.schema.faults import described
+from dragoman.schema.messages import described
 from dragoman_hookspecs import AddressProvider, Allocation, DeviceManager, DragomanError, InvalidConfig
 
 _HARMLESS = frozenset({"stop", "check_config", "plan_device", "device_metadata", "container_edits"})
 """Hooks that change no device or file, however late they return."""
 
 
-class PluginFault(DragomanError):
+class PluginError(DragomanError):
     """A hook raised an unexpected exception or returned the wrong type."""
 
 
@@ -115,7 +115,7 @@ class PluginCalls:
     async def call(
         self, hook: str, request: object = None, *, about: About = NOTHING, wait_for_abandoned: bool = False
     ) -> Any:
-        """Call a hook and validate its result. Raises its ``DragomanError``, ``PluginFault`` or ``PluginTimeout``."""
+        """Call a hook and validate its result. Raises its ``DragomanError``, ``PluginError`` or ``PluginTimeout``."""
         bound = logger.bind(plugin=self.plugin.status.name, hook=hook, device=about.device, claim=about.claim)
         began = time.monotonic()
         try:
@@ -132,10 +132,10 @@ class PluginCalls:
 
     async def _checked(self, hook: str, request: object, about: About, *, wait_for_abandoned: bool) -> Any:
         if self.down and hook not in {"start", "stop"}:
-            raise PluginFault(f"{self.plugin.status} cannot be asked to {hook}{about}: {self.down}")
+            raise PluginError(f"{self.plugin.status} cannot be asked to {hook}{about}: {self.down}")
         result = await self._run(hook, request, about, wait_for_abandoned=wait_for_abandoned)
         if faults := result_errors(hook, request, result):
-            raise PluginFault(f"{self._what(hook, about)} gave a wrong result: {'; '.join(faults)}")
+            raise PluginError(f"{self._what(hook, about)} gave a wrong result: {'; '.join(faults)}")
         return result
 
     async def _run(self, hook: str, request: object, about: About, *, wait_for_abandoned: bool) -> Any:
@@ -175,7 +175,7 @@ def _answer(call: Call, what: str) -> Any:
         return call.result
     if isinstance(error, DragomanError):
         raise error
-    raise PluginFault(f"{what} raised {described(error)}") from error
+    raise PluginError(f"{what} raised {described(error)}") from error
 
 
 def _runner(name: str, threads: int, *, inline: bool) -> Runner:

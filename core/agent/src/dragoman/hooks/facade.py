@@ -7,7 +7,7 @@ from dataclasses import dataclass
 
 from dragoman.aio.clock import Clock
 from dragoman.hooks.addresses import AddressHooks
-from dragoman.hooks.calls import NOTHING, About, Limits, PluginCalls, PluginFault, PluginMissing, PluginTimeout, about
+from dragoman.hooks.calls import NOTHING, About, Limits, PluginCalls, PluginError, PluginMissing, PluginTimeout, about
 from dragoman.hooks.lifecycle import Applied, Lifecycle, RunRequest
 from dragoman.hooks.watches import WatchClock
 from dragoman.plugins import LoadedPlugin, PluginSet, PluginStatus, Sections
@@ -45,7 +45,7 @@ from dragoman_hookspecs import (
 )
 from dragoman_hookspecs.descriptors import Schema
 
-__all__ = ["Applied", "Hooks", "Limits", "ManagerInfo", "PluginFault", "PluginMissing", "PluginTimeout"]
+__all__ = ["Applied", "Hooks", "Limits", "ManagerInfo", "PluginError", "PluginMissing", "PluginTimeout"]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -62,7 +62,7 @@ class ManagerInfo:
 
 
 class Hooks:
-    """Calls hooks. Raises the hook's ``DragomanError``, ``PluginFault``, ``PluginTimeout`` or ``PluginMissing``.
+    """Calls hooks. Raises the hook's ``DragomanError``, ``PluginError``, ``PluginTimeout`` or ``PluginMissing``.
 
     A call that times out or is cancelled is abandoned. Until it returns, calls for the same device raise
     ``PluginTimeout`` at once, except ``detach_device``, ``free_device`` and ``remove_metadata``, which wait for it.
@@ -173,7 +173,7 @@ class Hooks:
         prepared: Prepared = await calls.call("setup_device", request, about=about(allocation))
         if prepared.target is not None and not calls.plugin.has("attach_device"):
             why = "names a target to attach, and the plugin has no attach_device"
-            raise PluginFault(f"setup_device of {calls.plugin.status}{about(allocation)} {why}")
+            raise PluginError(f"setup_device of {calls.plugin.status}{about(allocation)} {why}")
         return prepared
 
     async def attach_device(self, type_: str, record: Record, netns: Netns) -> Attached:
@@ -270,7 +270,7 @@ class Hooks:
     def _with(self, type_: str, hook: str) -> PluginCalls:
         calls = self._of(type_)
         if not calls.plugin.has(hook):
-            raise PluginFault(f"{calls.plugin.status} has no {hook}")
+            raise PluginError(f"{calls.plugin.status} has no {hook}")
         return calls
 
 

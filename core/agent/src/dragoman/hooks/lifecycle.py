@@ -13,7 +13,7 @@ from loguru import logger
 
 from dragoman.aio.backoff import Backoff
 from dragoman.aio.clock import Clock, SystemClock
-from dragoman.hooks.calls import PluginCalls, PluginFault
+from dragoman.hooks.calls import PluginCalls, PluginError
 from dragoman.hooks.results import report_errors
 from dragoman.hooks.watches import RealClock, Watch, WatchClock
 from dragoman.plugins import LoadedPlugin, PluginSet, PluginState, PluginStatus, Sections
@@ -231,7 +231,7 @@ class Lifecycle:
     def _reporter(self, plugin: LoadedPlugin, stopped: Event) -> Callable[[Sequence[HealthReport]], None]:
         def report(reports: Sequence[HealthReport]) -> None:
             if faults := report_errors(reports):
-                raise PluginFault(f"watch_health of {plugin.status} reported what is no health: {'; '.join(faults)}")
+                raise PluginError(f"watch_health of {plugin.status} reported what is no health: {'; '.join(faults)}")
             if not stopped.is_set():
                 self._call_on_loop(self.on_health, plugin.status.type, tuple(reports))
 

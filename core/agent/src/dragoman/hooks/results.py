@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Any
 
-from dragoman.schema import json_faults, misfits
+from dragoman.schema import json_errors, type_errors
 from dragoman_hookspecs import (
     AssignedAddresses,
     Attached,
@@ -40,7 +40,7 @@ _TYPES: dict[str, Any] = {
 
 def result_errors(hook: str, request: Any, result: Any) -> list[str]:
     """Return everything that is wrong with the result of a hook."""
-    return [str(fault) for fault in _faults(hook, request, result)]
+    return [str(fault) for fault in _errors(hook, request, result)]
 
 
 def report_errors(reports: object) -> list[str]:
@@ -48,41 +48,41 @@ def report_errors(reports: object) -> list[str]:
     return [str(fault) for fault in _listed(reports, HealthReport)]
 
 
-def _faults(hook: str, request: Any, result: Any) -> Iterable[Fault]:
+def _errors(hook: str, request: Any, result: Any) -> Iterable[Fault]:
     if hook == "check_config":
-        return _type_fault(result, InvalidConfig) if result is not None else ()
+        return _type_error(result, InvalidConfig) if result is not None else ()
     if hook == "recover_devices":
-        return _recovery_faults(request.records, result)
+        return _recovery_errors(request.records, result)
     expected = _TYPES.get(hook)
     if expected is None:
         return ()
     if expected is JsonObject:
-        return _type_fault(result, dict) or _json_faults("", result)
-    return _type_fault(result, expected) or [*_field_faults(expected, result), *_state_faults("", result)]
+        return _type_error(result, dict) or _json_errors("", result)
+    return _type_error(result, expected) or [*_field_errors(expected, result), *_state_errors("", result)]
 
 
-def _type_fault(result: object, expected: type) -> list[Fault]:
+def _type_error(result: object, expected: type) -> list[Fault]:
     wanted = "a JSON object (dict)" if expected is dict else expected.__name__
     return [] if isinstance(result, expected) else [Fault("", f"must be {wanted}, not {type(result).__name__}")]
 
 
-def _field_faults(expected: type, result: object) -> Iterator[Fault]:
-    for fault in misfits(expected, result):
+def _field_errors(expected: type, result: object) -> Iterator[Fault]:
+    for fault in type_errors(expected, result):
         # One invalid attribute must not fail the scan. It is dropped when slices are built.
         if not (expected is Inventory and ".attributes" in fault.path):
             yield fault
 
 
-def _state_faults(path: str, result: object) -> Iterator[Fault]:
+def _state_errors(path: str, result: object) -> Iterator[Fault]:
     if isinstance(result, (Prepared, Attached, AssignedAddresses)) and isinstance(result.state, dict):
-        yield from _json_faults(f"{path}.state" if path else "state", result.state)
+        yield from _json_errors(f"{path}.state" if path else "state", result.state)
 
 
-def _json_faults(path: str, value: object) -> list[Fault]:
-    return [Fault(f"{path}.{fault.path}".strip("."), fault.message) for fault in json_faults(value)]
+def _json_errors(path: str, value: object) -> list[Fault]:
+    return [Fault(f"{path}.{fault.path}".strip("."), fault.message) for fault in json_errors(value)]
 
 
-def _recovery_faults(records: Sequence[object], result: object) -> Iterator[Fault]:
+def _recovery_errors(records: Sequence[object], result: object) -> Iterator[Fault]:
     if faults := _listed(result, Recovered):
         yield from faults
         return
@@ -90,7 +90,7 @@ def _recovery_faults(records: Sequence[object], result: object) -> Iterator[Faul
     if len(result) != len(records):
         yield Fault("", f"has {len(result)} answers for {len(records)} records")
     for index, answer in enumerate(result):
-        yield from _state_faults(f"[{index}].prepared", answer.prepared)
+        yield from _state_errors(f"[{index}].prepared", answer.prepared)
         if answer.outcome is Recovery.RESTORED and answer.prepared is None:
             yield Fault(f"[{index}].prepared", "must hold the new state of a restored device")
 
@@ -98,4 +98,4 @@ def _recovery_faults(records: Sequence[object], result: object) -> Iterator[Faul
 def _listed(result: object, expected: type) -> Sequence[Fault]:
     if not isinstance(result, (list, tuple)):
         return [Fault("", f"must be a list of {expected.__name__}, not {type(result).__name__}")]
-    return misfits(list[expected], list(result))  # type: ignore[valid-type]  # a type that is chosen at run time
+    return type_errors(list[expected], list(result))  # type: ignore[valid-type]  # a type that is chosen at run time

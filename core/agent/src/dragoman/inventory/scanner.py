@@ -14,7 +14,7 @@ from dragoman.aio.backoff import Backoff
 from dragoman.aio.clock import Clock
 from dragoman.aio.tasks import cancel_and_wait
 from dragoman.aio.wakeup import LogOnce, Wakeup
-from dragoman.hooks import Hooks, PluginFault
+from dragoman.hooks import Hooks, PluginError
 from dragoman.model.host_links import Topology
 from dragoman.model.inventory import MergedInventory, listing_error, merge, merge_one
 from dragoman.model.records import AllocationRow
@@ -194,7 +194,7 @@ class NodeInventory:
         try:
             listing = await self._hooks.discover_devices(type_)
             if reason := listing_error(listing):
-                raise PluginFault(f"device manager {type_} returned an unusable list: {reason}")
+                raise PluginError(f"device manager {type_} returned an unusable list: {reason}")
             previous = self._managers[type_].listing
             # Copied, or a manager that changes its list in place would never seem to have changed it.
             return previous if previous and previous == listing else deepcopy(listing)

@@ -11,7 +11,7 @@ from typing import Any
 
 from dragoman.ledger.errors import LedgerDamaged, LedgerError
 
-FaultPoint = Callable[[str], None]
+CommitHook = Callable[[str], None]
 """Called with ``before <label>`` and ``after <label>`` around every commit. The crash test ends the process there."""
 
 _PRIMARY_CODE = 0xFF
@@ -29,7 +29,7 @@ class Database:
     Nothing of the file is read before ``prepare``.
     """
 
-    def __init__(self, path: Path, on_commit: FaultPoint) -> None:
+    def __init__(self, path: Path, on_commit: CommitHook) -> None:
         self._path = path
         self._on_commit = on_commit
         self._durable = True

@@ -16,7 +16,7 @@ import msgspec
 from loguru import logger
 
 from dragoman.ledger import files, schema
-from dragoman.ledger.database import Database, FaultPoint
+from dragoman.ledger.database import CommitHook, Database
 from dragoman.ledger.errors import LedgerDamaged, LedgerError, LedgerTooNew
 from dragoman.ledger.rows import ALLOCATIONS, ATTACHMENTS, Damaged, as_bytes, drop
 from dragoman.ledger.tables import Table
@@ -47,7 +47,7 @@ class Ledger:
 
     @classmethod
     def open(
-        cls, folder: Path, boot_id: str, on_commit: FaultPoint = lambda _: None, *, expected: bool = False
+        cls, folder: Path, boot_id: str, on_commit: CommitHook = lambda _: None, *, expected: bool = False
     ) -> Ledger:
         """Open or create ``ledger.db`` in the folder.
 
@@ -56,7 +56,7 @@ class Ledger:
         After any loss ``rebuilt`` is True, across restarts, until ``finish_rebuild``. A changed boot id drops the
         attachment rows.
 
-        ``on_commit`` is called around every commit; see ``FaultPoint``. Raises ``LedgerTooNew`` or ``LedgerError``.
+        ``on_commit`` is called around every commit; see ``CommitHook``. Raises ``LedgerTooNew`` or ``LedgerError``.
         """
         try:
             files.make_folder(folder)
@@ -77,7 +77,7 @@ class Ledger:
     rebuilt: bool
     """Rows may be missing, and must be restored from the API server."""
 
-    def __init__(self, path: Path, boot_id: str, on_commit: FaultPoint) -> None:
+    def __init__(self, path: Path, boot_id: str, on_commit: CommitHook) -> None:
         self._path = path
         self._closed = False
         self._sorted: Sequence[AllocationRow] | None = None
@@ -325,7 +325,7 @@ class Ledger:
             raise LedgerError(f"ledger {self._path} is closed: another agent is active on this node")
 
 
-def _create(path: Path, on_commit: FaultPoint, *, lost: bool) -> None:
+def _create(path: Path, on_commit: CommitHook, *, lost: bool) -> None:
     """Create an empty ledger beside its place and rename it, so that a file of that name is always a whole ledger."""
     if files.has_stray_log(path):
         files.set_aside(path)

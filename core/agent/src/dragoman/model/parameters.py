@@ -81,7 +81,7 @@ def effective(
         each for each in configs if (each.source, each.driver) == ("FromClass", driver) and covers(each, request)
     ]
     known = kind.keys.union(*(other.keys for other in others))
-    faults = [_misfit(key, kind) for key in sorted(merged.keys() - known)]
+    faults = [_not_applicable(key, kind) for key in sorted(merged.keys() - known)]
     try:
         policies = policy.parse(
             (each.parameters for each in of_class), [each.own for each in (kind, *others) if each.own]
@@ -100,7 +100,7 @@ def effective(
     return own, parameters
 
 
-def _misfit(key: str, kind: Kind) -> Fault:
+def _not_applicable(key: str, kind: Kind) -> Fault:
     close = [] if key in COMMON_KEYS else close_keys(key, kind.keys)
     others = f": did you mean {' or '.join(close)}?" if close else f", which takes {', '.join(sorted(kind.keys))}"
     return Fault(key, f"does not apply to a {kind.type} device{others}")

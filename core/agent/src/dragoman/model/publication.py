@@ -115,7 +115,7 @@ class _Build:
         if assignment.refusal:
             # Matching no pool is not an error.
             conflict = bool(self._pinned.get(device.name))
-            return self._refuse(item, assignment.refusal, tell=conflict)
+            return self._refuse(item, assignment.refusal, warn=conflict)
         attributes = with_core_attributes(
             device.attributes,
             manager=item.manager,
@@ -175,8 +175,8 @@ class _Build:
         domain, _, bare = name.rpartition("/")
         return (name, bare) if domain == self._rules.driver else (name,)
 
-    def _refuse(self, item: NodeDevice, why: str, *, tell: bool = True) -> Decision:
-        if tell:
+    def _refuse(self, item: NodeDevice, why: str, *, warn: bool = True) -> Decision:
+        if warn:
             self._warn(item.device.name, f"not published ({item.manager})", why)
         return Decision(device=item.device, manager=item.manager, refusal=why)
 

@@ -11,7 +11,7 @@ from typing import Any
 from dragoman.plugins.entrypoints import PluginState
 from dragoman.plugins.hookcheck import KINDS
 from dragoman.schema import UnusableSchema, check_schema, keys
-from dragoman.schema.faults import described
+from dragoman.schema.messages import described
 from dragoman_hookspecs import (
     COMMON_PARAMETERS,
     LINK_PARAMETERS,

@@ -6,9 +6,9 @@ from dragoman.schema.decoding import (
     check_schema,
     decode,
     encode,
-    json_faults,
+    json_errors,
     keys,
-    misfits,
+    type_errors,
 )
 
-__all__ = ["UnusableSchema", "cast", "check_schema", "decode", "encode", "json_faults", "keys", "misfits"]
+__all__ = ["UnusableSchema", "cast", "check_schema", "decode", "encode", "json_errors", "keys", "type_errors"]

@@ -19,7 +19,7 @@ from typing import Any, TypeVar
 from pydantic import ConfigDict, TypeAdapter, ValidationError
 from pydantic.errors import PydanticUndefinedAnnotation, PydanticUserError
 
-from dragoman.schema.faults import described, from_errors, not_json
+from dragoman.schema.messages import described, from_errors, not_json
 from dragoman.schema.types import Segment, at, below, dotted, field_types, is_object, known_keys, unknown_key
 from dragoman_hookspecs import DragomanError, Fault, InvalidConfig, JsonObject, json_key
 
@@ -39,7 +39,7 @@ def decode(cls: type[T], data: object, path: str = "") -> T:
 
     Raises ``InvalidConfig`` with every error, its path prefixed with ``path``, or ``UnusableSchema``.
     """
-    faults = list(json_faults(data))
+    faults = list(json_errors(data))
     hint: Any = cls
     if not faults:
         try:
@@ -76,11 +76,11 @@ def cast(cls: type, path: Sequence[str], text: str) -> Any:
     """
     hints = at(cls, path)
     if not hints:
-        raise _no_such_place(cls, path)
-    value = _meaning(hints, text)
+        raise _unknown_path(cls, path)
+    value = _parse(hints, text)
     if isinstance(value, dict) and any(map(is_object, hints)):
         return value
-    faults = [fault for hint in hints if (fault := _misfit(hint, value)) is not None]
+    faults = [fault for hint in hints if (fault := _type_error(hint, value)) is not None]
     if len(faults) == len(hints):
         message = faults[0].message
         hint = " (write it as JSON)" if "must be a list" in message or "must be an object" in message else ""
@@ -88,7 +88,7 @@ def cast(cls: type, path: Sequence[str], text: str) -> Any:
     return value
 
 
-def json_faults(value: object) -> Iterable[Fault]:
+def json_errors(value: object) -> Iterable[Fault]:
     """Return an error for each part of ``value`` that JSON cannot represent."""
     try:
         return list(not_json(value))
@@ -96,7 +96,7 @@ def json_faults(value: object) -> Iterable[Fault]:
         return [Fault("", "is nested too deeply")]
 
 
-def misfits(hint: Any, value: object) -> Sequence[Fault]:
+def type_errors(hint: Any, value: object) -> Sequence[Fault]:
     """Check a plugin's result against a type, field by field, without changing it."""
     try:
         _adapter(hint, instances=True).validate_python([value])
@@ -151,18 +151,18 @@ def _default(field: dataclasses.Field[Any]) -> Any:
     return field.default if field.default_factory is dataclasses.MISSING else field.default_factory()
 
 
-def _meaning(hints: Sequence[Any], text: str) -> Any:
+def _parse(hints: Sequence[Any], text: str) -> Any:
     """Keep the text if the type accepts a string, else parse it as JSON."""
-    if Any not in hints and any(_misfit(hint, text) is None for hint in hints):
+    if Any not in hints and any(_type_error(hint, text) is None for hint in hints):
         return text
     with contextlib.suppress(ValueError):
         value = json.loads(text)
-        if not list(json_faults(value)):
+        if not list(json_errors(value)):
             return value
     return text
 
 
-def _misfit(hint: Any, value: object) -> Fault | None:
+def _type_error(hint: Any, value: object) -> Fault | None:
     try:
         _adapter(hint).validate_json(json.dumps([value]))
     except ValidationError as error:
@@ -170,7 +170,7 @@ def _misfit(hint: Any, value: object) -> Fault | None:
     return None
 
 
-def _no_such_place(cls: type, path: Sequence[Segment]) -> InvalidConfig:
+def _unknown_path(cls: type, path: Sequence[Segment]) -> InvalidConfig:
     end = next(end for end in range(1, len(path) + 1) if not at(cls, path[:end]))
     known = known_keys(cls, path[: end - 1])
     return InvalidConfig.at(dotted(path[:end]), unknown_key(str(path[end - 1]), known))
