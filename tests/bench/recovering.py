@@ -93,7 +93,7 @@ async def _recover(bench: BenchNode) -> float:
     """Recover in this process, on the ledger of the agent that has stopped; give the seconds."""
     settings = _settings(bench.node.settings_file)
     hooks = Hooks(wiring.plugin_set(settings, bench.node.name), wiring.limits(settings))
-    outside = wiring.Outside.build(settings, bench.node.name, SystemClock())
+    outside = wiring.Clients.build(settings, bench.node.name, SystemClock())
     ledger = Ledger.open(settings.paths.state_dir, wiring.boot_id(settings))
     await hooks.start()
     try:

@@ -5,8 +5,8 @@ import json
 
 from dragoman.aio.clock import SystemClock
 from dragoman.kube.access import Access
+from dragoman.kube.clients import KubeClients
 from dragoman.kube.connecting import connected
-from dragoman.kube.edge import KubeEdge
 from dragoman.model.slices import Placed, split
 from dragoman_hookspecs import ApiRefused, CounterConsumption, CounterSet, Device, Taint
 from tests.cluster import build, files, parts
@@ -75,7 +75,7 @@ def test_many_taints_and_counters_are_accepted_by_this_release(node, tmp_path):
 
     async def publish():
         admin = access(node, tmp_path, {"token": "admin"})
-        kube = KubeEdge.build(admin, driver="limits.example.com", node=files.NODE, clock=SystemClock())
+        kube = KubeClients.build(admin, driver="limits.example.com", node=files.NODE, clock=SystemClock())
         await kube.client.connect()
         try:
             await kube.slices.publish(split(files.NODE, [Placed(device=each) for each in devices], sets))

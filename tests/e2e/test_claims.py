@@ -189,7 +189,7 @@ async def test_one_bad_claim_of_a_batch_costs_the_others_nothing(trial: Trial) -
     assert [device.device_name for device in answers[good.uid].devices] == ["dummy0"]
     assert "dummy77" in answers[bad.uid].error
     assert "default/gone does not exist" in answers[gone.uid].error
-    assert "made again" in answers[stale.uid].error
+    assert "deleted and recreated" in answers[stale.uid].error
     answers = await ask(trial, "Unprepare", bad, gone, stale, good)
     assert [answer.error for answer in answers.values()] == [""] * 4
 

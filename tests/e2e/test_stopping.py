@@ -65,7 +65,7 @@ async def test_the_registration_goes_first_and_calls_in_progress_are_answered(ma
     slow.play()
     assert await trial.agent.wait() == 0
     assert not served.exists()
-    assert "calls of the kubelet still run" not in trial.agent.log.read_text()
+    assert "kubelet calls are still running" not in trial.agent.log.read_text()
     await trial.start()
     await trial.running("slow")
     assert slow.calls("setup_device") == 1

@@ -15,7 +15,7 @@ from typing import Any
 import pytest
 from click.testing import CliRunner
 
-from dragoman.app.controller import ControllerHost, NoControllers, NotServed
+from dragoman.app.controller import ControllerHost, ListenFailed, NoControllers
 from dragoman.cli.controller import Address
 from dragoman.cli.main import main
 from dragoman.kube.access import Access
@@ -176,7 +176,7 @@ async def test_an_address_that_another_has_is_told_with_its_port(server: ApiServ
     with socket.create_server(("127.0.0.1", 0)) as taken:
         port = taken.getsockname()[1]
         host = ControllerHost(plugins(tmp_path, []), Access(server=server.url), listen=("127.0.0.1", port))
-        with pytest.raises(NotServed, match=rf"port {port} of 127\.0\.0\.1 cannot be served: "):
+        with pytest.raises(ListenFailed, match=rf"port {port} of 127\.0\.0\.1 cannot be served: "):
             await host.run(asyncio.Event())
 
 

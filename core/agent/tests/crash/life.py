@@ -153,7 +153,7 @@ class Life:
         await self.hooks.start()
         await self.current.engine.recovery.recover()
 
-    async def take_calls(self) -> None:
+    async def serve_control_socket(self) -> None:
         """Nobody hands on."""
 
     async def become_active(self) -> None:

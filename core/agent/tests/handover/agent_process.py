@@ -170,7 +170,7 @@ class Agent:
     async def recover(self) -> None:
         await self._step("recover")
 
-    async def take_calls(self) -> None:
+    async def serve_control_socket(self) -> None:
         await self._control.publish()
 
     async def become_active(self) -> None:

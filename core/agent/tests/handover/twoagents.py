@@ -43,9 +43,9 @@ class Node:
         async with self.gate.operation("of recovery"):
             await self._step("recover")
 
-    async def take_calls(self) -> None:
+    async def serve_control_socket(self) -> None:
         assert self.gate.mode is Mode.OPEN
-        await self._step("take_calls")
+        await self._step("serve_control_socket")
 
     async def become_active(self) -> None:
         assert self.ledger_open

@@ -1,4 +1,4 @@
-"""A peer that vanished without a word is found out, by the kernel or by its silence, and one that speaks is kept."""
+"""TCP keepalive or the idle timeout detects a dead peer; a live one stays connected."""
 
 from __future__ import annotations
 
@@ -36,7 +36,7 @@ async def test_a_watch_without_a_sign_of_its_peer_is_probed_and_given_up_by_the_
 ) -> None:
     tcp = (socket.TCP_NODELAY, socket.TCP_KEEPIDLE, socket.TCP_KEEPINTVL, socket.TCP_KEEPCNT, socket.TCP_USER_TIMEOUT)
     wanted = (socket.SOL_SOCKET, socket.SO_KEEPALIVE), *((socket.IPPROTO_TCP, name) for name in tcp)
-    async with client.watch(SLICES, {"watch": "true"}, silence=900):
+    async with client.watch(SLICES, {"watch": "true"}, idle_timeout=900):
         await server.until(lambda: bool(server.requests))
         ((on, nodelay, idle, interval, count, unanswered),) = options(urlsplit(server.url).port or 0, *wanted)
     assert (on, nodelay) == (1, 1)
@@ -46,7 +46,7 @@ async def test_a_watch_without_a_sign_of_its_peer_is_probed_and_given_up_by_the_
 
 
 async def test_bookmarks_keep_a_quiet_watch_alive_for_longer_than_it_may_be_silent() -> None:
-    silence, now = 0.3, asyncio.get_running_loop().time
+    idle_timeout, now = 0.3, asyncio.get_running_loop().time
     spoken = [now()]
 
     async def speak(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
@@ -61,12 +61,12 @@ async def test_bookmarks_keep_a_quiet_watch_alive_for_longer_than_it_may_be_sile
     seen: list[str] = []
     async with listening(speak) as port, KubeClient(Access(server=f"http://127.0.0.1:{port}")) as client:
         try:
-            async with client.watch(SLICES, {"watch": "true"}, silence=silence) as events:
+            async with client.watch(SLICES, {"watch": "true"}, idle_timeout=idle_timeout) as events:
                 stream = aiter(events)
-                while spoken[-1] - spoken[0] < 2 * silence:
+                while spoken[-1] - spoken[0] < 2 * idle_timeout:
                     seen.append((await anext(stream)).type)
         except Unavailable:
             # Where the machine stood still nothing came: from before one bookmark was sent until after the next was.
             spoken += [now()] * 2
-            assert max(later - earlier for earlier, later in zip(spoken, spoken[3:], strict=False)) >= silence
+            assert max(later - earlier for earlier, later in zip(spoken, spoken[3:], strict=False)) >= idle_timeout
     assert set(seen) <= {"BOOKMARK"}

@@ -10,7 +10,7 @@ import pytest
 
 from dragoman.kube.access import Access
 from dragoman.kube.client import KubeClient
-from dragoman.kube.follow import MAX_DELAY_UNREACHABLE, Follower, Position
+from dragoman.kube.reflector import MAX_DELAY_UNREACHABLE, Position, Reflector
 from dragoman_testkit.fakes.clock import VirtualClock
 from dragoman_testkit.sandbox.streams import listening
 
@@ -51,7 +51,7 @@ async def test_a_balancer_without_a_server_is_asked_again_as_soon_as_nobody_and_
                 answered = clock.monotonic()
             raise AssertionError("it does not answer")
 
-        follower = Follower(client, clock, "it", position=position, take=lambda _event: None, silence=60.0)
+        follower = Reflector(client, clock, "it", position=position, on_event=lambda _event: None, idle_timeout=60.0)
         following = asyncio.create_task(follower.run())
         while len(waits) < 9:
             await (clock.advance(1) if clock.pending() else clock.settle())

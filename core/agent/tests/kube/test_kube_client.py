@@ -79,7 +79,7 @@ async def test_a_server_that_fails_in_tls_is_unavailable_to_requests_and_watches
     async with KubeClient(Access(server=server.url.replace("http:", "https:"))) as client:
         with pytest.raises(Unavailable, match=r"cannot be reached: .*SSL"):
             await client.get("/version")
-        async with asyncio.timeout(60), client.watch(SLICES, {"watch": "true"}, silence=60) as events:
+        async with asyncio.timeout(60), client.watch(SLICES, {"watch": "true"}, idle_timeout=60) as events:
             with pytest.raises(Unavailable, match=r"cannot be reached: .*SSL"):
                 await anext(aiter(events))
 
@@ -126,7 +126,7 @@ async def test_a_hundred_clients_with_watches_leave_no_thread_behind(server: Api
     for _ in range(100):
         async with KubeClient(Access(server=server.url)) as client:
             await client.get("/version")
-            async with client.watch(SLICES, {"watch": "true"}, silence=60):
+            async with client.watch(SLICES, {"watch": "true"}, idle_timeout=60):
                 pass
     left = [thread for thread in set(threading.enumerate()) - others if thread.name.startswith("kube")]
     for thread in left:
@@ -140,7 +140,7 @@ async def test_stopping_ends_an_idle_watch_at_once(server: ApiServer) -> None:
     seen: list[str] = []
 
     async def follow() -> None:
-        async with client.watch(SLICES, {"watch": "true"}, silence=600) as events:
+        async with client.watch(SLICES, {"watch": "true"}, idle_timeout=600) as events:
             seen.extend([event.type async for event in events])
 
     task = asyncio.create_task(follow())
@@ -160,7 +160,7 @@ def test_a_process_with_a_pending_call_ends_without_waiting_for_it(what: str, tm
         from dragoman.kube.client import KubeClient
 
         async def follow(client):
-            async with client.watch("/version", {}, silence=3600) as events:
+            async with client.watch("/version", {}, idle_timeout=3600) as events:
                 async for event in events:
                     pass
 

@@ -16,7 +16,7 @@ from dragoman.kube.client import KubeClient
 from dragoman.kube.cluster import KubeCluster
 from dragoman.kube.collection import SYNCED, follow, read_all
 from dragoman.kube.conditions import TransitionTimes
-from dragoman.kube.reading import LEVELS, TOO_DEEP, is_cut, read
+from dragoman.kube.decoding import LEVELS, TOO_DEEP, is_truncated, read
 from dragoman.kube.status import StatusWriter
 from dragoman.kube.versions import Versions
 from dragoman.model.claims import ClaimRef
@@ -182,4 +182,4 @@ def test_as_many_levels_are_kept_as_said_and_no_sibling_is_touched() -> None:
     levels, value = 2, deep["a"][1]
     while value != TOO_DEEP:
         levels, value = levels + 1, value["a"]
-    assert (levels, is_cut(deep), is_cut(deep["b"])) == (LEVELS, True, False)
+    assert (levels, is_truncated(deep), is_truncated(deep["b"])) == (LEVELS, True, False)

@@ -8,7 +8,7 @@ import pytest
 
 from dragoman.kube.access import Access
 from dragoman.kube.client import KubeClient
-from dragoman.kube.follow import MAX_DELAY_UNREACHABLE, Follower, Position
+from dragoman.kube.reflector import MAX_DELAY_UNREACHABLE, Position, Reflector
 from dragoman.kube.slices import SlicePublisher
 from dragoman.kube.versions import Api, Versions
 from dragoman.model.errors import Unavailable
@@ -50,9 +50,11 @@ def wipe(server: ApiServer) -> None:
 
 
 @asynccontextmanager
-async def following(server: ApiServer, clock: VirtualClock, *, silence: float = 60.0) -> AsyncIterator[SlicePublisher]:
+async def following(
+    server: ApiServer, clock: VirtualClock, *, idle_timeout: float = 60.0
+) -> AsyncIterator[SlicePublisher]:
     async with KubeClient(Access(server=server.url)) as client:
-        sink = SlicePublisher(client, Versions(client), clock, driver=DRIVER, node=NODE, silence=silence)
+        sink = SlicePublisher(client, Versions(client), clock, driver=DRIVER, node=NODE, idle_timeout=idle_timeout)
         try:
             yield sink
         finally:
@@ -172,7 +174,7 @@ async def test_a_server_that_ends_the_watch_all_the_time_is_asked_again_each_tim
 
 
 async def test_a_connection_that_went_silent_is_given_up_and_nothing_is_missed(clock: VirtualClock) -> None:
-    async with ApiServer(bookmarks=0.02) as server, following(server, clock, silence=0.3) as sink:
+    async with ApiServer(bookmarks=0.02) as server, following(server, clock, idle_timeout=0.3) as sink:
         await sink.publish(pool("a"))
         await watching(server)
         server.faults.freeze_watches()
@@ -219,7 +221,7 @@ async def test_a_fault_while_following_is_logged_and_does_not_end_it(client: Kub
         asked.append(clock.monotonic())
         raise KeyError("pool")
 
-    follower = Follower(client, clock, "it", position=position, take=lambda _event: None, silence=60.0)
+    follower = Reflector(client, clock, "it", position=position, on_event=lambda _event: None, idle_timeout=60.0)
     following = asyncio.create_task(follower.run())
     await clock.advance(1.0)
     following.cancel()

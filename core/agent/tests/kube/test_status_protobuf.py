@@ -103,7 +103,7 @@ def test_data_is_written_as_the_server_writes_it() -> None:
 
 
 def test_another_claim_of_that_name_is_not_touched() -> None:
-    with pytest.raises(ApiError, match="ns/c was deleted and made again"):
+    with pytest.raises(ApiError, match="ns/c was deleted and recreated"):
         replaced(stored(uid=b"u2"), REF, DRIVER, [ENTRY])
 
 

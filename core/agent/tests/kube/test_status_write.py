@@ -231,7 +231,7 @@ async def test_an_apply_that_loses_to_other_writers_is_tried_again_later(
 ) -> None:
     ref = make_claim(server, result("a"))
     server.faults.fail(409, verb="apply", reason="Conflict", message="the object has been modified")
-    with pytest.raises(Unavailable, match=r"others write .*ns/c"):
+    with pytest.raises(Unavailable, match=r"conflicting writes to .*ns/c"):
         await writer.write(ClaimStatus(claim=ref, devices=(device("a"),)))
     await writer.write(ClaimStatus(claim=ref, devices=(device("a"),)))
     assert mine(server) == ["a"]

@@ -64,9 +64,9 @@ async def test_an_exec_plugin_that_hangs_is_told_of_given_up_and_ended_with_what
 
     file = kubeconfig(tmp_path, f'sh -c "sleep 1000 & echo begun; wait" > {pipe}; true')
     access = Access(kubeconfig=file, wait_policy=WaitPolicy(timeout=0.2, notify_after=0.0, notify=tell))
-    with pytest.raises(Refused, match=r"the kubeconfig's exec plugin gave no credentials within 0\.2 s"):
+    with pytest.raises(Refused, match=r"the kubeconfig's exec plugin returned no credentials within 0\.2 s"):
         await open_transport(access, connections=1)
-    assert said == ["the kubeconfig's exec plugin to give credentials"]
+    assert said == ["the kubeconfig's exec plugin to return credentials"]
     assert select.select([reader], [], [], 60)[0], "nobody holds the pipe any more"
     assert os.read(reader, 1) == b""
     os.close(reader)

@@ -14,7 +14,7 @@ import pytest
 import pytest_asyncio
 from loguru import logger
 
-from dragoman.kubelet.edge import KubeletEdge, KubeletOptions
+from dragoman.kubelet.plugin import KubeletOptions, KubeletPlugin
 from dragoman.kubelet.registration import Retry
 from dragoman.kubelet.rpc import call
 from dragoman.model.claims import ClaimRef, PrepareAnswer
@@ -102,11 +102,11 @@ class Rig:
         self.claims = Claims()
         self.healths = Healths()
 
-    def edge(self, clock: Any = None, retry: Retry | None = None, pod_uid: str = "") -> KubeletEdge:
+    def edge(self, clock: Any = None, retry: Retry | None = None, pod_uid: str = "") -> KubeletPlugin:
         options = KubeletOptions(
             driver="nic.example.com", node="node-7", root=self.root, pod_uid=pod_uid, retry=retry or PATIENT
         )
-        return KubeletEdge(options, self.claims, self.healths, clock or RealClock())
+        return KubeletPlugin(options, self.claims, self.healths, clock or RealClock())
 
     @property
     def registration(self) -> Path:
@@ -117,7 +117,7 @@ class Rig:
         return self.root / "plugins" / "nic.example.com" / "dra.sock"
 
     @asynccontextmanager
-    async def serving(self) -> AsyncIterator[KubeletEdge]:
+    async def serving(self) -> AsyncIterator[KubeletPlugin]:
         edge = self.edge()
         await edge.serve()
         try:
@@ -126,7 +126,7 @@ class Rig:
             await edge.stop()
 
     @asynccontextmanager
-    async def registered(self, kubelet: FakeKubelet, **options: Any) -> AsyncIterator[KubeletEdge]:
+    async def registered(self, kubelet: FakeKubelet, **options: Any) -> AsyncIterator[KubeletPlugin]:
         edge = self.edge(**options)
         await edge.serve()
         edge.register()

@@ -74,7 +74,7 @@ async def test_every_claim_of_a_batch_has_its_own_answer(rig: Any, messages: Any
     assert prepared["good"].devices
     assert (prepared["bad"].error, len(prepared["bad"].devices)) == ("vf-4 is held by claim team/other", 0)
     assert prepared["forgotten"].error == (
-        "prepare of claim team/name-of-forgotten: the driver gave no answer for it; see the agent's log"
+        "prepare of claim team/name-of-forgotten: the driver returned no result for it; see the agent's log"
     )
     assert [unprepared[uid].error for uid in ("good", "bad")] == ["", "vf-4 is busy"]
     assert "name-of-forgotten" in unprepared["forgotten"].error

@@ -87,7 +87,7 @@ async def test_it_is_ready_only_once_the_kubelet_said_yes(rig: Any) -> None:
         edge.register()
         waiting = await announced(edge)
         assert not waiting.registered
-        assert waiting.reason == "attempt 1 of 10: no answer of the kubelet yet"
+        assert waiting.reason == "attempt 1 of 10: no answer from the kubelet yet"
         await get_info(rig)
         await notify(rig, registered=True)
         assert edge.registration.value == RegistrationState(registered=True, attempts=1, asked=1, reason="")
@@ -180,7 +180,7 @@ async def test_used_up_attempts_leave_it_up_with_a_reason_and_the_kubelet_can_st
     edge.register()
     state = await used_up(edge)
     assert (state.registered, state.attempts) == (False, 3)
-    assert state.reason == "3 attempts used up; attempt 3 of 3: no answer of the kubelet yet; waiting for the kubelet"
+    assert state.reason == "3 attempts used up; attempt 3 of 3: no answer from the kubelet yet; waiting for the kubelet"
     await notify(rig, registered=True)
     assert (await registered(edge)).reason == ""
     await edge.stop()
@@ -246,7 +246,7 @@ async def test_a_registry_that_cannot_be_written_is_told_as_the_reason_and_tried
     edge.register()
     assert str(blocked) in (await used_up(edge)).reason
     blocked.unlink()
-    await edge.registration.wait(lambda state: state.reason == "attempt 1 of 3: no answer of the kubelet yet")
+    await edge.registration.wait(lambda state: state.reason == "attempt 1 of 3: no answer from the kubelet yet")
     await get_info(rig)
     await edge.stop()
 

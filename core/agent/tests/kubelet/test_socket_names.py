@@ -11,8 +11,8 @@ from hypothesis import strategies as st
 from dragoman.kubelet.sockets import (
     SocketFailed,
     SocketPathTooLong,
+    create_folder,
     dra_socket,
-    make_folder,
     registration_socket,
     temporary_socket,
 )
@@ -81,7 +81,7 @@ def test_own_folder_is_closed_to_others_and_a_shared_one_is_left_as_it_is(root: 
     for name in ("own", "shared"):
         (root / name).mkdir(mode=0o755)
         (root / name).chmod(0o755)
-        make_folder(root / name, own=name == "own")
+        create_folder(root / name, own=name == "own")
     modes = {path.name: stat.S_IMODE(path.stat().st_mode) for path in root.iterdir()}
     assert modes == {"own": 0o750, "shared": 0o755}
 
@@ -89,4 +89,4 @@ def test_own_folder_is_closed_to_others_and_a_shared_one_is_left_as_it_is(root: 
 def test_a_folder_that_cannot_be_made_is_named_in_the_error(root: Path) -> None:
     (root / "file").write_text("")
     with pytest.raises(SocketFailed, match=f"{root}/file/plugins"):
-        make_folder(root / "file" / "plugins", own=True)
+        create_folder(root / "file" / "plugins", own=True)

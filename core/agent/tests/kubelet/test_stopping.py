@@ -56,7 +56,7 @@ async def test_a_call_that_does_not_end_cannot_hold_up_the_stop(rig: Any, record
         await edge.stop(drain=0.01)
         running.cancel()
     assert not rig.dra.exists()
-    assert any("1 calls of the kubelet still run" in record["message"] for record in records)
+    assert any("1 kubelet calls are still running" in record["message"] for record in records)
     forever.set()
 
 

@@ -39,7 +39,7 @@ from dragoman.inventory.scanner import NodeInventory
 from dragoman.kube.cluster import KubeCluster
 from dragoman.kube.node_config import NodeConfigClient
 from dragoman.kube.versions import Api
-from dragoman.kubelet.edge import KubeletEdge
+from dragoman.kubelet.plugin import KubeletPlugin
 from dragoman.ledger.last_health import LastHealth
 from dragoman.ledger.last_inventory import LastInventory
 from dragoman.ledger.ledger import Ledger
@@ -91,18 +91,18 @@ class Agent:
         self.hooks = Hooks(plugins, wiring.limits(settings), cluster=self._plugin_cluster)
         self.hooks.on_late_start(lambda type_: self._work.start(lambda: self._recover_manager(type_)))
         self._plugins = plugins
-        self._outside = wiring.Outside.build(settings, self._node, self._clock)
+        self._clients = wiring.Clients.build(settings, self._node, self._clock)
         self._current = CurrentEngine()
         self._gate = Gate()
-        self.problems = ReportedProblems(self._node, self._outside.kube.events.emit)
+        self.problems = ReportedProblems(self._node, self._clients.kube.events.emit)
         self._build_publishing()
-        self._build_edges()
+        self._build_services()
 
     def _build_publishing(self) -> None:
         settings = self._live.now
         self._inventory = NodeInventory(
             hooks=self.hooks,
-            topology=self._outside.links.topology,
+            topology=self._clients.links.topology,
             rows=self._rows,
             clock=self._clock,
             times=wiring.scan_times(settings),
@@ -121,24 +121,24 @@ class Agent:
         )
         self._publisher = Publisher(
             source=self._advertised.publication,
-            sink=self._outside.kube.slices,
+            sink=self._clients.kube.slices,
             first=self._inventory.wait_first,
             clock=self._clock,
         )
-        self._outside.kube.slices.on_change(self._publisher.republish)
-        self._outside.kube.versions.on_server_change(self._server_changed)
+        self._clients.kube.slices.on_change(self._publisher.republish)
+        self._clients.kube.versions.on_server_change(self._server_changed)
         self._inventory.on_change(self._publisher.schedule)
         self._inventory.on_change(self._current.retry_now)
         self._health.on_change(self._publisher.schedule)
 
-    def _build_edges(self) -> None:
+    def _build_services(self) -> None:
         settings, clock = self._live.now, self._clock
         path = wiring.control_socket(settings)
         active = forwarding.ActiveAgent(path)
         self._claims = GatedClaims(self._gate, self._current, active, clock)
         self._sandboxes = GatedSandboxes(self._gate, self._current, active, clock)
         claims = MeasuredClaims(self._claims, self._metrics)
-        self._kubelet = KubeletEdge(wiring.kubelet(settings, self._node), claims, self._health, clock)
+        self._kubelet = KubeletPlugin(wiring.kubelet(settings, self._node), claims, self._health, clock)
         self._nri = NriPlugin(
             MeasuredSandboxes(self._sandboxes, self._current, self._metrics),
             socket=settings.paths.nri_socket,
@@ -157,7 +157,7 @@ class Agent:
             node=self,
             gate=self._gate,
             lock=NodeLock(settings.paths.state_dir, clock, also=wiring.driver_lock(settings)),
-            asker=control_handover.LockRequest(path, version("dragoman"), self._outside.links),
+            asker=control_handover.LockRequest(path, version("dragoman"), self._clients.links),
             clock=clock,
             unfinished=self.hooks.unfinished,
         )
@@ -173,7 +173,7 @@ class Agent:
             {
                 **forwarding.handlers(local),
                 **control_handover.handlers(self._handover),
-                **namespace_check.handlers(self._outside.links, self._attachments),
+                **namespace_check.handlers(self._clients.links, self._attachments),
                 **api.handlers(),
             },
         )
@@ -182,7 +182,7 @@ class Agent:
         return Inspector(
             node_config=self._node_config,
             metrics=self._metrics,
-            outside=self._outside,
+            clients=self._clients,
             live=self._live,
             problems=self.problems,
             handover=self._handover,
@@ -195,18 +195,18 @@ class Agent:
             publisher=self._publisher,
         )
 
-    # --- life ------------------------------------------------------------------------------------------------------
+    # --- lifecycle -------------------------------------------------------------------------------------------------
 
     async def run(self, stopped: asyncio.Event) -> None:
         """Serve until ``stopped`` is set. Raises the error that prevented becoming the active agent."""
         try:
-            if await run_until(stopped, self._begin()):
+            if await run_until(stopped, self._start()):
                 await stopped.wait()
         finally:
             await self._stop()
 
-    async def _begin(self) -> None:
-        await self._outside.kube.client.connect()
+    async def _start(self) -> None:
+        await self._clients.kube.client.connect()
         self._operations.start()
         await self._handover.take()
 
@@ -225,7 +225,7 @@ class Agent:
             await self.become_passive()
         await self._handover.stop()
         await self._control.close()
-        await self._outside.kube.close()
+        await self._clients.kube.close()
         logger.info("the agent has stopped; devices, files and slices stay as they are")
 
     async def open_ledger(self) -> None:
@@ -237,7 +237,7 @@ class Agent:
             raise DriverChanged(settings.driver_name, str(previous))
         self._ledger.set_meta(DRIVER_KEY, settings.driver_name)
         context = replace(
-            self._outside.engine_context(self._ledger, self.hooks, self._node, self._advertised.find),
+            self._clients.engine_context(self._ledger, self.hooks, self._node, self._advertised.find),
             on_rows_changed=self._rows_changed,
             on_freed=self._inventory.returned,
             on_late_attach=self._health.touch,
@@ -251,7 +251,7 @@ class Agent:
     async def _has_specs(self) -> bool:
         """Return whether devices may be prepared: each has a CDI spec until it is freed or the host reboots."""
         try:
-            return bool(await self._outside.cdi.present())
+            return bool(await self._clients.cdi.present())
         except DragomanError:
             return True  # an unreadable folder is no proof that the node is fresh
 
@@ -260,7 +260,7 @@ class Agent:
         await self.hooks.start()
         await self._current.engine.recovery.recover()
 
-    async def take_calls(self) -> None:
+    async def serve_control_socket(self) -> None:
         """Start listening on the control socket."""
         await self._control.publish()
 
@@ -286,7 +286,7 @@ class Agent:
         self._work.start(lambda: self._publish(engine), *engine.background(), self._operations.status.run)
         self._operations.listeners.set_passive(False)
         gc.collect()
-        gc.freeze()  # what start-up made lives as long as the process; collecting it costs 100 ms each time
+        gc.freeze()  # what start-up allocated lives as long as the process; collecting it costs 100 ms each time
         logger.info("node {} is served as driver {}", self._node, self._live.now.driver_name)
 
     async def catch_up(self) -> None:
@@ -297,8 +297,8 @@ class Agent:
         """Stop everything that changes devices, slices or claim status. The sockets stay open."""
         self._operations.listeners.set_passive(True)
         await self._work.stop()
-        await self._kubelet.rest()
-        await self._outside.kube.slices.pause()
+        await self._kubelet.pause()
+        await self._clients.kube.slices.pause()
         with contextlib.suppress(Unavailable):
             await self._current.engine.drain()
         await self.hooks.stop()
@@ -326,7 +326,7 @@ class Agent:
         """Wait for the API server's version, which decides the fields that slices may have."""
         while True:
             try:
-                api = await self._outside.kube.versions.renew()
+                api = await self._clients.kube.versions.renew()
             except Unavailable as error:
                 self._publisher.fail(str(error))
                 await self._clock.sleep(1.0)
@@ -341,7 +341,7 @@ class Agent:
         self._status_queue.retry_now()
 
     def _plugin_cluster(self) -> KubeCluster:
-        return KubeCluster(self._outside.kube.client, self._clock, asyncio.get_running_loop(), manager="dragoman-agent")
+        return KubeCluster(self._clients.kube.client, self._clock, asyncio.get_running_loop(), manager="dragoman-agent")
 
     def _rows_changed(self) -> None:
         self._publisher.schedule()

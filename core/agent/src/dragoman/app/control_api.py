@@ -60,7 +60,7 @@ class ControlApi:
             "monitoringPort": self.listeners.port,
             "waitingSandboxes": agent.current.engine.sandboxes.waiting(),
             "pendingStatus": self.pending(),
-            "apiRequests": agent.outside.kube.client.requests,
+            "apiRequests": agent.clients.kube.client.requests,
         }
 
     def _overview(self) -> JsonObject:
@@ -87,7 +87,7 @@ class ControlApi:
 
     async def _verify(self, _: Call) -> JsonObject:
         sandboxes = list(self.agent.current.engine.sandboxes.running())
-        return await Verification(self.agent.ledger, self.agent.outside, sandboxes).run()
+        return await Verification(self.agent.ledger, self.agent.clients, sandboxes).run()
 
     async def _release(self, call: Call) -> JsonObject:
         """Release claim ``uid``, a UID or ``namespace/name``; from a running pod only with ``force``."""

@@ -27,7 +27,7 @@ _CONNECTIONS = 16
 """More than the controllers use at once, so that renewing the lease does not queue behind their writes."""
 
 
-class NotServed(DragomanError):
+class ListenFailed(DragomanError):
     """The address of metrics and probes cannot be bound."""
 
 
@@ -67,7 +67,7 @@ class ControllerHost:
         self.port: int | None = None
 
     async def run(self, stopped: asyncio.Event) -> None:
-        """Run until ``stopped``. Raises ``Refused`` without access to an API server, or ``NotServed``."""
+        """Run until ``stopped``. Raises ``Refused`` without access to an API server, or ``ListenFailed``."""
         self._cluster = KubeCluster(self._client, self._clock, asyncio.get_running_loop(), manager=FIELD_MANAGER)
         async with contextlib.aclosing(self._client):
             if not await run_until(stopped, self._client.connect()):
@@ -115,7 +115,7 @@ class ControllerHost:
         try:
             listener = server.listen(host, port)
         except OSError as error:
-            raise NotServed(f"port {port} of {host or 'this machine'} cannot be served: {error}") from error
+            raise ListenFailed(f"port {port} of {host or 'this machine'} cannot be served: {error}") from error
         self.port = listener.getsockname()[1]
         logger.info("metrics and probes are served at port {}", self.port)
         tasks = Background(self._clock)

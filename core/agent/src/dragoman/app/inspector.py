@@ -8,14 +8,14 @@ from dataclasses import dataclass, field
 
 from dragoman.app.reload import LiveSettings
 from dragoman.app.views import allocation_views, device_views, plugin_views
-from dragoman.app.wiring import Outside
+from dragoman.app.wiring import Clients
 from dragoman.handover.coordinator import Handover
 from dragoman.hooks import Hooks
 from dragoman.inventory.advertised import Advertised
 from dragoman.inventory.publisher import Publisher
 from dragoman.inventory.scanner import NodeInventory
 from dragoman.kube.node_config import NodeConfigClient
-from dragoman.kubelet.edge import KubeletEdge
+from dragoman.kubelet.plugin import KubeletPlugin
 from dragoman.ledger.ledger import Ledger
 from dragoman.model.errors import Unavailable
 from dragoman.model.problems import Problem
@@ -36,10 +36,10 @@ class Inspector:
     node_config: NodeConfigClient
     problems: ReportedProblems
     metrics: AgentMetrics
-    outside: Outside
+    clients: Clients
     handover: Handover
     current: CurrentEngine
-    kubelet: KubeletEdge
+    kubelet: KubeletPlugin
     nri: NriPlugin
     hooks: Hooks
     inventory: NodeInventory
@@ -91,7 +91,7 @@ class Inspector:
             pools=diagnosis.pool_usage(settings.pools, devices),
             config_valid=not (self.live.file_error or self.live.node_config_error),
             pods_waiting=len(self.current.engine.sandboxes.waiting()),
-            api_requests=self.outside.kube.client.requests,
+            api_requests=self.clients.kube.client.requests,
             links=list(self._pod_links()) if settings.monitoring.traffic_counters else (),
         )
 

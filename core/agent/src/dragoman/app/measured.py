@@ -73,15 +73,15 @@ class MeasuredSandboxes:
             self._metrics.observe("detach", time.monotonic() - started, failed)
 
     async def synchronize(self, sandboxes: Sequence[Sandbox]) -> None:
-        """Pass it on."""
+        """Delegate without measuring."""
         await self._inner.synchronize(sandboxes)
 
     async def remove_sandbox(self, sandbox: Sandbox, budget: float) -> None:
-        """Pass it on."""
+        """Delegate without measuring."""
         await self._inner.remove_sandbox(sandbox, budget)
 
     async def create_container(self, sandbox: Sandbox, container: Container) -> str | None:
-        """Pass it on."""
+        """Delegate without measuring."""
         return await self._inner.create_container(sandbox, container)
 
     def _attachments(self, sandbox: Sandbox) -> Sequence[AttachmentRow]:

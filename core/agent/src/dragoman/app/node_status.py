@@ -20,7 +20,7 @@ from dragoman_hookspecs import DragomanError, JsonObject
 _DEBOUNCE = 1.0
 """Seconds to wait after a change, so that a burst of pods causes one write."""
 _RETRY, _REFRESH = 5.0, 60.0
-"""Seconds until the next look while something is unsettled, and otherwise: not every problem announces itself."""
+"""Seconds until the next check while something is unsettled, and otherwise: some problems trigger no refresh."""
 _MAX_PROBLEMS, _MAX_MESSAGE = 10, 2048
 
 
@@ -56,7 +56,7 @@ class NodeStatusWriter:
             await self._changed.wait(self._clock, await self._write())
 
     async def _write(self) -> float | None:
-        """Return the seconds until the next look."""
+        """Return the seconds until the next check."""
         current, observed = self._client.current, self._live.observed
         if not current or not observed or current["metadata"]["uid"] != observed["metadata"]["uid"]:
             return None

@@ -1,4 +1,4 @@
-"""The agent's side for operators: live settings, the NodeConfig and its status, probes and metrics."""
+"""Operator-facing services: live settings, the NodeConfig and its status, probes and metrics."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ from dragoman_hookspecs import Fault, InvalidConfig
 
 
 class Operations:
-    """Runs from the start of the agent to its end, whether it is active or not.
+    """Runs for the agent's whole lifetime, whether it is active or not.
 
     ``recover`` is awaited with the type of each device manager that new settings have recreated.
     """
@@ -45,7 +45,7 @@ class Operations:
             unready=inspector.unready,
         )
         self.status = NodeStatusWriter(
-            live, inspector.node_config, clock, inspector.snapshot, inspector.outside.kube.events.emit
+            live, inspector.node_config, clock, inspector.snapshot, inspector.clients.kube.events.emit
         )
         inspector.checks.append(lambda: self.listeners.problem)
         inspector.inventory.on_change(self._scanned)

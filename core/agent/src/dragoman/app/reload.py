@@ -18,7 +18,7 @@ from dragoman.config.kinds import NODE_CONFIG
 from dragoman.config.layers import Layer
 from dragoman.config.loading import Files, Source, check
 from dragoman.config.model import LIVE
-from dragoman.config.validation import host_only_faults
+from dragoman.config.validation import host_only_errors
 from dragoman.config.watching import FileWatcher
 from dragoman.schema.types import below
 from dragoman_hookspecs import Descriptor, DragomanError, InvalidConfig, JsonObject, json_key
@@ -59,7 +59,7 @@ class LiveSettings:
         self._requested.set()
 
     def offer(self, node_config: JsonObject | None) -> None:
-        """Take the node's NodeConfig as the API server has it; None if there is none."""
+        """Record the node's NodeConfig as read from the API server; None if there is none."""
         if (wanted := _essentials(node_config)) != self._wanted:
             self._wanted = wanted
             self.request_reload()
@@ -86,7 +86,7 @@ class LiveSettings:
                 return
 
     def keep_driver(self, name: str) -> None:
-        """Go on under the driver name of the prepared claims; the configured one waits for a later restart."""
+        """Continue under the driver name of the prepared claims; the configured one waits for a later restart."""
         self.loaded = self.loaded.keeping(check([Layer("prepared claims", {"driverName": name})]), ["driver_name"])
         self.need_restart = ("driverName",)
 
@@ -124,7 +124,7 @@ class LiveSettings:
             except DragomanError as error:
                 return error
             self._files, self.node_config = files, node_config
-            self._take(new)
+            self._adopt(new)
             await asyncio.to_thread(self.save)
             return None
 
@@ -143,11 +143,11 @@ class LiveSettings:
         self.node_config_error = _in_spec(error) if error else ""
 
     def _combine(self, files: Files, node_config: JsonObject | None, installed: Sequence[Descriptor]) -> Loaded:
-        if node_config and (faults := host_only_faults(node_config["spec"], installed)):
+        if node_config and (faults := host_only_errors(node_config["spec"], installed)):
             raise InvalidConfig(faults)
         return self._source.combine(files, node_config)
 
-    def _take(self, new: Loaded) -> None:
+    def _adopt(self, new: Loaded) -> None:
         names = (field.name for field in fields(Settings) if field.name not in LIVE)
         waiting = [name for name in names if getattr(new.settings, name) != getattr(self.now, name)]
         self.loaded = new.keeping(self.loaded, waiting)

@@ -11,7 +11,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
-from dragoman.app.wiring import Outside
+from dragoman.app.wiring import Clients
 from dragoman.kube.client import decode
 from dragoman.kube.errors import ApiError
 from dragoman.ledger.ledger import Ledger
@@ -45,10 +45,10 @@ class _Evidence:
 class Verification:
     """One comparison."""
 
-    def __init__(self, ledger: Ledger, outside: Outside, sandboxes: Sequence[Sandbox]) -> None:
-        self._outside = outside
+    def __init__(self, ledger: Ledger, clients: Clients, sandboxes: Sequence[Sandbox]) -> None:
+        self._clients = clients
         self._sandboxes = sandboxes
-        self._ours = outside.settings.driver_name, outside.settings.node
+        self._ours = clients.settings.driver_name, clients.settings.node
         self._found: dict[_Key, _Evidence] = defaultdict(_Evidence)
         self._admin: set[_Key] = set()
         self._unread: dict[str, str] = {}
@@ -71,7 +71,7 @@ class Verification:
         return {"rows": sorted(rows, key=lambda row: not row["differences"]), "unread": self._unread}
 
     async def _read_kernel(self) -> None:
-        links = self._outside.links
+        links = self._clients.links
         for each in self._found.values():
             if not (each.row and each.attachment and each.attachment.attached):
                 continue
@@ -85,7 +85,7 @@ class Verification:
 
     async def _read_kubelet(self) -> None:
         for namespace, pod in sorted({(each.pod_namespace, each.pod_name) for each in self._sandboxes}):
-            for device in await self._outside.pod_resources.devices_of(namespace, pod):
+            for device in await self._clients.pod_resources.devices_of(namespace, pod):
                 if (device.driver, device.pool) == self._ours:
                     named = (device.claim_namespace, device.claim_name, device.device)
                     # Older kubelets do not report share IDs.
@@ -94,7 +94,7 @@ class Verification:
                         self._found[key].pods.append(pod)
 
     async def _read_claims(self) -> None:
-        kube = self._outside.kube
+        kube = self._clients.kube
         names = {(claim.namespace, claim.name) for claim in (await kube.node_claims.of_node()).claims if claim.entries}
         root = (await kube.versions.api()).root
         for namespace, name in sorted(names | {key[:2] for key in self._found}):
@@ -130,9 +130,9 @@ class Verification:
 def _node_differences(each: _Evidence) -> Iterator[str]:
     """A device that the kubelet does not list is no difference: it lists only claims that a container references."""
     if each.pods and not each.row:
-        yield f"the kubelet gave it to pod {each.pods[0]}, but the ledger does not have it"
+        yield f"the kubelet assigned it to pod {each.pods[0]}, but the ledger does not have it"
     if each.pods and each.row and each.row.target and not each.attachment:
-        yield f"the kubelet gave it to pod {each.pods[0]}, but it is not attached"
+        yield f"the kubelet assigned it to pod {each.pods[0]}, but it is not attached"
     if each.in_kernel is False:
         yield "the ledger says attached, but the link is not in the pod"
     if each.link and each.attachment and (recorded := each.attachment.attached):

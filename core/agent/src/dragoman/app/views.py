@@ -63,7 +63,7 @@ def _free(name: str, total: str, holders: Sequence[AllocationRow]) -> str:
         free = parse(total)
         for row in holders:
             free -= parse(_consumed(row, name))
-    except InvalidQuantity:  # such a device is not published, but a person wants to see it, and the others
+    except InvalidQuantity:  # such a device is not published, but must not break the listing
         return total
     return free.text
 

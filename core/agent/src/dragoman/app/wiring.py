@@ -14,8 +14,8 @@ from dragoman.host.cdi import CdiFolder
 from dragoman.host.links import HostLinks
 from dragoman.inventory.scanner import ScanTimes
 from dragoman.kube.access import Access
-from dragoman.kube.edge import KubeEdge
-from dragoman.kubelet.edge import KubeletOptions
+from dragoman.kube.clients import KubeClients
+from dragoman.kubelet.plugin import KubeletOptions
 from dragoman.kubelet.podresources import PodResourcesClient
 from dragoman.kubelet.registration import Retry
 from dragoman.ledger.ledger import Ledger
@@ -28,24 +28,24 @@ from dragoman_hookspecs import Context, Fault, HostPaths, InvalidConfig
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Outside:
+class Clients:
     """The clients for the API server, the kubelet and the host."""
 
     settings: Settings
     clock: Clock
-    kube: KubeEdge
+    kube: KubeClients
     links: HostLinks
     cdi: CdiFolder
     pod_resources: PodResourcesClient
 
     @classmethod
-    def build(cls, settings: Settings, node: str, clock: Clock) -> Outside:
+    def build(cls, settings: Settings, node: str, clock: Clock) -> Clients:
         """Build the components without connecting anything."""
         access = Access(server=settings.kubernetes.server, kubeconfig=settings.kubernetes.kubeconfig)
         return cls(
             settings=settings,
             clock=clock,
-            kube=KubeEdge.build(access, driver=settings.driver_name, node=node, clock=clock),
+            kube=KubeClients.build(access, driver=settings.driver_name, node=node, clock=clock),
             links=HostLinks(HostPaths(sys=settings.paths.sys, proc=settings.paths.proc)),
             cdi=CdiFolder(settings.paths.cdi_dir, settings.driver_name),
             pod_resources=PodResourcesClient(settings.paths.kubelet_root / "pod-resources" / "kubelet.sock", clock),
@@ -97,15 +97,15 @@ def sections(settings: Settings) -> Sections:
 def check_sections(plugins: PluginSet, old: Settings, new: Settings) -> None:
     """Raise ``InvalidConfig`` for errors in the plugins' sections that the old settings did not have already."""
 
-    def faults(settings: Settings) -> Sequence[Fault]:
+    def errors(settings: Settings) -> Sequence[Fault]:
         try:
             plugins.check(sections(settings))
         except InvalidConfig as error:
             return error.faults
         return ()
 
-    known = faults(old)
-    found = [fault for fault in faults(new) if fault not in known]
+    known = errors(old)
+    found = [error for error in errors(new) if error not in known]
     for plugin in () if found else plugins:
         required = {plugin.status.name, plugin.status.distribution} & set(new.required_plugins)
         if required and not sections(new).open(plugin.descriptor)[0]:
@@ -116,9 +116,9 @@ def check_sections(plugins: PluginSet, old: Settings, new: Settings) -> None:
 
 def limits(settings: Settings) -> Limits:
     """Return the hook timeouts."""
-    given = settings.limits
-    known = {field.name for field in fields(given)}
-    return Limits(**{field.name: getattr(given, field.name) for field in fields(Limits) if field.name in known})
+    configured = settings.limits
+    known = {field.name for field in fields(configured)}
+    return Limits(**{field.name: getattr(configured, field.name) for field in fields(Limits) if field.name in known})
 
 
 def scan_times(settings: Settings) -> ScanTimes:

@@ -62,11 +62,11 @@ async def _runs(path: Path) -> bool:
 async def _withdraw(settings: Settings) -> None:
     from dragoman.aio.clock import SystemClock  # noqa: PLC0415 - with the next
     from dragoman.kube.access import Access  # noqa: PLC0415 - imports the official client
-    from dragoman.kube.edge import KubeEdge  # noqa: PLC0415 - as above
+    from dragoman.kube.clients import KubeClients  # noqa: PLC0415 - as above
 
     node = settings.node
     access = Access(server=settings.kubernetes.server, kubeconfig=settings.kubernetes.kubeconfig)
-    edge = KubeEdge.build(access, driver=settings.driver_name, node=node, clock=SystemClock())
+    edge = KubeClients.build(access, driver=settings.driver_name, node=node, clock=SystemClock())
     try:
         await edge.client.connect()
         await edge.slices.withdraw()

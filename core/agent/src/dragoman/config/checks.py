@@ -19,7 +19,7 @@ _LABEL = re.compile(r"[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?")
 _UID = re.compile(r"[A-Za-z0-9][-A-Za-z0-9]{0,62}")
 
 
-def refuse(findings: Iterable[Finding]) -> None:
+def raise_if_invalid(findings: Iterable[Finding]) -> None:
     """Raise ``InvalidConfig`` if any finding has a message."""
     faults = [Fault(path, message) for path, message in findings if message]
     if faults:
@@ -112,7 +112,7 @@ def pools(entries: Sequence[PoolConfig]) -> Iterator[Finding]:
         for at, if_name in enumerate(pool.filter.if_names if pool.filter else ()):
             here = f"{path}.filter.ifNames[{at}]"
             if (there := if_names.setdefault(if_name, here)) != here:
-                yield here, f"{if_name!r} stands in {there} already; an interface belongs to one pool"
+                yield here, f"{if_name!r} is already listed in {there}; an interface belongs to one pool"
 
 
 def _pool_name(name: str) -> str | None:

@@ -1,7 +1,7 @@
 """Settings from the environment: ``DRAGOMAN_DRIVER_NAME``, ``DRAGOMAN_NRI__INDEX``.
 
 ``__`` separates levels. Names are matched to keys without regard to case and underscores, and values are read as the
-type of the key asks: text stays as it is, numbers and booleans as JSON, lists and objects as JSON. An empty variable
+key's type requires: text stays as it is, numbers and booleans as JSON, lists and objects as JSON. An empty variable
 sets nothing. Below ``deviceManagerConfigs`` and ``pluginConfigs`` the plugin's schema decides where it is known; where
 it is not, a value is JSON if it can be read as such and text otherwise, and a name in capitals becomes camelCase.
 """

@@ -26,7 +26,7 @@ class LabelRequirement:
     def __post_init__(self) -> None:
         needed = self.operator in {"In", "NotIn"}
         mismatch = f"must {'not ' if needed else ''}be empty with operator {self.operator}"
-        checks.refuse(
+        checks.raise_if_invalid(
             [
                 ("key", _label_key(self.key)),
                 ("values", mismatch if needed != bool(self.values) else None),
@@ -43,7 +43,7 @@ class LabelSelector:
     match_expressions: tuple[LabelRequirement, ...] = ()
 
     def __post_init__(self) -> None:
-        checks.refuse(
+        checks.raise_if_invalid(
             ("matchLabels", _label_key(key) or _label_value(value)) for key, value in self.match_labels.items()
         )
 

@@ -30,7 +30,7 @@ class Layer:
 
 
 @dataclass(frozen=True, slots=True)
-class _Sealed:
+class _Opaque:
     """A value that is replaced as a whole."""
 
     value: Any
@@ -47,7 +47,7 @@ def merge(layers: Sequence[Layer]) -> JsonObject:
     """Merge the layers. Nulls are kept, for ``without_nulls``."""
     from dynaconf.utils import object_merge  # noqa: PLC0415 - after packages.spare
 
-    merged: JsonObject = _open(reduce(object_merge, (_seal(layer.data) for layer in layers), {}))
+    merged: JsonObject = _unwrap(reduce(object_merge, (_wrap(layer.data) for layer in layers), {}))
     return merged
 
 
@@ -83,9 +83,9 @@ def walk(data: Mapping[str, Any], base: Path = ()) -> Iterator[tuple[Path, Any]]
             yield from walk(value, path)
 
 
-def _seal(value: Any) -> Any:
-    return {_Key(key): _seal(item) for key, item in value.items()} if isinstance(value, Mapping) else _Sealed(value)
+def _wrap(value: Any) -> Any:
+    return {_Key(key): _wrap(item) for key, item in value.items()} if isinstance(value, Mapping) else _Opaque(value)
 
 
-def _open(value: Any) -> Any:
-    return {key.name: _open(value[key]) for key in value} if isinstance(value, Mapping) else value.value
+def _unwrap(value: Any) -> Any:
+    return {key.name: _unwrap(value[key]) for key in value} if isinstance(value, Mapping) else value.value

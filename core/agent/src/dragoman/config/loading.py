@@ -27,7 +27,7 @@ class Loaded:
     """Checked settings and where they came from.
 
     ``origins``: the layer of each path that was set, such as ``nri.index``; what is not in it has its default.
-    ``raw``: what was set, in the form of a NodeConfig's ``spec``. ``warnings``: sentences for a person.
+    ``raw``: what was set, in the form of a NodeConfig's ``spec``. ``warnings``: messages for the user.
     """
 
     settings: Settings

@@ -46,7 +46,7 @@ class Paths:
 
     def __post_init__(self) -> None:
         paths = {json_key(f.name): getattr(self, f.name) for f in fields(self)}
-        checks.refuse((key, checks.absolute_path(path)) for key, path in paths.items() if path is not None)
+        checks.raise_if_invalid((key, checks.absolute_path(path)) for key, path in paths.items() if path is not None)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -59,7 +59,7 @@ class InventorySettings:
     """Seconds to wait for further changes before a change triggers a scan."""
 
     def __post_init__(self) -> None:
-        checks.refuse(
+        checks.raise_if_invalid(
             [
                 ("interval", checks.between(self.interval, 1, 86_400, "seconds")),
                 ("settle", checks.between(self.settle, 0, 60, "seconds")),
@@ -95,7 +95,7 @@ class Limits:
     register_commands: float = 5
 
     def __post_init__(self) -> None:
-        checks.refuse(
+        checks.raise_if_invalid(
             (json_key(f.name), checks.between(getattr(self, f.name), 0.01, 3600, "seconds")) for f in fields(self)
         )
 
@@ -110,7 +110,7 @@ class NriSettings:
     """Name among the runtime's NRI plugins."""
 
     def __post_init__(self) -> None:
-        checks.refuse([("index", checks.two_digits(self.index)), ("name", checks.dns_label(self.name))])
+        checks.raise_if_invalid([("index", checks.two_digits(self.index)), ("name", checks.dns_label(self.name))])
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -124,11 +124,11 @@ class KubernetesSettings:
 
     def __post_init__(self) -> None:
         both = self.kubeconfig is not None and self.server is not None
-        checks.refuse(
+        checks.raise_if_invalid(
             [
                 ("kubeconfig", None if self.kubeconfig is None else checks.absolute_path(self.kubeconfig)),
                 ("server", None if self.server is None else checks.http_url(self.server)),
-                ("server", "cannot be given together with kubeconfig" if both else None),
+                ("server", "cannot be set together with kubeconfig" if both else None),
             ]
         )
 
@@ -143,7 +143,7 @@ class LoggingSettings:
     """``text`` for people, ``json`` for log collectors."""
 
     def __post_init__(self) -> None:
-        checks.refuse(
+        checks.raise_if_invalid(
             [
                 ("level", checks.one_of(self.level, ("trace", "debug", "info", "warning", "error"))),
                 ("format", checks.one_of(self.format, ("text", "json"))),
@@ -159,7 +159,7 @@ class HealthSettings:
     """Seconds after which unchanged health is sent to the kubelet again."""
 
     def __post_init__(self) -> None:
-        checks.refuse([("interval", checks.between(self.interval, 1, 3600, "seconds"))])
+        checks.raise_if_invalid([("interval", checks.between(self.interval, 1, 3600, "seconds"))])
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -175,7 +175,7 @@ class MonitoringSettings:
         try:
             checks.listen_address(self.listen)
         except ValueError as error:
-            checks.refuse([("listen", str(error))])
+            checks.raise_if_invalid([("listen", str(error))])
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -186,7 +186,7 @@ class OrphanSettings:
     """Seconds before a device is freed whose claim, sandbox and kubelet entry are all gone."""
 
     def __post_init__(self) -> None:
-        checks.refuse([("graceTime", checks.between(self.grace_time, 0, 604_800, "seconds"))])
+        checks.raise_if_invalid([("graceTime", checks.between(self.grace_time, 0, 604_800, "seconds"))])
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -226,7 +226,7 @@ class Settings:
     orphans: OrphanSettings = field(default_factory=OrphanSettings)
 
     def __post_init__(self) -> None:
-        checks.refuse([*self._values(), *checks.pools(self.pools), *self._plugins()])
+        checks.raise_if_invalid([*self._values(), *checks.pools(self.pools), *self._plugins()])
 
     @property
     def node(self) -> str:

@@ -59,16 +59,16 @@ def check_document(document: Any, installed: Sequence[Descriptor], *, on_node: b
     if document.get("apiVersion") != API_VERSION:
         faults.append(Fault("apiVersion", f"must be {API_VERSION}"))
     if document["kind"] == CLUSTER_CONFIG:
-        faults += _decode_faults(ClusterConfigSpec, spec, prefix)
+        faults += _decode_errors(ClusterConfigSpec, spec, prefix)
         inner = spec.get("spec") if isinstance(spec, Mapping) else None
         spec, prefix = inner if isinstance(inner, Mapping) else {}, "spec.spec"
     report = _check_settings(spec, installed)
-    found = [*host_only_faults(spec, installed), *(each for each in report.faults if not _left_to_files(each))]
+    found = [*host_only_errors(spec, installed), *(each for each in report.faults if not _left_to_files(each))]
     report.faults = faults + [Fault(below(prefix, fault.path), fault.message) for fault in found]
     return report
 
 
-def host_only_faults(spec: Any, installed: Sequence[Descriptor]) -> list[Fault]:
+def host_only_errors(spec: Any, installed: Sequence[Descriptor]) -> list[Fault]:
     """Return an error for each host path, program or credential that the spec of a NodeConfig sets."""
     if not isinstance(spec, Mapping):
         return []
@@ -99,7 +99,7 @@ def _check_settings(spec: Any, installed: Sequence[Descriptor]) -> Report:
     for part, sections in ((_MANAGERS, managers), (_OTHERS, _only(spec, _OTHERS).plugin_configs)):
         for key, section in sections.items():
             if key in schemas[part]:
-                report.faults += _section_faults(schemas[part][key], section, f"{part}.{key}")
+                report.faults += _section_errors(schemas[part][key], section, f"{part}.{key}")
             else:
                 note = f"{part}.{key} is not checked: no plugin with this settings key is installed here"
                 report.notes.append(note + suggestion(key, list(schemas[part])))
@@ -126,14 +126,14 @@ def _only(spec: Mapping[str, Any], key: str) -> Settings:
         return Settings()
 
 
-def _section_faults(cls: Schema, section: Mapping[str, Any], path: str) -> Iterator[Fault]:
+def _section_errors(cls: Schema, section: Mapping[str, Any], path: str) -> Iterator[Fault]:
     own = dict(section)
     if not isinstance(own.pop("enabled", True), bool):
         yield Fault(f"{path}.enabled", "must be true or false")
-    yield from _decode_faults(cls, own, path)
+    yield from _decode_errors(cls, own, path)
 
 
-def _decode_faults(cls: Schema, data: object, path: str) -> Sequence[Fault]:
+def _decode_errors(cls: Schema, data: object, path: str) -> Sequence[Fault]:
     try:
         schema.decode(cls, data, path)
     except InvalidConfig as error:

@@ -45,7 +45,7 @@ class Node(Protocol):
     async def recover(self) -> None:
         """Start the plugins and recover devices. Also called after a full or cancelled ``become_passive``."""
 
-    async def take_calls(self) -> None:
+    async def serve_control_socket(self) -> None:
         """Take over the control socket, to receive forwarded calls."""
 
     async def become_active(self) -> None:
@@ -183,7 +183,7 @@ class Handover:
         async with self._gate.exclusive("recovery"):
             await self._node.recover()
         self._gate.open()
-        await self._node.take_calls()
+        await self._node.serve_control_socket()
         if old_agent is not None:
             # Do this first: while the runtime waits for the old agent, it accepts no new plugin.
             self._notifying = asyncio.create_task(self._notify(old_agent))

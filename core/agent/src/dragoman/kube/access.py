@@ -57,9 +57,9 @@ async def _load(access: Access, context: Context) -> credentials.Credentials:
         return credentials.load(context)
     what = "the kubeconfig's exec plugin"
     try:
-        return await access.wait_policy.run_blocking(f"{what} to give credentials", lambda: credentials.load(context))
+        return await access.wait_policy.run_blocking(f"{what} to return credentials", lambda: credentials.load(context))
     except TimeoutError:
-        raise AccessError(f"{what} gave no credentials within {access.wait_policy.timeout:g} s") from None
+        raise AccessError(f"{what} returned no credentials within {access.wait_policy.timeout:g} s") from None
 
 
 def _context(access: Access) -> Context:

@@ -11,15 +11,15 @@ import msgspec
 from dragoman.aio.clock import Clock
 from dragoman.kube.client import KubeClient, decode
 from dragoman.kube.conditions import TransitionTimes, entry_key
+from dragoman.kube.decoding import LEVELS, is_truncated
 from dragoman.kube.errors import ApiError, ServerUnavailable
-from dragoman.kube.reading import LEVELS, is_cut
 from dragoman.kube.retry import with_retries
 from dragoman.kube.versions import Api, Versions
 from dragoman.model.claims import AllocationResult, Claim, ClaimRef, Consumer, OpaqueConfig, StatusEntry
 from dragoman.model.errors import ClaimNotFound, ClaimReplaced, Unavailable
 
 POD_CLAIM_NAME = "resource.kubernetes.io/pod-claim-name"
-"""Annotation of a claim made from a template: the name under ``pod.spec.resourceClaims``. Empty is none (KEP-5304)."""
+"""Annotation of a claim from a template: its name in ``pod.spec.resourceClaims``. Empty is none (KEP-5304)."""
 
 
 class Result(msgspec.Struct, rename="camel"):
@@ -122,9 +122,7 @@ class ClaimReader:
         """
         claim = await self.find(ref.namespace, ref.name)
         if claim.uid != ref.uid:
-            raise ClaimReplaced(
-                f"{ref} has UID {claim.uid} now, {ref.uid} was asked for: it was deleted and made again"
-            )
+            raise ClaimReplaced(f"{ref} has UID {claim.uid} now, {ref.uid} was asked for: it was deleted and recreated")
         return claim
 
     async def find(self, namespace: str, name: str) -> Claim:
@@ -199,7 +197,7 @@ def _config(entry: Config, opaque: Opaque) -> OpaqueConfig:
         parameters=opaque.parameters or {},
         requests=tuple(entry.requests or ()),
         fault=f"they are nested more than {LEVELS} levels deep: write them flatter"
-        if is_cut(opaque.parameters)
+        if is_truncated(opaque.parameters)
         else "",
     )
 

@@ -17,8 +17,8 @@ from urllib3.exceptions import HTTPError, ProtocolError
 
 from dragoman.aio.threads import DaemonThreads
 from dragoman.kube.access import Access, open_transport
+from dragoman.kube.decoding import read
 from dragoman.kube.errors import AccessError, ServerUnavailable
-from dragoman.kube.reading import read
 from dragoman.kube.transport import Transport
 from dragoman.kube.watch import WatchStream
 
@@ -102,9 +102,9 @@ class KubeClient:
         except TimeoutError as error:
             raise ServerUnavailable(f"{what}: no answer within {self._timeout:g} s") from error
 
-    def watch(self, path: str, query: Mapping[str, str], *, silence: float) -> WatchStream:
-        """Return a watch to iterate over within ``async with``. It fails after ``silence`` seconds without data."""
-        timeout = Timeout(connect=_CONNECT_SECONDS, read=silence)
+    def watch(self, path: str, query: Mapping[str, str], *, idle_timeout: float) -> WatchStream:
+        """Return a watch to iterate over within ``async with``. It fails after ``idle_timeout`` idle seconds."""
+        timeout = Timeout(connect=_CONNECT_SECONDS, read=idle_timeout)
         connect = partial(self._send, "GET", path, query, {"Accept": JSON}, None, timeout)
         return WatchStream(f"watch {path}", connect, self._streams)
 
@@ -141,7 +141,7 @@ def _read(what: str, response: Any) -> bytes:
     try:
         return response.data or b""
     except (HTTPError, OSError) as error:
-        raise ServerUnavailable(f"{what}: the answer broke off: {error}") from error
+        raise ServerUnavailable(f"{what}: the response was truncated: {error}") from error
 
 
 def decode(what: str, body: bytes, kind: type[T]) -> T:
@@ -149,4 +149,4 @@ def decode(what: str, body: bytes, kind: type[T]) -> T:
     try:
         return read(body, kind)
     except msgspec.DecodeError as error:
-        raise ServerUnavailable(f"{what}: the answer cannot be read: {error}") from error
+        raise ServerUnavailable(f"{what}: the response cannot be read: {error}") from error

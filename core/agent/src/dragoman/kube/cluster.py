@@ -24,7 +24,7 @@ _POLL_SECONDS: Final = 0.2
 class KubeCluster:
     """Implements ``dragoman_hookspecs.Cluster`` from any thread but that of the loop. ``manager`` names field managers.
 
-    ``wait_policy`` is told of requests that take long. Raises ``ServerUnavailable`` once the loop has ended.
+    ``wait_policy`` reports slow requests. Raises ``ServerUnavailable`` once the loop has ended.
     """
 
     def __init__(
@@ -55,18 +55,18 @@ class KubeCluster:
         """Follow a collection until ``stopped``; ``changed`` is called in the caller's thread."""
         events: queue.SimpleQueue[tuple[str, JsonObject]] = queue.SimpleQueue()
         work = follow(self._client, self._clock, path, lambda type_, item: events.put((type_, item)))
-        following = self._submit(work)
+        watching = self._submit(work)
         try:
             while not stopped.is_set():
                 try:
                     event = events.get(timeout=_POLL_SECONDS)
                 except queue.Empty:
-                    if following.done():
-                        following.result()
+                    if watching.done():
+                        watching.result()
                     continue
                 changed(*event)
         finally:
-            following.cancel()
+            watching.cancel()
 
     def apply(self, path: str, body: JsonObject) -> JsonObject:
         """Server-side apply."""
@@ -96,8 +96,8 @@ class KubeCluster:
         return decode(path, self._result(path, request), dict[str, Any])
 
     def _result(self, path: str, work: Coroutine[Any, Any, _T]) -> _T:
-        told = self._wait_policy.wait(f"the API server to answer about {path}", work)
-        return self._submit(told, work).result()
+        reported = self._wait_policy.wait(f"the API server to answer about {path}", work)
+        return self._submit(reported, work).result()
 
     def _submit(self, work: Coroutine[Any, Any, _T], *within: Coroutine[Any, Any, _T]) -> Future[_T]:
         try:

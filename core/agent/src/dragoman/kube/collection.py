@@ -11,9 +11,9 @@ import msgspec
 
 from dragoman.aio.clock import Clock
 from dragoman.kube.client import KubeClient, decode
+from dragoman.kube.decoding import read
 from dragoman.kube.errors import ApiError
-from dragoman.kube.follow import Follower, Position
-from dragoman.kube.reading import read
+from dragoman.kube.reflector import Position, Reflector
 from dragoman.kube.watch import WatchEvent, watch_query
 from dragoman_hookspecs import JsonObject
 
@@ -49,9 +49,9 @@ async def read_all(client: KubeClient, path: str) -> tuple[list[JsonObject], str
             items, query = [], {}
             continue
         items += page.items or ()
-        if not (following := page.metadata.get("continue")):
+        if not (token := page.metadata.get("continue")):
             return items, str(page.metadata.get("resourceVersion", ""))
-        query = {"limit": str(PAGE), "continue": str(following)}
+        query = {"limit": str(PAGE), "continue": str(token)}
 
 
 async def follow(client: KubeClient, clock: Clock, path: str, emit: Emit) -> None:
@@ -61,7 +61,7 @@ async def follow(client: KubeClient, clock: Clock, path: str, emit: Emit) -> Non
     ``ApiError`` if access is denied or the kind is not served.
     """
     changes = _Changes(client, path, emit)
-    await Follower(client, clock, path, position=changes.position, take=changes.take, final=_FINAL).run()
+    await Reflector(client, clock, path, position=changes.position, on_event=changes.on_event, final=_FINAL).run()
 
 
 class _Changes:
@@ -79,19 +79,19 @@ class _Changes:
         gone = dict(self._known)
         for item in items:
             gone.pop(_key(item), None)
-            self._see("MODIFIED" if _key(item) in self._known else "ADDED", item)
+            self._observe("MODIFIED" if _key(item) in self._known else "ADDED", item)
         for metadata in gone.values():
-            self._see("DELETED", {"metadata": metadata})
+            self._observe("DELETED", {"metadata": metadata})
         if not self._synced:
             self._synced = True
             self._emit(SYNCED, {})
         path, selectors = _split_query(self._path)
         return path, {**selectors, **watch_query(version)}
 
-    def take(self, event: WatchEvent) -> None:
-        self._see(event.type, read(event.object, dict[str, Any]))
+    def on_event(self, event: WatchEvent) -> None:
+        self._observe(event.type, read(event.object, dict[str, Any]))
 
-    def _see(self, type_: str, item: JsonObject) -> None:
+    def _observe(self, type_: str, item: JsonObject) -> None:
         key, metadata = _key(item), item["metadata"]
         if type_ == "DELETED":
             if self._known.pop(key, None) is not None:

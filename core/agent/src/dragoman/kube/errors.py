@@ -8,7 +8,7 @@ from typing import Any
 
 import msgspec
 
-from dragoman.kube.reading import read
+from dragoman.kube.decoding import read
 from dragoman.model.claims import ClaimRef
 from dragoman.model.errors import Unavailable
 from dragoman_hookspecs import ApiRefused
@@ -94,7 +94,7 @@ class ApiError(ApiRefused):
 
 def replacement(claim: ClaimRef) -> ApiError:
     """Return the error for a claim that was deleted and recreated."""
-    return ApiError(HTTPStatus.CONFLICT, REPLACED, f"{claim} was deleted and made again")
+    return ApiError(HTTPStatus.CONFLICT, REPLACED, f"{claim} was deleted and recreated")
 
 
 class ServerUnavailable(Unavailable):
@@ -115,9 +115,9 @@ def failure(what: str, status: int, headers: Mapping[str, Any], body: bytes) -> 
     message = parsed.message or body[:200].decode(errors="replace").strip()
     if status == 429 or status >= 500:
         from_gateway = status in _GATEWAY and parsed.kind != "Status"
-        who = "what stands before the API server" if from_gateway else "the API server"
-        sentence = ": ".join(filter(None, [what, f"{who} answered {status}", message]))
-        return ServerUnavailable(sentence, status=None if from_gateway else status, retry_after=_retry_after(headers))
+        who = "a proxy in front of the API server" if from_gateway else "the API server"
+        text = ": ".join(filter(None, [what, f"{who} answered {status}", message]))
+        return ServerUnavailable(text, status=None if from_gateway else status, retry_after=_retry_after(headers))
     if status == HTTPStatus.UNAUTHORIZED:
         message = f"{message} ({_UNAUTHORIZED})".lstrip()
     details = parsed.details or _Details()

@@ -22,7 +22,7 @@ _QUEUE = 256
 _SERIES = 512
 """How many written events are remembered, so that a repeat increments their count."""
 _MESSAGE = 1024
-_PAUSE = 1.0
+_RETRY_DELAY = 1.0
 """Seconds before the next write after a failure."""
 _TRIES = 5
 _API_VERSIONS = {"Pod": "v1", "ResourceClaim": "resource.k8s.io/v1", "NodeConfig": "dragoman.dev/v1alpha1"}
@@ -42,7 +42,7 @@ class _Waiting:
 
 
 class EventWriter:
-    """Implements ``EventSink``. ``dropped`` counts events that found the queue full or were given up."""
+    """Implements ``EventSink``. ``dropped`` counts events that found the queue full or could not be written."""
 
     def __init__(self, client: KubeClient, clock: Clock, *, driver: str, node: str) -> None:
         self._client = client
@@ -91,7 +91,7 @@ class EventWriter:
             try:
                 await self._write(event, waiting)
             except Unavailable:
-                await self._clock.sleep(_PAUSE)
+                await self._clock.sleep(_RETRY_DELAY)
             except ApiError as error:
                 logger.debug("event {} was refused: {}", event.reason, error)
                 break

@@ -12,14 +12,14 @@ from dragoman.aio.backoff import Backoff
 from dragoman.aio.clock import Clock
 from dragoman.kube.client import MERGE_PATCH, KubeClient, decode
 from dragoman.kube.collection import Page
+from dragoman.kube.decoding import read
 from dragoman.kube.errors import ApiError
-from dragoman.kube.follow import Follower, Position
-from dragoman.kube.reading import read
+from dragoman.kube.reflector import Position, Reflector
 from dragoman.kube.watch import WatchEvent, watch_query
 from dragoman_hookspecs import JsonObject
 
 PATH: Final = "/apis/dragoman.dev/v1alpha1/nodeconfigs"
-_FIRST_RETRY, _LONGEST_RETRY = 2.0, 60.0
+_FIRST_RETRY, _MAX_RETRY = 2.0, 60.0
 """Seconds between attempts while the CRD or the permission is missing."""
 
 
@@ -52,7 +52,7 @@ class NodeConfigClient:
 
         A denied read is not a change: an API server that is starting denies everything for a moment.
         """
-        backoff = Backoff(_FIRST_RETRY, _LONGEST_RETRY)
+        backoff = Backoff(_FIRST_RETRY, _MAX_RETRY)
 
         async def position() -> Position:
             version = await self.fetch()
@@ -61,22 +61,22 @@ class NodeConfigClient:
                 raise ApiError(HTTPStatus.NOT_FOUND, "NotFound", "the CRD is not installed")
             return PATH, watch_query(version) | self._selector
 
-        def take(event: WatchEvent) -> None:
+        def on_event(event: WatchEvent) -> None:
             backoff.reset()
             self.current = None if event.type == "DELETED" else read(event.object, dict[str, Any])
             changed()
 
-        follower = Follower(
+        reflector = Reflector(
             self._client,
             self._clock,
             "the NodeConfig",
             position=position,
-            take=take,
+            on_event=on_event,
             final={403, 404},
         )
         while True:
             try:
-                await follower.run()
+                await reflector.run()
             except ApiError as error:
                 delay = backoff.next()
                 logger.log("INFO" if delay == _FIRST_RETRY else "TRACE", "cannot read the NodeConfig: {}", error)

@@ -75,7 +75,7 @@ class DesiredSlices:
         return self._contents[index]
 
     def same(self, index: int, stored: StoredSlice) -> bool:
-        """Return whether the stored slice equals the desired one, or what the server last made of it."""
+        """Return whether the stored slice equals the desired one, or what the server last stored for it."""
         form = comparable(stored.spec)
         return form == self._forms[index] or self.behaviour.adopted.get(index) == (self._forms[index], form)
 

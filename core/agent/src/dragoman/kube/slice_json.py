@@ -80,9 +80,9 @@ def _capacity(capacity: Capacity) -> JsonObject:
 
 
 def _policy(policy: RequestPolicy) -> JsonObject:
-    bounds = _given(min=policy.minimum, max=policy.maximum, step=policy.step)
+    bounds = _without_none(min=policy.minimum, max=policy.maximum, step=policy.step)
     values = list(policy.valid_values)
-    return _given(default=policy.default, validValues=values or None, validRange=bounds or None)
+    return _without_none(default=policy.default, validValues=values or None, validRange=bounds or None)
 
 
 def _counter_set(counter_set: CounterSet) -> JsonObject:
@@ -101,15 +101,15 @@ def _node_allocatable(entry: NodeAllocatable) -> JsonObject:
     mapping, overhead = entry.mapping, entry.overhead
     result: JsonObject = {}
     if mapping is not None:
-        result["mapping"] = _given(
+        result["mapping"] = _without_none(
             capacityKey=mapping.capacity_key,
             capacityMultiplier=mapping.capacity_multiplier,
             deviceMultiplier=mapping.device_multiplier,
         )
     if overhead is not None:
-        result["overhead"] = _given(perPod=overhead.per_pod, perContainer=overhead.per_container)
+        result["overhead"] = _without_none(perPod=overhead.per_pod, perContainer=overhead.per_container)
     return result
 
 
-def _given(**members: Any) -> JsonObject:
+def _without_none(**members: Any) -> JsonObject:
     return {key: value for key, value in members.items() if value is not None}

@@ -12,8 +12,8 @@ from dragoman.aio.backoff import Backoff
 from dragoman.aio.clock import Clock
 from dragoman.aio.timer import Timer
 from dragoman.kube.client import KubeClient
-from dragoman.kube.follow import Follower, Position
-from dragoman.kube.reading import read
+from dragoman.kube.decoding import read
+from dragoman.kube.reflector import Position, Reflector
 from dragoman.kube.slice_cache import SliceCache, SliceObject
 from dragoman.kube.slice_content import DesiredSlices
 from dragoman.kube.slice_sync import SliceSync
@@ -35,7 +35,7 @@ def _recreate_delay() -> float:
 class SlicePublisher:
     """Implements ``SliceSink``.
 
-    ``recreate_delay`` returns the seconds before a deleted slice is recreated. ``silence`` is the watch's
+    ``recreate_delay`` returns the seconds before a deleted slice is recreated. ``idle_timeout`` is the watch's
     idle timeout in seconds.
     """
 
@@ -48,7 +48,7 @@ class SlicePublisher:
         driver: str,
         node: str,
         recreate_delay: Callable[[], float] = _recreate_delay,
-        silence: float = IDLE_TIMEOUT,
+        idle_timeout: float = IDLE_TIMEOUT,
     ) -> None:
         self._recreate_delay = recreate_delay
         self._lock = asyncio.Lock()
@@ -60,16 +60,16 @@ class SlicePublisher:
         self._writer = SliceWriter(client, driver=driver, node=node)
         self._sync = SliceSync(self._writer, versions, SliceCache(self._changed), driver=driver, node=node)
         self._timer = Timer(clock, self._repair)
-        self._follower = Follower(
+        self._reflector = Reflector(
             client,
             clock,
             "the slices of this node",
             position=self._position,
-            take=self._take,
-            silence=silence,
-            ended=self._sync.invalidate,
+            on_event=self._on_event,
+            idle_timeout=idle_timeout,
+            on_end=self._sync.invalidate,
         )
-        self._following: asyncio.Task[None] | None = None
+        self._watch_task: asyncio.Task[None] | None = None
 
     async def publish(self, pool: PoolSpec) -> Sequence[str]:
         """Write what differs, keep it that way until the next call, and return warnings about omitted fields.
@@ -81,8 +81,8 @@ class SlicePublisher:
         async with self._lock:
             if self._wanted is None or self._wanted.pool != pool:
                 self._wanted = DesiredSlices(pool, self._wanted)
-            if self._following is None:
-                self._following = asyncio.create_task(self._follower.run())
+            if self._watch_task is None:
+                self._watch_task = asyncio.create_task(self._reflector.run())
             self._reported = None
             await self._reconcile(self._wanted)
             self._reported = refusals, warnings = self._wanted.refusals(), self._wanted.warnings()
@@ -103,9 +103,9 @@ class SlicePublisher:
 
     async def pause(self) -> None:
         """Stop watching and repairing until the next ``publish``, so that another agent can own the slices."""
-        if self._following is not None:
-            self._following.cancel()
-            self._following = None
+        if self._watch_task is not None:
+            self._watch_task.cancel()
+            self._watch_task = None
         self._timer.stop()
         self._sync.invalidate()
 
@@ -147,7 +147,7 @@ class SlicePublisher:
             api, version = self._sync.position
         return collection(api), watch_query(version) | {"fieldSelector": self._writer.selector}
 
-    def _take(self, event: WatchEvent) -> None:
+    def _on_event(self, event: WatchEvent) -> None:
         self._sync.cache.see(event.type, read(event.object, SliceObject).stored())
 
     def _changed(self, deleted: bool) -> None:

@@ -30,7 +30,7 @@ _NODES_OWN = "associated-node:patch and associated-node:update"
 _BOUND = "and a token that is bound to the node (arbitrary-node:… without one, or where the device is not local)"
 
 _FINAL = (HTTPStatus.BAD_REQUEST, HTTPStatus.REQUEST_ENTITY_TOO_LARGE, HTTPStatus.UNPROCESSABLE_ENTITY)
-"""Statuses that reject the content. All others may pass with time."""
+"""Statuses that reject the content. All others may be transient."""
 
 
 class StatusWriter:
@@ -112,7 +112,7 @@ class StatusWriter:
                 raise
             # Either the UID precondition failed, or the server ran out of retries against other writers.
             await self._learn(api, claim)
-            raise ServerUnavailable(f"others write {claim} too: {error.message}", status=error.status) from error
+            raise ServerUnavailable(f"conflicting writes to {claim}: {error.message}", status=error.status) from error
         return decode(path, raw, ClaimObject)
 
     def _entry(self, claim: ClaimRef, device: DeviceStatus) -> JsonObject:
@@ -163,8 +163,8 @@ class StatusWriter:
         for cause in error.causes:
             if cause.reason == "FieldValueForbidden" and cause.field == "status.devices":
                 need = f"{_NODES_OWN} on resourceclaims/driver (resource.k8s.io) for the resource name {self._driver}"
-                sentence = f"{what}: {cause.message}; the agent's account needs the verbs {need}, {_BOUND}"
-                return ServerUnavailable(sentence, status=error.status)
+                text = f"{what}: {cause.message}; the agent's account needs the verbs {need}, {_BOUND}"
+                return ServerUnavailable(text, status=error.status)
         if error.status not in _FINAL:
             # A rejected token, or a server of another version behind the same address.
             return ServerUnavailable(f"{what}: {error}", status=error.status)

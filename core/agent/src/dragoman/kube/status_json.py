@@ -75,7 +75,7 @@ def _condition(condition: Condition, since: str) -> JsonObject:
         "type": condition.type,
         "status": condition.status,
         "reason": _reason(condition.reason),
-        "message": _cut(condition.message, MESSAGE_BYTES),
+        "message": _truncate(condition.message, MESSAGE_BYTES),
         "lastTransitionTime": since,
     }
 
@@ -99,5 +99,5 @@ def _network(network: NetworkData | None) -> JsonObject:
     return result
 
 
-def _cut(text: str, limit: int) -> str:
+def _truncate(text: str, limit: int) -> str:
     return text.encode()[:limit].decode(errors="ignore")

@@ -70,7 +70,7 @@ async def put_status(
                 raise
         else:
             return decode(path, answer, ClaimObject)
-    raise ServerUnavailable(f"{claim} was changed by somebody else at each of {_TRIES} attempts", status=409)
+    raise ServerUnavailable(f"{claim} was changed by another client during each of {_TRIES} attempts", status=409)
 
 
 async def _read(client: KubeClient, path: str) -> bytes:
@@ -79,7 +79,9 @@ async def _read(client: KubeClient, path: str) -> bytes:
     except ApiError as error:
         # The error body is protobuf too. Repeat the request in JSON to raise it with its reason.
         await client.get(path)
-        raise ServerUnavailable(f"{path} was refused and then it was not: {error}", status=error.status) from error
+        raise ServerUnavailable(
+            f"{path} was rejected as protobuf but not as JSON: {error}", status=error.status
+        ) from error
 
 
 def replaced(content: bytes, claim: ClaimRef, driver: str, entries: Sequence[JsonObject]) -> bytes:

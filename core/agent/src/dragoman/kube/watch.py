@@ -13,8 +13,8 @@ from typing import Any, Self
 import msgspec
 from urllib3.exceptions import HTTPError
 
+from dragoman.kube.decoding import read
 from dragoman.kube.errors import ServerUnavailable, event_failure
-from dragoman.kube.reading import read
 from dragoman_hookspecs import DragomanError
 
 PERIOD = (300, 600)

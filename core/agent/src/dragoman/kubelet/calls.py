@@ -34,7 +34,7 @@ class Calls:
         return await asyncio.shield(task)
 
     async def drain(self, seconds: float) -> int:
-        """Wait for the running calls, at most so long; return the number of those that still run."""
+        """Wait for the running calls, at most ``seconds``; return how many are still running."""
         running = tuple(self._running)
         if not running:
             return 0

@@ -16,7 +16,7 @@ from dragoman.model.claims import ClaimRef, PrepareAnswer, PreparedDevice
 DRA_VERSIONS: Final = ("v1.DRAPlugin", "v1beta1.DRAPlugin")
 """How the versions are named at registration; the kubelet takes the first that it knows."""
 
-NO_ANSWER: Final = "the driver gave no answer for it; see the agent's log"
+NO_ANSWER: Final = "the driver returned no result for it; see the agent's log"
 
 Answer = TypeVar("Answer")
 
@@ -33,7 +33,7 @@ class _Dra:
         self._messages = messages
         self._claims = claims
         self._calls = calls
-        self._knows_shares = "share_id" in messages.Device.DESCRIPTOR.fields_by_name
+        self._has_share_id = "share_id" in messages.Device.DESCRIPTOR.fields_by_name
 
     def handler(self) -> Handler:
         methods = {"NodePrepareResources": self._prepare, "NodeUnprepareResources": self._unprepare}
@@ -70,7 +70,7 @@ class _Dra:
             device_name=device.device,
             cdi_device_ids=device.cdi_device_ids,
         )
-        if self._knows_shares and device.share_id is not None:
+        if self._has_share_id and device.share_id is not None:
             message.share_id = device.share_id
         return message
 
@@ -78,12 +78,12 @@ class _Dra:
 async def _guarded(
     work: Callable[[Sequence[ClaimRef]], Awaitable[Mapping[str, Answer]]], claims: Sequence[ClaimRef]
 ) -> tuple[Mapping[str, Answer], str]:
-    """Return the answers, and what to say of a claim that has none."""
+    """Return the answers, and the error message for a claim that has none."""
     try:
         return await work(claims), NO_ANSWER
     except Exception as error:  # noqa: BLE001 - a gRPC error would discard the answers of the whole batch
         logger.exception("the claim service failed for {} claims", len(claims))
-        return {}, f"the driver failed inside, {type(error).__name__}: {error}; see the agent's log"
+        return {}, f"internal driver error, {type(error).__name__}: {error}; see the agent's log"
 
 
 def _refs(claims: Iterable[Any]) -> list[ClaimRef]:

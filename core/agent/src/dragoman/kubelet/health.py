@@ -28,10 +28,10 @@ _STATES: Final = {
 }
 
 
-def health_services(source: HealthSource, pool: str, clock: Clock, ending: asyncio.Event) -> list[Handler]:
-    """Create both services. All devices are of the node's one pool. Streams end when ``ending`` is set."""
+def health_services(source: HealthSource, pool: str, clock: Clock, stopping: asyncio.Event) -> list[Handler]:
+    """Create both services. All devices are of the node's one pool. Streams end when ``stopping`` is set."""
     return [
-        _HealthStreams(messages, source, pool, clock, ending).handler()
+        _HealthStreams(messages, source, pool, clock, stopping).handler()
         for messages in (health_v1_pb2, health_v1alpha1_pb2)
     ]
 
@@ -39,12 +39,12 @@ def health_services(source: HealthSource, pool: str, clock: Clock, ending: async
 class _HealthStreams:
     """One version."""
 
-    def __init__(self, messages: Any, source: HealthSource, pool: str, clock: Clock, ending: asyncio.Event) -> None:
+    def __init__(self, messages: Any, source: HealthSource, pool: str, clock: Clock, stopping: asyncio.Event) -> None:
         self._messages = messages
         self._source = source
         self._pool = pool
         self._clock = clock
-        self._ending = ending
+        self._stopping = stopping
 
     def handler(self) -> Handler:
         return service(self._messages.DESCRIPTOR, "DRAResourceHealth", {"NodeWatchResources": self._watch})
@@ -54,27 +54,27 @@ class _HealthStreams:
 
         A source that ends or fails is restarted. Meanwhile each device becomes unknown when its report times out.
         """
-        while not self._ending.is_set():
+        while not self._stopping.is_set():
             try:
                 async with aclosing(self._source.watch()) as lists:  # type: ignore[type-var]  # sources are generators
                     while (reports := await self._next(lists)) is not None:
                         yield self._response(reports)
             except Exception:  # noqa: BLE001 - whatever the source raises, the stream must stay open
-                logger.exception("the health source failed; it is asked again")
+                logger.exception("the health source failed; restarting it")
             with suppress(TimeoutError):
-                await wait_for(self._clock, RETRY_SECONDS, self._ending.wait())
+                await wait_for(self._clock, RETRY_SECONDS, self._stopping.wait())
 
     async def _next(self, lists: AsyncIterator[Sequence[HealthReport]]) -> Sequence[HealthReport] | None:
-        """Return the next list; None where there is none, or the agent ends."""
-        following = asyncio.ensure_future(anext(lists, None))
-        ending = asyncio.ensure_future(self._ending.wait())
+        """Return the next list; None if the source is exhausted or the agent stops."""
+        next_list = asyncio.ensure_future(anext(lists, None))
+        stopping = asyncio.ensure_future(self._stopping.wait())
         try:
-            await asyncio.wait({following, ending}, return_when=asyncio.FIRST_COMPLETED)
-            return following.result() if following.done() else None
+            await asyncio.wait({next_list, stopping}, return_when=asyncio.FIRST_COMPLETED)
+            return next_list.result() if next_list.done() else None
         finally:
-            for task in (following, ending):
+            for task in (next_list, stopping):
                 task.cancel()
-            await asyncio.gather(following, ending, return_exceptions=True)
+            await asyncio.gather(next_list, stopping, return_exceptions=True)
 
     def _response(self, reports: Sequence[HealthReport]) -> Any:
         now = int(self._clock.now())

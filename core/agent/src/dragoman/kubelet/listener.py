@@ -1,6 +1,6 @@
 """A gRPC server on a unix socket whose file is under our own control.
 
-gRPC would bind with the mode of the umask and remove whatever stands at its path when it ends. So it binds a hidden
+gRPC would bind with the mode of the umask and remove whatever is at its path when it stops. So it binds a hidden
 name, and the file gets its mode before it is renamed into place: watchers see it appear once and complete, a stale
 file of a dead process is replaced, and at the end only our own inode is removed.
 """
@@ -18,7 +18,7 @@ from loguru import logger
 
 from dragoman.aio.clock import Clock
 from dragoman.kubelet.rpc import Handler
-from dragoman.kubelet.sockets import SocketFailed, make_folder, temporary_socket
+from dragoman.kubelet.sockets import SocketFailed, create_folder, temporary_socket
 
 POLL_SECONDS: Final = 1.0
 KEPT_SERVERS: Final = 4
@@ -29,7 +29,7 @@ Inode = tuple[int, int]
 class Listener:
     """Serves ``services`` at ``path``.
 
-    When it is opened again because its file was lost, the connections that the earlier servers still have go on.
+    When it is opened again because its file was lost, the earlier servers keep their open connections.
     ``own_folder``: the folder is the driver's alone.
     """
 
@@ -38,13 +38,13 @@ class Listener:
         self._services = services
         self._own_folder = own_folder
         self._servers: list[grpc.aio.Server] = []
-        self._ending: set[asyncio.Future[None]] = set()
+        self._stopping: set[asyncio.Future[None]] = set()
         self._inode: Inode | None = None
         self._binds = 0
 
     async def open(self) -> None:
         """Bind and serve, in place of whatever file is there. Raises ``SocketFailed``."""
-        make_folder(self.path.parent, own=self._own_folder)
+        create_folder(self.path.parent, own=self._own_folder)
         server = grpc.aio.server(options=[("grpc.so_reuseport", 0)])
         server.add_generic_rpc_handlers(self._services)
         hidden = self._bind(server)
@@ -54,14 +54,14 @@ class Listener:
         try:
             self._put_in_place(hidden)
         except SocketFailed:
-            await self._end(server, grace=0)
+            await self._stop_server(server, grace=0)
             raise
         logger.info("listening on {}", self.path)
         for old in self._servers[:-KEPT_SERVERS]:
-            await self._end(old, grace=0)
+            await self._stop_server(old, grace=0)
 
     def lost(self) -> bool:
-        """Return whether the file is not, or no more, the one that was bound."""
+        """Return whether the file is missing or is not the one that was bound."""
         return self._inode is None or _inode(self.path) != self._inode
 
     async def close(self, grace: float) -> None:
@@ -70,9 +70,9 @@ class Listener:
             self.path.unlink(missing_ok=True)
         self._inode = None
         for server in list(self._servers):
-            await self._end(server, grace)
-        if self._ending:
-            await asyncio.wait(self._ending)  # begun by a call that was cancelled
+            await self._stop_server(server, grace)
+        if self._stopping:
+            await asyncio.wait(self._stopping)  # begun by a call that was cancelled
 
     async def keep(self, clock: Clock) -> None:
         """Open again whenever the file was lost. Runs until it is cancelled."""
@@ -82,7 +82,7 @@ class Listener:
                 await self._reopen()
 
     async def _reopen(self) -> None:
-        logger.warning("the socket file {} was lost and is made again", self.path)
+        logger.warning("the socket file {} was lost; recreating it", self.path)
         try:
             await self.open()
         except SocketFailed as error:
@@ -110,12 +110,12 @@ class Listener:
             self._inode = None
             raise SocketFailed(f"cannot put the socket {self.path} in place: {error.strerror}; remove it") from error
 
-    async def _end(self, server: grpc.aio.Server, grace: float) -> None:
+    async def _stop_server(self, server: grpc.aio.Server, grace: float) -> None:
         self._servers.remove(server)
         # Use a separate task: gRPC swallows a cancellation that arrives just as it finishes.
         stopping = asyncio.ensure_future(server.stop(grace))
-        self._ending.add(stopping)
-        stopping.add_done_callback(self._ending.discard)
+        self._stopping.add(stopping)
+        stopping.add_done_callback(self._stopping.discard)
         await asyncio.wait({stopping})
         stopping.result()
 

@@ -15,9 +15,9 @@ from dragoman.kubelet.rpc import call
 from dragoman.model.claims import PodDevice
 from dragoman.model.errors import Unavailable
 
-FIRST_PAUSE: Final = 0.02
-LONGEST_PAUSE: Final = 0.2
-PASSING: Final = (grpc.StatusCode.UNAVAILABLE, grpc.StatusCode.RESOURCE_EXHAUSTED)
+FIRST_DELAY: Final = 0.02
+MAX_DELAY: Final = 0.2
+TRANSIENT: Final = (grpc.StatusCode.UNAVAILABLE, grpc.StatusCode.RESOURCE_EXHAUSTED)
 """Transient errors: a missing socket, a kubelet restart, or its shared limit of 100 calls a second."""
 
 
@@ -36,16 +36,16 @@ class PodResourcesClient:
         """
         request = podresources_pb2.GetPodResourcesRequest(pod_name=pod, pod_namespace=namespace)
         deadline = self._clock.monotonic() + self._timeout
-        backoff = Backoff(FIRST_PAUSE, LONGEST_PAUSE)
+        backoff = Backoff(FIRST_DELAY, MAX_DELAY)
         while True:
             pause = backoff.next()
             try:
-                response = await self._get(request, max(deadline - self._clock.monotonic(), FIRST_PAUSE))
+                response = await self._get(request, max(deadline - self._clock.monotonic(), FIRST_DELAY))
                 return list(dict.fromkeys(_devices(response.pod_resources)))
             except grpc.aio.AioRpcError as error:
                 if _has_no_answer(error):
                     return []
-                if error.code() not in PASSING or self._clock.monotonic() + pause >= deadline:
+                if error.code() not in TRANSIENT or self._clock.monotonic() + pause >= deadline:
                     raise self._unavailable(namespace, pod, error) from error
             await self._clock.sleep(pause)
 
@@ -58,7 +58,7 @@ class PodResourcesClient:
 
     def _unavailable(self, namespace: str, pod: str, error: grpc.aio.AioRpcError) -> Unavailable:
         return Unavailable(
-            f"the kubelet did not tell the devices of pod {namespace}/{pod} on {self._socket}: "
+            f"the kubelet did not return the devices of pod {namespace}/{pod} on {self._socket}: "
             f"{error.code().name}, {error.details()}; check that the socket is there and the kubelet runs"
         )
 

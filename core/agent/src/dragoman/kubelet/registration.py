@@ -38,8 +38,8 @@ class Retry:
 class RegistrationState:
     """The state of registration.
 
-    ``attempts`` counts those of the present round, ``asked`` the kubelet's GetInfo calls, ``refused`` tells that the
-    kubelet's last word was no; ``reason`` says why it is not registered.
+    ``attempts`` counts those of the present round, ``asked`` the kubelet's GetInfo calls, ``refused`` is set if the
+    kubelet rejected the last attempt; ``reason`` says why it is not registered.
     """
 
     registered: bool = False
@@ -89,7 +89,7 @@ class Registrar:
             if await self._accepted():
                 return
             if attempt < self._retry.attempts:
-                await self._take_back()
+                await self._withdraw()
         self._give_up()
 
     async def _announce(self, attempt: int) -> None:
@@ -101,7 +101,7 @@ class Registrar:
                 self._update(refused=True, reason=str(error))
         self._update(attempts=attempt)
         if not (self.state.value.registered or self.state.value.refused):
-            self._update(reason=f"attempt {attempt} of {self._retry.attempts}: no answer of the kubelet yet")
+            self._update(reason=f"attempt {attempt} of {self._retry.attempts}: no answer from the kubelet yet")
 
     async def _accepted(self) -> bool:
         """Wait for the kubelet's verdict. The timeout restarts when it calls GetInfo."""
@@ -118,7 +118,7 @@ class Registrar:
             return
         await self._watch(lambda state: not state.registered, None)
         if self.state.value.refused:
-            await self._take_back()
+            await self._withdraw()
         else:
             self._update(registered=False, reason=f"the registration socket {self._listener.path} was lost")
 
@@ -127,7 +127,7 @@ class Registrar:
         if self._listener.lost():
             await self._clock.sleep(POLL_SECONDS)
         asked = self.state.value.asked
-        folder = _stamp(self._listener.path.parent)
+        folder = _fingerprint(self._listener.path.parent)
         await self._watch(lambda state: state.registered or state.asked > asked, None, folder)
 
     async def _watch(
@@ -139,11 +139,11 @@ class Registrar:
             left = POLL_SECONDS if deadline is None else min(POLL_SECONDS, deadline - self._clock.monotonic())
             if left <= 0 or await self.state.reaches(wanted, self._clock, left):
                 return
-            if folder is not None and _stamp(self._listener.path.parent) != folder:
+            if folder is not None and _fingerprint(self._listener.path.parent) != folder:
                 return
 
-    async def _take_back(self) -> None:
-        logger.warning("registration is tried again: {}", self.state.value.reason)
+    async def _withdraw(self) -> None:
+        logger.warning("retrying registration: {}", self.state.value.reason)
         await self._listener.close(CLOSE_SECONDS)
         self._update(registered=False)
         await self._clock.sleep(self._retry.interval)
@@ -167,7 +167,7 @@ class Registrar:
         )
 
     async def _notify(self, request: registration_pb2.RegistrationStatus, _context: Any) -> Any:
-        """Record the kubelet's verdict. Always succeeds: an error to a yes makes it deregister the driver."""
+        """Record the kubelet's verdict. Always succeeds: an error reply would make it deregister the driver."""
         if request.plugin_registered:
             self._update(registered=True, refused=False, reason="")
             logger.info("registered with the kubelet as {}", self._info.driver)
@@ -180,8 +180,8 @@ class Registrar:
         self.state.set(replace(self.state.value, **changes))
 
 
-def _stamp(folder: Path) -> object:
-    """Return what changes when somebody makes or removes files in the folder, or the folder itself."""
+def _fingerprint(folder: Path) -> object:
+    """Return a value that changes when the folder, or a file in it, is created or removed."""
     try:
         status = folder.stat()
     except OSError:

@@ -28,8 +28,8 @@ def call(channel: grpc.aio.Channel, file: FileDescriptor, path: str) -> Any:
     service_name, _, method_name = path.partition(".")
     descriptor = file.services_by_name[service_name]
     method = descriptor.methods_by_name[method_name]
-    make = channel.unary_stream if method.server_streaming else channel.unary_unary
-    return make(
+    factory = channel.unary_stream if method.server_streaming else channel.unary_unary
+    return factory(
         f"/{descriptor.full_name}/{method.name}",
         request_serializer=_serialize,
         response_deserializer=GetMessageClass(method.output_type).FromString,
@@ -42,8 +42,8 @@ def clean(text: str) -> str:
 
 
 def _handler(method: MethodDescriptor, function: Method) -> grpc.RpcMethodHandler[Any, Any]:
-    make = grpc.unary_stream_rpc_method_handler if method.server_streaming else grpc.unary_unary_rpc_method_handler
-    return make(
+    factory = grpc.unary_stream_rpc_method_handler if method.server_streaming else grpc.unary_unary_rpc_method_handler
+    return factory(
         function,
         request_deserializer=GetMessageClass(method.input_type).FromString,
         response_serializer=_serialize,

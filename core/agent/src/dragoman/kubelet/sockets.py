@@ -2,7 +2,7 @@
 
 A name must leave the whole path below 108 bytes, the size of ``sun_path`` with its final NUL. The kubelet's own helper
 names the registration socket by the first of three candidates that fits; other programs of the node look for these
-names, so they are the same here. The base name of the DRA socket is free: the kubelet is told it.
+names, so they are the same here. The base name of the DRA socket is arbitrary: GetInfo reports it.
 """
 
 from __future__ import annotations
@@ -35,7 +35,7 @@ class SocketFailed(Unavailable):
 def registration_socket(registry: Path, driver: str, pod_uid: str = "") -> Path:
     """Return the path of the registration socket in the kubelet's ``plugins_registry``.
 
-    With a pod UID two agents of a rolling update do not meet. Raises ``SocketPathTooLong``.
+    With a pod UID two agents of a rolling update do not collide. Raises ``SocketPathTooLong``.
     """
     both = _digest("\0".join((driver, pod_uid)), 16)
     if not pod_uid:
@@ -62,8 +62,8 @@ def temporary_socket(path: Path, number: int) -> Path:
     return path.with_name(f".{_digest(path.name, 5)}{number % 10}")
 
 
-def make_folder(folder: Path, *, own: bool) -> None:
-    """Create the folder of a socket, closed to others; an own one that is there is closed too.
+def create_folder(folder: Path, *, own: bool) -> None:
+    """Create the folder of a socket, with mode 0750; with ``own``, also set the mode of an existing one.
 
     Raises ``SocketFailed``.
     """
@@ -72,9 +72,7 @@ def make_folder(folder: Path, *, own: bool) -> None:
         if own:
             folder.chmod(0o750)
     except OSError as error:
-        raise SocketFailed(
-            f"cannot make the socket folder {folder}: {error.strerror}; check the mount of it"
-        ) from error
+        raise SocketFailed(f"cannot create the socket folder {folder}: {error.strerror}; check its mount") from error
 
 
 def remove_dead_sockets(root: Path, driver: str, keep: Sequence[Path] = ()) -> None:
@@ -102,8 +100,8 @@ def _first_fit(folder: Path, names: Sequence[str]) -> Path:
         if len(os.fsencode(folder / name)) < PATH_LIMIT:
             return folder / name
     raise SocketPathTooLong(
-        f"socket path {folder / names[-1]} has {len(os.fsencode(folder / names[-1]))} bytes and the kernel takes "
-        f"{PATH_LIMIT - 1}; give the kubelet root a shorter path"
+        f"socket path {folder / names[-1]} has {len(os.fsencode(folder / names[-1]))} bytes and the kernel allows "
+        f"{PATH_LIMIT - 1}; use a shorter path for the kubelet root"
     )
 
 

@@ -26,11 +26,11 @@ Position: TypeAlias = tuple[str, Mapping[str, str]]
 """Path and parameters of a watch."""
 
 
-class Follower:
+class Reflector:
     """Calls ``position``, which lists the collection, then watches from there, and repeats when the watch ends.
 
-    ``take`` gets every event except bookmarks. ``ended`` is called after each watch or failure. ``what`` names the
-    collection in the log. ``silence`` is the idle timeout in seconds. A status in ``final`` ends the loop.
+    ``on_event`` gets every event except bookmarks. ``on_end`` is called after each watch or failure. ``what`` names
+    the collection in the log. ``idle_timeout`` is in seconds. A status in ``final`` ends the loop.
     """
 
     def __init__(
@@ -40,18 +40,18 @@ class Follower:
         what: str,
         *,
         position: Callable[[], Awaitable[Position]],
-        take: Callable[[WatchEvent], None],
-        silence: float = IDLE_TIMEOUT,
-        ended: Callable[[], None] = lambda: None,
+        on_event: Callable[[WatchEvent], None],
+        idle_timeout: float = IDLE_TIMEOUT,
+        on_end: Callable[[], None] = lambda: None,
         final: Container[int] = (),
     ) -> None:
         self._client = client
         self._clock = clock
         self._what = what
         self._position = position
-        self._take = take
-        self._silence = silence
-        self._ended = ended
+        self._on_event = on_event
+        self._idle_timeout = idle_timeout
+        self._on_end = on_end
         self._final = final
         self._backoff = Backoff(_FIRST_DELAY, _MAX_DELAY)
 
@@ -67,8 +67,8 @@ class Follower:
                 if isinstance(error, ServerUnavailable) and error.status is None:
                     longest = MAX_DELAY_UNREACHABLE
             except Exception:  # noqa: BLE001 - without the watch, slices that a kubelet wiped would never return
-                logger.exception("following {} failed; it begins again", self._what)
-            self._ended()
+                logger.exception("the watch of {} failed; restarting it", self._what)
+            self._on_end()
             delay = min(self._backoff.next(), longest)
             await self._clock.sleep(delay * random.uniform(0.5, 1.0))  # noqa: S311 - jitter
 
@@ -78,11 +78,11 @@ class Follower:
             raise error
         if status == 410:
             self._backoff.reset()  # An expired resourceVersion is routine.
-        logger.log("DEBUG" if status == 410 else "WARNING", "following {} broke off: {}", self._what, error)
+        logger.log("DEBUG" if status == 410 else "WARNING", "the watch of {} was interrupted: {}", self._what, error)
 
     async def _watch(self, path: str, query: Mapping[str, str]) -> None:
-        async with self._client.watch(path, query, silence=self._silence) as events:
+        async with self._client.watch(path, query, idle_timeout=self._idle_timeout) as events:
             async for event in events:
                 self._backoff.reset()
                 if event.type != "BOOKMARK":
-                    self._take(event)
+                    self._on_event(event)

@@ -17,7 +17,7 @@ from dragoman.kube.versions import Versions
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class KubeEdge:
+class KubeClients:
     """Everything that talks to the API server, over one client."""
 
     client: KubeClient
@@ -29,7 +29,7 @@ class KubeEdge:
     events: EventWriter
 
     @classmethod
-    def build(cls, access: Access, *, driver: str, node: str, clock: Clock) -> KubeEdge:
+    def build(cls, access: Access, *, driver: str, node: str, clock: Clock) -> KubeClients:
         """Build the components. Call ``client.connect`` before using them."""
         client = KubeClient(access)
         versions, times = Versions(client), TransitionTimes()

@@ -37,8 +37,8 @@ class KubeletOptions:
     retry: Retry = field(default_factory=Retry)
 
 
-class KubeletEdge:
-    """Serves the kubelet: first ``serve``, then ``register``, at the end ``stop``; ``rest`` while another agent serves.
+class KubeletPlugin:
+    """Serves the kubelet: ``serve``, ``register``, then ``stop``. Call ``pause`` while another agent is active.
 
     Raises ``SocketPathTooLong`` when it is built with a root that leaves no room for the socket names.
     """
@@ -51,8 +51,8 @@ class KubeletEdge:
         self._sockets = endpoint, path
         self._clock = clock
         self._calls = Calls(clock)
-        self._ending = asyncio.Event()
-        streams = health_services(health, options.node, clock, self._ending)
+        self._stopping = asyncio.Event()
+        streams = health_services(health, options.node, clock, self._stopping)
         services = [*dra_services(claims, self._calls), *streams]
         self._dra = Listener(endpoint, services, own_folder=True)
         self._registrar = Registrar(path, info, options.retry, clock)
@@ -74,7 +74,7 @@ class KubeletEdge:
         """Begin to announce the driver. The DRA socket must be served: the kubelet dials it at once."""
         self._start(self._registrar.run())
 
-    async def rest(self) -> None:
+    async def pause(self) -> None:
         """Keep answering, but stop recreating sockets until the next ``serve`` and ``register``.
 
         After a handover, the old agent would otherwise take back a path that both agents use.
@@ -86,11 +86,11 @@ class KubeletEdge:
 
     async def stop(self, drain: float = DRAIN_SECONDS) -> None:
         """Deregister, give running calls ``drain`` seconds to finish, then close the DRA socket."""
-        await self.rest()
+        await self.pause()
         await self._registrar.stop()
         if left := await self._calls.drain(drain):
-            logger.warning("{} calls of the kubelet still run after {} s", left, drain)
-        self._ending.set()
+            logger.warning("{} kubelet calls are still running after {} s", left, drain)
+        self._stopping.set()
         await self._dra.close(REPLY_SECONDS)
 
     def _start(self, work: Coroutine[Any, Any, None]) -> None:
@@ -102,4 +102,4 @@ class KubeletEdge:
 def _report(task: asyncio.Task[None]) -> None:
     """Log when a task that should run for ever has died."""
     if not task.cancelled() and (error := task.exception()):
-        logger.opt(exception=error).critical("a task of the kubelet edge died; restart the agent")
+        logger.opt(exception=error).critical("a task of the kubelet plugin died; restart the agent")

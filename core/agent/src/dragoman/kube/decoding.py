@@ -60,7 +60,7 @@ def read(json: bytes | msgspec.Raw, kind: type[T]) -> T:
         return msgspec.json.decode(well_formed(text), type=kind)
 
 
-def is_cut(value: object) -> bool:
+def is_truncated(value: object) -> bool:
     """Return whether a decoded value contains ``TOO_DEEP``."""
     return _TOO_DEEP_JSON in msgspec.json.encode(value)
 
