@@ -212,7 +212,7 @@ async def test_a_claim_can_be_given_up_and_a_running_pod_keeps_its_device_unless
     assert (released.code, released.err) == (0, "")
     assert released.out.splitlines() == [
         f"released {device} of claim {name}",
-        f"pod default/red runs on without {device}",
+        f"pod default/red keeps running without {device}",
     ]
     assert await trial.show("allocations") == []
     assert "net1" not in trial.pod_links("red")

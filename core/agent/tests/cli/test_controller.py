@@ -145,7 +145,7 @@ async def test_while_a_controller_waits_to_be_begun_again_it_is_not_ready_and_sa
     async with running(host), asyncio.timeout(60):
         answer = 200, ""
         # It may be asked before the thread of the controller has begun.
-        while answer[0] == 200 or "has not begun" in answer[1]:
+        while answer[0] == 200 or "has not started" in answer[1]:
             await asyncio.sleep(0)
             answer = await read(host, "/readyz") if host.port is not None else answer
     assert answer == (503, "labels: run_controller raised RuntimeError: not yet\n")
@@ -162,14 +162,14 @@ async def test_a_controller_is_ready_when_it_says_so_itself(server: ApiServer, t
         assert await read(host, "/readyz") == (503, "labels: lists are read\n")
         assert (await read(host, "/healthz"))[0] == 200
         made[0].unready = RuntimeError("lost")
-        assert await read(host, "/readyz") == (503, "labels: it cannot say whether it is ready: RuntimeError('lost')\n")
+        assert await read(host, "/readyz") == (503, "labels: its readiness check failed: RuntimeError('lost')\n")
         made[0].unready = ""
         assert await read(host, "/readyz") == (200, "ok\n")
 
 
 def test_a_controller_that_has_not_begun_is_not_ready() -> None:
     readiness = Readiness(["labels"])
-    assert readiness.reasons() == {"labels": "it has not begun"}
+    assert readiness.reasons() == {"labels": "it has not started"}
 
 
 async def test_an_address_that_another_has_is_told_with_its_port(server: ApiServer, tmp_path: Path) -> None:

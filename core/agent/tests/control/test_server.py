@@ -86,7 +86,7 @@ async def test_a_result_that_is_no_json_is_a_fault_of_the_agent_not_of_the_calle
         return object()
 
     await serve(broken=handle)
-    with pytest.raises(messages.RemoteError, match="fault of the agent"):
+    with pytest.raises(messages.RemoteError, match="internal error in the agent"):
         await call(path, "broken")
 
 
@@ -249,7 +249,7 @@ async def test_a_closed_server_ends_its_connections_and_leaves_nothing(serve: Se
     await idle.call("echo")
     await server.close()
     await server.close()
-    with pytest.raises(AgentUnreachable, match=r"did not answer|ended before"):
+    with pytest.raises(AgentUnreachable, match=r"did not answer|closed the connection without answering"):
         await calling
     assert names(path.parent) == []
     idle.close()
@@ -278,7 +278,7 @@ def test_the_longest_path_is_used(tmp_path: Path, length: int) -> None:
 
 def test_a_folder_that_cannot_be_made_is_a_clear_fault(tmp_path: Path) -> None:
     (tmp_path / "run").write_text("in the way")
-    with pytest.raises(sockets.SocketError, match=r"run/control\.sock cannot be made"):
+    with pytest.raises(sockets.SocketError, match=r"run/control\.sock cannot be created"):
         sockets.listen(tmp_path / "run" / "control.sock")
 
 

@@ -82,7 +82,7 @@ async def test_a_handover_that_is_interrupted_by_the_end_of_the_agent_keeps_the_
         assert (old.state, old.gate.mode, old.lock.held) == (State.DRAINING, Mode.CLOSED, True)
         await world.clock.advance(RETRY_DELAY)
         assert (new.lock.held, new.state) == (False, State.ASKING)
-        assert "this agent ends" in new.handover.reason
+        assert "this agent is stopping" in new.handover.reason
     assert old.node.steps == ["open_ledger", "recover", "serve_control_socket", "become_active"]
     await old.handover.stop()
     assert not old.lock.held

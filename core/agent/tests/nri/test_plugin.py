@@ -177,7 +177,7 @@ async def test_a_socket_that_nobody_serves_is_a_state_with_its_reason(node: Node
     with socket.socket(socket.AF_UNIX) as stale:
         stale.bind(str(node.socket))
     async with node.running():
-        await node.reach(lambda state: state.reason.startswith("nobody answers at the NRI socket"))
+        await node.reach(lambda state: state.reason.startswith("cannot connect to the NRI socket"))
         async with serving(node.runtime()):
             await node.reach(connected)
 
@@ -200,7 +200,7 @@ async def test_a_runtime_that_forgot_the_plugin_without_a_word_is_registered_wit
         assert node.service.seen == ["sync "], "a runtime that answers is not left"
         node.pods = [POD]
         await runtime.forget_plugins()
-        assert "gave no answer" in (await node.reach(lambda state: not state.connected)).reason
+        assert "did not respond" in (await node.reach(lambda state: not state.connected)).reason
         await node.reach(synchronized)
         assert runtime.plugins == ["42-dragoman"]
         assert node.service.seen == ["sync ", "sync s1"]
@@ -289,7 +289,7 @@ async def test_what_is_not_nri_ends_the_connection_with_a_reason(node: Node) -> 
         await reader.read()
 
     async with listening(talk, node.socket), node.running():
-        await node.reach(lambda state: "what is not NRI" in state.reason)
+        await node.reach(lambda state: "invalid NRI frame" in state.reason)
 
 
 async def test_a_refused_registration_is_a_state_with_the_text_of_the_runtime(node: Node) -> None:

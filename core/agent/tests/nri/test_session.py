@@ -286,7 +286,7 @@ async def test_a_container_is_refused_in_time_when_the_service_cannot_tell(runti
     runtime.service.hold("create")
     creating = asyncio.ensure_future(runtime.create())
     await runtime.clock.advance(1.99)
-    with pytest.raises(CallError, match="nobody could tell in time"):
+    with pytest.raises(CallError, match="timed out checking"):
         creating.result()
 
 

@@ -75,10 +75,10 @@ IMPORT_FAULTS = {
     "no such attribute": ("other = 1", "AttributeError"),
     "not a descriptor": (
         "plugin = {'type': 'dict'}",
-        "names a dict, which is no descriptor (DeviceManager, AddressProvider, Writer",
+        "names a dict, which is not a descriptor (DeviceManager, AddressProvider, Writer",
     ),
-    "a number": ("plugin = 3", "names an int, which is no descriptor"),
-    "the class instead of a descriptor": ("plugin = Manager", "names a type, which is no descriptor"),
+    "a number": ("plugin = 3", "names an int, which is not a descriptor"),
+    "the class instead of a descriptor": ("plugin = Manager", "names a type, which is not a descriptor"),
     "an empty tuple": ("plugin = ()", "empty tuple"),
 }
 
@@ -102,7 +102,7 @@ def test_an_import_that_never_returns_is_given_up(site: Any, loaded: Any) -> Non
     # A name of its own: the lock of that module stays held for the life of the process.
     site.install("dragoman-hung", "import threading\nthreading.Event().wait()\nplugin = None")
     site.install("dragoman-good", GOOD.format("good"))
-    plugins = loaded(limit=HANGS)
+    plugins = loaded(timeout=HANGS)
     assert [plugin.status.name for plugin in plugins] == ["good"]
     assert status_of(plugins, "hung").reason == "import of dragoman_hung:plugin did not return within 5 s"
 
@@ -114,8 +114,8 @@ def test_keyboard_interrupt_is_no_fault_of_a_plugin(site: Any, loaded: Any) -> N
 
 
 API_FAULTS = {
-    "not declared": ((), "does not say which dragoman-hookspecs it requires"),
-    "only as an extra": (("dragoman-hookspecs; extra == 'test'",), "does not say which"),
+    "not declared": ((), "does not declare which dragoman-hookspecs it requires"),
+    "only as an extra": (("dragoman-hookspecs; extra == 'test'",), "does not declare which"),
     "newer": (("dragoman-hookspecs>=99",), "requires dragoman-hookspecs>=99, and"),
     "older": (("Dragoman_Hookspecs<0.1",), "requires dragoman-hookspecs<0.1, and"),
     "unreadable": (("dragoman-hookspecs>>1",), "cannot be read"),
@@ -157,7 +157,7 @@ def test_a_plugin_that_cannot_be_created_is_named(fault: str, site: Any, loaded:
     body, reason = CREATION_FAULTS[fault]
     site.install("dragoman-bad", manager(f"    def __init__(self, context, settings):\n        {body}"))
     site.install("dragoman-good", GOOD.format("good"))
-    plugins = loaded(limit=HANGS)
+    plugins = loaded(timeout=HANGS)
     assert [plugin.status.name for plugin in plugins] == ["good"]
     assert status_of(plugins, "bad").state is PluginState.FAILED
     assert reason in status_of(plugins, "bad").reason
@@ -207,7 +207,7 @@ HOOK_FAULTS = {
     ),
     "no method": (
         "    plan_device = hookimpl(type('Hook', (), {'__call__': lambda self, request: {}})())",
-        "plan_device is marked @hookimpl and is no method",
+        "plan_device is marked @hookimpl but is not a method",
     ),
     "attach alone": (
         "    @hookimpl\n    def attach_device(self, request): return None",
@@ -237,8 +237,8 @@ def test_a_manager_without_the_hooks_of_a_manager_is_refused_and_they_are_named(
 DESCRIPTOR_FAULTS = {
     "settings that are no dataclass": ("settings=dict", "settings: <class 'dict'> is not a dataclass"),
     "settings that JSON cannot hold": ("settings=Odd", "settings: the fields of"),
-    "settings with the reserved key": ("settings=Taken", "settings has enabled, which core keeps for itself"),
-    "parameters with a common name": ("parameters=Mtu", "parameters has mtu, which core keeps for itself"),
+    "settings with the reserved key": ("settings=Taken", "settings has enabled, which is reserved by the agent"),
+    "parameters with a common name": ("parameters=Mtu", "parameters has mtu, which is reserved by the agent"),
     "settings of a type that does not exist": ("settings=Misspelt", "from JSON: name 'ints' is not defined"),
     "parameters of a type that does not exist": ("parameters=Misspelt", "parameters: the fields of"),
     "common parameters that are no set": ("applies=None", "its descriptor cannot be used: TypeError"),

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import click
 
-from dragoman.cli.asking import ask
+from dragoman.cli.agent_client import ask
 from dragoman.cli.main import Options
 from dragoman.cli.output import dump
 from dragoman.config import Settings, last_applied
@@ -44,13 +44,13 @@ def withdraw(options: Options) -> None:
     """Delete this node's ResourceSlices, to uninstall. Stopping the agent leaves them in place."""
     # The NodeConfig may have set the driver name.
     settings = options.source.load(last_applied.read(options.load().settings.paths.state_dir)).settings
-    if asyncio.run(_runs(options.control_socket)):
+    if asyncio.run(_is_running(options.control_socket)):
         raise click.ClickException("an agent runs on this node and would publish its slices again: stop it first")
     remove_dead_sockets(settings.paths.kubelet_root, settings.driver_name)
     asyncio.run(_withdraw(settings))
 
 
-async def _runs(path: Path) -> bool:
+async def _is_running(path: Path) -> bool:
     """Return whether an agent is listening, even one that is too busy to answer."""
     try:
         (await Connection.open(path)).close()
@@ -66,10 +66,10 @@ async def _withdraw(settings: Settings) -> None:
 
     node = settings.node
     access = Access(server=settings.kubernetes.server, kubeconfig=settings.kubernetes.kubeconfig)
-    edge = KubeClients.build(access, driver=settings.driver_name, node=node, clock=SystemClock())
+    kube = KubeClients.build(access, driver=settings.driver_name, node=node, clock=SystemClock())
     try:
-        await edge.client.connect()
-        await edge.slices.withdraw()
+        await kube.client.connect()
+        await kube.slices.withdraw()
     finally:
-        await edge.close()
+        await kube.close()
     click.echo(f"the slices of node {node} are deleted")

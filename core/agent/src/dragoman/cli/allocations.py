@@ -6,7 +6,7 @@ import time
 
 import click
 
-from dragoman.cli.asking import ask
+from dragoman.cli.agent_client import ask
 from dragoman.cli.main import Options
 from dragoman.cli.output import output_option, printable, show
 
@@ -54,7 +54,7 @@ def release(options: Options, claim: str, force: bool) -> None:
 
     Links return to the host from what the ledger recorded, files are removed and the rows deleted, also where the
     device manager that prepared them is not installed any more. A claim whose device a running pod has is refused:
-    delete the pod first, or give --force.
+    delete the pod first, or use --force.
     """
     answer = ask(options, "release", {"uid": claim, "force": force}, seconds=60)
     if not answer["released"]:
@@ -64,4 +64,4 @@ def release(options: Options, claim: str, force: bool) -> None:
     # An older agent does not return the claim's name.
     click.echo(f"released {', '.join(answer['released'])} of claim {answer.get('claim', claim)}")
     for taken in answer.get("taken", ()):
-        click.echo(f"pod {taken['pod']} runs on without {taken['device']}")
+        click.echo(f"pod {taken['pod']} keeps running without {taken['device']}")

@@ -35,7 +35,7 @@ def check_config(ctx: click.Context, files: Sequence[Path], more: Sequence[Path]
     Sections and parameters of plugins are checked if the plugins are installed here. Exit code 1 if there is an error.
     """
     if not files and not more:
-        raise click.UsageError("give a file, a folder or - for standard input")
+        raise click.UsageError("specify a file, a folder or - for standard input")
     from dragoman.cli.check.files import check  # noqa: PLC0415 - keeps CEL out of the agent's memory
 
     results = check([*files, *more], descriptors.installed(), driver)
@@ -44,5 +44,5 @@ def check_config(ctx: click.Context, files: Sequence[Path], more: Sequence[Path]
     for fault in results.faults:
         click.echo(printable(str(fault)))
     count = len(results.faults)
-    click.echo(f"{results.checked} checked, {count} {'fault' if count == 1 else 'faults'}", err=True)
+    click.echo(f"{results.checked} checked, {count} {'error' if count == 1 else 'errors'}", err=True)
     ctx.exit(1 if results.faults else 0)

@@ -9,7 +9,7 @@ from typing import Any, NamedTuple
 
 import click
 
-from dragoman.cli.asking import ask
+from dragoman.cli.agent_client import ask
 from dragoman.cli.main import Options
 from dragoman.cli.output import output_option, printable, show
 from dragoman.config import SettingsError

@@ -11,10 +11,10 @@ from packaging.utils import canonicalize_name
 
 from dragoman.model.parameters import Kind
 from dragoman.plugins import entrypoints, loading
-from dragoman.plugins.importing import Rejected, bounded, check_descriptor, import_descriptors
+from dragoman.plugins.importing import Rejected, check_descriptor, import_descriptors, run_with_timeout
 from dragoman_hookspecs import Commands, Connect, Context, Descriptor, DeviceManager, RegisterCommands
 
-LIMIT = 20.0
+TIMEOUT = 20.0
 """Seconds that the import of one plugin, or the registration of its commands, may take."""
 
 
@@ -30,7 +30,7 @@ def installed(entries: Iterable[EntryPoint] | None = None, *, blocked: Collectio
 
 
 def kinds(descriptors: Iterable[Descriptor]) -> list[Kind]:
-    """Return the kinds of devices that the managers make, for checks of parameters where no device is."""
+    """Return the kinds of devices that the managers offer, to check parameters without a device."""
     managers = [each for each in descriptors if isinstance(each, DeviceManager)]
     return [Kind(type=each.type, applies=each.applies, own=each.parameters) for each in managers]
 
@@ -67,7 +67,7 @@ class _Registry:
         offered: list[object] = []
         request = RegisterCommands(add=offered.append, connect=self._connect)
         try:
-            bounded("register_commands", lambda: plugin.call("register_commands", request) or True, LIMIT)
+            run_with_timeout("register_commands", lambda: plugin.call("register_commands", request) or True, TIMEOUT)
         except Rejected as error:
             self.problems.append(f"{owner}: {error}")
             return
@@ -76,7 +76,7 @@ class _Registry:
 
     def _add(self, owner: str, command: object) -> None:
         if not isinstance(command, click.Command) or not command.name:
-            self.problems.append(f"{owner} registered {command!r}, which is no click command with a name")
+            self.problems.append(f"{owner} registered {command!r}, which is not a named click command")
         elif (other := self._owners.setdefault(command.name, owner)) != owner:
             self.problems.append(f"command {command.name} of {owner} is left out: {other} has one of that name")
         else:
@@ -96,7 +96,7 @@ def _readable(entry: EntryPoint) -> Iterator[Descriptor]:
     if entrypoints.inspect(entry).state is not entrypoints.PluginState.FOUND:
         return
     try:
-        found = import_descriptors(entry, LIMIT)
+        found = import_descriptors(entry, TIMEOUT)
     except Rejected:
         return
     for each in found:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import click
 
-from dragoman.cli.asking import ask
+from dragoman.cli.agent_client import ask
 from dragoman.cli.main import Options
 from dragoman.cli.output import output_option, show
 

@@ -21,7 +21,7 @@ from typing import Any
 import click
 
 from dragoman.cli import descriptors
-from dragoman.cli.asking import ask
+from dragoman.cli.agent_client import ask
 from dragoman.cli.main import Options
 from dragoman.cli.output import printable
 from dragoman.cli.scope import Scope, scope_options

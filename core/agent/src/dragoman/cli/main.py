@@ -155,8 +155,8 @@ def open_cluster(
     from dragoman.kube.access import Access  # noqa: PLC0415 - only for commands that ask for it
     from dragoman.kube.connecting import connected  # noqa: PLC0415 - imports the official client
 
-    limit = request_timeout or DEFAULT_WAIT.timeout
-    wait_policy = WaitPolicy(timeout=limit, notify=waiting(limit))
+    timeout = request_timeout or DEFAULT_WAIT.timeout
+    wait_policy = WaitPolicy(timeout=timeout, notify=waiting(timeout))
     if kubeconfig is not None or context is not None:
         return connected(Access(kubeconfig=kubeconfig, context=context, wait_policy=wait_policy), manager="dragoman")
     found = ctx.find_object(Options) or Options()

@@ -43,9 +43,9 @@ def complete() -> Iterator[None]:
         raise SystemExit(1) from None
 
 
-def waiting(limit: float) -> Callable[[str], None]:
+def waiting(timeout: float) -> Callable[[str], None]:
     """Return a callback that reports a slow operation and its timeout in seconds."""
-    return lambda what: click.echo(f"Waiting for {what}, {limit:g} s at most", err=True)
+    return lambda what: click.echo(f"Waiting for {what}, {timeout:g} s at most", err=True)
 
 
 def show(columns: Sequence[str], rows: Iterable[Sequence[Any]], output: str = "table") -> None:

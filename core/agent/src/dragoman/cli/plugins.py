@@ -12,7 +12,7 @@ from typing import Any
 import click
 
 from dragoman.cli import descriptors
-from dragoman.cli.asking import ask
+from dragoman.cli.agent_client import ask
 from dragoman.cli.main import COMMANDS, Options
 from dragoman.cli.output import output_option, show
 from dragoman.config import Settings
@@ -79,13 +79,13 @@ def loaded_here(settings: Settings) -> tuple[Sequence[PluginStatus], str]:
     return found.statuses, ""
 
 
-def _without_commands(told: Collection[str]) -> Sequence[str]:
+def _without_commands(shown: Collection[str]) -> Sequence[str]:
     """Return warnings about missing commands that the table does not explain already."""
-    _, problems = descriptors.commands(taken=COMMANDS, connect=_nowhere)
-    return [problem for problem in problems if not any(reason and reason in problem for reason in told)]
+    _, problems = descriptors.commands(taken=COMMANDS, connect=_no_cluster)
+    return [problem for problem in problems if not any(reason and reason in problem for reason in shown)]
 
 
-def _nowhere(
+def _no_cluster(
     kubeconfig: Path | None, context: str | None, /, request_timeout: float | None = None
 ) -> AbstractContextManager[Cluster]:
-    raise Unavailable("a command has a cluster once it runs")
+    raise Unavailable("the cluster is available only while a command runs")

@@ -11,7 +11,7 @@ from typing import Any
 
 import click
 
-from dragoman.cli.asking import ask
+from dragoman.cli.agent_client import ask
 from dragoman.cli.main import Options
 from dragoman.cli.output import dump, output_option, printable, table
 from dragoman.cli.scope import Scope, scope_options

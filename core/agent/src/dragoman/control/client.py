@@ -56,7 +56,7 @@ class Connection:
             raise
         if not line.endswith(b"\n"):
             self.close()
-            raise AgentUnreachable(f"the agent at {self._path} ended before it had answered")
+            raise AgentUnreachable(f"the agent at {self._path} closed the connection without answering")
         return messages.parse_answer(line)
 
     def close(self) -> None:
@@ -84,8 +84,8 @@ def call_now(
     params: JsonObject | None = None,
     *,
     seconds: float = 30.0,
-    tell: Callable[[str], None] = lambda _: None,
+    notify: Callable[[str], None] = lambda _: None,
 ) -> Any:
-    """A blocking ``call``, for the command line. ``tell`` receives a notice if the call is slow."""
+    """A blocking ``call``, for the command line. ``notify`` receives a notice if the call is slow."""
     answer = call(path, method, params, seconds=seconds)
-    return asyncio.run(WaitPolicy(notify=tell).wait(f"the agent at {path} to answer", answer))
+    return asyncio.run(WaitPolicy(notify=notify).wait(f"the agent at {path} to answer", answer))

@@ -73,11 +73,11 @@ def handlers(services: ForwardedCalls) -> Mapping[str, Handler]:
         return await services.container_gate(_param(call, "sandbox", Sandbox), _param(call, "container", Container))
 
     def event(serve: Callable[[Sandbox, float], Awaitable[None]]) -> Handler:
-        async def happen(call: Call) -> object:
+        async def handle(call: Call) -> object:
             await serve(_param(call, "sandbox", Sandbox), _param(call, "budget", float))
             return {}
 
-        return happen
+        return handle
 
     return {
         "prepare": prepare,

@@ -31,7 +31,7 @@ class Holder(Protocol):
         """Release the lock. Raises ``DragomanError`` if that is not possible now."""
 
     async def new_agent_serves(self, new_agent: NewAgent) -> None:
-        """Learn that the new agent is active."""
+        """Record that the new agent is active."""
 
 
 class OldAgent:

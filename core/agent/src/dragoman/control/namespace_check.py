@@ -53,7 +53,7 @@ def handlers(namespaces: Namespaces, attachments: Callable[[], Sequence[Attachme
         living = [
             PodNamespace(row.netns_path, row.netns_cookie, f"{row.pod_namespace}/{row.pod_name}")
             for row in {row.netns: row for row in attachments()}.values()
-            if await _lives(namespaces, row.netns)
+            if await _exists(namespaces, row.netns)
         ]
         return NamespaceCheck(os.getpid(), (await namespaces.own_netns()).cookie, tuple(living))
 
@@ -67,7 +67,7 @@ async def compare(fetch: Callable[[], Awaitable[NamespaceCheck]], namespaces: Na
         raise NamespaceMismatch(
             f"this agent is in another network namespace than the active one (process {theirs.pid}), so nothing is "
             "taken over: run it in the network namespace of the host (hostNetwork: true); if it is the active one "
-            "that is not there, end that first (delete its pod)"
+            "that is not there, stop that first (delete its pod)"
         )
     unseen = [pod for pod in theirs.living if not await namespaces.same_netns(Netns(path=pod.path, cookie=pod.cookie))]
     if not unseen:
@@ -78,7 +78,7 @@ async def compare(fetch: Callable[[], Awaitable[NamespaceCheck]], namespaces: Na
         raise NamespaceMismatch(_not_seen(unseen, theirs.pid))
 
 
-async def _lives(namespaces: Namespaces, namespace: Netns) -> bool:
+async def _exists(namespaces: Namespaces, namespace: Netns) -> bool:
     # The new agent need not see what this one cannot see either.
     with suppress(DeviceError):
         return await namespaces.same_netns(namespace)

@@ -67,9 +67,9 @@ class ControlServer:
         server = await asyncio.start_unix_server(
             self._accepted.accept, sock=listening.socket, limit=messages.REQUEST_LIMIT, start_serving=True
         )
-        former, self._listening, self._server = self._server, listening, server
-        if former is not None:
-            await stop_listening(former)
+        previous, self._listening, self._server = self._server, listening, server
+        if previous is not None:
+            await stop_listening(previous)
 
     async def close(self) -> None:
         """Stop listening, end all connections and remove the file if it is still ours."""
@@ -86,7 +86,7 @@ class ControlServer:
         try:
             await self._serve_requests(reader, writer, peer)
         except (ConnectionError, asyncio.IncompleteReadError):
-            pass  # The peer left, which ends the conversation at any point.
+            pass  # The peer may disconnect at any point.
         finally:
             peer.end()
 
@@ -111,9 +111,11 @@ class ControlServer:
             return messages.result(await handler(Call(params=request.params, peer=peer)))
         except DragomanError as error:
             return messages.failure(type(error).__name__, str(error))
-        except Exception as error:  # noqa: BLE001 - a fault of one handler must not end the others' conversation
-            logger.opt(exception=error).error("a control request failed by a fault of the program: {}", error)
-            return messages.failure("Internal", f"a fault of the agent, see its log: {type(error).__name__}: {error}")
+        except Exception as error:  # noqa: BLE001 - a bug in one handler must not close the connection
+            logger.opt(exception=error).error("a control request failed with an internal error: {}", error)
+            return messages.failure(
+                "Internal", f"internal error in the agent, see its log: {type(error).__name__}: {error}"
+            )
 
 
 async def _line(reader: asyncio.StreamReader) -> bytes | None:

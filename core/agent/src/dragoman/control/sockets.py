@@ -55,5 +55,5 @@ def listen(path: Path) -> Listening:
         new.rename(path)
     except OSError as error:
         listener.close()
-        raise SocketError(f"control socket {path} cannot be made: {error}") from error
+        raise SocketError(f"control socket {path} cannot be created: {error}") from error
     return Listening(listener, path, inode)

@@ -29,7 +29,7 @@ RETRY_DELAY = 2.0
 """Seconds between two attempts to get the lock, or to take it back."""
 
 
-_STOPPING = "this agent ends; ask again"
+_STOPPING = "this agent is stopping; ask again"
 
 
 class HandoverRefused(DragomanError):
@@ -126,7 +126,7 @@ class Handover:
         """
         old_agent = await self._get_lock()
         try:
-            await self._become_active(otherwise=State.LOADING, old_agent=old_agent)
+            await self._become_active(on_failure=State.LOADING, old_agent=old_agent)
         except BaseException:
             if old_agent is not None:
                 old_agent.close()
@@ -145,7 +145,7 @@ class Handover:
                 self._state.transition(State.ASKING, f"{self._held()}: {error}")
                 await self._clock.sleep(RETRY_DELAY)
                 continue
-            self._state.transition(State.LOCKING, "the lock of the node was given up")
+            self._state.transition(State.LOCKING, "the node lock was released")
             try:
                 if await self._lock.acquire(LOCK_TIMEOUT):
                     return old_agent
@@ -158,26 +158,26 @@ class Handover:
     def _held(self) -> str:
         return f"the lock of the node is held by {self._lock.holder() or 'another process'}"
 
-    async def _become_active(self, otherwise: State, old_agent: OldAgent | None = None) -> None:
+    async def _become_active(self, on_failure: State, old_agent: OldAgent | None = None) -> None:
         self._gate.close()
         self._state.transition(State.RECOVERING, "recovering the ledger and the devices")
         try:
             await self._node.open_ledger()
             await self._serve(old_agent)
         except BaseException as error:
-            await self._abort(otherwise, error)
+            await self._abort(on_failure, error)
             raise
         self._state.transition(State.ACTIVE)
 
-    async def _abort(self, otherwise: State, error: BaseException) -> None:
+    async def _abort(self, on_failure: State, error: BaseException) -> None:
         """Free the lock: this agent cannot serve."""
         if self._notifying is not None:
             self._notifying.cancel()
         self._gate.close()
-        await _best_effort("end its operations", lambda: self._gate.drain(self._clock, DRAIN_TIMEOUT))
+        await _best_effort("drain its operations", lambda: self._gate.drain(self._clock, DRAIN_TIMEOUT))
         await _best_effort("become passive", self._node.become_passive)
         await self._release()
-        self._state.transition(otherwise, f"recovery failed: {error}")
+        self._state.transition(on_failure, f"recovery failed: {error}")
 
     async def _serve(self, old_agent: OldAgent | None = None) -> None:
         async with self._gate.exclusive("recovery"):
@@ -244,7 +244,7 @@ class Handover:
         except BaseException as error:
             if self._stopping:
                 raise self._interrupted() from error
-            await self._resume(again=stopped)
+            await self._resume(restart=stopped)
             if isinstance(error, DragomanError):
                 raise _refused(name, error) from error
             raise
@@ -262,8 +262,8 @@ class Handover:
         finally:
             await cancel_and_wait(work)  # it must not overlap with a restart of the same work
 
-    async def _resume(self, *, again: bool) -> None:
-        if again:
+    async def _resume(self, *, restart: bool) -> None:
+        if restart:
             try:
                 await self._serve()
             except Exception as error:  # noqa: BLE001 - whatever it is, the node needs an active agent
@@ -294,7 +294,7 @@ class Handover:
         while True:
             try:
                 await self._lock.acquire()
-                await self._become_active(otherwise=State.PASSIVE)
+                await self._become_active(on_failure=State.PASSIVE)
             except Exception as error:  # noqa: BLE001 - a node without an active agent has to be tried again
                 unexpected = None if isinstance(error, DragomanError) else error
                 logger.opt(exception=unexpected).error("this agent cannot take the lock back and serve: {}", error)

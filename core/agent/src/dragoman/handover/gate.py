@@ -112,9 +112,9 @@ class Gate:
 
     async def drain(self, clock: Clock, seconds: float) -> None:
         """Wait until no operation is running. Raises ``StillRunning`` on timeout."""
-        end = clock.monotonic() + seconds
+        deadline = clock.monotonic() + seconds
         while self._running:
-            left = end - clock.monotonic()
+            left = deadline - clock.monotonic()
             if left <= 0 or not await self._ended.wait(clock, left):
                 names = ", ".join(sorted(ticket.name for ticket in self._running))
                 raise StillRunning(f"operations have not ended within {seconds:g} s: {names}")

@@ -30,7 +30,7 @@ class Sandboxes(SandboxEvents, Protocol):
     """Moves devices with sandboxes."""
 
     async def synchronize(self, sandboxes: Sequence[Sandbox]) -> None:
-        """Learn all running sandboxes."""
+        """Record all running sandboxes."""
 
     async def create_container(self, sandbox: Sandbox, container: Container) -> str | None:
         """Return the reason why the container must not be created yet, or None."""
@@ -80,10 +80,10 @@ class GatedSandboxes:
         self._running: dict[str, Sandbox] = {}
 
     async def synchronize(self, sandboxes: Sequence[Sandbox]) -> None:
-        """Learn all running sandboxes."""
+        """Record all running sandboxes."""
         self._running = {sandbox.id: sandbox for sandbox in sandboxes}
         if self._gate.mode is Mode.OPEN:
-            async with self._gate.operation("learn the sandboxes"):
+            async with self._gate.operation("synchronize the sandboxes"):
                 await self._sandboxes.synchronize(sandboxes)
 
     async def resynchronize(self) -> None:

@@ -18,7 +18,7 @@ class State(enum.StrEnum):
     ASKING = "asking"
     """Another agent holds the lock and is asked for it."""
     LOCKING = "locking"
-    """The holder has given up the lock."""
+    """The holder has released the lock."""
     RECOVERING = "recovering"
     """It holds the lock and is recovering the ledger and the devices."""
     ACTIVE = "active"

@@ -25,10 +25,10 @@ class ControllerMetrics:
 
 
 class Readiness:
-    """Why each plugin is not ready: it has not started, or it says so itself."""
+    """Why each plugin is not ready: it has not started, or it reports a reason."""
 
     def __init__(self, plugins: Iterable[str]) -> None:
-        self.plugins: dict[str, Callable[[], str]] = dict.fromkeys(plugins, lambda: "it has not begun")
+        self.plugins: dict[str, Callable[[], str]] = dict.fromkeys(plugins, lambda: "it has not started")
 
     def reasons(self) -> dict[str, str]:
         """Return the reasons of the plugins that are not ready."""
@@ -49,5 +49,5 @@ def _reason(plugin: str, ask: Callable[[], str]) -> str:
     try:
         return ask()
     except Exception as error:  # noqa: BLE001 - a plugin may raise anything
-        logger.bind(plugin=plugin).warning("{} cannot say whether it is ready: {!r}", plugin, error)
-        return f"it cannot say whether it is ready: {error!r}"
+        logger.bind(plugin=plugin).warning("the readiness check of {} failed: {!r}", plugin, error)
+        return f"its readiness check failed: {error!r}"

@@ -19,9 +19,9 @@ Handler = Callable[[Call], Awaitable[bytes]]
 
 
 class Connection:
-    """One connection: ``run`` reads until it ends, and then everything that belongs to it has ended too.
+    """One connection: ``run`` reads until it closes, then fails pending calls.
 
-    Tasks of handlers are cancelled with it; what should outlast the trunk must not live in them.
+    Handler tasks are cancelled then, so work that must outlive the connection has to run elsewhere.
     """
 
     def __init__(
@@ -55,30 +55,30 @@ class Connection:
                     if chunk.connection == self._serves:
                         self._serve(chunk.data)
                     else:
-                        self._settle(chunk.data)
+                        self._resolve(chunk.data)
         finally:
-            await self._end()
+            await self._shutdown()
 
-    async def call(self, service: str, method: str, payload: bytes, limit: float) -> bytes:
+    async def call(self, service: str, method: str, payload: bytes, seconds: float) -> bytes:
         """Call the other end and return the payload of its answer.
 
-        Raises ``CallError``: with the other end's code and text, DEADLINE_EXCEEDED after ``limit`` seconds, or
+        Raises ``CallError``: with the other end's code and text, DEADLINE_EXCEEDED after ``seconds``, or
         UNAVAILABLE where the trunk has ended or ends meanwhile.
         """
         if self.ended:
             raise _unavailable()
-        stream = self._client.call(service, method, payload, limit)
+        stream = self._client.call(service, method, payload, seconds)
         future: asyncio.Future[bytes] = asyncio.get_running_loop().create_future()
         self._waiting[stream] = future
         self._flush()
         try:
-            if not await finished(self._clock, limit, future):
-                raise CallError(Code.DEADLINE_EXCEEDED, f"{method} was not answered within {limit:g} s")
+            if not await finished(self._clock, seconds, future):
+                raise CallError(Code.DEADLINE_EXCEEDED, f"{method} was not answered within {seconds:g} s")
             return future.result()
         finally:
             self._waiting.pop(stream, None)
             if future.done():
-                future.exception()  # has been seen, also where the caller is cancelled in this very moment
+                future.exception()  # mark it retrieved, even if the caller is being cancelled
             else:
                 self._client.abandon(stream)
 
@@ -108,7 +108,7 @@ class Connection:
             self._server.fail(call.stream, CallError(Code.INTERNAL, f"{call.method} failed: {error}"))
         self._flush()
 
-    def _settle(self, data: bytes) -> None:
+    def _resolve(self, data: bytes) -> None:
         for answer in self._client.receive(data):
             future = self._waiting[answer.stream]
             if answer.code == Code.OK:
@@ -122,7 +122,7 @@ class Connection:
                 if not self._writer.is_closing():
                     self._writer.write(frames(connection, message))
 
-    async def _end(self) -> None:
+    async def _shutdown(self) -> None:
         self.ended = True
         self._writer.close()
         for future in self._waiting.values():

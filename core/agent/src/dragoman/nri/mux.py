@@ -73,7 +73,7 @@ class MuxReader:
         self._left = 0
 
     def receive(self, data: bytes) -> Iterator[Chunk]:
-        """Take bytes, of any length. Raises ``MuxError``, and again for whatever follows it."""
+        """Feed any number of bytes. Raises ``MuxError``, and again for whatever follows it."""
         view = memoryview(data)
         if self.state is State.BROKEN:
             raise MuxError("the NRI trunk is broken: an earlier frame was too large")

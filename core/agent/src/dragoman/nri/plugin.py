@@ -25,7 +25,7 @@ from dragoman.nri.ttrpc import CallError, Code
 RUNTIME_SERVICE = "nri.pkg.api.v1alpha1.Runtime"
 REGISTRATION_TIMEOUT = 30.0
 """Registration timeout in seconds. A runtime registers plugins one at a time and allows each 5 s."""
-FIRST_DELAY, LAST_DELAY = 0.1, 2.0
+FIRST_DELAY, MAX_DELAY = 0.1, 2.0
 """Reconnect backoff. It is short, because new pods wait for their devices meanwhile."""
 SOCKET_CHECK_INTERVAL = 5.0
 """Seconds between checks whether the socket file was replaced."""
@@ -51,7 +51,7 @@ class NriPlugin:
     """Keeps the agent registered with the runtime at ``socket`` as plugin ``<idx>-<name>``.
 
     ``idx`` is two digits; plugins are called in its order. Raises ``ValueError`` for a name or index that runtimes
-    refuse. Nothing else raises: whatever is wrong is a state with its reason, and tried again.
+    refuse. Nothing else raises: failures are recorded in ``state`` and retried.
     """
 
     def __init__(self, service: SandboxService, *, socket: Path, name: str, idx: str, clock: Clock) -> None:
@@ -80,7 +80,7 @@ class NriPlugin:
 
     async def run(self) -> None:
         """Connect, serve and reconnect until cancelled. Running work then gets one request timeout to finish."""
-        backoff = Backoff(FIRST_DELAY, LAST_DELAY)
+        backoff = Backoff(FIRST_DELAY, MAX_DELAY)
         try:
             while True:
                 began = self._clock.monotonic()
@@ -103,7 +103,7 @@ class NriPlugin:
         except FileNotFoundError:
             return f"no NRI socket at {self._socket}: enable NRI in the runtime"
         except OSError as error:
-            return f"nobody answers at the NRI socket {self._socket}: {error.strerror or error}"
+            return f"cannot connect to the NRI socket {self._socket}: {error.strerror or error}"
         session = Session(self._service, self._tracker, self._queues, self._clock)
         connection = Connection(reader, writer, session.handle, serves=PLUGIN_ID, calls=RUNTIME_ID, clock=self._clock)
         return await self._serve(connection, identity)
@@ -118,7 +118,7 @@ class NriPlugin:
             with contextlib.suppress(MuxError):
                 await reading
                 return "the runtime closed the connection" + ("" if self.state.connected else " before it synchronized")
-            return f"the runtime sent what is not NRI: {reading.exception()}"
+            return f"the runtime sent an invalid NRI frame: {reading.exception()}"
         finally:
             reading.cancel()
             probing.cancel()
@@ -133,14 +133,14 @@ class NriPlugin:
         except CallError as error:
             full = f"{self._registration.plugin_idx}-{self._registration.plugin_name}"
             return f"the runtime did not register plugin {full}: {error}"
-        asked = self._clock.monotonic()
+        probed_at = self._clock.monotonic()
         while not _replaced(self._socket, identity):
             if await self._resync.wait(self._clock, SOCKET_CHECK_INTERVAL):
                 return "reconnecting to list the sandboxes again, because a prepared claim has none"
-            if self._clock.monotonic() - asked >= PROBE_INTERVAL:
+            if self._clock.monotonic() - probed_at >= PROBE_INTERVAL:
                 if not await _answers_probe(connection):
-                    return f"the runtime gave no answer within {PROBE_TIMEOUT:g} s"
-                asked = self._clock.monotonic()
+                    return f"the runtime did not respond within {PROBE_TIMEOUT:g} s"
+                probed_at = self._clock.monotonic()
         return f"the NRI socket {self._socket} was replaced"
 
 
@@ -159,7 +159,7 @@ def _identify(path: Path) -> _Identity:
 
 
 def _replaced(path: Path, identity: _Identity) -> bool:
-    """Return whether another socket stands there. None at all is no reason to leave a connection that works."""
+    """Return whether the path is now another socket. A missing one is no reason to drop a working connection."""
     with contextlib.suppress(OSError):
         return _identify(path) != identity
     return False

@@ -12,10 +12,10 @@ class SandboxService(Protocol):
     """Moves devices with sandboxes. None of the calls raises, and each returns well within the budget given."""
 
     async def synchronize(self, sandboxes: Sequence[Sandbox]) -> None:
-        """Learn all running sandboxes after (re)connecting; called after the runtime was answered."""
+        """Record all running sandboxes after (re)connecting; called after the runtime was answered."""
 
     async def run_sandbox(self, sandbox: Sandbox, budget: float) -> None:
-        """Attach the pod's devices within ``budget`` seconds; what is not done by then goes on in the background."""
+        """Attach the pod's devices within ``budget`` seconds; what is not done by then continues in the background."""
 
     async def stop_sandbox(self, sandbox: Sandbox, budget: float) -> None:
         """Detach the devices of the sandbox."""

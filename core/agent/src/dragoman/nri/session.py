@@ -100,7 +100,9 @@ class Session:
             return await method(call)
         except DecodeError as error:
             if call.method in _NEVER_FAILED:
-                logger.error(f"NRI {call.method} cannot be read, and the sandbox goes on without us: {error}")
+                logger.error(
+                    f"NRI {call.method} cannot be read, and the sandbox continues without this plugin: {error}"
+                )
                 return b""
             raise CallError(Code.INVALID_ARGUMENT, f"{call.method} cannot be read: {error}") from error
 
@@ -122,18 +124,18 @@ class Session:
         if not request.more:
             sandboxes, self._collected = self._collected, []
             self._tracker.update(connected=True, reason="")
-            met = self._tracker.value
-            self._queues.add(_SYNCHRONIZE, lambda: self._apply_list(sandboxes, met))
+            state_at_sync = self._tracker.value
+            self._queues.add(_SYNCHRONIZE, lambda: self._apply_list(sandboxes, state_at_sync))
         return pb.SynchronizeResponse(more=request.more).SerializeToString()
 
-    async def _apply_list(self, sandboxes: list[Sandbox], met: NriState) -> None:
+    async def _apply_list(self, sandboxes: list[Sandbox], state_at_sync: NriState) -> None:
         try:
             await self._service.synchronize(sandboxes)
-        except Exception:  # noqa: BLE001  # the runtime was answered already: there is nobody else to tell
+        except Exception:  # noqa: BLE001  # the response is already sent, so the error can only be logged
             logger.opt(exception=True).error(f"NRI: synchronizing {len(sandboxes)} sandboxes failed")
         else:
-            logger.info(f"NRI: {len(sandboxes)} running sandboxes worked through")
-            if self._tracker.value is met:
+            logger.info(f"NRI: {len(sandboxes)} running sandboxes synchronized")
+            if self._tracker.value is state_at_sync:
                 self._tracker.update(synchronized=True)
 
     async def _shutdown(self, _call: Call) -> bytes:
@@ -151,21 +153,21 @@ class Session:
     async def _dispatch(self, call: Call, event: int, pod: pb.PodSandbox) -> bytes:
         sandbox, name = sandbox_of(pod), pb.Event.Name(event)
         budget = self._budget_of(call)
-        due = self._clock.monotonic() + budget * SERVICE_SHARE
-        work = self._queues.add(sandbox.id, lambda: self._serve(name, self._serves[event], sandbox, due))
+        deadline = self._clock.monotonic() + budget * SERVICE_SHARE
+        work = self._queues.add(sandbox.id, lambda: self._serve(name, self._serves[event], sandbox, deadline))
         if not await finished(self._clock, budget * ANSWER_SHARE, work):
-            _log(sandbox).warning(f"NRI {name} takes longer than the runtime waits; it goes on in the background")
+            _log(sandbox).warning(f"NRI {name} takes longer than the runtime waits; it continues in the background")
         return b""
 
-    async def _serve(self, name: str, serve: _Serve, sandbox: Sandbox, due: float) -> None:
+    async def _serve(self, name: str, serve: _Serve, sandbox: Sandbox, deadline: float) -> None:
         began = self._clock.monotonic()
         with logger.contextualize(request=f"{name.partition('_')[0].lower()}-{next(_NUMBERS)}"):
             # Most pods have no devices. Work for those that do is logged by the engine.
             _log(sandbox).debug(f"NRI {name} begins")
             try:
-                await serve(sandbox, max(due - began, 0.0))
+                await serve(sandbox, max(deadline - began, 0.0))
             except Exception:  # noqa: BLE001  # an error would fail the sandbox, and containerd leaks failed sandboxes
-                _log(sandbox).opt(exception=True).error(f"NRI {name} failed; the runtime was told nothing of it")
+                _log(sandbox).opt(exception=True).error(f"NRI {name} failed; the error is not returned to the runtime")
             else:
                 _log(sandbox).debug(f"NRI {name} done in {self._clock.monotonic() - began:.3f} s")
 
@@ -178,7 +180,7 @@ class Session:
             raise CallError(Code.UNKNOWN, reason)
         return pb.CreateContainerResponse().SerializeToString()
 
-    async def _refusal(self, sandbox: Sandbox, container: Container, limit: float) -> str | None:
+    async def _refusal(self, sandbox: Sandbox, container: Container, seconds: float) -> str | None:
         """Return why the container must wait, if it must.
 
         Refuse at once while an event of its sandbox is being handled. The runtime holds a node-wide lock, so waiting
@@ -186,13 +188,13 @@ class Session:
         """
         if self._queues.busy(sandbox.id):
             return f"{sandbox}: its devices are still being worked on; the kubelet tries again"
-        asking = asyncio.ensure_future(self._service.create_container(sandbox, container))
+        checking = asyncio.ensure_future(self._service.create_container(sandbox, container))
         try:
-            if not await finished(self._clock, limit, asking):
-                return f"{sandbox}: nobody could tell in time whether its devices are attached; see the agent's log"
-            return asking.result()
+            if not await finished(self._clock, seconds, checking):
+                return f"{sandbox}: timed out checking whether its devices are attached; see the agent's log"
+            return checking.result()
         finally:
-            asking.cancel()
+            checking.cancel()
 
     def _budget_of(self, call: Call) -> float:
         return min(self._budget, call.timeout or self._budget)

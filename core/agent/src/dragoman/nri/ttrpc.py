@@ -122,7 +122,7 @@ class MessageReader:
         self._discard = 0
 
     def receive(self, data: bytes) -> Iterator[Message]:
-        """Take bytes, of any length, and return the messages that they complete."""
+        """Feed any number of bytes, and return the messages that they complete."""
         skipped = min(self._discard, len(data))
         self._discard -= skipped
         self._buffer += data[skipped:]
@@ -162,7 +162,7 @@ class Answer:
     payload: bytes
 
 
-class _End:
+class _Endpoint:
     """What both roles share."""
 
     def __init__(self, table: Table) -> None:
@@ -179,14 +179,14 @@ class _End:
         self._outgoing.append(_HEADER.pack(len(data), stream, type_, 0) + data)
 
 
-class Server(_End):
+class Server(_Endpoint):
     """The server side. It answers malformed requests itself."""
 
     def __init__(self) -> None:
         super().__init__(SERVER)
 
     def receive(self, data: bytes) -> Iterator[Call]:
-        """Take bytes and return the calls that they complete."""
+        """Feed bytes and return the calls that they complete."""
         for message in self._reader.receive(data):
             if message.type == REQUEST:
                 try:
@@ -227,7 +227,7 @@ class Server(_End):
         self._send(stream, RESPONSE, data)
 
 
-class Client(_End):
+class Client(_Endpoint):
     """The client side."""
 
     def __init__(self) -> None:
@@ -249,7 +249,7 @@ class Client(_End):
         self._streams.step(stream, Step.ABANDON)
 
     def receive(self, data: bytes) -> Iterator[Answer]:
-        """Take bytes and return the answers that they complete; answers that nobody waits for are dropped."""
+        """Feed bytes and return the answers that they complete; answers that nobody waits for are dropped."""
         for message in self._reader.receive(data):
             if message.type == RESPONSE and self._streams.state(message.stream) is State.OPEN:
                 self._streams.step(message.stream, Step.ANSWER)

@@ -93,7 +93,7 @@ def inspect(entry: EntryPoint) -> PluginStatus:
         return status.became(PluginState.INCOMPATIBLE, f"a requirement of {name} cannot be read: {error}")
     if required is None:
         return status.became(
-            PluginState.INCOMPATIBLE, f"{name} does not say which {API} it requires: add it to its dependencies"
+            PluginState.INCOMPATIBLE, f"{name} does not declare which {API} it requires: add it to its dependencies"
         )
     status = replace(status, api=str(required.specifier) or "any")
     ours = importlib.metadata.version(API)

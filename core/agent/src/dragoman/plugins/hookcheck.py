@@ -54,17 +54,17 @@ def hook_errors(plugin: object, kind: str) -> Sequence[str]:
     """Return a message for every error in the hooks of a plugin object."""
     marked = dict(_marked(plugin))
     hooks = {name for name in marked if name in SPECS}
-    faults = [fault for name, method in marked.items() for fault in _method_faults(name, method, kind)]
-    faults += [
+    errors = [error for name, method in marked.items() for error in _method_errors(name, method, kind)]
+    errors += [
         f"has a method {name} that is not marked @hookimpl: mark it, or give it another name"
         for name in sorted(specs.RESERVED_NAMES)
         if name not in marked and inspect.isroutine(inspect.getattr_static(plugin, name, None))
     ]
     if missing := sorted(REQUIRED[kind] - hooks):
-        faults.append(f"lacks {', '.join(missing)}, which a {kind} must have")
+        errors.append(f"lacks {', '.join(missing)}, which a {kind} must have")
     if hooks & _TOGETHER and not hooks >= _TOGETHER:
-        faults.append(f"has {', '.join(hooks & _TOGETHER)} without {', '.join(_TOGETHER - hooks)}")
-    return faults
+        errors.append(f"has {', '.join(hooks & _TOGETHER)} without {', '.join(_TOGETHER - hooks)}")
+    return errors
 
 
 def implemented(plugin: object) -> tuple[str, ...]:
@@ -81,7 +81,7 @@ def _marked(plugin: object) -> Iterator[tuple[str, Callable[..., Any]]]:
             yield name, getattr(plugin, name)
 
 
-def _method_faults(name: str, method: Callable[..., Any], kind: str) -> Iterator[str]:
+def _method_errors(name: str, method: Callable[..., Any], kind: str) -> Iterator[str]:
     options = getattr(method, _MARK)
     if name not in SPECS:
         close = difflib.get_close_matches(name, SPECS, n=1)
@@ -93,14 +93,14 @@ def _method_faults(name: str, method: Callable[..., Any], kind: str) -> Iterator
         yield f"has a wrapper of {name}: a hook is a plain function"
     if options.get("specname") not in {None, name}:
         yield f"gives {name} the name {options['specname']}: name the method after the hook"
-    if _waits(method):
+    if _is_async_or_generator(method):
         yield f"has {name} as an async function or a generator: hooks are plain functions that may block"
     wanted, found = list(inspect.signature(SPECS[name]).parameters), _parameters(method)
     if not set(found) <= set(wanted):
         yield f"has {name}({', '.join(found)}) where the hook is {name}({', '.join(wanted)})"
 
 
-def _waits(method: Callable[..., Any]) -> bool:
+def _is_async_or_generator(method: Callable[..., Any]) -> bool:
     function = inspect.unwrap(method)
     kinds = (inspect.iscoroutinefunction, inspect.isasyncgenfunction, inspect.isgeneratorfunction)
     return any(is_kind(form) for is_kind in kinds for form in (method, function))

@@ -35,7 +35,7 @@ class Rejected(DragomanError):
         self.state = state
 
 
-def bounded(what: str, function: Callable[[], Any], seconds: float) -> Any:
+def run_with_timeout(what: str, function: Callable[[], Any], seconds: float) -> Any:
     """Run plugin code on a daemon thread. Raises ``Rejected`` if it raises anything or times out."""
     outcome: list[Any] = []
     failure: list[BaseException] = []
@@ -62,61 +62,61 @@ def import_descriptors(entry: EntryPoint, seconds: float) -> Sequence[object]:
     """Import what the entry point names: one descriptor or several. Raises ``Rejected``."""
     if not _NAME.fullmatch(entry.name):
         raise Rejected(f"the name of entry point {entry.name!r} must be letters, digits, '.', '_' and '-'")
-    found = bounded(f"import of {entry.value}", entry.load, seconds)
+    found = run_with_timeout(f"import of {entry.value}", entry.load, seconds)
     descriptors = found if isinstance(found, tuple) else (found,)
     if not descriptors:
-        raise Rejected(f"{entry.value} is an empty tuple where a descriptor is wanted")
+        raise Rejected(f"{entry.value} is an empty tuple where a descriptor is expected")
     return descriptors
 
 
 def check_descriptor(found: object) -> Descriptor:
-    """Return the descriptor if it can be used, or raise ``Rejected`` with all its faults."""
+    """Return the descriptor if it can be used, or raise ``Rejected`` with all its errors."""
     if type(found) not in KINDS:
         kinds = ", ".join(kind.__name__ for kind in KINDS)
         name = type(found).__name__
         article = "an" if name[0] in "AEIOUaeiou" else "a"
-        raise Rejected(f"the entry point names {article} {name}, which is no descriptor ({kinds})")
+        raise Rejected(f"the entry point names {article} {name}, which is not a descriptor ({kinds})")
     assert isinstance(found, Descriptor)
     try:
-        faults = list(_faults(found))
-    except Exception as error:  # a field that holds anything must not cost the other plugins
+        errors = list(_descriptor_errors(found))
+    except Exception as error:  # a field that holds anything must not break the other plugins
         raise Rejected(f"its descriptor cannot be used: {described(error)}") from error
-    if faults:
-        raise Rejected("; ".join(faults))
+    if errors:
+        raise Rejected("; ".join(errors))
     return found
 
 
-def _faults(descriptor: Descriptor) -> Iterator[str]:
+def _descriptor_errors(descriptor: Descriptor) -> Iterator[str]:
     if not isinstance(descriptor.settings_key, str) or not _NAME.fullmatch(descriptor.settings_key):
         yield f"settings_key is {descriptor.settings_key!r}: it must be letters, digits, '.', '_' and '-'"
     if not callable(descriptor.create):
         yield f"create is {descriptor.create!r}, which cannot be called"
-    yield from _schema_faults("settings", descriptor.settings, frozenset({RESERVED_KEY}))
+    yield from _schema_errors("settings", descriptor.settings, frozenset({RESERVED_KEY}))
     if isinstance(descriptor, DeviceManager | AddressProvider):
-        yield from _type_faults(descriptor)
+        yield from _type_errors(descriptor)
     if isinstance(descriptor, DeviceManager):
-        yield from _manager_faults(descriptor)
+        yield from _manager_errors(descriptor)
 
 
-def _type_faults(descriptor: DeviceManager | AddressProvider) -> Iterator[str]:
+def _type_errors(descriptor: DeviceManager | AddressProvider) -> Iterator[str]:
     if not isinstance(descriptor.type, str) or not _NAME.fullmatch(descriptor.type):
         yield f"type is {descriptor.type!r}: it must be letters, digits, '.', '_' and '-'"
     if type(descriptor.concurrent) is not int or descriptor.concurrent < 1:
         yield f"concurrent is {descriptor.concurrent!r}: it must be a whole number from 1"
 
 
-def _manager_faults(manager: DeviceManager) -> Iterator[str]:
+def _manager_errors(manager: DeviceManager) -> Iterator[str]:
     if unknown := sorted(set(manager.applies) - _PARAMETERS):
         yield f"applies names {', '.join(unknown)}: known are {', '.join(sorted(_PARAMETERS))}"
     if manager.parameters is not None:
-        yield from _schema_faults("parameters", manager.parameters, COMMON_PARAMETERS | {"vlan"})
+        yield from _schema_errors("parameters", manager.parameters, COMMON_PARAMETERS | {"vlan"})
 
 
-def _schema_faults(what: str, cls: Any, taken: frozenset[str]) -> Iterator[str]:
+def _schema_errors(what: str, cls: Any, taken: frozenset[str]) -> Iterator[str]:
     try:
         check_schema(cls)
     except UnusableSchema as error:
         yield f"{what}: {error}"
         return
     if common := sorted(taken.intersection(keys(cls))):
-        yield f"{what} has {', '.join(common)}, which core keeps for itself"
+        yield f"{what} has {', '.join(common)}, which is reserved by the agent"

@@ -17,7 +17,7 @@ from packaging.utils import canonicalize_name
 
 from dragoman.plugins.entrypoints import PluginState, PluginStatus, in_name_order, inspect, installed
 from dragoman.plugins.hookcheck import KINDS, hook_errors, implemented
-from dragoman.plugins.importing import Rejected, bounded, check_descriptor, import_descriptors
+from dragoman.plugins.importing import Rejected, check_descriptor, import_descriptors, run_with_timeout
 from dragoman.plugins.sections import Sections, section_path
 from dragoman_hookspecs import (
     PROJECT,
@@ -75,7 +75,7 @@ class PluginSet:
     refused: tuple[tuple[PluginStatus, Descriptor], ...]
     """The plugins whose settings were refused."""
     context: ContextFactory
-    limit: float = 20.0
+    timeout: float = 20.0
 
     def __iter__(self) -> Iterator[LoadedPlugin]:
         return iter(self.loaded)
@@ -105,7 +105,7 @@ class PluginSet:
     def recreate(self, plugin: LoadedPlugin, sections: Sections) -> LoadedPlugin:
         """Create a plugin with new settings, to be installed by ``replace``. Raises ``DragomanError``."""
         try:
-            return _create(plugin.status, plugin.descriptor, sections, self.context, self.limit)
+            return _create(plugin.status, plugin.descriptor, sections, self.context, self.timeout)
         except Rejected as error:
             raise DragomanError(f"{plugin.status} keeps its settings: {error}") from error
 
@@ -115,7 +115,7 @@ class PluginSet:
         waiting, self.refused = self.refused, ()
         for status, descriptor in waiting:
             try:
-                revived.append(_create(status, descriptor, sections, self.context, self.limit))
+                revived.append(_create(status, descriptor, sections, self.context, self.timeout))
             except Rejected as error:
                 now = status.became(error.state, str(error))
                 self._record(status, now)
@@ -156,21 +156,21 @@ def load(
     required: Collection[str] = (),
     blocked: Collection[str] = (),
     only: type[Descriptor] = Descriptor,
-    limit: float = 20.0,
+    timeout: float = 20.0,
     log_level: str = "WARNING",
 ) -> PluginSet:
     """Load plugins in name order; by default all that are installed.
 
     ``required`` and ``blocked`` name entry points or distributions. ``only`` restricts the kinds of descriptor.
-    ``limit`` is the timeout in seconds for each import and creation. Skipped plugins are logged at ``log_level``; use
+    ``timeout`` is in seconds, for each import and creation. Skipped plugins are logged at ``log_level``; use
     DEBUG if the caller shows the statuses itself. Raises ``StartupRefused``. All other failures are reported in
     ``PluginSet.statuses``.
     """
-    loading = _Loader(sections or Sections(), context, limit, only, log_level)
+    loading = _Loader(sections or Sections(), context, timeout, only, log_level)
     for entry in in_name_order(installed() if entry_points is None else entry_points):
         status = inspect(entry)
         if _is_named(status, blocked):
-            loading.statuses.append(status.became(PluginState.BLOCKED, "the settings say that it must not be loaded"))
+            loading.statuses.append(status.became(PluginState.BLOCKED, "it is listed in blockedPlugins"))
         else:
             loading.add_entry_point(entry, status)
     return loading.finish(required)
@@ -184,7 +184,7 @@ def load_descriptors(
     log_level: str = "WARNING",
 ) -> PluginSet:
     """Load plugins that no distribution names, for tests and tools: pairs of name and descriptor."""
-    loading = _Loader(sections or Sections(), context, limit=20.0, log_level=log_level)
+    loading = _Loader(sections or Sections(), context, timeout=20.0, log_level=log_level)
     for name, descriptor in descriptors:
         status = PluginStatus(name=name, state=PluginState.FOUND, distribution=f"dragoman-{name}", version="0")
         loading.add_descriptor(descriptor, status, descriptor)
@@ -198,14 +198,14 @@ class _Loader:
         self,
         sections: Sections,
         context: ContextFactory,
-        limit: float,
+        timeout: float,
         only: type[Descriptor] = Descriptor,
         log_level: str = "WARNING",
     ) -> None:
         self.statuses: list[PluginStatus] = []
         self._sections = sections
         self._context = context
-        self._limit = limit
+        self._timeout = timeout
         self._only = only
         self._log_level = log_level
         self._loaded: list[LoadedPlugin] = []
@@ -219,7 +219,7 @@ class _Loader:
             if status.state is not PluginState.FOUND:
                 raise Rejected(status.reason, status.state)
             self._claim(entry, status, f"the name {entry.name}", f"the object {entry.value}")
-            descriptors = import_descriptors(entry, self._limit)
+            descriptors = import_descriptors(entry, self._timeout)
         except Rejected as error:
             self._refuse(status, error)
             return
@@ -239,7 +239,7 @@ class _Loader:
             if isinstance(descriptor, AddressProvider):
                 self._claim(descriptor, status, f"the address provider type {descriptor.type}")
             self._descriptors.append(descriptor)
-            plugin = _create(status, descriptor, self._sections, self._context, self._limit)
+            plugin = _create(status, descriptor, self._sections, self._context, self._timeout)
         except Rejected as error:
             self._refuse(status, error)
             if error.state is PluginState.INVALID_SETTINGS:
@@ -261,7 +261,7 @@ class _Loader:
             descriptors=tuple(self._descriptors),
             refused=tuple(self._refused),
             context=self._context,
-            limit=self._limit,
+            timeout=self._timeout,
         )
 
     def _claim(self, owner: object, status: PluginStatus, *names: str) -> None:
@@ -291,15 +291,15 @@ class _Loader:
 
 
 def _create(
-    status: PluginStatus, descriptor: Descriptor, sections: Sections, context: ContextFactory, limit: float
+    status: PluginStatus, descriptor: Descriptor, sections: Sections, context: ContextFactory, timeout: float
 ) -> LoadedPlugin:
-    """Decode the settings, make the object and check its hooks. Raises ``Rejected``."""
+    """Decode the settings, create the object and check its hooks. Raises ``Rejected``."""
     try:
         enabled, settings = sections.open(descriptor)
     except InvalidConfig as error:
         raise Rejected(str(error), PluginState.INVALID_SETTINGS) from error
-    plugin = bounded("create", lambda: descriptor.create(context(status.name), settings), limit)
-    faults = bounded("reading its hooks", lambda: hook_errors(plugin, status.kind), limit)
+    plugin = run_with_timeout("create", lambda: descriptor.create(context(status.name), settings), timeout)
+    faults = run_with_timeout("reading its hooks", lambda: hook_errors(plugin, status.kind), timeout)
     if faults:
         raise Rejected("; ".join(faults))
     return LoadedPlugin(
@@ -324,11 +324,11 @@ def _register(plugin: object, name: str) -> pluggy.HookRelay:
     try:
         manager.register(plugin, name)
         manager.check_pending()
-    except Exception as error:  # a last word of pluggy on what the checks before let through
+    except Exception as error:  # pluggy may reject what the earlier checks missed
         raise Rejected(f"pluggy refuses its hooks: {error}") from error
     seen = {caller.name for caller in manager.get_hookcallers(plugin) or ()}
     if unseen := set(implemented(plugin)) - seen:
-        raise Rejected(f"{', '.join(sorted(unseen))} is marked @hookimpl and is no method")
+        raise Rejected(f"{', '.join(sorted(unseen))} is marked @hookimpl but is not a method")
     return manager.hook
 
 

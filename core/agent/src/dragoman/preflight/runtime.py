@@ -17,7 +17,7 @@ _TIMEOUT = 5.0
 
 
 async def check(socket: Path | None, cdi_dir: Path, name: str, version: str) -> list[Problem]:
-    """Check the runtime that gave this name and version over NRI. ``socket`` is its CRI socket, if configured."""
+    """Check the runtime that reported this name and version over NRI. ``socket`` is its CRI socket, if configured."""
     if name == "cri-o":  # has no switch for CDI
         return []
     if socket is None:

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from typing import Final
 
 from dragoman.cli.check import pods, requests
-from dragoman.cli.check.parameters import Plugins, entry_faults
+from dragoman.cli.check.parameters import Plugins, entry_errors
 from dragoman.cli.check.results import Results
 from dragoman.model.claims import OpaqueConfig
 from dragoman.schema.types import below
@@ -110,7 +110,7 @@ class Objects:
     ) -> dict[str, OpaqueConfig] | None:
         """Check each entry for the driver alone. Return them by path, or None if one is wrong."""
         entries = {path: each for path, each in configs if each.driver == driver}
-        faults = {path: entry_faults(each, plugins) for path, each in entries.items()}
+        faults = {path: entry_errors(each, plugins) for path, each in entries.items()}
         for path, found in faults.items():
             self._results.add(place, found, below(base, path))
         return None if any(faults.values()) else entries

@@ -50,11 +50,11 @@ def required_values(expressions: Sequence[str]) -> dict[str, str]:
     return {each[1].partition("].")[2]: each[2] for each in found}
 
 
-def entry_faults(config: OpaqueConfig, plugins: Plugins) -> list[Fault]:
+def entry_errors(config: OpaqueConfig, plugins: Plugins) -> list[Fault]:
     """Check one entry: a key is wrong if no kind of device that takes it accepts its value."""
     kinds, request = plugins.kinds, next(iter(config.requests), "")
     known = frozenset[str]().union(*(kind.keys for kind in kinds))
-    by_kind = [(kind, _faults_alone(config, request, kind, kinds)) for kind in kinds]
+    by_kind = [(kind, _errors_alone(config, request, kind, kinds)) for kind in kinds]
     faults = [
         fault
         for fault in dict.fromkeys(_as_unknown(fault, known) for _, faults in by_kind for fault in faults)
@@ -63,7 +63,7 @@ def entry_faults(config: OpaqueConfig, plugins: Plugins) -> list[Fault]:
     return faults or list(_unknown_providers(config, plugins.providers))
 
 
-def request_faults(
+def request_errors(
     configs: Sequence[OpaqueConfig],
     request: str,
     kinds: Sequence[Kind],
@@ -95,7 +95,7 @@ def key_of(fault: Fault) -> str:
     return fault.path.replace("[", ".").partition(".")[0]
 
 
-def _faults_alone(config: OpaqueConfig, request: str, kind: Kind, kinds: Sequence[Kind]) -> Sequence[Fault]:
+def _errors_alone(config: OpaqueConfig, request: str, kind: Kind, kinds: Sequence[Kind]) -> Sequence[Fault]:
     try:
         effective([config], config.driver, request, kind, kinds, class_known=False)
     except InvalidConfig as error:

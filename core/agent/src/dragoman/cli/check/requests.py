@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Final
 
-from dragoman.cli.check.parameters import Plugins, key_of, request_faults, required_values
+from dragoman.cli.check.parameters import Plugins, key_of, request_errors, required_values
 from dragoman.model.claims import OpaqueConfig, base_request
 from dragoman.model.parameters import Kind, covers, merge
 from dragoman.schema.types import below
@@ -73,9 +73,9 @@ def check(requests: Sequence[Request], entries: Mapping[str, OpaqueConfig], plug
     for index, request in enumerate(requests):
         others = [kind for each in _beside(request, requests) for kind in each.kinds]
         others += request.kinds if request.count != 1 else ()
-        faults = list(_name_faults(request, _beside(request, requests[:index])))
+        faults = list(_name_errors(request, _beside(request, requests[:index])))
         if request.configs:
-            faults += request_faults(
+            faults += request_errors(
                 request.configs, request.name, request.kinds, others, plugins, class_known=request.class_known
             )
         for fault in faults:
@@ -112,7 +112,7 @@ def _letters(name: str) -> str:
     return re.sub("[^a-z]", "", name.lower())
 
 
-def _name_faults(request: Request, earlier: Sequence[Request]) -> Iterator[Fault]:
+def _name_errors(request: Request, earlier: Sequence[Request]) -> Iterator[Fault]:
     name = request.new_interface
     if name in _POD_INTERFACES:
         yield Fault("podIfName", f"the pod already has an interface {name}; choose another name, such as net1")

@@ -12,4 +12,4 @@ from dragoman_hookspecs import JsonObject
 
 def ask(options: Options, method: str, params: JsonObject | None = None, *, seconds: float = 30.0) -> Any:
     """Call the agent, even if the settings on disk have an error. Raises as ``call_now``."""
-    return call_now(options.control_socket, method, params, seconds=seconds, tell=waiting(seconds))
+    return call_now(options.control_socket, method, params, seconds=seconds, notify=waiting(seconds))
