@@ -38,7 +38,7 @@ def config(parameters: Mapping[str, Any], *requests: str) -> JsonObject:
 
 
 def devices(requests: Sequence[JsonObject], configs: Sequence[JsonObject] = ()) -> JsonObject:
-    """Give the spec of a claim."""
+    """Return the spec of a claim."""
     return {"devices": {"requests": list(requests), **({"config": list(configs)} if configs else {})}}
 
 

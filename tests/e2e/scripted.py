@@ -1,4 +1,4 @@
-"""A manager that does what a test tells it while it runs; installed as a distribution of somebody else.
+"""A third-party manager that a test controls at run time.
 
 The file ``script.json`` beside its state says how each hook behaves: ``block`` (until the script says otherwise),
 ``raise``, ``exit``, ``garbage``. Each call is noted in ``calls.log`` when it begins. ``health`` maps devices to what is
@@ -107,7 +107,7 @@ class Scripted(NetdevManager[ScriptedSettings]):
             if health == "raise":
                 raise RuntimeError("the sensors are gone")
             if health:
-                request.report([_report(name, *told) for name, told in health.items()])
+                request.report([_report(name, *reported) for name, reported in health.items()])
 
     def _script(self) -> JsonObject:
         read: JsonObject = json.loads(Path(self.settings.folder, "script.json").read_text())
@@ -135,7 +135,7 @@ def _report(device: str, state: str, message: str = "", timeout: float = 5.0) ->
 
 
 def manager(type_: str) -> DeviceManager:
-    """Give the descriptor of a manager of this type; its settings key is the same. ``plain`` watches no health."""
+    """Return the descriptor of a manager of this type; its settings key is the same. ``plain`` watches no health."""
     changes = {"watch_health": None} if type_ == "plain" else {}
     class_ = type(f"Scripted{type_.title()}", (Scripted,), {"type": type_, **changes})
     return DeviceManager(type=type_, settings_key=type_, settings=ScriptedSettings, create=class_)

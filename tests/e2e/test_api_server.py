@@ -1,4 +1,4 @@
-"""The API server as it is on bad days: slices deleted, watches cut, requests refused, nobody there."""
+"""API server failures: deleted slices, dropped watches, rejected requests, outages."""
 
 from __future__ import annotations
 
@@ -9,23 +9,23 @@ import pytest
 from dragoman_testkit.sandbox.demo_scene import Hold
 from tests.e2e.trial import MakeTrial, Trial, eventually
 
-PATIENCE = 20.0
+TIMEOUT = 20.0
 """Seconds for what the agent does after 1.2 at most, on a machine that has other things to do. What it may not do at
 once it does after 30."""
 
 
-async def test_a_slice_that_somebody_deletes_is_back_at_once(trial: Trial) -> None:
+async def test_a_deleted_slice_is_recreated_at_once(trial: Trial) -> None:
     published = trial.published()
     for slice_ in trial.slices():
         trial.api.delete("resourceslices", slice_["metadata"]["name"])
-    await trial.until(lambda: trial.published() == published, "the slices are back", PATIENCE)
+    await trial.until(lambda: trial.published() == published, "the slices are back", TIMEOUT)
 
 
 async def test_slices_that_a_kubelet_wipes_at_its_start_are_back_at_once(trial: Trial) -> None:
     published, before = trial.published(), trial.slice_versions()
     await trial.node.kubelet.restart()
     await trial.until(lambda: not trial.slice_versions().keys() & before.keys(), "the kubelet wipes the slices")
-    await trial.until(lambda: trial.published() == published, "the slices are back", PATIENCE)
+    await trial.until(lambda: trial.published() == published, "the slices are back", TIMEOUT)
     await trial.node.kubelet.registered("net.dragoman.dev")
     trial.start_pod("later")
     await trial.running("later")
@@ -51,17 +51,17 @@ async def test_fields_that_the_server_drops_are_named(trial: Trial) -> None:
     await trial.until(lambda: bool(trial.slices()), "the slice is back")
     assert "allowMultipleAllocations" not in trial.published()["uplink0-mv"]
 
-    async def is_told() -> bool:
+    async def is_reported() -> bool:
         warnings = (await trial.agent.ask("status"))["published"]["warnings"]
         return any("uplink0-mv" in warning and "DRAConsumableCapacity" in warning for warning in warnings)
 
-    await eventually(is_told, "the status names device and feature gate")
+    await eventually(is_reported, "the status names device and feature gate")
     trial.api.faults.clear()
     trial.api.delete("resourceslices", trial.slices()[0]["metadata"]["name"])
     await trial.until(lambda: trial.published() == published, "the slices are whole again")
 
 
-async def test_without_api_server_pods_go_on_and_what_was_to_be_told_is_told_later(trial: Trial) -> None:
+async def test_pods_work_without_the_api_server_and_status_is_written_later(trial: Trial) -> None:
     trial.node.pods.leaders.before_sandbox = hold = Hold()
     hold.hold("prepared")
     for name in ("running", "ending", "prepared"):
@@ -88,7 +88,7 @@ async def test_without_api_server_pods_go_on_and_what_was_to_be_told_is_told_lat
     await trial.until(lambda: "dummy0" in trial.published(), "the slices are back")
 
 
-async def test_what_was_to_be_told_is_told_by_the_next_agent(make_trial: MakeTrial) -> None:
+async def test_pending_status_is_written_by_the_next_agent(make_trial: MakeTrial) -> None:
     trial = await make_trial()
     trial.node.pods.leaders.before_sandbox = hold = Hold()
     await trial.start()
@@ -112,10 +112,10 @@ async def test_a_slice_that_is_refused_does_not_cost_the_others(make_trial: Make
     await reload(trial, 200)
     await trial.until(lambda: len(trial.published()) > 4, "the slices that are not refused are published")
 
-    async def is_told() -> bool:
+    async def is_reported() -> bool:
         return "too odd" in (await trial.agent.ask("status"))["published"]["error"]
 
-    await eventually(is_told, "the status tells the refusal")
+    await eventually(is_reported, "the status tells the refusal")
     written = trial.slice_versions()
     trial.api.faults.clear()
     await reload(trial, 201)
@@ -124,7 +124,7 @@ async def test_a_slice_that_is_refused_does_not_cost_the_others(make_trial: Make
 
 
 async def reload(trial: Trial, count: int) -> None:
-    """Give the agent other settings: so many dummy devices."""
+    """Reconfigure the agent with this many dummy devices."""
     trial.configure(deviceManagerConfigs={"dummy": trial.dummies(count)})
     trial.agent.send(signal.SIGHUP)
 
@@ -172,5 +172,5 @@ async def test_a_control_plane_that_is_upgraded_under_the_agent_gets_what_it_kno
     trial.api.server_version = (1, 37)
     trial.api.serve_versions(("v1", "v1beta2", "v1beta1"))
     trial.api.faults.cut_watches()
-    await trial.until(lambda: "uplink0-mv" in trial.published(), "the shared device is published", PATIENCE)
+    await trial.until(lambda: "uplink0-mv" in trial.published(), "the shared device is published", TIMEOUT)
     await trial.clean()

@@ -43,7 +43,7 @@ def pods(*uids: str) -> list[JsonObject]:
 
 
 async def ask(trial: Trial, method: str, *claims: ClaimRef) -> Any:
-    """Call the driver as a kubelet does, past the checks of the stand-in."""
+    """Call the driver as a kubelet does, past the checks of the fake."""
     channel = dra_channel(trial.node.kubelet.root / "plugins" / DRIVER / "dra.sock")
     try:
         messages = [dra.Claim(uid=claim.uid, namespace=claim.namespace, name=claim.name) for claim in claims]
@@ -100,10 +100,10 @@ async def test_each_request_of_a_claim_reaches_the_container_that_names_it(trial
     assert {link.mtu for link in links.values()} == {1400}
     assert len(links) == 3
     assert "up0" in links
-    told = {name: await metadata(trial, "many", name) for name in uses}
-    assert told["one"] == {"pair": sorted(links.keys() - {"up0"})}
-    assert told["two"] == {"up": ["up0"]}
-    assert told["all"] == {**told["one"], **told["two"]}
+    reported = {name: await metadata(trial, "many", name) for name in uses}
+    assert reported["one"] == {"pair": sorted(links.keys() - {"up0"})}
+    assert reported["two"] == {"up": ["up0"]}
+    assert reported["all"] == {**reported["one"], **reported["two"]}
 
 
 async def metadata(trial: Trial, pod: str, container: str) -> dict[str, list[str]]:
@@ -116,7 +116,7 @@ async def metadata(trial: Trial, pod: str, container: str) -> dict[str, list[str
     }
 
 
-async def test_a_shared_device_gives_each_claim_a_link_until_none_is_left(trial: Trial) -> None:
+async def test_a_shared_device_serves_one_link_per_claim_until_none_is_left(trial: Trial) -> None:
     for number in range(5):
         trial.start_pod(f"share{number}", {"podIfName": "net1"}, request=request(device_class_name="uplink"))
     running = [f"share{number}" for number in range(4)]
@@ -194,7 +194,7 @@ async def test_one_bad_claim_of_a_batch_costs_the_others_nothing(trial: Trial) -
     assert [answer.error for answer in answers.values()] == [""] * 4
 
 
-async def test_a_device_that_was_given_away_twice_stays_with_its_first_claim(trial: Trial) -> None:
+async def test_a_device_allocated_twice_stays_with_its_first_claim(trial: Trial) -> None:
     first = allocated(trial, "first", [result("dummy0")], pods("p1"))
     second = allocated(trial, "second", [result("dummy0")], pods("p2"))
     assert (await ask(trial, "Prepare", first))[first.uid].error == ""
@@ -205,7 +205,7 @@ async def test_a_device_that_was_given_away_twice_stays_with_its_first_claim(tri
     assert (await ask(trial, "Unprepare", first))[first.uid].error == ""
 
 
-async def test_a_claim_that_was_made_again_waits_for_the_device_of_its_namesake(trial: Trial) -> None:
+async def test_a_claim_that_was_recreated_waits_for_the_device_of_its_namesake(trial: Trial) -> None:
     trial.odd.play(free_device="block")
     ref = allocated(trial, "nic", [result("odd0")], pods("p1"))
     assert (await ask(trial, "Prepare", ref))[ref.uid].error == ""

@@ -1,4 +1,4 @@
-"""The folders of the node on bad days: wiped, removed, full."""
+"""The node's folders are wiped, removed or full."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from dragoman_testkit.sandbox.node import DRIVER
 from tests.e2e.trial import MakeTrial, Trial, eventually
 
 
-async def test_sockets_that_are_wiped_are_made_again(trial: Trial) -> None:
+async def test_sockets_that_are_wiped_are_recreated(trial: Trial) -> None:
     root = trial.node.kubelet.root
     shutil.rmtree(root / "plugins")
     shutil.rmtree(root / "plugins_registry")
@@ -24,7 +24,7 @@ async def test_sockets_that_are_wiped_are_made_again(trial: Trial) -> None:
     await trial.running("served")
 
 
-async def test_a_folder_of_cdi_specs_that_is_removed_is_made_again(trial: Trial) -> None:
+async def test_a_folder_of_cdi_specs_that_is_removed_is_recreated(trial: Trial) -> None:
     trial.start_pod("before", {"podIfName": "net1"})
     await trial.running("before")
     shutil.rmtree(trial.node.cdi_dir)

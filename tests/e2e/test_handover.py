@@ -18,8 +18,8 @@ from dragoman_testkit.sandbox.runtime import NriOptions
 from tests.e2e import objects
 from tests.e2e.trial import MakeTrial, Trial, eventually, holds
 
-PATIENT = NriOptions(request_timeout=60.0)
-"""A runtime that waits until a newcomer, a whole process, has come so far."""
+LONG_TIMEOUT = NriOptions(request_timeout=60.0)
+"""A runtime that waits long enough for a new agent process to start."""
 
 
 def names(together: bool) -> dict[str, Any]:
@@ -28,7 +28,7 @@ def names(together: bool) -> dict[str, Any]:
 
 
 async def test_a_rolling_update_fails_no_prepare_and_writes_no_slice(make_trial: MakeTrial) -> None:
-    trial = await make_trial(nri=PATIENT, **names(together=False))
+    trial = await make_trial(nri=LONG_TIMEOUT, **names(together=False))
     slow = trial.script("slow")
     await trial.start()
     trial.start_pod("before", {"podIfName": "net1", "addresses": ["192.0.2.1/24"]})
@@ -63,12 +63,12 @@ async def test_a_rolling_update_fails_no_prepare_and_writes_no_slice(make_trial:
 
 
 async def is_draining(trial: Trial) -> bool:
-    """Tell whether the agent waits for its operations to end."""
+    """Return whether the agent waits for its operations to end."""
     return bool((await trial.agent.ask("status"))["state"] == "draining")
 
 
 @pytest.mark.parametrize("together", [True, False], ids=["same sockets", "own sockets"])
-async def test_the_old_agent_takes_over_again_when_the_newcomer_is_killed(
+async def test_the_old_agent_takes_over_again_when_the_new_agent_is_killed(
     make_trial: MakeTrial, together: bool
 ) -> None:
     trial = await make_trial(**names(together))
@@ -94,10 +94,10 @@ async def test_the_old_agent_takes_over_again_when_the_newcomer_is_killed(
     assert await trial.agent.terminate() == 0
 
 
-async def test_a_pod_that_starts_while_the_newcomer_recovers_has_its_device_before_its_containers(
+async def test_a_pod_that_starts_while_the_new_agent_recovers_has_its_device_before_its_containers(
     make_trial: MakeTrial,
 ) -> None:
-    trial = await make_trial(nri=PATIENT, **names(together=False))
+    trial = await make_trial(nri=LONG_TIMEOUT, **names(together=False))
     trial.node.pods.leaders.before_sandbox = hold = Hold()
     slow = trial.script("slow")
     await trial.start()
@@ -129,7 +129,7 @@ async def finds_new_devices(trial: Trial, agent: AgentProcess) -> None:
     await trial.until(lambda: "dummy5" in trial.published(), "the slice is back")
 
 
-async def test_a_newcomer_that_must_not_serve_leaves_the_node_to_the_old_agent(make_trial: MakeTrial) -> None:
+async def test_a_new_agent_that_must_not_serve_leaves_the_node_to_the_old_agent(make_trial: MakeTrial) -> None:
     trial = await make_trial(logging={"level": "info"})
     await trial.start()
     trial.start_pod("before")
@@ -147,7 +147,7 @@ async def test_a_newcomer_that_must_not_serve_leaves_the_node_to_the_old_agent(m
     assert trial.slice_versions() == slices
 
 
-async def test_a_newcomer_that_does_not_see_the_pods_namespaces_is_refused_and_costs_no_pod_its_device(
+async def test_a_new_agent_that_does_not_see_the_pods_namespaces_is_refused_and_costs_no_pod_its_device(
     make_trial: MakeTrial,
 ) -> None:
     trial = await make_trial()
@@ -162,21 +162,21 @@ async def test_a_newcomer_that_does_not_see_the_pods_namespaces_is_refused_and_c
     )
     try:
         async with asyncio.timeout(60):
-            _, told = await blind.communicate()
+            _, reported = await blind.communicate()
     finally:
         if blind.returncode is None:
             blind.kill()
             await blind.wait()
     assert blind.returncode == 1
-    error = told.decode().splitlines()[-1]
+    error = reported.decode().splitlines()[-1]
     assert error.startswith(f"Error: this agent does not see the network namespace {trial.node.netns_dir}/cni-"), error
     assert (await trial.agent.ready())["state"] == "active"
     assert "net1" in trial.pod_links("before")
     await trial.clean()
 
 
-async def test_a_device_on_its_way_into_a_pod_arrives_before_the_newcomer_takes_over(make_trial: MakeTrial) -> None:
-    trial = await make_trial(nri=PATIENT, **names(together=False))
+async def test_a_device_on_its_way_into_a_pod_arrives_before_the_new_agent_takes_over(make_trial: MakeTrial) -> None:
+    trial = await make_trial(nri=LONG_TIMEOUT, **names(together=False))
     slow = trial.script("slow")
     await trial.start()
     slow.play(attach_device="block")
@@ -241,5 +241,5 @@ async def test_agents_that_do_not_find_the_same_state_folder_are_not_active_toge
 
 
 def inodes(trial: Trial) -> dict[Path, int]:
-    """Give the sockets that the kubelet sees."""
+    """Return the sockets that the kubelet sees."""
     return {path: path.stat().st_ino for path in trial.node.kubelet.root.rglob("*.sock") if path.name[0] != "."}

@@ -83,7 +83,7 @@ async def test_another_driver_name_is_refused_while_claims_are_prepared(make_tri
 
 
 @pytest.mark.parametrize("what", ["file", "folder"])
-async def test_a_state_folder_that_cannot_be_used_is_told_in_one_line(make_trial: MakeTrial, what: str) -> None:
+async def test_a_state_folder_that_cannot_be_used_is_reported_in_one_line(make_trial: MakeTrial, what: str) -> None:
     trial = await make_trial(logging={"level": "info"})
     if what == "file":
         trial.node.state_dir.rmdir()

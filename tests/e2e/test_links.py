@@ -1,4 +1,4 @@
-"""Links under other hands: workloads change theirs, and somebody makes others of our names."""
+"""Workloads change their links, and other programs create links with our names."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ def rename(trial: Trial, pod: str, old: str, new: str) -> None:
         netlink.set_link(link.index, up=True)
 
 
-async def test_a_link_that_its_pod_deleted_or_renamed_can_be_given_back(trial: Trial) -> None:
+async def test_a_link_that_its_pod_deleted_or_renamed_can_be_freed(trial: Trial) -> None:
     trial.start_pod("deleting", {"podIfName": "net1"})
     trial.start_pod("renaming", {"podIfName": "net1"})
     await trial.running("deleting", "renaming")
@@ -44,7 +44,7 @@ async def test_a_link_that_its_pod_deleted_or_renamed_can_be_given_back(trial: T
     await trial.running("a", "b", "c", "d")
 
 
-async def test_a_restart_does_not_take_a_link_away_that_its_pod_renamed(make_trial: MakeTrial) -> None:
+async def test_a_restart_keeps_a_link_that_its_pod_renamed(make_trial: MakeTrial) -> None:
     trial = await make_trial()
     await trial.start()
     trial.start_pod("renaming", {"podIfName": "net1"})

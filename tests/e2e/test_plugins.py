@@ -1,4 +1,4 @@
-"""Plugins of somebody else that do what they must not: the others, and the agent, go on."""
+"""Misbehaving third-party plugins do not affect the agent or other plugins."""
 
 from __future__ import annotations
 
@@ -46,7 +46,7 @@ async def limited(hasty: Trial) -> AsyncIterator[Trial]:
 
 
 async def statuses(trial: Trial) -> dict[str, dict[str, str]]:
-    """Give what ``dragoman plugins`` tells, by name."""
+    """Return what ``dragoman plugins`` shows, by name."""
     return {status["name"]: status for status in await trial.show("plugins")}
 
 
@@ -65,21 +65,21 @@ async def test_plugins_that_cannot_be_loaded_are_named_and_left_out(make_trial: 
     await trial.start()
     trial.start_pod("served")
     await trial.running("served")
-    told = await statuses(trial)
-    assert {name: told[name]["state"] for name in (*BROKEN, "future", "dummy")} == {
+    reported = await statuses(trial)
+    assert {name: reported[name]["state"] for name in (*BROKEN, "future", "dummy")} == {
         "broken": "failed",
         "leaving": "failed",
         "misspelt": "failed",
         "future": "incompatible",
         "dummy": "loaded",
     }
-    assert "ZeroDivisionError" in told["broken"]["reason"]
-    assert "SystemExit" in told["leaving"]["reason"]
-    assert "no licence" in told["leaving"]["reason"]
-    assert "setup_devise" in told["misspelt"]["reason"]
-    assert "setup_device" in told["misspelt"]["reason"]
-    assert ">=7" in told["future"]["reason"]
-    assert told["broken"]["distribution"] == "dragoman-broken"
+    assert "ZeroDivisionError" in reported["broken"]["reason"]
+    assert "SystemExit" in reported["leaving"]["reason"]
+    assert "no licence" in reported["leaving"]["reason"]
+    assert "setup_devise" in reported["misspelt"]["reason"]
+    assert "setup_device" in reported["misspelt"]["reason"]
+    assert ">=7" in reported["future"]["reason"]
+    assert reported["broken"]["distribution"] == "dragoman-broken"
     table = await trial.run("plugins")
     assert table.code == 0
     assert table.err == ""
@@ -129,14 +129,14 @@ async def test_a_hook_that_misbehaves_costs_its_own_pod_only(limited: Trial, hoo
     trial.start_pod("even", {"podIfName": "net1"})
     await trial.running("even")
     if hook == "setup_device":
-        await told(trial, "FailedPrepare", hook)
+        await reported(trial, "FailedPrepare", hook)
     elif hook == "attach_device":
-        await told(trial, "DeviceNotAttached", hook)
+        await reported(trial, "DeviceNotAttached", hook)
         assert "running" not in trial.container("odd")
     else:
         await trial.running("odd")
         trial.delete_pod("odd")
-        await told(trial, "FailedUnprepare", hook)
+        await reported(trial, "FailedUnprepare", hook)
         assert not trial.guards_of("odd")
     trial.start_pod("other")
     await trial.running("other")
@@ -147,7 +147,7 @@ async def test_a_hook_that_misbehaves_costs_its_own_pod_only(limited: Trial, hoo
         await trial.ended("odd")
 
 
-async def told(trial: Trial, reason: str, hook: str) -> None:
+async def reported(trial: Trial, reason: str, hook: str) -> None:
     """Wait for the event that names hook, plugin and device, and for the claim where it is about one."""
     # On a slow machine another hook may have missed its limit before.
     await trial.until(lambda: any(hook in message for message in trial.events("odd", reason)), f"event {reason}")
@@ -190,7 +190,7 @@ async def test_an_unprepare_waits_for_a_setup_that_hangs(limited: Trial) -> None
     trial.odd.play(setup_device="block")
     freed = trial.odd.calls("free_device")
     trial.start_pod("odd", request=objects.request(device_class_name="odd"))
-    await told(trial, "FailedPrepare", "setup_device")
+    await reported(trial, "FailedPrepare", "setup_device")
     assert await state_of(trial, "odd") == "degraded"
     assert "setup_device" in (await statuses(trial))["odd"]["reason"]
     trial.delete_pod("odd")
@@ -213,7 +213,7 @@ async def test_a_pod_that_is_deleted_while_its_device_hangs_on_the_way_in_leaves
     await trial.ended("odd")
 
 
-async def test_a_device_that_cannot_be_brought_back_is_not_made_twice(make_trial: MakeTrial) -> None:
+async def test_a_device_that_cannot_be_brought_back_is_not_created_twice(make_trial: MakeTrial) -> None:
     trial = await make_trial()
     trial.script("odd")
     await trial.start()
@@ -233,7 +233,7 @@ async def test_a_device_that_cannot_be_brought_back_is_not_made_twice(make_trial
     await trial.clean()
 
 
-async def test_devices_of_a_plugin_that_was_uninstalled_can_be_given_up(make_trial: MakeTrial) -> None:
+async def test_devices_of_a_plugin_that_was_uninstalled_can_be_released(make_trial: MakeTrial) -> None:
     trial = await make_trial()
     trial.script("odd")
     await trial.start()

@@ -1,4 +1,4 @@
-"""The runtime as it is on bad days: NRI gone, plugins dropped, events that do not come or come thrice."""
+"""Runtime failures: NRI gone, plugins dropped, events lost or repeated."""
 
 from __future__ import annotations
 
@@ -13,9 +13,9 @@ from tests.e2e.trial import Trial, eventually
 
 
 async def state(trial: Trial) -> dict[str, object]:
-    """Give what the agent tells of its connection to the runtime."""
-    told: dict[str, object] = (await trial.agent.ask("status"))["nri"]
-    return told
+    """Return the state of the agent's connection to the runtime."""
+    reported: dict[str, object] = (await trial.agent.ask("status"))["nri"]
+    return reported
 
 
 async def is_connected(trial: Trial) -> bool:
@@ -89,7 +89,7 @@ async def test_what_a_dead_sandbox_left_is_found_when_the_runtime_comes_back(tri
     await eventually(lambda: "net1" in trial.pod_links("dying"), "the device is in the sandbox that lives")
 
 
-async def test_a_pod_in_the_hosts_network_is_told_that_it_gets_no_device(trial: Trial) -> None:
+async def test_a_host_network_pod_is_informed_that_it_gets_no_device(trial: Trial) -> None:
     trial.apply(
         objects.template("hosted", objects.devices([objects.request()])),
         objects.pod("hosted", templates={"nic": "hosted"}, host_network=True),
@@ -121,7 +121,7 @@ async def stop_without_netns(trial: Trial, sandbox: FakeSandbox) -> None:
 
 
 @pytest.mark.parametrize("end", [stop_thrice, remove_only, kill, stop_without_netns])
-async def test_however_a_sandbox_ends_its_pod_can_be_given_back(trial: Trial, end: object) -> None:
+async def test_however_a_sandbox_ends_its_pod_can_be_freed(trial: Trial, end: object) -> None:
     assert callable(end)
     trial.start_pod("ending", {"podIfName": "net1"})
     await trial.running("ending")

@@ -108,7 +108,7 @@ def test_an_example_runs_as_shipped(node, example):
     ("pool", "parameters", "reason"),
     [("missing", {}, "device class missing"), ("lab", {"mut": 1}, "mut"), ("lab", {"podIfName": "eth0"}, "eth0")],
 )
-def test_get_pods_says_why_scheduling_prepare_or_attach_fails(node, pool, parameters, reason):
+def test_get_pods_reports_why_scheduling_prepare_or_attach_fails(node, pool, parameters, reason):
     node.apply(demo_objects.template("nic", pool, parameters), demo_objects.pod("web", "nic"))
     node.until(lambda: reason in node.run("get", "pods"))
     assert node.phases() == ["Pending"]

@@ -1,4 +1,4 @@
-"""Settings that change while the agent runs, and what the commands tell of them."""
+"""Settings that change while the agent runs, and how the commands show them."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ POOLS = [{"name": "all", "filter": {"deviceManagers": ["dummy"]}}]
 
 
 def one_line(output: Output, *words: str) -> bool:
-    """Tell whether a command failed with one clear line that has these words."""
+    """Return whether a command failed with one clear line that has these words."""
     return output.code == 1 and len(output.lines) == 1 and all(word in output.err for word in words)
 
 
@@ -73,16 +73,16 @@ async def test_a_reload_changes_pools_and_devices_and_withdraws_nothing_that_is_
         ({"deviceManagerConfigs": {"dummy": {"counts": 1}}}, "deviceManagerConfigs.dummy.counts"),
     ],
 )
-async def test_a_bad_file_changes_nothing_and_is_told(trial: Trial, change: dict[str, object], words: str) -> None:
+async def test_a_bad_file_changes_nothing_and_is_reported(trial: Trial, change: dict[str, object], words: str) -> None:
     good, published = trial.node.settings_file.read_text(), trial.published()
     try:
         trial.configure(**change)
         await reloaded(trial)
 
-        async def is_told() -> bool:
+        async def is_reported() -> bool:
             return words in (await trial.agent.ask("status"))["settings"]["error"]
 
-        await eventually(is_told, "the status tells it")
+        await eventually(is_reported, "the status tells it")
         assert trial.published() == published
         output = await trial.run("config", "check", str(trial.node.settings_file))
         assert output.code == 1
@@ -123,17 +123,17 @@ async def test_slices_are_withdrawn_when_asked_for_and_not_beside_an_agent(make_
     assert trial.slices() == []
 
 
-async def test_what_needs_a_restart_is_told_and_does_not_come_half(make_trial: MakeTrial) -> None:
+async def test_a_change_that_needs_a_restart_is_reported_and_not_partly_applied(make_trial: MakeTrial) -> None:
     trial = await make_trial()
     await trial.start()
     published, versions = trial.published(), trial.slice_versions()
     trial.configure(driverName="other.dragoman.dev", nodeName="elsewhere")
     await reloaded(trial)
 
-    async def is_told() -> bool:
+    async def is_reported() -> bool:
         return set((await trial.agent.ask("status"))["settings"]["needRestart"]) == {"driverName", "nodeName"}
 
-    await eventually(is_told, "the status names them")
+    await eventually(is_reported, "the status names them")
     status = await trial.agent.ask("status")
     assert (status["driver"], status["node"]) == ("net.dragoman.dev", "sandbox")
     trial.start_pod("served")
@@ -176,7 +176,7 @@ async def test_shown_settings_are_a_settings_file(trial: Trial) -> None:
     assert "Traceback" not in unknown.err
 
 
-async def test_commands_tell_what_the_agent_knows_as_table_and_as_json(trial: Trial) -> None:
+async def test_commands_report_what_the_agent_knows_as_table_and_as_json(trial: Trial) -> None:
     trial.start_pod("red", {"podIfName": "net1"})
     await trial.running("red")
     device, claim = trial.device_of("red"), trial.claim_of("red")["metadata"]
@@ -197,7 +197,7 @@ async def test_commands_tell_what_the_agent_knows_as_table_and_as_json(trial: Tr
     assert json.loads(status.out)["ready"]
 
 
-async def test_a_claim_can_be_given_up_and_a_running_pod_keeps_its_device_unless_that_is_forced(trial: Trial) -> None:
+async def test_a_claim_can_be_released_and_a_running_pod_keeps_its_device_unless_that_is_forced(trial: Trial) -> None:
     trial.start_pod("red", {"podIfName": "net1"})
     await trial.running("red")
     unknown = await trial.run("allocations", "release", "no-such-uid")
@@ -219,7 +219,7 @@ async def test_a_claim_can_be_given_up_and_a_running_pod_keeps_its_device_unless
     await trial.until(lambda: not trial.claim_of("red")["status"].get("devices"), "the status is taken back")
 
 
-async def test_an_older_command_line_is_refused_too_and_told_as_before_what_was_released(trial: Trial) -> None:
+async def test_an_older_cli_is_refused_too_and_still_gets_the_released_devices(trial: Trial) -> None:
     trial.start_pod("red", {"podIfName": "net1"})
     await trial.running("red")
     uid = trial.claim_of("red")["metadata"]["uid"]
@@ -230,7 +230,7 @@ async def test_an_older_command_line_is_refused_too_and_told_as_before_what_was_
     assert (await trial.agent.ask("release", {"uid": uid}))["released"] == []
 
 
-async def test_without_an_agent_every_command_says_so_in_one_line(make_trial: MakeTrial) -> None:
+async def test_without_an_agent_every_command_reports_it_in_one_line(make_trial: MakeTrial) -> None:
     trial = await make_trial()
     commands = (
         ("devices",),
@@ -259,7 +259,7 @@ async def test_a_signal_writes_all_stacks_to_the_log(trial: Trial) -> None:
     await trial.agent.ready()
 
 
-async def test_the_log_tells_the_way_of_a_device_with_claim_plugin_pod_and_request(make_trial: MakeTrial) -> None:
+async def test_the_log_traces_a_device_with_claim_plugin_pod_and_request(make_trial: MakeTrial) -> None:
     trial = await make_trial(logging={"level": "info", "format": "json"})
     await trial.start()
     trial.start_pod("red", {"podIfName": "net1"})

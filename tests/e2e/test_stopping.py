@@ -1,4 +1,4 @@
-"""The agent is asked to end: everything stays, and the next one goes on with it."""
+"""Graceful shutdown leaves everything in place for the next agent."""
 
 from __future__ import annotations
 

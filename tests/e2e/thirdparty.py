@@ -1,4 +1,4 @@
-"""Distributions of somebody else: installed in a folder that is on the path of the agent and of nobody else."""
+"""Third-party distributions, installed in a folder that is only on the agent's path."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ def install(folder: Path, name: str, source: str, requires: str = API) -> None:
 
 
 def path(folder: Path) -> dict[str, str]:
-    """Give the variable that makes a process see what is installed in the folder."""
+    """Return the variable that makes a process see what is installed in the folder."""
     return {"PYTHONPATH": os.pathsep.join([str(folder), str(_ROOT)])}
 
 

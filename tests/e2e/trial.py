@@ -1,4 +1,4 @@
-"""A sandbox node as the tests of the whole agent lead it and look at it."""
+"""Drives and inspects a sandbox node for end-to-end tests."""
 
 from __future__ import annotations
 
@@ -136,7 +136,7 @@ class Trial:
         self.node.settings_file.write_text(yaml.safe_dump({**self.settings(), **changes}))
 
     def dummies(self, count: int) -> JsonObject:
-        """Give the section of the dummy manager."""
+        """Return the section of the dummy manager."""
         return {"count": count, "linkKind": self.link_kind}
 
     async def run(self, *arguments: str, **environ: str) -> Output:
@@ -188,7 +188,7 @@ class Trial:
             await self.until(partial(self._is, "Running", name), f"pod {name} runs")
 
     async def until(self, condition: Callable[[], bool], what: str, limit: float = 60.0) -> None:
-        """Wait for a condition on objects of the API server; the pods and the log are told where it does not come."""
+        """Wait for a condition on objects of the API server; the pods and the log are shown on a timeout."""
         try:
             await self.node.until(condition, what, limit)
         except BaseException as error:
@@ -197,7 +197,7 @@ class Trial:
             raise
 
     def phase(self, pod: str) -> str:
-        """Give the phase of a pod."""
+        """Return the phase of a pod."""
         return str((self.api.get("pods", pod, "default").get("status") or {}).get("phase", ""))
 
     def scheduling(self, pod: str) -> str:
@@ -206,17 +206,17 @@ class Trial:
         return "; ".join(condition.get("message", "") for condition in conditions)
 
     def container(self, pod: str, name: str = "app") -> JsonObject:
-        """Give the state of a container; empty before there is one."""
+        """Return the state of a container; empty before there is one."""
         statuses = (self.api.get("pods", pod, "default").get("status") or {}).get("containerStatuses") or ()
         state: JsonObject = next((s["state"] for s in statuses if s["name"] == name), {})
         return state
 
     def waits(self, pod: str, name: str = "app") -> str:
-        """Give the message with which a container waits, "" where it does not."""
+        """Return the message with which a container waits, "" where it does not."""
         return str(self.container(pod, name).get("waiting", {}).get("message", ""))
 
     def events(self, pod: str, reason: str = "") -> list[str]:
-        """Give the messages of a pod's events of this reason."""
+        """Return the messages of a pod's events of this reason."""
         found = self.api.list("events")
         return [
             event["message"]
@@ -230,24 +230,24 @@ class Trial:
         return self.api.get("resourceclaims", statuses[0]["resourceClaimName"], "default")
 
     def results(self, claim: JsonObject) -> list[JsonObject]:
-        """Give what a claim was given."""
+        """Return what a claim was given."""
         given: list[JsonObject] = claim["status"]["allocation"]["devices"]["results"]
         return given
 
     def device_of(self, pod: str) -> str:
-        """Give the device of a pod's claim."""
+        """Return the device of a pod's claim."""
         return str(self.results(self.claim_of(pod))[0]["device"])
 
     def conditions(self, claim: JsonObject) -> list[dict[str, str]]:
-        """Give the conditions of each device entry of a claim: type to status."""
+        """Return the conditions of each device entry of a claim: type to status."""
         entries = self.api.get("resourceclaims", claim["metadata"]["name"], "default")["status"].get("devices") or ()
         return [{c["type"]: c["status"] for c in entry.get("conditions") or ()} for entry in entries]
 
     async def attached(self, *pods: str) -> None:
-        """Wait until the claims of pods tell that their devices are in them."""
-        told = [{"Ready": "True", "NetworkReady": "True"}]
+        """Wait until the claims of pods report that their devices are in them."""
+        reported = [{"Ready": "True", "NetworkReady": "True"}]
         for pod in pods:
-            await self.until(partial(self._tells, pod, told), f"the status of pod {pod}'s claim")
+            await self.until(partial(self._tells, pod, reported), f"the status of pod {pod}'s claim")
 
     def _tells(self, pod: str, conditions: list[dict[str, str]]) -> bool:
         return self.conditions(self.claim_of(pod)) == conditions
@@ -264,7 +264,7 @@ class Trial:
         return {s["metadata"]["uid"]: s["metadata"]["resourceVersion"] for s in self.slices()}
 
     def published(self) -> dict[str, JsonObject]:
-        """Give the published devices by name."""
+        """Return the published devices by name."""
         return {d["name"]: d for slice_ in self.slices() for d in slice_["spec"].get("devices") or ()}
 
     # --- the kernel --------------------------------------------------------------------------------------------------
@@ -274,7 +274,7 @@ class Trial:
         return {link.name for link in kernel.links() if not link.name.startswith("veth")}
 
     def pod_links(self, pod: str) -> dict[str, LinkView]:
-        """Give the links in a pod that a claim brought."""
+        """Return the links in a pod that a claim brought."""
         return {link.name: link for link in kernel.links(self.node.pods.netns(pod)) if link.name not in ("lo", "eth0")}
 
     def guards(self) -> list[Path]:
@@ -302,7 +302,7 @@ class Trial:
 
 
 def trials(stack: AsyncExitStack, link_kind: str) -> MakeTrial:
-    """Give the function that makes nodes, which end with the stack."""
+    """Return the function that makes nodes, which end with the stack."""
 
     async def make(*, nri: NriOptions = _NRI, **settings: Any) -> Trial:
         folder = make_folder()
@@ -348,5 +348,5 @@ async def holds(condition: Callable[[], bool], what: str, seconds: float) -> Non
 
 
 def names(devices: Sequence[JsonObject]) -> set[str]:
-    """Give the names of devices."""
+    """Return the names of devices."""
     return {str(device["name"]) for device in devices}

@@ -1,4 +1,4 @@
-"""Where nodes are made: a network namespace of its own, with an uplink."""
+"""Creates nodes in a private network namespace with an uplink."""
 
 from __future__ import annotations
 

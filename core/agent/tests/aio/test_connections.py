@@ -1,4 +1,4 @@
-"""Connections of a stream server end with it, at whatever point they are."""
+"""Stopping a stream server closes its connections in every state."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ async def connection(path: Path) -> tuple[Streams, Streams]:
     return ours, client
 
 
-async def test_what_was_said_last_is_heard_and_then_the_connection_ends(tmp_path: Path) -> None:
+async def test_the_last_write_is_delivered_before_the_connection_closes(tmp_path: Path) -> None:
     async def greet(_reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
         writer.write(b"hello")
 
@@ -39,7 +39,7 @@ async def test_what_was_said_last_is_heard_and_then_the_connection_ends(tmp_path
     writer.close()
 
 
-async def test_a_conversation_that_had_no_time_to_begin_is_closed_too(tmp_path: Path) -> None:
+async def test_a_connection_whose_handler_has_not_started_is_closed_too(tmp_path: Path) -> None:
     (_, ours), (reader, writer) = ends = await connection(tmp_path / "s")
     connections = ServerConnections(never)
     connections.accept(*ends[0])
@@ -49,7 +49,7 @@ async def test_a_conversation_that_had_no_time_to_begin_is_closed_too(tmp_path: 
     writer.close()
 
 
-async def test_who_does_not_read_what_was_said_last_is_cut_off_at_the_end(tmp_path: Path) -> None:
+async def test_a_peer_that_does_not_read_is_disconnected_at_shutdown(tmp_path: Path) -> None:
     said = asyncio.Event()
 
     async def shout(_reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
@@ -67,7 +67,7 @@ async def test_who_does_not_read_what_was_said_last_is_cut_off_at_the_end(tmp_pa
     writer.transport.abort()
 
 
-async def test_no_conversation_begins_after_the_end(tmp_path: Path) -> None:
+async def test_no_handler_starts_after_shutdown(tmp_path: Path) -> None:
     ours, (reader, writer) = await connection(tmp_path / "s")
     connections = ServerConnections(never)
     await connections.end()
@@ -76,7 +76,7 @@ async def test_no_conversation_begins_after_the_end(tmp_path: Path) -> None:
     writer.close()
 
 
-async def test_the_end_waits_for_what_a_conversation_still_has_to_do(tmp_path: Path) -> None:
+async def test_shutdown_waits_for_a_handlers_cleanup(tmp_path: Path) -> None:
     begun, done = asyncio.Event(), list[str]()
 
     async def tidy(reader: asyncio.StreamReader, _writer: asyncio.StreamWriter) -> None:
@@ -97,7 +97,7 @@ async def test_the_end_waits_for_what_a_conversation_still_has_to_do(tmp_path: P
 
 
 @pytest.mark.parametrize("turns", range(6))
-async def test_no_connection_is_lost_that_comes_while_the_server_ends(turns: int, tmp_path: Path) -> None:
+async def test_a_connection_accepted_during_shutdown_is_not_leaked(turns: int, tmp_path: Path) -> None:
     connections = ServerConnections(never)
     server = await asyncio.start_unix_server(connections.accept, str(tmp_path / "s"))
     with socket.socket(socket.AF_UNIX) as client, warnings.catch_warnings(record=True) as leaks:

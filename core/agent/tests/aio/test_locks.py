@@ -1,4 +1,4 @@
-"""Locks that many share: who waits for whom."""
+"""Ordering of shared and exclusive locks."""
 
 from __future__ import annotations
 
@@ -8,8 +8,8 @@ from contextlib import AbstractAsyncContextManager
 from dragoman.aio.locks import SharedLocks
 
 
-class Visitor:
-    """Goes inside as soon as it may, and stays until told to leave."""
+class LockHolder:
+    """Acquires the lock and holds it until released."""
 
     def __init__(self, lock: AbstractAsyncContextManager[None]) -> None:
         self.inside = asyncio.Event()
@@ -26,7 +26,7 @@ class Visitor:
         await self._task
 
 
-async def is_inside(visitor: Visitor) -> bool:
+async def is_inside(visitor: LockHolder) -> bool:
     for _ in range(20):
         await asyncio.sleep(0)
     return visitor.inside.is_set()
@@ -34,8 +34,8 @@ async def is_inside(visitor: Visitor) -> bool:
 
 async def test_who_is_alone_for_a_key_holds_back_only_those_of_that_key() -> None:
     locks = SharedLocks()
-    recovering = Visitor(locks.exclusive("dummy"))
-    same, other, both = (Visitor(locks.shared(keys)) for keys in ({"dummy"}, {"macvlan"}, {"macvlan", "dummy"}))
+    recovering = LockHolder(locks.exclusive("dummy"))
+    same, other, both = (LockHolder(locks.shared(keys)) for keys in ({"dummy"}, {"macvlan"}, {"macvlan", "dummy"}))
 
     assert await is_inside(recovering)
     assert [await is_inside(each) for each in (same, other, both)] == [False, True, False]
@@ -46,13 +46,13 @@ async def test_who_is_alone_for_a_key_holds_back_only_those_of_that_key() -> Non
         await each.leave()
 
 
-async def test_who_is_alone_waits_for_those_inside_and_comes_before_later_ones() -> None:
+async def test_an_exclusive_holder_waits_for_shared_ones_and_precedes_later_ones() -> None:
     locks = SharedLocks()
-    first = Visitor(locks.shared({"dummy"}))
+    first = LockHolder(locks.shared({"dummy"}))
     assert await is_inside(first)
-    alone = Visitor(locks.exclusive("dummy"))
+    alone = LockHolder(locks.exclusive("dummy"))
     assert not await is_inside(alone)
-    later = Visitor(locks.shared({"dummy"}))
+    later = LockHolder(locks.shared({"dummy"}))
     assert not await is_inside(later)
 
     await first.leave()

@@ -1,4 +1,4 @@
-"""Background work goes on, and ends when it is told to."""
+"""Background tasks restart after errors and stop on request."""
 
 from __future__ import annotations
 
@@ -10,8 +10,8 @@ from dragoman.aio.tasks import Background, run_until
 from dragoman_testkit.fakes.clock import VirtualClock
 
 
-class Fragile:
-    """Fails at so many beginnings, then runs until it is cancelled."""
+class FlakyWork:
+    """Fails a number of times, then runs until it is cancelled."""
 
     def __init__(self, failures: int) -> None:
         self.began = 0
@@ -30,7 +30,7 @@ class Fragile:
 
 
 async def test_work_that_fails_begins_again_until_it_holds() -> None:
-    clock, work = VirtualClock(), Fragile(failures=3)
+    clock, work = VirtualClock(), FlakyWork(failures=3)
     background = Background(clock)
     background.start(work.run)
     await clock.settle()
@@ -41,8 +41,8 @@ async def test_work_that_fails_begins_again_until_it_holds() -> None:
     assert work.cancelled
 
 
-async def test_work_that_always_fails_is_tried_once_a_minute_in_the_end_and_ends_when_told() -> None:
-    clock, work = VirtualClock(), Fragile(failures=1000)
+async def test_failing_work_backs_off_to_one_minute_and_can_be_stopped() -> None:
+    clock, work = VirtualClock(), FlakyWork(failures=1000)
     background = Background(clock)
     background.start(work.run)
     await clock.advance(3600)
@@ -54,8 +54,8 @@ async def test_work_that_always_fails_is_tried_once_a_minute_in_the_end_and_ends
     assert work.began - before == 10
 
 
-async def test_work_that_has_ended_is_over_and_other_work_goes_on() -> None:
-    clock, work, done = VirtualClock(), Fragile(failures=0), []
+async def test_finished_work_is_not_restarted_and_other_work_continues() -> None:
+    clock, work, done = VirtualClock(), FlakyWork(failures=0), []
 
     async def short() -> None:
         done.append("short")

@@ -108,7 +108,7 @@ def test_what_would_work_passes(case, tmp_path):
     assert faults(tmp_path, ACCEPTED[case]) == []
 
 
-def test_settings_in_a_folder_say_which_manager_a_pool_has(tmp_path):
+def test_settings_in_a_folder_determine_the_manager_of_a_pool(tmp_path):
     (tmp_path / "values.yaml").write_text("replicas: 3")
     (tmp_path / "settings.yaml").write_text("pools: [{name: p, filter: {deviceManagers: [link]}}]")
     (fault,) = faults(tmp_path, [device_class(), template(entry(vlan=7))])

@@ -33,7 +33,7 @@ def check(*files: Path, args: tuple[str, ...] = ()) -> Result:
     return CliRunner().invoke(main, ["config", "check", *args, *map(str, files)])
 
 
-def test_show_gives_every_value_with_its_layer(folder: Path) -> None:
+def test_show_prints_every_value_with_its_layer(folder: Path) -> None:
     result = show(folder, "-o", "json", DRAGOMAN_POD_UID="u")
     rows = {row["path"]: (row["value"], row["origin"]) for row in json.loads(result.stdout)}
     assert rows["podUid"] == ("u", "environment DRAGOMAN_POD_UID")
@@ -80,7 +80,7 @@ def test_show_as_yaml_is_read_as_what_was_set_and_drives_no_terminal(section: di
         assert check_file(second).settings.plugin_configs == check_file(first).settings.plugin_configs
 
 
-def test_show_refuses_faulty_settings_in_one_line(folder: Path) -> None:
+def test_show_refuses_invalid_settings_in_one_line(folder: Path) -> None:
     result = show(folder, DRAGOMAN_DRIVER_NAM="a")
     assert result.exit_code == 1
     assert result.stderr.startswith("Error: environment DRAGOMAN_DRIVER_NAM: ")
@@ -102,7 +102,7 @@ def test_check_of_good_files_is_exit_code_0(folder: Path) -> None:
     assert "deviceManagerConfigs.zzz is not checked" in result.stderr
 
 
-def test_check_tells_path_and_file_of_every_fault(tmp_path: Path) -> None:
+def test_check_reports_path_and_file_of_every_error(tmp_path: Path) -> None:
     first, second = tmp_path / "a.yaml", tmp_path / "b.yaml"
     first.write_text("nri: {index: 5}\npools: [{nam: x}]\n")
     second.write_text("a: [\n")
@@ -113,7 +113,7 @@ def test_check_tells_path_and_file_of_every_fault(tmp_path: Path) -> None:
         assert any(line.startswith(start) for line in result.stdout.splitlines()), start
 
 
-def test_check_tells_faults_of_a_plugins_section_beside_those_of_the_rest(tmp_path: Path) -> None:
+def test_check_reports_plugin_section_errors_with_the_others(tmp_path: Path) -> None:
     path = tmp_path / "a.yaml"
     path.write_text("pools: [{nam: x}]\ndeviceManagerConfigs: {dummy: {count: -1}, zzz: {}}\n")
     result = check(path)
@@ -122,7 +122,7 @@ def test_check_tells_faults_of_a_plugins_section_beside_those_of_the_rest(tmp_pa
     assert "deviceManagerConfigs.zzz is not checked" in result.stderr
 
 
-def test_check_tells_a_section_that_is_none_once(tmp_path: Path) -> None:
+def test_check_reports_a_malformed_section_once(tmp_path: Path) -> None:
     path = tmp_path / "a.yaml"
     path.write_text("deviceManagerConfigs: {dummy: 3}\n")
     result = check(path)
@@ -157,7 +157,7 @@ def test_check_takes_a_whole_node_config(tmp_path: Path) -> None:
 @pytest.mark.parametrize(
     "second", ["driverName: net.example.com", "kind: NodeConfig\nspec: {}", "kind: DeviceClass\nmetadata: {name: c}"]
 )
-def test_check_says_of_settings_in_several_documents_what_the_agent_says(tmp_path: Path, second: str) -> None:
+def test_check_rejects_multi_document_settings_like_the_agent(tmp_path: Path, second: str) -> None:
     path = tmp_path / "s.yaml"
     path.write_text(f"---\nnri: {{index: '10'}}\n---\n{second}\n---\n")
     with pytest.raises(SettingsError) as refused:
@@ -219,7 +219,7 @@ def manifest(path: Path, text: str, parameters: str, driver: str = "net.dragoman
         (CLASS, "DeviceClass c: spec.config[0].opaque.parameters.mtu"),
     ],
 )
-def test_check_finds_faults_in_the_parameters_of_our_driver(tmp_path: Path, text: str, place: str) -> None:
+def test_check_finds_errors_in_the_parameters_of_our_driver(tmp_path: Path, text: str, place: str) -> None:
     result = check(manifest(tmp_path / "m.yaml", text, "{mtu: text}"))
     assert result.exit_code == 1
     [line] = result.stdout.splitlines()
@@ -237,7 +237,7 @@ def test_check_refuses_unknown_keys_and_impossible_values(tmp_path: Path, parame
     assert check(manifest(tmp_path / "m.yaml", TEMPLATE, parameters)).exit_code == 1
 
 
-def test_check_tells_once_of_a_key_that_no_device_takes_and_which_one_is_close(tmp_path: Path) -> None:
+def test_check_reports_an_unknown_key_once_with_a_suggestion(tmp_path: Path) -> None:
     result = check(manifest(tmp_path / "m.yaml", TEMPLATE, "{podIfname: net1}"))
     (line,) = result.stdout.splitlines()
     assert line.endswith("parameters.podIfname: is not a known key; did you mean podIfName?")
@@ -256,7 +256,7 @@ def test_only_a_class_may_lock_parameters(tmp_path: Path) -> None:
     assert check(manifest(tmp_path / "t.yaml", TEMPLATE, locked)).exit_code == 1
 
 
-def test_check_reads_several_documents_and_lists_and_tells_what_it_passes_over(tmp_path: Path) -> None:
+def test_check_reads_several_documents_and_lists_and_reports_what_it_skips(tmp_path: Path) -> None:
     path = manifest(
         tmp_path / "m.yaml",
         "apiVersion: v1\nkind: Service\nmetadata: {name: p}\n---" + CLAIM + "---" + CLASS,
@@ -279,7 +279,7 @@ def test_driver_of_the_settings_files_is_the_one_whose_parameters_are_checked(tm
 
 
 @pytest.mark.parametrize("spec", ["spec: {devices: []}", "spec: {devices: {config: {}}}", "spec: text"])
-def test_claim_that_is_not_built_as_the_api_says_is_a_fault(tmp_path: Path, spec: str) -> None:
+def test_a_malformed_claim_is_an_error(tmp_path: Path, spec: str) -> None:
     (tmp_path / "m.yaml").write_text(f"kind: ResourceClaim\nmetadata: {{name: a}}\n{spec}\n")
     result = check(tmp_path / "m.yaml")
     assert result.exit_code == 1
@@ -295,7 +295,7 @@ def test_claim_without_parameters_is_fine(tmp_path: Path, spec: str) -> None:
 
 
 @pytest.mark.parametrize("kind", ["{a: 1}", "[a]", "7"])
-def test_a_kind_that_is_no_text_is_a_fault(tmp_path: Path, kind: str) -> None:
+def test_a_non_string_kind_is_an_error(tmp_path: Path, kind: str) -> None:
     file = tmp_path / "m.yaml"
     file.write_text(f"kind: {kind}\nmetadata: {{name: a}}\n")
     result = CliRunner().invoke(main, ["config", "check", str(file)])
@@ -314,7 +314,7 @@ def test_a_kind_that_is_no_text_is_a_fault(tmp_path: Path, kind: str) -> None:
         ("kind: List\nitems: [{metadata: {name: a}}]", "object a: kind: is required"),
     ],
 )
-def test_a_list_of_what_are_no_objects_is_a_fault(tmp_path: Path, document: str, fault: str) -> None:
+def test_a_list_of_non_objects_is_an_error(tmp_path: Path, document: str, fault: str) -> None:
     file = tmp_path / "m.yaml"
     file.write_text(document)
     result = check(file)
@@ -343,7 +343,7 @@ def test_node_configs_in_a_list_are_checked_as_settings(tmp_path: Path) -> None:
         ("{opaque: {parameters: {}}}", "spec.config[0].opaque.driver: Required value"),
     ],
 )
-def test_configuration_that_is_not_built_as_the_api_says_is_a_fault(tmp_path: Path, entry: str, fault: str) -> None:
+def test_a_malformed_configuration_is_an_error(tmp_path: Path, entry: str, fault: str) -> None:
     file = tmp_path / "m.yaml"
     file.write_text(CLASS.replace("{opaque: {driver: DRIVER, parameters: PARAMETERS}}", entry))
     result = check(file, args=("--driver", "a.example.com"))

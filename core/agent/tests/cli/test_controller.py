@@ -125,7 +125,7 @@ async def test_a_controller_follows_the_cluster_until_the_host_is_stopped(server
     assert await asyncio.to_thread(made[0].ended.wait, 60)
 
 
-async def test_a_controller_that_fails_is_begun_again(server: ApiServer, tmp_path: Path) -> None:
+async def test_a_controller_that_fails_is_restarted(server: ApiServer, tmp_path: Path) -> None:
     made: list[Labels] = []
     server.create(node("n1"))
     chosen = plugins(tmp_path, made)
@@ -135,7 +135,7 @@ async def test_a_controller_that_fails_is_begun_again(server: ApiServer, tmp_pat
     assert made[0].runs == 2
 
 
-async def test_while_a_controller_waits_to_be_begun_again_it_is_not_ready_and_says_why(
+async def test_while_a_controller_waits_to_be_restarted_it_is_not_ready_and_reports_why(
     server: ApiServer, tmp_path: Path
 ) -> None:
     made: list[Labels] = []
@@ -151,7 +151,7 @@ async def test_while_a_controller_waits_to_be_begun_again_it_is_not_ready_and_sa
     assert answer == (503, "labels: run_controller raised RuntimeError: not yet\n")
 
 
-async def test_a_controller_is_ready_when_it_says_so_itself(server: ApiServer, tmp_path: Path) -> None:
+async def test_a_controller_reports_its_own_readiness(server: ApiServer, tmp_path: Path) -> None:
     made: list[Labels] = []
     chosen = plugins(tmp_path, made)
     made[0].unready = "lists are read"
@@ -167,12 +167,12 @@ async def test_a_controller_is_ready_when_it_says_so_itself(server: ApiServer, t
         assert await read(host, "/readyz") == (200, "ok\n")
 
 
-def test_a_controller_that_has_not_begun_is_not_ready() -> None:
+def test_a_controller_that_has_not_started_is_not_ready() -> None:
     readiness = Readiness(["labels"])
     assert readiness.reasons() == {"labels": "it has not started"}
 
 
-async def test_an_address_that_another_has_is_told_with_its_port(server: ApiServer, tmp_path: Path) -> None:
+async def test_an_address_in_use_is_reported_with_its_port(server: ApiServer, tmp_path: Path) -> None:
     with socket.create_server(("127.0.0.1", 0)) as taken:
         port = taken.getsockname()[1]
         host = ControllerHost(plugins(tmp_path, []), Access(server=server.url), listen=("127.0.0.1", port))

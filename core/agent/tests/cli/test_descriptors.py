@@ -110,6 +110,6 @@ def test_plugin_whose_registration_fails_costs_its_own_commands_only(install: In
     assert "dragoman-bad" in problem
 
 
-def test_plugins_without_commands_are_not_made(install: Install) -> None:
+def test_plugins_without_commands_are_not_created(install: Install) -> None:
     assert descriptors.commands((), install(sriov=MANAGER), connect=nowhere) == ({}, [])
     assert [name for name in sys.modules if name.startswith("sriov_")] != []

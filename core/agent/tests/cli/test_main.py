@@ -1,4 +1,4 @@
-"""The frame of the command line: lazy commands, options, errors in one line."""
+"""The CLI entry point: lazy commands, options, one-line errors."""
 
 from __future__ import annotations
 
@@ -105,14 +105,14 @@ def test_settings_of_the_file_that_was_named_are_loaded(tmp_path: Path) -> None:
     assert Options(config=path).load().settings.pod_uid == "u"
 
 
-def test_program_tells_its_version() -> None:
+def test_program_reports_its_version() -> None:
     result = CliRunner().invoke(main, ["--version"])
     assert result.exit_code == 0
     assert result.stdout.startswith("dragoman, version ")
 
 
 @pytest.mark.parametrize(("arguments", "lines"), [(["--help"], 0), (["no-such-command"], 4)])
-def test_a_plugin_that_cannot_be_made_is_one_line_whatever_is_asked(
+def test_a_plugin_that_cannot_be_created_prints_one_line_for_any_command(
     tmp_path: Path, arguments: list[str], lines: int
 ) -> None:
     (tmp_path / "unmakable.py").write_text(
@@ -146,7 +146,7 @@ def test_output_on_a_full_disk_is_one_line_and_exit_code_1(arguments: list[str],
 
 
 @pytest.mark.parametrize("arguments", [["--help"], ["config", "show"]], ids=" ".join)
-def test_output_that_nobody_reads_any_more_is_exit_code_1_without_a_word(arguments: list[str]) -> None:
+def test_a_broken_pipe_exits_silently_with_code_1(arguments: list[str]) -> None:
     reader, writer = os.pipe()
     os.close(reader)
     command = [sys.executable, "-m", "dragoman", *arguments]

@@ -40,7 +40,7 @@ def test_table_without_rows_has_its_head() -> None:
     assert table(("a", "b"), []) == ["A  B"]
 
 
-def test_row_of_another_length_is_a_fault_of_the_program() -> None:
+def test_row_of_another_length_is_an_internal_error() -> None:
     with pytest.raises(ValueError, match="zip"):
         table(("a", "b"), [("x",)])
 

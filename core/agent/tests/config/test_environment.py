@@ -69,7 +69,7 @@ def test_keys_with_capitals_of_their_own_are_matched() -> None:
 
 
 @pytest.mark.parametrize("text", ["0000:03:00.1", "1e3", "-1", "007", "0x10", "on", "123456", "true", "@int 3", "[1]"])
-def test_text_keys_take_the_text_as_it_stands(text: str) -> None:
+def test_string_keys_take_the_text_verbatim(text: str) -> None:
     assert values({"DRAGOMAN_POD_UID": text}) == {"podUid": text}
     assert values({"DRAGOMAN_DEVICE_MANAGER_CONFIGS__RX_QUEUE__PCI_ADDR": text}) == {
         "deviceManagerConfigs": {"rxQueue": {"pciAddr": text}}

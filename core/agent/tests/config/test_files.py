@@ -84,7 +84,7 @@ def test_hidden_files_of_a_mounted_config_map_are_passed_over(tmp_path: Path) ->
     assert drop_ins(tmp_path / "settings.yaml") == ([], [])
 
 
-def test_drop_in_of_another_suffix_is_told_and_not_silently_lost(tmp_path: Path) -> None:
+def test_drop_in_of_another_suffix_is_reported_and_not_silently_lost(tmp_path: Path) -> None:
     (tmp_path / "conf.d").mkdir()
     (tmp_path / "conf.d" / "10.txt").touch()
     read, [warning] = drop_ins(tmp_path / "settings.yaml")

@@ -1,4 +1,4 @@
-"""Merging of layers, with every trap of the loader behind it."""
+"""Merging of layers, including dynaconf's pitfalls."""
 
 from __future__ import annotations
 
@@ -88,7 +88,7 @@ def test_object_and_value_replace_each_other() -> None:
     assert merged({"a": 2}, {"a": {"x": 1}}) == {"a": {"x": 1}}
 
 
-def test_null_removes_what_lower_layers_say_and_higher_layers_can_set_it_again() -> None:
+def test_null_resets_lower_layers_and_higher_layers_can_set_it_again() -> None:
     assert merged({"a": {"x": 1}}, {"a": None}, {"a": {"y": 2}}) == {"a": {"y": 2}}
     assert without_nulls(merged({"a": {"x": 1, "y": 2}}, {"a": {"x": None}}), lambda _: True) == {"a": {"y": 2}}
 

@@ -80,7 +80,7 @@ def test_null_takes_a_key_back_to_its_default(main: Path) -> None:
     assert loaded.origins.keys() == {"nri", "nri.index"}
 
 
-def test_nothing_at_all_gives_the_defaults(main: Path) -> None:
+def test_empty_settings_yield_the_defaults(main: Path) -> None:
     assert load(main, environ={}) == Loaded(settings=Settings(), origins={}, raw={})
 
 
@@ -108,14 +108,14 @@ def test_unknown_key_is_refused_even_if_it_is_null(main: Path, key: str) -> None
     assert faults(main) == [(str(main), key)]
 
 
-def test_faults_of_all_files_and_variables_are_told_at_once(main: Path) -> None:
+def test_errors_of_all_files_and_variables_are_reported_at_once(main: Path) -> None:
     write(main, "a: [")
     broken = write(main.parent / "conf.d" / "10.yaml", "- a")
     found = faults(main, {"DRAGOMAN_DRIVER_NAM": "x"})
     assert [layer for layer, _ in found] == [str(main), str(broken), "environment DRAGOMAN_DRIVER_NAM"]
 
 
-def test_wrong_value_names_the_layer_that_gave_it_and_not_the_last_one(main: Path) -> None:
+def test_a_wrong_value_names_the_layer_that_set_it(main: Path) -> None:
     write(main, {"inventory": {"interval": -1}})
     write(main.parent / "conf.d" / "10.yaml", {"inventory": {"settle": 1}})
     assert faults(main) == [(str(main), "inventory.interval")]
@@ -126,7 +126,7 @@ def test_wrong_value_of_a_variable_names_the_variable(main: Path) -> None:
     assert faults(main, {"DRAGOMAN_DRIVER_NAME": "A"}) == [("environment DRAGOMAN_DRIVER_NAME", "driverName")]
 
 
-def test_fault_of_a_value_that_a_later_layer_corrects_is_none(main: Path) -> None:
+def test_an_invalid_value_that_a_later_layer_overrides_is_accepted(main: Path) -> None:
     write(main, {"driverName": "WRONG"})
     assert load(main, environ={"DRAGOMAN_DRIVER_NAME": "right"}).settings.driver_name == "right"
 

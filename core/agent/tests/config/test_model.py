@@ -36,14 +36,14 @@ def test_defaults_of_the_registration_are_those_of_the_source_document() -> None
         (10**400, f"must be 1–1000000 attempts, is {10**400}"),
     ],
 )
-def test_a_number_out_of_range_is_told_as_people_write_it(given: int, said: str) -> None:
+def test_a_number_out_of_range_is_printed_in_full(given: int, said: str) -> None:
     assert faults({"draRegistrationMaxAttempts": given}) == {"draRegistrationMaxAttempts": said}
 
 
 @pytest.mark.parametrize(
     ("given", "is_"), [(1e16, "10000000000000000"), (1234567.25, "1234567.25"), (601, "601"), (1e-7, "0.0000001")]
 )
-def test_seconds_out_of_range_are_told_as_people_write_them(given: float, is_: str) -> None:
+def test_seconds_out_of_range_are_printed_in_full(given: float, is_: str) -> None:
     assert faults({"draRegistrationTimeout": given}) == {
         "draRegistrationTimeout": f"must be 0.01–600 seconds, is {is_}"
     }
@@ -188,7 +188,7 @@ def test_empty_filter_value_is_refused(key: str) -> None:
     assert list(faults({"pools": [{"name": "a", "filter": {key: ["x", ""]}}]})) == [f"pools[0].filter.{key}[1]"]
 
 
-def test_all_faults_of_pools_are_found_at_once() -> None:
+def test_all_errors_of_pools_are_found_at_once() -> None:
     found = faults({"driverName": "X", "pools": [{"name": "a/"}, {"name": "b", "filter": {"drivers": [""]}}]})
     assert set(found) == {"driverName", "pools[0].name", "pools[1].filter.drivers[0]"}
 

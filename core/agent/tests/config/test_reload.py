@@ -1,4 +1,4 @@
-"""Changed files and NodeConfigs: what comes into force, and who is blamed for what does not."""
+"""Reloading files and NodeConfigs: what is applied, and which source an error names."""
 
 import asyncio
 
@@ -46,7 +46,7 @@ async def test_a_node_config_lies_between_files_and_environment_until_it_is_dele
 
 @pytest.mark.parametrize("file", ["logging: {level: debug}", "loging: {}", "logging: {"])
 @pytest.mark.parametrize("key", ["name", "nme"])
-async def test_files_and_node_config_are_judged_separately(live, main, file, key):
+async def test_files_and_node_config_are_validated_separately(live, main, file, key):
     await reload(live, {"pools": [{"name": "old"}]})
     main.write_text(file)
     await reload(live, {"pools": [{key: "new"}]})

@@ -1,4 +1,4 @@
-"""DRA calls and the question of the container go over the wire as they are."""
+"""DRA calls and container checks are forwarded unchanged."""
 
 from __future__ import annotations
 

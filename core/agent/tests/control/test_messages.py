@@ -51,7 +51,7 @@ def test_garbage_raises_nothing_else(line: bytes) -> None:
         messages.parse_request(line)
 
 
-def test_another_version_says_what_to_do() -> None:
+def test_another_version_suggests_a_fix() -> None:
     with pytest.raises(messages.UnsupportedVersion, match=r"version 2 .* use the command of the same release"):
         messages.parse_request(b'{"version":2,"verb":"devices"}')
 
@@ -62,11 +62,11 @@ def test_a_request_that_would_not_be_read_is_not_sent() -> None:
 
 
 @pytest.mark.parametrize("value", [None, 0, "text", [1, 2], {"a": {"b": None}}])
-def test_a_result_comes_out_as_it_went_in(value: object) -> None:
+def test_a_result_round_trips(value: object) -> None:
     assert messages.parse_answer(messages.result(value)) == value
 
 
-def test_an_error_keeps_kind_and_sentence() -> None:
+def test_an_error_keeps_kind_and_message() -> None:
     with pytest.raises(messages.RemoteError, match="no such device") as caught:
         messages.parse_answer(messages.failure("DeviceUnknown", "no such device"))
     assert caught.value.kind == "DeviceUnknown"

@@ -70,7 +70,7 @@ async def test_the_command_line_calls_without_a_loop_of_its_own(serve: Serve, pa
         ("nothing", "UnknownMethod", "no control method 'nothing'; it has echo, fault, refuse"),
     ],
 )
-async def test_errors_come_with_kind_and_sentence_and_the_conversation_goes_on(
+async def test_errors_carry_kind_and_message_and_the_connection_stays_open(
     serve: Serve, path: Path, method: str, kind: str, words: str
 ) -> None:
     await serve()
@@ -81,7 +81,7 @@ async def test_errors_come_with_kind_and_sentence_and_the_conversation_goes_on(
         assert await connection.call("echo", {"still": "here"}) == {"still": "here"}
 
 
-async def test_a_result_that_is_no_json_is_a_fault_of_the_agent_not_of_the_caller(serve: Serve, path: Path) -> None:
+async def test_a_non_json_result_is_an_internal_error(serve: Serve, path: Path) -> None:
     async def handle(call: Call) -> object:
         return object()
 
@@ -111,7 +111,7 @@ async def test_half_a_line_gets_no_answer(serve: Serve, path: Path) -> None:
     assert await raw(path, messages.request("echo", {})[:-1]) == []
 
 
-async def test_who_does_not_read_or_does_not_finish_keeps_nobody_waiting(serve: Serve, path: Path) -> None:
+async def test_a_stalled_client_does_not_block_others(serve: Serve, path: Path) -> None:
     async def much(call: Call) -> object:
         return "x" * (8 << 20)
 
@@ -142,7 +142,7 @@ async def test_a_handler_that_takes_long_keeps_only_its_own_connection_waiting(s
     assert await waiting == "done"
 
 
-async def test_a_client_gives_up_at_its_time(serve: Serve, path: Path) -> None:
+async def test_a_client_times_out(serve: Serve, path: Path) -> None:
     async def never(call: Call) -> object:
         return await asyncio.Event().wait()
 
@@ -151,7 +151,7 @@ async def test_a_client_gives_up_at_its_time(serve: Serve, path: Path) -> None:
         await call(path, "never", seconds=0.01)
 
 
-async def test_a_handler_learns_that_its_peer_left_while_it_runs(serve: Serve, path: Path) -> None:
+async def test_a_running_handler_sees_that_its_peer_disconnected(serve: Serve, path: Path) -> None:
     entered, left = asyncio.Event(), asyncio.Event()
     seen: list[bool] = []
 
@@ -175,7 +175,7 @@ async def test_a_handler_learns_that_its_peer_left_while_it_runs(serve: Serve, p
     await server.close()
 
 
-async def test_a_peer_can_be_waited_for_and_tells_its_process(serve: Serve, path: Path) -> None:
+async def test_a_peer_can_be_awaited_and_has_a_pid(serve: Serve, path: Path) -> None:
     ended: asyncio.Queue[int] = asyncio.Queue()
     tasks = set()
 
@@ -201,7 +201,7 @@ async def test_the_socket_is_private(serve: Serve, path: Path) -> None:
     assert names(path.parent) == [path.name]
 
 
-async def test_a_stale_socket_and_a_half_made_one_are_replaced(serve: Serve, path: Path) -> None:
+async def test_a_stale_socket_and_a_half_created_one_are_replaced(serve: Serve, path: Path) -> None:
     path.parent.mkdir()
     for name in (path, path.with_name(path.name + ".new")):
         with socket.socket(socket.AF_UNIX) as dead:
@@ -212,7 +212,7 @@ async def test_a_stale_socket_and_a_half_made_one_are_replaced(serve: Serve, pat
     assert await call(path, "echo", {}) == {}
 
 
-async def test_a_newcomer_takes_the_name_while_connections_to_the_old_one_go_on(serve: Serve, path: Path) -> None:
+async def test_a_new_server_takes_the_path_while_old_connections_stay_open(serve: Serve, path: Path) -> None:
     async def who(number: int) -> int:
         return number
 
@@ -276,12 +276,12 @@ def test_the_longest_path_is_used(tmp_path: Path, length: int) -> None:
     assert not path.exists()
 
 
-def test_a_folder_that_cannot_be_made_is_a_clear_fault(tmp_path: Path) -> None:
+def test_a_folder_that_cannot_be_created_is_a_clear_error(tmp_path: Path) -> None:
     (tmp_path / "run").write_text("in the way")
     with pytest.raises(sockets.SocketError, match=r"run/control\.sock cannot be created"):
         sockets.listen(tmp_path / "run" / "control.sock")
 
 
-def test_the_command_line_says_that_no_agent_runs(tmp_path: Path) -> None:
+def test_the_command_line_reports_that_no_agent_runs(tmp_path: Path) -> None:
     with pytest.raises(AgentUnreachable, match="is dragoman agent running"):
         call_now(tmp_path / "control.sock", "devices")

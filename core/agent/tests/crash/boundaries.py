@@ -1,4 +1,4 @@
-"""Places where a process may end, counted, and the one where it does.
+"""Counts the crash points, and exits the process at the chosen one.
 
 Boundaries are: before and after each ledger commit, before and after each call of a hook, before each request that
 changes something in the kernel, and before each change of a file (made, written, renamed, removed). Where nothing has
@@ -129,7 +129,7 @@ class CountedHooks(Hooks):
 
 
 def _is_idle(event: str, path: str, arguments: tuple[Any, ...]) -> bool:
-    """Tell whether the disk will be as before: a file is only read, a folder is there, a file to remove is not."""
+    """Return whether the disk will be as before: a file is only read, a folder is there, a file to remove is not."""
     if event == "open":
         return not arguments[2] & _WRITES
     return Path(path).is_dir() if event == "os.mkdir" else not Path(path).exists()

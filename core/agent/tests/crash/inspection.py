@@ -1,4 +1,4 @@
-"""What is left wrong on a node, read from the kernel, the disk and the ledger: sentences, none where all is well.
+"""Checks the kernel, the disk and the ledger, and returns a message for each inconsistency.
 
 A node is well when every row is a finished one, every prepared device is where its rows say, and there is nothing else:
 no other link, file or folder, and the host side of every link that is not in a pod is as it was before everything.
@@ -87,21 +87,21 @@ def _sysctl(link: str, leaf: str) -> str:
     return Path(f"/proc/sys/net/ipv4/conf/{link}/{leaf}").read_text().strip()
 
 
-def faults(world: World, ledger: Ledger, before: Picture) -> list[str]:
+def violations(world: World, ledger: Ledger, before: Picture) -> list[str]:
     """Say all that is wrong on the node now; ``before`` is the picture of the host before everything."""
     rows, attachments = ledger.allocations(), ledger.attachments()
     return [
-        *_row_faults(rows, attachments),
-        *_host_faults(rows, attachments, before),
-        *_pod_faults(world, rows, attachments),
-        *_cdi_faults(world, rows, attachments),
-        *_state_faults(world, rows),
+        *_row_violations(rows, attachments),
+        *_host_violations(rows, attachments, before),
+        *_pod_violations(world, rows, attachments),
+        *_cdi_violations(world, rows, attachments),
+        *_state_violations(world, rows),
     ]
 
 
 def leftovers(world: World, ledger: Ledger, before: Picture) -> list[str]:
     """Say what is left on a node where nothing may be."""
-    return [*(f"row of {row.key} is left" for row in ledger.allocations()), *faults(world, ledger, before)]
+    return [*(f"row of {row.key} is left" for row in ledger.allocations()), *violations(world, ledger, before)]
 
 
 def open_guards(world: World, ignore: str = "") -> list[str]:
@@ -120,7 +120,7 @@ def open_guards(world: World, ignore: str = "") -> list[str]:
     return found
 
 
-def _row_faults(rows: Iterable[AllocationRow], attachments: Iterable[AttachmentRow]) -> Iterator[str]:
+def _row_violations(rows: Iterable[AllocationRow], attachments: Iterable[AttachmentRow]) -> Iterator[str]:
     for row in rows:
         if row.state is not AllocationState.PREPARED or row.failure:
             yield f"{row.key} is {row.state} ({row.failure})"
@@ -129,7 +129,9 @@ def _row_faults(rows: Iterable[AllocationRow], attachments: Iterable[AttachmentR
             yield f"{attachment.key.allocation} is {attachment.state} ({attachment.failure})"
 
 
-def _host_faults(rows: Iterable[AllocationRow], attachments: Iterable[AttachmentRow], before: Picture) -> Iterator[str]:
+def _host_violations(
+    rows: Iterable[AllocationRow], attachments: Iterable[AttachmentRow], before: Picture
+) -> Iterator[str]:
     moved = {attachment.key.allocation for attachment in attachments}
     now = host_picture()
     links: dict[str, Any] = dict(before["links"])
@@ -145,12 +147,12 @@ def _host_faults(rows: Iterable[AllocationRow], attachments: Iterable[Attachment
 
 
 def _is_gone(row: AllocationRow) -> bool:
-    """Tell whether the row says that the link ended with its pod; it is made again for the next one."""
+    """Return whether the row says that the link ended with its pod; it is made again for the next one."""
     return bool(row.prepared and row.prepared.state.get("gone"))
 
 
 def _made(target: Link) -> Picture:
-    """What is told of a link that was made and waits for its pod: it is down, and it carries its tag."""
+    """The expected state of a created link that waits for its pod: it is down, and it carries its tag."""
     return {"alias": f"dragoman:{target.identity.removeprefix('tag:')}", "up": False, "addresses": set(), "mtu": 1500}
 
 
@@ -160,7 +162,7 @@ def _compare_link(name: str, now: Picture, wanted: Picture) -> Iterator[str]:
             yield f"{key} of link {name} on the host is {now[key]!r}, not {value!r}"
 
 
-def _pod_faults(world: World, rows: Iterable[AllocationRow], attachments: Iterable[AttachmentRow]) -> Iterator[str]:
+def _pod_violations(world: World, rows: Iterable[AllocationRow], attachments: Iterable[AttachmentRow]) -> Iterator[str]:
     by_key = {row.key: row for row in rows}
     by_path: dict[str, list[AttachmentRow]] = {}
     for attachment in attachments:
@@ -188,7 +190,7 @@ def _compare_inside(name: str, now: Picture, wanted: Picture) -> Iterator[str]:
         yield f"{name} in the pod is down"
 
 
-def _cdi_faults(world: World, rows: Iterable[AllocationRow], attachments: Iterable[AttachmentRow]) -> Iterator[str]:
+def _cdi_violations(world: World, rows: Iterable[AllocationRow], attachments: Iterable[AttachmentRow]) -> Iterator[str]:
     wanted = {f"{DRIVER}-metadata_{row.claim.uid}.json" for row in rows}
     guards: dict[str, str] = {}
     for row in rows:
@@ -206,7 +208,7 @@ def _cdi_faults(world: World, rows: Iterable[AllocationRow], attachments: Iterab
                 yield f"guard {name} mounts {mount['hostPath']}, not {guards[name]}"
 
 
-def _state_faults(world: World, rows: Iterable[AllocationRow]) -> Iterator[str]:
+def _state_violations(world: World, rows: Iterable[AllocationRow]) -> Iterator[str]:
     """Files of metadata for each prepared request, and beside the ledger's own nothing else."""
     wanted = {f"claims/{row.claim.uid}/{row.key.request}.json": row for row in rows}
     folder = world.state / "plugins" / "metadata"

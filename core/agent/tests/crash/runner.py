@@ -33,11 +33,11 @@ from dragoman_hookspecs import (
     WrittenMetadata,
 )
 
-from .after import After
+from .after_crash import AfterCrash
+from .agent_run import PLUGINS, SECTIONS, AgentRun
 from .boundaries import DIED, Boundaries
 from .inspection import Picture, host_picture, open_guards
-from .life import PLUGINS, SECTIONS, Life
-from .scenarios import SCENARIOS, Newcomer, Scenario, give_up, serve
+from .scenarios import SCENARIOS, NewAgent, Scenario, hand_over_lock, serve
 from .world import World, world
 
 AT_ONCE = 4
@@ -57,46 +57,46 @@ class Child:
             try:
                 said = json.dumps(work())
             except BaseException:  # noqa: BLE001 - whatever it is, the parent has to know
-                said = json.dumps({"fault": traceback.format_exc()})
+                said = json.dumps({"error": traceback.format_exc()})
             os.write(writing, said.encode())
             os._exit(0)
         os.close(writing)
         self._reading = reading
 
     def join(self) -> Any:
-        """Give what the child said; None if it ended itself at its boundary. Raises ``RuntimeError`` for a fault."""
+        """Return the child's result; None if it crashed at its boundary. Raises ``RuntimeError`` if it failed."""
         with os.fdopen(self._reading, "rb") as stream:
             said = stream.read()
         _, status = os.waitpid(self.pid, 0)
         code = os.waitstatus_to_exitcode(status)
         if code == DIED:
             return None
-        value = json.loads(said) if said else {"fault": f"ended with {code}"}
-        if isinstance(value, dict) and "fault" in value:
-            raise RuntimeError(value["fault"])
+        value = json.loads(said) if said else {"error": f"ended with {code}"}
+        if isinstance(value, dict) and "error" in value:
+            raise RuntimeError(value["error"])
         return value
 
 
-def live(made: World, boundaries: Boundaries, act: Callable[[Life], Awaitable[None]]) -> dict[str, Any]:
-    """Be an agent: act, and tell the boundaries that were passed."""
+def live(made: World, boundaries: Boundaries, act: Callable[[AgentRun], Awaitable[None]]) -> dict[str, Any]:
+    """Run the scenario in an agent, and report the boundaries that were passed."""
 
     async def run() -> None:
-        await act(Life(made, boundaries))
+        await act(AgentRun(made, boundaries))
         boundaries.disarm()
 
-    # The loop is not closed in order: nothing of this life is told to end.
+    # The loop is not closed in order: nothing in this run is shut down.
     asyncio.new_event_loop().run_until_complete(run())
     return {"boundaries": boundaries.passed, "different": boundaries.different}
 
 
-def go_on(made: World, scenario: Scenario, before: Picture) -> list[str]:
-    """Be the next life."""
+def resume(made: World, scenario: Scenario, before: Picture) -> list[str]:
+    """Run the agent that starts after the crash."""
 
     async def run() -> list[str]:
-        life = Life(made)
-        await life.take()
-        after = After(life, scenario, before)
-        await after.go_on()
+        agent = AgentRun(made)
+        await agent.take()
+        after = AfterCrash(agent, scenario, before)
+        await after.resume()
         return after.problems
 
     return asyncio.new_event_loop().run_until_complete(run())
@@ -115,11 +115,11 @@ def case(folder: Path, scenario: Scenario, number: int) -> dict[str, Any]:
         problems += open_guards(made, ignore=scenario.deleted if number == 1 else "")
         if scenario.lead_up is None:
             scenario.meanwhile(made)
-        return {"passed": passed, "problems": problems + go_on(made, scenario, before)}
+        return {"passed": passed, "problems": problems + resume(made, scenario, before)}
 
 
 def handover_case(folder: Path, scenario: Scenario, number: int) -> dict[str, Any]:
-    """Have an agent give up the lock, end the newcomer at that boundary, and let the first one take the lock back."""
+    """Have an agent release the lock, crash the new agent at that boundary, and let the first take the lock back."""
     with world(folder) as made:
         before = host_picture()
         scenario.setting(made)
@@ -136,15 +136,15 @@ def hand_over_and_take_back(made: World, scenario: Scenario, before: Picture, pa
     """Be the agent that gives up the lock."""
 
     async def run() -> list[str]:
-        life, newcomer = Life(made), Newcomer()
-        await serve(life)
-        await give_up(life, newcomer)
+        agent, new_agent = AgentRun(made), NewAgent()
+        await serve(agent)
+        await hand_over_lock(agent, new_agent)
         os.write(passive, b"!")
         await asyncio.to_thread(os.read, lost, 1)
-        newcomer.lose()
-        await life.activated.wait()
-        after = After(life, scenario, before)
-        await after.go_on()
+        new_agent.lose()
+        await agent.activated.wait()
+        after = AfterCrash(agent, scenario, before)
+        await after.resume()
         return after.problems
 
     return asyncio.new_event_loop().run_until_complete(run())

@@ -1,4 +1,4 @@
-"""What an agent does until it ends itself, and what became of the cluster meanwhile."""
+"""What an agent does until it crashes, and how the cluster changes while it is down."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from dataclasses import dataclass
 
 from dragoman_kit.netlink import Netlink
 
-from .life import Life
+from .agent_run import AgentRun
 from .world import NIC, World
 
 DEVICES = (NIC, "dummy0", "up0-mv0")
@@ -18,15 +18,15 @@ DEVICES = (NIC, "dummy0", "up0-mv0")
 class Scenario:
     """One way of devices.
 
-    ``setting`` puts claims and pods into the world. ``lead_up``, if any, is an earlier life that is killed in the midst
-    of the calls of hooks that it ``holds``. ``act`` is the life whose boundaries are counted from when it is armed.
-    ``meanwhile`` is what the cluster does before the next life. ``going`` names claims that the kubelet gives back
+    ``setting`` puts claims and pods into the world. ``lead_up``, if any, is an earlier run that is killed in the midst
+    of the calls of hooks that it ``holds``. ``act`` is the run whose boundaries are counted from when it is armed.
+    ``meanwhile`` is what the cluster does before the next run. ``going`` names claims that the kubelet gives back
     after that.
     """
 
     setting: Callable[[World], None]
-    act: Callable[[Life], Awaitable[None]]
-    lead_up: Callable[[Life], Awaitable[None]] | None = None
+    act: Callable[[AgentRun], Awaitable[None]]
+    lead_up: Callable[[AgentRun], Awaitable[None]] | None = None
     holds: frozenset[str] = frozenset()
     meanwhile: Callable[[World], None] = lambda _: None
     going: frozenset[str] = frozenset()
@@ -54,67 +54,67 @@ def pod_stops(world: World) -> None:
     world.running.discard("a")
 
 
-async def prepare(life: Life) -> None:
+async def prepare(agent: AgentRun) -> None:
     """The kubelet asks for a claim."""
-    await life.take()
-    life.arm()
-    await prepared(life, "a")
+    await agent.take()
+    agent.arm()
+    await prepared(agent, "a")
 
 
-async def attach(life: Life) -> None:
+async def attach(agent: AgentRun) -> None:
     """The runtime starts the pod."""
-    await life.take()
-    await prepared(life, "a")
-    life.arm()
-    await life.run_sandbox(life.world.named("a"))
+    await agent.take()
+    await prepared(agent, "a")
+    agent.arm()
+    await agent.run_sandbox(agent.world.named("a"))
 
 
-async def detach(life: Life) -> None:
+async def detach(agent: AgentRun) -> None:
     """The runtime stops the pod."""
-    await life.take()
-    await attached(life, "a")
-    life.arm()
-    await life.stop_sandbox(life.world.named("a"))
+    await agent.take()
+    await attached(agent, "a")
+    agent.arm()
+    await agent.stop_sandbox(agent.world.named("a"))
 
 
-async def free(life: Life) -> None:
+async def free(agent: AgentRun) -> None:
     """The kubelet gives the claim back."""
-    await life.take()
-    await prepared(life, "a")
-    life.arm()
-    await unprepared(life, "a")
+    await agent.take()
+    await prepared(agent, "a")
+    agent.arm()
+    await unprepared(agent, "a")
 
 
-async def free_attached(life: Life) -> None:
-    """The kubelet gives the claim back, and nobody has told that the pod stops."""
-    await life.take()
-    await attached(life, "a")
-    life.arm()
-    await unprepared(life, "a")
+async def free_attached(agent: AgentRun) -> None:
+    """The kubelet unprepares the claim without a stop event for its pod."""
+    await agent.take()
+    await attached(agent, "a")
+    agent.arm()
+    await unprepared(agent, "a")
 
 
-async def restore_deleted(life: Life) -> None:
+async def restore_deleted(agent: AgentRun) -> None:
     """A device is deleted under its running pod, and the kernel's event makes the agent restore it."""
-    await life.take()
-    await attached(life, "a")
-    engine = life.current.engine
+    await agent.take()
+    await attached(agent, "a")
+    engine = agent.current.engine
     watching = asyncio.create_task(engine.watch_links())
     await asyncio.sleep(0)
-    await life.settled()
-    with life.world.pods["a"].entered(), Netlink() as pod:
+    await agent.settled()
+    with agent.world.pods["a"].entered(), Netlink() as pod:
         pod.delete_link(pod.link("net2").index)
-    life.arm()
-    while not life.boundaries.passed:  # noqa: ASYNC110 - nothing else announces the event
+    agent.arm()
+    while not agent.boundaries.passed:  # noqa: ASYNC110 - nothing else announces the event
         await asyncio.sleep(0.01)
-    await life.settled()
+    await agent.settled()
     watching.cancel()
 
 
-async def recover(life: Life) -> None:
-    """A life begins."""
-    life.arm()
-    await life.take()
-    await life.synchronize()
+async def recover(agent: AgentRun) -> None:
+    """Start the agent."""
+    agent.arm()
+    await agent.take()
+    await agent.synchronize()
 
 
 def all_unfinished(world: World) -> None:
@@ -140,23 +140,23 @@ UNFINISHED = frozenset(
 )
 
 
-async def leave_all_unfinished(life: Life) -> None:
+async def leave_all_unfinished(agent: AgentRun) -> None:
     """Begin all of it, and be killed in the midst of it."""
-    await life.take()
-    await prepared(life, "freeing")
+    await agent.take()
+    await prepared(agent, "freeing")
     for name in ("attached", "detaching", "gone"):
-        await attached(life, name)
-    await prepared(life, "attaching")
+        await attached(agent, name)
+    await prepared(agent, "attaching")
     tasks = [
         asyncio.ensure_future(each)
         for each in (
-            prepared(life, "preparing"),
-            unprepared(life, "freeing"),
-            life.run_sandbox(life.world.named("attaching")),
-            life.stop_sandbox(life.world.named("detaching")),
+            prepared(agent, "preparing"),
+            unprepared(agent, "freeing"),
+            agent.run_sandbox(agent.world.named("attaching")),
+            agent.stop_sandbox(agent.world.named("detaching")),
         )
     ]
-    held = asyncio.ensure_future(life.boundaries.all_held.wait())
+    held = asyncio.ensure_future(agent.boundaries.all_held.wait())
     await asyncio.wait({held, *tasks}, return_when=asyncio.FIRST_COMPLETED)
     assert held.done(), "something was not held, and has ended"
 
@@ -167,7 +167,7 @@ def one_pod_ended_and_one_stopped(world: World) -> None:
     world.running.discard("detaching")
 
 
-class Newcomer:
+class NewAgent:
     """Another agent that asked for the lock."""
 
     def __init__(self) -> None:
@@ -194,44 +194,44 @@ def three_claims(world: World) -> None:
     world.claim("c", "dummy2")
 
 
-async def serve(life: Life) -> None:
+async def serve(agent: AgentRun) -> None:
     """Be the active agent of three claims."""
-    await life.take()
-    await attached(life, "a")
-    await prepared(life, "c")
+    await agent.take()
+    await attached(agent, "a")
+    await prepared(agent, "c")
 
 
-async def give_up(life: Life, newcomer: Newcomer | None = None) -> None:
+async def hand_over_lock(agent: AgentRun, new_agent: NewAgent | None = None) -> None:
     """Hand over in the midst of two calls of the kubelet."""
-    tasks = [asyncio.ensure_future(prepared(life, "b")), asyncio.ensure_future(unprepared(life, "c"))]
+    tasks = [asyncio.ensure_future(prepared(agent, "b")), asyncio.ensure_future(unprepared(agent, "c"))]
     await asyncio.sleep(0)
-    await life.handover.hand_over(newcomer or Newcomer(), "a newcomer")
+    await agent.handover.hand_over(new_agent or NewAgent(), "a new agent")
     await asyncio.gather(*tasks)
 
 
-async def serve_and_give_up(life: Life) -> None:
+async def serve_and_hand_over(agent: AgentRun) -> None:
     """Hand over, with the boundaries of that counted."""
-    await serve(life)
-    life.arm()
-    await give_up(life)
+    await serve(agent)
+    agent.arm()
+    await hand_over_lock(agent)
 
 
-async def prepared(life: Life, name: str) -> None:
+async def prepared(agent: AgentRun, name: str) -> None:
     """Have a claim prepared."""
-    answer = await life.prepare(life.world.named(name))
+    answer = await agent.prepare(agent.world.named(name))
     assert not answer.error, answer.error
-    assert len(answer.devices) == len(life.world.named(name).results or ())
+    assert len(answer.devices) == len(agent.world.named(name).results or ())
 
 
-async def attached(life: Life, name: str) -> None:
+async def attached(agent: AgentRun, name: str) -> None:
     """Have a claim prepared and its pod started."""
-    await prepared(life, name)
-    await life.run_sandbox(life.world.named(name))
+    await prepared(agent, name)
+    await agent.run_sandbox(agent.world.named(name))
 
 
-async def unprepared(life: Life, name: str) -> None:
+async def unprepared(agent: AgentRun, name: str) -> None:
     """Give a claim back."""
-    error = await life.unprepare(life.world.named(name).ref)
+    error = await agent.unprepare(agent.world.named(name).ref)
     assert not error, error
 
 
@@ -252,6 +252,6 @@ SCENARIOS = {
         meanwhile=one_pod_ended_and_one_stopped,
         going=frozenset({"freeing"}),
     ),
-    "handover-give-up": Scenario(setting=three_claims, act=serve_and_give_up, going=frozenset({"c"})),
+    "handover-give-up": Scenario(setting=three_claims, act=serve_and_hand_over, going=frozenset({"c"})),
     "handover-take": Scenario(setting=three_claims, act=recover, going=frozenset({"c"})),
 }

@@ -1,4 +1,4 @@
-"""An agent ends itself at every place where it matters; the next one, over the same disk and kernel, finds its way.
+"""The agent crashes at every boundary; the next one recovers from the same disk and kernel.
 
 The real ledger, plugins, links and files in private network namespaces; of the cluster, fakes in memory. Each scenario
 runs in a process of its own (``runner``), which forks every case after it has only imported.

@@ -124,7 +124,7 @@ class World:
         return next(claim for claim in self.all_claims if claim.name == name)
 
     def sandbox(self, claim: Claim) -> Sandbox:
-        """Give the sandbox of the claim's pod. A pod that was made anew has another one."""
+        """Return the sandbox of the claim's pod. A pod that was recreated has another one."""
         pod = self.pods[claim.name]
         return Sandbox(
             id=f"{claim.name}-{pod.netns.cookie}",

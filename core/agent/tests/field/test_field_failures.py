@@ -25,15 +25,15 @@ def node(tmp_path: Path) -> Iterator[FakeNode]:
 
 
 @pytest.fixture
-def told() -> Iterator[list[str]]:
-    """What the log tells, warnings and worse."""
+def logged() -> Iterator[list[str]]:
+    """Logged warnings and errors."""
     lines: list[str] = []
     sink = logger.add(lines.append, level="WARNING", format="{message}")
     yield lines
     logger.remove(sink)
 
 
-async def test_a_device_that_was_destroyed_does_not_stand_in_the_way_of_the_next_claim(node: FakeNode) -> None:
+async def test_a_destroyed_device_does_not_block_the_next_claim(node: FakeNode) -> None:
     first = node.claim("first", "dummy0")
     assert (await node.prepare(first)).error == ""
     node.hooks.fakes["dummy"].inventory = Inventory(devices=devices("dummy1", "dummy2"))
@@ -53,7 +53,7 @@ async def test_an_error_names_the_device_and_the_claim_that_it_is_about(node: Fa
 
 
 async def test_a_stop_whose_namespace_is_gone_brings_every_device_back_without_it(
-    node: FakeNode, told: list[str]
+    node: FakeNode, logged: list[str]
 ) -> None:
     claim = node.claim("a", "dummy0", "dummy1")
     await node.prepare(claim)
@@ -67,8 +67,8 @@ async def test_a_stop_whose_namespace_is_gone_brings_every_device_back_without_i
     await node.clock.advance(BUDGET)
     await stop
     assert (node.ledger.attachments(), node.hooks.attached, await node.guards()) == ([], {}, [])
-    assert len(told) == 1
-    assert "bad handle" in told[0]
+    assert len(logged) == 1
+    assert "bad handle" in logged[0]
 
 
 async def test_a_status_that_cannot_be_written_costs_no_device_and_is_written_later(node: FakeNode) -> None:
@@ -91,7 +91,7 @@ async def _until_written(node: FakeNode, uid: str, clock: VirtualClock) -> None:
     pytest.fail("the status was never written")
 
 
-async def test_a_claim_whose_prepare_failed_is_given_back_at_once(node: FakeNode) -> None:
+async def test_a_claim_whose_prepare_failed_is_freed_at_once(node: FakeNode) -> None:
     node.hooks.fail("setup_device", DeviceError("wrong mode"), times=9)
     claim = node.claim("a", "dummy0")
     assert "wrong mode" in (await node.prepare(claim)).error

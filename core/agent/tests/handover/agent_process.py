@@ -68,7 +68,7 @@ class Services:
 
 
 def rows(path: str, cookie: str) -> tuple[AllocationRow, AttachmentRow]:
-    """Give the rows of a device on its way into the pod of that namespace."""
+    """Return the rows of a device on its way into the pod of that namespace."""
     key = AllocationKey(claim_uid="u1", request="nic", driver="net.dragoman.dev", pool="node-a", device="eth1")
     allocation = AllocationRow(
         key=key,

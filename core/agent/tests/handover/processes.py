@@ -12,7 +12,7 @@ from typing import Any
 from dragoman.control.client import call
 
 SCRIPT = Path(__file__).with_name("agent_process.py")
-PATIENCE = 60
+TIMEOUT = 60
 
 
 class Process:
@@ -29,19 +29,19 @@ class Process:
     async def reaches(self, step: str) -> None:
         """Wait until the agent prints a step."""
         assert self._process.stdout is not None
-        async with asyncio.timeout(PATIENCE):
+        async with asyncio.timeout(TIMEOUT):
             while (line := await self._process.stdout.readline()) != step.encode() + b"\n":
                 assert line, f"the agent ended before {step}"
 
     async def ends(self) -> tuple[int | None, str]:
         """Wait until the agent has ended, and give its exit code and what it wrote to stderr."""
-        async with asyncio.timeout(PATIENCE):
+        async with asyncio.timeout(TIMEOUT):
             _, told = await self._process.communicate()
         return self._process.returncode, told.decode()
 
     async def ask(self, method: str, params: dict[str, Any] | None = None) -> Any:
         """Ask the agent itself, active or not."""
-        return await call(self._socket, method, params, seconds=PATIENCE)
+        return await call(self._socket, method, params, seconds=TIMEOUT)
 
     async def state(self) -> str:
         return str((await self.ask("state"))[0])

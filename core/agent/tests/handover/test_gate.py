@@ -1,4 +1,4 @@
-"""The gate: who passes, who waits, who is refused, and when the last operation has ended."""
+"""The gate admits, blocks, refuses and drains operations."""
 
 from __future__ import annotations
 
@@ -36,7 +36,7 @@ async def test_a_gate_is_closed_until_it_is_opened_and_then_lets_in_who_waits() 
     await work.task
 
 
-async def test_a_closed_gate_does_not_stop_what_runs_and_holds_what_comes() -> None:
+async def test_a_closed_gate_lets_running_operations_finish_and_blocks_new_ones() -> None:
     clock, gate = VirtualClock(), Gate()
     gate.open()
     running = Work(gate)
@@ -96,7 +96,7 @@ async def test_elsewhere_refuses_new_ones_and_those_that_wait() -> None:
             await work.task
 
 
-async def test_one_that_waits_longer_than_its_caller_gives_up() -> None:
+async def test_a_waiting_operation_can_be_cancelled() -> None:
     gate = Gate()
     with pytest.raises(TimeoutError):
         await asyncio.wait_for(Work(gate).task, 0)
@@ -148,7 +148,7 @@ async def test_a_task_that_outlives_its_operation_waits_like_any_other() -> None
     await task
 
 
-async def test_recovery_passes_the_closed_gate_with_its_operations_and_nobody_else_does() -> None:
+async def test_only_recovery_and_its_operations_pass_the_closed_gate() -> None:
     clock, gate = VirtualClock(), Gate()
     async with gate.exclusive("recovery"):
         async with gate.operation("free claim default/c1"):

@@ -1,4 +1,4 @@
-"""Services behind the gate: done here, by the active agent, or made up for later."""
+"""Gated calls run locally, are forwarded, or are caught up later."""
 
 from __future__ import annotations
 
@@ -136,7 +136,7 @@ async def test_a_call_whose_active_agent_died_is_done_here_once_this_one_is_acti
     assert call.result() == {"u1": "here"}
 
 
-async def test_a_caller_that_gives_up_ends_its_wait() -> None:
+async def test_a_cancelled_caller_stops_waiting() -> None:
     agent = Agent()
     with pytest.raises(TimeoutError):
         await asyncio.wait_for(agent.claims.prepare(CLAIMS), 0)
@@ -187,7 +187,7 @@ async def test_a_claim_that_is_handed_on_before_the_devices_are_known_waits_for_
     assert await prepare == {"u1": PrepareAnswer(error="here")}
 
 
-async def test_the_active_agent_moves_devices_within_the_budget_it_is_given() -> None:
+async def test_the_active_agent_moves_devices_within_the_budget() -> None:
     agent = Agent()
     agent.gate.open()
     await agent.sandboxes.synchronize([sandbox("s1")])
@@ -204,7 +204,7 @@ async def test_the_active_agent_moves_devices_within_the_budget_it_is_given() ->
     ]
 
 
-async def test_a_passive_agent_hands_on_what_the_runtime_tells() -> None:
+async def test_a_passive_agent_forwards_runtime_events() -> None:
     agent = Agent()
     agent.gate.forward()
     await agent.sandboxes.run_sandbox(sandbox("s1"), 1.5)
@@ -241,7 +241,7 @@ async def test_the_runtime_waits_no_longer_than_the_budget_for_who_does_not_answ
 
 
 @pytest.mark.parametrize("settle", [Gate.close, Gate.forward])
-async def test_what_nobody_did_meanwhile_is_made_up_for_later(settle: Callable[[Gate], None]) -> None:
+async def test_missed_events_are_caught_up_later(settle: Callable[[Gate], None]) -> None:
     agent = Agent()
     agent.there.failures = 3
     agent.gate.open()
@@ -277,7 +277,7 @@ async def test_a_container_waits_where_the_active_agent_cannot_be_asked() -> Non
 
 
 @pytest.mark.parametrize("settle", [Gate.close, Gate.forward])
-async def test_a_container_waits_where_no_answer_comes_in_the_time_the_runtime_gives(
+async def test_a_container_waits_if_no_answer_arrives_within_the_timeout(
     settle: Callable[[Gate], None],
 ) -> None:
     agent = Agent()
@@ -288,7 +288,7 @@ async def test_a_container_waits_where_no_answer_comes_in_the_time_the_runtime_g
     assert question.result() == "pod default/s1: container main waits until the agents of this node have handed over"
 
 
-async def test_a_container_that_comes_in_between_is_answered_once_it_is_settled() -> None:
+async def test_a_container_during_a_handover_is_answered_once_it_settles() -> None:
     agent = Agent()
     question = asyncio.create_task(agent.sandboxes.create_container(sandbox("s1"), CONTAINER))
     await agent.clock.advance(0.5)

@@ -1,4 +1,4 @@
-"""An agent takes over from another: who does what in which order, and who waits for whom."""
+"""The order of steps in a successful handover."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from .twoagents import World
 
 @pytest.mark.parametrize("new", State)
 @pytest.mark.parametrize("old", State)
-def test_an_agent_goes_only_where_the_table_says(old: State, new: State) -> None:
+def test_only_listed_state_transitions_are_allowed(old: State, new: State) -> None:
     course = AgentState()
     course.state = old
     if new in TRANSITIONS[old]:
@@ -37,7 +37,7 @@ async def test_an_agent_that_is_alone_takes_the_lock_recovers_and_serves(world: 
     assert (agent.lock.held, agent.gate.mode, agent.asker.asked) == (True, Mode.OPEN, 0)
 
 
-async def test_the_holder_gives_up_everything_before_the_newcomer_opens_the_ledger(world: World) -> None:
+async def test_the_holder_releases_everything_before_the_new_agent_opens_the_ledger(world: World) -> None:
     old = await world.active()
     new = world.agent(old)
     steps: list[str] = []
@@ -59,7 +59,7 @@ async def test_the_holder_gives_up_everything_before_the_newcomer_opens_the_ledg
     assert old.handover.reason == "another agent is the active one of this node"
 
 
-async def test_calls_wait_at_the_holder_until_the_newcomer_serves(world: World) -> None:
+async def test_calls_wait_at_the_holder_until_the_new_agent_serves(world: World) -> None:
     old = await world.active()
     new = world.agent(old)
     new.node.hangs = "recover"
@@ -69,7 +69,7 @@ async def test_calls_wait_at_the_holder_until_the_newcomer_serves(world: World) 
         assert old.handover.reason == "process 7 of release 0.2.0 is taking over"
 
 
-async def test_the_holder_hands_calls_on_before_the_newcomer_has_met_the_runtime(world: World) -> None:
+async def test_the_holder_forwards_calls_before_the_new_agent_connects_to_the_runtime(world: World) -> None:
     old = await world.active()
     new = world.agent(old)
     new.node.hangs = "become_active"
@@ -78,7 +78,7 @@ async def test_the_holder_hands_calls_on_before_the_newcomer_has_met_the_runtime
         assert (old.gate.mode, new.gate.mode) == (Mode.FORWARD, Mode.OPEN)
 
 
-async def test_operations_that_run_end_before_the_lock_is_given_up(world: World) -> None:
+async def test_running_operations_finish_before_the_lock_is_released(world: World) -> None:
     old = await world.active()
     new = world.agent(old)
     release = asyncio.Event()
@@ -98,7 +98,7 @@ async def test_operations_that_run_end_before_the_lock_is_given_up(world: World)
     assert (old.state, new.state) == (State.PASSIVE, State.ACTIVE)
 
 
-async def test_a_newcomer_asks_again_and_gets_the_lock_once_the_operation_has_ended(world: World) -> None:
+async def test_a_new_agent_asks_again_and_gets_the_lock_once_the_operation_has_ended(world: World) -> None:
     old = await world.active()
     new = world.agent(old)
     release = asyncio.Event()
@@ -118,7 +118,7 @@ async def test_a_newcomer_asks_again_and_gets_the_lock_once_the_operation_has_en
     assert (old.state, new.state, new.asker.asked) == (State.PASSIVE, State.ACTIVE, 2)
 
 
-async def test_a_holder_that_hands_over_refuses_a_second_newcomer(world: World) -> None:
+async def test_a_holder_that_hands_over_refuses_a_second_new_agent(world: World) -> None:
     old = await world.active()
     first, second = world.agent(old), world.agent(old)
     first.node.hangs = "recover"
@@ -155,7 +155,7 @@ async def test_a_frozen_holder_is_waited_for_with_a_reason_until_the_kernel_free
     assert new.state is State.ACTIVE
 
 
-async def test_a_lock_that_was_given_up_but_taken_by_another_is_asked_for_again(world: World) -> None:
+async def test_a_released_lock_that_a_third_agent_took_is_requested_again(world: World) -> None:
     old = await world.active()
     new = world.agent(old)
     new.asker.thief = thief = NodeLock(world.folder, world.clock)
@@ -169,7 +169,7 @@ async def test_a_lock_that_was_given_up_but_taken_by_another_is_asked_for_again(
     assert (old.state, new.state) == (State.PASSIVE, State.ACTIVE)
 
 
-async def test_a_newcomer_that_cannot_tell_the_holder_serves_all_the_same(world: World) -> None:
+async def test_a_new_agent_serves_even_if_it_cannot_notify_the_holder(world: World) -> None:
     old = await world.active()
     new = world.agent(old)
     new.asker.line_breaks = True

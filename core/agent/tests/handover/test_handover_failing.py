@@ -1,4 +1,4 @@
-"""Handovers that fail: one agent is active afterwards, and the lock is where it can be had."""
+"""After a failed handover, one agent is active and the lock can still be acquired."""
 
 from __future__ import annotations
 
@@ -11,17 +11,17 @@ from dragoman.handover.gate import Mode
 from dragoman.handover.state import State
 from dragoman_hookspecs import DragomanError
 
-from .twoagents import Line, World
+from .twoagents import FakeConnection, World
 
 
-async def test_an_operation_that_does_not_end_keeps_the_holder_active_and_the_newcomer_knows_why(world: World) -> None:
+async def test_an_operation_that_does_not_end_keeps_the_holder_active_and_the_new_agent_knows_why(world: World) -> None:
     old = await world.active()
     new = world.agent(old)
     async with old.gate.operation("prepare claim default/c1"), world.taking(new):
         await world.clock.advance(DRAIN_TIMEOUT)
         assert (old.state, old.gate.mode, new.state) == (State.ACTIVE, Mode.OPEN, State.ASKING)
         assert "not ended within 20 s: prepare claim default/c1" in new.handover.reason
-    # What the runtime told meanwhile met a closed gate.
+    # Runtime events during the drain met a closed gate.
     assert old.node.steps == ["open_ledger", "recover", "serve_control_socket", "become_active", "catch_up"]
 
 
@@ -42,9 +42,9 @@ async def test_background_work_that_does_not_end_keeps_the_holder_active(world: 
     old.node.fails.clear()
 
 
-async def test_a_newcomer_that_dies_while_the_holder_drains_changes_nothing(world: World) -> None:
+async def test_a_new_agent_that_dies_while_the_holder_drains_changes_nothing(world: World) -> None:
     old = await world.active()
-    line = Line(old.handover)
+    line = FakeConnection(old.handover)
     line.close()
     with pytest.raises(HandoverRefused, match="process 9 is gone"):
         await old.handover.hand_over(line, "process 9")
@@ -53,11 +53,11 @@ async def test_a_newcomer_that_dies_while_the_holder_drains_changes_nothing(worl
 
 
 @pytest.mark.parametrize("step", ["recover", "serve_control_socket", "become_active"])
-async def test_a_holder_that_cannot_go_on_after_a_failed_handover_frees_the_lock_and_tries_again(
+async def test_a_holder_that_cannot_continue_after_a_failed_handover_frees_the_lock_and_retries(
     world: World, step: str
 ) -> None:
     old = await world.active()
-    line = Line(old.handover)
+    line = FakeConnection(old.handover)
     line.close()
     old.node.fails[step] = DragomanError("a plugin does not start again")
     with pytest.raises(HandoverRefused, match="process 9 is gone"):
@@ -88,7 +88,7 @@ async def test_a_handover_that_is_interrupted_by_the_end_of_the_agent_keeps_the_
     assert not old.lock.held
 
 
-async def test_the_lock_falls_back_when_the_newcomer_dies_in_recovery(world: World) -> None:
+async def test_the_lock_falls_back_when_the_new_agent_dies_in_recovery(world: World) -> None:
     old = await world.active()
     new = world.agent(old)
     new.node.hangs = "recover"
@@ -101,7 +101,7 @@ async def test_the_lock_falls_back_when_the_newcomer_dies_in_recovery(world: Wor
     assert old.node.steps == ["open_ledger", "recover", "serve_control_socket", "become_active"]
 
 
-async def test_the_lock_falls_back_when_the_newcomer_dies_later(world: World) -> None:
+async def test_the_lock_falls_back_when_the_new_agent_dies_later(world: World) -> None:
     old = await world.active()
     new = world.agent(old)
     async with world.taking(new) as taking:
@@ -125,7 +125,7 @@ async def test_a_cut_line_alone_does_not_make_two_active_agents(world: World) ->
 
 
 @pytest.mark.parametrize("step", ["open_ledger", "recover", "serve_control_socket", "become_active"])
-async def test_a_newcomer_that_cannot_start_gives_everything_back_and_says_why(world: World, step: str) -> None:
+async def test_a_new_agent_that_cannot_start_releases_everything_and_reports_why(world: World, step: str) -> None:
     old = await world.active()
     new = world.agent(old)
     new.node.fails[step] = DragomanError("ledger has schema 2.0")
@@ -141,7 +141,7 @@ async def test_a_newcomer_that_cannot_start_gives_everything_back_and_says_why(w
     assert (old.state, old.lock.held) == (State.ACTIVE, True)
 
 
-async def test_a_holder_that_cannot_take_back_tries_again_and_leaves_the_lock_free_meanwhile(world: World) -> None:
+async def test_a_holder_that_cannot_take_back_retries_and_leaves_the_lock_free_meanwhile(world: World) -> None:
     old = await world.active()
     new = world.agent(old)
     async with world.taking(new) as taking:

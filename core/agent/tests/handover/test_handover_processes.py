@@ -11,7 +11,7 @@ from .processes import Agents
 CLAIM = {"uid": "u1", "namespace": "default", "name": "c1"}
 
 
-async def test_a_newcomer_takes_over_and_the_old_agent_hands_its_calls_on(agents: Agents) -> None:
+async def test_a_new_agent_takes_over_and_the_old_one_forwards_its_calls(agents: Agents) -> None:
     old = await agents.start("old")
     assert await old.ask("prepare", CLAIM) == {"u1": {"devices": [], "error": "by old"}}
     new = await agents.start("new")
@@ -22,9 +22,7 @@ async def test_a_newcomer_takes_over_and_the_old_agent_hands_its_calls_on(agents
 
 
 @pytest.mark.parametrize("step", ["open_ledger", "recover"])
-async def test_calls_wait_for_a_newcomer_that_dies_on_its_way_and_are_then_done_by_the_old_agent(
-    agents: Agents, step: str
-) -> None:
+async def test_the_old_agent_serves_waiting_calls_if_the_new_one_dies_during_startup(agents: Agents, step: str) -> None:
     old = await agents.start("old")
     new = await agents.start("new", hang_in=step, until=step)
     assert await old.state() == "passive"
@@ -36,7 +34,7 @@ async def test_calls_wait_for_a_newcomer_that_dies_on_its_way_and_are_then_done_
     assert [await old.state(), await old.ask("container")] == ["active", "refused by old"]
 
 
-async def test_calls_are_handed_on_to_a_newcomer_that_has_recovered_and_done_by_the_old_agent_if_it_dies_then(
+async def test_calls_are_forwarded_to_a_recovered_agent_and_fall_back_if_it_dies(
     agents: Agents,
 ) -> None:
     old = await agents.start("old")
@@ -67,7 +65,7 @@ async def test_three_agents_in_a_row_hand_over_and_the_first_two_both_find_the_a
         assert await agent.ask("prepare", CLAIM) == {"u1": {"devices": [], "error": "by third"}}
 
 
-async def test_a_newcomer_waits_for_a_frozen_agent_with_a_reason_until_that_is_killed(agents: Agents) -> None:
+async def test_a_new_agent_waits_for_a_frozen_agent_with_a_reason_until_that_is_killed(agents: Agents) -> None:
     old = await agents.start("old")
     old.freeze()
     new = await agents.start("new", until="started")

@@ -1,4 +1,4 @@
-"""Calls of plugins that have passed their limit: no other agent becomes active beside them."""
+"""No other agent becomes active while a timed-out hook call is still running."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from dragoman_hookspecs import DragomanError
 from .twoagents import HANGING, World
 
 
-async def test_a_newcomer_waits_for_a_call_that_hangs_and_nothing_else_notices(world: World) -> None:
+async def test_a_new_agent_waits_for_a_call_that_hangs_and_nothing_else_notices(world: World) -> None:
     old = await world.active()
     new = world.agent(old)
     old.node.left_behind = [HANGING]
@@ -32,9 +32,9 @@ async def test_a_newcomer_waits_for_a_call_that_hangs_and_nothing_else_notices(w
 async def test_a_call_that_an_operation_left_behind_while_it_ended_keeps_the_lock_here(world: World) -> None:
     old = await world.active()
     new = world.agent(old)
-    async with AsyncExitStack() as newcomer:
+    async with AsyncExitStack() as new_agent:
         async with old.gate.operation("attach to pod default/a"):
-            await newcomer.enter_async_context(world.taking(new))
+            await new_agent.enter_async_context(world.taking(new))
             old.node.left_behind = [HANGING]
         await world.clock.settle()
         assert (old.state, old.gate.mode, old.lock.held, new.lock.held) == (State.ACTIVE, Mode.OPEN, True, False)
@@ -66,7 +66,7 @@ async def test_an_agent_that_stops_beside_such_a_call_leaves_the_lock_to_the_end
         await taking
 
 
-async def test_an_agent_that_cannot_go_on_beside_such_a_call_tries_again_with_the_lock(world: World) -> None:
+async def test_an_agent_that_cannot_continue_beside_such_a_call_retries_with_the_lock(world: World) -> None:
     old = world.agent()
     old.node.fails["become_active"] = DragomanError("the socket cannot be made")
     old.node.leaves_at = "recover"

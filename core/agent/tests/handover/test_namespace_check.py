@@ -1,4 +1,4 @@
-"""What a newcomer compares, over a real control socket: agents of former releases, and pods that end meanwhile."""
+"""The namespace check over a real control socket, including older agents and pods that exit during it."""
 
 from __future__ import annotations
 
@@ -26,14 +26,14 @@ POD = Netns(path="/run/netns/cni-1", cookie="4:7")
 
 
 @dataclass
-class Eyes:
+class FakeNamespaces:
     """Sees namespaces, but may not look at some; with its first look, ``ends`` are no more for ``others`` either."""
 
     own: Netns = HOST
     seen: set[Netns] = field(default_factory=lambda: {POD})
     forbidden: frozenset[Netns] = frozenset()
     ends: frozenset[Netns] = frozenset()
-    others: tuple[Eyes, ...] = ()
+    others: tuple[FakeNamespaces, ...] = ()
 
     async def own_netns(self) -> Netns:
         return self.own
@@ -50,7 +50,7 @@ class Eyes:
 class Holder:
     """An active agent with the device of one pod."""
 
-    eyes: Eyes = field(default_factory=Eyes)
+    eyes: FakeNamespaces = field(default_factory=FakeNamespaces)
     active: bool = True
     pod: Netns = POD
     given: int = 0
@@ -81,28 +81,30 @@ async def listening(folder: Path, handlers: Mapping[str, Handler]) -> AsyncItera
         await server.close()
 
 
-async def ask(folder: Path, holder: Holder, eyes: Eyes, handlers: Mapping[str, Handler] | None = None) -> None:
+async def ask(
+    folder: Path, holder: Holder, eyes: FakeNamespaces, handlers: Mapping[str, Handler] | None = None
+) -> None:
     async with listening(folder, holder.handlers() if handlers is None else handlers) as path:
         (await LockRequest(path, "0.2.0", eyes).ask()).close()
 
 
-async def test_a_newcomer_that_sees_the_same_gets_the_lock(tmp_path: Path) -> None:
+async def test_a_new_agent_that_sees_the_same_gets_the_lock(tmp_path: Path) -> None:
     holder = Holder()
-    await ask(tmp_path, holder, Eyes())
+    await ask(tmp_path, holder, FakeNamespaces())
     assert holder.given == 1
 
 
 @pytest.mark.parametrize(
     ("eyes", "differs"),
     [
-        (Eyes(own=CONTAINER), "in another network namespace"),
-        (Eyes(seen=set()), "/run/netns/cni-1 of pod default/web, "),
-        (Eyes(seen={Netns(path=POD.path, cookie="4:8")}), "/run/netns/cni-1 of pod default/web, "),
+        (FakeNamespaces(own=CONTAINER), "in another network namespace"),
+        (FakeNamespaces(seen=set()), "/run/netns/cni-1 of pod default/web, "),
+        (FakeNamespaces(seen={Netns(path=POD.path, cookie="4:8")}), "/run/netns/cni-1 of pod default/web, "),
     ],
     ids=["network", "no path", "another namespace at the path"],
 )
-async def test_a_newcomer_that_sees_something_else_does_not_ask_for_the_lock(
-    tmp_path: Path, eyes: Eyes, differs: str
+async def test_a_new_agent_that_sees_something_else_does_not_ask_for_the_lock(
+    tmp_path: Path, eyes: FakeNamespaces, differs: str
 ) -> None:
     holder = Holder()
     with pytest.raises(NamespaceMismatch, match=differs):
@@ -115,38 +117,38 @@ async def test_a_namespace_of_a_process_that_is_not_seen_asks_for_the_process_na
 ) -> None:
     process = Netns(path="/proc/4711/ns/net", cookie="4:9")
     with pytest.raises(NamespaceMismatch, match=r"/proc/4711/ns/net of pod default/web, .*: run it .*hostPID: true"):
-        await ask(tmp_path, Holder(eyes=Eyes(seen={process}), pod=process), Eyes())
+        await ask(tmp_path, Holder(eyes=FakeNamespaces(seen={process}), pod=process), FakeNamespaces())
 
 
-async def test_a_holder_of_a_former_release_is_asked_for_the_lock_all_the_same(tmp_path: Path) -> None:
+async def test_a_holder_of_a_previous_release_is_asked_for_the_lock_anyway(tmp_path: Path) -> None:
     holder = Holder()
-    await ask(tmp_path, holder, Eyes(own=CONTAINER, seen=set()), holder.former())
+    await ask(tmp_path, holder, FakeNamespaces(own=CONTAINER, seen=set()), holder.former())
     assert holder.given == 1
 
 
-async def test_a_pod_that_ends_while_the_newcomer_looks_is_not_missed(tmp_path: Path) -> None:
+async def test_a_pod_that_ends_while_the_new_agent_looks_is_not_missed(tmp_path: Path) -> None:
     holder = Holder()
-    await ask(tmp_path, holder, Eyes(ends=frozenset({POD}), others=(holder.eyes,)))
+    await ask(tmp_path, holder, FakeNamespaces(ends=frozenset({POD}), others=(holder.eyes,)))
     assert holder.given == 1
 
 
-async def test_a_namespace_that_the_holder_may_not_look_at_is_not_asked_of_the_newcomer(tmp_path: Path) -> None:
-    holder = Holder(eyes=Eyes(forbidden=frozenset({POD})))
-    await ask(tmp_path, holder, Eyes(seen=set()))
+async def test_a_namespace_that_the_holder_cannot_inspect_is_not_required(tmp_path: Path) -> None:
+    holder = Holder(eyes=FakeNamespaces(forbidden=frozenset({POD})))
+    await ask(tmp_path, holder, FakeNamespaces(seen=set()))
     assert holder.given == 1
 
 
-async def test_a_newcomer_that_may_not_look_does_not_ask_for_the_lock_and_says_why(tmp_path: Path) -> None:
+async def test_a_new_agent_that_cannot_inspect_namespaces_reports_why_and_does_not_ask(tmp_path: Path) -> None:
     holder = Holder()
     with pytest.raises(DeviceError, match="Permission denied"):
-        await ask(tmp_path, holder, Eyes(forbidden=frozenset({POD})))
+        await ask(tmp_path, holder, FakeNamespaces(forbidden=frozenset({POD})))
     assert holder.given == 0
 
 
 async def test_a_holder_that_is_not_active_now_is_to_be_asked_again(tmp_path: Path) -> None:
     holder = Holder(active=False)
     with pytest.raises(Refused, match=r"this agent is passive .*; ask again"):
-        await ask(tmp_path, holder, Eyes())
+        await ask(tmp_path, holder, FakeNamespaces())
     assert holder.given == 0
 
 
@@ -156,7 +158,7 @@ async def test_an_answer_that_cannot_be_read_is_no_leave_to_take_over(tmp_path: 
 
     holder = Holder()
     with pytest.raises(Refused, match="cannot be read"):
-        await ask(tmp_path, holder, Eyes(), {**holder.former(), "surroundings": strange})
+        await ask(tmp_path, holder, FakeNamespaces(), {**holder.former(), "surroundings": strange})
     assert holder.given == 0
 
 
@@ -165,5 +167,5 @@ async def test_fields_of_a_later_release_are_no_hindrance(tmp_path: Path) -> Non
         return {"pid": 7, "network": HOST.cookie, "living": [], "user": "4:3"}
 
     holder = Holder()
-    await ask(tmp_path, holder, Eyes(), {**holder.former(), "surroundings": later})
+    await ask(tmp_path, holder, FakeNamespaces(), {**holder.former(), "surroundings": later})
     assert holder.given == 1

@@ -1,4 +1,4 @@
-"""A newcomer among other namespaces than the active agent: it ends with a sentence, and nothing was given up for it."""
+"""A new agent in the wrong namespaces exits with an error, and the active one keeps serving."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ OWN_MOUNTS = ("unshare", "--mount")
 
 @pytest.fixture
 def pod(tmp_path: Path) -> Iterator[Netns]:
-    """Give the namespace of a pod with a path that a runtime would have mounted."""
+    """Return the namespace of a pod with a path that a runtime would have mounted."""
     folder = tmp_path / "netns"
     folder.mkdir()
     path = str(folder / "cni-1")
@@ -29,7 +29,7 @@ def pod(tmp_path: Path) -> Iterator[Netns]:
 
 
 def without(folder: Path) -> tuple[str, ...]:
-    """Give what runs a command where the folder is an empty one."""
+    """Return what runs a command where the folder is an empty one."""
     return (*OWN_MOUNTS, "sh", "-c", 'mount -t tmpfs none "$0" && exec "$@"', str(folder))
 
 
@@ -39,9 +39,7 @@ async def serving(agents: Agents, pod: Netns) -> Process:
     return agent
 
 
-async def test_a_newcomer_in_another_network_namespace_ends_and_the_active_agent_gave_up_nothing(
-    agents: Agents, pod: Netns
-) -> None:
+async def test_a_new_agent_in_another_netns_exits_and_the_active_one_keeps_serving(agents: Agents, pod: Netns) -> None:
     old = await serving(agents, pod)
     code, told = await (await agents.start("new", until="started", under=OTHER_NETWORK)).ends()
     assert code == 1
@@ -50,7 +48,7 @@ async def test_a_newcomer_in_another_network_namespace_ends_and_the_active_agent
     assert await old.ask("state") == ["active", ""]
 
 
-async def test_a_newcomer_that_does_not_see_the_namespace_of_a_running_pod_ends_and_names_it(
+async def test_a_new_agent_that_does_not_see_the_namespace_of_a_running_pod_ends_and_names_it(
     agents: Agents, pod: Netns
 ) -> None:
     old = await serving(agents, pod)
@@ -62,20 +60,20 @@ async def test_a_newcomer_that_does_not_see_the_namespace_of_a_running_pod_ends_
     assert await old.ask("state") == ["active", ""]
 
 
-async def test_a_newcomer_with_mounts_of_its_own_that_sees_the_pods_takes_over(agents: Agents, pod: Netns) -> None:
+async def test_a_new_agent_with_mounts_of_its_own_that_sees_the_pods_takes_over(agents: Agents, pod: Netns) -> None:
     old = await serving(agents, pod)
     new = await agents.start("new", under=OWN_MOUNTS)
     assert [await old.state(), await new.state()] == ["passive", "active"]
 
 
-async def test_a_newcomer_need_not_see_the_namespace_of_a_pod_that_has_ended(agents: Agents, pod: Netns) -> None:
+async def test_a_new_agent_need_not_see_the_namespace_of_a_pod_that_has_ended(agents: Agents, pod: Netns) -> None:
     old = await serving(agents, pod)
     netns.remove(pod.path)
     new = await agents.start("new", under=without(Path(pod.path).parent))
     assert [await old.state(), await new.state()] == ["passive", "active"]
 
 
-async def test_after_one_that_was_refused_the_next_newcomer_takes_over(agents: Agents, pod: Netns) -> None:
+async def test_after_one_that_was_refused_the_next_new_agent_takes_over(agents: Agents, pod: Netns) -> None:
     old = await serving(agents, pod)
     await (await agents.start("wrong", until="started", under=OTHER_NETWORK)).ends()
     new = await agents.start("right")

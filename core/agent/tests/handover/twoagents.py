@@ -1,4 +1,4 @@
-"""Two agents, one lock: real flock, virtual time, and a line between them that a test can cut."""
+"""Two agents and one lock: real flock, virtual time, and a connection that a test can cut."""
 
 from __future__ import annotations
 
@@ -75,8 +75,8 @@ class Node:
             raise self.fails[name]
 
 
-class Line:
-    """Both ends of the connection between a newcomer and the holder."""
+class FakeConnection:
+    """Both ends of the connection between a new agent and the holder."""
 
     def __init__(self, holder: Handover, *, broken: bool = False) -> None:
         self._holder = holder
@@ -108,13 +108,13 @@ class LockRequester:
     line_breaks: bool = False
     thief: NodeLock | None = None
     asked: int = 0
-    lines: list[Line] = field(default_factory=list)
+    lines: list[FakeConnection] = field(default_factory=list)
 
-    async def ask(self) -> Line:
+    async def ask(self) -> FakeConnection:
         self.asked += 1
         if self.holder is None or not self.answers:
             raise Unavailable("the agent at /run/dragoman/control.sock did not answer within 60 s")
-        line = Line(self.holder, broken=self.line_breaks)
+        line = FakeConnection(self.holder, broken=self.line_breaks)
         self.lines.append(line)
         try:
             await self.holder.hand_over(line, "process 7 of release 0.2.0")

@@ -1,4 +1,4 @@
-"""A device manager and a writer whose hooks do what a test says, and gates that keep a hook busy."""
+"""A scripted device manager and writer, and gates that block a hook."""
 
 from __future__ import annotations
 
@@ -175,7 +175,7 @@ def gate() -> Iterator[Gate]:
 
 @pytest.fixture
 async def make() -> AsyncIterator[Callable[..., Node]]:
-    """Make a node: ``make(dummy="plain")`` has one plugin of that name, which is also its type; numbers are limits."""
+    """Create a node: ``make(dummy="plain")`` has one plugin of that name and type; numbers are timeouts."""
     made: list[Hooks] = []
 
     def node(*, concurrent: int = 1, sections: Sections | None = None, **options: Any) -> Node:

@@ -60,9 +60,7 @@ async def test_plugins_start_in_order_and_stop_in_reverse(make: Any) -> None:
     ]
 
 
-async def test_a_start_that_raises_is_tried_again_with_growing_pauses_and_the_others_go_on(
-    make: Any, alloc: Any
-) -> None:
+async def test_a_failed_start_is_retried_with_backoff_and_the_others_continue(make: Any, alloc: Any) -> None:
     sleeper = Sleeper()
     node = make(bad="full", good="full", clock=sleeper)
     changed: asyncio.Queue[str] = asyncio.Queue()
@@ -126,7 +124,7 @@ async def test_plugins_serve_again_when_they_are_started_again(make: Any, alloc:
     assert [hook for hook, _ in node.objects["dummy"].calls] == ["start", "setup_device", "stop"] * 3
 
 
-async def test_a_stop_that_was_cut_short_is_made_up_for_by_start_and_nothing_starts_twice(make: Any) -> None:
+async def test_start_completes_an_interrupted_stop_and_nothing_starts_twice(make: Any) -> None:
     node = make(one="full", two="full")
     begun, release = threading.Event(), threading.Event()
 
@@ -301,7 +299,7 @@ async def test_other_settings_before_the_start_begin_nothing(cls: Any) -> None:
     assert cls.log == ["start 2"]
 
 
-async def test_a_plugin_that_could_not_start_is_made_anew_for_other_settings(cls: Any) -> None:
+async def test_a_plugin_that_could_not_start_is_recreated_for_other_settings(cls: Any) -> None:
     sleeper = Sleeper()
     hooks = hooks_of(cls, section(66), clock=sleeper)
     await hooks.start()
@@ -313,7 +311,7 @@ async def test_a_plugin_that_could_not_start_is_made_anew_for_other_settings(cls
     assert cls.log == ["start 66", "start 2", "stop 2"]
 
 
-async def test_an_object_made_anew_that_does_not_start_is_tried_again() -> None:
+async def test_a_recreated_plugin_that_does_not_start_is_retried() -> None:
     Recreated.log = []
     sleeper = Sleeper()
     hooks = hooks_of(Recreated, section(1), clock=sleeper)
@@ -337,7 +335,7 @@ async def test_a_plugin_whose_settings_were_refused_at_start_is_loaded_when_they
     assert cls.log == ["start 7", "discover 7"]
 
 
-async def test_all_faults_of_all_sections_are_found_before_anything_is_applied() -> None:
+async def test_all_errors_of_all_sections_are_found_before_anything_is_applied() -> None:
     plugins = load_descriptors(
         [
             ("m", DeviceManager(type="m", settings_key="m", settings=Size, create=Recreated)),

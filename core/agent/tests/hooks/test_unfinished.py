@@ -1,4 +1,4 @@
-"""Calls that have passed their limit and may still do something: who is to wait for them learns their names."""
+"""Timed-out calls that are still running are listed by name."""
 
 from __future__ import annotations
 

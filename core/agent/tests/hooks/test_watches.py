@@ -139,7 +139,7 @@ async def test_a_health_watch_that_fails_makes_health_unknown_until_it_reports_a
     assert await health.get() == ("dummy", (REPORT,))
 
 
-async def test_a_report_that_is_no_health_fails_the_watch_that_made_it(make: Any) -> None:
+async def test_an_invalid_health_report_fails_its_watch(make: Any) -> None:
     clock = Clock()
     node = make(dummy="watching", watch_clock=clock)
     _, health = queues(node)
@@ -164,7 +164,7 @@ async def test_inline_watches_are_called_once_and_may_keep_their_callbacks(make:
     assert await health.get() == ("dummy", (REPORT,))
 
 
-async def test_reports_after_stop_reach_nobody(make: Any) -> None:
+async def test_reports_after_stop_are_dropped(make: Any) -> None:
     node = make(dummy="watching", inline=True)
     changes, health = queues(node)
     kept: list[Any] = []

@@ -3,7 +3,7 @@ from loguru import logger
 
 
 @pytest.fixture
-def said():
+def logged():
     messages: list[str] = []
     sink = logger.add(lambda message: messages.append(message.record["message"]), level="WARNING")
     yield messages

@@ -1,4 +1,4 @@
-"""Health with virtual time: what the kubelet hears, when, and what is tainted."""
+"""Health reports to the kubelet and taints, in virtual time."""
 
 from __future__ import annotations
 
@@ -141,7 +141,7 @@ async def test_bad_news_pass_at_once_and_good_news_after_they_have_stood(node: N
         assert node.health() is HEALTHY
 
 
-async def test_a_device_that_flaps_stays_unhealthy_and_is_told_once(node: Node) -> None:
+async def test_a_device_that_flaps_stays_unhealthy_and_is_reported_once(node: Node) -> None:
     async with node.running():
         await node.report(HEALTHY)
         watcher = Watcher(node)
@@ -151,13 +151,13 @@ async def test_a_device_that_flaps_stays_unhealthy_and_is_told_once(node: Node) 
             await node.clock.advance(1)
             await node.report(HEALTHY)
             await node.clock.advance(1)
-        told = [heard["nic0"] for _, heard in watcher.heard]
-        assert told[0] is HEALTHY
-        assert set(told[1:]) == {UNHEALTHY}
+        reported = [heard["nic0"] for _, heard in watcher.heard]
+        assert reported[0] is HEALTHY
+        assert set(reported[1:]) == {UNHEALTHY}
         watcher.task.cancel()
 
 
-async def test_repeated_good_news_do_not_push_their_passing_away(node: Node) -> None:
+async def test_repeated_healthy_reports_do_not_extend_the_debounce(node: Node) -> None:
     async with node.running():
         await node.report(UNHEALTHY)
         for _ in range(10):
@@ -211,7 +211,7 @@ async def test_a_manager_without_a_watch_vouches_by_scanning(node: Node) -> None
         assert node.health("dummy0") is HEALTHY
 
 
-async def test_a_device_inside_a_pod_that_nobody_looks_at_is_unknown(node: Node) -> None:
+async def test_an_unmonitored_device_inside_a_pod_is_unknown(node: Node) -> None:
     device = Device(name="dummy9", identity="dummy9")
     node.rows = [
         AllocationRow(
@@ -288,7 +288,7 @@ async def test_a_time_out_of_nothing_is_the_kubelets_default(node: Node) -> None
         assert node.health() is UNKNOWN
 
 
-async def test_a_new_device_is_told_when_the_scan_finds_it(node: Node) -> None:
+async def test_a_new_device_is_reported_when_the_scan_finds_it(node: Node) -> None:
     async with node.running():
         watcher = Watcher(node)
         await node.clock.settle()
@@ -334,7 +334,9 @@ async def test_a_device_stays_unhealthy_over_a_restart_until_its_manager_reports
         assert (again.health(), again.kept) == (HEALTHY, [])
 
 
-async def test_a_device_that_is_touched_is_told_at_once_with_another_time_out_and_the_same_health(node: Node) -> None:
+async def test_a_device_that_is_touched_is_reported_at_once_with_another_time_out_and_the_same_health(
+    node: Node,
+) -> None:
     async with node.running():
         await node.report(HEALTHY, lease=30)
         watcher = Watcher(node)

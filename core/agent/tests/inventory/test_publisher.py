@@ -1,4 +1,4 @@
-"""When a pool is published: with changes, after failures and refusals, and what is told of it."""
+"""Publishing after changes, failures and rejections, and what is logged."""
 
 from __future__ import annotations
 
@@ -84,7 +84,7 @@ async def test_pauses_after_failures_do_not_grow_without_limit() -> None:
         assert len(node.sink.pools) == 1
 
 
-async def test_the_pause_after_failures_ends_when_the_server_is_said_to_be_back() -> None:
+async def test_the_backoff_ends_when_the_server_is_back() -> None:
     node = Node()
     node.sink.errors = [Unavailable("no route") for _ in range(7)]
     async with node.running():
@@ -110,7 +110,7 @@ async def test_changes_during_a_slow_publication_end_in_the_latest_pool_only() -
         ]
 
 
-async def test_a_refused_pool_waits_for_a_change(said: list[str]) -> None:
+async def test_a_refused_pool_waits_for_a_change(logged: list[str]) -> None:
     node = Node()
     node.sink.errors = [Refused("422: devices[0].name")]
     async with node.running():
@@ -118,7 +118,7 @@ async def test_a_refused_pool_waits_for_a_change(said: list[str]) -> None:
         await node.clock.advance(600)
         assert node.sink.attempts == 1
         assert "422: devices[0].name" in node.publisher.state.error
-        assert len([message for message in said if "422" in message]) == 1
+        assert len([message for message in logged if "422" in message]) == 1
         await node.discover(device("dummy1"))
         assert list(node.sink.devices()) == ["dummy1"]
         assert node.publisher.state.error == ""
@@ -143,13 +143,13 @@ async def test_a_refusal_is_shown_and_strips_no_list_attributes() -> None:
         assert node.sink.devices()["dummy1"].attributes["numa"] == (1,)
 
 
-async def test_fields_that_the_server_dropped_are_told_once_and_shown_while_true(said: list[str]) -> None:
+async def test_fields_that_the_server_dropped_are_reported_once_and_shown_while_true(logged: list[str]) -> None:
     node = Node()
     node.sink.warnings = ("device dummy0: taints were dropped",)
     async with node.running():
         for number in range(3):
             await node.discover(device("dummy0"), device(f"more{number}"))
-        assert said.count("device dummy0: taints were dropped") == 1
+        assert logged.count("device dummy0: taints were dropped") == 1
         assert node.publisher.state.warnings == ("device dummy0: taints were dropped",)
         node.sink.warnings = ()
         await node.discover(device("dummy0"))

@@ -8,13 +8,13 @@ from dragoman_hookspecs import DeviceError, Health, HealthReport
 from .publishing_node import DRIVER, Node, device, pool, row
 
 
-async def test_a_device_of_several_pools_is_told_once_however_often_it_is_published(said: list[str]) -> None:
+async def test_a_device_of_several_pools_is_reported_once_however_often_it_is_published(logged: list[str]) -> None:
     node = Node()
     async with node.running():
         await node.change(pools=[pool("b"), pool("a")])
         for number in range(3):
             await node.discover(device("dummy0"), device(f"more{number}"))
-        assert len([message for message in said if "dummy0: pool: it matches several pools: a, b" in message]) == 1
+        assert len([message for message in logged if "dummy0: pool: it matches several pools: a, b" in message]) == 1
         assert node.pool_of("dummy0") == "a"
 
 
@@ -29,14 +29,14 @@ async def test_an_allocation_pins_the_pool_until_the_last_one_is_gone() -> None:
         assert node.pool_of("dummy0") == "fast"
 
 
-async def test_conflicting_pins_withdraw_the_device_and_are_told_once(said: list[str]) -> None:
+async def test_conflicting_pins_withdraw_the_device_and_are_reported_once(logged: list[str]) -> None:
     nic = device("nic", allow_multiple_allocations=True)
     node = Node(nic, device("dummy0"))
     async with node.running():
         await node.allocate(row(nic, "a", share="s1"), row(nic, "b", share="s2"))
         assert list(node.sink.devices()) == ["dummy0"]
         await node.discover(nic, device("dummy1"))
-        assert len([message for message in said if "different pools: a, b" in message]) == 1
+        assert len([message for message in logged if "different pools: a, b" in message]) == 1
 
 
 async def test_preparing_a_claim_changes_nothing_that_is_published() -> None:
@@ -61,7 +61,7 @@ async def test_an_unhealthy_device_is_tainted_while_it_is_unhealthy() -> None:
         assert node.sink.devices()["dummy0"].taints == ()
 
 
-async def test_an_uplink_of_a_default_route_is_not_published_and_the_views_say_why() -> None:
+async def test_an_uplink_of_a_default_route_is_not_published_and_the_views_show_why() -> None:
     node = Node(device("eth0", link="eth0"), device("eth1", link="eth1"))
     node.uplinks = frozenset({"eth0"})
     async with node.running():
@@ -97,7 +97,7 @@ async def test_a_device_is_found_for_prepare_as_it_is_published_without_what_cor
         assert node.advertised.find("other") is None
 
 
-async def test_a_device_that_no_pool_wants_any_more_is_still_found_for_the_pod_that_was_given_it() -> None:
+async def test_an_allocated_device_that_left_every_pool_is_still_found() -> None:
     node = Node()
     async with node.running():
         await node.change(pools=[pool("a", if_names=("eth0",))])

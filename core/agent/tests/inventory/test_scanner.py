@@ -1,4 +1,4 @@
-"""Scans with virtual time: what stands, what changes, who is told."""
+"""Scans and change notifications, in virtual time."""
 
 from __future__ import annotations
 
@@ -50,7 +50,7 @@ class MemoryLists:
 
 
 class Node:
-    """An inventory with everything around it, and a count of the changes that it told."""
+    """An inventory with everything around it, and a count of the changes that it reported."""
 
     def __init__(self, *managers: FakeManager, last: MemoryLists | None = None) -> None:
         self.clock = VirtualClock(epoch=1000.0)
@@ -173,12 +173,12 @@ async def test_a_manager_that_keeps_failing_is_asked_ever_more_slowly_and_no_lat
         assert node.scans() == 8
 
 
-async def test_a_reason_is_logged_once_however_often_the_scan_fails(said: list[str]) -> None:
+async def test_a_reason_is_logged_once_however_often_the_scan_fails(logged: list[str]) -> None:
     node = Node()
     node.hooks.fail("discover_devices", DeviceError("no netlink"), times=5)
     async with node.running():
         await node.clock.advance(8)
-    assert [message for message in said if "no netlink" in message] == [
+    assert [message for message in logged if "no netlink" in message] == [
         "manager dummy could not be scanned, keeping its last 0 devices: no netlink"
     ]
 
@@ -209,7 +209,7 @@ async def test_without_managers_the_first_scan_is_over_at_once() -> None:
         assert node.scans() == 0
 
 
-async def test_the_last_list_of_the_former_life_stands_until_the_first_scan_succeeds() -> None:
+async def test_the_previous_runs_list_is_used_until_the_first_scan_succeeds() -> None:
     last = MemoryLists(dummy=listing("dummy0", "dummy1"))
     node = Node(last=last)
     node.hooks.fail("discover_devices", DeviceError("sysfs is not mounted"))
@@ -221,7 +221,7 @@ async def test_the_last_list_of_the_former_life_stands_until_the_first_scan_succ
     assert last.lists["dummy"] == listing("dummy0")
 
 
-async def test_only_changes_are_told() -> None:
+async def test_only_changes_are_reported() -> None:
     node = Node()
     async with node.running():
         assert node.changes == 1
@@ -243,8 +243,8 @@ async def test_an_uplink_appears_in_the_protected_links_and_its_device_is_withhe
 
 
 @pytest.mark.parametrize("known_before", [True, False])
-async def test_when_the_uplinks_cannot_be_read_the_last_ones_stand_and_unknown_ones_withhold(
-    known_before: bool, said: list[str]
+async def test_unreadable_uplinks_keep_their_last_value_or_withhold_devices_if_unknown(
+    known_before: bool, logged: list[str]
 ) -> None:
     devices = tuple(Device(name=name, identity=name, link=name) for name in ("eth0", "eth1"))
     node = Node(FakeManager(inventory=Inventory(devices=devices)))
@@ -253,7 +253,7 @@ async def test_when_the_uplinks_cannot_be_read_the_last_ones_stand_and_unknown_o
         node.protected = OSError("netlink")
         await node.clock.advance(180)
         assert node.names() == (["eth1"] if known_before else [])
-    assert len([message for message in said if "netlink" in message]) == 1
+    assert len([message for message in logged if "netlink" in message]) == 1
 
 
 async def test_a_manager_that_is_disabled_loses_its_list_and_keeps_what_is_allocated() -> None:
@@ -359,11 +359,11 @@ async def test_a_change_of_what_the_manager_handed_out_is_found_by_the_next_scan
         assert node.changes == before + 1
 
 
-async def test_a_fault_of_the_program_in_a_scan_is_told_and_the_next_scan_comes(said: list[str]) -> None:
+async def test_an_internal_error_in_a_scan_is_logged_and_scanning_continues(logged: list[str]) -> None:
     node = Node()
     node.hooks.fail("discover_devices", RuntimeError("a fault"))
     async with node.running():
         assert "a fault" in node.inventory.degraded()["dummy"].reason
         await node.clock.advance(TIMES.interval)
         assert (node.names(), dict(node.inventory.degraded())) == (["dummy0"], {})
-    assert any("a fault" in message for message in said)
+    assert any("a fault" in message for message in logged)

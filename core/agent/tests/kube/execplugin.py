@@ -1,4 +1,4 @@
-"""A kubeconfig whose credentials a shell script gives, or does not give."""
+"""A kubeconfig with a shell script as its exec credential plugin."""
 
 from __future__ import annotations
 

@@ -73,7 +73,7 @@ async def test_a_kubeconfig_of_the_wrong_shape_is_refused_as_such(text: str | by
         ("echo hello", "exec plugin sh printed no ExecCredential"),
     ],
 )
-async def test_after_an_exec_plugin_that_fails_nobody_goes_on_as_an_anonymous_user(
+async def test_a_failed_exec_plugin_does_not_fall_back_to_anonymous_access(
     script: str, why: str, tmp_path: Path, caplog: pytest.LogCaptureFixture
 ) -> None:
     assert why in await refusal(tmp_path, kubeconfig(exec_plugin(script)))

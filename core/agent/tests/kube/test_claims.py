@@ -119,7 +119,7 @@ async def test_a_claim_that_is_not_there_is_not_found(reader: ClaimReader) -> No
         await reader.read(ClaimRef(uid="u", namespace="ns", name="c"))
 
 
-async def test_another_uid_is_told_before_anything_else(server: ApiServer, reader: ClaimReader) -> None:
+async def test_another_uid_is_reported_before_anything_else(server: ApiServer, reader: ClaimReader) -> None:
     ref = make_claim(server)
     with pytest.raises(ClaimReplaced, match="old"):
         await reader.read(ClaimRef(uid="old", namespace=ref.namespace, name=ref.name))

@@ -62,7 +62,7 @@ async def test_who_deletes_an_object_by_uid_deletes_no_other_and_one_that_is_gon
     assert server.list("deviceclasses") == []
 
 
-async def test_a_server_that_is_away_is_no_refusal(clock: VirtualClock) -> None:
+async def test_an_outage_is_not_a_rejection(clock: VirtualClock) -> None:
     async with KubeClient(Access(server="http://127.0.0.1:1")) as client:
         cluster = KubeCluster(client, clock, asyncio.get_running_loop(), manager="tests")
         with pytest.raises(DragomanError) as away:
@@ -78,7 +78,7 @@ async def test_long_lists_come_whole_whatever_the_page(server: ApiServer, client
     assert int(version) > 0
 
 
-class Forgetful(KubeClient):
+class ExpiringPagesClient(KubeClient):
     """A client of a server that keeps no page of a list for as long as it takes to ask for the next one."""
 
     async def get(self, path: str, query: Mapping[str, str] | None = None) -> bytes:
@@ -90,13 +90,16 @@ class Forgetful(KubeClient):
 async def test_a_list_that_expires_between_its_pages_is_read_in_one_piece(server: ApiServer) -> None:
     for number in range(PAGE + 1):
         server.create(device_class(f"c{number}"))
-    async with KubeClient(Access(server=server.url)) as client, Forgetful(Access(server=server.url)) as forgetful:
+    async with (
+        KubeClient(Access(server=server.url)) as client,
+        ExpiringPagesClient(Access(server=server.url)) as forgetful,
+    ):
         assert len((await read_all(client, CLASSES))[0]) == PAGE + 1
         assert await read_all(forgetful, CLASSES) == await read_all(client, CLASSES)
 
 
 class Watcher:
-    """Follows the classes, with what it was told so far."""
+    """Watches the classes and records the events."""
 
     def __init__(self, client: KubeClient, clock: VirtualClock, path: str = CLASSES) -> None:
         self.told: list[tuple[str, str]] = []
@@ -109,7 +112,7 @@ class Watcher:
         self._changed.set()
 
     async def hears(self, *told: tuple[str, str]) -> None:
-        """Wait until exactly this was told, then forget it; virtual time passes meanwhile."""
+        """Wait until exactly these events arrived, then clear them; virtual time passes meanwhile."""
         async with asyncio.timeout(60):
             while len(self.told) < len(told):
                 if self.task.done():
@@ -133,9 +136,7 @@ async def watcher(client: KubeClient, clock: VirtualClock) -> AsyncIterator[Call
     await asyncio.gather(*(each.task for each in made), return_exceptions=True)
 
 
-async def test_a_watch_tells_what_is_there_then_what_changes(
-    server: ApiServer, watcher: Callable[..., Watcher]
-) -> None:
+async def test_a_watch_emits_existing_objects_then_changes(server: ApiServer, watcher: Callable[..., Watcher]) -> None:
     server.create(device_class("a"))
     watch = watcher()
     await watch.hears(("ADDED", "a"), (SYNCED, ""))
@@ -147,7 +148,7 @@ async def test_a_watch_tells_what_is_there_then_what_changes(
     await watch.hears(("DELETED", "a"))
 
 
-async def test_what_happened_while_the_connection_was_lost_is_told_once(
+async def test_what_happened_while_the_connection_was_lost_is_reported_once(
     server: ApiServer, watcher: Callable[..., Watcher]
 ) -> None:
     for name in ("changed", "gone", "same", "replaced"):

@@ -31,9 +31,7 @@ def options(port: int, *wanted: tuple[int, int]) -> Iterator[list[int]]:
                     yield [found.getsockopt(*option) for option in wanted]
 
 
-async def test_a_watch_without_a_sign_of_its_peer_is_probed_and_given_up_by_the_kernel(
-    server: ApiServer, client: KubeClient
-) -> None:
+async def test_the_kernel_probes_and_closes_a_watch_with_a_dead_peer(server: ApiServer, client: KubeClient) -> None:
     tcp = (socket.TCP_NODELAY, socket.TCP_KEEPIDLE, socket.TCP_KEEPINTVL, socket.TCP_KEEPCNT, socket.TCP_USER_TIMEOUT)
     wanted = (socket.SOL_SOCKET, socket.SO_KEEPALIVE), *((socket.IPPROTO_TCP, name) for name in tcp)
     async with client.watch(SLICES, {"watch": "true"}, idle_timeout=900):

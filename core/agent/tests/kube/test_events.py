@@ -69,7 +69,7 @@ async def test_other_messages_are_other_events(server: ApiServer, events: EventW
     assert sorted(found["message"] for found in written(server)) == ["one", "two"]
 
 
-async def test_an_event_that_has_expired_is_written_anew(server: ApiServer, events: EventWriter) -> None:
+async def test_an_expired_event_is_recreated(server: ApiServer, events: EventWriter) -> None:
     await events.emit(event())
     await events.flush()
     server.delete("events", written(server)[0]["metadata"]["name"], "ns")
@@ -96,7 +96,7 @@ async def test_an_event_waits_for_a_server_that_comes_back(
 
 
 @pytest.mark.parametrize("status", [403, 503])
-async def test_an_event_that_cannot_be_written_is_given_up(
+async def test_an_event_that_cannot_be_written_is_dropped(
     server: ApiServer, events: EventWriter, finish: Finish, status: int
 ) -> None:
     server.faults.fail(status, count=100)

@@ -39,7 +39,7 @@ async def test_an_answer_is_raw_bytes_and_each_request_is_counted(server: ApiSer
 
 
 @pytest.mark.parametrize("path", ["/apis/resource.k8s.io/v7/resourceslices", "/apis/unknown.example.com/v1/things"])
-async def test_a_missing_object_and_a_path_that_is_not_served_are_told_apart(client: KubeClient, path: str) -> None:
+async def test_a_missing_object_and_a_path_that_is_not_served_are_distinguished(client: KubeClient, path: str) -> None:
     with pytest.raises(ApiError) as missing:
         await client.get("/api/v1/nodes/n1")
     with pytest.raises(ApiError) as unknown:
@@ -49,7 +49,7 @@ async def test_a_missing_object_and_a_path_that_is_not_served_are_told_apart(cli
 
 
 @pytest.mark.parametrize("status", [500, 503, 429])
-async def test_an_answer_that_says_not_now_is_unavailable_and_keeps_retry_after(
+async def test_a_temporary_error_is_unavailable_and_keeps_retry_after(
     server: ApiServer, client: KubeClient, status: int
 ) -> None:
     server.faults.fail(status, message="overloaded", retry_after=7)
@@ -66,7 +66,7 @@ async def test_a_refusal_carries_its_causes(server: ApiServer, client: KubeClien
     assert [(c.field, c.reason, c.message) for c in caught.value.causes] == [("spec.x", "FieldValueInvalid", "bad")]
 
 
-async def test_nobody_listening_is_unavailable() -> None:
+async def test_a_refused_connection_is_unavailable() -> None:
     with socket.socket() as deaf:  # as long as it holds the port nobody else listens there
         deaf.bind(("127.0.0.1", 0))
         async with KubeClient(Access(server=f"http://127.0.0.1:{deaf.getsockname()[1]}")) as client:
@@ -114,7 +114,7 @@ async def test_a_read_survives_that_the_server_closed_the_kept_connection(
     assert b"1.37" in await client.get("/version")
 
 
-async def test_a_closed_client_says_so_at_once(server: ApiServer, client: KubeClient) -> None:
+async def test_a_closed_client_fails_at_once(server: ApiServer, client: KubeClient) -> None:
     await client.aclose()
     with pytest.raises(Unavailable, match="was closed"):
         await client.get("/version")
@@ -122,7 +122,7 @@ async def test_a_closed_client_says_so_at_once(server: ApiServer, client: KubeCl
 
 
 async def test_a_hundred_clients_with_watches_leave_no_thread_behind(server: ApiServer) -> None:
-    others = set(threading.enumerate())  # those of former tests may wait for an answer still
+    others = set(threading.enumerate())  # those of earlier tests may wait for an answer still
     for _ in range(100):
         async with KubeClient(Access(server=server.url)) as client:
             await client.get("/version")

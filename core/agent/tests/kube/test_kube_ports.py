@@ -18,7 +18,7 @@ _EVENTS: type[EventSink] = EventWriter
 
 
 @pytest.mark.parametrize(
-    ("edge", "port", "method"),
+    ("implementation", "port", "method"),
     [
         (_READER, ClaimSource, "read"),
         (_STATUS, ClaimStatusSink, "write"),
@@ -26,6 +26,6 @@ _EVENTS: type[EventSink] = EventWriter
         (_EVENTS, EventSink, "enqueue"),
     ],
 )
-def test_an_edge_takes_what_the_engine_gives(edge: type, port: type, method: str) -> None:
-    wanted, given = (inspect.signature(getattr(side, method)) for side in (port, edge))
+def test_the_clients_implement_the_engines_ports(implementation: type, port: type, method: str) -> None:
+    wanted, given = (inspect.signature(getattr(side, method)) for side in (port, implementation))
     assert (list(given.parameters), given.return_annotation) == (list(wanted.parameters), wanted.return_annotation)

@@ -96,7 +96,7 @@ async def test_pods_are_asked_for_by_node_and_claims_by_name(server: ApiServer, 
     assert claims == [("get", "/apis/resource.k8s.io/v1/namespaces/ns/resourceclaims/here")]
 
 
-async def test_ended_pods_count_as_their_devices_may_not_be_given_back_yet(
+async def test_ended_pods_count_as_their_devices_may_not_be_freed_yet(
     server: ApiServer, reader: NodeClaimReader
 ) -> None:
     claim(server, "c")
@@ -179,7 +179,7 @@ async def test_pages_are_followed_to_their_end(
     assert await names(reader) == {("ns", f"c{number}") for number in range(count)}
 
 
-async def test_a_list_that_expired_between_two_pages_is_begun_again_later(
+async def test_a_list_that_expired_between_two_pages_is_restarted_later(
     server: ApiServer, reader: NodeClaimReader
 ) -> None:
     server.faults.fail(410, reason="Expired", path="/pods")

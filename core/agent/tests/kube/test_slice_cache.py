@@ -28,9 +28,7 @@ def test_the_event_of_an_own_write_is_no_news(cache: SliceCache, news: list[str]
     assert (news, cache.all()) == ([], (stored("10"),))
 
 
-def test_the_event_of_an_own_write_is_no_news_when_it_comes_before_the_answer(
-    cache: SliceCache, news: list[str]
-) -> None:
+def test_the_event_of_an_own_write_is_ignored_if_it_precedes_the_response(cache: SliceCache, news: list[str]) -> None:
     cache.wrote(stored("9"))
     with cache.writing("s"):
         cache.see("MODIFIED", stored("10"))
@@ -38,7 +36,7 @@ def test_the_event_of_an_own_write_is_no_news_when_it_comes_before_the_answer(
     assert (news, cache.all()) == ([], (stored("10"),))
 
 
-def test_the_event_of_an_own_deletion_is_no_news_when_it_comes_before_the_answer(
+def test_the_event_of_an_own_deletion_is_ignored_if_it_precedes_the_response(
     cache: SliceCache, news: list[str]
 ) -> None:
     cache.wrote(stored("9"))

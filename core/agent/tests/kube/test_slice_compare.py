@@ -53,7 +53,7 @@ def changed(**parts: object) -> JsonObject:
         changed(bindsToNode=None, nodeName=None),
     ],
 )
-def test_the_same_said_otherwise_is_the_same(same: JsonObject) -> None:
+def test_equivalent_spellings_compare_equal(same: JsonObject) -> None:
     assert form(same) == form(DEVICE)
 
 

@@ -105,7 +105,7 @@ def test_a_bare_device_has_nothing_but_its_name() -> None:
     assert device_json(Device(name="d", identity="i"), "v1") == {"name": "d"}
 
 
-def test_counter_sets_stand_in_a_slice_without_devices() -> None:
+def test_counter_sets_go_in_a_slice_without_devices() -> None:
     spec = SliceSpec(counter_sets=(CounterSet(name="pf0", counters={"vfs": "8"}),))
     assert content_json(spec, "v1") == {"sharedCounters": [{"name": "pf0", "counters": {"vfs": {"value": "8"}}}]}
 

@@ -321,7 +321,7 @@ async def test_a_create_whose_answer_was_lost_is_recognised(server: ApiServer, p
     assert writes(server) == ["create"]
 
 
-async def test_a_name_that_somebody_else_holds_is_evaded(server: ApiServer, publisher: SlicePublisher) -> None:
+async def test_a_name_that_is_taken_is_avoided(server: ApiServer, publisher: SlicePublisher) -> None:
     await publisher.publish(pool([device("a")]))
     taken = stored(server)[0]
     server.delete("resourceslices", taken["metadata"]["name"])
@@ -332,7 +332,7 @@ async def test_a_name_that_somebody_else_holds_is_evaded(server: ApiServer, publ
     assert [d["name"] for d in mine[0]["spec"]["devices"]] == ["b"]
 
 
-async def test_a_slice_that_another_hand_changed_meanwhile_is_read_and_written_again(
+async def test_a_concurrently_changed_slice_is_reread_and_rewritten(
     server: ApiServer, publisher: SlicePublisher
 ) -> None:
     await publisher.publish(pool([device("a")]))

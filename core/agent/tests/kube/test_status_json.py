@@ -48,7 +48,7 @@ def test_a_dedicated_device_has_no_share_id() -> None:
     ("reason", "expected"),
     [("Prepared", "Prepared"), ("link missing!", "link_missing"), ("", "Unspecified"), ("1st", "st"), ("A:", "A")],
 )
-def test_a_reason_is_made_a_word(reason: str, expected: str) -> None:
+def test_a_reason_is_sanitized(reason: str, expected: str) -> None:
     condition = Condition(type="Ready", status="False", reason=reason)
     assert entry_json(status(condition), {"Ready": NOW})["conditions"][0]["reason"] == expected
 
@@ -99,7 +99,7 @@ def test_data_within_the_limit_is_untouched() -> None:
     assert bounded_data(data) == data
 
 
-def test_data_beyond_the_limit_loses_its_config_first_and_says_so() -> None:
+def test_data_beyond_the_limit_loses_its_config_first_and_reports_it() -> None:
     data = {"config": {"a": "x" * 6000}, "state": {"b": "y" * 6000}}
     assert bounded_data(data) == {"state": {"b": "y" * 6000}, "truncated": ["config"]}
 

@@ -68,7 +68,7 @@ def test_entries_of_the_driver_are_replaced_and_others_are_kept() -> None:
     assert parsed(replaced(stored(old, theirs), REF, DRIVER, [])).status.devices[0].device == "g0"
 
 
-def test_an_entry_tells_all_that_its_json_tells() -> None:
+def test_a_protobuf_entry_has_every_field_of_its_json() -> None:
     (entry,) = parsed(replaced(stored(), REF, DRIVER, [ENTRY])).status.devices
     assert (entry.driver, entry.pool, entry.device, entry.shareID) == (DRIVER, "n1", "a", ENTRY["shareID"])
     (condition,) = entry.conditions

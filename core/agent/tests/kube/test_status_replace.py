@@ -33,7 +33,7 @@ async def test_a_server_whose_apply_needs_share_ids_is_written_by_read_and_repla
     assert sent(server).count("apply") == 1
 
 
-async def test_read_and_replace_starts_anew_after_a_conflict(server: ApiServer, writer: StatusWriter) -> None:
+async def test_read_and_replace_restarts_after_a_conflict(server: ApiServer, writer: StatusWriter) -> None:
     server.server_version, server.faults.needs_share_id = (1, 33), True
     ref = make_claim(server, result("a"))
     server.faults.fail(409, verb="update", reason="Conflict")
@@ -134,9 +134,7 @@ async def test_read_and_replace_of_a_claim_that_is_gone_is_nobodys_concern(
     assert server.list("resourceclaims") == []
 
 
-async def test_why_a_read_before_a_replacement_is_refused_is_told_in_words(
-    server: ApiServer, writer: StatusWriter
-) -> None:
+async def test_a_rejected_read_before_a_replace_reports_its_reason(server: ApiServer, writer: StatusWriter) -> None:
     server.faults.loose_parameters = True
     ref = make_claim(server, result("a"))
     await writer.write(ClaimStatus(claim=ref, devices=(device("a"),)))

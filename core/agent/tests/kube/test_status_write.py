@@ -46,7 +46,7 @@ async def test_own_entries_are_applied_beside_those_of_other_drivers(
     ]
 
 
-async def test_entries_that_are_not_given_any_more_are_taken_back(server: ApiServer, writer: StatusWriter) -> None:
+async def test_omitted_entries_are_removed(server: ApiServer, writer: StatusWriter) -> None:
     ref = make_claim(server, result("a"), result("b"))
     await writer.write(ClaimStatus(claim=ref, devices=(device("a"), device("b"))))
     await writer.write(ClaimStatus(claim=ref, devices=(device("b"),)))
@@ -160,7 +160,7 @@ async def test_without_permission_for_the_subresource_the_error_names_it(
 
 
 @pytest.mark.parametrize("status", [401, 500])
-async def test_an_unavailable_server_is_told(server: ApiServer, writer: StatusWriter, status: int) -> None:
+async def test_an_unavailable_server_is_reported(server: ApiServer, writer: StatusWriter, status: int) -> None:
     ref = make_claim(server, result("a"))
     server.faults.fail(status, verb="apply")
     with pytest.raises(Unavailable):
@@ -177,7 +177,7 @@ async def test_what_the_server_will_never_take_is_refused_with_its_causes(
         await writer.write(ClaimStatus(claim=ref, devices=(device("a"),)))
 
 
-async def test_a_server_that_drops_device_status_is_told_once_and_not_asked_again(
+async def test_a_server_that_drops_device_status_is_reported_once_and_not_asked_again(
     server: ApiServer, writer: StatusWriter, versions: Versions, client: KubeClient
 ) -> None:
     ref = make_claim(server, result("a"))
@@ -193,7 +193,7 @@ async def test_a_server_that_drops_device_status_is_told_once_and_not_asked_agai
     assert len(server.requests) == before
 
 
-async def test_device_status_is_written_again_once_the_api_was_discovered_anew(
+async def test_device_status_is_written_again_once_the_api_was_rediscovered(
     server: ApiServer, writer: StatusWriter, versions: Versions, client: KubeClient
 ) -> None:
     server.serve_versions(("v1beta1",))

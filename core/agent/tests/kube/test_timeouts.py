@@ -1,4 +1,4 @@
-"""A server that says nothing and an exec plugin that does not end cost so much time and no more, and are told of."""
+"""A silent server and a hung exec plugin are reported and time out."""
 
 from __future__ import annotations
 
@@ -28,37 +28,37 @@ def silent() -> Iterator[str]:
 
 
 @pytest.mark.parametrize(("quiet", "told"), [(0.0, 1), (60.0, 0)])
-def test_a_silent_server_is_told_of_and_given_up(silent: str, quiet: float, told: int) -> None:
-    said: list[str] = []
-    wait_policy = WaitPolicy(timeout=0.2, notify_after=quiet, notify=said.append)
+def test_a_silent_server_is_reported_and_times_out(silent: str, quiet: float, told: int) -> None:
+    logged: list[str] = []
+    wait_policy = WaitPolicy(timeout=0.2, notify_after=quiet, notify=logged.append)
     with (
         connected(Access(server=silent, wait_policy=wait_policy), manager="tests") as cluster,
         pytest.raises(ServerUnavailable),
     ):
         cluster.get("/version")
-    assert said == ["the API server to answer about /version"] * told
+    assert logged == ["the API server to answer about /version"] * told
 
 
-async def test_what_work_raises_is_raised_and_what_ends_at_once_is_not_told_of() -> None:
-    said: list[str] = []
+async def test_errors_propagate_and_fast_work_is_not_reported() -> None:
+    logged: list[str] = []
 
     async def fail() -> None:
         raise TimeoutError("of the work itself")
 
     with pytest.raises(TimeoutError, match="of the work itself"):
-        await WaitPolicy(notify_after=0.0, notify=said.append).wait("it", fail())
+        await WaitPolicy(notify_after=0.0, notify=logged.append).wait("it", fail())
     await asyncio.sleep(0)
-    assert said == []
+    assert logged == []
 
 
-async def test_an_exec_plugin_that_hangs_is_told_of_given_up_and_ended_with_what_it_started(tmp_path: Path) -> None:
+async def test_a_hung_exec_plugin_is_reported_and_killed_with_its_children(tmp_path: Path) -> None:
     pipe = tmp_path / "pipe"
     os.mkfifo(pipe)
     reader = os.open(pipe, os.O_RDONLY | os.O_NONBLOCK)
-    said: list[str] = []
+    logged: list[str] = []
 
     def tell(what: str) -> None:
-        said.append(what)
+        logged.append(what)
         assert select.select([reader], [], [], 60)[0], "the plugin has begun"
         os.read(reader, 100)
 
@@ -66,7 +66,7 @@ async def test_an_exec_plugin_that_hangs_is_told_of_given_up_and_ended_with_what
     access = Access(kubeconfig=file, wait_policy=WaitPolicy(timeout=0.2, notify_after=0.0, notify=tell))
     with pytest.raises(Refused, match=r"the kubeconfig's exec plugin returned no credentials within 0\.2 s"):
         await open_transport(access, connections=1)
-    assert said == ["the kubeconfig's exec plugin to return credentials"]
+    assert logged == ["the kubeconfig's exec plugin to return credentials"]
     assert select.select([reader], [], [], 60)[0], "nobody holds the pipe any more"
     assert os.read(reader, 1) == b""
     os.close(reader)

@@ -43,7 +43,7 @@ async def test_a_server_without_a_usable_version_is_unavailable(
     assert (await versions.api()).version == "v1"
 
 
-async def test_a_version_that_is_not_served_any_more_is_discovered_anew(
+async def test_a_version_that_is_not_served_any_more_is_rediscovered(
     server: ApiServer, client: KubeClient, versions: Versions
 ) -> None:
     server.serve_versions(("v1beta1",))
@@ -91,7 +91,7 @@ async def test_a_server_that_is_asked_again_and_is_the_same_changes_nothing(
     assert (await versions.renew(), told) == (first, [])
 
 
-async def test_a_server_of_another_release_is_told_of_and_begins_an_epoch(
+async def test_a_server_of_another_release_is_reported_and_begins_an_epoch(
     server: ApiServer, versions: Versions
 ) -> None:
     told: list[Api] = []
@@ -104,7 +104,7 @@ async def test_a_server_of_another_release_is_told_of_and_begins_an_epoch(
 
 
 @pytest.mark.parametrize("known", [True, False])
-async def test_a_server_that_was_away_is_told_of_once(server: ApiServer, versions: Versions, known: bool) -> None:
+async def test_a_server_that_was_down_is_reported_once(server: ApiServer, versions: Versions, known: bool) -> None:
     told: list[Api] = []
     versions.on_server_change(told.append)
     if known:

@@ -29,7 +29,7 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
             item.add_marker(pytest.mark.asyncio(loop_scope="session"), append=False)
 
 
-PATIENT = Retry(timeout=60)
+LONG_TIMEOUT = Retry(timeout=60)
 """An attempt does not end while a slow machine answers it."""
 
 
@@ -72,7 +72,7 @@ class Claims:
             raise self.fault
 
 
-class Healths:
+class FakeHealthSource:
     """A health source that yields what the test puts into it; each stream begins with the latest."""
 
     def __init__(self) -> None:
@@ -95,16 +95,16 @@ class Healths:
 
 
 class Rig:
-    """An edge over scripted services, and the kubelet's side of its sockets."""
+    """A kubelet plugin over scripted services, and the kubelet's side of its sockets."""
 
     def __init__(self, root: Path) -> None:
         self.root = root
         self.claims = Claims()
-        self.healths = Healths()
+        self.healths = FakeHealthSource()
 
-    def edge(self, clock: Any = None, retry: Retry | None = None, pod_uid: str = "") -> KubeletPlugin:
+    def driver_plugin(self, clock: Any = None, retry: Retry | None = None, pod_uid: str = "") -> KubeletPlugin:
         options = KubeletOptions(
-            driver="nic.example.com", node="node-7", root=self.root, pod_uid=pod_uid, retry=retry or PATIENT
+            driver="nic.example.com", node="node-7", root=self.root, pod_uid=pod_uid, retry=retry or LONG_TIMEOUT
         )
         return KubeletPlugin(options, self.claims, self.healths, clock or RealClock())
 
@@ -118,24 +118,24 @@ class Rig:
 
     @asynccontextmanager
     async def serving(self) -> AsyncIterator[KubeletPlugin]:
-        edge = self.edge()
-        await edge.serve()
+        driver_plugin = self.driver_plugin()
+        await driver_plugin.serve()
         try:
-            yield edge
+            yield driver_plugin
         finally:
-            await edge.stop()
+            await driver_plugin.stop()
 
     @asynccontextmanager
     async def registered(self, kubelet: FakeKubelet, **options: Any) -> AsyncIterator[KubeletPlugin]:
-        edge = self.edge(**options)
-        await edge.serve()
-        edge.register()
+        driver_plugin = self.driver_plugin(**options)
+        await driver_plugin.serve()
+        driver_plugin.register()
         try:
-            await edge.registration.wait(lambda state: state.registered)
+            await driver_plugin.registration.wait(lambda state: state.registered)
             await kubelet.registered("nic.example.com")
-            yield edge
+            yield driver_plugin
         finally:
-            await edge.stop()
+            await driver_plugin.stop()
 
     @asynccontextmanager
     async def channel(self, path: Path, authority: str = "localhost") -> AsyncIterator[grpc.aio.Channel]:

@@ -81,7 +81,7 @@ async def test_every_claim_of_a_batch_has_its_own_answer(rig: Any, messages: Any
 
 
 @VERSIONS
-async def test_a_uid_that_comes_twice_is_handled_and_answered_once(rig: Any, messages: Any) -> None:
+async def test_a_duplicate_uid_is_handled_and_answered_once(rig: Any, messages: Any) -> None:
     rig.claims.answers = {"u1": PrepareAnswer(devices=(VF,))}
     rig.claims.errors = {"u1": ""}
     async with rig.serving():
@@ -120,7 +120,7 @@ async def test_an_error_text_with_bytes_of_a_file_name_is_sent_all_the_same(rig:
 
 
 @VERSIONS
-async def test_the_work_goes_on_when_the_kubelets_deadline_ends_the_call(rig: Any, messages: Any) -> None:
+async def test_the_work_continues_when_the_kubelets_deadline_ends_the_call(rig: Any, messages: Any) -> None:
     started, go_on, finished = asyncio.Event(), asyncio.Event(), asyncio.Event()
 
     async def gate() -> None:
@@ -175,10 +175,10 @@ async def test_each_call_has_an_id_of_its_own_in_the_log_from_begin_to_end(rig: 
     ]
 
 
-async def test_an_idle_connection_is_served_after_the_socket_was_made_again(rig: Any) -> None:
+async def test_an_idle_connection_is_served_after_the_socket_was_recreated(rig: Any) -> None:
     clock = VirtualClock()
-    edge = rig.edge(clock)
-    await edge.serve()
+    driver_plugin = rig.driver_plugin(clock)
+    await driver_plugin.serve()
     async with rig.channel(rig.dra) as channel:
         method = call(channel, dra_v1_pb2.DESCRIPTOR, "DRAPlugin.NodePrepareResources")
         await method(dra_v1_pb2.NodePrepareResourcesRequest())
@@ -187,4 +187,4 @@ async def test_an_idle_connection_is_served_after_the_socket_was_made_again(rig:
         assert rig.dra.is_socket()
         await method(dra_v1_pb2.NodePrepareResourcesRequest())
         assert channel.get_state() is grpc.ChannelConnectivity.READY
-    await edge.stop()
+    await driver_plugin.stop()

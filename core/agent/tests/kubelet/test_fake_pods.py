@@ -1,4 +1,4 @@
-"""The kubelet stand-in's claims, health and pod resources, against the real edge."""
+"""The fake kubelet's claims, health and pod resources, against the real kubelet plugin."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ def methods(kubelet: FakeKubelet) -> list[tuple[str, tuple[str, ...]]]:
     return [(method, uids) for _driver, method, uids in kubelet.calls]
 
 
-async def test_claims_of_a_pod_are_one_batch_and_are_prepared_once_in_a_life(
+async def test_claims_of_a_pod_are_one_batch_and_are_prepared_once_per_kubelet_run(
     rig: Any, kubelet: Any, cluster: Any
 ) -> None:
     refs = [cluster.add(name, "web", "db") for name in ("two", "one")]
@@ -62,16 +62,16 @@ async def test_unprepare_comes_with_the_last_pod_of_a_claim(rig: Any, kubelet: A
         assert methods(kubelet)[1:] == [("NodeUnprepareResources", ("uid-one",))]
 
 
-async def test_a_new_life_keeps_devices_and_prepares_again_for_the_next_sandbox(
+async def test_a_restarted_kubelet_keeps_devices_and_prepares_again_for_the_next_sandbox(
     rig: Any, kubelet: Any, cluster: Any
 ) -> None:
     web = pod("web", cluster.add("one", "web"), containers=(ContainerSpec(name="app", claims=(("nic0", None),)),))
     answer(rig, one=(device("a", "nic.example.com/nic=a"),))
-    async with rig.registered(kubelet) as edge:
+    async with rig.registered(kubelet) as driver_plugin:
         await kubelet.prepare_pod(web)
         await kubelet.restart()
         assert kubelet.cdi_devices(web, "app") == ["nic.example.com/nic=a"]
-        await edge.registration.wait(lambda state: state.asked == 2)
+        await driver_plugin.registration.wait(lambda state: state.asked == 2)
         await kubelet.registered("nic.example.com")
         assert kubelet.calls == []
         await kubelet.prepare_pod(web)
@@ -197,7 +197,7 @@ async def test_pod_status_shows_health_by_first_cdi_id_or_by_name(rig: Any, kube
     ]
     async with rig.registered(kubelet):
         await kubelet.prepare_pod(web)
-        while len(kubelet.health()) < 2:  # noqa: ASYNC110 - the stand-in has no event for health
+        while len(kubelet.health()) < 2:  # noqa: ASYNC110 - the fake has no event for health
             await asyncio.sleep(0.005)
         first = {"resourceID": "x/nic=a", "health": "Unhealthy", "message": "link down"}
         second = {"resourceID": "nic.example.com/node-7/b", "health": "Healthy"}

@@ -1,4 +1,4 @@
-"""The kubelet stand-in's registration, against the real edge and against plugins that misbehave."""
+"""The fake kubelet's registration, against the real plugin and misbehaving ones."""
 
 from __future__ import annotations
 
@@ -63,41 +63,39 @@ class Plugin:
 
 async def test_the_agent_is_registered_and_forgotten_when_it_stops(rig: Any, kubelet: Any, cluster: Any) -> None:
     assert await cluster.wipes.get() is None
-    async with rig.registered(kubelet) as edge:
-        assert edge.registration.value.asked == 1
+    async with rig.registered(kubelet) as driver_plugin:
+        assert driver_plugin.registration.value.asked == 1
         cluster.forget_wipes()
     await kubelet.deregistered("nic.example.com")
     assert await cluster.wipes.get() == "nic.example.com"
 
 
-async def test_a_new_life_of_the_kubelet_registers_the_running_agent_again(
-    rig: Any, kubelet: Any, cluster: Any
-) -> None:
+async def test_a_restarted_kubelet_registers_the_running_agent_again(rig: Any, kubelet: Any, cluster: Any) -> None:
     assert await cluster.wipes.get() is None
-    async with rig.registered(kubelet) as edge:
+    async with rig.registered(kubelet) as driver_plugin:
         cluster.forget_wipes()
         await kubelet.restart()
-        await edge.registration.wait(lambda state: state.asked == 2)
+        await driver_plugin.registration.wait(lambda state: state.asked == 2)
         await kubelet.registered("nic.example.com")
         assert await cluster.wipes.get() is None
-        assert edge.registration.value.registered
+        assert driver_plugin.registration.value.registered
 
 
 async def test_a_connection_that_is_lost_for_too_long_wipes_the_slices_without_deregistering(
     root: Path, rig: Any, kubelet: Any, cluster: Any
 ) -> None:
-    edge = rig.edge()
-    await edge.serve()
+    driver_plugin = rig.driver_plugin()
+    await driver_plugin.serve()
     async with Plugin(root, "nic.example.com", endpoint=str(rig.dra)).there() as plugin:
         await kubelet.registered("nic.example.com")
         cluster.forget_wipes()
-        await edge.stop()
+        await driver_plugin.stop()
         assert await cluster.wipes.get() == "nic.example.com"
-        edge = rig.edge()
-        await edge.serve()
+        driver_plugin = rig.driver_plugin()
+        await driver_plugin.serve()
         await kubelet.registered("nic.example.com")
         assert plugin.asked.qsize() == 1
-        await edge.stop()
+        await driver_plugin.stop()
 
 
 async def test_of_two_instances_the_latest_is_called_until_it_leaves(
@@ -128,7 +126,7 @@ async def test_of_two_instances_the_latest_is_called_until_it_leaves(
     ],
     ids=["type", "no version", "health only", "full service name"],
 )
-async def test_a_plugin_that_does_not_fit_is_told_so_and_tried_again(
+async def test_an_incompatible_plugin_is_notified_and_retried(
     root: Path, kubelet: Any, info: dict[str, Any], told: str
 ) -> None:
     async with Plugin(root, **info).there() as plugin:
@@ -179,9 +177,7 @@ async def test_the_kubelet_dials_with_the_escaped_path_as_authority_and_accepts_
     assert kubelet.registration_errors == {}
 
 
-async def test_a_plugin_that_does_not_answer_get_info_in_time_is_given_up_and_tried_again(
-    root: Path, cluster: Any, real_clock: Any
-) -> None:
+async def test_a_plugin_whose_get_info_times_out_is_retried(root: Path, cluster: Any, real_clock: Any) -> None:
     hasty = FakeKubelet(
         root, "node-7", real_clock, cluster.read, timings=Timings(reconcile=0.005, first_backoff=0.005, get_info=0.5)
     )

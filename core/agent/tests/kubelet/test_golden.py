@@ -1,4 +1,4 @@
-"""A real kubelet's connections, replayed: what it sent is understood, and what was answered is answered again."""
+"""Replays recorded connections of a real kubelet and compares the responses."""
 
 from __future__ import annotations
 
@@ -102,7 +102,7 @@ def frame_of(data: bytes) -> Frame:
 
 
 def messages(recorded: Recorded, sender: str) -> dict[int, bytes]:
-    """Give what one end sent on each stream, without what belongs to HTTP."""
+    """Return what one end sent on each stream, without what belongs to HTTP."""
     found: dict[int, bytes] = defaultdict(bytes)
     for frame in (frame_of(data) for who, data in recorded if who == sender and data != PREFACE):
         if frame.type == DATA:
@@ -120,7 +120,7 @@ class Replay:
         self._news = asyncio.Event()
 
     async def run(self, socket: Path) -> dict[int, bytes]:
-        """Give what was heard on each stream."""
+        """Return what was heard on each stream."""
         reader, writer = await asyncio.open_unix_connection(str(socket))
         listening = asyncio.ensure_future(self._listen(reader))
         due: dict[int, int] = defaultdict(int)
@@ -159,7 +159,7 @@ class Replay:
 
 
 def grpc_messages(data: bytes) -> Iterator[bytes]:
-    """Give the messages of a stream, none of which is compressed."""
+    """Return the messages of a stream, none of which is compressed."""
     while data:
         assert data[0] == 0
         length = int.from_bytes(data[1:5], "big")

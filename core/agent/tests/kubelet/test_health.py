@@ -90,8 +90,8 @@ async def test_a_cancelled_stream_lets_its_source_go_at_once(rig: Any) -> None:
 
 async def test_a_source_that_fails_does_not_end_the_stream_and_is_asked_again(rig: Any) -> None:
     clock = VirtualClock()
-    edge = rig.edge(clock)
-    await edge.serve()
+    driver_plugin = rig.driver_plugin(clock)
+    await driver_plugin.serve()
     async with rig.channel(rig.dra) as channel:
         stream = watch(channel, health_v1_pb2)
         await stream.read()
@@ -101,7 +101,7 @@ async def test_a_source_that_fails_does_not_end_the_stream_and_is_asked_again(ri
         await clock.advance(5)
         assert len(flat(await stream.read())) == 1
         stream.cancel()
-    await edge.stop()
+    await driver_plugin.stop()
 
 
 @pytest.mark.parametrize(

@@ -66,7 +66,7 @@ async def test_what_a_dead_process_left_is_replaced(rig: Any, root: Path) -> Non
 
 
 @pytest.mark.parametrize("loss", ["removed", "folder removed", "replaced"])
-async def test_a_lost_socket_is_made_again_within_a_second_and_old_connections_go_on(
+async def test_a_lost_socket_is_recreated_within_a_second_and_old_connections_continue(
     rig: Any, root: Path, loss: str
 ) -> None:
     path = root / "sub" / "x.sock"
@@ -91,7 +91,7 @@ async def test_a_lost_socket_is_made_again_within_a_second_and_old_connections_g
     await listener.close(0)
 
 
-async def test_a_socket_that_cannot_be_made_now_is_made_once_it_can(rig: Any, root: Path) -> None:
+async def test_a_socket_that_cannot_be_created_now_is_created_once_it_can(rig: Any, root: Path) -> None:
     path = root / "sub" / "x.sock"
     listener = listener_at(path)
     clock = VirtualClock()

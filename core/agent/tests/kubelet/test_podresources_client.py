@@ -78,7 +78,7 @@ class Kubelet:
             await server.stop(0)
 
 
-class Glances:
+class SteppingClock:
     """Time that passes with each look at it: half a minute, in which even a slow machine answers a call."""
 
     def __init__(self) -> None:
@@ -100,7 +100,9 @@ def kubelet(root: Path) -> Kubelet:
     return Kubelet(root / "kubelet.sock")
 
 
-async def test_devices_are_told_by_driver_pool_device_and_share_each_once(kubelet: Kubelet, real_clock: Any) -> None:
+async def test_devices_are_reported_by_driver_pool_device_and_share_each_once(
+    kubelet: Kubelet, real_clock: Any
+) -> None:
     first, second = resource("vf-1", "cdi-1"), resource("vf-2", "cdi-1", "cdi-2")
     shares = [resource("p0", share="s-1"), resource("p0", share="s-2")]
     kubelet.containers = [container("a", first, second), container("b", first, second, *shares)]
@@ -152,7 +154,7 @@ async def test_what_cannot_be_had_in_time_is_unavailable_with_pod_socket_and_rea
     kubelet: Kubelet, faults: list[tuple[grpc.StatusCode, str]], told: str
 ) -> None:
     kubelet.faults = list(faults)
-    client = PodResourcesClient(kubelet.socket, Glances(), timeout=180)
+    client = PodResourcesClient(kubelet.socket, SteppingClock(), timeout=180)
     async with kubelet.serving() if faults else nullcontext():
         with pytest.raises(Unavailable, match=rf"team/web-0 on {kubelet.socket}: {told}"):
             await client.devices_of("team", "web-0")

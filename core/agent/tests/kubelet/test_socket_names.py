@@ -86,7 +86,7 @@ def test_own_folder_is_closed_to_others_and_a_shared_one_is_left_as_it_is(root: 
     assert modes == {"own": 0o750, "shared": 0o755}
 
 
-def test_a_folder_that_cannot_be_made_is_named_in_the_error(root: Path) -> None:
+def test_a_folder_that_cannot_be_created_is_named_in_the_error(root: Path) -> None:
     (root / "file").write_text("")
     with pytest.raises(SocketFailed, match=f"{root}/file/plugins"):
         create_folder(root / "file" / "plugins", own=True)

@@ -23,15 +23,15 @@ async def test_registration_goes_first_then_running_calls_end_then_the_dra_socke
 
     rig.claims.gate = gate
     rig.claims.answers = {"u1": PrepareAnswer()}
-    edge = rig.edge()
-    await edge.serve()
-    edge.register()
-    await edge.registration.wait(lambda state: state.attempts == 1)
+    driver_plugin = rig.driver_plugin()
+    await driver_plugin.serve()
+    driver_plugin.register()
+    await driver_plugin.registration.wait(lambda state: state.attempts == 1)
     async with rig.channel(rig.dra) as channel:
         running = call(channel, dra_v1_pb2.DESCRIPTOR, "DRAPlugin.NodePrepareResources")(REQUEST)
         await started.wait()
-        stopping = asyncio.create_task(edge.stop())
-        await edge.registration.wait(lambda state: state.reason == "the agent is stopping")
+        stopping = asyncio.create_task(driver_plugin.stop())
+        await driver_plugin.registration.wait(lambda state: state.reason == "the agent is stopping")
         assert not rig.registration.exists()
         assert rig.dra.is_socket()
         go_on.set()
@@ -48,12 +48,12 @@ async def test_a_call_that_does_not_end_cannot_hold_up_the_stop(rig: Any, record
         await forever.wait()
 
     rig.claims.gate = gate
-    edge = rig.edge()
-    await edge.serve()
+    driver_plugin = rig.driver_plugin()
+    await driver_plugin.serve()
     async with rig.channel(rig.dra) as channel:
         running = call(channel, dra_v1_pb2.DESCRIPTOR, "DRAPlugin.NodePrepareResources")(REQUEST)
         await started.wait()
-        await edge.stop(drain=0.01)
+        await driver_plugin.stop(drain=0.01)
         running.cancel()
     assert not rig.dra.exists()
     assert any("1 kubelet calls are still running" in record["message"] for record in records)
@@ -61,22 +61,22 @@ async def test_a_call_that_does_not_end_cannot_hold_up_the_stop(rig: Any, record
 
 
 async def test_an_open_health_stream_ends_in_order_and_does_not_hold_up_the_stop(rig: Any) -> None:
-    edge = rig.edge()
-    await edge.serve()
+    driver_plugin = rig.driver_plugin()
+    await driver_plugin.serve()
     async with rig.channel(rig.dra) as channel:
         stream = call(channel, health_v1_pb2.DESCRIPTOR, "DRAResourceHealth.NodeWatchResources")(
             health_v1_pb2.NodeWatchResourcesRequest()
         )
         await stream.read()
-        await edge.stop()
+        await driver_plugin.stop()
         await rig.healths.closed.get()
         assert await stream.code() is grpc.StatusCode.OK
 
 
 async def test_sockets_that_another_agent_has_put_there_stay(rig: Any) -> None:
-    old, new = rig.edge(), rig.edge()
-    for edge in (old, new):
-        await edge.serve()
+    old, new = rig.driver_plugin(), rig.driver_plugin()
+    for driver_plugin in (old, new):
+        await driver_plugin.serve()
     old.register()
     await old.registration.wait(lambda state: state.attempts == 1)
     new.register()
@@ -91,7 +91,7 @@ async def test_sockets_that_another_agent_has_put_there_stay(rig: Any) -> None:
 
 
 async def test_stopping_before_anything_was_started_is_fine(rig: Any) -> None:
-    await rig.edge().stop()
+    await rig.driver_plugin().stop()
 
 
 def test_the_environment_of_grpc_is_set_unless_the_operator_has_set_it(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -1,4 +1,4 @@
-"""A process that holds the lock and the ledger, for tests that kill it. Prints one line when it is where it was told.
+"""A process that holds the lock and the ledger, to be killed. Prints a line at the requested point.
 
 Usage: agent_process.py FOLDER LABEL; it stops for ever at the commit with that label, or with ``ready`` once it has
 put and attached claim ``c1`` and put claim ``c2``.

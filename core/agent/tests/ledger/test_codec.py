@@ -165,7 +165,9 @@ def test_an_attachment_is_read_back_as_it_was_written(row: AttachmentRow) -> Non
 
 
 @pytest.mark.parametrize("target", [None, Link(name="a", identity="b"), InPlace(name="a")])
-def test_the_three_kinds_of_target_are_told_apart(target: Link | InPlace | None, new_allocation: NewAllocation) -> None:
+def test_the_three_kinds_of_target_are_distinguished(
+    target: Link | InPlace | None, new_allocation: NewAllocation
+) -> None:
     back = codec.load(AllocationRow, codec.dump(new_allocation(prepared=Prepared(target=target))))
     assert back.prepared == Prepared(target=target)
 

@@ -1,4 +1,4 @@
-"""A ledger that cannot be read is set aside as a whole, said so until it is made up for, and never stops the agent."""
+"""An unreadable ledger is set aside, is reported until rebuilt, and never stops the agent."""
 
 from __future__ import annotations
 
@@ -139,7 +139,7 @@ def test_a_page_of_zeros_is_found(filled: Path) -> None:
         assert outcome(filled) == (True, [])
 
 
-def test_a_rebuild_is_told_at_every_start_until_it_is_finished(filled: Path) -> None:
+def test_a_rebuild_is_reported_at_every_start_until_it_is_finished(filled: Path) -> None:
     (filled / "ledger.db").write_bytes(b"")
     assert outcome(filled)[0]
     with closing(Ledger.open(filled, "boot-1")) as ledger:
@@ -166,12 +166,12 @@ def test_a_log_without_its_file_never_gets_into_the_new_ledger(tmp_path: Path, n
     assert (tmp_path / "ledger.db.corrupt-2-wal").read_bytes() == log
 
 
-def test_a_log_alone_tells_that_there_was_a_ledger(tmp_path: Path) -> None:
+def test_a_leftover_log_shows_that_there_was_a_ledger(tmp_path: Path) -> None:
     (tmp_path / "ledger.db-wal").write_bytes(b"log")
     assert outcome(tmp_path) == (True, [])
 
 
-def test_a_file_that_is_gone_is_missed_where_something_tells_of_it(tmp_path: Path) -> None:
+def test_a_missing_file_counts_as_lost_if_there_is_evidence_of_it(tmp_path: Path) -> None:
     with closing(Ledger.open(tmp_path, "boot-1", expected=True)) as ledger:
         assert ledger.rebuilt
     assert outcome(tmp_path) == (True, [])
@@ -181,7 +181,7 @@ def test_a_file_that_is_gone_is_missed_where_something_tells_of_it(tmp_path: Pat
         assert not ledger.rebuilt
 
 
-def test_a_half_made_new_ledger_is_made_again(tmp_path: Path) -> None:
+def test_a_half_created_new_ledger_is_recreated(tmp_path: Path) -> None:
     (tmp_path / "ledger.db.new").write_bytes(b"half a page")
     (tmp_path / "ledger.db.new-journal").write_bytes(b"of a death")
     assert outcome(tmp_path) == (False, [])
@@ -207,7 +207,7 @@ def test_what_is_no_damage_is_not_set_aside(tmp_path: Path) -> None:
     assert (tmp_path / "ledger.db").is_dir()
 
 
-def test_a_folder_that_cannot_be_made_is_a_clear_fault(tmp_path: Path) -> None:
+def test_a_folder_that_cannot_be_created_is_a_clear_error(tmp_path: Path) -> None:
     (tmp_path / "file").write_text("in the way")
     with pytest.raises(LedgerError, match="file/state cannot be opened"):
         Ledger.open(tmp_path / "file" / "state", "boot-1")

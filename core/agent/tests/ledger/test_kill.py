@@ -99,7 +99,7 @@ def test_the_lock_is_held_against_another_process_until_that_is_killed(start: St
     lock.release()
 
 
-def test_of_two_processes_one_gets_the_lock_and_the_other_says_who_has_it(start: Start) -> None:
+def test_of_two_processes_one_gets_the_lock_and_the_other_names_the_holder(start: Start) -> None:
     first, second = start("ready"), start("ready")
     assert first.poll() is None
     _, errors = second.communicate()

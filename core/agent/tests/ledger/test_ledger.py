@@ -131,7 +131,7 @@ def test_attachments_of_a_sandbox_keep_their_order_over_updates_and_restarts(
 
 @pytest.mark.parametrize("old", [None, *AllocationState])
 @pytest.mark.parametrize("new", [None, *AllocationState])
-def test_allocations_go_only_where_the_table_says(
+def test_only_listed_allocation_transitions_are_allowed(
     ledger: Ledger,
     tmp_path: Path,
     new_allocation: NewAllocation,
@@ -167,7 +167,7 @@ def test_allocations_go_only_where_the_table_says(
 
 @pytest.mark.parametrize("old", [None, *AttachmentState])
 @pytest.mark.parametrize("new", [None, *AttachmentState])
-def test_attachments_go_only_where_the_table_says(
+def test_only_listed_attachment_transitions_are_allowed(
     ledger: Ledger,
     new_allocation: NewAllocation,
     new_attachment: NewAttachment,
@@ -276,7 +276,7 @@ def test_commits_are_announced_before_and_after_with_their_label(
     assert labels == [f"{when} {step}" for step in steps for when in ("before", "after")]
 
 
-def test_another_boot_drops_attachments_only_and_tells_so_once(
+def test_a_reboot_drops_only_attachments_and_is_reported_once(
     ledger: Ledger, tmp_path: Path, new_allocation: NewAllocation, new_attachment: NewAttachment, reopened: Open
 ) -> None:
     row = new_allocation()
@@ -298,7 +298,7 @@ def test_facts_are_kept(ledger: Ledger, tmp_path: Path, reopened: Open) -> None:
     assert reopened(tmp_path).meta("driver") == "net.example.org"
 
 
-def test_a_closed_ledger_gives_no_answer_at_all(ledger: Ledger, new_allocation: NewAllocation) -> None:
+def test_a_closed_ledger_rejects_every_query(ledger: Ledger, new_allocation: NewAllocation) -> None:
     ledger.put_allocations([new_allocation()])
     ledger.close()
     ledger.close()

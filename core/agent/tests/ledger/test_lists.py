@@ -59,7 +59,7 @@ def test_a_list_that_cannot_be_read_is_as_good_as_none(text: str) -> None:
     assert LastInventory(lambda _: text, lambda *_: None).load("nic") is None
 
 
-def test_a_device_that_cannot_be_kept_is_told() -> None:
+def test_a_device_that_cannot_be_kept_is_reported() -> None:
     strange = Device(name="a", identity="b", attributes={"x": cast("Any", object())})
     with pytest.raises(NotStorable, match="Device"):
         LastInventory(lambda _: None, lambda *_: None).save("nic", Inventory(devices=(strange,)))

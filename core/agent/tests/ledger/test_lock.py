@@ -47,7 +47,7 @@ def test_it_is_signed_for_people_while_it_is_held(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("content", [b"", b"garbage", b"[1]", b"\xff"])
-def test_what_stands_in_the_file_does_not_matter_for_the_lock(tmp_path: Path, content: bytes) -> None:
+def test_the_files_content_does_not_affect_the_lock(tmp_path: Path, content: bytes) -> None:
     (tmp_path / "lock").write_bytes(content)
     lock = NodeLock(tmp_path, VirtualClock())
     assert lock.holder() is None
@@ -63,7 +63,7 @@ def test_only_the_owner_gets_at_the_file(tmp_path: Path) -> None:
     lock.release()
 
 
-async def test_a_waiter_gives_up_at_its_time(tmp_path: Path) -> None:
+async def test_a_waiter_times_out(tmp_path: Path) -> None:
     clock = VirtualClock()
     holder, lock = NodeLock(tmp_path, clock), NodeLock(tmp_path, clock)
     holder.try_acquire()
@@ -104,7 +104,7 @@ def test_a_child_that_was_executed_does_not_keep_it(tmp_path: Path) -> None:
     assert taken
 
 
-def test_a_folder_that_cannot_be_used_is_a_clear_fault(tmp_path: Path) -> None:
+def test_a_folder_that_cannot_be_used_is_a_clear_error(tmp_path: Path) -> None:
     (tmp_path / "state").write_text("in the way")
     with pytest.raises(LedgerError, match=r"the lock of the node .*state/lock cannot be used"):
         NodeLock(tmp_path / "state", VirtualClock()).try_acquire()
@@ -142,7 +142,7 @@ def test_who_finds_the_state_folder_wiped_or_has_another_one_does_not_get_the_lo
     newcomer.release()
 
 
-def test_an_agent_of_a_former_release_and_one_of_this_keep_the_lock_from_each_other(tmp_path: Path, also: Path) -> None:
+def test_agents_of_an_older_and_this_release_exclude_each_other(tmp_path: Path, also: Path) -> None:
     former, new = NodeLock(tmp_path, VirtualClock()), NodeLock(tmp_path, VirtualClock(), also=also)
     assert former.try_acquire()
     assert not new.try_acquire()
@@ -168,7 +168,7 @@ def test_a_lock_of_which_a_part_is_held_leaves_the_other_part_free(tmp_path: Pat
     holder.release()
 
 
-def test_a_folder_where_agents_meet_keeps_its_mode_and_one_that_cannot_be_used_is_a_clear_fault(tmp_path: Path) -> None:
+def test_the_shared_lock_folder_keeps_its_mode_and_an_unusable_one_is_a_clear_error(tmp_path: Path) -> None:
     shared = tmp_path / "run"
     shared.mkdir(mode=0o755)
     shared.chmod(0o755)
@@ -184,7 +184,7 @@ def test_a_folder_where_agents_meet_keeps_its_mode_and_one_that_cannot_be_used_i
     lock.release()
 
 
-def test_who_lacks_the_rights_is_told_what_to_run_as(tmp_path: Path) -> None:
+def test_a_permission_error_names_the_user_to_run_as(tmp_path: Path) -> None:
     # In sysfs nobody makes a file, whoever runs this.
     lock = NodeLock(tmp_path / "state", VirtualClock(), also=Path("/sys/kernel/a.lock"))
     with pytest.raises(LedgerError, match=r"/sys/kernel/a\.lock cannot be used: .*; the agent has to run as root"):

@@ -67,7 +67,7 @@ def test_a_row_that_cannot_be_stored_keeps_the_others_out(lost: Ledger, row: All
     assert lost.allocations() == [row]
 
 
-def test_a_row_of_this_life_is_not_overwritten(lost: Ledger, row: AllocationRow) -> None:
+def test_a_row_of_this_run_is_not_overwritten(lost: Ledger, row: AllocationRow) -> None:
     lost.put_allocations([replace(row, state=AllocationState.PREPARING)])
     with pytest.raises(IllegalTransition, match="has this allocation already"):
         lost.restore([row], [])
@@ -80,7 +80,7 @@ def test_a_ledger_that_is_whole_takes_none(tmp_path: Path, lost: Ledger, row: Al
         lost.restore([row], [])
 
 
-def test_the_boot_is_told(tmp_path: Path) -> None:
+def test_the_boot_is_reported(tmp_path: Path) -> None:
     for boot in ("boot-1", "boot-2"):
         with closing(Ledger.open(tmp_path, boot)) as ledger:
             assert ledger.boot_id == boot

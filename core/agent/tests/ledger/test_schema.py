@@ -40,7 +40,7 @@ def test_a_version_and_its_number_are_the_same_thing() -> None:
     assert sorted(versions, key=lambda version: version.number) == sorted(versions)
 
 
-def test_a_newer_major_number_is_refused_in_one_sentence_and_the_file_is_left(
+def test_a_newer_major_number_is_refused_in_one_message_and_the_file_is_left(
     tmp_path: Path, new_allocation: NewAllocation
 ) -> None:
     written(tmp_path, new_allocation())

@@ -1,4 +1,4 @@
-"""The edge to the kernel's links: the engine's Protocol over real ones, and a loop that keeps running."""
+"""The engine's link interface over real links, without blocking the event loop."""
 
 from __future__ import annotations
 

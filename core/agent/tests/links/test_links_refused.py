@@ -1,4 +1,4 @@
-"""What the kernel refuses for a reason of its own is an error of the device, not one of the program."""
+"""Kernel errors become device errors, not internal ones."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Records, their context, and what other loggers say."""
+"""Log records, their context, and records from other loggers."""
 
 from __future__ import annotations
 
@@ -117,7 +117,7 @@ def test_exception_of_a_library_is_kept(stream: io.StringIO) -> None:
     assert "OSError: gone" in entries(stream)[0]["exception"]
 
 
-def test_a_library_whose_work_was_cancelled_is_not_heard(stream: io.StringIO) -> None:
+def test_log_records_of_a_cancelled_library_call_are_dropped(stream: io.StringIO) -> None:
     try:
         raise asyncio.CancelledError
     except asyncio.CancelledError:
@@ -139,7 +139,7 @@ def test_level_hides_what_is_below_it() -> None:
     assert [entry["message"] for entry in entries(stream)] == ["seen"]
 
 
-def test_configuring_again_replaces_the_former_sink() -> None:
+def test_configuring_again_replaces_the_previous_sink() -> None:
     first, second = io.StringIO(), io.StringIO()
     logs.configure("info", "json", first)
     logs.configure("info", "json", second)

@@ -1,4 +1,4 @@
-"""What a status entry tells is understood again, and nothing else is taken for one."""
+"""The data of a status entry round-trips, and anything else is rejected."""
 
 from __future__ import annotations
 
@@ -123,8 +123,8 @@ def attachment_of(row: AllocationRow, seen: Attached | None, snapshot: JsonObjec
     )
 
 
-def told(data: JsonObject) -> Any:
-    """The data as another life reads it from the API server."""
+def round_tripped(data: JsonObject) -> Any:
+    """The data as the next run reads it from the API server."""
     return json.loads(json.dumps(data))
 
 
@@ -151,19 +151,19 @@ def claim_and_result(row: AllocationRow) -> tuple[Claim, AllocationResult]:
 
 @settings(derandomize=True, max_examples=150, deadline=None)
 @given(row=rows)
-def test_a_row_comes_back_from_its_entry_and_the_claim(row: AllocationRow) -> None:
-    decoded = decode(told(envelope.encode(row)), row)
+def test_a_row_is_restored_from_its_entry_and_the_claim(row: AllocationRow) -> None:
+    decoded = decode(round_tripped(envelope.encode(row)), row)
     assert decoded.row == row
     assert decoded.attachment is None
 
 
 @settings(derandomize=True, max_examples=60, deadline=None)
 @given(row=rows, seen=st.none() | attached, snapshot=st.none() | json_objects)
-def test_an_attachment_comes_back_with_the_boot_in_which_it_was_made(
+def test_an_attachment_is_restored_with_its_boot_id(
     row: AllocationRow, seen: Attached | None, snapshot: JsonObject | None
 ) -> None:
     attachment = attachment_of(row, seen, snapshot)
-    decoded = decode(told(envelope.encode(row, attachment, "boot-1")), row)
+    decoded = decode(round_tripped(envelope.encode(row, attachment, "boot-1")), row)
     assert decoded.attachment is not None
     assert decoded.boot_id == "boot-1"
     assert decoded.attachment == attachment
@@ -198,7 +198,7 @@ def full_entry() -> JsonObject:
 
 @settings(derandomize=True, max_examples=200, deadline=None)
 @given(data=json_values, key=st.sampled_from([*full_entry(), envelope.CUT]))
-def test_whatever_stands_in_an_entry_is_understood_or_refused(data: object, key: str) -> None:
+def test_any_entry_is_parsed_or_rejected(data: object, key: str) -> None:
     for attempt in (data, {**full_entry(), key: data}):
         with contextlib.suppress(BadEnvelope):
             assert decode(attempt).row.device.name == "nic0"
@@ -206,7 +206,7 @@ def test_whatever_stands_in_an_entry_is_understood_or_refused(data: object, key:
 
 @settings(derandomize=True, max_examples=100, deadline=None)
 @given(data=json_values, key=st.sampled_from(["sandbox", "netns", "netnsCookie", "attached", "bootID"]))
-def test_whatever_stands_in_an_attachment_is_understood_or_refused(data: object, key: str) -> None:
+def test_any_attachment_is_parsed_or_rejected(data: object, key: str) -> None:
     entry = full_entry()
     entry["attachment"] = {**entry["attachment"], key: data}
     try:
@@ -217,7 +217,7 @@ def test_whatever_stands_in_an_attachment_is_understood_or_refused(data: object,
 
 
 @pytest.mark.parametrize("key", ["manager", "distribution", "pluginVersion", "identity", "plan", "device", "target"])
-def test_an_entry_without_a_part_that_nobody_else_knows_is_refused(key: str) -> None:
+def test_an_entry_without_an_essential_part_is_rejected(key: str) -> None:
     entry = full_entry()
     del entry[key]
     with pytest.raises(BadEnvelope, match=f"nic0 is malformed: '{key}' is missing"):
@@ -236,7 +236,7 @@ def test_keys_of_a_newer_release_are_left_alone() -> None:
     assert decode(newer) == decode(entry)
 
 
-def test_an_entry_that_lost_dispensable_parts_says_which() -> None:
+def test_an_entry_that_lost_dispensable_parts_reports_which() -> None:
     entry = {key: value for key, value in full_entry().items() if key not in envelope.DISPENSABLE}
     decoded = decode({**entry, envelope.CUT: list(envelope.DISPENSABLE)})
     assert decoded.cut == set(envelope.DISPENSABLE)
@@ -252,6 +252,6 @@ def test_an_entry_that_lost_the_state_of_the_device_is_refused() -> None:
         decode({**entry, envelope.CUT: ["config", "device"]})
 
 
-def test_a_device_that_is_not_prepared_yet_cannot_be_known_again() -> None:
+def test_a_device_that_is_not_prepared_yet_cannot_be_restored() -> None:
     with pytest.raises(BadEnvelope, match="device"):
         decode(envelope.encode(plain_row(prepared=None)))

@@ -50,7 +50,7 @@ def withheld(merged: MergedInventory) -> dict[tuple[str, str], str]:
     return {(item.device.name, item.manager): item.withheld for item in merged.devices if item.withheld}
 
 
-def test_devices_of_all_managers_stand_in_name_order() -> None:
+def test_devices_of_all_managers_are_sorted_by_name() -> None:
     merged = merge(lists(dummy=[device("b"), device("a")], macvlan=device("aa")), [])
     assert [(item.device.name, item.manager) for item in merged.devices] == [
         ("a", "dummy"),
@@ -85,7 +85,7 @@ def test_a_device_inside_a_pod_that_no_scan_sees_stays_as_it_was_recorded() -> N
     assert [(item.device, item.manager, item.seen) for item in merged.devices] == [(vf, "sr-iov", False)]
 
 
-def test_a_device_that_the_scan_sees_less_of_while_it_is_in_a_pod_stands_as_it_was_recorded() -> None:
+def test_a_device_in_a_pod_keeps_its_recorded_form_if_the_scan_sees_less() -> None:
     recorded = device("vf1", attributes={"kernelIfName": "ens1v1", "mtu": 1500})
     bare = device("vf1", attributes={"kernelIfName": ""}, taints=(Taint(key="x"),))
     merged = merge(lists(sr_iov=bare), [row(recorded)])
@@ -94,7 +94,7 @@ def test_a_device_that_the_scan_sees_less_of_while_it_is_in_a_pod_stands_as_it_w
     assert merged.devices[0].seen
 
 
-def test_a_shared_device_stands_as_it_is_seen_now_whatever_its_shares_recorded() -> None:
+def test_a_shared_device_follows_the_scan_whatever_its_shares_recorded() -> None:
     now = device("nic", attributes={"mtu": 9000}, allow_multiple_allocations=True)
     merged = merge(lists(sr_iov=now), [row(device("nic"), share="s1"), row(device("nic"), share="s2")])
     assert [item.device for item in merged.devices] == [now]
@@ -125,7 +125,7 @@ def test_exclusive_devices_on_a_protected_link_are_withheld_and_others_on_it_are
     }
 
 
-def test_an_allocated_device_stands_even_if_the_host_has_an_uplink_of_its_former_name_now() -> None:
+def test_an_allocated_device_stays_even_if_an_uplink_now_has_its_old_name() -> None:
     nic = device("nic", link="eth1")
     assert withheld(merge(lists(sr_iov=nic), [row(nic)], frozenset({"eth1"}))) == {}
 
@@ -155,11 +155,11 @@ def test_counter_sets_and_partition_types_are_kept_by_manager() -> None:
         Inventory(devices=(), partition_type_attribute=cast("Any", 4)),
     ],
 )
-def test_a_list_whose_devices_cannot_be_told_apart_is_refused_as_a_whole(listing: Inventory) -> None:
+def test_a_list_whose_devices_cannot_be_distinguished_is_refused_as_a_whole(listing: Inventory) -> None:
     assert "is not a" in listing_error(listing)
 
 
-def test_a_list_of_the_right_types_has_no_fault() -> None:
+def test_a_list_of_the_right_types_has_no_error() -> None:
     sets = (CounterSet(name="s", counters={}),)
     assert listing_error(Inventory(devices=(device("a", link="b"),), counter_sets=sets)) == ""
 
@@ -179,7 +179,7 @@ def test_hardware_belongs_to_the_manager_that_holds_it_or_else_to_the_first(vf):
         assert f"same hardware as {winner}" in inventory.merge_one(loser, both, rows).devices[0].withheld
 
 
-def test_a_new_link_may_have_the_former_name_of_a_link_in_a_pod():
+def test_a_new_link_may_have_the_previous_name_of_a_link_in_a_pod():
     assert withheld(merge(lists(netdev=device("new", link="eth1")), [row(device("old", link="eth1"))])) == {}
 
 

@@ -62,7 +62,7 @@ def test_every_string_of_a_list_is_cut() -> None:
 
 @settings(derandomize=True, max_examples=100)
 @given(st.text(st.characters(), max_size=80))
-def test_what_is_cut_fits_and_is_a_beginning_of_what_was_given(text: str) -> None:
+def test_truncated_text_fits_and_is_a_prefix_of_the_input(text: str) -> None:
     short = cut(text)
     assert len(short.encode()) <= 64
     assert text.encode(errors="replace").startswith(short.encode())
@@ -226,7 +226,7 @@ def test_binding_conditions_that_contradict_the_api_leave_the_device_out(
     assert reason in fit(device).refusal
 
 
-def test_a_binding_condition_that_stands_twice_is_kept_once() -> None:
+def test_a_duplicate_binding_condition_is_kept_once() -> None:
     device = kept(replace(DEVICE, binding_conditions=("a", "a"), binding_failure_conditions=("x.org/b",)))
     assert (device.binding_conditions, device.binding_failure_conditions) == (("a",), ("x.org/b",))
 

@@ -145,7 +145,7 @@ def test_a_sysctl_that_is_no_plain_leaf_is_refused(leaf: str) -> None:
     assert set(faults(entry({"interfaceSysctlIPv4": {leaf: "1"}}))) == {f"interfaceSysctlIPv4.{leaf}"}
 
 
-def test_every_fault_is_told_at_once() -> None:
+def test_every_error_is_reported_at_once() -> None:
     found = faults(
         entry(
             {

@@ -1,4 +1,4 @@
-"""Request policies are judged as the allocator's validation does, which is held to that of Kubernetes."""
+"""Request policy validation agrees with the allocator's, which is checked against Kubernetes."""
 
 from __future__ import annotations
 

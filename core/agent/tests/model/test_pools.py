@@ -106,12 +106,12 @@ def test_a_device_that_matches_no_pool_is_not_advertised() -> None:
     assert assign(VF, "sr-iov", [PoolConfig(name="a")]).refusal == "no pool matches it"
 
 
-def test_the_alphabetically_first_pool_wins_and_the_ambiguity_is_told() -> None:
+def test_the_alphabetically_first_pool_wins_and_the_ambiguity_is_reported() -> None:
     pools = [PoolConfig(name="b", filter=EVERYTHING), PoolConfig(name="a", filter=EVERYTHING), PoolConfig(name="A0")]
     assert assign(VF, "sr-iov", pools) == Assignment(pool="a", ambiguity="it matches several pools: a, b")
 
 
-def test_an_allocated_device_keeps_its_recorded_pool_whatever_the_filters_say() -> None:
+def test_an_allocated_device_keeps_its_recorded_pool_despite_the_filters() -> None:
     pools = [PoolConfig(name="a", filter=EVERYTHING), PoolConfig(name="b")]
     assert assign(VF, "sr-iov", pools, pins([row(VF, "b")])[VF.name]).pool == "b"
 

@@ -80,14 +80,14 @@ def attached(of: AllocationRow, snapshot: JsonObject) -> AttachmentRow:
 def test_devices_come_back_in_the_order_of_the_allocation() -> None:
     rows = [row("a"), row("b", 1)]
     found = rebuild_claim(claim(result("a"), result("b"), entries=tuple(map(entry, reversed(rows)))), node())
-    assert [former.row for former in found.devices] == rows
+    assert [previous.row for previous in found.devices] == rows
     assert found.problems == ()
 
 
 def test_a_bad_entry_is_the_problem_of_its_device_alone() -> None:
     entries = (entry(row("a"), data={"apiVersion": "other"}), entry(row("b", 1)), entry(row("c", 2), data=7))
     found = rebuild_claim(claim(result("a"), result("b"), result("c"), entries=entries), node())
-    assert [former.row for former in found.devices] == [row("b", 1)]
+    assert [previous.row for previous in found.devices] == [row("b", 1)]
     assert ["device a" in found.problems[0], "device c" in found.problems[1]] == [True, True]
     assert all("claim ns/c" in problem for problem in found.problems)
 
@@ -117,9 +117,9 @@ def test_an_entry_of_another_share_is_not_taken() -> None:
 
 def test_an_admin_result_gets_its_row_and_nothing_that_is_set_up() -> None:
     found = rebuild_claim(claim(result("a", admin_access=True), entries=(entry(row("a")),)), node())
-    (former,) = found.devices
-    assert former.row.admin_access
-    assert (former.row.prepared, former.row.plan) == (Prepared(), {})
+    (previous,) = found.devices
+    assert previous.row.admin_access
+    assert (previous.row.prepared, previous.row.plan) == (Prepared(), {})
 
 
 def test_parameters_that_were_cut_are_those_of_the_claim_that_apply() -> None:
@@ -143,14 +143,14 @@ def test_what_was_cut_of_a_device_is_what_is_seen_of_it_now() -> None:
 def test_whereabouts_of_an_earlier_boot_or_of_another_link_are_not_believed() -> None:
     def whereabouts(snapshot: JsonObject, boot: str) -> object:
         data = envelope.encode(row("a"), attached(row("a"), snapshot), boot)
-        (former,) = rebuild_claim(claim(result("a"), entries=(entry(row("a"), data=data),)), node()).devices
-        return former.attachment
+        (previous,) = rebuild_claim(claim(result("a"), entries=(entry(row("a"), data=data),)), node()).devices
+        return previous.attachment
 
     assert whereabouts({"identity": "mac:a"}, BOOT) is not None
     assert whereabouts({"identity": "mac:a"}, "boot-0") is None
     assert whereabouts({"identity": "mac:of-the-uplink"}, BOOT) is None
 
 
-def test_only_entries_of_the_driver_that_tell_something_count_as_own() -> None:
+def test_only_the_drivers_entries_with_data_count_as_own() -> None:
     entries = (entry(row("a")), entry(row("b"), driver="gpu.example.com"), replace(entry(row("c")), data=None))
     assert own_entries(claim(entries=entries), DRIVER) == [entries[0]]

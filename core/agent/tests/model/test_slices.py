@@ -83,9 +83,7 @@ def test_each_device_is_in_a_slice_of_its_own_partition_type(devices: list[Place
 
 @settings(derandomize=True, max_examples=60, deadline=None)
 @given(PLACED, SETS, st.randoms(use_true_random=False))
-def test_the_slices_do_not_depend_on_the_order_of_what_is_given(
-    devices: list[Placed], sets: list[CounterSet], random: Random
-) -> None:
+def test_the_slices_do_not_depend_on_input_order(devices: list[Placed], sets: list[CounterSet], random: Random) -> None:
     mixed, mixed_sets = list(devices), list(sets)
     random.shuffle(mixed)
     random.shuffle(mixed_sets)
@@ -111,7 +109,7 @@ def test_64_tainted_devices_fill_a_slice_and_one_more_makes_two(count: int, slic
     assert len(sizes(split("node", map(tainted, names(count))))) == slices
 
 
-def test_a_small_pool_stays_one_slice_when_a_taint_comes() -> None:
+def test_a_small_pool_stays_one_slice_when_a_taint_is_added() -> None:
     assert sizes(split("node", [*map(plain, names(63)), tainted("t")])) == [64]
 
 

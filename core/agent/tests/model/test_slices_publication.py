@@ -38,7 +38,7 @@ def test_the_pool_is_named_after_the_node_so_that_equal_device_names_on_two_node
     assert [published(result)["dummy0"].attributes["pool"] for result in results] == ["fast", "fast"]
 
 
-def test_core_adds_pool_and_manager_and_overrides_what_a_manager_says_of_them_with_a_warning() -> None:
+def test_core_sets_pool_and_manager_and_warns_when_it_overrides_a_manager() -> None:
     liar = device(attributes={"pool": "vip", "deviceManager": "gpu", "net.example.org/pool": "vip", "mtu": 1500})
     result = publication(replace(RULES, pools=[PoolConfig(name="a", filter=EVERYTHING)]), known(liar))
     assert published(result)["dummy0"].attributes == {"deviceManager": "dummy", "pool": "a", "mtu": 1500}

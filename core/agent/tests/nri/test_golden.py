@@ -1,4 +1,4 @@
-"""A real runtime's conversation, replayed: what it sent is understood, and what was answered is answered again."""
+"""Replays a recorded session of a real runtime and compares the responses."""
 
 from __future__ import annotations
 
@@ -62,7 +62,7 @@ class Service:
 
 
 def understood(frame: bytes) -> list[Call | Answer | Message]:
-    """Give what a frame of the runtime says, from a connection of its own."""
+    """Return what a frame of the runtime says, from a connection of its own."""
     return in_parts([frame])
 
 
@@ -76,7 +76,7 @@ def in_parts(parts: Sequence[bytes]) -> list[Call | Answer | Message]:
 
 
 @pytest.mark.parametrize("number", [n for n, (sender, _) in enumerate(FRAMES) if sender == THEIRS])
-def test_a_frame_of_the_runtime_is_understood_and_split_at_every_byte_it_says_the_same(number: int) -> None:
+def test_a_runtime_frame_parses_the_same_when_split_at_any_byte(number: int) -> None:
     frame = FRAMES[number][1]
     (whole,) = understood(frame)
     if isinstance(whole, Call):
@@ -104,7 +104,7 @@ def test_the_answers_to_our_calls_find_them() -> None:
     assert [(answer.stream, answer.code) for answer in answers] == [(stream, 0)]
 
 
-def test_what_the_runtime_tells_of_a_running_pod_is_all_that_is_needed() -> None:
+def test_the_runtimes_message_for_a_running_pod_has_all_needed_fields() -> None:
     calls = [found for sender, data in FRAMES if sender == THEIRS for found in understood(data)]
     (told,) = (call for call in calls if isinstance(call, Call) and call.method == "Synchronize")
     request = pb.SynchronizeRequest.FromString(told.payload)

@@ -27,7 +27,7 @@ def test_a_frame_is_read_whole() -> None:
 
 
 @pytest.mark.parametrize("cut", range(len(CONFIGURE) + 1))
-def test_a_frame_split_at_any_byte_gives_the_same_stream(cut: int) -> None:
+def test_a_frame_split_at_any_byte_returns_the_same_stream(cut: int) -> None:
     reader = MuxReader({1})
     chunks = [*reader.receive(CONFIGURE[:cut]), *reader.receive(CONFIGURE[cut:])]
     assert joined(chunks, 1) == CONFIGURE[8:]
@@ -75,7 +75,7 @@ def test_messages_survive_any_split(messages: list[tuple[int, bytes]], cuts: lis
 
 
 def sizes(wire: bytes) -> list[int]:
-    """Give the payload sizes of the frames."""
+    """Return the payload sizes of the frames."""
     found = []
     while wire:
         size = int.from_bytes(wire[4:8], "big")

@@ -1,4 +1,4 @@
-"""The agent as a plugin over a real socket, against the runtime stand-in's NRI side."""
+"""The NRI plugin over a real socket, against the fake runtime."""
 
 from __future__ import annotations
 
@@ -119,7 +119,7 @@ async def serving(end: NriEnd) -> AsyncIterator[NriEnd]:
 
 
 @pytest.mark.parametrize("options", [NriOptions(), OLD], ids=["calls", "state-change"])
-async def test_sandboxes_are_told_in_both_styles(node: Node, options: NriOptions) -> None:
+async def test_sandboxes_are_reported_in_both_styles(node: Node, options: NriOptions) -> None:
     async with serving(node.runtime(options)) as runtime, node.running():
         state = await node.reach(synchronized)
         assert (state.runtime_name, state.runtime_version) == ("dragoman-sandbox", "v2.3.0")
@@ -182,7 +182,7 @@ async def test_a_socket_that_nobody_serves_is_a_state_with_its_reason(node: Node
             await node.reach(connected)
 
 
-async def test_a_restarted_runtime_gets_the_plugin_back_and_tells_its_pods(node: Node) -> None:
+async def test_a_restarted_runtime_gets_the_plugin_back_and_reports_its_pods(node: Node) -> None:
     async with serving(node.runtime()) as runtime, node.running():
         await node.reach(synchronized)
         node.pods = [POD]
@@ -193,7 +193,7 @@ async def test_a_restarted_runtime_gets_the_plugin_back_and_tells_its_pods(node:
         assert node.service.seen == ["sync ", "sync s1"]
 
 
-async def test_a_runtime_that_forgot_the_plugin_without_a_word_is_registered_with_again(node: Node) -> None:
+async def test_the_plugin_registers_again_after_the_runtime_silently_drops_it(node: Node) -> None:
     async with serving(node.runtime()) as runtime, node.running():
         await node.reach(synchronized)
         await node.clock.advance(200)
@@ -206,7 +206,7 @@ async def test_a_runtime_that_forgot_the_plugin_without_a_word_is_registered_wit
         assert node.service.seen == ["sync ", "sync s1"]
 
 
-async def test_a_pod_that_started_while_no_plugin_was_registered_is_told_on_registration(node: Node) -> None:
+async def test_a_pod_that_started_while_no_plugin_was_registered_is_reported_on_registration(node: Node) -> None:
     async with serving(node.runtime()) as runtime:
         await runtime.happen(pb.RUN_POD_SANDBOX, POD)
         node.pods = [POD]
@@ -215,7 +215,7 @@ async def test_a_pod_that_started_while_no_plugin_was_registered_is_told_on_regi
             assert node.service.seen == ["sync s1"]
 
 
-async def test_a_fresh_pod_that_the_list_of_synchronize_does_not_name_is_told_afterwards(node: Node) -> None:
+async def test_a_fresh_pod_that_the_list_of_synchronize_does_not_name_is_reported_afterwards(node: Node) -> None:
     async with serving(node.runtime()) as runtime, node.running():
         await node.reach(connected)
         await node.finish(runtime.happen(pb.RUN_POD_SANDBOX, POD))
@@ -239,7 +239,7 @@ async def test_an_attach_in_progress_survives_the_loss_of_the_connection(node: N
         node.service.gate.set()
 
 
-async def test_a_socket_that_was_replaced_is_noticed_although_the_old_connection_lives(node: Node) -> None:
+async def test_a_replaced_socket_is_noticed_while_the_old_connection_is_open(node: Node) -> None:
     async with serving(node.runtime()) as old, node.running():
         await node.reach(connected)
         node.socket.rename(node.socket.with_suffix(".old"))
@@ -248,7 +248,7 @@ async def test_a_socket_that_was_replaced_is_noticed_although_the_old_connection
             assert old.plugins == []
 
 
-async def test_a_socket_that_was_made_anew_with_the_number_of_the_old_one_is_noticed(node: Node) -> None:
+async def test_a_recreated_socket_with_the_same_inode_number_is_noticed(node: Node) -> None:
     # File systems give a freed inode number again; what tells the new file apart is when it was last changed.
     async with serving(node.runtime()), node.running():
         await node.reach(connected)
@@ -320,7 +320,7 @@ def test_a_name_that_runtimes_refuse_is_refused_at_once(tmp_path: Path, name: st
         NriPlugin(Service(), socket=tmp_path, name=name, idx=idx, clock=VirtualClock())
 
 
-async def test_waiting_for_a_state_ends_when_it_comes(node: Node) -> None:
+async def test_wait_for_returns_when_the_state_is_reached(node: Node) -> None:
     waiting = asyncio.ensure_future(node.plugin.wait_for(connected))
     async with serving(node.runtime()), node.running():
         await node.pass_time_until(waiting.done)

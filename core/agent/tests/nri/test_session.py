@@ -282,7 +282,7 @@ async def test_a_container_is_refused_at_once_while_its_sandbox_is_worked_on(run
     assert await runtime.create() == b""
 
 
-async def test_a_container_is_refused_in_time_when_the_service_cannot_tell(runtime: Runtime) -> None:
+async def test_a_container_is_refused_in_time_when_the_service_does_not_answer(runtime: Runtime) -> None:
     runtime.service.hold("create")
     creating = asyncio.ensure_future(runtime.create())
     await runtime.clock.advance(1.99)

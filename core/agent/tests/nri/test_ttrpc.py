@@ -160,7 +160,7 @@ def test_an_answer_too_large_to_send_becomes_an_error() -> None:
     assert response_of(message)[1].status.code == Code.RESOURCE_EXHAUSTED
 
 
-def test_a_call_too_large_to_send_is_not_made() -> None:
+def test_an_oversized_call_is_not_sent() -> None:
     client = Client()
     with pytest.raises(CallError, match="Foo has more than"):
         client.call("S", "Foo", bytes(MAX_DATA))

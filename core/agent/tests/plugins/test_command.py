@@ -74,7 +74,7 @@ def test_the_table_names_state_and_reason(site: Any, tmp_path: Path) -> None:
     assert "deviceManagerConfigs.cliGood.counts: is not a known key" in line
 
 
-def test_why_a_plugin_is_left_out_is_told_by_the_table_alone(site: Any, tmp_path: Path) -> None:
+def test_why_a_plugin_is_left_out_is_reported_by_the_table_alone(site: Any, tmp_path: Path) -> None:
     site.install("dragoman-cli-bad", "import no_such_module_anywhere")
     told: list[str] = []
     logger.add(told.append, level="INFO", format="{message}")
@@ -82,7 +82,7 @@ def test_why_a_plugin_is_left_out_is_told_by_the_table_alone(site: Any, tmp_path
     assert (result.stdout + "".join(told)).count("no_such_module_anywhere") == 1
 
 
-def test_why_commands_are_left_out_is_told_beside_the_table(site: Any, tmp_path: Path) -> None:
+def test_why_commands_are_left_out_is_reported_beside_the_table(site: Any, tmp_path: Path) -> None:
     site.install("dragoman-cli-hasty", HASTY)
     site.install("dragoman-cli-bad", "import no_such_module_anywhere")
     result = run(tmp_path, "", "-o", "json")
@@ -93,7 +93,7 @@ def test_why_commands_are_left_out_is_told_beside_the_table(site: Any, tmp_path:
     assert warning.endswith("register_commands raised ValueError: no words")
 
 
-def test_a_start_that_would_be_refused_is_told_after_the_table_with_exit_code_1(site: Any, tmp_path: Path) -> None:
+def test_a_start_that_would_be_refused_is_reported_after_the_table_with_exit_code_1(site: Any, tmp_path: Path) -> None:
     site.install("dragoman-cli-good", GOOD)
     result = run(tmp_path, "requiredPlugins: [cli-absent]")
     assert result.exit_code == 1

@@ -1,4 +1,4 @@
-"""Which plugins are loaded, and what is said of those that are not."""
+"""Which plugins load, and the reasons reported for the others."""
 
 from __future__ import annotations
 
@@ -44,7 +44,7 @@ def status_of(plugins: PluginSet, name: str) -> PluginStatus:
     return found
 
 
-def test_a_manager_is_loaded_with_all_that_its_status_tells(site: Any, loaded: Any) -> None:
+def test_a_loaded_manager_has_a_complete_status(site: Any, loaded: Any) -> None:
     site.install("dragoman-good", GOOD.format("goodType"), version="2.5")
     assert loaded().statuses == (
         PluginStatus(
@@ -98,7 +98,7 @@ def test_a_plugin_that_cannot_be_imported_is_named_and_the_others_are_loaded(
     assert reason in bad.reason
 
 
-def test_an_import_that_never_returns_is_given_up(site: Any, loaded: Any) -> None:
+def test_a_hung_import_times_out(site: Any, loaded: Any) -> None:
     # A name of its own: the lock of that module stays held for the life of the process.
     site.install("dragoman-hung", "import threading\nthreading.Event().wait()\nplugin = None")
     site.install("dragoman-good", GOOD.format("good"))
@@ -107,7 +107,7 @@ def test_an_import_that_never_returns_is_given_up(site: Any, loaded: Any) -> Non
     assert status_of(plugins, "hung").reason == "import of dragoman_hung:plugin did not return within 5 s"
 
 
-def test_keyboard_interrupt_is_no_fault_of_a_plugin(site: Any, loaded: Any) -> None:
+def test_keyboard_interrupt_is_not_a_plugin_error(site: Any, loaded: Any) -> None:
     site.install("dragoman-bad", "raise KeyboardInterrupt")
     with pytest.raises(KeyboardInterrupt):
         loaded()
@@ -135,7 +135,7 @@ def test_a_plugin_for_another_api_is_not_even_imported(fault: str, site: Any, lo
     assert not hasattr(sys, "was_imported")
 
 
-def test_discovery_tells_what_is_installed_without_importing_it(site: Any) -> None:
+def test_discovery_reports_what_is_installed_without_importing_it(site: Any) -> None:
     site.install("dragoman-b", "raise RuntimeError", version="3")
     site.install("dragoman-a", "raise RuntimeError", requires=())
     found = discover(site.entry_points())
@@ -281,7 +281,7 @@ DUPLICATES = {
 
 
 @pytest.mark.parametrize("what", DUPLICATES)
-def test_what_stands_twice_is_refused_the_second_time_and_both_are_named(what: str, site: Any, loaded: Any) -> None:
+def test_a_duplicate_is_refused_and_both_plugins_are_named(what: str, site: Any, loaded: Any) -> None:
     points, type_, key, reason = DUPLICATES[what]
     first = 'plugin = DeviceManager(type="a", settings_key="a", create=Manager)'
     site.install("dragoman-aa", first, entry_points={"same" if "same" in points else "aa": "dragoman_aa:plugin"})

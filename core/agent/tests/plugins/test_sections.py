@@ -37,7 +37,7 @@ def test_a_section_becomes_the_settings_object_that_create_gets(site: Any, conte
     assert (plugin.settings.count, plugin.settings.vendor_ids) == (7, {"15b3"})
 
 
-def test_a_plugin_that_is_turned_off_is_made_all_the_same(site: Any, context: Any) -> None:
+def test_a_disabled_plugin_is_still_created(site: Any, context: Any) -> None:
     (plugin,) = loaded(site, context, {"enabled": False, "count": 7})
     assert (plugin.settings.count, plugin.enabled, plugin.status.state) == (7, False, PluginState.DISABLED)
     assert plugin.status.reason == "deviceManagerConfigs.sizedKey.enabled is false: only what is prepared is served"
@@ -54,7 +54,7 @@ WRONG = {
 
 
 @pytest.mark.parametrize("fault", WRONG)
-def test_a_plugin_with_a_wrong_section_is_left_out_with_the_path_of_the_fault(
+def test_a_plugin_with_a_wrong_section_is_left_out_with_the_path_of_the_error(
     fault: str, site: Any, context: Any
 ) -> None:
     section, reason = WRONG[fault]
@@ -98,7 +98,7 @@ def test_two_plugins_that_share_a_wrong_section_are_both_loaded_when_it_is_good(
     assert plugins.retry_rejected(Sections()) == []
 
 
-def test_a_settings_check_of_the_plugin_that_breaks_is_a_fault_of_the_plugin(site: Any, context: Any) -> None:
+def test_a_crashing_settings_check_is_a_plugin_error(site: Any, context: Any) -> None:
     source = """
         @dataclass(frozen=True)
         class Broken:

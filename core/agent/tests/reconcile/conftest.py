@@ -12,7 +12,7 @@ from dragoman_testkit.fakes.node import FakeNode
 
 
 @pytest.fixture
-def said() -> Iterator[list[str]]:
+def logged() -> Iterator[list[str]]:
     """Warnings and errors of the log."""
     messages: list[str] = []
     sink = logger.add(lambda message: messages.append(message.record["message"]), level="WARNING")
@@ -22,7 +22,7 @@ def said() -> Iterator[list[str]]:
 
 @pytest.fixture
 def node_of(tmp_path: Path) -> Iterator[Callable[..., FakeNode]]:
-    """Make a node with managers; it and all its later lives end with the test."""
+    """Create a node with managers; it and all its restarts end with the test."""
     with ExitStack() as made:
 
         def make(*managers: FakeManager) -> FakeNode:

@@ -1,4 +1,4 @@
-"""Lives of the agent whose ledger was lost, and claims that a former life prepared."""
+"""Helpers to restart the agent without its ledger, with claims from the previous run."""
 
 from __future__ import annotations
 
@@ -44,7 +44,7 @@ async def attached(node: FakeNode, claim: Claim, pod: str = "pod") -> Sandbox:
 
 
 async def begin(node: FakeNode, *sandboxes: Sandbox) -> asyncio.Task[None]:
-    """Start as the agent does: recovery, then the runtime tells its sandboxes, then the rebuild in the background."""
+    """Start as the agent does: recovery, then the runtime lists its sandboxes, then the rebuild in the background."""
     await node.recover()
     await node.sandboxes.synchronize(sandboxes)
     task = asyncio.create_task(node.engine.rebuild.run())
@@ -53,7 +53,7 @@ async def begin(node: FakeNode, *sandboxes: Sandbox) -> asyncio.Task[None]:
 
 
 async def lost(node: FakeNode, *sandboxes: Sandbox, boot: str = "b1", gone: bool = False) -> FakeNode:
-    """Begin a life without the ledger (``gone``: without a file of it), and let it rebuild."""
+    """Restart without the ledger (``gone``: without a file of it), and let it rebuild."""
     node = node.restart(boot, lost=not gone, gone=gone)
     assert node.ledger.rebuilt
     task = await begin(node, *sandboxes)

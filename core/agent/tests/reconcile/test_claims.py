@@ -40,7 +40,7 @@ async def test_unprepare_leaves_nothing(node: FakeNode) -> None:
     assert node.hooks.called("free_device") == ["dummy1", "dummy0"]
 
 
-async def test_unprepare_of_an_unknown_claim_succeeds_and_asks_nobody(node: FakeNode) -> None:
+async def test_unprepare_of_an_unknown_claim_succeeds_without_any_call(node: FakeNode) -> None:
     ref = ClaimRef(uid="never", namespace="default", name="never")
     assert await node.claims.unprepare([ref]) == {"never": ""}
     assert node.hooks.calls == []
@@ -70,7 +70,7 @@ async def test_a_replaced_claim_is_refused(node: FakeNode) -> None:
     assert empty(await node.left())
 
 
-async def test_preparing_again_gives_the_same_answer_and_sets_nothing_up(node: FakeNode) -> None:
+async def test_preparing_again_returns_the_same_answer_and_sets_nothing_up(node: FakeNode) -> None:
     claim = node.claim("a", "dummy0", "dummy1")
     first = await node.prepare(claim)
     assert await node.prepare(claim) == first
@@ -88,7 +88,7 @@ async def test_preparing_again_restores_an_emptied_cdi_folder_but_opens_no_guard
     assert await node.guards() == []
 
 
-async def test_a_prepared_claim_is_answered_while_the_api_server_is_away(node: FakeNode) -> None:
+async def test_a_prepared_claim_is_answered_while_the_api_server_is_down(node: FakeNode) -> None:
     claim = node.claim("a", "dummy0")
     first = await node.prepare(claim)
     node.source.away = True
@@ -108,7 +108,7 @@ async def test_a_repeated_prepare_joins_the_one_in_progress(node: FakeNode) -> N
     assert node.hooks.called("setup_device") == ["dummy0"]
 
 
-async def test_a_caller_that_goes_away_does_not_stop_the_prepare(node: FakeNode) -> None:
+async def test_a_cancelled_caller_does_not_stop_the_prepare(node: FakeNode) -> None:
     claim = node.claim("a", "dummy0")
     gate = node.hooks.hold("setup_device")
     call = asyncio.create_task(node.prepare(claim))
@@ -136,7 +136,7 @@ async def test_a_failed_metadata_write_fails_the_claim(node: FakeNode) -> None:
     assert empty(await node.left())
 
 
-async def test_a_fault_of_a_plugin_is_an_error_of_its_claim_only(node: FakeNode) -> None:
+async def test_a_plugin_error_fails_only_its_claim(node: FakeNode) -> None:
     node.hooks.fail("setup_device", RuntimeError("boom"), device="dummy0")
     answers = await node.claims.prepare([node.claim("a", "dummy0").ref, node.claim("b", "dummy1").ref])
     assert "boom" in answers["uid-a"].error
@@ -288,7 +288,7 @@ async def test_a_device_that_is_being_freed_is_waited_for(node: FakeNode) -> Non
     assert (await coming).error == ""
 
 
-async def test_waiting_for_a_device_ends_before_the_kubelet_gives_up(node: FakeNode) -> None:
+async def test_waiting_for_a_device_ends_before_the_kubelet_times_out(node: FakeNode) -> None:
     first = node.claim("a", "dummy0")
     await node.prepare(first)
     node.hooks.hold("free_device")
@@ -312,7 +312,7 @@ async def test_the_same_name_with_a_new_uid_waits_for_the_old_claim(node: FakeNo
     assert (await coming).error == ""
 
 
-async def test_another_allocation_of_the_same_claim_frees_the_former(node: FakeNode) -> None:
+async def test_a_new_allocation_of_the_same_claim_frees_the_old_one(node: FakeNode) -> None:
     claim = node.claim("a", "dummy0")
     await node.prepare(claim)
     again = node.claim("a", "dummy1")

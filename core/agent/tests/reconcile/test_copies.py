@@ -1,4 +1,4 @@
-"""A plugin that changes in place what it is given: the ledger holds what was recorded, and learns what is answered."""
+"""A plugin that mutates its arguments cannot change the ledger; only its results are recorded."""
 
 from __future__ import annotations
 
@@ -19,19 +19,19 @@ def manager(node: FakeNode) -> FakeManager:
 
 
 async def test_a_plan_that_setup_uses_up_is_there_for_free(node: FakeNode, manager: FakeManager) -> None:
-    former: JsonObject = {"link": "dummy0", "former": {"mtu": 1500}}
+    previous: JsonObject = {"link": "dummy0", "former": {"mtu": 1500}}
     seen: list[JsonObject] = []
 
     def setup(_allocation: Allocation, plan: JsonObject) -> Prepared:
         plan["former"].clear()
-        former.clear()
+        previous.clear()
         return Prepared(state={"mtu": plan.pop("link")})
 
     def free(record: Record) -> None:
         seen.append(dict(record.plan))
         record.plan.clear()
 
-    manager.answers |= {"plan_device": lambda *_: former, "setup_device": setup, "free_device": free}
+    manager.answers |= {"plan_device": lambda *_: previous, "setup_device": setup, "free_device": free}
     claim = await prepared(node)
     assert [row.plan for row in node.restart().ledger.allocations()] == [{"link": "dummy0", "former": {"mtu": 1500}}]
     node = node.restart()

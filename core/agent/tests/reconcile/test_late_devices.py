@@ -1,4 +1,4 @@
-"""A device that is in its pod only after the runtime went on: the kubelet is told, so that it tries the pod again."""
+"""A device attached after the runtime's deadline is reported to the kubelet, so that it retries the pod."""
 
 import asyncio
 
@@ -20,13 +20,13 @@ async def run(node: FakeNode, sandbox: Sandbox) -> None:
     await node.clock.settle()
 
 
-async def test_nothing_is_told_of_a_device_that_is_in_before_the_runtime_goes_on(node: FakeNode) -> None:
+async def test_a_device_attached_in_time_is_not_reported(node: FakeNode) -> None:
     await run(node, await prepared(node))
     assert len(await node.guards()) == 1
     assert node.late == []
 
 
-async def test_a_device_is_told_that_a_further_attempt_brought_in_and_no_other(node: FakeNode) -> None:
+async def test_only_a_device_attached_by_a_retry_is_reported(node: FakeNode) -> None:
     sandbox = await prepared(node, "dummy0", "dummy1")
     node.hooks.fail("attach_device", DeviceError("busy"), device="dummy1", times=2)
     await run(node, sandbox)
@@ -36,7 +36,7 @@ async def test_a_device_is_told_that_a_further_attempt_brought_in_and_no_other(n
     assert node.late == ["dummy1"]
 
 
-async def test_a_device_is_told_that_was_attached_too_slowly_for_the_runtime(node: FakeNode) -> None:
+async def test_a_device_attached_too_slowly_for_the_runtime_is_reported(node: FakeNode) -> None:
     sandbox = await prepared(node)
     hold = node.hooks.hold("attach_device")
     call = asyncio.create_task(node.sandboxes.run_sandbox(sandbox, BUDGET))
@@ -48,14 +48,14 @@ async def test_a_device_is_told_that_was_attached_too_slowly_for_the_runtime(nod
     assert node.late == ["dummy0"]
 
 
-async def test_a_device_is_told_that_a_running_sandbox_was_found_without(node: FakeNode) -> None:
+async def test_a_device_missing_from_a_running_sandbox_is_reported(node: FakeNode) -> None:
     sandbox = await prepared(node)
     await node.sandboxes.synchronize([sandbox])
     await node.clock.settle()
     assert node.late == ["dummy0"]
 
 
-async def test_a_device_is_told_that_was_attached_for_a_runtime_that_was_gone_already(node: FakeNode) -> None:
+async def test_a_device_attached_after_the_runtime_disconnected_is_reported(node: FakeNode) -> None:
     sandbox = await prepared(node)
     hold = node.hooks.hold("attach_device")
     call = asyncio.create_task(node.sandboxes.run_sandbox(sandbox, BUDGET))

@@ -1,4 +1,4 @@
-"""A new life of the agent whose ledger was lost: what it knows again of the claims."""
+"""Restoring claims after a restart with a lost ledger."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from .rebuildworld import begin, is_empty, lost, prepared, rows
 SHARE = "aaaaaaaa-0000-0000-0000-000000000000"
 
 
-async def test_all_that_was_prepared_is_known_again_as_it_was(node_of: Callable[..., FakeNode]) -> None:
+async def test_all_that_was_prepared_is_restored_as_it_was(node_of: Callable[..., FakeNode]) -> None:
     shared = FakeManager(type="shared", inventory=Inventory(devices=devices("wide0", shareable=True)))
     plain = FakeManager(inventory=Inventory(devices=devices("dummy0", "dummy1", "dummy2")))
     node = node_of(plain, shared)
@@ -33,7 +33,7 @@ async def test_all_that_was_prepared_is_known_again_as_it_was(node_of: Callable[
     assert rows(node) == before
 
 
-async def test_a_claim_that_is_known_again_is_answered_as_before_and_freed_when_asked(node: FakeNode) -> None:
+async def test_a_claim_that_is_restored_is_answered_as_before_and_freed_when_asked(node: FakeNode) -> None:
     claim = await prepared(node)
     answer = await node.prepare(claim)
     node = await lost(node)
@@ -58,7 +58,7 @@ async def test_a_node_on_which_nothing_is_prepared_has_a_new_ledger(node: FakeNo
     assert not node.restart(gone=True).ledger.rebuilt
 
 
-async def test_an_unfinished_rebuild_goes_on_in_the_next_life(node: FakeNode) -> None:
+async def test_an_unfinished_rebuild_continues_in_the_next_run(node: FakeNode) -> None:
     await prepared(node, "former")
     await prepared(node, "other", "dummy1")
     node.source.unreadable = {"former"}
@@ -75,7 +75,7 @@ async def test_an_unfinished_rebuild_goes_on_in_the_next_life(node: FakeNode) ->
     assert {row.claim.name for row in rows(node)} == {"former", "other"}
 
 
-async def test_what_a_life_unprepared_does_not_rise_from_old_news(node: FakeNode) -> None:
+async def test_an_unprepared_claim_is_not_restored_from_stale_status(node: FakeNode) -> None:
     claim = await prepared(node)
     node.source.unreadable = {"a"}
     await prepared(node, "other", "dummy1")
@@ -111,7 +111,7 @@ async def test_an_entry_that_cannot_be_understood_costs_its_device_only(node: Fa
     assert [row.claim.name for row in rows(node)] == ["good"]
 
 
-async def test_claims_of_a_plugin_that_is_gone_are_known_again_too(node: FakeNode) -> None:
+async def test_claims_of_a_plugin_that_is_gone_are_restored_too(node: FakeNode) -> None:
     claim = await prepared(node)
     fake = node.hooks.fakes.pop("dummy")
     node = await lost(node)

@@ -1,4 +1,4 @@
-"""A new life of the agent whose ledger was lost: devices in pods stay or come back, no other link is touched."""
+"""After a lost ledger, attached devices stay in their pods or return, and no other link is touched."""
 
 from __future__ import annotations
 
@@ -14,10 +14,10 @@ from dragoman_testkit.fakes.node import FakeNode, pod_consumer
 from .rebuildworld import attached, begin, is_empty, lost, prepared, rows, telling
 
 
-@pytest.mark.parametrize("told", [True, False], ids=["status was written", "status was not written"])
-async def test_a_device_in_a_pod_stays_there_and_comes_back_when_the_pod_stops(node: FakeNode, told: bool) -> None:
+@pytest.mark.parametrize("reported", [True, False], ids=["status was written", "status was not written"])
+async def test_a_device_in_a_pod_stays_there_and_comes_back_when_the_pod_stops(node: FakeNode, reported: bool) -> None:
     claim = await prepared(node)
-    if told:
+    if reported:
         async with telling(node):
             sandbox = await attached(node, claim)
     else:
@@ -40,8 +40,8 @@ async def test_a_device_in_a_pod_stays_there_and_comes_back_when_the_pod_stops(n
 
     node.hooks.fakes["dummy"].answers["detach_device"] = detach
     await node.sandboxes.stop_sandbox(sandbox, 1)
-    former = {"name": "dummy0", "identity": "tag:dummy0"}
-    assert snapshots == [former if told else {**former, "remnant": True}]
+    previous = {"name": "dummy0", "identity": "tag:dummy0"}
+    assert snapshots == [previous if reported else {**previous, "remnant": True}]
     assert await node.unprepare(claim) == ""
     assert await is_empty(node)
 
@@ -49,16 +49,16 @@ async def test_a_device_in_a_pod_stays_there_and_comes_back_when_the_pod_stops(n
 async def test_managers_hear_that_the_device_is_in_a_pod(node: FakeNode) -> None:
     claim = await prepared(node)
     sandbox = await attached(node, claim)
-    told: list[str] = []
+    reported: list[str] = []
 
     def recover(records: Sequence[Record]) -> Sequence[Recovered]:
-        told.extend(record.attached.interface for record in records if record.attached)
+        reported.extend(record.attached.interface for record in records if record.attached)
         return [Recovered(outcome=Recovery.INTACT) for _ in records]
 
     node.hooks.fakes["dummy"].answers["recover_devices"] = recover
     await lost(node, sandbox)
     # Else the manager would make the link a second time, as the pod's is out of its sight.
-    assert told == ["net1"]
+    assert reported == ["net1"]
 
 
 async def test_a_link_that_a_foreign_pod_shows_is_not_taken_for_the_device(node: FakeNode) -> None:
@@ -82,7 +82,7 @@ async def test_members_of_a_pod_group_are_looked_into(node: FakeNode) -> None:
     assert attachment.key.sandbox_id == member.id
 
 
-async def test_a_device_whose_pod_died_meanwhile_is_brought_back_with_its_former_settings(node: FakeNode) -> None:
+async def test_a_device_whose_pod_died_meanwhile_is_brought_back_with_its_previous_settings(node: FakeNode) -> None:
     claim = await prepared(node)
     async with telling(node):
         sandbox = await attached(node, claim)

@@ -1,4 +1,4 @@
-"""A new life of the agent whose ledger was lost: what waits until all is known again, and what does not."""
+"""Which operations wait for the rebuild of a lost ledger."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from dragoman_testkit.fakes.node import FakeNode
 from .rebuildworld import attached, begin, is_empty, prepared, rows
 
 
-async def test_while_the_api_server_is_away_nothing_unknown_is_touched_and_former_claims_wait(node: FakeNode) -> None:
+async def test_while_the_api_server_is_down_nothing_unknown_is_touched_and_previous_claims_wait(node: FakeNode) -> None:
     claim = await prepared(node)
     sandbox = await attached(node, claim)
     files = await node.cdi.present()
@@ -35,7 +35,7 @@ async def test_while_the_api_server_is_away_nothing_unknown_is_touched_and_forme
     assert await is_empty(node)
 
 
-async def test_a_prepare_of_a_former_claim_waits_and_sets_nothing_up_again(node: FakeNode) -> None:
+async def test_a_prepare_of_a_previous_claim_waits_and_sets_nothing_up_again(node: FakeNode) -> None:
     claim = await prepared(node)
     answer = await node.prepare(claim)
     node.source.unreadable = {"a"}
@@ -51,8 +51,8 @@ async def test_a_prepare_of_a_former_claim_waits_and_sets_nothing_up_again(node:
     assert node.hooks.called("setup_device") == ["dummy0"]
 
 
-async def test_new_claims_are_served_while_a_former_one_cannot_be_read(node: FakeNode) -> None:
-    former, other = await prepared(node, "former"), await prepared(node, "other", "dummy1")
+async def test_new_claims_are_served_while_a_previous_one_cannot_be_read(node: FakeNode) -> None:
+    previous, other = await prepared(node, "former"), await prepared(node, "other", "dummy1")
     node.source.unreadable = {"former"}
     node = node.restart(lost=True)
     task = await begin(node)
@@ -71,7 +71,7 @@ async def test_new_claims_are_served_while_a_former_one_cannot_be_read(node: Fak
     assert task.done()
     assert [row.claim.name for row in rows(node)] == ["former"]
     assert node.hooks.called("recover_devices") == ["dummy0"]
-    assert await node.unprepare(former) == ""
+    assert await node.unprepare(previous) == ""
     assert await is_empty(node)
 
 
@@ -108,7 +108,7 @@ async def test_nothing_is_set_up_while_managers_look_for_what_is_unclaimed(node:
     assert task.done()
 
 
-async def test_a_runtime_that_tells_nothing_does_not_hold_the_rebuild_for_ever(node: FakeNode) -> None:
+async def test_a_silent_runtime_does_not_block_the_rebuild_for_ever(node: FakeNode) -> None:
     await prepared(node)
     node = node.restart(lost=True)
     await node.recover()

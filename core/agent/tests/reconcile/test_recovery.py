@@ -1,4 +1,4 @@
-"""A new life of the agent over the disk of the former: what is taken over, what is undone."""
+"""Recovery after a restart: what is kept and what is rolled back."""
 
 import asyncio
 from collections.abc import Sequence
@@ -166,7 +166,7 @@ async def test_a_reboot_restores_devices_and_forgets_attachments(node: FakeNode)
     assert len(await node.guards()) == 1
 
 
-async def test_a_manager_is_told_that_a_device_could_not_be_brought_back_yet(node: FakeNode) -> None:
+async def test_a_manager_is_informed_that_a_device_is_not_back_yet(node: FakeNode) -> None:
     claim = node.claim("a", "dummy0")
     await node.prepare(claim)
     await node.sandboxes.run_sandbox(node.sandbox(claim), 1)
@@ -185,7 +185,7 @@ async def test_a_manager_is_told_that_a_device_could_not_be_brought_back_yet(nod
     assert [record.snapshot for record in records] == [row.snapshot]
 
 
-async def test_a_lost_device_is_kept_and_said(node: FakeNode) -> None:
+async def test_a_lost_device_is_kept_and_reported(node: FakeNode) -> None:
     claim = node.claim("a", "dummy0")
     await node.prepare(claim)
     lost = [Recovered(outcome=Recovery.LOST, message="the card was pulled")]
@@ -197,7 +197,7 @@ async def test_a_lost_device_is_kept_and_said(node: FakeNode) -> None:
     assert await node.unprepare(claim) == ""
 
 
-async def test_a_manager_that_cannot_recover_keeps_its_claims_and_the_others_go_on(node: FakeNode) -> None:
+async def test_a_manager_that_cannot_recover_keeps_its_claims_and_the_others_continue(node: FakeNode) -> None:
     claim = node.claim("a", "dummy0")
     await node.prepare(claim)
     node.hooks.fail("recover_devices", DeviceError("not now"))

@@ -13,7 +13,7 @@ from dragoman_testkit.fakes.node import FakeNode, opaque
 from .sandboxworld import BUDGET, gate, prepared, run
 
 
-async def test_a_device_is_attached_described_and_its_guard_opened_before_the_runtime_goes_on(node: FakeNode) -> None:
+async def test_a_device_is_attached_described_and_its_guard_opened_before_the_runtime_continues(node: FakeNode) -> None:
     claim = await prepared(node, config=(opaque({"podIfName": "fast0", "addresses": ["10.1.0.5/24"]}),))
     sandbox = node.sandbox(claim)
     await run(node, sandbox)
@@ -49,14 +49,14 @@ async def test_the_snapshot_is_durable_before_the_move(node: FakeNode) -> None:
     await call
 
 
-async def test_a_failed_attach_is_undone_told_and_tried_again(node: FakeNode) -> None:
+async def test_a_failed_attach_is_undone_reported_and_retried(node: FakeNode) -> None:
     claim = await prepared(node)
     node.hooks.fail("attach_device", DeviceError("parent is down"), times=4)
     sandbox = node.sandbox(claim)
     await run(node, sandbox)
     assert await node.guards() == []
     assert "parent is down" in (await gate(node, sandbox) or "")
-    (event,) = node.events.events  # the same problem is told once
+    (event,) = node.events.events  # the same problem is reported once
     assert event.subject.name == "a-pod"
     assert "parent is down" in event.message
     await node.clock.advance(10)
@@ -110,7 +110,7 @@ async def test_two_devices_of_a_pod_cannot_have_one_name(node: FakeNode) -> None
     assert "net1" in node.events.events[0].message
 
 
-async def test_a_pod_in_the_hosts_network_is_told_so_and_stays_closed(node: FakeNode) -> None:
+async def test_a_host_network_pod_is_reported_and_its_guard_stays_closed(node: FakeNode) -> None:
     claim = await prepared(node)
     sandbox = replace(node.sandbox(claim), netns_path=None)
     await run(node, sandbox)

@@ -1,4 +1,4 @@
-"""Pods that have a claim together: who has its device, and how a further pod is found."""
+"""Pods that share a claim: which gets the device, and how another pod is found."""
 
 import asyncio
 from dataclasses import replace
@@ -51,7 +51,7 @@ async def test_a_device_on_its_way_out_of_a_sandbox_goes_to_the_other_one_of_its
     assert [attachment.key.sandbox_id for attachment in node.ledger.attachments()] == [new.id]
 
 
-async def test_a_sandbox_that_has_ended_keeps_no_device_from_the_one_that_lives(node: FakeNode) -> None:
+async def test_a_dead_sandbox_keeps_no_device_from_a_running_one(node: FakeNode) -> None:
     claim = await prepared(node)
     ended, living = node.sandbox(claim), node.sandbox(claim, number=2)
     await run(node, ended)
@@ -70,8 +70,8 @@ async def test_a_second_pod_of_a_claim_waits_closed_and_follows(node: FakeNode) 
     one, two = node.sandbox(claim, "one"), node.sandbox(claim, "two")
     await run(node, one)
     await run(node, two)
-    said = await gate(node, two) or ""
-    assert " waits for dummy0: device dummy0 of claim default/a is attached to pod default/a-one; " in said
+    logged = await gate(node, two) or ""
+    assert " waits for dummy0: device dummy0 of claim default/a is attached to pod default/a-one; " in logged
     assert await gate(node, one) is None
     await node.sandboxes.stop_sandbox(one, BUDGET)
     await node.clock.settle()
@@ -87,7 +87,7 @@ async def test_the_runtime_does_not_wait_for_a_device_that_another_pod_has(node:
     assert call.done()
 
 
-async def test_a_dead_namespace_gives_its_device_to_the_next_pod(node: FakeNode) -> None:
+async def test_the_device_of_a_dead_namespace_moves_to_the_next_pod(node: FakeNode) -> None:
     claim = await prepared(node, pods=("one", "two"))
     one, two = node.sandbox(claim, "one"), node.sandbox(claim, "two")
     await run(node, one)

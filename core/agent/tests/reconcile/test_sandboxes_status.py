@@ -1,4 +1,4 @@
-"""What the status of a claim tells of its sandboxes."""
+"""Claim status follows the claim's sandboxes."""
 
 import asyncio
 
@@ -17,7 +17,7 @@ async def test_a_pod_that_starts_at_once_takes_one_status_for_prepared_and_attac
     reporting.cancel()
 
 
-async def test_status_tells_prepared_then_attached_then_returned(node: FakeNode) -> None:
+async def test_status_reports_prepared_then_attached_then_returned(node: FakeNode) -> None:
     reporting = asyncio.create_task(node.status_queue.run())
     claim = await prepared(node)
     await node.clock.advance(WRITE_DELAY)

@@ -17,7 +17,7 @@ from dragoman_testkit.fakes.node import DRIVER, POOL, FakeNode, devices
 from .sandboxworld import prepared, run
 
 
-def test_a_manager_that_cannot_be_scanned_is_degraded_and_says_why() -> None:
+def test_a_manager_that_cannot_be_scanned_is_degraded_and_reports_why() -> None:
     loaded = PluginStatus(name="dummy", type="dummy", state=PluginState.LOADED)
     broken = PluginStatus(name="ports", type="bridge-port", state=PluginState.LOADED)
     disabled = PluginStatus(name="off", type="off", state=PluginState.DISABLED, reason="the settings turn it off")

@@ -31,7 +31,7 @@ async def test_stop_closes_the_guard_first_then_brings_the_device_back(node: Fak
     assert len(node.ledger.allocations()) == 1  # still prepared, for a new sandbox of the pod
 
 
-async def test_stop_called_three_times_and_remove_without_stop_do_no_harm(node: FakeNode) -> None:
+async def test_repeated_stop_and_remove_without_stop_are_harmless(node: FakeNode) -> None:
     claim = await prepared(node)
     sandbox = node.sandbox(claim)
     await run(node, sandbox)
@@ -43,14 +43,14 @@ async def test_stop_called_three_times_and_remove_without_stop_do_no_harm(node: 
 
 
 @pytest.mark.parametrize(
-    ("dies", "told"),
+    ("dies", "reported"),
     [
         (False, "device dummy0 of claim default/a is detached from its pod"),
         (True, "device dummy0 of claim default/a is detached after its network namespace had ended"),
     ],
 )
-async def test_of_a_device_whose_namespace_ended_nobody_says_that_it_is_on_the_host(
-    node: FakeNode, dies: bool, told: str
+async def test_a_device_whose_namespace_is_gone_is_not_reported_as_on_the_host(
+    node: FakeNode, dies: bool, reported: str
 ) -> None:
     claim = await prepared(node)
     sandbox = node.sandbox(claim)
@@ -62,7 +62,7 @@ async def test_of_a_device_whose_namespace_ended_nobody_says_that_it_is_on_the_h
     sink = logger.add(lambda message: lines.append(message.record["message"]), level="INFO")
     await node.sandboxes.stop_sandbox(sandbox, BUDGET)
     logger.remove(sink)
-    assert lines == [told]
+    assert lines == [reported]
 
 
 async def test_devices_of_a_pod_that_stops_do_not_wait_for_each_other(node: FakeNode) -> None:
@@ -119,7 +119,7 @@ async def test_a_sandbox_that_stops_while_it_is_attached_keeps_nothing(node: Fak
     assert node.hooks.called("attach_device") == ["dummy0"]  # the second was not begun any more
 
 
-async def test_what_a_slow_detach_answers_is_kept_although_unprepare_came_meanwhile(node: FakeNode) -> None:
+async def test_the_result_of_a_slow_detach_survives_a_concurrent_unprepare(node: FakeNode) -> None:
     claim = await prepared(node)
     sandbox = node.sandbox(claim)
     await run(node, sandbox)
@@ -153,7 +153,9 @@ async def test_a_device_comes_back_once_its_guard_can_be_closed(node: FakeNode, 
     assert node.hooks.attached == {}
 
 
-async def test_an_agent_ends_although_a_device_cannot_be_brought_back_and_the_next_one_goes_on(node: FakeNode) -> None:
+async def test_an_agent_ends_although_a_device_cannot_be_brought_back_and_the_next_one_continues(
+    node: FakeNode,
+) -> None:
     claim = await prepared(node)
     sandbox = node.sandbox(claim)
     await run(node, sandbox)

@@ -73,7 +73,7 @@ async def test_wiped_slices_are_back_within_two_seconds(
     assert {s["spec"]["pool"]["generation"] for s in server.list("resourceslices")} == {1}
 
 
-async def test_a_slice_deleted_right_after_an_own_update_comes_back(
+async def test_a_slice_deleted_right_after_an_own_update_is_recreated(
     server: ApiServer, publisher: SlicePublisher, clock: VirtualClock
 ) -> None:
     await publisher.publish(pool("a"))
@@ -100,7 +100,7 @@ async def test_a_slice_changed_by_another_hand_is_put_right_after_thirty_seconds
     await server.until(lambda: published(server) == ["a"])
 
 
-async def test_the_owner_is_the_node_as_it_is_now_when_a_slice_comes_back(
+async def test_a_recreated_slice_is_owned_by_the_current_node(
     server: ApiServer, publisher: SlicePublisher, clock: VirtualClock
 ) -> None:
     node = {"apiVersion": "v1", "kind": "Node", "metadata": {"name": NODE}}
@@ -173,7 +173,7 @@ async def test_a_server_that_ends_the_watch_all_the_time_is_asked_again_each_tim
     await server.until(lambda: published(server) == ["a"])
 
 
-async def test_a_connection_that_went_silent_is_given_up_and_nothing_is_missed(clock: VirtualClock) -> None:
+async def test_an_idle_connection_is_replaced_and_nothing_is_missed(clock: VirtualClock) -> None:
     async with ApiServer(bookmarks=0.02) as server, following(server, clock, idle_timeout=0.3) as sink:
         await sink.publish(pool("a"))
         await watching(server)
@@ -185,7 +185,7 @@ async def test_a_connection_that_went_silent_is_given_up_and_nothing_is_missed(c
         await server.until(lambda: published(server) == ["a"])
 
 
-async def test_publishing_goes_on_by_itself_after_the_server_was_away(
+async def test_publishing_resumes_after_an_outage(
     server: ApiServer, publisher: SlicePublisher, clock: VirtualClock
 ) -> None:
     server.faults.fail(503, path="resourceslices", count=2)
@@ -214,7 +214,9 @@ async def test_closing_ends_the_watch(server: ApiServer, publisher: SlicePublish
     assert clock.pending() == 0
 
 
-async def test_a_fault_while_following_is_logged_and_does_not_end_it(client: KubeClient, clock: VirtualClock) -> None:
+async def test_an_unexpected_error_in_the_reflector_is_logged_and_does_not_stop_it(
+    client: KubeClient, clock: VirtualClock
+) -> None:
     asked: list[float] = []
 
     async def position() -> Position:
@@ -230,7 +232,7 @@ async def test_a_fault_while_following_is_logged_and_does_not_end_it(client: Kub
     assert len(asked) == 2
 
 
-async def test_who_waits_for_a_server_that_was_away_for_long_is_told_soon_after_its_return(
+async def test_listeners_are_notified_soon_after_a_long_outage_ends(
     server: ApiServer, versions: Versions, publisher: SlicePublisher, clock: VirtualClock
 ) -> None:
     met: list[Api] = []
@@ -304,7 +306,7 @@ async def test_a_server_that_comes_back_with_its_gates_still_off_costs_no_new_ge
     assert [stored["metadata"]["resourceVersion"] for stored in server.list("resourceslices")] == before
 
 
-async def test_who_was_told_that_publishing_failed_is_told_when_it_was_put_right(
+async def test_listeners_are_notified_when_failed_publishing_recovers(
     server: ApiServer, publisher: SlicePublisher, clock: VirtualClock
 ) -> None:
     asked: list[bool] = []

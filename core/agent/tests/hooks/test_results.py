@@ -1,4 +1,4 @@
-"""What the facade hands on: answers, the plugin's own errors, and faults of the plugin named as such."""
+"""The hook facade returns results, propagates declared errors and reports plugin bugs."""
 
 from __future__ import annotations
 
@@ -62,9 +62,7 @@ async def test_answers_and_requests_go_through_unchanged(inline: bool, make: Any
 
 
 @pytest.mark.parametrize("complete", [False, True])
-async def test_a_manager_hears_whether_the_records_are_all_that_there_are(
-    complete: bool, make: Any, record: Any
-) -> None:
+async def test_a_manager_is_informed_whether_the_records_are_complete(complete: bool, make: Any, record: Any) -> None:
     node = make(dummy="plain")
     await node.hooks.recover_devices("dummy", [record()], complete=complete)
     assert [request.complete for _, request in node.objects["dummy"].calls] == [complete]
@@ -96,7 +94,7 @@ class Odd(BaseException):
     "error", [KeyError("x"), SystemExit(1), Odd("odd"), RecursionError(), StopIteration(), GeneratorExit()], ids=repr
 )
 @pytest.mark.parametrize("inline", [False, True], ids=["threads", "inline"])
-async def test_any_other_exception_is_a_fault_of_the_plugin_named_with_hook_and_device(
+async def test_any_other_exception_is_a_plugin_error_naming_hook_and_device(
     error: BaseException, inline: bool, make: Any, alloc: Any
 ) -> None:
     node = make(dummy="plain", inline=inline)
@@ -111,26 +109,26 @@ async def test_any_other_exception_is_a_fault_of_the_plugin_named_with_hook_and_
 WRONG: dict[str, tuple[str, Any, str]] = {
     "nothing": ("setup_device", None, "must be Prepared, not NoneType"),
     "another type": ("setup_device", {"state": {}}, "must be Prepared, not dict"),
-    "state that is no object": ("setup_device", Prepared(state=[]), "state: must be"),  # type: ignore[arg-type] # the fault
+    "state that is no object": ("setup_device", Prepared(state=[]), "state: must be"),  # type: ignore[arg-type] # on purpose
     "state that is not JSON": ("setup_device", Prepared(state={"a": {"b": (1,)}}), "state.a.b: is a Python tuple"),
-    "state with a key that is no text": ("setup_device", Prepared(state={1: 2}), "a key that is not text: 1"),  # type: ignore[dict-item] # the fault
+    "state with a key that is no text": ("setup_device", Prepared(state={1: 2}), "a key that is not text: 1"),  # type: ignore[dict-item] # on purpose
     "state that is NaN": ("setup_device", Prepared(state={"a": float("nan")}), "state.a: is nan"),
-    "a link without identity": ("setup_device", Prepared(target="eth0"), "target"),  # type: ignore[arg-type] # the fault
+    "a link without identity": ("setup_device", Prepared(target="eth0"), "target"),  # type: ignore[arg-type] # on purpose
     "plan": ("plan_device", ["x"], "must be a JSON object (dict), not list"),
     "plan that is not JSON": ("plan_device", {"a": object()}, "a: is a Python object"),
-    "interface": ("attach_device", Attached(interface=3), "interface: must be a valid string"),  # type: ignore[arg-type] # the fault
-    "addresses": ("attach_device", Attached(interface="a", ips="10.0.0.1"), "ips: must be a valid tuple"),  # type: ignore[arg-type] # the fault
+    "interface": ("attach_device", Attached(interface=3), "interface: must be a valid string"),  # type: ignore[arg-type] # on purpose
+    "addresses": ("attach_device", Attached(interface="a", ips="10.0.0.1"), "ips: must be a valid tuple"),  # type: ignore[arg-type] # on purpose
     "too few recovered": ("recover_devices", [], "has 0 answers for 1 records"),
     "restored without state": (
         "recover_devices",
         [Recovered(outcome=Recovery.RESTORED)],
         "[0].prepared: must hold the new state",
     ),
-    "outcome": ("recover_devices", [Recovered(outcome="intact")], "[0].outcome"),  # type: ignore[arg-type] # the fault
-    "devices": ("discover_devices", Inventory(devices=("eth0",)), "devices[0]: must be an instance of Device"),  # type: ignore[arg-type] # the fault
+    "outcome": ("recover_devices", [Recovered(outcome="intact")], "[0].outcome"),  # type: ignore[arg-type] # on purpose
+    "devices": ("discover_devices", Inventory(devices=("eth0",)), "devices[0]: must be an instance of Device"),  # type: ignore[arg-type] # on purpose
     "device name": (
         "discover_devices",
-        Inventory(devices=(Device(name=None, identity="x"),)),  # type: ignore[arg-type] # the fault
+        Inventory(devices=(Device(name=None, identity="x"),)),  # type: ignore[arg-type] # on purpose
         "devices[0].name: must be a valid string",
     ),
     "check": ("check_config", "bad", "must be InvalidConfig, not str"),
@@ -138,7 +136,7 @@ WRONG: dict[str, tuple[str, Any, str]] = {
 
 
 @pytest.mark.parametrize("fault", WRONG)
-async def test_a_wrong_answer_is_a_fault_of_the_plugin_and_says_what_was_expected(
+async def test_a_wrong_result_is_a_plugin_error_naming_what_was_expected(
     fault: str, make: Any, alloc: Any, record: Any
 ) -> None:
     hook, answer, expected = WRONG[fault]
@@ -160,12 +158,12 @@ async def test_a_wrong_answer_is_a_fault_of_the_plugin_and_says_what_was_expecte
 
 async def test_an_attribute_that_the_api_would_refuse_does_not_cost_the_scan(make: Any) -> None:
     node = make(dummy="plain")
-    inventory = Inventory(devices=(Device(name="a", identity="b", attributes={"speed": 2.5}),))  # type: ignore[dict-item] # the fault
+    inventory = Inventory(devices=(Device(name="a", identity="b", attributes={"speed": 2.5}),))  # type: ignore[dict-item] # on purpose
     node.script("dummy", "discover_devices", lambda _: inventory)
     assert await node.hooks.discover_devices("dummy") is inventory
 
 
-async def test_a_target_without_a_hook_that_attaches_it_is_a_fault(make: Any, alloc: Any) -> None:
+async def test_a_target_without_a_hook_that_attaches_it_is_an_error(make: Any, alloc: Any) -> None:
     node = make(dummy="unattached")
     node.script("dummy", "setup_device", lambda _: Prepared(target=InPlace(name="eth0")))
     with pytest.raises(PluginError, match="the plugin has no attach_device"):

@@ -1,4 +1,4 @@
-"""One life of an agent: the engine over the real ledger, real plugins behind the real facade, real links and files."""
+"""One run of an agent: the engine over the real ledger, real plugins behind the real facade, real links and files."""
 
 from __future__ import annotations
 
@@ -44,7 +44,7 @@ class Nic(NetdevManager[NoSettings]):
     type = "nic"
 
     def inventory(self) -> Inventory:
-        """Give the one that stands for hardware, wherever it is."""
+        """Return the one that stands for hardware, wherever it is."""
         return Inventory(devices=(Device(name="eth1", identity=f"mac:{NIC_MAC}", link="eth1"),))
 
 
@@ -60,8 +60,8 @@ SECTIONS = Sections(
 
 
 @dataclass
-class Line:
-    """The connection to the agent that gives the lock up; in these tests one is told by other means."""
+class FakeConnection:
+    """The connection to the agent that releases the lock; these tests signal it by other means."""
 
     async def serving(self) -> None:
         """Do nothing."""
@@ -70,12 +70,12 @@ class Line:
         """Do nothing."""
 
 
-class Nobody:
-    """Satisfies ``Asker`` and ``ActiveAgent``: there is no other agent that could be reached."""
+class NoOtherAgent:
+    """Satisfies ``LockRequester`` and ``ActiveAgent``: there is no other agent that could be reached."""
 
-    async def ask(self) -> Line:
+    async def ask(self) -> FakeConnection:
         """Have the lock given up."""
-        return Line()
+        return FakeConnection()
 
     async def prepare(self, claims: object) -> Any:
         """Have a batch prepared."""
@@ -94,7 +94,7 @@ class Nobody:
     stop_sandbox = remove_sandbox = run_sandbox
 
 
-class Life:
+class AgentRun:
     """Satisfies the ``Node`` of a handover, as the application does. ``take`` makes it the active agent."""
 
     def __init__(self, world: World, boundaries: Boundaries | None = None) -> None:
@@ -106,10 +106,10 @@ class Life:
         self.links = HostLinks()
         self.current = CurrentEngine()
         gate = Gate()
-        self.claims = GatedClaims(gate, self.current, Nobody(), self.clock)
-        self.sandboxes = GatedSandboxes(gate, self.current, Nobody(), self.clock)
+        self.claims = GatedClaims(gate, self.current, NoOtherAgent(), self.clock)
+        self.sandboxes = GatedSandboxes(gate, self.current, NoOtherAgent(), self.clock)
         lock = NodeLock(world.state, self.clock)
-        self.handover = Handover(node=self, gate=gate, lock=lock, asker=Nobody(), clock=self.clock)
+        self.handover = Handover(node=self, gate=gate, lock=lock, asker=NoOtherAgent(), clock=self.clock)
         self.ledger: Ledger | None = None
         self._was_active = False
         self.activated = asyncio.Event()
@@ -124,7 +124,7 @@ class Life:
         self.boundaries.arm(self.world.folder)
 
     def opened(self) -> Ledger:
-        """Give the ledger, which is open."""
+        """Return the ledger, which is open."""
         assert self.ledger is not None
         return self.ledger
 
@@ -157,7 +157,7 @@ class Life:
         """Nobody hands on."""
 
     async def become_active(self) -> None:
-        """Learn the devices; an agent that was active before makes up for what the runtime told meanwhile."""
+        """Scan the devices; an agent that was active before catches up with missed runtime events."""
         for info in self.hooks.managers():
             kind = Kind(type=info.type, applies=info.applies, own=info.parameters)
             for device in (await self.hooks.discover_devices(info.type)).devices:
@@ -203,11 +203,11 @@ class Life:
         await asyncio.gather(*(task for worker in self.current.engine.workers.values() for task in worker.passes))
 
     async def run_sandbox(self, claim: Claim) -> None:
-        """Tell that the pod of the claim runs."""
+        """Report that the pod of the claim runs."""
         await self.sandboxes.run_sandbox(self.world.sandbox(claim), BUDGET)
 
     async def stop_sandbox(self, claim: Claim) -> None:
-        """Tell that the pod of the claim stops."""
+        """Report that the pod of the claim stops."""
         await self.sandboxes.stop_sandbox(self.world.sandbox(claim), BUDGET)
 
 

@@ -1,4 +1,4 @@
-"""Device status that a server dropped is told to the next one."""
+"""Device status that one server dropped is sent to the next."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Claims as anybody may make them, with JSON that decoders do not take: one of them costs nobody anything else."""
+"""A claim with JSON that decoders reject does not affect other claims."""
 
 from __future__ import annotations
 
@@ -127,7 +127,7 @@ async def test_a_controller_reads_the_claim_itself(
     assert found["metadata"]["name"] == "odd"
 
 
-async def test_what_is_too_deep_is_told_once_of_each_object_and_nothing_of_others(
+async def test_excess_nesting_is_logged_once_per_affected_object(
     server: ApiServer, client: KubeClient, warnings: list[str]
 ) -> None:
     for name in ("good", "deep", "deeper"):
@@ -149,7 +149,7 @@ async def test_a_claim_with_half_a_surrogate_pair_is_prepared_as_kubernetes_read
 
 
 @pytest.mark.parametrize("spelling", DEEP)
-async def test_parameters_that_are_too_deep_are_a_fault_of_their_claim_told_at_once(
+async def test_too_deeply_nested_parameters_fail_their_claim_at_once(
     server: ApiServer, client: KubeClient, versions: Versions, clock: VirtualClock, spelling: bytes
 ) -> None:
     ref = allocated(server, data={})
@@ -176,7 +176,7 @@ async def test_odd_data_of_another_driver_keeps_no_status_from_being_written(
     assert [entry["device"] for entry in entries] == ["g0", "a"]
 
 
-def test_as_many_levels_are_kept_as_said_and_no_sibling_is_touched() -> None:
+def test_truncation_keeps_the_documented_depth_and_all_siblings() -> None:
     deep: Any = read(b'{"a":[1,' + DEEP[1] + b',"}{"],"b":{"c":[[2]]}}', dict[str, Any])
     assert (deep["a"][0], deep["a"][2], deep["b"]) == (1, "}{", {"c": [[2]]})
     levels, value = 2, deep["a"][1]

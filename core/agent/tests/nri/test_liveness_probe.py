@@ -1,4 +1,4 @@
-"""The question whether the runtime still knows the agent costs the runtime nothing."""
+"""The liveness probe does not block the runtime."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ KNOWN = {"RegisterPlugin", "UpdateContainers"}
 """The calls that a runtime has."""
 
 
-class Nobody:
+class UnusedService:
     """A service that nobody asks."""
 
     async def synchronize(self, sandboxes: Sequence[Sandbox]) -> None:
@@ -34,7 +34,7 @@ class Nobody:
         raise AssertionError
 
 
-async def test_no_question_is_a_call_for_which_the_runtime_takes_its_locks(tmp_path: Path) -> None:
+async def test_no_probe_takes_the_runtimes_locks(tmp_path: Path) -> None:
     clock, asked, joined = VirtualClock(), list[str](), list[Connection]()
 
     async def answer(call: Call) -> bytes:
@@ -50,7 +50,7 @@ async def test_no_question_is_a_call_for_which_the_runtime_takes_its_locks(tmp_p
 
     socket = tmp_path / "nri.sock"
     async with listening(join, socket):
-        plugin = NriPlugin(Nobody(), socket=socket, name="dragoman", idx="42", clock=clock)
+        plugin = NriPlugin(UnusedService(), socket=socket, name="dragoman", idx="42", clock=clock)
         running = asyncio.ensure_future(plugin.run())
         for _ in range(2000):
             await clock.advance(0.1)

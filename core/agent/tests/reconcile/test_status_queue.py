@@ -46,7 +46,7 @@ async def test_what_may_not_be_written_goes_behind_the_others_and_is_written_lat
     task.cancel()
 
 
-async def test_what_waits_is_written_at_once_when_the_server_is_said_to_be_back() -> None:
+async def test_pending_writes_are_sent_at_once_when_the_server_is_back() -> None:
     clock, sink = VirtualClock(), Sink()
     reporting = StatusQueue(sink, clock)
     task = asyncio.create_task(reporting.run())
@@ -60,7 +60,7 @@ async def test_what_waits_is_written_at_once_when_the_server_is_said_to_be_back(
     task.cancel()
 
 
-async def test_a_status_that_meets_a_fault_of_the_program_does_not_keep_the_others_waiting() -> None:
+async def test_an_internal_error_in_one_status_does_not_block_the_others() -> None:
     clock, sink = VirtualClock(), Sink()
     reporting = StatusQueue(sink, clock)
 
@@ -113,7 +113,7 @@ async def test_what_a_server_does_not_keep_waits_for_another_one_unless_the_clai
     task.cancel()
 
 
-async def test_what_the_former_server_did_not_keep_while_another_was_met_is_told_to_that() -> None:
+async def test_status_dropped_during_a_server_change_is_sent_to_the_new_server() -> None:
     clock, sink = VirtualClock(), Dropping()
     reporting = StatusQueue(sink, clock)
     task = asyncio.create_task(reporting.run())

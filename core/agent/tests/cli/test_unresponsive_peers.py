@@ -1,4 +1,4 @@
-"""A counterpart that says nothing: who waits for it is told so, and ends at once when asked to."""
+"""Commands report an unresponsive peer, and can be interrupted while they wait."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ def start(folder: Path, *arguments: str, **more: str) -> subprocess.Popen[str]:
     return subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True, env=environ)
 
 
-def test_a_command_says_that_it_waits_for_the_agent(tmp_path: Path) -> None:
+def test_a_command_reports_that_it_waits_for_the_agent(tmp_path: Path) -> None:
     path = tmp_path / "run" / "control.sock"
     path.parent.mkdir()
     with socket.socket(socket.AF_UNIX) as agent, contextlib.ExitStack() as stack:

@@ -1,4 +1,4 @@
-"""What goes on beside something that waits: neither works with what it knew before."""
+"""Concurrent operations do not act on state that they read before waiting."""
 
 from __future__ import annotations
 
@@ -99,7 +99,7 @@ async def test_a_prepare_that_waited_for_recovery_takes_the_claim_as_recovery_le
     assert [row.state for row in node.ledger.allocations()] == [AllocationState.PREPARED]
 
 
-async def test_a_claim_that_was_unprepared_while_the_api_server_is_away_is_not_answered_as_prepared(
+async def test_a_claim_that_was_unprepared_while_the_api_server_is_down_is_not_answered_as_prepared(
     node: FakeNode,
 ) -> None:
     claim = await prepared(node)
@@ -113,7 +113,7 @@ async def test_a_claim_that_was_unprepared_while_the_api_server_is_away_is_not_a
     assert "claim default/a was unprepared meanwhile" in (await preparing).error
 
 
-async def test_a_fault_of_the_program_in_a_detach_does_not_end_the_attempts(node: FakeNode) -> None:
+async def test_an_internal_error_in_a_detach_does_not_end_the_attempts(node: FakeNode) -> None:
     claim = await prepared(node)
     sandbox = node.sandbox(claim)
     await run(node, sandbox)
@@ -124,7 +124,7 @@ async def test_a_fault_of_the_program_in_a_detach_does_not_end_the_attempts(node
     assert node.hooks.attached == {}
 
 
-async def test_a_device_that_does_not_come_back_is_tried_by_one_however_often_its_end_is_told(node: FakeNode) -> None:
+async def test_repeated_stop_events_share_one_detach_retry_loop(node: FakeNode) -> None:
     claim = await prepared(node)
     sandbox = node.sandbox(claim)
     await run(node, sandbox)

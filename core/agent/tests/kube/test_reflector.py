@@ -1,4 +1,4 @@
-"""How soon a follower asks again, by what it was answered."""
+"""The reflector's backoff for each kind of error."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ async def answering(status: int, body: str) -> AsyncIterator[str]:
     ("status", "body", "soon"),
     [(502, PAGE, True), (503, PAGE, True), (504, PAGE, True), (503, "", True), (500, PAGE, False), (504, BUSY, False)],
 )
-async def test_a_balancer_without_a_server_is_asked_again_as_soon_as_nobody_and_a_busy_server_later(
+async def test_a_gateway_error_backs_off_like_an_outage_and_a_busy_server_longer(
     status: int, body: str, soon: bool, clock: VirtualClock
 ) -> None:
     waits: list[float] = []

@@ -1,4 +1,4 @@
-"""A namespace that cannot be looked at, for want of descriptors for example: it costs nothing but what is in it."""
+"""A namespace that cannot be inspected, for example without free descriptors, affects only its own devices."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from dragoman_testkit.fakes.node import FakeNode
 from .sandboxworld import BUDGET, prepared, run
 
 
-class Blind(MemoryLinks):
+class UnreadableLinks(MemoryLinks):
     """Cannot look at some namespaces."""
 
     def __init__(self) -> None:
@@ -28,18 +28,18 @@ class Blind(MemoryLinks):
 
 
 @pytest.fixture
-def links() -> Blind:
-    return Blind()
+def links() -> UnreadableLinks:
+    return UnreadableLinks()
 
 
 @pytest.fixture
-def node(node_of: Callable[..., FakeNode], links: Blind) -> FakeNode:
-    former = node_of()
-    former.links = links
-    return former.restart()
+def node(node_of: Callable[..., FakeNode], links: UnreadableLinks) -> FakeNode:
+    previous = node_of()
+    previous.links = links
+    return previous.restart()
 
 
-async def test_other_sandboxes_are_learned(node: FakeNode, links: Blind) -> None:
+async def test_other_sandboxes_are_synchronized(node: FakeNode, links: UnreadableLinks) -> None:
     claims = [await prepared(node, "a", "dummy0"), await prepared(node, "b", "dummy1")]
     hidden, other = map(node.sandbox, claims)
     await run(node, hidden)
@@ -52,7 +52,7 @@ async def test_other_sandboxes_are_learned(node: FakeNode, links: Blind) -> None
     assert sorted(device for _, device, _ in node.hooks.attached) == ["dummy0", "dummy1"]
 
 
-async def test_other_claims_are_swept(node: FakeNode, links: Blind) -> None:
+async def test_other_claims_are_swept(node: FakeNode, links: UnreadableLinks) -> None:
     claims = [await prepared(node, "a", "dummy0"), await prepared(node, "b", "dummy1")]
     hidden = node.sandbox(claims[0])
     await run(node, hidden)

@@ -1,4 +1,4 @@
-"""A new life of the agent whose ledger has a damaged row: that one is known again, and the others stand as they are."""
+"""A damaged ledger row is restored, and the others are unchanged."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ def whereabouts(node: FakeNode) -> set[tuple[object, ...]]:
     return {(row.key, row.state, row.netns, str(row.snapshot)) for row in node.ledger.attachments()}
 
 
-async def told_attached(node: FakeNode, *devices: str) -> Claim:
+async def reported_attached(node: FakeNode, *devices: str) -> Claim:
     claim = await prepared(node, "a", *devices)
     async with telling(node):
         await attached(node, claim)
@@ -37,8 +37,8 @@ async def told_attached(node: FakeNode, *devices: str) -> Claim:
 
 
 @pytest.mark.parametrize("table", ["allocations", "attachments"])
-async def test_a_damaged_row_is_known_again_and_the_other_rows_stand(node: FakeNode, table: str) -> None:
-    claim = await told_attached(node, "dummy0", "dummy1")
+async def test_a_damaged_row_is_restored_and_the_other_rows_stay(node: FakeNode, table: str) -> None:
+    claim = await reported_attached(node, "dummy0", "dummy1")
     untold = node.claim("b", "dummy2")
     assert (await node.prepare(untold)).error == ""
     before, inside = rows(node), whereabouts(node)

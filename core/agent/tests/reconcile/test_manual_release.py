@@ -1,4 +1,4 @@
-"""Claims that a person gives up: what takes a device from a running pod is refused unless it is meant."""
+"""Manual release of claims. Taking a device from a running pod needs force."""
 
 from __future__ import annotations
 
@@ -52,13 +52,13 @@ async def test_a_device_that_is_meant_to_be_taken_from_its_pod_is_and_the_answer
     assert not any((await node.left()).values())
 
 
-async def test_a_claim_that_is_in_no_pod_is_given_up_and_named(node: FakeNode) -> None:
+async def test_a_claim_that_is_in_no_pod_is_released_and_named(node: FakeNode) -> None:
     claim = await prepared(node, "a", "dummy0", "dummy1")
     assert await node.claims.release(claim.uid) == Released(claim="default/a", devices=("dummy0", "dummy1"))
     assert not any((await node.left()).values())
 
 
-async def test_a_pod_whose_network_namespace_has_ended_keeps_no_claim_from_being_given_up(node: FakeNode) -> None:
+async def test_a_pod_whose_network_namespace_has_ended_keeps_no_claim_from_being_released(node: FakeNode) -> None:
     claim = await prepared(node)
     await run(node, node.sandbox(claim))
     node.links.remove_namespace("/run/netns/a-pod-1")
@@ -66,7 +66,7 @@ async def test_a_pod_whose_network_namespace_has_ended_keeps_no_claim_from_being
     assert list(node.ledger.allocations()) == []
 
 
-async def test_a_device_that_cannot_be_detached_from_a_pod_that_ends_is_given_up_without_force(node: FakeNode) -> None:
+async def test_a_device_that_cannot_be_detached_from_a_pod_that_ends_is_released_without_force(node: FakeNode) -> None:
     claim = await prepared(node)
     sandbox = node.sandbox(claim)
     await run(node, sandbox)
@@ -79,7 +79,7 @@ async def test_a_device_that_cannot_be_detached_from_a_pod_that_ends_is_given_up
     await stopping
 
 
-async def test_a_claim_that_is_being_freed_is_given_up_without_force(node: FakeNode) -> None:
+async def test_a_claim_that_is_being_freed_is_released_without_force(node: FakeNode) -> None:
     claim = await prepared(node)
     await run(node, node.sandbox(claim))
     # As an unprepare leaves it whose first step, closing the guard, failed.
@@ -105,7 +105,7 @@ async def test_a_device_on_its_way_into_a_pod_is_waited_for_and_then_the_pods(no
     assert [each.state for each in node.ledger.attachments()] == [AttachmentState.ATTACHED]
 
 
-async def test_the_kubelet_is_not_refused_because_a_person_is(node: FakeNode) -> None:
+async def test_a_refused_manual_release_does_not_fail_the_kubelets_call(node: FakeNode) -> None:
     claim = await prepared(node)
     await run(node, node.sandbox(claim))
     released, error = await asyncio.gather(
@@ -116,7 +116,7 @@ async def test_the_kubelet_is_not_refused_because_a_person_is(node: FakeNode) ->
     assert list(node.ledger.allocations()) == []
 
 
-async def test_the_status_of_a_claim_that_was_given_up_is_taken_back(node: FakeNode) -> None:
+async def test_the_status_of_a_released_claim_is_removed(node: FakeNode) -> None:
     reporting = asyncio.create_task(node.status_queue.run())
     claim = await prepared(node)
     await run(node, node.sandbox(claim))

@@ -1,4 +1,4 @@
-"""A bit of the file that flips: no row ever reads as another one than was written."""
+"""A flipped bit in the file never yields a row other than the one written."""
 
 from __future__ import annotations
 

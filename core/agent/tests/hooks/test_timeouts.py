@@ -1,4 +1,4 @@
-"""Hooks that take too long: what is told, who waits, and who does not notice."""
+"""Hook timeouts: what is reported, which calls wait, and which are unaffected."""
 
 from __future__ import annotations
 
@@ -65,7 +65,7 @@ async def test_other_devices_of_a_concurrent_plugin_are_served_beside_a_call_tha
     assert await node.hooks.plan_device("dummy", alloc("dev0", share_id="s1")) == {"planned": True}
 
 
-async def test_other_devices_of_a_plugin_with_one_thread_are_told_what_it_is_busy_with(
+async def test_errors_for_other_devices_name_the_call_that_blocks_the_only_thread(
     make: Any, gate: Any, alloc: Any
 ) -> None:
     node = make(dummy="full", setup_device=0.05, queue=0.05)
@@ -116,9 +116,7 @@ async def test_free_and_detach_wait_until_the_call_that_hangs_has_returned(
     assert [hook for hook, _ in calls] == ["setup_device", "detach_device", "free_device"]
 
 
-async def test_free_gives_up_when_the_call_that_hangs_does_not_return(
-    make: Any, gate: Any, alloc: Any, record: Any
-) -> None:
+async def test_free_times_out_behind_a_hung_call(make: Any, gate: Any, alloc: Any, record: Any) -> None:
     node = make(dummy="plain", setup_device=0.05, free_device=0.05)
     await abandoned_calls(node, gate, alloc("dev0"))
     with pytest.raises(PluginTimeout, match=r"free_device .* must wait: setup_device"):
@@ -185,9 +183,7 @@ async def test_two_calls_for_one_device_never_overlap(make: Any, gate: Any, allo
     assert await second == {"planned": True}
 
 
-async def test_a_call_that_waits_for_its_device_hears_at_once_that_the_earlier_one_hangs(
-    make: Any, gate: Any, alloc: Any
-) -> None:
+async def test_a_queued_call_fails_at_once_when_the_earlier_one_hangs(make: Any, gate: Any, alloc: Any) -> None:
     node = make(dummy="full", concurrent=2, setup_device=0.1, queue=60.0)
     node.script("dummy", "setup_device", gate)
     first = asyncio.create_task(node.hooks.setup_device("dummy", alloc("dev0"), {}))
@@ -247,7 +243,7 @@ async def test_the_time_in_the_queue_does_not_count_toward_the_limit_of_a_call(
     assert await planning == {"planned": True}
 
 
-async def test_calls_that_were_given_up_leave_no_thread_behind(make: Any, gate: Any, alloc: Any) -> None:
+async def test_abandoned_calls_leak_no_thread(make: Any, gate: Any, alloc: Any) -> None:
     node = make(dummy="full", setup_device=0.05, queue=0.01)
     await abandoned_calls(node, gate, alloc("dev0"))
     before = set(threading.enumerate())

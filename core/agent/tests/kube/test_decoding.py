@@ -1,4 +1,4 @@
-"""How deep a text may be nested is the same for every interpreter and caller."""
+"""The JSON nesting limit is the same for every interpreter and caller."""
 
 from __future__ import annotations
 
@@ -57,6 +57,6 @@ def test_what_is_no_json_stays_an_error(text: bytes) -> None:
         read(text, object)
 
 
-def test_what_stands_for_the_rest_is_a_text_of_its_own() -> None:
+def test_the_truncation_marker_is_a_distinct_string() -> None:
     found = read(in_lists(LEVELS + 1, "1"), list[Any])
     assert json.dumps(found).encode() == in_lists(LEVELS, json.dumps(TOO_DEEP))
