@@ -13,8 +13,8 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from dragoman.ledger import checksum
-from dragoman.ledger.codec import Malformed
 from dragoman.ledger.ledger import Ledger
+from dragoman.model.codec import Malformed
 from dragoman.model.records import AllocationRow, AttachmentRow
 from dragoman_hookspecs import DragomanError
 

@@ -12,9 +12,9 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from dragoman.ledger.codec import NotStorable
 from dragoman.ledger.ledger import Ledger, LedgerError
 from dragoman.model.claims import Consumer
+from dragoman.model.codec import NotStorable
 from dragoman.model.records import AllocationRow, AttachmentRow
 from dragoman.model.states import (
     ALLOCATION_TRANSITIONS,

@@ -5,9 +5,9 @@ from typing import Any, cast
 
 import pytest
 
-from dragoman.ledger.codec import NotStorable
 from dragoman.ledger.last_inventory import LastInventory
 from dragoman.ledger.ledger import Ledger
+from dragoman.model.codec import NotStorable
 from dragoman_hookspecs import (
     Capacity,
     CounterConsumption,

@@ -9,8 +9,8 @@ from pathlib import Path
 
 import pytest
 
-from dragoman.ledger.codec import NotStorable
 from dragoman.ledger.ledger import Ledger
+from dragoman.model.codec import NotStorable
 from dragoman.model.records import AllocationRow, AttachmentRow
 from dragoman.model.states import AllocationState, AttachmentState, IllegalTransition
 

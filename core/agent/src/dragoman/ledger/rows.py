@@ -1,16 +1,16 @@
-"""SQL statements and row codecs of the two tables."""
+"""SQL statements of the two tables."""
 
 from __future__ import annotations
 
+import enum
 from collections.abc import Callable, Hashable, Iterable, Sequence
 from dataclasses import dataclass
 from typing import Any, Generic, Protocol, TypeVar
 
-import msgspec
-
-from dragoman.ledger import checksum, codec
+from dragoman.ledger import checksum
 from dragoman.ledger.database import Database
 from dragoman.ledger.schema import ALLOCATION_KEY, ATTACHMENT_KEY
+from dragoman.model import codec
 from dragoman.model.records import AllocationKey, AllocationRow, AttachmentKey, AttachmentRow
 from dragoman.model.states import AllocationState, AttachmentState
 
@@ -54,13 +54,15 @@ class Damaged:
 
 @dataclass(frozen=True, slots=True)
 class Layout(Generic[K, R]):
-    """One table of rows. ``decode`` makes a row of key columns, state and document."""
+    """One table of rows. Key and state have columns; the other fields are in a document."""
 
     table: str
     columns: tuple[str, ...]
     order: str
     to_columns: Callable[[K], Sequence[str]]
-    decode: Callable[[Sequence[str], str, bytes], R]
+    to_key: Callable[[Sequence[str]], K]
+    row_type: type[R]
+    state_type: type[enum.StrEnum]
 
     def read(self, database: Database) -> Iterable[R | Damaged]:
         """Read all rows. Raises ``LedgerDamaged`` where the table is not ours."""
@@ -71,15 +73,17 @@ class Layout(Generic[K, R]):
         ):
             try:
                 *key, state = texts = [column.decode() for column in columns]
-                yield self.decode(key, state, checksum.verified(texts, document))
-            except (codec.Malformed, msgspec.MsgspecError, ValueError, TypeError) as error:
+                verified = checksum.verified(texts, document)
+                yield codec.load(self.row_type, verified, key=self.to_key(key), state=self.state_type(state))
+            except (ValueError, TypeError) as error:
                 yield Damaged(self.table, tuple(columns[: len(ALLOCATION_KEY)]), str(error), document)
 
     def encoded(self, row: R) -> tuple[Sequence[Any], R]:
         """Return the columns of a row, and the row as it will be read back."""
         columns = [*self.to_columns(row.key), row.state.value]
         document = codec.dump(row, without=_IN_COLUMNS)
-        return [*columns, checksum.added(columns, document)], self.decode(columns[:-1], columns[-1], document)
+        stored = codec.load(self.row_type, document, key=row.key, state=row.state)
+        return [*columns, checksum.added(columns, document)], stored
 
     def write(self, database: Database, columns: Sequence[Any]) -> None:
         """Insert or update by name: columns that a newer minor release added keep their values."""
@@ -118,25 +122,23 @@ def _attachment_columns(key: AttachmentKey) -> Sequence[str]:
 
 
 def _allocation_key(columns: Sequence[str]) -> AllocationKey:
-    return msgspec.convert(dict(zip(ALLOCATION_KEY, columns, strict=True)), AllocationKey)
+    return AllocationKey(**dict(zip(ALLOCATION_KEY, columns, strict=True)))
 
 
 def _attachment_key(columns: Sequence[str]) -> AttachmentKey:
     *allocation, sandbox_id = columns
-    return AttachmentKey(allocation=_allocation_key(allocation), sandbox_id=msgspec.convert(sandbox_id, str))
-
-
-def _allocation_row(columns: Sequence[str], state: str, document: bytes) -> AllocationRow:
-    return codec.load(AllocationRow, document, key=_allocation_key(columns), state=AllocationState(state))
-
-
-def _attachment_row(columns: Sequence[str], state: str, document: bytes) -> AttachmentRow:
-    return codec.load(AttachmentRow, document, key=_attachment_key(columns), state=AttachmentState(state))
+    return AttachmentKey(allocation=_allocation_key(allocation), sandbox_id=sandbox_id)
 
 
 ALLOCATIONS: Layout[AllocationKey, AllocationRow] = Layout(
-    "allocations", ALLOCATION_KEY, ", ".join(ALLOCATION_KEY), _allocation_columns, _allocation_row
+    "allocations",
+    ALLOCATION_KEY,
+    ", ".join(ALLOCATION_KEY),
+    _allocation_columns,
+    _allocation_key,
+    AllocationRow,
+    AllocationState,
 )
 ATTACHMENTS: Layout[AttachmentKey, AttachmentRow] = Layout(
-    "attachments", ATTACHMENT_KEY, "sequence", _attachment_columns, _attachment_row
+    "attachments", ATTACHMENT_KEY, "sequence", _attachment_columns, _attachment_key, AttachmentRow, AttachmentState
 )

@@ -1,35 +1,24 @@
 """Ledger rows as ``status.devices[].data`` of their claim, from which a lost ledger is rebuilt.
 
+An entry is the row codec's document under its published key names, without what the claim itself says.
 Unknown keys are ignored; another ``apiVersion`` is refused.
 """
 
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass, fields
-from functools import cache
-from typing import Any, get_type_hints
+from dataclasses import dataclass
+from typing import Any
 
 import msgspec
 
+from dragoman.model import codec
 from dragoman.model.attribute_json import attribute_json, attribute_of_json
 from dragoman.model.claims import AllocationResult, Claim
 from dragoman.model.plan import key_of
 from dragoman.model.records import AllocationRow, AttachmentKey, AttachmentRow
 from dragoman.model.states import AllocationState, AttachmentState
-from dragoman_hookspecs import (
-    AssignedAddresses,
-    Attached,
-    Companion,
-    Device,
-    DragomanError,
-    InPlace,
-    JsonObject,
-    Link,
-    Prepared,
-    Target,
-    json_key,
-)
+from dragoman_hookspecs import Device, DragomanError, JsonObject, json_key
 
 VERSION = "status.dragoman.dev/v1"
 """``apiVersion`` of the envelope."""
@@ -43,24 +32,38 @@ The claim, the inventory and the kernel can supply approximations.
 CUT = "truncated"
 """Key that lists the parts that were cut."""
 
-_ADVERTISED = (
-    "capacity",
-    "allow_multiple_allocations",
-    "counters",
-    "taints",
-    "node_allocatable",
-    "binding_conditions",
-    "binding_failure_conditions",
-)
-_UNPUBLISHED = ("link_source", "takes_over", "depends_on", "private")
+# From the codec's field names to the entry's keys.
+_ROW = {
+    "manager": "manager",
+    "distribution": "distribution",
+    "plugin_version": "pluginVersion",
+    "plan": "plan",
+    "parameters": "config",
+}
+_ROW_IF_SET = {"addresses": "addresses", "logical_pool": "pool"}
+_DEVICE = {"identity": "identity", "link": "hostLink"}
+_UNPUBLISHED = {name: json_key(name) for name in ("link_source", "takes_over", "depends_on", "private")}
 """Fields of the device that its hooks and the host-link rule need, so they are never cut."""
-
-_ATTACHMENT_KEYS = {
+_ADVERTISED = {
+    name: json_key(name)
+    for name in (
+        "capacity",
+        "allow_multiple_allocations",
+        "counters",
+        "taints",
+        "node_allocatable",
+        "binding_conditions",
+        "binding_failure_conditions",
+    )
+}
+_LINK = {"name": "link", "identity": "identity", "companions": "companions"}
+_ATTACHMENT = {
     "pod_uid": "podUID",
     "pod_namespace": "podNamespace",
     "pod_name": "podName",
     "netns_path": "netns",
     "netns_cookie": "netnsCookie",
+    "attached": "attached",
 }
 
 
@@ -84,29 +87,20 @@ class Envelope:
 
 def encode(row: AllocationRow, attachment: AttachmentRow | None = None, boot_id: str = "") -> JsonObject:
     """Return the data of a row's entry, with the attachment in which its device is."""
-    device = row.device
-    data: JsonObject = {
-        "apiVersion": VERSION,
-        "manager": row.manager,
-        "distribution": row.distribution,
-        "pluginVersion": row.plugin_version,
-        "identity": device.identity,
-        "hostLink": device.link,
-        "advertised": _advertised(device),
-        "plan": row.plan,
-        "config": row.parameters,
-    }
-    data |= {json_key(name): _plain(value) for name in _UNPUBLISHED if (value := getattr(device, name))}
-    if row.prepared is not None:
-        data |= {"device": dict(row.prepared.state), "target": _target_json(row.prepared.target)}
-    if row.addresses is not None:
-        data["addresses"] = _plain(row.addresses)
-    if row.logical_pool is not None:
-        data["pool"] = row.logical_pool
+    document = msgspec.json.decode(codec.dump(row))
+    device = document["device"]
+    attributes = {name: attribute_json(value) for name, value in row.device.attributes.items()}
+    data = {"apiVersion": VERSION, **_to_entry(document, _ROW), **_to_entry(device, _DEVICE)}
+    data |= {key: value for key, value in _to_entry(document, _ROW_IF_SET).items() if value is not None}
+    data |= _if_set(_to_entry(device, _UNPUBLISHED))
+    data["advertised"] = _if_set({"attributes": attributes, **_without_empty(_to_entry(device, _ADVERTISED))})
+    if prepared := document["prepared"]:
+        data |= {"device": prepared["state"], "target": _flat_target(prepared["target"])}
     if row.key.share_id:
-        data |= {"shareID": row.key.share_id, "consumedCapacity": dict(row.consumed_capacity)}
+        data |= {"shareID": row.key.share_id, "consumedCapacity": document["consumed_capacity"]}
     if attachment is not None:
-        data["attachment"] = _attachment_json(attachment, boot_id)
+        fields = _to_entry(msgspec.json.decode(codec.dump(attachment, without=("snapshot",))), _ATTACHMENT)
+        data["attachment"] = {"bootID": boot_id, "sandbox": attachment.key.sandbox_id, **fields}
         if attachment.snapshot is not None:
             data["snapshot"] = attachment.snapshot
     return data
@@ -135,7 +129,13 @@ def _decode(data: JsonObject, claim: Claim, result: AllocationResult, position: 
     cut = frozenset(_of(data.get(CUT, []), list[str]))
     if lost := cut.difference(DISPENSABLE):
         raise BadEnvelope(f"the status entry of device {device} was too large and lost {', '.join(sorted(lost))}")
-    row = AllocationRow(
+    prepared = {"state": data["device"], "target": _nested_target(_of(data["target"], JsonObject | None))}
+    row = codec.load(
+        AllocationRow,
+        {
+            **_from_entry(data, _ROW | _ROW_IF_SET, "manager", "distribution", "pluginVersion", "plan"),
+            "prepared": prepared,
+        },
         key=key_of(claim, result),
         claim=claim.ref,
         position=position,
@@ -144,96 +144,62 @@ def _decode(data: JsonObject, claim: Claim, result: AllocationResult, position: 
         admin_access=result.admin_access,
         reserved_for=claim.reserved_for,
         pod_claim_name=claim.pod_claim_name,
-        manager=_of(data["manager"], str),
-        distribution=_of(data["distribution"], str),
-        plugin_version=_of(data["pluginVersion"], str),
         device=_device(data, device),
-        prepared=Prepared(state=_of(data["device"], JsonObject), target=_target(data["target"])),
-        plan=_of(data["plan"], JsonObject),
-        parameters=_of(data.get("config", {}), JsonObject),
-        logical_pool=_of(data.get("pool"), str | None),
-        addresses=_of(data.get("addresses"), AssignedAddresses | None),
     )
     if (stored := _of(data.get("attachment"), JsonObject | None)) is None:
         return Envelope(row=row, cut=cut)
-    attachment = AttachmentRow(
+    attachment = codec.load(
+        AttachmentRow,
+        {**_from_entry(stored, _ATTACHMENT, *_ATTACHMENT.values()), "snapshot": data.get("snapshot")},
         key=AttachmentKey(allocation=row.key, sandbox_id=_of(stored["sandbox"], str)),
         state=AttachmentState.ATTACHED,
-        snapshot=_of(data.get("snapshot"), JsonObject | None),
-        attached=_of(stored["attached"], Attached | None),
-        **{name: _of(stored[key], str) for name, key in _ATTACHMENT_KEYS.items()},
     )
     return Envelope(row=row, attachment=attachment, boot_id=_of(stored["bootID"], str), cut=cut)
+
+
+def _device(data: JsonObject, name: str) -> Device:
+    advertised = _of(data.get("advertised", {}), JsonObject)
+    attributes = _of(advertised.get("attributes", {}), dict[str, JsonObject])
+    return codec.load(
+        Device,
+        _from_entry(data, _DEVICE | _UNPUBLISHED, *_DEVICE.values()) | _from_entry(advertised, _ADVERTISED),
+        name=name,
+        attributes={key: attribute_of_json(item) for key, item in attributes.items()},
+    )
 
 
 def _of(value: object, type_: Any) -> Any:
     return msgspec.convert(value, type_)
 
 
-def _target_json(target: Target) -> JsonObject | None:
-    match target:
-        case Link():
-            companions = {"companions": _plain(target.companions)} if target.companions else {}
-            return {"link": target.name, "identity": target.identity, **companions}
-        case InPlace():
-            return {"inPlace": target.name}
-    return None
+def _to_entry(document: JsonObject, keys: Mapping[str, str]) -> JsonObject:
+    return {key: document[name] for name, key in keys.items()}
 
 
-def _target(item: Any) -> Target:
-    if item is None:
+def _from_entry(entry: JsonObject, keys: Mapping[str, str], *required: str) -> JsonObject:
+    return {name: entry[key] for name, key in keys.items() if key in entry or key in required}
+
+
+def _flat_target(target: JsonObject | None) -> JsonObject | None:
+    if target is None:
         return None
-    if "inPlace" in item:
-        return InPlace(name=_of(item["inPlace"], str))
-    companions = _of(_of(item, JsonObject).get("companions", ()), tuple[Companion, ...])
-    return Link(name=_of(item["link"], str), identity=_of(item["identity"], str), companions=companions)
+    link = target.get("link")
+    return dict(_without_empty(_to_entry(link, _LINK))) if link else {"inPlace": target["inPlace"]["name"]}
 
 
-def _advertised(device: Device) -> JsonObject:
-    stored = {json_key(name): _short(getattr(device, name)) for name in _ADVERTISED}
-    attributes = {name: attribute_json(value) for name, value in device.attributes.items()}
-    return {name: value for name, value in {"attributes": attributes, **stored}.items() if value}
+def _nested_target(target: JsonObject | None) -> JsonObject | None:
+    if target is None:
+        return None
+    if "inPlace" in target:
+        return {"inPlace": {"name": target["inPlace"]}}
+    return {"link": _from_entry(target, _LINK, "link", "identity")}
 
 
-def _plain(value: object) -> Any:
-    return msgspec.json.decode(msgspec.json.encode(value))
-
-
-def _short(value: object) -> Any:
-    """Return a value as JSON without what is its default anyway."""
-    return _without_empty(msgspec.to_builtins(value))
+def _if_set(values: JsonObject) -> JsonObject:
+    return {key: value for key, value in values.items() if value}
 
 
 def _without_empty(item: Any) -> Any:
-    if isinstance(item, Mapping):
-        return {key: _without_empty(value) for key, value in item.items() if value not in (None, [], ())}
-    return [_without_empty(value) for value in item] if isinstance(item, list | tuple) else item
-
-
-@cache
-def _hints() -> Mapping[str, Any]:
-    hints = get_type_hints(Device)
-    return {each.name: hints[each.name] for each in fields(Device)}
-
-
-def _device(data: JsonObject, name: str) -> Device:
-    stored = _of(data.get("advertised", {}), JsonObject)
-    known = {each: _of(stored[json_key(each)], _hints()[each]) for each in _ADVERTISED if json_key(each) in stored}
-    known |= {each: _of(data[json_key(each)], _hints()[each]) for each in _UNPUBLISHED if json_key(each) in data}
-    attributes = _of(stored.get("attributes", {}), dict[str, JsonObject])
-    return Device(
-        name=name,
-        identity=_of(data["identity"], str),
-        link=_of(data["hostLink"], str | None),
-        attributes={key: attribute_of_json(item) for key, item in attributes.items()},
-        **known,
-    )
-
-
-def _attachment_json(row: AttachmentRow, boot_id: str) -> JsonObject:
-    return {
-        "bootID": boot_id,
-        "sandbox": row.key.sandbox_id,
-        **{key: getattr(row, name) for name, key in _ATTACHMENT_KEYS.items()},
-        "attached": None if row.attached is None else msgspec.to_builtins(row.attached),
-    }
+    if isinstance(item, dict):
+        return {key: _without_empty(value) for key, value in item.items() if value not in (None, [])}
+    return [_without_empty(value) for value in item] if isinstance(item, list) else item

@@ -1,4 +1,4 @@
-"""Rows as JSON documents and back, without loss.
+"""The row codec: rows as JSON documents and back, without loss. The ledger and claim status both store these.
 
 Most of a row is what msgspec reads from its annotations. It cannot tell apart the members of a few unions once they
 are JSON; those fields have a form of their own here, looked up by their annotation, so that a field added to a row
@@ -11,9 +11,9 @@ take their default: a document of another minor release can be read either way.
 from __future__ import annotations
 
 import dataclasses
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Container, Mapping
 from functools import cache
-from typing import Any, TypeVar, cast, get_type_hints
+from typing import Any, NamedTuple, TypeVar, cast, get_type_hints
 
 import msgspec
 
@@ -23,6 +23,7 @@ from dragoman_hookspecs import (
     DragomanError,
     FilterValue,
     InPlace,
+    JsonObject,
     Link,
     Match,
     Prepared,
@@ -41,49 +42,49 @@ class Malformed(ValueError):
     """A document is not one of the type asked for."""
 
 
-def dump(value: Any, *, without: Iterable[str] = ()) -> bytes:
+def dump(value: Any, *, without: Container[str] = ()) -> bytes:
     """Encode a dataclass as a JSON document, without the fields that are kept elsewhere. Raises ``NotStorable``."""
     try:
-        return msgspec.json.encode(_to_json(value, frozenset(without)))
+        return msgspec.json.encode(_to_json(value, without))
     except (TypeError, ValueError, OverflowError, RecursionError) as error:
         raise NotStorable(f"{type(value).__name__} cannot be stored as JSON: {error}") from error
 
 
-def load(type_: type[T], document: bytes, **kept: Any) -> T:
-    """Decode what ``dump`` returned; ``kept`` are the fields that were left out. Raises ``Malformed``."""
+def load(type_: type[T], document: bytes | JsonObject, **kept: Any) -> T:
+    """Decode a document, parsed or not. The fields in ``kept`` are taken as they are. Raises ``Malformed``."""
     try:
-        return cast("T", _from_json(type_, msgspec.json.decode(document), **kept))
+        parsed = msgspec.json.decode(document) if isinstance(document, bytes) else document
+        return cast("T", _from_json(type_, parsed, **kept))
     except (msgspec.MsgspecError, TypeError, ValueError, KeyError, AttributeError, RecursionError) as error:
         raise Malformed(f"not a document of {type_.__name__}: {error}") from error
 
 
-@cache
-def _fields(type_: Any) -> Mapping[str, Any]:
-    hints = get_type_hints(type_)
-    return {field.name: hints[field.name] for field in dataclasses.fields(type_)}
-
-
-def _to_json(value: Any, without: frozenset[str] = frozenset()) -> dict[str, Any]:
-    type_: Any = type(value)
-    hints = _fields(type_)
-    return {name: _form(hint).encode(getattr(value, name)) for name, hint in hints.items() if name not in without}
-
-
-def _from_json(type_: Any, document: Mapping[str, Any], **kept: Any) -> Any:
-    hints = _fields(type_)
-    fields = {name: _form(hints[name]).decode(item) for name, item in document.items() if name in hints}
-    return type_(**fields | kept)
-
-
-@dataclasses.dataclass(frozen=True, slots=True)
-class _Form:
+class _Form(NamedTuple):
     encode: Callable[[Any], Any]
     decode: Callable[[Any], Any]
 
 
 @cache
-def _form(hint: Any) -> _Form:
-    return _FORMS.get(hint) or _Form(lambda value: value, lambda item: msgspec.convert(item, hint))
+def _layout(type_: Any) -> tuple[type[msgspec.Struct], Mapping[str, _Form]]:
+    """Return a struct that validates a dataclass's ordinary fields in one call, and the forms of the others."""
+    hints = get_type_hints(type_)
+    names = [field.name for field in dataclasses.fields(type_)]
+    forms = {name: _FORMS[hints[name]] for name in names if hints[name] in _FORMS}
+    fields = [(name, Any if name in forms else hints[name], msgspec.UNSET) for name in names]
+    return msgspec.defstruct(type_.__name__, fields), forms
+
+
+def _to_json(value: Any, without: Container[str] = ()) -> dict[str, Any]:
+    struct, forms = _layout(value.__class__)
+    fields = {name: getattr(value, name) for name in struct.__struct_fields__ if name not in without}
+    return fields | {name: form.encode(fields[name]) for name, form in forms.items() if name in fields}
+
+
+def _from_json(type_: Any, document: Any, **kept: Any) -> Any:
+    struct, forms = _layout(type_)
+    values = msgspec.structs.asdict(msgspec.convert(document, struct))
+    fields = {name: item for name, item in values.items() if item is not msgspec.UNSET and name not in kept}
+    return type_(**fields | kept | {name: form.decode(fields[name]) for name, form in forms.items() if name in fields})
 
 
 def _attribute_to_json(value: AttributeValue) -> Any:
@@ -97,7 +98,9 @@ def _attribute_of_json(item: Any) -> AttributeValue:
         return cast("AttributeValue", tuple(_attribute_of_json(member) for member in item))
     if isinstance(item, dict):
         return SemanticVersion(msgspec.convert(item["version"], str))
-    return msgspec.convert(item, bool | int | str)
+    if not isinstance(item, (int, str)):
+        raise TypeError(f"{item!r} is not an attribute value")
+    return item
 
 
 def _filter_to_json(value: FilterValue) -> Any:
@@ -109,7 +112,7 @@ def _filter_to_json(value: FilterValue) -> Any:
 def _filter_of_json(item: Any) -> FilterValue:
     if isinstance(item, dict):
         return Match(item["match"])
-    return msgspec.convert(item, str | frozenset[str])
+    return item if isinstance(item, str) else msgspec.convert(item, frozenset[str])
 
 
 def _target_to_json(value: Target) -> Any:
