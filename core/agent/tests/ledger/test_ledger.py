@@ -11,6 +11,7 @@ from typing import Any
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
+from msgspec import structs
 
 from dragoman.ledger.ledger import Ledger, LedgerError
 from dragoman.model.claims import Consumer
@@ -82,7 +83,7 @@ def test_rows_are_found_by_claim_device_pod_and_key(ledger: Ledger, new_allocati
     assert ledger.of_pod("p1") == [second, first]
     assert ledger.of_pod("p2") == [share]
     assert ledger.allocation(share.key) == share
-    assert ledger.allocation(replace(share.key, share_id="")) is None
+    assert ledger.allocation(structs.replace(share.key, share_id="")) is None
 
 
 def test_only_pods_are_found_as_pods(ledger: Ledger, new_allocation: NewAllocation) -> None:

@@ -8,6 +8,7 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
+from msgspec import structs
 
 from dragoman.ledger.ledger import Ledger
 from dragoman.model.codec import NotStorable
@@ -59,7 +60,7 @@ def test_a_death_within_the_commit_leaves_none_of_them(
 
 
 def test_a_row_that_cannot_be_stored_keeps_the_others_out(lost: Ledger, row: AllocationRow) -> None:
-    bad = replace(row, key=replace(row.key, device="dummy1"), plan={"x": object()})
+    bad = replace(row, key=structs.replace(row.key, device="dummy1"), plan={"x": object()})
     with pytest.raises(NotStorable):
         lost.restore([row, bad], [])
     assert lost.allocations() == []

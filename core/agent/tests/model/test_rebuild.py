@@ -6,6 +6,7 @@ from dataclasses import replace
 from typing import Any
 
 import pytest
+from msgspec import structs
 
 from dragoman.model import envelope
 from dragoman.model.claims import AllocationResult, Claim, OpaqueConfig, StatusEntry
@@ -110,7 +111,7 @@ def test_a_claim_without_an_allocation_has_nothing_to_rebuild_claim() -> None:
 
 
 def test_an_entry_of_another_share_is_not_taken() -> None:
-    one = row("a", key=replace(row("a").key, share_id="s1"))
+    one = row("a", key=structs.replace(row("a").key, share_id="s1"))
     found = rebuild_claim(claim(result("a", share_id="s2"), entries=(entry(one),)), node())
     assert found.devices == ()
 

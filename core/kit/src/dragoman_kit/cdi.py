@@ -10,6 +10,8 @@ import re
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+import msgspec
+
 from dragoman_hookspecs import ContainerEdits, DragomanError
 
 _NAME = re.compile(r"[A-Za-z0-9]([A-Za-z0-9_.:-]*[A-Za-z0-9])?")
@@ -70,4 +72,4 @@ def spec(vendor: str, class_: str, devices: Mapping[str, ContainerEdits]) -> byt
             raise InvalidCdiName(f"CDI device {name!r} has no edits; a runtime refuses such a spec")
         entries.append({"name": name, "containerEdits": body})
     document = {"cdiVersion": minimum_version(entries), "kind": f"{vendor}/{class_}", "devices": entries}
-    return json.dumps(document, indent=2).encode() + b"\n"
+    return msgspec.json.format(json.dumps(document).encode()) + b"\n"  # json itself indents in pure Python

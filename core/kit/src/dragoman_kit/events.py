@@ -9,7 +9,7 @@ from collections.abc import Callable
 from dragoman_kit.rtnl import Rtnl
 
 _RTMGRP_LINK = 0x1
-_WAKE_SECONDS = 0.25
+_WAKE_SECONDS = 0.5
 """Polling interval for ``stopped``; a watch hook must return within a second."""
 
 

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import contextlib
 import os
 from pathlib import Path
 
@@ -16,22 +15,16 @@ def write_atomic(path: Path, content: bytes, *, mode: int = 0o644, durable: bool
     A path must have one writer at a time. The temporary file ``.<name>.tmp``, which CDI caches ignore, has a fixed name
     so that the next ``write_atomic`` or ``remove`` cleans up after a crash. Raises ``OSError``.
     """
-    temporary = _temporary(path)
-    temporary.unlink(missing_ok=True)
-    with contextlib.suppress(FileNotFoundError):
-        if path.read_bytes() == content:
-            return False
-    path.parent.mkdir(parents=True, exist_ok=True)
+    # Raw descriptors need half the system calls of file objects, and each call hands the GIL to another thread.
+    target, temporary = str(path), _temporary(path)
+    _unlink(temporary)
+    if _has_content(target, content):
+        return False
     try:
-        with temporary.open("xb") as stream:
-            stream.write(content)
-            stream.flush()
-            os.fchmod(stream.fileno(), mode)
-            if durable:
-                os.fsync(stream.fileno())
-        temporary.replace(path)
+        _create(temporary, content, mode, durable=durable)
+        os.replace(temporary, target)  # noqa: PTH105
     except BaseException:
-        temporary.unlink(missing_ok=True)
+        _unlink(temporary)
         raise
     if durable:
         sync_folder(path.parent)
@@ -40,18 +33,11 @@ def write_atomic(path: Path, content: bytes, *, mode: int = 0o644, durable: bool
 
 def remove(path: Path, *, durable: bool = True) -> bool:
     """Remove a file and any leftover temporary file. Return False if it did not exist. Raises ``OSError``."""
-    _temporary(path).unlink(missing_ok=True)
-    try:
-        path.unlink()
-    except FileNotFoundError:
-        return False
-    if durable:
+    _unlink(_temporary(path))
+    existed = _unlink(str(path))
+    if existed and durable:
         sync_folder(path.parent)
-    return True
-
-
-def _temporary(path: Path) -> Path:
-    return path.with_name(f".{path.name}.tmp")
+    return existed
 
 
 def sync_folder(folder: Path) -> None:
@@ -59,5 +45,46 @@ def sync_folder(folder: Path) -> None:
     handle = os.open(folder, os.O_RDONLY | os.O_DIRECTORY)
     try:
         os.fsync(handle)
+    finally:
+        os.close(handle)
+
+
+def _temporary(path: Path) -> str:
+    return f"{str(path).removesuffix(path.name)}.{path.name}.tmp"
+
+
+def _unlink(path: str) -> bool:
+    try:
+        os.unlink(path)  # noqa: PTH108
+    except FileNotFoundError:
+        return False
+    return True
+
+
+def _has_content(path: str, content: bytes) -> bool:
+    try:
+        handle = os.open(path, os.O_RDONLY)
+    except FileNotFoundError:
+        return False
+    try:
+        return os.read(handle, len(content) + 1) == content
+    finally:
+        os.close(handle)
+
+
+def _create(path: str, content: bytes, mode: int, *, durable: bool) -> None:
+    flags = os.O_WRONLY | os.O_CREAT | os.O_EXCL
+    try:
+        handle = os.open(path, flags, mode)
+    except FileNotFoundError:
+        Path(path).parent.mkdir(parents=True, exist_ok=True)
+        handle = os.open(path, flags, mode)
+    try:
+        rest = memoryview(content)
+        while rest:
+            rest = rest[os.write(handle, rest) :]
+        os.fchmod(handle, mode)  # regardless of the umask
+        if durable:
+            os.fsync(handle)
     finally:
         os.close(handle)

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-import functools
 import struct
 import sys
+from collections.abc import Sequence
 from dataclasses import dataclass
 
 from dragoman_kit import nlattr
@@ -29,6 +29,8 @@ SETTABLE_FLAGS = 0x80 | 0x100 | 0x200 | 0x1000
 OFFLOAD_SIZES = ("gso_max_size", "gro_max_size", "gso_ipv4_max_size", "gro_ipv4_max_size")
 """Field names in the order to set them: the kernel copies a general size of up to 64 KiB to the IPv4 one."""
 
+_WORTH_KEEPING = 12
+"""Shorter listings are cheap, and usually a pod's, which must not displace the host's."""
 _INFO_OFFSET = 16
 _ATTRIBUTES_OFFSET = 32
 _INFO = struct.Struct("=BxHiII")
@@ -72,12 +74,26 @@ class LinkInfo:
     gro_ipv4_max_size: int | None = None
 
 
+class ListingParser:
+    """Parses complete listings. Every manager lists all links at each scan, and hardly any has changed."""
+
+    def __init__(self) -> None:
+        self._previous: dict[bytes, LinkInfo] = {}
+
+    def parse(self, messages: Sequence[bytes]) -> list[LinkInfo]:
+        """Return the links, reusing those of the previous listing. Thread-safe."""
+        previous, bodies = self._previous, (message[_INFO_OFFSET:] for message in messages)
+        parsed = {body: previous.get(body) or _parse_body(body) for body in bodies}
+        if len(parsed) >= _WORTH_KEEPING:
+            self._previous = parsed
+        return list(parsed.values())
+
+
 def parse_link(message: bytes) -> LinkInfo:
     """Read an ``RTM_NEWLINK`` message, netlink header included."""
     return _parse_body(bytes(message[_INFO_OFFSET:]))
 
 
-@functools.lru_cache(maxsize=256)  # most links are unchanged from one listing to the next
 def _parse_body(body: bytes) -> LinkInfo:
     _, _, index, flags, _ = _INFO.unpack_from(body)
     found = dict(nlattr.split(body, _INFO.size))

@@ -10,7 +10,7 @@ from typing import Any, Self
 
 from dragoman_hookspecs.rules import INTERFACE_NAME_BYTES
 from dragoman_kit import layouts, netns, nexthops, rtnl, wire
-from dragoman_kit.linkinfo import LinkInfo, parse_link, parse_sysctls
+from dragoman_kit.linkinfo import LinkInfo, ListingParser, parse_link, parse_sysctls
 from dragoman_kit.wire import Entry
 
 __all__ = ["LinkInfo", "Netlink"]
@@ -24,6 +24,7 @@ _FAMILIES = (socket.AF_INET, socket.AF_INET6)
 _CREATE = rtnl.NLM_F_CREATE | rtnl.NLM_F_EXCL
 _REPLACE = rtnl.NLM_F_CREATE | rtnl.NLM_F_REPLACE
 _DST_LEN_OFFSET = 17
+_LISTINGS = ListingParser()
 
 
 class Netlink(rtnl.Rtnl):
@@ -46,7 +47,10 @@ class Netlink(rtnl.Rtnl):
         """List all links. ``mentioning`` skips parsing those whose message has none of these values."""
         texts = [text.encode(errors="surrogateescape") if isinstance(text, str) else text for text in mentioning]
         messages = self.dump(layouts.LINK, _RTM_LINK + 2, {"ext_mask": _RTEXT_FILTER_SKIP_STATS})
-        return [parse_link(message) for message in messages if any(text in message for text in texts)]
+        if b"" in texts:
+            return _LISTINGS.parse(messages)
+        wanted = dict.fromkeys(message for message in messages for text in texts if text in message)
+        return [parse_link(message) for message in wanted]
 
     def link(self, name: str) -> LinkInfo | None:
         """Find a link by its name or one of its alternative names."""

@@ -62,7 +62,8 @@ class Advertised:
         alone = self._inventory.lookup(name)
         rules, pinned = self._rules(), pins(row for row in self._rows() if row.key.device == name)
         for pools in (pinned, {name: frozenset({None})}):
-            for decision in publication(rules, alone, pinned=pools).decisions:
+            cache = {name: self._decisions[name]} if name in self._decisions else None
+            for decision in publication(rules, alone, pinned=pools, cache=cache).decisions:
                 if not decision.refusal:
                     return self._known(decision, rules.driver)
         return None

@@ -15,7 +15,9 @@ from dragoman.model.errors import Refused, Unavailable
 from dragoman.model.publication import Publication
 from dragoman.model.slices import PoolSpec
 
-_DEBOUNCE_SECONDS = 0.1
+_DEBOUNCE_SECONDS, _MAX_DEBOUNCE_SECONDS = 0.1, 1.0
+_CPU_SHARE = 0.03
+"""Every claim requests a publication, whose cost grows with the inventory. The debounce keeps it near this share."""
 
 
 class SliceSink(Protocol):
@@ -67,6 +69,7 @@ class Publisher:
         self._retry_now = Wakeup()
         self._published: PoolSpec | None = None
         self._dropped: tuple[str, ...] = ()
+        self._cost = 0.0
         self._warn = LogOnce(logger.warning)
         self.state = PublishState()
 
@@ -96,11 +99,14 @@ class Publisher:
             while not await self._publish():
                 await self._retry_now.wait(self._clock, backoff.next())
             await self._changed.wait(self._clock)
-            await self._clock.sleep(_DEBOUNCE_SECONDS)
+            await self._clock.sleep(min(max(_DEBOUNCE_SECONDS, self._cost / _CPU_SHARE), _MAX_DEBOUNCE_SECONDS))
+            self._changed.clear()
 
     async def _publish(self) -> bool:
         """Publish the current pool. Return False if a retry may help."""
+        started = self._clock.monotonic()
         wanted = self._source()
+        self._cost = self._clock.monotonic() - started
         try:
             if wanted.pool != self._published:
                 await self._write(wanted.pool)

@@ -46,16 +46,17 @@ def to_record(row: AllocationRow, attachment: AttachmentRow | None, kind: parame
 
 
 def _parameters(values: JsonObject, own: Schema | None) -> Parameters:
-    decoded = _cached(msgspec.json.encode(values), cast("Hashable", own))
+    decoded, mutable = _cached(msgspec.json.encode(values), cast("Hashable", own))
     # Other claims share the cached object, so what a plugin could change in place is copied.
-    mutable = {f.name: value for f in fields(decoded) if not isinstance(value := getattr(decoded, f.name), _IMMUTABLE)}
-    return replace(decoded, **{name: deepcopy(value) for name, value in mutable.items()})
+    return Parameters(**decoded | {name: {} if decoded[name] == {} else deepcopy(decoded[name]) for name in mutable})
 
 
 @lru_cache(maxsize=128)
-def _cached(document: bytes, own: Schema | None) -> Parameters:
-    """Validation costs more than most hooks, and the claims of one template have the same parameters."""
-    return _decode(msgspec.json.decode(document), own)
+def _cached(document: bytes, own: Schema | None) -> tuple[dict[str, Any], list[str]]:
+    """Return the decoded fields and the names of the mutable ones. Validation costs more than most hooks."""
+    decoded = _decode(msgspec.json.decode(document), own)
+    values = {field.name: getattr(decoded, field.name) for field in fields(decoded)}
+    return values, [name for name, value in values.items() if not isinstance(value, _IMMUTABLE)]
 
 
 def _decode(values: JsonObject, own: Schema | None) -> Parameters:

@@ -5,6 +5,8 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
+import msgspec
+
 from dragoman.model.claims import ClaimRef, Consumer
 from dragoman.model.sandboxes import Sandbox
 from dragoman.model.states import AllocationState, AttachmentState
@@ -21,8 +23,8 @@ from dragoman_hookspecs import (
 )
 
 
-@dataclass(frozen=True, slots=True, kw_only=True, order=True)
-class AllocationKey:
+# Keys are structs because every step hashes them dozens of times, which a dataclass does in Python.
+class AllocationKey(msgspec.Struct, frozen=True, kw_only=True, order=True):
     """Primary key of an allocation. ``share_id`` is "" for a dedicated device."""
 
     claim_uid: str
@@ -93,8 +95,7 @@ class AllocationRow:
         return replace(self, prepared=answer.prepared or self.prepared, failure="")
 
 
-@dataclass(frozen=True, slots=True, kw_only=True, order=True)
-class AttachmentKey:
+class AttachmentKey(msgspec.Struct, frozen=True, kw_only=True, order=True):
     """Primary key of an attachment."""
 
     allocation: AllocationKey

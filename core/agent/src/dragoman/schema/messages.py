@@ -80,7 +80,7 @@ def described(error: BaseException) -> str:
 
 
 def _text(value: str, path: tuple[Segment, ...]) -> Iterator[Fault]:
-    if any("\ud800" <= character <= "\udfff" for character in value):
+    if not value.isascii() and any("\ud800" <= character <= "\udfff" for character in value):
         yield Fault(dotted(path), "holds bytes that are not UTF-8")
 
 
