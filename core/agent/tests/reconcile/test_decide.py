@@ -22,6 +22,7 @@ TABLE = {
     "claim without our devices": ({"goal": Goal.PREPARE}, None, None),
     "unprepare of an unknown claim": ({"goal": Goal.FREE}, None, None),
     "repeated prepare": (ASKED, {}, None),
+    "prepare for another pod": (ASKED | {"consumers_changed": True}, {}, "update consumers"),
     "prepare during a free": (ASKED, FREEING, "free"),
     "interrupted prepare": ({}, {"allocation": AllocationState.PREPARING}, "mark freeing"),
     "other devices": (REALLOCATED, {}, "mark freeing"),

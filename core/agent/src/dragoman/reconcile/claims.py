@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 
 from loguru import logger
 
@@ -133,10 +133,6 @@ class ClaimService:
             raise DeviceError(summarize(outcome.failed.values()))
         if claim is None and not outcome.rows:
             raise Unavailable(f"{ref} was unprepared meanwhile, and cannot be read now")
-        if claim is not None and any(row.reserved_for != claim.reserved_for for row in outcome.rows):
-            rows = context.ledger.of_claim(ref.uid)
-            context.ledger.put_allocations([replace(row, reserved_for=claim.reserved_for) for row in rows])
-            return await self._until_prepared(ref, None)
         await context.ledger.flush()
         return outcome
 

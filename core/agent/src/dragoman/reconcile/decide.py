@@ -44,6 +44,8 @@ class Action(enum.StrEnum):
     """Call `free_device` for detached devices in reverse order, release addresses, remove files, delete the rows."""
     PREPARE = "prepare"
     """Check and plan, write `PREPARING`, assign addresses, call `setup_device`, write the files, write `PREPARED`."""
+    UPDATE_CONSUMERS = "update consumers"
+    """Store the claim's `reservedFor` in its rows."""
     VERIFY = "verify"
     """Look for the link in the pod, by name or by identity."""
     RESTORE = "restore"
@@ -96,6 +98,7 @@ class ClaimState:
     has_sandbox: bool = False
     devices: tuple[DeviceState, ...] = ()
     files_written: bool = True
+    consumers_changed: bool = False
 
     def all_are(self, state: AllocationState) -> bool:
         """Return whether the claim has rows, and all of them in this state."""
@@ -174,6 +177,11 @@ RULES: tuple[ClaimRule | DeviceRule, ...] = (
         Action.PREPARE,
         "the kubelet asks for a claim that has no rows",
         lambda c: c.goal is Goal.PREPARE and bool(c.allocated) and not c.devices,
+    ),
+    ClaimRule(
+        Action.UPDATE_CONSUMERS,
+        "the kubelet asks again for a prepared claim, which is now reserved for other pods",
+        lambda c: c.consumers_changed and c.prepared and not c.unwanted,
     ),
     DeviceRule(
         Action.VERIFY,

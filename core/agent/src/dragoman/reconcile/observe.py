@@ -4,7 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 
+from dragoman.model.claims import Claim
 from dragoman.model.placement import Candidate, choose_sandbox
+from dragoman.model.plan import allocated_keys
 from dragoman.model.records import AllocationKey, AllocationRow, AttachmentRow
 from dragoman.model.sandboxes import Sandbox
 from dragoman.model.states import AttachmentState
@@ -34,7 +36,7 @@ class Observer:
         self.files = None
         self.guards.clear()
 
-    def observe(self, goal: Goal, allocated: frozenset[AllocationKey]) -> ClaimState:
+    def observe(self, goal: Goal, claim: Claim | None) -> ClaimState:
         """Return the claim's state. Never yields to the event loop, so the result is consistent."""
         ledger, table = self._context.ledger, self._context.sandboxes
         rows = ledger.of_claim(self._uid)
@@ -55,10 +57,11 @@ class Observer:
         self.sandbox = choose_sandbox(candidates)
         return ClaimState(
             goal=goal,
-            allocated=allocated,
+            allocated=allocated_keys(claim, self._context.driver) if claim else frozenset(),
             has_sandbox=self.sandbox is not None and self.sandbox.id in table.running,
             devices=tuple(self._device(row, attachments.get(row.key), namespaces) for row in rows),
             files_written=self.files is not None,
+            consumers_changed=claim is not None and any(row.reserved_for != claim.reserved_for for row in rows),
         )
 
     def _namespace(self, sandbox: Sandbox, inside: Sequence[AttachmentRow]) -> Presence:

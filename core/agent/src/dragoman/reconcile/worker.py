@@ -9,7 +9,6 @@ from dataclasses import dataclass, field, replace
 from dragoman.aio.backoff import Backoff
 from dragoman.model.claims import Claim
 from dragoman.model.errors import ClaimInUse, Failure
-from dragoman.model.plan import allocated_keys
 from dragoman.model.records import AllocationKey, AllocationRow, AttachmentRow
 from dragoman.model.states import AllocationState
 from dragoman.reconcile import allocation_steps, attachment_steps, describe
@@ -88,8 +87,7 @@ class Worker:
 
     async def _reconcile(self, request: Request, outcome: Outcome) -> None:
         context = self._context
-        allocated = allocated_keys(request.claim, context.driver) if request.claim else frozenset()
-        while step := next_step(state := self.observer.observe(request.goal, allocated), outcome.failed):
+        while step := next_step(state := self.observer.observe(request.goal, request.claim), outcome.failed):
             try:
                 async with context.managers.shared(row.manager for row in context.ledger.of_claim(self._uid)):
                     if step.device is None:
@@ -120,6 +118,10 @@ class Worker:
             case Action.PREPARE:
                 assert request.claim is not None
                 self.observer.files = await allocation_steps.prepare(context, request.claim)
+            case Action.UPDATE_CONSUMERS:
+                assert request.claim is not None
+                ledger.put_allocations([replace(row, reserved_for=request.claim.reserved_for) for row in rows])
+                self.observer.files = None
             case Action.WRITE_FILES:
                 self.observer.files = await describe.write_files(context, rows)
 
