@@ -119,3 +119,11 @@ def test_a_later_entry_of_the_class_does_not_widen_an_earlier_one():
 
 def test_a_claim_checked_without_its_class_may_have_values_that_need_permission():
     assert faults({"trust": True}, class_known=False) == {}
+
+
+def test_a_class_that_spans_managers_may_lock_a_parameter_of_any_installed_one():
+    plain = Kind(type="plain", applies=COMMON_KEYS)
+    configs = [OpaqueConfig(source="FromClass", driver="d", parameters={"mtu": 1400, "locked": ["trust"]})]
+    assert effective(configs, "d", "net", plain, installed=[plain, KIND])[0] == {"mtu": 1400}
+    with pytest.raises(InvalidConfig, match=r"locked\[0\]"):
+        effective(configs, "d", "net", plain, installed=[plain])

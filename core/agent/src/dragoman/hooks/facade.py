@@ -10,6 +10,7 @@ from dragoman.hooks.addresses import AddressHooks
 from dragoman.hooks.calls import NOTHING, About, Limits, PluginCalls, PluginError, PluginMissing, PluginTimeout, about
 from dragoman.hooks.lifecycle import Applied, Lifecycle, RunRequest
 from dragoman.hooks.watches import WatchClock
+from dragoman.model.parameters import Kind
 from dragoman.plugins import LoadedPlugin, PluginSet, PluginStatus, Sections
 from dragoman_hookspecs import (
     Allocation,
@@ -59,6 +60,11 @@ class ManagerInfo:
     parameters: Schema | None
     enabled: bool
     """False stops new allocations. Devices in use keep working."""
+
+    @property
+    def kind(self) -> Kind:
+        """The parameters that its devices take."""
+        return Kind(type=self.type, applies=self.applies, own=self.parameters)
 
 
 class Hooks:

@@ -8,7 +8,6 @@ from dataclasses import dataclass, replace
 from dragoman.hooks import Hooks, PluginMissing
 from dragoman.inventory.health import HealthBoard
 from dragoman.inventory.scanner import NodeInventory
-from dragoman.model.parameters import Kind
 from dragoman.model.plan import Known
 from dragoman.model.pools import pins
 from dragoman.model.publication import Decision, DecisionCache, Publication, Publishing, publication
@@ -96,7 +95,7 @@ class Advertised:
         attributes = without_core_attributes(decision.device.attributes, driver=driver)
         return Known(
             device=replace(decision.device, attributes=attributes),
-            kind=Kind(type=info.type, applies=info.applies, own=info.parameters),
+            kind=info.kind,
             distribution=info.distribution,
             version=info.version,
             logical_pool=decision.pool,

@@ -68,11 +68,13 @@ def effective(
     others: Collection[Kind] = (),
     *,
     class_known: bool = True,
+    installed: Collection[Kind] = (),
 ) -> tuple[JsonObject, Parameters]:
     """Return the parameters of a device of ``kind``, as JSON and decoded.
 
     ``others`` are the kinds of the claim's other devices: an entry may cover several kinds, and each takes the keys
     that apply to it. A key that applies to none of them is refused with the list of those that do.
+    A class may span managers, so its policy may name the parameters of all ``installed`` kinds.
     Without ``class_known``, a class or a claim is checked alone: the policy must be valid, but is not enforced.
     Raises ``InvalidConfig`` with every fault and its path.
     """
@@ -84,7 +86,7 @@ def effective(
     faults = [_not_applicable(key, kind) for key in sorted(merged.keys() - known)]
     try:
         policies = policy.parse(
-            (each.parameters for each in of_class), [each.own for each in (kind, *others) if each.own]
+            (each.parameters for each in of_class), [each.own for each in (kind, *others, *installed) if each.own]
         )
         faults += policy.violations(policies, merge(of_class, driver, request), merged, kind.own) if class_known else []
     except InvalidConfig as error:

@@ -93,7 +93,9 @@ def allocated_keys(claim: Claim, driver: str) -> frozenset[AllocationKey]:
     return frozenset(key_of(claim, result) for result in own_results(claim, driver))
 
 
-def plan_claim(claim: Claim, driver: str, pool: str, find: Callable[[str], Known | None]) -> list[Planned]:
+def plan_claim(
+    claim: Claim, driver: str, pool: str, find: Callable[[str], Known | None], installed: Sequence[Kind] = ()
+) -> list[Planned]:
     """Plan the devices of a claim in the order of its allocation.
 
     Raises ``UnusableClaim`` naming a device that this node does not have, or ``InvalidConfig`` naming the fields.
@@ -107,7 +109,7 @@ def plan_claim(claim: Claim, driver: str, pool: str, find: Callable[[str], Known
     known = [_find(claim, result, pool, find) for result in results]
     kinds = [each.kind for each in known]
     return [
-        _plan(claim, position, result, each, [kind for kind in kinds if kind.type != each.kind.type])
+        _plan(claim, position, result, each, [kind for kind in kinds if kind.type != each.kind.type], installed)
         for position, (result, each) in enumerate(zip(results, known, strict=True))
     ]
 
@@ -122,12 +124,21 @@ def _find(claim: Claim, result: AllocationResult, pool: str, find: Callable[[str
     return known
 
 
-def _plan(claim: Claim, position: int, result: AllocationResult, known: Known, others: Sequence[Kind]) -> Planned:
+def _plan(
+    claim: Claim,
+    position: int,
+    result: AllocationResult,
+    known: Known,
+    others: Sequence[Kind],
+    installed: Sequence[Kind],
+) -> Planned:
     values: JsonObject = {}
     parameters = Parameters()
     if not result.admin_access:  # nothing is set up for admin access, so there is nothing to configure
         try:
-            values, parameters = effective(claim.config, result.driver, result.request, known.kind, others)
+            values, parameters = effective(
+                claim.config, result.driver, result.request, known.kind, others, installed=installed
+            )
         except InvalidConfig as error:
             raise _named(error, claim, result) from None
     allocation = Allocation(

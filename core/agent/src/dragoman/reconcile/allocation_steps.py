@@ -18,7 +18,8 @@ from dragoman_hookspecs import DeviceError, DragomanError, Prepared
 
 async def prepare(context: EngineContext, claim: Claim) -> Mapping[str, tuple[str, ...]]:
     """Prepare all devices of a claim and return the metadata's CDI ids. A failure may leave PREPARING rows."""
-    planned = plan_claim(claim, context.driver, context.pool, context.find)
+    installed = [info.kind for info in context.hooks.managers()]
+    planned = plan_claim(claim, context.driver, context.pool, context.find, installed)
     for each in planned:
         await _check_config(context, each)
     managers = {each.known.kind.type for each in planned}

@@ -56,10 +56,9 @@ class EngineContext:
     def kind(self, manager: str) -> Kind | None:
         """Return the parameters that a manager takes, or None if it is not loaded."""
         try:
-            info = self.hooks.manager(manager)
+            return self.hooks.manager(manager).kind
         except PluginMissing:
             return None
-        return Kind(type=info.type, applies=info.applies, own=info.parameters)
 
     def record(self, row: AllocationRow, attachment: AttachmentRow | None = None) -> Record:
         """Return a row as hooks see it."""

@@ -83,7 +83,9 @@ def request_errors(
     for kind in (each for each in kinds if len(keys & each.keys) == most):
         manager = plugins.managers.get(kind.type)
         try:
-            _, parameters = effective(configs, driver, request, kind, others, class_known=class_known)
+            _, parameters = effective(
+                configs, driver, request, kind, others, class_known=class_known, installed=plugins.kinds
+            )
             verdicts.append(list(manager.check_parameters(parameters)) if manager and manager.check_parameters else [])
         except InvalidConfig as error:
             verdicts.append(error.faults)
