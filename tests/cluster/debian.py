@@ -22,15 +22,20 @@ def unpack(root: Path, *packages: str) -> None:
         _unpack(Path(apt), root, packages)
 
 
+def private_apt(folder: Path, *suites: str) -> dict[str, str]:
+    """Create an empty apt state for these suites in a folder, and return the environment that selects it."""
+    for part in ("lists/partial", "cache/archives/partial", "empty"):
+        (folder / part).mkdir(parents=True)
+    (folder / "status").touch()
+    source = f"deb [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] {_archive()}"
+    (folder / "sources.list").write_text("".join(f"{source} {suite} main\n" for suite in suites))
+    (folder / "apt.conf").write_text(_CONFIG.format(apt=folder))
+    return dict(os.environ, APT_CONFIG=str(folder / "apt.conf"))
+
+
 def _unpack(apt: Path, root: Path, packages: Sequence[str]) -> None:
-    for part in ("lists/partial", "cache/archives/partial", "empty", "packages"):
-        (apt / part).mkdir(parents=True)
-    (apt / "status").touch()
-    keys = "/usr/share/keyrings/debian-archive-keyring.gpg"
-    (apt / "sources.list").write_text(f"deb [signed-by={keys}] {_archive()} {SUITE} main\n")
-    config = apt / "apt.conf"
-    config.write_text(_CONFIG.format(apt=apt))
-    env = dict(os.environ, APT_CONFIG=str(config))
+    env = private_apt(apt, SUITE)
+    (apt / "packages").mkdir()
     again(lambda: _download(apt / "packages", packages, env))
     for package in sorted((apt / "packages").iterdir()):
         run(["dpkg", "--extract", package, root])

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import os
 import shutil
 import tempfile
 from collections.abc import Iterator
@@ -12,8 +11,6 @@ from pathlib import Path
 from tests.cluster import debian
 from tests.cluster.tools import again, run
 
-_KEYS = "/usr/share/keyrings/debian-archive-keyring.gpg"
-
 
 class Apt:
     """A private apt state for one Debian release and its backports."""
@@ -22,13 +19,7 @@ class Apt:
         self._folder = folder
         self._backports = f"{release}-backports"
         self._archives = folder / "cache/archives"
-        self._env = dict(os.environ, APT_CONFIG=str(folder / "apt.conf"))
-        for part in ("lists/partial", "cache/archives/partial", "empty"):
-            (folder / part).mkdir(parents=True)
-        (folder / "status").touch()
-        (folder / "apt.conf").write_text(debian._CONFIG.format(apt=folder))
-        source = f"deb [signed-by={_KEYS}] {debian._archive()}"
-        (folder / "sources.list").write_text(f"{source} {release} main\n{source} {self._backports} main\n")
+        self._env = debian.private_apt(folder, release, self._backports)
         self._get("update")
 
     def assume_host_packages(self) -> None:
