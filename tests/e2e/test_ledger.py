@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
+import signal
 import sqlite3
 
 import pytest
 
-from tests.e2e.trial import MakeTrial, Trial
+from tests.e2e.trial import MakeTrial, Trial, eventually
 
 
 def damage(trial: Trial) -> None:
@@ -91,3 +92,21 @@ async def test_a_state_folder_that_cannot_be_used_is_reported_in_one_line(make_t
     else:
         (trial.node.state_dir / "ledger.db").mkdir()
     await refuses(trial, str(trial.node.state_dir))
+
+
+async def test_a_rebuild_after_a_take_back_waits_for_a_disconnected_runtime(make_trial: MakeTrial) -> None:
+    trial = await make_trial(logging={"level": "info"})
+    await trial.start()
+    old, new = trial.agent, trial.another_agent("new")
+    await new.start()
+    await trial.node.runtime.nri.stop()
+    await eventually(lambda: "no NRI socket" in old.log.read_text(), "the old agent is disconnected")
+    old.send(signal.SIGSTOP)
+    await new.kill()
+    damage(trial)
+    old.send(signal.SIGCONT)
+    await eventually(lambda: old.log.read_text().count("agent is active") == 2, "the old agent is back")
+    await trial.node.runtime.nri.start()
+    await old.ready()
+    meanwhile = old.log.read_text().partition("set aside")[2].partition("the ledger is rebuilt")[0]
+    assert "sandboxes synchronized" in meanwhile or "has not listed its sandboxes" in meanwhile

@@ -291,7 +291,8 @@ class Agent:
 
     async def catch_up(self) -> None:
         """Process the sandboxes that started or stopped while the gate was closed."""
-        await self._sandboxes.resynchronize()
+        if self._nri.state.synchronized:  # otherwise the list is stale, and the next connection brings a new one
+            await self._sandboxes.resynchronize()
 
     async def become_passive(self) -> None:
         """Stop everything that changes devices, slices or claim status. The sockets stay open."""
