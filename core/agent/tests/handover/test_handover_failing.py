@@ -209,3 +209,31 @@ async def test_a_lock_that_cannot_be_used_when_it_is_taken_back_is_tried_again(w
     lock.rmdir()
     await world.clock.advance(RETRY_DELAY)
     assert (old.state, old.lock.held) == (State.ACTIVE, True)
+
+
+@pytest.mark.parametrize("recovering", [False, True])
+async def test_a_passive_agent_that_is_stopping_does_not_take_the_lock_back(world: World, recovering: bool) -> None:
+    old = await world.active()
+    new = world.agent(old)
+    await new.handover.take()
+    if recovering:
+        old.node.hangs = "recover"
+        new.die()
+        await world.clock.advance(RETRY_DELAY)
+    await old.handover.interrupt()
+    new.die()
+    await world.clock.advance(RETRY_DELAY)
+    assert (old.state, old.lock.held) == (State.PASSIVE, False)
+
+
+async def test_a_handover_that_finishes_during_shutdown_is_not_taken_back(world: World) -> None:
+    old = await world.active()
+    new = world.agent(old)
+    async with old.gate.operation("prepare claim default/c1"):
+        taking = asyncio.create_task(new.handover.take())
+        await world.clock.settle()
+        await old.handover.begin_shutdown()
+    await taking
+    new.die()
+    await world.clock.advance(RETRY_DELAY)
+    assert (old.state, old.lock.held) == (State.PASSIVE, False)

@@ -212,6 +212,7 @@ class Agent:
 
     async def _stop(self) -> None:
         """Stop in reverse. Devices, files, guards, rows and slices stay."""
+        await self._handover.begin_shutdown()
         await self._operations.stop()
         if self._serving:
             await self._kubelet.stop()

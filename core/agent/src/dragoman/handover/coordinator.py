@@ -291,7 +291,7 @@ class Handover:
     async def _take_back(self) -> None:
         # Until this agent has the lock, calls are forwarded to the other agent and retried.
         self._gate.forward()
-        while True:
+        while not self._stopping:
             try:
                 await self._lock.acquire()
                 await self._become_active(on_failure=State.PASSIVE)
@@ -309,9 +309,15 @@ class Handover:
             self._draining.uncancel()
         return HandoverRefused(_STOPPING)
 
+    async def begin_shutdown(self) -> None:
+        """Refuse further handovers, and never take the lock back. A handover that is draining may still finish."""
+        self._stopping = True
+        if self._watch is not None:
+            await cancel_and_wait(self._watch)
+
     async def interrupt(self) -> None:
         """For shutdown: cancel a handover that is still draining, and refuse further ones."""
-        self._stopping = True
+        await self.begin_shutdown()
         if self._state.state is State.DRAINING and self._draining is not None:
             self._draining.cancel()
             await self._drained.wait()
