@@ -67,12 +67,14 @@ async def test_a_silent_client_is_disconnected():
         assert await ask(port, None) is None
 
 
-async def test_connections_past_the_limit_are_closed():
+async def test_slow_clients_do_not_lock_out_a_probe():
     async with serving() as port:
         with contextlib.ExitStack() as idle:
-            for _ in range(server.MAX_CONNECTIONS):
-                idle.enter_context(socket.create_connection(("127.0.0.1", port)))
-            assert await ask(port, None) is None
+            oldest = idle.enter_context(socket.create_connection(("127.0.0.1", port), timeout=50))
+            for _ in range(server.MAX_CONNECTIONS - 1):
+                idle.enter_context(socket.create_connection(("127.0.0.1", port))).sendall(b"GET /hea")
+            assert await ask(port, "GET /healthz") == (200, b"ok\n")
+            assert oldest.recv(1) == b""
 
 
 async def test_a_client_that_resets_leaves_no_traceback(capfd):

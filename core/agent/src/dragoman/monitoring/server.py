@@ -7,6 +7,7 @@ Each is then answered in a thread.
 from __future__ import annotations
 
 import asyncio
+import contextlib
 import socket
 import threading
 from collections.abc import Callable
@@ -19,7 +20,7 @@ from loguru import logger
 
 _CONTENT_TYPE: Final = "text/plain; version=0.0.4; charset=utf-8"
 MAX_CONNECTIONS: Final = 64
-"""Per listening socket; further connections are closed at once."""
+"""Per listening socket; one more disconnects the oldest, so slow clients cannot lock out a probe."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -43,7 +44,8 @@ def listen(host: str, port: int) -> socket.socket:
 
 async def serve(listener: socket.socket, endpoints: Endpoints) -> None:
     """Answer connections until cancelled. The caller closes the socket."""
-    slots = threading.Semaphore(MAX_CONNECTIONS)
+    slots = threading.Semaphore(2 * MAX_CONNECTIONS)  # a thread may outlive its evicted connection
+    connections = _Connections()
 
     def answer(connection: socket.socket) -> None:
         try:
@@ -54,16 +56,36 @@ async def serve(listener: socket.socket, endpoints: Endpoints) -> None:
             logger.exception("cannot answer a monitoring request")
         finally:
             slots.release()
-            connection.close()
+            connections.close(connection)
 
     listener.setblocking(False)
     while True:
         connection, _ = await asyncio.get_running_loop().sock_accept(listener)
         if slots.acquire(blocking=False):
+            connections.add(connection)
             threading.Thread(target=answer, args=(connection,), name="monitoring", daemon=True).start()
         else:
             connection.close()
         await asyncio.sleep(0)  # sock_accept does not yield while connections are queued
+
+
+class _Connections:
+    """The open connections, oldest first. Thread-safe."""
+
+    def __init__(self) -> None:
+        self._open: list[socket.socket] = []
+        self._lock = threading.Lock()
+
+    def add(self, connection: socket.socket) -> None:
+        with self._lock, contextlib.suppress(OSError):
+            self._open.append(connection)
+            if len(self._open) > MAX_CONNECTIONS:
+                self._open.pop(0).shutdown(socket.SHUT_RDWR)  # wakes its thread, which closes it
+
+    def close(self, connection: socket.socket) -> None:
+        with self._lock, contextlib.suppress(ValueError):
+            self._open.remove(connection)
+        connection.close()
 
 
 class _Handler(BaseHTTPRequestHandler):
