@@ -55,3 +55,8 @@ async def test_watch_outlives_an_api_error_and_shows_the_next_state(tmp_path):
         finally:
             process.kill()
             await process.communicate()
+
+
+def test_only_the_drivers_health_taint_counts_as_unhealthy():
+    devices = [{"name": key, "taints": [{"key": key, "effect": "NoSchedule"}]} for key in ("d/unhealthy", "d/reserved")]
+    assert overview(ClusterObjects(slices=[slice_of(1, *devices)]), "d")["pools"][0]["unhealthy"] == 1

@@ -98,7 +98,7 @@ def _devices(found: ClusterObjects, driver: str) -> Iterator[JsonObject]:
         for raw in (spec.get("devices") or ()) if spec["pool"]["generation"] == newest[node] else ():
             device, held = raw.get("basic", raw), holders[node, raw["name"]]
             attributes = device.get("attributes", {})
-            tainted = any(taint["effect"] != "None" for taint in device.get("taints", ()))
+            tainted = any(taint["key"] == f"{driver}/unhealthy" for taint in device.get("taints", ()))
             yield {
                 "node": node,
                 "published": True,
