@@ -97,16 +97,22 @@ def plugin_problems(plugins: Sequence[JsonObject], settings: Settings) -> Iterat
             reason, advice = _PLUGIN_PROBLEMS[plugin["state"]]
             yield Problem(reason=reason, message=f"plugin {plugin['name']}: {plugin['reason']}", advice=advice)
     installed = [plugin for plugin in plugins if plugin["state"] != "not-available"]
+    # A plugin that was not imported has no known settings key. Most are named like their key.
+    unimported = [each["name"] for each in installed if not each["settings_key"] and each["state"] != "duplicate"]
+    explained = {name.replace("-", "").replace("_", "").lower() for name in unimported}
     parts = {"deviceManagerConfigs": settings.device_manager_configs, "pluginConfigs": settings.plugin_configs}
     for part, sections in parts.items():
         keys = [each["settings_key"] for each in installed if bool(each["type"]) == (part == "deviceManagerConfigs")]
         for key, section in sections.items():
-            if key not in keys and section.get("enabled") is not False:
+            if key not in keys and key.lower() not in explained and section.get("enabled") is not False:
                 standard = key in MANAGER_TYPES and part == "deviceManagerConfigs"
+                advice = f"install {f'dragoman-{key.lower()}' if standard else 'the plugin'} or correct the key"
+                if unimported and not standard:
+                    advice += f", unless it belongs to a plugin that is blocked or failed: {some(unimported)}"
                 yield Problem(
                     reason="PluginMissing",
                     message=f"no plugin on this node reads {part}.{key}{'' if standard else suggestion(key, keys)}",
-                    advice=f"install {f'dragoman-{key.lower()}' if standard else 'the plugin'} or correct the key",
+                    advice=advice,
                 )
 
 

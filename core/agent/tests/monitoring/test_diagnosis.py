@@ -1,0 +1,25 @@
+"""Settings sections of plugins that are installed but were not imported."""
+
+from dataclasses import asdict
+
+import pytest
+
+from dragoman.config import Settings
+from dragoman.monitoring.diagnosis import plugin_problems
+from dragoman.plugins import PluginState, PluginStatus
+
+
+def problems(name, state, **sections):
+    return list(plugin_problems([asdict(PluginStatus(name=name, state=PluginState(state)))], Settings(**sections)))
+
+
+@pytest.mark.parametrize(
+    ("state", "reasons"), [("blocked", []), ("failed", ["PluginFailed"]), ("incompatible", ["PluginFailed"])]
+)
+def test_an_installed_plugin_is_not_reported_as_missing(state, reasons):
+    assert [each.reason for each in problems("rxqueue", state, device_manager_configs={"rxQueue": {}})] == reasons
+
+
+def test_the_advice_names_a_blocked_plugin_only_if_the_section_may_be_its_own():
+    found = problems("addresses", "blocked", device_manager_configs={"vlan": {}}, plugin_configs={"cniIpam": {}})
+    assert ["addresses" in each.advice for each in found] == [False, True]
