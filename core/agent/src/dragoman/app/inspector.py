@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import contextlib
 from collections.abc import Callable, Iterator
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 
 from dragoman.app.reload import LiveSettings
 from dragoman.app.views import allocation_views, device_views, plugin_views
@@ -71,27 +71,29 @@ class Inspector:
     def snapshot(self) -> Snapshot:
         """Return the whole state, with the problems that block readiness first."""
         settings, plugins = self.live.now, self.plugins()
+        common = Snapshot(
+            problems=[*self._readiness_problems(), *self._warnings(), *diagnosis.plugin_problems(plugins, settings)],
+            plugins=plugins,
+            config_valid=not (self.live.file_error or self.live.node_config_error),
+            api_requests=self.clients.kube.client.requests,
+        )
         try:
             devices, allocations = self.devices(), self.allocations()
         except Unavailable:
-            return Snapshot(problems=list(self._readiness_problems()), plugins=plugins)
+            return common
         known = [(each.device, each.manager) for each in self.inventory.merged().devices]
-        return Snapshot(
+        return replace(
+            common,
             problems=[
-                *self._readiness_problems(),
-                *self._warnings(),
-                *diagnosis.plugin_problems(plugins, settings),
+                *common.problems,
                 *diagnosis.device_problems(devices),
                 *diagnosis.pool_problems(settings.pools, known),
                 *diagnosis.claim_problems(allocations),
             ],
-            plugins=plugins,
             devices=devices,
             allocations=allocations,
             pools=diagnosis.pool_usage(settings.pools, devices),
-            config_valid=not (self.live.file_error or self.live.node_config_error),
             pods_waiting=len(self.current.engine.sandboxes.waiting()),
-            api_requests=self.clients.kube.client.requests,
             links=list(self._pod_links()) if settings.monitoring.traffic_counters else (),
         )
 
