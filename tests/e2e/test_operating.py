@@ -2,6 +2,7 @@
 
 import asyncio
 import contextlib
+import fcntl
 import json
 import os
 import signal
@@ -159,3 +160,33 @@ async def test_a_failed_attach_is_counted_and_shown(trial):
 
     await eventually(is_counted, "the error is counted")
     assert "dragoman_pods_waiting 1.0" in await trial.agent.ask("metrics")
+
+
+async def test_a_driver_name_that_the_node_config_drops_stays_while_claims_are_prepared(make_trial):
+    trial = await make_trial(driverName="other.example.com")
+    trial.apply(node_config({"driverName": "net.dragoman.dev"}))
+    await trial.start()
+    trial.start_pod("red")
+    await trial.running("red")
+    trial.api.delete("nodeconfigs", "sandbox")
+    await shows(trial, "RestartRequired")
+    for _ in range(2):
+        await trial.agent.kill()
+        status = await trial.start()
+        assert (status["driver"], status["settings"]["needRestart"]) == ("net.dragoman.dev", ["driverName"])
+
+
+async def test_an_agent_that_waits_for_the_lock_reports_its_rejected_settings(make_trial):
+    trial = await make_trial()
+    trial.apply(node_config({"deviceManagerConfigs": {"dummy": {"count": -1}}}))
+
+    async def is_served():
+        with contextlib.suppress(OSError):
+            return bool(await metrics())
+
+    with (trial.node.state_dir / "lock").open("w") as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        await trial.agent.launch()
+        await eventually(is_served, "the agent serves metrics")
+        found = await metrics()
+    assert (found["dragoman_config_valid"], found['dragoman_problems{reason="InvalidSpec"}']) == (0, 1)

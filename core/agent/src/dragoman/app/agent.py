@@ -23,7 +23,7 @@ from dragoman.app.control_api import ControlApi
 from dragoman.app.inspector import Inspector
 from dragoman.app.measured import MeasuredClaims, MeasuredSandboxes
 from dragoman.app.operations import Operations
-from dragoman.app.reload import LiveSettings
+from dragoman.app.reload import KEPT_LAYER, LiveSettings
 from dragoman.control import forwarding, namespace_check
 from dragoman.control import handover as control_handover
 from dragoman.control.server import ControlServer
@@ -60,16 +60,19 @@ NRI_SYNC_TIMEOUT = 5.0
 """Seconds that start-up waits for the runtime to list its sandboxes. The guards protect pods even without it."""
 DRIVER_KEY = "driver name"
 """Key in the ledger for the driver name under which its rows were prepared."""
+DRIVER_ORIGIN_KEY = "driver name origin"
+"""Key in the ledger for the settings layer that set that name."""
 
 
 class DriverChanged(DragomanError):
-    """The driver name changed while claims are prepared under the old one."""
+    """The driver name changed while claims are prepared under the old one, which the layer ``origin`` had set."""
 
-    def __init__(self, name: str, previous: str) -> None:
+    def __init__(self, name: str, previous: str, origin: str) -> None:
         super().__init__(
             f"driverName is {name}, but claims are still prepared as {previous}: set it back, or drain the node first"
         )
         self.previous = previous
+        self.origin = origin
 
 
 class Agent:
@@ -235,8 +238,10 @@ class Agent:
         self._ledger = Ledger.open(settings.paths.state_dir, wiring.boot_id(settings), expected=await self._has_specs())
         previous = self._ledger.meta(DRIVER_KEY)
         if previous not in {None, settings.driver_name} and self._ledger.allocations():
-            raise DriverChanged(settings.driver_name, str(previous))
+            raise DriverChanged(settings.driver_name, str(previous), self._ledger.meta(DRIVER_ORIGIN_KEY) or "")
         self._ledger.set_meta(DRIVER_KEY, settings.driver_name)
+        if (origin := self._live.loaded.origin("driverName")) not in {KEPT_LAYER, self._ledger.meta(DRIVER_ORIGIN_KEY)}:
+            self._ledger.set_meta(DRIVER_ORIGIN_KEY, origin)
         context = replace(
             self._clients.engine_context(self._ledger, self.hooks, self._node, self._advertised.find),
             on_rows_changed=self._rows_changed,

@@ -23,6 +23,9 @@ from dragoman.config.watching import FileWatcher
 from dragoman.schema.types import below
 from dragoman_hookspecs import Descriptor, DragomanError, InvalidConfig, JsonObject, json_key
 
+KEPT_LAYER = "prepared claims"
+"""The origin of a driver name that ``keep_driver`` has put in force."""
+
 Apply = Callable[[Settings], Awaitable[None]]
 """Passes settings to the plugins, or raises ``DragomanError`` and leaves the old ones in place."""
 
@@ -87,7 +90,7 @@ class LiveSettings:
 
     def keep_driver(self, name: str) -> None:
         """Continue under the driver name of the prepared claims; the configured one waits for a later restart."""
-        self.loaded = self.loaded.keeping(check([Layer("prepared claims", {"driverName": name})]), ["driver_name"])
+        self.loaded = self.loaded.keeping(check([Layer(KEPT_LAYER, {"driverName": name})]), ["driver_name"])
         self.need_restart = ("driverName",)
 
     def save(self) -> None:

@@ -16,6 +16,7 @@ from dragoman.app import wiring
 from dragoman.app.agent import Agent, DriverChanged
 from dragoman.app.reload import LiveSettings
 from dragoman.config import Settings, last_applied
+from dragoman.config.kinds import NODE_CONFIG
 from dragoman.config.loading import Source
 from dragoman.config.redaction import redact_settings
 from dragoman.kube.access import Access
@@ -58,7 +59,9 @@ async def run_agent(source: Source, *, debug: bool) -> None:
         try:
             await Agent(live, plugins, node_config).run(stopped)
         except DriverChanged as error:
-            if "driverName" not in (live.node_config or {}).get("spec", ()):
+            if "driverName" not in (live.node_config or {}).get("spec", ()) and not error.origin.startswith(
+                NODE_CONFIG
+            ):
                 raise
             # One edit of a ClusterConfig must not put the agents of all busy nodes into a crash loop.
             logger.error("{}; continuing as {}", error, error.previous)
