@@ -126,7 +126,7 @@ def test_settings_and_manifests_pass_config_check(page, tmp_path):
     done = config_check(blocks(page, "yaml"), tmp_path)
 
     assert done.exit_code == 0, done.output
-    assert "0 errors" in done.stderr
+    assert "0 faults" in done.stderr
 
 
 @pytest.mark.parametrize("page", [FIRST_CLAIM, "docs/parameters.md"])

@@ -121,4 +121,4 @@ def test_an_object_in_a_file_and_on_standard_input_is_checked_once(tmp_path):
     assert "*id001" in text
     (tmp_path / "a.yaml").write_text(text)
     result = CliRunner().invoke(main, ["config", "check", str(tmp_path), "-f", "-"], input=text.encode("utf-16"))
-    assert (result.exit_code, result.stderr) == (1, "1 checked, 2 errors\n")
+    assert (result.exit_code, result.stderr) == (1, "1 checked, 2 faults\n")

@@ -98,7 +98,7 @@ def test_show_warns_of_what_is_ignored(folder: Path) -> None:
 def test_check_of_good_files_is_exit_code_0(folder: Path) -> None:
     result = check(folder / "settings.yaml", folder / "conf.d" / "10.yaml")
     assert (result.exit_code, result.stdout) == (0, "")
-    assert "2 checked, 0 errors" in result.stderr
+    assert "2 checked, 0 faults" in result.stderr
     assert "deviceManagerConfigs.zzz is not checked" in result.stderr
 
 
@@ -127,7 +127,7 @@ def test_check_reports_a_malformed_section_once(tmp_path: Path) -> None:
     path.write_text("deviceManagerConfigs: {dummy: 3}\n")
     result = check(path)
     assert result.stdout.count("deviceManagerConfigs.dummy") == 1
-    assert "1 error" in result.stderr
+    assert "1 fault" in result.stderr
 
 
 @pytest.mark.parametrize("args", [[], ["no-such-file"], ["-x"]])
@@ -172,7 +172,7 @@ def test_check_takes_one_document_among_empty_ones_as_the_agent_does(tmp_path: P
     path.write_text("---\n---\nnri: {index: '10'}\n---\n")
     assert check_file(path).settings.nri.index == "10"
     result = check(path)
-    assert (result.exit_code, result.stderr.splitlines()[-1]) == (0, "1 checked, 0 errors")
+    assert (result.exit_code, result.stderr.splitlines()[-1]) == (0, "1 checked, 0 faults")
 
 
 def test_check_takes_a_node_config_among_manifests(tmp_path: Path) -> None:

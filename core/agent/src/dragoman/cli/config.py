@@ -44,5 +44,6 @@ def check_config(ctx: click.Context, files: Sequence[Path], more: Sequence[Path]
     for fault in results.faults:
         click.echo(printable(str(fault)))
     count = len(results.faults)
-    click.echo(f"{results.checked} checked, {count} {'error' if count == 1 else 'errors'}", err=True)
+    # Released wording, which scripts may match.
+    click.echo(f"{results.checked} checked, {count} {'fault' if count == 1 else 'faults'}", err=True)
     ctx.exit(1 if results.faults else 0)
