@@ -1,5 +1,7 @@
 """Today's agent takes over a node from the released agent while pods are running."""
 
+import asyncio
+import json
 import socket
 import subprocess
 import sys
@@ -27,6 +29,7 @@ DISTRIBUTIONS = [
 ]
 HERE = Path(__file__).parent
 PODS = ("two", "share")
+VIEWS = ("agent status", "devices -o json", "allocations -o json", "plugins -o json", "config show -o json")
 
 pytestmark = [pytest.mark.kernel, pytest.mark.asyncio(loop_scope="session")]
 prepare_environment()
@@ -60,6 +63,30 @@ def links(trial):
     }
 
 
+def key_types(value, path):
+    """Yield the path and type of everything in a JSON value. The items of a list share a path."""
+    yield path, type(value).__name__
+    if isinstance(value, dict):
+        for key, item in value.items():
+            yield from key_types(item, f"{path}.{key}")
+    elif isinstance(value, list):
+        for item in value:
+            yield from key_types(item, f"{path}[]")
+
+
+async def json_keys(trial):
+    """Return the keys and types that the command line of the active agent's version prints."""
+    found = set()
+    for view in VIEWS:
+        command = [trial.agent.python, "-m", "dragoman", "--config", trial.node.settings_file, *view.split()]
+        output = json.loads(await asyncio.to_thread(subprocess.check_output, command))
+        if view.startswith("config"):
+            found.update(key_types({row["path"]: row for row in output}, view))
+        else:
+            found.update(key_types(output, view))
+    return found
+
+
 @pytest.mark.parametrize("how", ["handover", "kill"])
 async def test_pods_keep_their_links_and_everything_is_freed(released_python, how):
     async with workplace() as make:
@@ -78,6 +105,7 @@ async def test_pods_keep_their_links_and_everything_is_freed(released_python, ho
         await trial.running(*PODS)
         before, slices = links(trial), set(trial.slice_versions())
         assert set(before) == {("two", "net1"), ("two", "net2"), ("share", "net1")}
+        released_keys = await json_keys(trial) if how == "handover" else set()
 
         if how == "kill":
             await old.kill()
@@ -87,6 +115,7 @@ async def test_pods_keep_their_links_and_everything_is_freed(released_python, ho
         await trial.running("later")
         if how == "handover":
             assert await old.terminate() == 0
+            assert released_keys - await json_keys(trial) == set()
 
         assert links(trial) == before
         assert set(trial.slice_versions()) == slices
