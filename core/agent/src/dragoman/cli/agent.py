@@ -10,7 +10,7 @@ import click
 from dragoman.cli.agent_client import ask
 from dragoman.cli.main import Options
 from dragoman.cli.output import dump
-from dragoman.config import Settings, last_applied
+from dragoman.config import Settings
 from dragoman.control.client import AgentUnreachable, Connection
 from dragoman.kubelet.environment import prepare_environment
 from dragoman.kubelet.sockets import remove_dead_sockets
@@ -42,8 +42,7 @@ def status(options: Options, output: str) -> None:
 @click.pass_obj
 def withdraw(options: Options) -> None:
     """Delete this node's ResourceSlices, to uninstall. Stopping the agent leaves them in place."""
-    # The NodeConfig may have set the driver name.
-    settings = options.source.load(last_applied.read(options.load().settings.paths.state_dir)).settings
+    settings = options.load_applied().settings
     if asyncio.run(_is_running(options.control_socket)):
         raise click.ClickException("an agent runs on this node and would publish its slices again: stop it first")
     remove_dead_sockets(settings.paths.kubelet_root, settings.driver_name)

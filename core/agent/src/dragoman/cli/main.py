@@ -66,6 +66,12 @@ class Options:
         """Load the settings from files and environment. Raises ``SettingsError``."""
         return self.source.load()
 
+    def load_applied(self) -> Loaded:
+        """Like ``load``, with the NodeConfig that this node's agent applied last. It may set the driver name."""
+        from dragoman.config import last_applied  # noqa: PLC0415 - as above
+
+        return self.source.load(last_applied.read(self.load().settings.paths.state_dir))
+
     @staticmethod
     def _schemas() -> SectionSchemas:
         from dragoman.cli import descriptors  # noqa: PLC0415 - imports all plugins

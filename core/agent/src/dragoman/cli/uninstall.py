@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import signal
 
 import click
 
@@ -24,7 +25,7 @@ def uninstall() -> None:
 @click.pass_obj
 def node(options: Options, timeout: float) -> None:
     """Delete the ledger, sockets and other files of this node's stopped agent."""
-    asyncio.run(remove_files(options.load().settings, SystemClock(), timeout))
+    asyncio.run(remove_files(options.load_applied().settings, SystemClock(), timeout))
     click.echo("the agent's files are removed")
 
 
@@ -40,10 +41,12 @@ def cluster(options: Options, namespace: str, daemonset: str, timeout: float) ->
 
     async def run() -> list[str]:
         async with KubeClient(access, timeout=60) as client:
+            stopped = asyncio.Event()
+            asyncio.get_running_loop().add_signal_handler(signal.SIGTERM, stopped.set)
             return await Uninstaller(
                 client=client, clock=SystemClock(), driver=settings.driver_name, namespace=namespace, name=daemonset
-            ).run(timeout)
+            ).run(timeout, stopped)
 
-    for name in asyncio.run(run()):
-        click.echo(f"node {name} was not cleaned within {timeout:g} s: its state folder stays", err=True)
+    for nodes in asyncio.run(run()):
+        click.echo(f"not cleaned within {timeout:g} s, so the state folder stays: {nodes}", err=True)
     click.echo("the agents are stopped and their slices are deleted")

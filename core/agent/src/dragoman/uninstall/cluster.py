@@ -2,16 +2,22 @@
 
 from __future__ import annotations
 
+import asyncio
 import copy
 import json
 from collections.abc import AsyncIterator
 from dataclasses import dataclass
+from http import HTTPStatus
 
 from dragoman.aio.clock import Clock
+from dragoman.kube import node_config
 from dragoman.kube.client import KubeClient
+from dragoman.kube.errors import ApiError
+from dragoman.kube.versions import Versions
 from dragoman_hookspecs import DragomanError, JsonObject
 
-_DRA = "/apis/resource.k8s.io/v1"
+_ORIGINAL = "dragoman.dev/spec-before-uninstall"
+"""Annotation on the cleanup pod template, from which a later run can restore the agents if this one is killed."""
 _CLEANER = "uninstall"
 _POLL = 2.0
 _SHOWN = 10
@@ -19,7 +25,7 @@ _SHOWN = 10
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Uninstaller:
-    """Prepares for the deletion of the DaemonSet ``namespace``/``name``."""
+    """Prepares for the deletion of the DaemonSet ``namespace``/``name``. ``driver`` is the default name."""
 
     client: KubeClient
     clock: Clock
@@ -27,25 +33,47 @@ class Uninstaller:
     namespace: str
     name: str
 
-    async def run(self, seconds: float) -> list[str]:
-        """Return the nodes that were not cleaned within ``seconds``.
+    async def run(self, seconds: float, stopped: asyncio.Event) -> list[str]:
+        """Return descriptions of the nodes that were not cleaned within ``seconds``.
 
-        Raises ``DragomanError``, with the agents running, if a claim is in use or a node refuses.
+        Raises ``DragomanError``, with the agents running, if a claim is in use, a node refuses or ``stopped`` is set.
         """
-        await self._require_no_claims()
-        original = json.loads(await self.client.get(self._path))["spec"]
-        await self._replace_spec(cleanup_spec(original))
+        dra = (await Versions(self.client).api()).root
+        spec = json.loads(await self.client.get(self._path))["spec"]
+        saved = spec["template"].get("metadata", {}).get("annotations", {}).get(_ORIGINAL)
+        original, replaced = json.loads(saved) if saved else spec, bool(saved)
         try:
-            left = await self._wait(seconds)
-            await self.client.request(
-                "DELETE", f"{_DRA}/resourceslices", query={"fieldSelector": f"spec.driver={self.driver}"}
-            )
+            drivers = await self._drivers(original)
+            await self._require_no_claims(dra, drivers)
+            nodes = {_node(pod) async for pod in self._pods(original) if pod["spec"].get("nodeName")}
+            _raise_if_stopped(stopped)
+            replaced = True
+            await self._replace_spec(cleanup_spec(original))
+            left = await self._wait(nodes, seconds, stopped)
+            for driver in drivers:
+                query = {"fieldSelector": f"spec.driver={driver}"}
+                await self.client.request("DELETE", f"{dra}/resourceslices", query=query)
             # The scheduler could allocate devices for as long as there were slices.
-            await self._require_no_claims()
+            await self._require_no_claims(dra, drivers)
         except BaseException:
-            await self._replace_spec(original)
+            if replaced:
+                await self._replace_spec(original)
             raise
         return left
+
+    async def _drivers(self, spec: JsonObject) -> list[str]:
+        """Return the agents' driver names. The chart sets one in their environment, which overrides NodeConfigs."""
+        env = {each["name"]: each.get("value") for each in spec["template"]["spec"]["containers"][0].get("env", ())}
+        if name := env.get("DRAGOMAN_DRIVER_NAME"):
+            return [name]
+        names = {self.driver}
+        try:
+            async for config in self._list(node_config.PATH):
+                names.add(config.get("spec", {}).get("driverName") or self.driver)
+        except ApiError as error:
+            if error.status != HTTPStatus.NOT_FOUND:
+                raise
+        return sorted(names)
 
     @property
     def _path(self) -> str:
@@ -55,31 +83,39 @@ class Uninstaller:
         body = json.dumps([{"op": "replace", "path": "/spec", "value": spec}]).encode()
         await self.client.request("PATCH", self._path, body=body, content_type="application/json-patch+json")
 
-    async def _require_no_claims(self) -> None:
+    async def _require_no_claims(self, dra: str, drivers: list[str]) -> None:
         names = [
             "{namespace}/{name}".format_map(claim["metadata"])
-            async for claim in self._list(f"{_DRA}/resourceclaims")
-            if any(result["driver"] == self.driver for result in _results(claim))
+            async for claim in self._list(f"{dra}/resourceclaims")
+            if any(result["driver"] in drivers for result in _results(claim))
         ]
         if names:
             more = f" and {len(names) - _SHOWN} more" if len(names) > _SHOWN else ""
             raise DragomanError(
-                f"not uninstalled: these claims hold devices of {self.driver}: {', '.join(names[:_SHOWN])}{more}. "
-                "Delete their pods and uninstall again"
+                f"not uninstalled: these claims hold devices of {' or '.join(drivers)}: "
+                f"{', '.join(names[:_SHOWN])}{more}. Delete their pods and uninstall again"
             )
 
-    async def _wait(self, seconds: float) -> list[str]:
+    async def _wait(self, nodes: set[str], seconds: float, stopped: asyncio.Event) -> list[str]:
+        """Wait for the cleanup pods. ``nodes`` had an agent, so they can be named even if they get no pod."""
         deadline = self.clock.monotonic() + seconds
         while True:
             await self.clock.sleep(_POLL)
+            _raise_if_stopped(stopped)
             daemon_set = json.loads(await self.client.get(self._path))
-            labels = ",".join(f"{key}={value}" for key, value in daemon_set["spec"]["selector"]["matchLabels"].items())
-            pods = self._list(f"/api/v1/namespaces/{self.namespace}/pods", labelSelector=labels)
-            states = [(_node(pod), _has_cleaned(pod)) async for pod in pods]
-            left = sorted({node for node, cleaned in states if not cleaned})
-            complete = not left and len(states) >= daemon_set["status"]["desiredNumberScheduled"]
-            if complete or self.clock.monotonic() >= deadline:
-                return left
+            desired = daemon_set["status"]["desiredNumberScheduled"]
+            states = [(_node(pod), _has_cleaned(pod)) async for pod in self._pods(daemon_set["spec"])]
+            with_pod, pending = {node for node, _ in states}, {node for node, cleaned in states if not cleaned}
+            if (not pending and len(with_pod) >= desired) or self.clock.monotonic() >= deadline:
+                break
+        left = [f"node {node}" for node in sorted(pending | (nodes - with_pod))]
+        if (unnamed := desired - len(nodes | with_pod)) > 0:
+            left.append(f"{unnamed} {'node' if unnamed == 1 else 'nodes'} without an agent pod")
+        return left
+
+    def _pods(self, spec: JsonObject) -> AsyncIterator[JsonObject]:
+        labels = ",".join(f"{key}={value}" for key, value in spec["selector"]["matchLabels"].items())
+        return self._list(f"/api/v1/namespaces/{self.namespace}/pods", labelSelector=labels)
 
     async def _list(self, path: str, **query: str) -> AsyncIterator[JsonObject]:
         while True:
@@ -95,12 +131,19 @@ def cleanup_spec(original: JsonObject) -> JsonObject:
     """Return a DaemonSet spec that replaces all agents at once with pods that clean their nodes and then idle."""
     spec = copy.deepcopy(original)
     spec["updateStrategy"] = {"type": "RollingUpdate", "rollingUpdate": {"maxSurge": 0, "maxUnavailable": "100%"}}
+    spec["template"].setdefault("metadata", {}).setdefault("annotations", {})[_ORIGINAL] = json.dumps(original)
     pod = spec["template"]["spec"]
     agent = {key: value for key, value in pod["containers"][0].items() if not key.endswith("Probe")}
     pod["initContainers"] = [agent | {"name": _CLEANER, "command": ["dragoman"], "args": ["uninstall", "node"]}]
     pod["containers"] = [agent | {"command": ["sleep"], "args": ["infinity"]}]
     pod["terminationGracePeriodSeconds"] = 1
     return spec
+
+
+def _raise_if_stopped(stopped: asyncio.Event) -> None:
+    # Polled, because a cancelled patch could still reach the API server after the one that undoes it.
+    if stopped.is_set():
+        raise DragomanError("not uninstalled: the command was terminated")
 
 
 def _results(claim: JsonObject) -> list[JsonObject]:

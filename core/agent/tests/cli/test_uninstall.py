@@ -1,0 +1,119 @@
+"""``dragoman uninstall`` against a fake API server. The cluster suite runs it with Helm."""
+
+import asyncio
+import copy
+import json
+import sys
+from subprocess import PIPE
+
+import pytest
+from aiohttp import web
+from aiohttp.test_utils import RawTestServer
+from click.testing import CliRunner
+
+from dragoman.cli.main import main
+from dragoman.config import last_applied
+
+SPEC = {"selector": {"matchLabels": {"a": "b"}}, "template": {"spec": {"containers": [{"name": "agent"}]}}}
+CLEANED = {"initContainerStatuses": [{"name": "uninstall", "state": {"terminated": {"exitCode": 0}}}]}
+
+
+def pod(node, status):
+    return {"metadata": {"name": f"agent-{node}"}, "spec": {"nodeName": node}, "status": status}
+
+
+class FakeCluster:
+    """A DaemonSet for three nodes. Agents run on a and b, and only a gets a cleanup pod."""
+
+    def __init__(self, settings):
+        self.settings, self.spec, self.version = settings, copy.deepcopy(SPEC), "v1"
+        self.lists = {"pods": [pod("a", {}), pod("b", {})], "resourceclaims": [], "nodeconfigs": []}
+        self.patched = asyncio.Event()
+        self.deleted, self.processes = [], []
+
+    async def handle(self, request):
+        parent, _, name = request.path.rpartition("/")
+        if name == "version" or ("resource.k8s.io" in parent and not parent.endswith(self.version)):
+            return web.json_response({}, status=404)
+        if name == "resource.k8s.io":
+            return web.json_response({"versions": [{"version": self.version}]})
+        if name in self.lists:
+            return web.json_response({"metadata": {}, "items": self.lists[name]})
+        if request.method == "DELETE":
+            self.deleted.append(request.query["fieldSelector"].removeprefix("spec.driver="))
+        if request.method == "PATCH":
+            self.spec, self.lists["pods"] = (await request.json())[0]["value"], [pod("a", CLEANED)]
+            self.patched.set()
+        return web.json_response({"spec": self.spec, "status": {"desiredNumberScheduled": 3}})
+
+    async def start(self, seconds):
+        command = ["-m", "dragoman", "--config", self.settings, "uninstall", "cluster", f"--timeout={seconds}"]
+        self.processes.append(await asyncio.create_subprocess_exec(sys.executable, *command, stderr=PIPE))
+        return self.processes[-1]
+
+    async def uninstall(self):
+        return (await (await self.start(0)).communicate())[1].decode()
+
+
+@pytest.fixture
+async def cluster(tmp_path):
+    fake = FakeCluster(tmp_path / "settings.yaml")
+    async with RawTestServer(fake.handle) as server:
+        fake.settings.write_text(f"kubernetes: {{server: 'http://127.0.0.1:{server.port}'}}")
+        yield fake
+        for process in fake.processes:
+            if process.returncode is None:
+                process.kill()
+            await process.communicate()
+
+
+async def test_sigterm_restores_the_agents(cluster):
+    process = await cluster.start(600)
+    await asyncio.wait_for(cluster.patched.wait(), 120)
+    process.terminate()
+    assert (await process.wait(), cluster.spec, cluster.deleted) == (1, SPEC, [])
+
+
+async def test_a_refusal_restores_the_agents_that_a_killed_run_stopped(cluster):
+    process = await cluster.start(600)
+    await asyncio.wait_for(cluster.patched.wait(), 120)
+    process.kill()
+    status = {"allocation": {"devices": {"results": [{"driver": "net.dragoman.dev"}]}}}
+    cluster.lists["resourceclaims"] = [{"metadata": {"namespace": "ns", "name": "late"}, "status": status}]
+    assert "ns/late" in await cluster.uninstall()
+    assert cluster.spec == SPEC
+
+
+async def test_nodes_without_a_pod_are_reported(cluster):
+    lines = (await cluster.uninstall()).splitlines()
+    assert [line.rpartition(": ")[2] for line in lines] == ["node b", "1 node without an agent pod"]
+
+
+async def test_the_api_version_is_discovered(cluster):
+    cluster.version = "v1beta2"
+    await cluster.uninstall()
+    assert cluster.deleted == ["net.dragoman.dev"]
+
+
+@pytest.mark.parametrize(
+    ("env", "drivers"),
+    [
+        ([], ["a.example", "net.dragoman.dev"]),
+        ([{"name": "DRAGOMAN_DRIVER_NAME", "value": "b.example"}], ["b.example"]),
+    ],
+)
+async def test_the_driver_names_are_those_of_the_agents(cluster, env, drivers):
+    cluster.spec["template"]["spec"]["containers"][0]["env"] = env
+    cluster.lists["nodeconfigs"] = [{"spec": {"driverName": "a.example"}}, {}]
+    await cluster.uninstall()
+    assert cluster.deleted == drivers
+
+
+def test_a_node_is_cleaned_under_the_driver_name_of_its_node_config(tmp_path):
+    settings, spec = tmp_path / "settings.yaml", tmp_path / "a.example-guard_1.json"
+    paths = dict.fromkeys(("stateDir", "runDir", "cdiDir", "kubeletRoot"), str(tmp_path))
+    settings.write_text(json.dumps({"paths": paths}))
+    last_applied.save(tmp_path, {"kind": "NodeConfig", "metadata": {"name": "n"}, "spec": {"driverName": "a.example"}})
+    spec.touch()
+    result = CliRunner().invoke(main, ["--config", str(settings), "uninstall", "node"])
+    assert (result.exit_code, spec.exists()) == (0, False)
