@@ -1,7 +1,6 @@
 """Strict decoding of JSON-like data into frozen dataclasses: settings and opaque parameters."""
 
 from dragoman.schema.decoding import (
-    UnusableSchema,
     cast,
     check_schema,
     decode,
@@ -10,5 +9,6 @@ from dragoman.schema.decoding import (
     keys,
     type_errors,
 )
+from dragoman.schema.types import UnusableSchema
 
 __all__ = ["UnusableSchema", "cast", "check_schema", "decode", "encode", "json_errors", "keys", "type_errors"]

@@ -1,4 +1,4 @@
-"""Decodes and encodes dataclasses. This is the only module that imports pydantic.
+"""Decodes and encodes dataclasses.
 
 Keys are the ``json_key`` of the field names, and unknown keys are refused. Types are exact: no ``"yes"`` for a boolean,
 no ``"3"`` for a number. Lists become tuples or frozensets. Every error has its path, including those that a
@@ -10,28 +10,28 @@ from __future__ import annotations
 import contextlib
 import dataclasses
 import enum
-import functools
 import json
 from collections.abc import Iterable, Mapping, Sequence, Set
 from pathlib import PurePath
 from typing import Any, TypeVar
 
-from pydantic import ConfigDict, TypeAdapter, ValidationError
-from pydantic.errors import PydanticUndefinedAnnotation, PydanticUserError
-
-from dragoman.schema.messages import described, from_errors, not_json
-from dragoman.schema.types import Segment, at, below, dotted, field_types, is_object, known_keys, unknown_key
-from dragoman_hookspecs import DragomanError, Fault, InvalidConfig, JsonObject, json_key
+from dragoman.schema import plain
+from dragoman.schema.messages import described, not_json
+from dragoman.schema.types import (
+    Segment,
+    UnusableSchema,
+    at,
+    below,
+    dotted,
+    field_types,
+    is_object,
+    known_keys,
+    unknown_key,
+)
+from dragoman_hookspecs import Fault, InvalidConfig, JsonObject, json_key
 
 T = TypeVar("T")
-
-_CONFIG = ConfigDict(strict=True, extra="forbid", alias_generator=json_key)
-# Plugins return instances, whose fields can hold anything and need validation too.
-_INSTANCES = ConfigDict(strict=True, revalidate_instances="always", arbitrary_types_allowed=True)
-
-
-class UnusableSchema(DragomanError):
-    """A dataclass cannot be decoded from any JSON: a bug in the agent or a plugin."""
+_NOT_TEXT = (bool, int, float, type(None))
 
 
 def decode(cls: type[T], data: object, path: str = "") -> T:
@@ -40,12 +40,11 @@ def decode(cls: type[T], data: object, path: str = "") -> T:
     Raises ``InvalidConfig`` with every error, its path prefixed with ``path``, or ``UnusableSchema``.
     """
     faults = list(json_errors(data))
-    hint: Any = cls
     if not faults:
         try:
-            instance: T = _adapter(hint).validate_json(json.dumps([data]))[0]
-        except ValidationError as error:
-            faults = _translate(cls, data, error)
+            instance: T = _decode(cls, data)
+        except InvalidConfig as error:
+            faults = list(error.faults)
         except KeyboardInterrupt:
             raise
         except BaseException as error:  # checks of a plugin's class may even raise SystemExit
@@ -80,12 +79,14 @@ def cast(cls: type, path: Sequence[str], text: str) -> Any:
     value = _parse(hints, text)
     if isinstance(value, dict) and any(map(is_object, hints)):
         return value
-    faults = [fault for hint in hints if (fault := _type_error(hint, value)) is not None]
-    if len(faults) == len(hints):
-        message = faults[0].message
-        hint = " (write it as JSON)" if "must be a list" in message or "must be an object" in message else ""
-        raise InvalidConfig.at(below(dotted(path), faults[0].path), message + hint)
-    return value
+    faults = []
+    for each in hints:
+        if (fault := _type_error(each, value)) is None:
+            return value
+        faults.append(fault)
+    message = faults[0].message
+    hint = " (write it as JSON)" if "must be a list" in message or "must be an object" in message else ""
+    raise InvalidConfig.at(below(dotted(path), faults[0].path), message + hint)
 
 
 def json_errors(value: object) -> Iterable[Fault]:
@@ -98,38 +99,32 @@ def json_errors(value: object) -> Iterable[Fault]:
 
 def type_errors(hint: Any, value: object) -> Sequence[Fault]:
     """Check a plugin's result against a type, field by field, without changing it."""
-    try:
-        _adapter(hint, instances=True).validate_python([value])
-    except ValidationError as error:
-        return [
-            Fault(dotted(entry["loc"][1:]), entry["msg"].replace("Input should", "must"))
-            for entry in error.errors(include_url=False)
-        ]
-    return []
+    with contextlib.suppress(plain.Undecided):
+        plain.converter(hint, instances=True)(value)
+        return []
+    from dragoman.schema import strict  # noqa: PLC0415
+
+    return strict.type_errors(hint, value)
 
 
 def check_schema(cls: type) -> None:
     """Raise ``UnusableSchema`` unless ``cls`` is a dataclass that can be decoded."""
     if not isinstance(cls, type) or not dataclasses.is_dataclass(cls):
         raise UnusableSchema(f"{cls!r} is not a dataclass")
-    _adapter(cls)
+    with contextlib.suppress(plain.Undecided):
+        plain.converter(cls)
+        return
+    from dragoman.schema import strict  # noqa: PLC0415
+
+    strict.adapter(cls)
 
 
-@functools.cache
-def _adapter(hint: Any, *, instances: bool = False) -> TypeAdapter[list[Any]]:
-    # pydantic applies a config to a standard dataclass only through an enclosing type, hence the list.
-    try:
-        adapter = TypeAdapter(list[hint], config=_INSTANCES if instances else _CONFIG)
-        adapter.rebuild(raise_errors=True)  # a name that is not known would be left for the first use
-    except (PydanticUserError, PydanticUndefinedAnnotation, NameError, TypeError) as error:
-        first = str(error).partition("\n")[0]
-        raise UnusableSchema(f"the fields of {hint!r} cannot be read from JSON: {first}") from error
-    return adapter
+def _decode(hint: Any, data: object) -> Any:
+    with contextlib.suppress(plain.Undecided, RecursionError):
+        return plain.converter(hint)(data)
+    from dragoman.schema import strict  # noqa: PLC0415
 
-
-def _translate(hint: Any, data: object, error: ValidationError) -> list[Fault]:
-    entries = error.errors(include_url=False)
-    return from_errors(hint, data, [{**entry, "loc": entry["loc"][1:]} for entry in entries])
+    return strict.decode(hint, data)
 
 
 def _plain(value: Any) -> Any:
@@ -153,7 +148,7 @@ def _default(field: dataclasses.Field[Any]) -> Any:
 
 def _parse(hints: Sequence[Any], text: str) -> Any:
     """Keep the text if the type accepts a string, else parse it as JSON."""
-    if Any not in hints and any(_type_error(hint, text) is None for hint in hints):
+    if Any not in hints and any(hint not in _NOT_TEXT and _type_error(hint, text) is None for hint in hints):
         return text
     with contextlib.suppress(ValueError):
         value = json.loads(text)
@@ -164,9 +159,9 @@ def _parse(hints: Sequence[Any], text: str) -> Any:
 
 def _type_error(hint: Any, value: object) -> Fault | None:
     try:
-        _adapter(hint).validate_json(json.dumps([value]))
-    except ValidationError as error:
-        return _translate(hint, value, error)[0]
+        _decode(hint, value)
+    except InvalidConfig as error:
+        return error.faults[0]
     return None
 
 

@@ -9,10 +9,14 @@ import types
 from collections.abc import Iterable, Iterator, Mapping, Sequence, Set
 from typing import Annotated, Any, Union, get_args, get_origin, get_type_hints
 
-from dragoman_hookspecs import json_key
+from dragoman_hookspecs import DragomanError, json_key
 
 Segment = str | int
 """One step of a path: the key of an object, or the index in a list."""
+
+
+class UnusableSchema(DragomanError):
+    """A dataclass cannot be decoded from any JSON: a bug in the agent or a plugin."""
 
 
 @functools.cache
