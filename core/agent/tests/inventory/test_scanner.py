@@ -279,10 +279,19 @@ async def test_a_device_that_came_back_from_a_pod_is_found_before_its_manager_ha
         assert node.owner("nic0") == "dummy"
         assert node.names() == ["nic1"]
         node.hooks.fail("discover_devices", DeviceError("no netlink"))
-        await node.clock.advance(60)
+        await node.clock.settle()
         assert node.owner("nic0") == "dummy"
         await node.clock.advance(60)
         assert node.owner("nic0") is None
+
+
+async def test_a_freed_device_that_the_last_scan_missed_is_listed_again_without_delay() -> None:
+    node = Node(FakeManager(inventory=listing("nic1")))
+    async with node.running():
+        node.hooks.fakes["dummy"].inventory = listing("nic0", "nic1")
+        node.inventory.returned([row(Device(name="nic0", identity="id-nic0"))])
+        await node.clock.settle()
+        assert node.names() == ["nic0", "nic1"]
 
 
 async def test_what_a_manager_lists_of_a_device_that_came_back_counts_more_than_what_is_remembered() -> None:

@@ -17,7 +17,7 @@ from dragoman.model.slices import PoolSpec
 
 _DEBOUNCE_SECONDS, _MAX_DEBOUNCE_SECONDS = 0.1, 1.0
 _CPU_SHARE = 0.03
-"""Every claim requests a publication, whose cost grows with the inventory. The debounce keeps it near this share."""
+"""Every claim requests a publication, whose cost grows with the inventory. In a burst it gets about this share."""
 
 
 class SliceSink(Protocol):
@@ -98,8 +98,9 @@ class Publisher:
             self._retry_now.clear()
             while not await self._publish():
                 await self._retry_now.wait(self._clock, backoff.next())
+            earliest = self._clock.monotonic() + min(self._cost / _CPU_SHARE, _MAX_DEBOUNCE_SECONDS)
             await self._changed.wait(self._clock)
-            await self._clock.sleep(min(max(_DEBOUNCE_SECONDS, self._cost / _CPU_SHARE), _MAX_DEBOUNCE_SECONDS))
+            await self._clock.sleep(max(_DEBOUNCE_SECONDS, earliest - self._clock.monotonic()))
             self._changed.clear()
 
     async def _publish(self) -> bool:

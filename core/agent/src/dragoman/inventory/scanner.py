@@ -56,6 +56,7 @@ class _Manager:
     scanned: bool = False
     returned: dict[str, AllocationRow] = field(default_factory=dict)
     hint: Wakeup = field(default_factory=Wakeup)
+    urgent: Wakeup = field(default_factory=Wakeup)
 
 
 class NodeInventory:
@@ -126,8 +127,12 @@ class NodeInventory:
     def returned(self, rows: Sequence[AllocationRow]) -> None:
         """Keep freed devices available to ``lookup``: another claim may get one before a scan lists it again."""
         for row in rows:
-            if row.manager in self._managers and not row.admin_access:
-                self._managers[row.manager].returned[row.key.device] = row
+            if (manager := self._managers.get(row.manager)) and not row.admin_access:
+                manager.returned[row.key.device] = row
+                if manager.listing and all(device.name != row.key.device for device in manager.listing.devices):
+                    # Scan before the next publication, which would withdraw the device for a moment.
+                    manager.hint.set()
+                    manager.urgent.set()
 
     def merged(self) -> MergedInventory:
         """Return the last lists, merged with the current ledger."""
@@ -165,7 +170,7 @@ class NodeInventory:
             if not manager.degraded:
                 backoff.reset()
             if await manager.hint.wait(self._clock, backoff.next() if manager.degraded else self._times.interval):
-                await self._clock.sleep(self._times.settle)
+                await manager.urgent.wait(self._clock, self._times.settle)
                 manager.hint.clear()
 
     async def _scan(self, manager: _Manager) -> None:
