@@ -33,7 +33,17 @@ _WORTH_KEEPING = 12
 """Shorter listings are cheap, and usually a pod's, which must not displace the host's."""
 _INFO_OFFSET = 16
 _ATTRIBUTES_OFFSET = 32
-_INFO = struct.Struct("=BxHiII")
+_INFO = struct.Struct("=4xiI")
+_WANTED = nlattr.Selector(
+    {
+        *(_ADDRESS, _IFNAME, _MTU, _LINK, _MASTER, _TXQLEN, _LINKINFO, _IFALIAS, _GROUP, _LINK_NETNSID, _PROP_LIST),
+        *(_PERM_ADDRESS, _PARENT_NAME, _PARENT_BUS),
+        *(_GSO_MAX_SIZE, _GRO_MAX_SIZE, _GSO_IPV4_MAX_SIZE, _GRO_IPV4_MAX_SIZE),
+    },
+    _ATTRIBUTES_OFFSET,
+)
+_Fields = tuple[int, int, tuple[int, ...], tuple[bytes, ...]]
+"""Index, flags, and the types and values of the wanted attributes. Counters, which always change, are left out."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -78,12 +88,11 @@ class ListingParser:
     """Parses complete listings. Every manager lists all links at each scan, and hardly any has changed."""
 
     def __init__(self) -> None:
-        self._previous: dict[bytes, LinkInfo] = {}
+        self._previous: dict[_Fields, LinkInfo] = {}
 
     def parse(self, messages: Sequence[bytes]) -> list[LinkInfo]:
         """Return the links, reusing those of the previous listing. Thread-safe."""
-        previous, bodies = self._previous, (message[_INFO_OFFSET:] for message in messages)
-        parsed = {body: previous.get(body) or _parse_body(body) for body in bodies}
+        parsed = {fields: self._previous.get(fields) or _parse(*fields) for fields in map(_fields, messages)}
         if len(parsed) >= _WORTH_KEEPING:
             self._previous = parsed
         return list(parsed.values())
@@ -91,12 +100,16 @@ class ListingParser:
 
 def parse_link(message: bytes) -> LinkInfo:
     """Read an ``RTM_NEWLINK`` message, netlink header included."""
-    return _parse_body(bytes(message[_INFO_OFFSET:]))
+    return _parse(*_fields(message))
 
 
-def _parse_body(body: bytes) -> LinkInfo:
-    _, _, index, flags, _ = _INFO.unpack_from(body)
-    found = dict(nlattr.split(body, _INFO.size))
+def _fields(message: bytes) -> _Fields:
+    index, flags = _INFO.unpack_from(message, _INFO_OFFSET)
+    return index, flags, *_WANTED.select(message)
+
+
+def _parse(index: int, flags: int, types: tuple[int, ...], values: tuple[bytes, ...]) -> LinkInfo:
+    found = dict(zip(types, values, strict=True))
     info = dict(nlattr.split(found.get(_LINKINFO, b"")))
     kind = _text(info.get(_INFO_KIND))
     data = dict(nlattr.split(info.get(_INFO_DATA, b""))) if kind in ("macvlan", "macvtap", "vlan", "vrf") else {}

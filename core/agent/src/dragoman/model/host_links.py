@@ -9,12 +9,12 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field, replace
+from typing import NamedTuple
 
 from dragoman_hookspecs import Device, Link, LinkSource, Target
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class HostLink:
+class HostLink(NamedTuple):
     """A link on the host. ``built_on`` names its ports, or the link that it is stacked on."""
 
     name: str

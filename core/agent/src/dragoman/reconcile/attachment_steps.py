@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import asyncio
+from collections.abc import Awaitable
 from dataclasses import replace
 
 from loguru import logger
@@ -12,17 +14,23 @@ from dragoman.model.records import AllocationRow, AttachmentRow
 from dragoman.model.sandboxes import Sandbox
 from dragoman.model.states import AttachmentState
 from dragoman.reconcile.context import EngineContext
-from dragoman_hookspecs import DeviceError, DragomanError, InPlace, Link, Netns, Prepared
+from dragoman_hookspecs import DeviceError, DragomanError, InPlace, JsonObject, Link, Netns, Prepared
 
 
 async def attach(context: EngineContext, row: AllocationRow, sandbox: Sandbox, *, check_names: bool) -> None:
     """Attach a device. The guard stays closed. A failure may leave an ATTACHING row."""
-    netns, snapshot = _netns(context, sandbox), None
+    netns = _netns(context, sandbox)
+    reads: list[Awaitable[JsonObject | None]] = []
     if check_names:
-        await _check_names(context, row.claim.uid, sandbox, netns)
+        reads.append(_check_names(context, row.claim.uid, sandbox, netns))
     if isinstance(row.target, Link):
-        await context.check_host_links([as_prepared(row.device, row.target)])
-        snapshot = await context.links.snapshot(row.target)
+        reads += [context.check_host_links([as_prepared(row.device, row.target)]), context.links.snapshot(row.target)]
+    # Concurrent, because each may wait for the kernel's lock, and the runtime starts no other pod meanwhile.
+    snapshot = None
+    for result in await asyncio.gather(*reads, return_exceptions=True):
+        if isinstance(result, BaseException):
+            raise result
+        snapshot = result
     attachment = AttachmentRow.of(row.key, sandbox, netns, snapshot)
     context.ledger.put_attachments([attachment])
     attached = await context.hooks.attach_device(row.manager, context.record(row, attachment), netns)
