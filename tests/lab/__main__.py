@@ -12,6 +12,7 @@ import shutil
 import sys
 import sysconfig
 from collections.abc import Sequence
+from concurrent.futures import ThreadPoolExecutor
 
 from tests.cluster import cache
 from tests.cluster.tools import Failed, run
@@ -38,7 +39,10 @@ def main(arguments: Sequence[str]) -> int | str | None:
         case ["test", *options]:
             session = [*_session_command(), *options]
             # Collecting on the host compiles what the guest will import, and finds mistakes without a boot.
-            run([*session, "--collect-only"], env=os.environ | _ENVIRONMENT)
+            with ThreadPoolExecutor() as pool:
+                collect = pool.submit(run, [*session, "--collect-only"], env=os.environ | _ENVIRONMENT)
+                for job in (pool.submit(build.tools), pool.submit(build.kernel), collect):
+                    job.result()
             return qemu.run(session, _ENVIRONMENT, _TIMEOUT)
         case ["exec", *command] if command:
             return qemu.run(command, _ENVIRONMENT, _TIMEOUT)

@@ -111,6 +111,7 @@ async def test_vfs_that_are_removed_under_their_claims_are_unhealthy_and_the_pod
 
     await eventually(lambda: all("Unhealthy" in vfs.health(lab, each) for each in (FIRST, SECOND)), "VFs are unhealthy")
     await eventually(lambda: "no longer exists" in vfs.health(lab, lab.device_of("dpdk")), "the reason is reported")
+    await lab.until(lambda: lab.events("kernel", "DeviceLost"), "the pod has an event")
     await end(lab, "kernel", "dpdk")
     await lab.until(lambda: not lab.published(), "the VFs are withdrawn")
     assert vfs.count() == 0

@@ -63,10 +63,10 @@ def _fetch_kernel(root: Path, _: Path) -> None:
     with repository(_KERNEL_SUITE) as apt:
         release = _newest_release(apt)
         apt.unpack(root, *(prefix + release for prefix in _KERNEL), dependencies=False)
+        (root / "usr/lib/modules" / release / "netdevsim.ko").write_bytes(_build_netdevsim(apt, release))
         image = next(path for path in root.rglob("vmlinuz*") if not path.is_symlink())
         (root / "boot").mkdir(exist_ok=True)
         (root / "boot/image").write_bytes(_decompress(image.read_bytes()))
-        (root / "usr/lib/modules" / release / "netdevsim.ko").write_bytes(_build_netdevsim(apt, release))
     # kmod chooses what it does by the name under which it is called.
     run(["bash", "-c", 'exec -a depmod kmod --basedir "$0" "$1"', root, release], env=tool_environment())
 
