@@ -30,10 +30,12 @@ def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool 
     return None if asked or not collection_path.name.startswith("test_") else True
 
 
+@pytest.hookimpl(tryfirst=True)  # before xdist reads the groups
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
-    """Give each test the time that a busy machine may take, unless it says by itself."""
-    for item in items:
-        if HERE in item.path.parents and not item.get_closest_marker("timeout"):
+    """Set a timeout that suits a busy machine, and keep each node's tests on one xdist worker."""
+    for item in (item for item in items if HERE in item.path.parents):
+        item.add_marker(pytest.mark.xdist_group("chart" if HERE / "daemonset" in item.path.parents else "host"))
+        if not item.get_closest_marker("timeout"):
             item.add_marker(pytest.mark.timeout(1200))
 
 

@@ -254,8 +254,9 @@ def fresh_disk() -> Iterator[Path]:
     """Give a disk for a node for as long as the context lasts; remove those that others have left."""
     _sweep()
     disk = Path(tempfile.mkdtemp(prefix=_PREFIX, dir="/tmp"))
-    with (disk / "owner").open("w") as owner:
+    with (disk / "owner.new").open("w") as owner:
         fcntl.flock(owner, fcntl.LOCK_EX)
+        (disk / "owner.new").rename(disk / "owner")  # another process would sweep a disk whose file is not locked
         try:
             yield disk
         finally:

@@ -27,7 +27,10 @@ def go() -> str:
 def environment() -> dict[str, str]:
     """Give the variables under which it builds: what it makes is the same wherever it is made."""
     # Debian's would otherwise take no other version than itself.
-    return {"GOTOOLCHAIN": "auto"} | os.environ | {"GOFLAGS": "-trimpath", "CGO_ENABLED": "0", "GOWORK": "off"}
+    defaults = {"GOTOOLCHAIN": "auto", "GOGC": "400"}
+    # Less garbage collection in the compiler, and no debug information, shorten the build.
+    flags = "-trimpath -gcflags=all=-dwarf=false"
+    return defaults | os.environ | {"GOFLAGS": flags, "CGO_ENABLED": "0", "GOWORK": "off"}
 
 
 def _version(command: str) -> tuple[int, int]:
