@@ -285,6 +285,7 @@ async def running(folder: Path, *, inline: bool) -> AsyncIterator[Node]:
     node.ledger.close()
 
 
+@pytest.mark.soak
 @pytest.mark.timeout(1800)
 @pytest.mark.parametrize(("inline", "first", "claims"), [(True, 960, 9_040), (False, 960, 800)])
 async def test_after_ten_thousand_claims_descriptors_threads_and_memory_are_as_after_the_first_ones(

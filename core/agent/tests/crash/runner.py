@@ -22,7 +22,7 @@ from typing import Any
 from loguru import logger
 
 from dragoman.model import parameters
-from dragoman.schema import misfits
+from dragoman.schema import type_errors
 from dragoman_hookspecs import (
     Attached,
     ContainerEdits,
@@ -189,7 +189,7 @@ def _ended(number: int, child: Child) -> dict[str, list[str]]:
 def warm_up() -> None:
     """Build what is otherwise built at the first use of each process: what types mean."""
     for hint in (Inventory, Prepared, Attached, list[Recovered], Metadata, ContainerEdits, WrittenMetadata):
-        misfits(hint, None)
+        type_errors(hint, None)
     for _, descriptor in PLUGINS:
         SECTIONS.open(descriptor)
     parameters.decode({}, None)

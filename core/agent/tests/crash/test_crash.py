@@ -53,6 +53,7 @@ def run(*arguments: str) -> Any:
     return json.loads(subprocess.run(command, cwd=ROOT, stdout=subprocess.PIPE, check=True).stdout)
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("scenario", SCENARIOS)
 def test_wherever_the_agent_dies_nothing_is_left_wrong_and_no_guard_is_open_without_its_device(
     scenario: str, folder: Path

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import dataclasses
+import inspect
 import json
 from collections.abc import Callable
 from typing import Any
@@ -62,7 +63,7 @@ quantities = st.dictionaries(words, words, max_size=2)
 
 def full(type_: type[Any], **fields: st.SearchStrategy[Any]) -> st.SearchStrategy[Any]:
     """Build with every field given, so that a field added to the type asks for a place in this test."""
-    assert set(fields) == {field.name for field in dataclasses.fields(type_)}
+    assert set(fields) == set(inspect.signature(type_).parameters)
     return st.builds(type_, **fields)
 
 
