@@ -6,7 +6,7 @@ import pytest
 
 from dragoman.model.capacities import fit_capacity
 from dragoman.model.limits import Unfit
-from dragoman.model.node_allocatable import fit_node_allocatable, node_allocatable_fault
+from dragoman.model.node_allocatable import fit_node_allocatable, node_allocatable_error
 from dragoman_hookspecs import (
     Capacity,
     NodeAllocatable,
@@ -123,7 +123,7 @@ OVERHEAD = NodeAllocatable(overhead=NodeAllocatableOverhead(per_pod="0", per_con
     ],
 )
 def test_mapping_and_overhead_that_the_api_takes_are_kept(resource: str, entry: NodeAllocatable) -> None:
-    assert node_allocatable_fault(resource, entry, {"cores"}) == ""
+    assert node_allocatable_error(resource, entry, {"cores"}) == ""
 
 
 @pytest.mark.parametrize(
@@ -157,7 +157,7 @@ def test_mapping_and_overhead_that_the_api_takes_are_kept(resource: str, entry: 
 def test_an_entry_that_the_api_refuses_is_named_with_the_reason(
     resource: str, entry: NodeAllocatable, reason: str
 ) -> None:
-    assert reason in node_allocatable_fault(resource, entry, {"cores"})
+    assert reason in node_allocatable_error(resource, entry, {"cores"})
 
 
 def test_a_bad_entry_is_dropped_and_the_others_stay_in_name_order() -> None:

@@ -50,7 +50,7 @@ class MetadataSettings:
             if version not in VERSIONS:
                 raise InvalidConfig.at(f"versions[{index}]", f"{version!r} is not one of {known}")
             if version in self.versions[:index]:
-                raise InvalidConfig.at(f"versions[{index}]", f"{version} stands twice")
+                raise InvalidConfig.at(f"versions[{index}]", f"{version} is listed twice")
         if "v1beta1" not in self.versions:
             raise InvalidConfig.at("versions", "must contain v1beta1")
 
@@ -115,11 +115,11 @@ class MetadataWriter:
         metadata = _metadata(claim, devices)
         if faults := validate(metadata):
             raise InvalidMetadata(f"the metadata of request {request} is not valid: {'; '.join(faults)}")
-        former = _former(path)
+        previous = _previous(path)
         # The generation counts changes of this file and never decreases, even if the claim is prepared again.
-        if former is not None:
-            same = replace(former, generation=0) == replace(metadata, generation=0)
-            metadata = replace(metadata, generation=former.generation + (0 if same else 1))
+        if previous is not None:
+            same = replace(previous, generation=0) == replace(metadata, generation=0)
+            metadata = replace(metadata, generation=previous.generation + (0 if same else 1))
         files.write_atomic(path, encode(metadata, self._settings.versions), durable=False)
         return path
 
@@ -182,7 +182,7 @@ def _device(device: MetadataDevice) -> Device:
     )
 
 
-def _former(path: Path) -> DeviceMetadata | None:
+def _previous(path: Path) -> DeviceMetadata | None:
     try:
         return decode(path.read_bytes(), str(path))
     except (FileNotFoundError, MetadataError):

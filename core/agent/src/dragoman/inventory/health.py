@@ -50,7 +50,7 @@ class _Entry(NamedTuple):
 
 
 class HealthBoard:
-    """Collects health and satisfies the kubelet edge's ``HealthSource``."""
+    """Collects health and satisfies the kubelet plugin's ``HealthSource``."""
 
     def __init__(
         self,

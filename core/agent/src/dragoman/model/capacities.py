@@ -28,7 +28,7 @@ def amount(text: object) -> Quantity:
     return quantity
 
 
-def amount_fault(text: object) -> str:
+def amount_error(text: object) -> str:
     """Return why ``amount`` does not read it, or ""."""
     try:
         amount(text)
@@ -52,7 +52,7 @@ def fit_capacity(capacity: Mapping[str, Capacity], *, shareable: bool, room: int
             warn(f"capacity {name}", f"dropped: {fault}")
             continue
         kept[name] = item
-        if item.policy is not None and (fault := _policy_fault(amount(item.value), item.policy, shareable)):
+        if item.policy is not None and (fault := _policy_error(amount(item.value), item.policy, shareable)):
             warn(f"capacity {name}", f"request policy dropped: {fault}")
             kept[name] = replace(item, policy=None)
     return kept
@@ -61,10 +61,10 @@ def fit_capacity(capacity: Mapping[str, Capacity], *, shareable: bool, room: int
 def _fault(name: str, item: Capacity) -> str:
     if not is_qualified_name(name):
         return "the name is not a C identifier of at most 32 characters, with or without a domain"
-    return amount_fault(item.value)
+    return amount_error(item.value)
 
 
-def _policy_fault(value: Quantity, policy: RequestPolicy, shareable: bool) -> str:
+def _policy_error(value: Quantity, policy: RequestPolicy, shareable: bool) -> str:
     ranged = any(bound is not None for bound in (policy.minimum, policy.maximum, policy.step))
     if not shareable:
         return "only a shareable device can have one"
@@ -75,13 +75,13 @@ def _policy_fault(value: Quantity, policy: RequestPolicy, shareable: bool) -> st
     try:
         default = amount(policy.default or "0")
         if policy.valid_values:
-            return _values_fault(value, default, [amount(text) for text in policy.valid_values])
-        return _range_fault(value, default, policy) if ranged else ""
+            return _values_error(value, default, [amount(text) for text in policy.valid_values])
+        return _range_error(value, default, policy) if ranged else ""
     except InvalidQuantity as error:
         return str(error)
 
 
-def _values_fault(value: Quantity, default: Quantity, values: Sequence[Quantity]) -> str:
+def _values_error(value: Quantity, default: Quantity, values: Sequence[Quantity]) -> str:
     if len(values) > VALID_VALUES:
         return f"it has more than {VALID_VALUES} valid values"
     # The API finds duplicates among the values as rounded up to whole numbers.
@@ -92,7 +92,7 @@ def _values_fault(value: Quantity, default: Quantity, values: Sequence[Quantity]
     return "" if default in values else "the default is not a valid value"
 
 
-def _range_fault(value: Quantity, default: Quantity, policy: RequestPolicy) -> str:
+def _range_error(value: Quantity, default: Quantity, policy: RequestPolicy) -> str:
     if policy.minimum is None:
         return "a range needs a minimum"
     low = amount(policy.minimum)
@@ -103,7 +103,7 @@ def _range_fault(value: Quantity, default: Quantity, policy: RequestPolicy) -> s
         return "minimum, default, maximum and capacity do not ascend"
     if _is_too_fine([low, default, *tops, *steps]):
         return "beside a fraction, every number of a range is a whole number of thousandths below 2^63"
-    return _step_fault(value, low, steps[0], [default, *tops]) if steps else ""
+    return _step_error(value, low, steps[0], [default, *tops]) if steps else ""
 
 
 def _is_too_fine(numbers: Sequence[Quantity]) -> bool:
@@ -112,7 +112,7 @@ def _is_too_fine(numbers: Sequence[Quantity]) -> bool:
     return fraction and any(Quantity.of_millis(one.millis) != one for one in numbers)
 
 
-def _step_fault(value: Quantity, low: Quantity, step: Quantity, stops: Sequence[Quantity]) -> str:
+def _step_error(value: Quantity, low: Quantity, step: Quantity, stops: Sequence[Quantity]) -> str:
     if step.sign <= 0:
         return "the step is not positive"
     if any(one.sign < 0 or one > _LARGEST for one in (low, step, *stops)):

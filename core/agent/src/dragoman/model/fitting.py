@@ -10,7 +10,7 @@ from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, replace
 
 from dragoman.model import limits
-from dragoman.model.capacities import amount_fault, fit_capacity
+from dragoman.model.capacities import amount_error, fit_capacity
 from dragoman.model.limits import Server, SliceWarning, Unfit
 from dragoman.model.node_allocatable import fit_node_allocatable
 from dragoman.model.slice_attributes import CORE_ATTRIBUTES, Warn, fit_attributes
@@ -61,7 +61,7 @@ def fit_counter_sets(sets: Iterable[CounterSet], taken: Collection[str], warn: W
     """Return the counter sets that the API accepts, by name; ``taken`` are names that other managers have."""
     good: dict[str, CounterSet] = {}
     for item in sets:
-        fault = _counters_fault(item.name, item.counters)
+        fault = _counters_error(item.name, item.counters)
         if item.name in taken or item.name in good:
             fault = "the name stands twice on this node"
         if fault:
@@ -140,13 +140,13 @@ def _check_counters(consumed: Collection[CounterConsumption], sets: Mapping[str,
     for item in consumed:
         if item.counter_set not in sets:
             raise Unfit(f"it consumes from counter set {item.counter_set}, which is not published")
-        if fault := _counters_fault(item.counter_set, item.counters):
+        if fault := _counters_error(item.counter_set, item.counters):
             raise Unfit(f"what it consumes from counter set {item.counter_set}: {fault}")
         if missing := sorted(item.counters.keys() - sets[item.counter_set].counters.keys()):
             raise Unfit(f"counter set {item.counter_set} has no counter {missing[0]}")
 
 
-def _counters_fault(name: str, counters: Mapping[str, str]) -> str:
+def _counters_error(name: str, counters: Mapping[str, str]) -> str:
     if not limits.is_dns_label(name):
         return "the name is not a DNS label"
     if not 0 < len(counters) <= limits.COUNTERS_PER_SET:
@@ -154,6 +154,6 @@ def _counters_fault(name: str, counters: Mapping[str, str]) -> str:
     for counter, value in sorted(counters.items()):
         if not limits.is_dns_label(counter):
             return f"the counter name {counter!r} is not a DNS label"
-        if fault := amount_fault(value):
+        if fault := amount_error(value):
             return f"counter {counter}: {fault}"
     return ""

@@ -16,28 +16,28 @@ def fit_node_allocatable(
     """Return the entries that the API accepts, by resource name; ``capacity`` are the device's capacity names."""
     good: dict[str, NodeAllocatable] = {}
     for resource, entry in sorted(resources.items()):
-        if fault := node_allocatable_fault(resource, entry, capacity):
+        if fault := node_allocatable_error(resource, entry, capacity):
             warn(f"node-allocatable resource {resource}", f"dropped: {fault}")
         else:
             good[resource] = entry
     return good
 
 
-def node_allocatable_fault(resource: str, entry: NodeAllocatable, capacity: Collection[str] | None) -> str:
+def node_allocatable_error(resource: str, entry: NodeAllocatable, capacity: Collection[str] | None) -> str:
     """Return why the API would reject the entry, or "". With ``capacity`` None, any capacity key is accepted."""
     if resource not in {"cpu", "memory"} and not resource.startswith("hugepages-"):
         return "only cpu, memory and hugepages-… are node-allocatable"
     if entry.mapping is None and entry.overhead is None:
         return "it needs a mapping or an overhead"
     try:
-        return (_mapping_fault(entry.mapping, capacity) if entry.mapping else "") or (
-            _overhead_fault(entry.overhead) if entry.overhead else ""
+        return (_mapping_error(entry.mapping, capacity) if entry.mapping else "") or (
+            _overhead_error(entry.overhead) if entry.overhead else ""
         )
     except InvalidQuantity as error:
         return str(error)
 
 
-def _mapping_fault(mapping: NodeAllocatableMapping, capacity: Collection[str] | None) -> str:
+def _mapping_error(mapping: NodeAllocatableMapping, capacity: Collection[str] | None) -> str:
     if (mapping.capacity_key is None) != (mapping.capacity_multiplier is None):
         return "a capacity key and its multiplier need each other"
     if (mapping.capacity_key is None) == (mapping.device_multiplier is None):
@@ -49,7 +49,7 @@ def _mapping_fault(mapping: NodeAllocatableMapping, capacity: Collection[str] | 
     return ""
 
 
-def _overhead_fault(overhead: NodeAllocatableOverhead) -> str:
+def _overhead_error(overhead: NodeAllocatableOverhead) -> str:
     given = [text for text in (overhead.per_pod, overhead.per_container) if text is not None]
     if not given:
         return "an overhead is for each pod or for each container"

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, fields
 
-from dragoman.model.node_allocatable import node_allocatable_fault
+from dragoman.model.node_allocatable import node_allocatable_error
 from dragoman.model.records import AllocationRow
 from dragoman_hookspecs import Device, Fault, FilterValue, InvalidConfig, Match, NodeAllocatable, json_key
 
@@ -50,7 +50,7 @@ class PoolConfig:
         faults = [
             Fault(f"nodeAllocatableResources.{resource}", error)
             for resource, entry in self.node_allocatable_resources.items()
-            if (error := node_allocatable_fault(resource, entry, None))
+            if (error := node_allocatable_error(resource, entry, None))
         ]
         if faults:
             raise InvalidConfig(faults)
