@@ -18,7 +18,7 @@ from dragoman.aio.clock import Clock
 from dragoman.aio.wakeup import Wakeup
 from dragoman.hooks import Hooks, PluginMissing
 from dragoman.inventory.scanner import Degraded, NodeInventory
-from dragoman.model.inventory import NodeDevice
+from dragoman.model.inventory import MergedInventory, NodeDevice
 from dragoman_hookspecs import DragomanError, Health, HealthReport, Taint
 
 DEFAULT_TIMEOUT = 30.0
@@ -74,6 +74,7 @@ class HealthBoard:
         self._lost: Mapping[str, str] = {}
         self._unhealthy_until: dict[str, float] = {}
         self._shown: dict[str, Health] = {}
+        self._latest: tuple[MergedInventory | None, tuple[HealthReport, ...]] = (None, ())
         self._touched: frozenset[str] = frozenset()
         self._changed = Wakeup()
         self._watchers: set[Wakeup] = set()
@@ -116,14 +117,16 @@ class HealthBoard:
 
     def reports(self) -> tuple[HealthReport, ...]:
         """Return the current health of every device that is not withheld, sorted by name."""
-        degraded = self._inventory.degraded()
-        items = (item for item in self._inventory.merged().devices if not item.withheld)
-        return tuple(
+        degraded, merged = self._inventory.degraded(), self._inventory.merged()
+        items = (item for item in merged.devices if not item.withheld)
+        reports = tuple(
             self._unhealthy(item, self._lost[item.device.name])
             if item.device.name in self._lost
             else self._debounce(self._observe(item, degraded.get(item.manager)))
             for item in items
         )
+        self._latest = merged, reports
+        return reports
 
     def taints(self) -> Mapping[str, Taint]:
         """Return the taint of each unhealthy device, by name."""
@@ -142,12 +145,16 @@ class HealthBoard:
         changed = Wakeup()
         self._watchers.add(changed)
         try:
+            reports = self.reports()
             while True:
-                reports = self.reports()
                 self._touched &= {report.device for report in reports}
                 yield [replace(r, timeout=max(r.timeout, 1) + 1) if r.device in self._touched else r for r in reports]
                 shortest = min((report.timeout for report in reports), default=DEFAULT_TIMEOUT)
                 await changed.wait(self._clock, min(shortest / 3, self._times.resend))
+                # ``run`` recomputes after every change, except those of the ledger.
+                merged, reports = self._latest
+                if merged is not self._inventory.merged():
+                    reports = self.reports()
         finally:
             self._watchers.discard(changed)
 

@@ -41,6 +41,7 @@ class _HealthStreams:
 
     def __init__(self, messages: Any, source: HealthSource, pool: str, clock: Clock, stopping: asyncio.Event) -> None:
         self._messages = messages
+        self._encoded: tuple[list[HealthReport], bytes] = ([], b"")
         self._source = source
         self._pool = pool
         self._clock = clock
@@ -77,14 +78,18 @@ class _HealthStreams:
             await asyncio.gather(next_list, stopping, return_exceptions=True)
 
     def _response(self, reports: Sequence[HealthReport]) -> Any:
-        now = int(self._clock.now())
-        return self._messages.NodeWatchResourcesResponse(devices=[self._device(report, now) for report in reports])
+        if list(reports) != self._encoded[0]:  # most responses only renew the timestamps
+            devices = self._messages.NodeWatchResourcesResponse(devices=[self._device(each) for each in reports])
+            self._encoded = list(reports), devices.SerializeToString()
+        response, now = self._messages.NodeWatchResourcesResponse.FromString(self._encoded[1]), int(self._clock.now())
+        for device in response.devices:
+            device.last_updated_time = now
+        return response
 
-    def _device(self, report: HealthReport, now: int) -> Any:
+    def _device(self, report: HealthReport) -> Any:
         return self._messages.DeviceHealth(
             device=self._messages.DeviceIdentifier(pool_name=self._pool, device_name=report.device),
             health=_STATES[report.health],
-            last_updated_time=now,
             health_check_timeout_seconds=timeout_seconds(report.timeout),
             message=short_message(report.message),
         )
