@@ -135,7 +135,7 @@ class PluginCalls:
             raise PluginError(f"{self.plugin.status} cannot be asked to {hook}{about}: {self.down}")
         result = await self._run(hook, request, about, wait_for_abandoned=wait_for_abandoned)
         if faults := result_errors(hook, request, result):
-            raise PluginError(f"{self._what(hook, about)} gave a wrong result: {'; '.join(faults)}")
+            raise PluginError(f"{self._what(hook, about)} returned a wrong result: {'; '.join(faults)}")
         return result
 
     async def _run(self, hook: str, request: object, about: About, *, wait_for_abandoned: bool) -> Any:

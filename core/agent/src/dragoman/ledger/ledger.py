@@ -63,7 +63,7 @@ class Ledger:
             path = folder / _FILE
             if not path.exists():
                 if expected:
-                    logger.error("ledger {} is gone although devices were prepared here; an empty one is made", path)
+                    logger.error("ledger {} is gone although devices were prepared here; creating an empty one", path)
                 _create(path, on_commit, lost=expected)
             try:
                 return cls(path, boot_id, on_commit)
@@ -152,7 +152,11 @@ class Ledger:
     def _drop_damaged(self, damaged: Sequence[Damaged]) -> None:
         """Drop damaged rows, each with the row that belongs to it; their claims are rebuilt from the API server."""
         for each in damaged:
-            logger.error("a row of ledger {} is damaged, and its claim is looked for elsewhere: {}", self._path, each)
+            logger.error(
+                "a row of ledger {} is damaged, and its claim will be restored from the API server: {}",
+                self._path,
+                each,
+            )
         lost = {each.allocation for each in damaged}
         claims = {each.claim_uid for each in damaged} | _claims_in(self._meta.get(_REBUILDING, ""))
         rebuilding = msgspec.json.encode(sorted(claims)).decode()
@@ -182,7 +186,7 @@ class Ledger:
         """
         self._check_open()
         if not self.rebuilt:
-            raise IllegalTransition("rows are found again only for a ledger that was set aside or lost some")
+            raise IllegalTransition("rows can be restored only for a ledger that was set aside or lost some")
         for row in allocations:
             if self._allocations.get(row.key) is not None:
                 raise IllegalTransition(f"{row.key}: the ledger has this allocation already")

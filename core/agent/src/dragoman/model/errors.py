@@ -42,7 +42,7 @@ class ClaimInUse(DragomanError):
         super().__init__(
             f"{claim} is recorded with other devices than it has now, and {where}; delete that pod first"
             if reallocated
-            else f"{claim} is in use: {where}; delete the pod first, or give --force to take the device away from the "
+            else f"{claim} is in use: {where}; delete the pod first, or use --force to take the device away from the "
             "running pod"
         )
 

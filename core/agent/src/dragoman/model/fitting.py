@@ -63,7 +63,7 @@ def fit_counter_sets(sets: Iterable[CounterSet], taken: Collection[str], warn: W
     for item in sets:
         fault = _counters_error(item.name, item.counters)
         if item.name in taken or item.name in good:
-            fault = "the name stands twice on this node"
+            fault = "the name is used twice on this node"
         if fault:
             warn(f"counter set {item.name}", f"dropped, and with it every device that consumes from it: {fault}")
         else:

@@ -103,7 +103,7 @@ class _Build:
             return cache[name][1]
         except (TypeError, ValueError, AttributeError) as error:
             # A value of the wrong type from a plugin must affect only that device.
-            return self._refuse(item, f"its manager gave a value of a wrong type: {error}")
+            return self._refuse(item, f"its manager returned a value of a wrong type: {error}")
 
     def _decide(self, item: NodeDevice) -> Decision:
         device, rules = item.device, self._rules

@@ -58,7 +58,9 @@ def rebuild_claim(claim: Claim, node: Node) -> RebuiltClaim:
             continue
         entry = _entry(claim, result)
         if entry is None:
-            problems.append(f"device {result.device} of {claim.ref} has no status entry that tells how it was prepared")
+            problems.append(
+                f"device {result.device} of {claim.ref} has no status entry that records how it was prepared"
+            )
             continue
         try:
             devices.append(_rebuild_device(claim, result, position, entry, node))

@@ -125,7 +125,7 @@ async def _free_device(context: EngineContext, row: AllocationRow, *, manual: bo
             if not manual:
                 raise PluginMissing(
                     f"it was prepared by {row.distribution} {row.plugin_version}, which is not running; install "
-                    f"or enable it, or give the device up with 'dragoman allocations release {row.claim.uid}'"
+                    f"or enable it, or release the device with 'dragoman allocations release {row.claim.uid}'"
                 ) from error
         await context.hooks.addresses.release(record)
     await context.cdi.remove(row.key)

@@ -50,7 +50,7 @@ class Sweeper:
                 outcome = await asyncio.shield(self._workers[claim.uid].request(Request(Goal.FREE_IF_UNUSED)))
                 if not outcome.rows:
                     bound = logger.bind(claim=claim.label)
-                    bound.warning("{} was freed without being asked: nobody holds it any more", claim)
+                    bound.warning("{} was orphaned and has been freed", claim)
 
     async def _is_orphan(self, rows: Sequence[AllocationRow]) -> bool:
         if not are_prepared(rows) or any(self._context.ledger.attached(row.key) for row in rows):
