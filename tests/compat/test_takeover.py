@@ -2,6 +2,7 @@
 
 import asyncio
 import json
+import os
 import socket
 import subprocess
 import sys
@@ -36,11 +37,12 @@ prepare_environment()
 
 
 def install_release(folder, _final):
+    missing = pytest.fail if os.environ.get("CI") else pytest.skip
     archive = subprocess.run(["git", "archive", RELEASE], cwd=HERE.parents[1], capture_output=True, check=False)
     if archive.returncode:
-        pytest.skip(f"release commit {RELEASE[:7]} is not in this checkout: clone it with its history")
+        missing(f"release commit {RELEASE[:7]} is not in this checkout: clone it with its history")
     if len(socket.if_nameindex()) == 1:
-        pytest.skip("installing the release needs a network, which a session in a user namespace lacks")
+        missing("installing the release needs a network, which a session in a user namespace lacks")
     subprocess.run([sys.executable, "-m", "venv", "--without-pip", folder], check=True)
     with tempfile.TemporaryDirectory() as source:
         subprocess.run(["tar", "-x", "-C", source], input=archive.stdout, check=True)
