@@ -6,20 +6,19 @@ import contextlib
 import time
 from collections.abc import Mapping, Sequence
 
-from dragoman.kubelet.ports import ClaimService
 from dragoman.model.claims import ClaimRef, PrepareAnswer
 from dragoman.model.errors import Unavailable
 from dragoman.model.records import AttachmentRow
 from dragoman.model.sandboxes import Container, Sandbox
+from dragoman.model.services import Claims, Sandboxes
 from dragoman.monitoring.metrics import AgentMetrics
-from dragoman.nri.ports import SandboxService
 from dragoman.reconcile.engine import CurrentEngine
 
 
 class MeasuredClaims:
-    """A ``ClaimService``. A call that the kubelet gives up on counts as an error for each of its claims."""
+    """Implements ``Claims``. A call that the kubelet gives up on counts as an error for each of its claims."""
 
-    def __init__(self, inner: ClaimService, metrics: AgentMetrics) -> None:
+    def __init__(self, inner: Claims, metrics: AgentMetrics) -> None:
         self._inner = inner
         self._metrics = metrics
 
@@ -45,9 +44,9 @@ class MeasuredClaims:
 
 
 class MeasuredSandboxes:
-    """A ``SandboxService``. Pods without devices are not measured: they would hide the latency of the others."""
+    """Implements ``Sandboxes``. Pods without devices are not measured: they would hide the latency of the others."""
 
-    def __init__(self, inner: SandboxService, current: CurrentEngine, metrics: AgentMetrics) -> None:
+    def __init__(self, inner: Sandboxes, current: CurrentEngine, metrics: AgentMetrics) -> None:
         self._inner = inner
         self._current = current
         self._metrics = metrics

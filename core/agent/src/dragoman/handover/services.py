@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import AsyncIterator, Awaitable, Callable, Mapping, Sequence
 from contextlib import asynccontextmanager, suppress
-from typing import Protocol, TypeVar
+from typing import TypeVar
 
 from loguru import logger
 
@@ -13,7 +13,7 @@ from dragoman.handover.gate import Gate, Mode, NotActive
 from dragoman.model.claims import ClaimRef, PrepareAnswer
 from dragoman.model.errors import Unavailable
 from dragoman.model.sandboxes import Container, Sandbox
-from dragoman.model.services import Claims, ForwardedCalls, SandboxEvents
+from dragoman.model.services import Claims, ForwardedCalls, Sandboxes, SandboxEvents
 
 T = TypeVar("T")
 
@@ -24,16 +24,6 @@ CONTAINER_TIMEOUT = 1.0
 
 
 _Event = Callable[[SandboxEvents], Callable[[Sandbox, float], Awaitable[None]]]
-
-
-class Sandboxes(SandboxEvents, Protocol):
-    """Moves devices with sandboxes."""
-
-    async def synchronize(self, sandboxes: Sequence[Sandbox]) -> None:
-        """Record all running sandboxes."""
-
-    async def create_container(self, sandbox: Sandbox, container: Container) -> str | None:
-        """Return the reason why the container must not be created yet, or None."""
 
 
 class GatedClaims:

@@ -9,9 +9,9 @@ from loguru import logger
 
 from dragoman.kubelet._proto import dra_v1_pb2, dra_v1beta1_pb2
 from dragoman.kubelet.calls import Calls
-from dragoman.kubelet.ports import ClaimService
 from dragoman.kubelet.rpc import Handler, clean, service
 from dragoman.model.claims import ClaimRef, PrepareAnswer, PreparedDevice
+from dragoman.model.services import Claims
 
 DRA_VERSIONS: Final = ("v1.DRAPlugin", "v1beta1.DRAPlugin")
 """How the versions are named at registration; the kubelet takes the first that it knows."""
@@ -21,7 +21,7 @@ NO_ANSWER: Final = "the driver returned no result for it; see the agent's log"
 Answer = TypeVar("Answer")
 
 
-def dra_services(claims: ClaimService, calls: Calls) -> list[Handler]:
+def dra_services(claims: Claims, calls: Calls) -> list[Handler]:
     """Create both services over one claim service."""
     return [_Dra(messages, claims, calls).handler() for messages in (dra_v1_pb2, dra_v1beta1_pb2)]
 
@@ -29,7 +29,7 @@ def dra_services(claims: ClaimService, calls: Calls) -> list[Handler]:
 class _Dra:
     """One version. An RPC never fails as a whole: each claim of it gets its own answer, even if the handler breaks."""
 
-    def __init__(self, messages: Any, claims: ClaimService, calls: Calls) -> None:
+    def __init__(self, messages: Any, claims: Claims, calls: Calls) -> None:
         self._messages = messages
         self._claims = claims
         self._calls = calls

@@ -16,9 +16,10 @@ from dragoman.kubelet.calls import Calls
 from dragoman.kubelet.dra import DRA_VERSIONS, dra_services
 from dragoman.kubelet.health import HEALTH_VERSIONS, health_services
 from dragoman.kubelet.listener import Listener
-from dragoman.kubelet.ports import ClaimService, HealthSource
+from dragoman.kubelet.ports import HealthSource
 from dragoman.kubelet.registration import PluginInfo, Registrar, RegistrationState, Retry
 from dragoman.kubelet.sockets import dra_socket, registration_socket, remove_dead_sockets
+from dragoman.model.services import Claims
 
 KUBELET_ROOT: Final = Path("/var/lib/kubelet")
 DRAIN_SECONDS: Final = 10.0
@@ -43,7 +44,7 @@ class KubeletPlugin:
     Raises ``SocketPathTooLong`` when it is built with a root that leaves no room for the socket names.
     """
 
-    def __init__(self, options: KubeletOptions, claims: ClaimService, health: HealthSource, clock: Clock) -> None:
+    def __init__(self, options: KubeletOptions, claims: Claims, health: HealthSource, clock: Clock) -> None:
         endpoint = dra_socket(options.root / "plugins", options.driver, options.pod_uid)
         info = PluginInfo(driver=options.driver, endpoint=endpoint, versions=(*DRA_VERSIONS, *HEALTH_VERSIONS))
         path = registration_socket(options.root / "plugins_registry", options.driver, options.pod_uid)

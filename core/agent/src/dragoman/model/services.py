@@ -1,4 +1,4 @@
-"""The calls that pass between two agents of a node during a handover."""
+"""The calls of the kubelet and the runtime, which a passive agent forwards to the active one."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from dragoman.model.sandboxes import Container, Sandbox
 
 
 class Claims(Protocol):
-    """The kubelet's calls. Results are keyed by claim UID."""
+    """The kubelet's calls. Every claim gets its own result, keyed by its UID."""
 
     async def prepare(self, claims: Sequence[ClaimRef]) -> Mapping[str, PrepareAnswer]:
         """Prepare a batch."""
@@ -29,7 +29,17 @@ class SandboxEvents(Protocol):
         """Detach the pod's devices."""
 
     async def remove_sandbox(self, sandbox: Sandbox, budget: float) -> None:
-        """Forget the sandbox."""
+        """Forget the sandbox, which may never have been stopped."""
+
+
+class Sandboxes(SandboxEvents, Protocol):
+    """Everything that the NRI plugin calls."""
+
+    async def synchronize(self, sandboxes: Sequence[Sandbox]) -> None:
+        """Record all running sandboxes, after each connect."""
+
+    async def create_container(self, sandbox: Sandbox, container: Container) -> str | None:
+        """Return why the container must not be created yet, or None."""
 
 
 class ForwardedCalls(Claims, SandboxEvents, Protocol):

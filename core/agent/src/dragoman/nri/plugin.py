@@ -13,10 +13,10 @@ from loguru import logger
 from dragoman.aio.backoff import Backoff
 from dragoman.aio.clock import Clock
 from dragoman.aio.wakeup import Wakeup
+from dragoman.model.services import Sandboxes
 from dragoman.nri._proto.nri_pb2 import RegisterPluginRequest
 from dragoman.nri.connection import Connection
 from dragoman.nri.mux import PLUGIN_ID, RUNTIME_ID, MuxError
-from dragoman.nri.ports import SandboxService
 from dragoman.nri.queues import Queues
 from dragoman.nri.session import DEFAULT_BUDGET, Session
 from dragoman.nri.state import NriState, StateTracker
@@ -54,7 +54,7 @@ class NriPlugin:
     refuse. Nothing else raises: failures are recorded in ``state`` and retried.
     """
 
-    def __init__(self, service: SandboxService, *, socket: Path, name: str, idx: str, clock: Clock) -> None:
+    def __init__(self, service: Sandboxes, *, socket: Path, name: str, idx: str, clock: Clock) -> None:
         if not re.fullmatch(r"[A-Za-z0-9_.+-]+", name) or not re.fullmatch(r"[0-9]{2}", idx):
             raise ValueError(f"NRI plugin name {name!r} or index {idx!r} is not allowed: use letters and two digits")
         self._service = service

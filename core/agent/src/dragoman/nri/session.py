@@ -13,8 +13,8 @@ from loguru import logger
 
 from dragoman.aio.clock import Clock, finished
 from dragoman.model.sandboxes import Container, Sandbox
+from dragoman.model.services import Sandboxes
 from dragoman.nri._proto import nri_pb2 as pb
-from dragoman.nri.ports import SandboxService
 from dragoman.nri.queues import Queues
 from dragoman.nri.state import NriState, StateTracker
 from dragoman.nri.ttrpc import Call, CallError, Code
@@ -69,7 +69,7 @@ class Session:
     itself says where that is less.
     """
 
-    def __init__(self, service: SandboxService, tracker: StateTracker, queues: Queues, clock: Clock) -> None:
+    def __init__(self, service: Sandboxes, tracker: StateTracker, queues: Queues, clock: Clock) -> None:
         self._service = service
         self._tracker = tracker
         self._queues = queues
