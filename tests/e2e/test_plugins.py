@@ -9,6 +9,7 @@ from collections.abc import AsyncIterator
 import pytest
 import pytest_asyncio
 
+from dragoman_testkit.sandbox import kernel
 from tests.e2e import objects, thirdparty
 from tests.e2e.trial import MakeTrial, Trial, eventually
 from tests.e2e.workplace import workplace
@@ -227,7 +228,8 @@ async def test_a_device_that_cannot_be_brought_back_is_not_created_twice(make_tr
     await trial.start()
     assert trial.device_of("odd") not in trial.host_links()
     trial.odd.play()
-    await eventually(lambda: trial.pod_links("odd") == {}, "the old sandbox gives it away")
+    await eventually(lambda: "net1" in {link.name for link in kernel.links(new.network.path)}, "the new sandbox has it")
+    assert trial.pod_links("odd") == {}
     await runtime.stop_sandbox(new)
     await runtime.remove_sandbox(new)
     await trial.clean()

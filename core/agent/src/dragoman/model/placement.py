@@ -66,4 +66,4 @@ def choose_sandbox(candidates: Sequence[Candidate]) -> Sandbox | None:
         return None
     pod = max(candidates, key=lambda each: (each.holds, each.visible, each.chosen)).sandbox.pod_uid
     of_pod = (each for each in candidates if each.sandbox.pod_uid == pod)
-    return max(of_pod, key=lambda each: (each.visible, each.started, each.holds, each.chosen, not each.leaving)).sandbox
+    return max(of_pod, key=lambda each: (each.visible, each.started, each.holds, not each.leaving, each.chosen)).sandbox
