@@ -59,9 +59,8 @@ async def run_agent(source: Source, *, debug: bool) -> None:
         try:
             await Agent(live, plugins, node_config).run(stopped)
         except DriverChanged as error:
-            if "driverName" not in (live.node_config or {}).get("spec", ()) and not error.origin.startswith(
-                NODE_CONFIG
-            ):
+            in_node_config = "driverName" in (live.node_config or {}).get("spec", ())
+            if not in_node_config and not error.origin.startswith(NODE_CONFIG):
                 raise
             # One edit of a ClusterConfig must not put the agents of all busy nodes into a crash loop.
             logger.error("{}; continuing as {}", error, error.previous)

@@ -61,6 +61,7 @@ class Advertised:
         alone = self._inventory.lookup(name)
         rules, pinned = self._rules(), pins(row for row in self._rows() if row.key.device == name)
         for pools in (pinned, {name: frozenset({None})}):
+            # A copy, because a publication evicts all other devices from its cache.
             cache = {name: self._decisions[name]} if name in self._decisions else None
             for decision in publication(rules, alone, pinned=pools, cache=cache).decisions:
                 if not decision.refusal:

@@ -57,6 +57,7 @@ class _Manager:
     returned: dict[str, AllocationRow] = field(default_factory=dict)
     hint: Wakeup = field(default_factory=Wakeup)
     urgent: Wakeup = field(default_factory=Wakeup)
+    """Skips the delay between a hint and its scan."""
 
 
 class NodeInventory:

@@ -26,11 +26,11 @@ async def attach(context: EngineContext, row: AllocationRow, sandbox: Sandbox, *
     if isinstance(row.target, Link):
         reads += [context.check_host_links([as_prepared(row.device, row.target)]), context.links.snapshot(row.target)]
     # Concurrent, because each may wait for the kernel's lock, and the runtime starts no other pod meanwhile.
-    snapshot = None
-    for result in await asyncio.gather(*reads, return_exceptions=True):
+    results = await asyncio.gather(*reads, return_exceptions=True)
+    for result in results:
         if isinstance(result, BaseException):
             raise result
-        snapshot = result
+    snapshot = next((result for result in results if isinstance(result, dict)), None)  # the checks return None
     attachment = AttachmentRow.of(row.key, sandbox, netns, snapshot)
     context.ledger.put_attachments([attachment])
     attached = await context.hooks.attach_device(row.manager, context.record(row, attachment), netns)

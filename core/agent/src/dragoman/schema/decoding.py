@@ -32,6 +32,7 @@ from dragoman_hookspecs import Fault, InvalidConfig, JsonObject, json_key
 
 T = TypeVar("T")
 _NOT_TEXT = (bool, int, float, type(None))
+"""Never tried with text, because each refusal would import pydantic."""
 
 
 def decode(cls: type[T], data: object, path: str = "") -> T:
