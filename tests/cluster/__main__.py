@@ -10,7 +10,8 @@ import shutil
 import signal
 import subprocess
 import sys
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
+from functools import partial
 from pathlib import Path
 
 import yaml
@@ -18,7 +19,7 @@ from loguru import logger
 
 from dragoman.kubelet.environment import prepare_environment
 from tests.cluster import agent as agents
-from tests.cluster import agent_image, build, cgroups, helm, image, objects, runtime
+from tests.cluster import agent_image, build, cgroups, files, helm, image, objects, runtime
 from tests.cluster.agent import Agent
 from tests.cluster.node import Node
 from tests.cluster.spaces import Spaces
@@ -41,6 +42,7 @@ def main() -> None:
     words.add_parser("manifests", help="render the chart into deploy/manifests")
     up = words.add_parser("up", help="start a node, with the agent and a class for each of its pools")
     up.add_argument("--no-agent", action="store_true", help="with everything but the agent")
+    up.add_argument("--for-chart", action="store_true", help="with the agent's image, and none of its objects")
     words.add_parser("down", help="end it; nothing is left")
     words.add_parser("record", help="write the golden files of the tests of the wire anew, from a node of its own")
     bench = words.add_parser("bench", help="measure the agent on a node of its own")
@@ -64,7 +66,7 @@ def _do(given: argparse.Namespace, rest: Sequence[str]) -> int:
         case "manifests":
             helm.write_manifests()
         case "up":
-            _up(with_agent=not given.no_agent)
+            _up(_import_image if given.for_chart else partial(_install, with_agent=not given.no_agent))
         case "down":
             _down()
         case "record":
@@ -87,14 +89,15 @@ def _do(given: argparse.Namespace, rest: Sequence[str]) -> int:
     return 0
 
 
-def _up(*, with_agent: bool) -> None:
+def _up(set_up: Callable[[Node], str]) -> None:
     if DISK.exists():
         raise Failed(f"{DISK} is there: a node runs, or did not end well; python -m tests.cluster down")
     DISK.mkdir()
     node = None
     try:
         node = Node(DISK, lease=False)
-        _start(node, with_agent=with_agent)
+        node.start()
+        instructions = set_up(node)
     except BaseException as error:
         if isinstance(error, AssertionError) and (DISK / "state.json").exists():
             raise Failed(f"{error}\nThe logs are in {DISK / 'logs'}; python -m tests.cluster down ends it") from error
@@ -103,12 +106,20 @@ def _up(*, with_agent: bool) -> None:
         _down()
         raise
     _say(f"Kubernetes {build.version()} runs; its logs are in {DISK / 'logs'}")
-    _say("Classes: " + ", ".join(agents.POOLS) + f". There is no registry: the image of all pods is {image.BUSYBOX}")
-    _say(f"Next: python -m tests.cluster kubectl apply -f {DISK / 'example.yaml'}")
+    _say(f"There is no registry: the image of all pods is {image.BUSYBOX}\n{instructions}")
 
 
-def _start(node: Node, *, with_agent: bool) -> None:
-    node.start()
+def _import_image(node: Node) -> str:
+    node.ctr("images", "import", agent_image.archives() / f"{agent_image.STANDARD}.tar", limit=900)
+    # Without kube-proxy, pods cannot reach the API server through its Service.
+    return (
+        f"Next: python -m tests.cluster exec {helm.program()} install dragoman deploy/chart --namespace dragoman "
+        f"--create-namespace --wait --set image.repository={agent_image.REPOSITORY},image.tag={agent_image.STANDARD} "
+        f"--set apiServer.host={files.ADDRESS},apiServer.port=6443 --set deviceClasses.lan.pool=lan"
+    )
+
+
+def _install(node: Node, *, with_agent: bool) -> str:
     agents.install(node)
     for pool in agents.POOLS:
         node.api.apply(objects.device_class(pool))
@@ -120,6 +131,7 @@ def _start(node: Node, *, with_agent: bool) -> None:
     (DISK / "example.yaml").write_text(yaml.safe_dump_all(example, sort_keys=False))
     if with_agent:
         Agent(node).start()
+    return f"Classes: {', '.join(agents.POOLS)}\nNext: python -m tests.cluster kubectl apply -f {DISK / 'example.yaml'}"
 
 
 def _down() -> None:
