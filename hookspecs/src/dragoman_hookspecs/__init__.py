@@ -94,11 +94,12 @@ from dragoman_hookspecs.requests import (
     RunController,
     SetupDevice,
     Start,
+    VerifyDevices,
     WatchDevices,
     WatchHealth,
     WriteMetadata,
 )
-from dragoman_hookspecs.results import Health, HealthReport, Recovered, Recovery, WrittenMetadata
+from dragoman_hookspecs.results import Health, HealthReport, Recovered, Recovery, Verified, WrittenMetadata
 
 __all__ = [
     "COMMON_PARAMETERS",
@@ -186,6 +187,8 @@ __all__ = [
     "Start",
     "Taint",
     "Target",
+    "Verified",
+    "VerifyDevices",
     "Version",
     "Vrf",
     "WatchDevices",

@@ -201,7 +201,7 @@ class Record:
     plan alone. ``state_version`` is the version of the distribution that wrote the state. ``snapshot`` is the link's
     state on the host before the move, and ``attached`` the result of attach; both are None while the device is
     detached. A snapshot without ``attached`` means that an attach is unfinished or could not be undone, so the device
-    may be in a pod.
+    may be in a pod. ``netns`` is the network namespace of that pod, which may have ended.
     """
 
     allocation: Allocation
@@ -211,6 +211,7 @@ class Record:
     snapshot: JsonObject | None = None
     attached: Attached | None = None
     addresses: AssignedAddresses | None = None
+    netns: Netns | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

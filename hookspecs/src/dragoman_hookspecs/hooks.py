@@ -18,7 +18,7 @@ from dragoman_hookspecs import requests as req
 from dragoman_hookspecs.allocations import AssignedAddresses, Attached, ContainerEdits, JsonObject, Metadata, Prepared
 from dragoman_hookspecs.devices import Inventory
 from dragoman_hookspecs.errors import InvalidConfig
-from dragoman_hookspecs.results import Recovered, WrittenMetadata
+from dragoman_hookspecs.results import Recovered, Verified, WrittenMetadata
 
 PROJECT = "dragoman"
 hookspec = pluggy.HookspecMarker(PROJECT)
@@ -177,13 +177,27 @@ def free_device(request: req.FreeDevice) -> None:
 def recover_devices(request: req.RecoverDevices) -> Sequence[Recovered]:  # type: ignore[empty-body]
     """Check each record, recreate its device if needed, and return the outcomes in the same order.
 
-    When: after ``start`` with all prepared records, and with single records when a link is missing. Only if
-    ``request.complete`` is set may the manager delete leftovers that no record names.
+    When: after ``start`` with all prepared records, and with single records when a device is lost or has drifted. Only
+    if ``request.complete`` is set may the manager delete leftovers that no record names.
     How often: any number of times.
-    May already be true: a reboot removed every link. A record with ``snapshot`` or ``attached`` may be in a pod, where
-    it cannot be seen; recreating it would duplicate it.
-    Never: switch to another device, share or parameters.
+    May already be true: a reboot removed every link and renumbered the device nodes. A record with ``snapshot`` or
+    ``attached`` may be in a pod, where it cannot be seen; recreating it would duplicate it.
+    Never: switch to another device, share or parameters, or reset a device that a pod may be using. Write only those of
+    its settings again that can change live.
     Raises: any error is logged, and the records are kept.
+    """
+
+
+@hookspec
+def verify_devices(request: req.VerifyDevices) -> Sequence[Verified]:  # type: ignore[empty-body]
+    """Compare each record with the host, and return the results in the same order. Optional.
+
+    When: every few seconds with all prepared records, and with single records before and after a repair. Core itself
+    checks that a link is in its pod.
+    How often: any number of times, concurrently with other hooks. Read what the records share, such as a PF, once.
+    May already be true: a record is being attached, detached or freed. Core asks again before it acts on a result.
+    Never: change anything, or report what a pod did to its own link.
+    Raises: any error is logged, and the devices stay as they are.
     """
 
 

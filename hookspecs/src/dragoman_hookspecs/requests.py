@@ -102,6 +102,13 @@ class RecoverDevices:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class VerifyDevices:
+    """Prepared records of this manager, attached or not."""
+
+    records: Sequence[Record]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class WatchHealth:
     """``report`` takes the health of one or more devices and may be called from any thread."""
 

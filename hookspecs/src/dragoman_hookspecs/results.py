@@ -6,7 +6,7 @@ import enum
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 
-from dragoman_hookspecs.allocations import Prepared
+from dragoman_hookspecs.allocations import Attached, Prepared
 
 
 class Health(enum.Enum):
@@ -45,6 +45,22 @@ class Recovered:
     outcome: Recovery
     prepared: Prepared | None = None
     message: str = ""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Verified:
+    """Result of ``verify_devices`` for one record. With all fields empty, the device matches the record.
+
+    ``lost``: why the device is no longer what was prepared or attached. It is gone, has another driver or other device
+    nodes, or its lease has ended. Core holds new containers back, detaches it, recovers it and attaches it again.
+    ``drift``: the host-side settings that differ from the parameters, such as ``vlan is 0, not 100``. Core calls
+    ``recover_devices`` with the device where it is, verifies again, and reports the differences that remain.
+    ``attached``: what the pod sees now, if the manager has changed it since the attach, as a new DHCP lease does.
+    """
+
+    lost: str = ""
+    drift: tuple[str, ...] = ()
+    attached: Attached | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

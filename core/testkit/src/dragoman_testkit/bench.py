@@ -33,6 +33,8 @@ from dragoman_hookspecs import (
     Recovered,
     SetupDevice,
     Start,
+    Verified,
+    VerifyDevices,
 )
 from dragoman_kit import sysctl
 from dragoman_kit.links import snapshot
@@ -119,13 +121,13 @@ class Bench:
         """Take the snapshot and attach. Return the resulting record."""
         record = self.remember(record)
         attached: Attached = self.call("attach_device", AttachDevice(record=record, netns=netns))
-        return replace(record, attached=replace(attached, state=durable(attached.state)))
+        return replace(record, netns=netns, attached=replace(attached, state=durable(attached.state)))
 
     def detach(self, record: Record, netns: Netns | None) -> Record:
         """Detach. Return the resulting record."""
         assert record.prepared is not None
         state = durable(self.call("detach_device", DetachDevice(record=record, netns=netns)))
-        return replace(record, prepared=replace(record.prepared, state=state), snapshot=None, attached=None)
+        return replace(record, prepared=replace(record.prepared, state=state), snapshot=None, attached=None, netns=None)
 
     def free(self, record: Record) -> None:
         """Call ``free_device``."""
@@ -135,6 +137,12 @@ class Bench:
         """Call ``recover_devices``."""
         answers = list(self.call("recover_devices", RecoverDevices(records=records, complete=complete)))
         assert len(answers) == len(records), "recover_devices gives one answer for each record, in order"
+        return answers
+
+    def verify(self, *records: Record) -> list[Verified]:
+        """Call ``verify_devices``."""
+        answers = list(self.call("verify_devices", VerifyDevices(records=records)))
+        assert len(answers) == len(records), "verify_devices must return one result for each record, in order"
         return answers
 
     def describe(self, hook: str, record: Record) -> object:

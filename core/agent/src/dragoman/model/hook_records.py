@@ -42,6 +42,7 @@ def to_record(row: AllocationRow, attachment: AttachmentRow | None, kind: parame
         snapshot=_copy(attachment.snapshot) if attachment else None,
         attached=replace(attached, state=_copy(attached.state)) if attached else None,
         addresses=row.addresses,
+        netns=attachment.netns if attachment else None,
     )
 
 
