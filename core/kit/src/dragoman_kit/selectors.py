@@ -1,0 +1,139 @@
+"""Selectors, with which settings choose host links whose names differ between nodes."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection, Iterable, Iterator
+from dataclasses import astuple, dataclass
+from fnmatch import fnmatchcase
+from pathlib import Path
+
+from dragoman_hookspecs import Fault, InvalidConfig
+from dragoman_kit import hardware, identity, pci, tags
+from dragoman_kit.linkinfo import LinkInfo
+
+_REPRESENTOR = re.compile(r"(c\d+)?pf\d+([vs]f\d+)?")
+"""``phys_port_name`` of a switchdev representor (Documentation/networking/representors.rst)."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Selector:
+    """Selects the interfaces that match one value of every field given."""
+
+    if_names: tuple[str, ...] = ()
+    """Names or alternative names, with the wildcards `*`, `?` and `[...]`."""
+    drivers: tuple[str, ...] = ()
+    """Kernel drivers such as `mlx5_core`; for a virtual link its type, such as `veth`."""
+    vendor_ids: tuple[str, ...] = ()
+    """PCI vendor IDs, such as `0x15b3`."""
+    device_ids: tuple[str, ...] = ()
+    """PCI device IDs, such as `0x1021`."""
+    pci_addrs: tuple[str, ...] = ()
+    """PCI addresses, such as `0000:3b:00.1`."""
+    default_route: bool = False
+    """Only the link of the node's default route."""
+
+    def __post_init__(self) -> None:
+        if faults := tuple(self._faults()):
+            raise InvalidConfig(faults)
+
+    def matches_name(self, link: LinkInfo) -> bool:
+        """Return whether the link passes ``ifNames``, which needs no look at sysfs."""
+        names = (link.name, *link.altnames)
+        return not self.if_names or any(fnmatchcase(name, pattern) for pattern in self.if_names for name in names)
+
+    def matches_hardware(self, driver: str | None, function: pci.PciDevice | None) -> bool:
+        """Return whether the other fields match."""
+        if self.drivers and driver not in self.drivers:
+            return False
+        if function is None:
+            return not (self.vendor_ids or self.device_ids or self.pci_addrs)
+        return (
+            (not self.vendor_ids or function.vendor in map(_pci_id, self.vendor_ids))
+            and (not self.device_ids or function.device in map(_pci_id, self.device_ids))
+            and (not self.pci_addrs or function.address in map(_pci_address, self.pci_addrs))
+        )
+
+    def asks_for_virtual(self, link: LinkInfo) -> bool:
+        """Return whether a virtual link is meant. A wildcard alone would also catch the CNI's links to other pods."""
+        return self.default_route or bool(self.if_names and self.drivers) or self.names_exactly(link, None)
+
+    def names_exactly(self, link: LinkInfo, function: pci.PciDevice | None) -> bool:
+        """Return whether the selector spells out the link's name or PCI address, without a wildcard."""
+        if function is not None and function.address in map(_pci_address, self.pci_addrs):
+            return True
+        return not {link.name, *link.altnames}.isdisjoint(self.if_names)
+
+    def _faults(self) -> Iterator[Fault]:
+        if not any(astuple(self)):
+            yield Fault("", "needs at least one of ifNames, drivers, vendorIDs, deviceIDs, pciAddrs and defaultRoute")
+        for key, values in (("vendorIDs", self.vendor_ids), ("deviceIDs", self.device_ids)):
+            for index, value in enumerate(values):
+                if not re.fullmatch(r"0x[0-9a-f]{4}", _pci_id(value)):
+                    yield Fault(f"{key}[{index}]", f"{value!r} is not a PCI ID of four hex digits, such as 0x15b3")
+        for index, value in enumerate(self.pci_addrs):
+            if not pci.is_address(_pci_address(value)):
+                yield Fault(f"pciAddrs[{index}]", f"{value!r} is not a PCI address, such as 0000:3b:00.1")
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Selected:
+    """A link that a selector matches.
+
+    ``device`` is its hardware as ``hardware.device_of`` returns it. A virtual link has none, and its kind as
+    ``driver``. ``by_name``: a matching selector spells out its name or PCI address.
+    """
+
+    link: LinkInfo
+    driver: str | None
+    device: str | None = None
+    function: pci.PciDevice | None = None
+    by_name: bool = False
+
+
+def select(
+    sys: Path, selectors: Iterable[Selector], link: LinkInfo, default_route: Collection[int] = ()
+) -> Selected | None:
+    """Describe a host link if one of the selectors matches it. Raises ``OSError`` if its hardware cannot be read.
+
+    ``default_route`` holds the indexes of the links that ``defaultRoute`` stands for. Switchdev representors and the
+    links that Dragoman created never match.
+    """
+    candidates = [
+        each
+        for each in selectors
+        if each.matches_name(link) and (not each.default_route or link.index in default_route)
+    ]
+    if not candidates or identity.tag_of(link) is not None or tags.is_staging_name(link.name):
+        return None
+    device, driver, function = hardware.device_of(sys, link), link.kind, None
+    if device is None:
+        candidates = [each for each in candidates if each.asks_for_virtual(link)]
+    elif is_representor(sys, link.name):
+        return None
+    else:
+        bound, address = sys / device / "driver", pci.address_of_link(sys, link.name)
+        driver = bound.readlink().name if bound.is_symlink() else None
+        function = pci.read(sys, address) if address else None
+    if not (candidates := [each for each in candidates if each.matches_hardware(driver, function)]):
+        return None
+    by_name = any(each.names_exactly(link, function) for each in candidates)
+    return Selected(link=link, driver=driver, device=device, function=function, by_name=by_name)
+
+
+def is_representor(sys: Path, name: str) -> bool:
+    """Return whether a host link is the switchdev representor of a PF, VF or subfunction."""
+    try:
+        port = (sys / "class/net" / name / "phys_port_name").read_text(errors="replace")
+    except OSError:  # This is how a driver says that it has no port names.
+        return False
+    return _REPRESENTOR.fullmatch(port.strip()) is not None
+
+
+def _pci_id(text: str) -> str:
+    return "0x" + text.lower().removeprefix("0x")
+
+
+def _pci_address(text: str) -> str:
+    """Add the domain, which lspci leaves out."""
+    return f"0000:{text.lower()}" if text.count(":") == 1 else text.lower()
