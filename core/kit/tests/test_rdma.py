@@ -49,3 +49,17 @@ def test_a_device_gets_only_its_own_nodes_and_the_connection_manager(sys):
 
 def test_a_host_without_rdma_has_no_devices(tmp_path):
     assert rdma.devices(tmp_path) == []
+
+
+def test_a_parent_brings_the_devices_of_the_links_below_it_and_software_ones(sys):
+    for upper, lower in (("vlan7", "bond0"), ("bond0", "ens1f0")):
+        (sys / "class/net" / upper / f"lower_{lower}").mkdir(parents=True)
+    assert [rdma.of_parent(sys, name) for name in ("vlan7", "eth1", "eth2")] == [["mlx5_0"], ["rxe0"], []]
+
+
+def test_a_device_is_found_by_its_hardware_also_while_a_pod_hides_it(sys):
+    assert rdma.names_of(sys, "0000:3b:00.1") == ["mlx5_1"]
+    (sys / "0000:5e:00.0").mkdir()
+    (sys / "class/infiniband_verbs/uverbs1/device").symlink_to(sys / "0000:5e:00.0")
+    assert rdma.names_of(sys, "0000:5e:00.0") == ["mlx5_10"]
+    assert rdma.names_of(sys, "0000:5f:00.0") == []

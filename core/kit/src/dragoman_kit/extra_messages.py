@@ -42,6 +42,5 @@ class RdmaDevice(nlmsg):  # type: ignore[misc]  # pyroute2 has no types
     nla_map = (
         (1, "RDMA_INDEX", "uint32"),
         (2, "RDMA_NAME", "asciiz"),
-        (66, "RDMA_SHARED", "uint8"),
         (68, "RDMA_NET_NS_FD", "uint32"),
     )

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from pathlib import Path
 
+from dragoman_hookspecs import JsonObject
 from dragoman_kit.linkinfo import LinkInfo
 
 
@@ -37,3 +38,28 @@ def link_count(sys: Path, device: str) -> int:
 def has_link_elsewhere(sys: Path, device: str) -> bool:
     """Return whether a device from ``device_of`` has a link outside the host's network namespace."""
     return link_count(sys, device) > len(list((sys / device).glob("net/*")))
+
+
+def name_of(identity: str, snapshot: JsonObject | None) -> str | None:
+    """Return the sysfs name of a link's hardware, such as its PCI address, without looking at the link.
+
+    None if neither its identity nor its snapshot shows it, and for a netvsc link, whose VF is another device.
+    """
+    sort, _, value = identity.partition(":")
+    if sort == "pci":
+        return value
+    folder = Path((snapshot or {}).get("device") or "")
+    if not any(part.startswith("pci") for part in folder.parts):
+        return None
+    return folder.parent.name if folder.name.startswith("virtio") else folder.name
+
+
+def is_netvsc(link: LinkInfo) -> bool:
+    """Return whether this is a synthetic link of Hyper-V or Azure. It may have a VF as its port, with the same MAC."""
+    return link.parent_bus == "vmbus"
+
+
+def with_lower_links(sys: Path, name: str) -> set[str]:
+    """Return the name of a host link, and those of all links that it is stacked on or has as ports."""
+    lower = (link.name.removeprefix("lower_") for link in (sys / "class/net" / name).glob("lower_*"))
+    return {name}.union(*(with_lower_links(sys, each) for each in lower))
