@@ -60,6 +60,7 @@ from dragoman_hookspecs.devices import (
 )
 from dragoman_hookspecs.errors import (
     ApiRefused,
+    AttachPending,
     DeviceError,
     DragomanError,
     Fault,
@@ -115,6 +116,7 @@ __all__ = [
     "AssignedAddresses",
     "AttachAddresses",
     "AttachDevice",
+    "AttachPending",
     "Attached",
     "AttributeValue",
     "Capacity",

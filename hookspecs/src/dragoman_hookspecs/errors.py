@@ -49,6 +49,10 @@ class DeviceError(DragomanError):
     """A device operation failed, and may be retried."""
 
 
+class AttachPending(DeviceError):
+    """An attach continues in the background; the message says what it waits for. The agent calls the hook again."""
+
+
 class LinkMissing(DeviceError):
     """The link to attach is not on the host. The agent has the manager recover it, then retries."""
 

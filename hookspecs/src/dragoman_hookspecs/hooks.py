@@ -143,8 +143,9 @@ def attach_device(request: req.AttachDevice) -> Attached:  # type: ignore[empty-
     How often: once per sandbox; again after ``detach_device`` if an attempt failed.
     May already be true: an interrupted attempt moved or renamed the link.
     Never: move a link whose identity differs from the record.
-    Raises: after ``LinkMissing``, core recovers the device and retries. After any other error it detaches and retries.
-    The pod's containers wait meanwhile.
+    Raises: after ``LinkMissing``, core recovers the device and retries. After ``AttachPending`` it leaves the device in
+    the pod and repeats the call every second. After any other error it detaches and retries. The pod's containers wait
+    meanwhile.
     """
 
 
@@ -281,7 +282,7 @@ def attach_addresses(request: req.AttachAddresses) -> AssignedAddresses:  # type
     How often: once per sandbox; again after ``detach_addresses`` if an attempt failed.
     May already be true: an earlier sandbox had addresses under this lease.
     Never: change another interface of the pod.
-    Raises: anything undoes the attachment, which is retried.
+    Raises: after ``AttachPending`` the call is repeated. Anything else undoes the attachment, which is retried.
     """
 
 
