@@ -95,6 +95,9 @@ def reset() -> None:
             f"address flush dev {nic.name} scope global",
             f"route flush dev {nic.name}",
         ]
+    for link in ip("link"):
+        # udev adds these.
+        commands += [f"link property del dev if{link['ifindex']} altname {name}" for name in link.get("altnames", ())]
     sh("ip -batch - <<END\n" + "\n".join(commands) + "\nEND")
 
 

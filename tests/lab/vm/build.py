@@ -23,7 +23,16 @@ _KERNEL = ("linux-base-", "linux-binary-unsigned-", "linux-modules-")
 _TOOLS = (
     *("qemu-system-x86", "qemu-system-common", "qemu-system-data", "seabios", "busybox-static", "kmod", "zstd"),
     *("iproute2", "ethtool", "iputils-ping", "dnsmasq-base", "containernetworking-plugins"),
+    *("rdmacm-utils", "ibverbs-utils", "ibverbs-providers"),
+    *("udev", "systemd", "network-manager", "dbus-daemon", "dbus-system-bus-common"),
 )
+_DPDK_LIBRARIES = (
+    *("net-e1000-23", "net-virtio23", "mempool-ring23"),
+    # dpdk-testpmd is linked against the rest.
+    *("bitratestats23", "bpf23", "cmdline23", "crypto-scheduler23", "gro23", "gso23", "latencystats23", "pdump23"),
+    *("net-bnxt23", "net-bond23", "net-dpaa23", "net-i40e23", "net-ice23", "net-ixgbe23", "net-mlx5-23"),
+)
+"""Debian has dpdk-testpmd in dpdk-dev, which depends on some 200 libraries."""
 _COMPILER = (
     *("make", "bash", "coreutils", "dash", "sed", "grep", "mawk", "findutils", "tar", "xz-utils", "perl-base"),
     "binutils",
@@ -34,13 +43,15 @@ _ZSTD_MAGIC = b"\x28\xb5\x2f\xfd"
 def tools() -> Path:
     """Return a root file system layer with QEMU and the guest's tools, built for this machine's Debian release."""
     release = platform.freedesktop_os_release()["VERSION_CODENAME"]
+    packages = (*_TOOLS, *(f"librte-{name}" for name in _DPDK_LIBRARIES))
 
     def fetch(root: Path, _: Path) -> None:
         with repository(release) as apt:
             apt.assume_host_packages()
-            apt.unpack(root, *_TOOLS)
+            apt.unpack(root, *packages)
+            apt.unpack(root, "dpdk-dev", dependencies=False)
 
-    return cache.kept(f"lab-tools-{release}-{cache.digest(_REVISION, *_TOOLS)}", fetch)
+    return cache.kept(f"lab-tools-{release}-{cache.digest(_REVISION, *packages)}", fetch)
 
 
 def tool_environment() -> dict[str, str]:

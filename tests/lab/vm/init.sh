@@ -20,6 +20,8 @@ mount -t cgroup2 cgroup2 sys/fs/cgroup
 mount -t devtmpfs devtmpfs dev
 mount -t tmpfs tmpfs run
 mkdir -p dev/shm run/lab
+# If the host is a container, systemd's daemons must not take the guest for one.
+rm -f .dockerenv
 ln -s /proc/self/fd dev/fd
 mount -t 9p -o "$options,cache=none" job run/lab
 # QEMU flushes its caches at every switch between processes.
