@@ -137,7 +137,9 @@ class Device:
     ``link_source``: defaults to ``HOST`` if ``link`` is set, otherwise to ``CREATED``.
     ``takes_over``: host links besides ``link`` that nobody else can use while the device is in use, such as the parent
     of a passthru macvlan. ``depends_on``: host links that must stay on the host, such as a PF or a parent. Core never
-    hands out a device that would take an uplink of the node, or a link that a device in use depends on.
+    hands out a device that would take a link that the host uses, or a link that a device in use depends on.
+    ``selected_by_name``: the settings give the exact name or PCI address of the link that the device takes. Only then
+    may it take a link with a default route that the node does not depend on.
     ``unhealthy``: why the device cannot work now; empty if it can. An unhealthy device is published with a taint.
     ``private``: a JSON object for the manager's own hooks, which get it back in ``allocation.device``. It is in no
     ResourceSlice or metadata file, but is part of the recovery data in the claim's status, so keep secrets out of it.
@@ -165,6 +167,7 @@ class Device:
     depends_on: tuple[str, ...] = ()
     unhealthy: str = ""
     private: Mapping[str, Any] = field(default_factory=dict)
+    selected_by_name: bool = False
 
     @property
     def effective_link_source(self) -> LinkSource:

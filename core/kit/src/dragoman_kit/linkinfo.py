@@ -5,7 +5,7 @@ from __future__ import annotations
 import struct
 import sys
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 from dragoman_kit import nlattr
 
@@ -15,11 +15,12 @@ _IFF_UP, _IFF_LOWER_UP = 0x1, 0x10000
 _ADDRESS, _IFNAME, _MTU, _LINK, _MASTER, _TXQLEN, _LINKINFO, _IFALIAS, _GROUP = 1, 3, 4, 5, 10, 13, 18, 20, 27
 _LINK_NETNSID, _PROP_LIST, _ALT_IFNAME, _PERM_ADDRESS, _PARENT_NAME, _PARENT_BUS = 37, 52, 53, 54, 56, 57
 _GSO_MAX_SIZE, _GRO_MAX_SIZE, _GSO_IPV4_MAX_SIZE, _GRO_IPV4_MAX_SIZE = 41, 58, 63, 64
-_AF_SPEC = 26
+_AF_SPEC, _CARRIER_DOWN_COUNT = 26, 48
 _CONF = {2: 1, 10: 2}  # By address family.
 _INFO_KIND, _INFO_DATA = 1, 2
 _MACVLAN_MODE = _VLAN_ID = _VRF_TABLE = 1
-_VLAN_PROTOCOL = 5
+_VLAN_PROTOCOL, _VXLAN_LINK = 5, 3
+_KINDS_WITH_DATA = ("macvlan", "macvtap", "vlan", "vrf", "vxlan")
 _MODE_PASSTHRU = 8
 _DOT1Q = b"\x81\x00"
 
@@ -37,13 +38,13 @@ _INFO = struct.Struct("=4xiI")
 _WANTED = nlattr.Selector(
     {
         *(_ADDRESS, _IFNAME, _MTU, _LINK, _MASTER, _TXQLEN, _LINKINFO, _IFALIAS, _GROUP, _LINK_NETNSID, _PROP_LIST),
-        *(_PERM_ADDRESS, _PARENT_NAME, _PARENT_BUS),
+        *(_PERM_ADDRESS, _PARENT_NAME, _PARENT_BUS, _CARRIER_DOWN_COUNT),
         *(_GSO_MAX_SIZE, _GRO_MAX_SIZE, _GSO_IPV4_MAX_SIZE, _GRO_IPV4_MAX_SIZE),
     },
     _ATTRIBUTES_OFFSET,
 )
 _Fields = tuple[int, int, tuple[int, ...], tuple[bytes, ...]]
-"""Index, flags, and the types and values of the wanted attributes. Counters, which always change, are left out."""
+"""Index, flags, and the types and values of the wanted attributes. Statistics, which always change, are left out."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -55,7 +56,9 @@ class LinkInfo:
     of the link that this one is stacked on, or of its peer, in the same namespace; ``master`` that of the bridge, bond
     or VRF that it is a port of. ``flags`` are those of ``SETTABLE_FLAGS`` that are on, ``queue_length`` is in packets.
     ``passthru`` marks a macvlan or macvtap link of that mode. ``vlan_id`` is set for an 802.1Q link, ``vrf_table`` for
-    a VRF. The GSO and GRO sizes are in bytes, and None on a kernel that lacks them.
+    a VRF. The GSO and GRO sizes are in bytes, and None on a kernel that lacks them. ``lower_elsewhere`` replaces
+    ``lower`` if that link is in another namespace: the id of the namespace as seen from this one, and the index there.
+    ``carrier_losses`` counts how often the link has lost its carrier; comparisons ignore it.
     """
 
     index: int
@@ -82,6 +85,8 @@ class LinkInfo:
     gro_max_size: int | None = None
     gso_ipv4_max_size: int | None = None
     gro_ipv4_max_size: int | None = None
+    lower_elsewhere: tuple[int, int] | None = None
+    carrier_losses: int = field(default=0, compare=False)
 
 
 class ListingParser:
@@ -112,7 +117,9 @@ def _parse(index: int, flags: int, types: tuple[int, ...], values: tuple[bytes, 
     found = dict(zip(types, values, strict=True))
     info = dict(nlattr.split(found.get(_LINKINFO, b"")))
     kind = _text(info.get(_INFO_KIND))
-    data = dict(nlattr.split(info.get(_INFO_DATA, b""))) if kind in ("macvlan", "macvtap", "vlan", "vrf") else {}
+    data = dict(nlattr.split(info.get(_INFO_DATA, b""))) if kind in _KINDS_WITH_DATA else {}
+    lower = _number(data.get(_VXLAN_LINK) if kind == "vxlan" else found.get(_LINK))
+    namespace = _number(found.get(_LINK_NETNSID))
     return LinkInfo(
         index=index,
         name=_text(found.get(_IFNAME)) or "",
@@ -124,7 +131,7 @@ def _parse(index: int, flags: int, types: tuple[int, ...], values: tuple[bytes, 
         permanent_mac=_mac(found.get(_PERM_ADDRESS)),
         parent_device=_text(found.get(_PARENT_NAME)),
         parent_bus=_text(found.get(_PARENT_BUS)),
-        lower=None if _LINK_NETNSID in found else _number(found.get(_LINK)),
+        lower=lower if namespace is None else None,
         master=_number(found.get(_MASTER)),
         altnames=tuple(
             _text(name) or "" for type_, name in nlattr.split(found.get(_PROP_LIST, b"")) if type_ == _ALT_IFNAME
@@ -140,6 +147,8 @@ def _parse(index: int, flags: int, types: tuple[int, ...], values: tuple[bytes, 
         gro_max_size=_number(found.get(_GRO_MAX_SIZE)),
         gso_ipv4_max_size=_number(found.get(_GSO_IPV4_MAX_SIZE)),
         gro_ipv4_max_size=_number(found.get(_GRO_IPV4_MAX_SIZE)),
+        lower_elsewhere=(namespace, lower) if lower and namespace is not None else None,
+        carrier_losses=_number(found.get(_CARRIER_DOWN_COUNT)) or 0,
     )
 
 

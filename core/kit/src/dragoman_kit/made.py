@@ -98,10 +98,11 @@ def _make(
 def _refuse_uplink(netlink: Netlink, link: LinkInfo, name: str) -> None:
     """Protect the node from a manager that does not declare ``takes_over``: a passthru link gets all traffic."""
     links = netlink.links()
-    parent = next((each.name for each in links if each.index == link.lower), None)
-    if parent in uplinks.protected_among(netlink, links):
+    parent = next((each.name for each in links if each.index == link.lower), "")
+    use = uplinks.host_use(netlink, links, other_namespaces=False).get(parent)
+    if use and use.essential:
         netlink.delete_link(link.index)
-        raise DeviceError(f"passthru link {name} would take over {parent}, which carries a default route of the host")
+        raise DeviceError(f"passthru link {name} would take over {parent}, but {use.reason}")
 
 
 def _staged(links: Iterable[LinkInfo], tag: str) -> LinkInfo | None:

@@ -83,9 +83,12 @@ class HostLinks:
         """
         await self._run(links.move_back, snapshot, namespace, host=self._host)
 
-    async def topology(self) -> Topology:
-        """Read the host's links and uplinks. Raises ``DeviceError``."""
-        return await self._run(read_topology)
+    async def topology(self, *, other_namespaces: bool = True) -> Topology:
+        """Read the host's links and what uses them. Raises ``DeviceError``.
+
+        ``other_namespaces`` includes the links that are stacked on them from there, at the cost of entering each.
+        """
+        return await self._run(read_topology, other_namespaces=other_namespaces)
 
     async def _run(self, function: Callable[P, T], *args: P.args, **kwargs: P.kwargs) -> T:
         return await self._threads.run(partial(function, *args, **kwargs))

@@ -10,11 +10,11 @@ from dragoman_kit.configure import step
 from dragoman_kit.netlink import Netlink
 
 
-def read_topology() -> Topology:
+def read_topology(*, other_namespaces: bool = True) -> Topology:
     """Return the links of the calling thread's namespace. Raises ``DeviceError``."""
-    with step("list the links and default routes of the host"), Netlink() as netlink:
+    with step("list the links and routes of the host"), Netlink() as netlink:
         links = netlink.links()
-        protected = uplinks.protected_among(netlink, links)
+        uses = uplinks.host_use(netlink, links, other_namespaces=other_namespaces)
     by_index = {link.index: link for link in links}
     built_on: defaultdict[int, list[str]] = defaultdict(list)
     for link in links:
@@ -34,4 +34,8 @@ def read_topology() -> Topology:
         for link in links
         for name in (link.name, *link.altnames)
     }
-    return Topology(links=by_name, uplinks=protected)
+    return Topology(
+        links=by_name,
+        uplinks=frozenset(name for name, use in uses.items() if use.essential),
+        host_use={name: use.reason for name, use in uses.items()},
+    )

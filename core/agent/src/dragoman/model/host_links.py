@@ -1,8 +1,8 @@
 """The host-link rule, the same for every manager: when devices are published, prepared and attached.
 
 A device *takes* the host link that it moves into a pod and those in ``takes_over``. It *needs* the links in
-``depends_on`` and ``takes_over``, and everything these are built on. No device may take an uplink of the node, and two
-devices cannot be in use together if one takes a link that the other needs.
+``depends_on`` and ``takes_over``, and everything these are built on. No device may take a link that the host uses, and
+two devices cannot be in use together if one takes a link that the other needs.
 """
 
 from __future__ import annotations
@@ -26,10 +26,15 @@ class HostLink(NamedTuple):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Topology:
-    """The host's links by name and alternative name, and the names of those that default routes rely on."""
+    """The host's links by name and alternative name.
+
+    ``host_use`` says why the host uses a link. No device may take one of ``uplinks``; the other links in ``host_use``
+    go only to a device that was selected by name.
+    """
 
     links: Mapping[str, HostLink] = field(default_factory=dict)
     uplinks: frozenset[str] = frozenset()
+    host_use: Mapping[str, str] = field(default_factory=dict)
 
     def primary_name(self, name: str) -> str:
         """Resolve an alternative name."""
@@ -62,8 +67,11 @@ class LinkUsage:
     def conflict(self, device: Device) -> str:
         """Return why the device cannot be used now, or ""."""
         for name in map(self._topology.primary_name, taken(device)):
+            use = self._topology.host_use.get(name)
             if name in self._topology.uplinks:
-                return f"link {name} carries a default route of the host, or is part of a link that does"
+                return use or f"link {name} carries a default route of the host, or is part of a link that does"
+            if use and not device.selected_by_name:
+                return f"{use}; it is offered only if the settings select it by its exact name or PCI address"
             if users := self._needed_by.get(name, set()) - {device.name}:
                 return f"it would take link {name} from device {min(users)}, which is in use"
         for name in sorted(self._topology.with_lower(_needed(device))) if self._taken_by else ():
@@ -97,7 +105,15 @@ def as_prepared(device: Device, target: Target) -> Device:
     """Return the device with the host link that attach will really move, whatever its manager declared."""
     if not isinstance(target, Link) or (device.link is None and target.identity.startswith("tag:")):
         return device
-    return replace(device, link=target.name, link_source=LinkSource.HOST, allow_multiple_allocations=False)
+    # A shareable device lists every link that a share may get, and this share has got its one.
+    picked = device.allow_multiple_allocations and target.name in device.takes_over
+    return replace(
+        device,
+        link=target.name,
+        link_source=LinkSource.HOST,
+        allow_multiple_allocations=False,
+        takes_over=() if picked else device.takes_over,
+    )
 
 
 def moved_link(device: Device) -> str | None:
