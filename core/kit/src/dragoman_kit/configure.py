@@ -21,6 +21,7 @@ _SCOPES = {"global": 0, "link": 253, "host": 254}
 _RTNH_F_ONLINK = 0x4
 _RULE_DETACHED = 0x8 | 0x10
 _IPV6_METRIC = 1024
+_TICKS_PER_SECOND = 100
 _CAPABILITIES = "this takes the capabilities CAP_NET_ADMIN and CAP_SYS_ADMIN on the host"
 
 
@@ -32,6 +33,23 @@ def step(what: str) -> Iterator[None]:
     except OSError as error:
         needed = f" ({_CAPABILITIES})" if error.errno == errno.EPERM else ""
         raise DeviceError(f"cannot {what}: {error.strerror or error}{needed}") from error
+
+
+@contextlib.contextmanager
+def noting(failures: list[str], what: str) -> Iterator[None]:
+    """Append a failure of the body to ``failures`` as ``"<what>: <reason>"``, so that later steps still run."""
+    try:
+        yield
+    except (OSError, DeviceError) as error:
+        failures.append(f"{what}: {getattr(error, 'strerror', None) or error}")
+
+
+def is_subnet_route(route: Entry, address: Entry) -> bool:
+    """Return whether a route leads directly to the subnet of an address, or to its peer."""
+    if route["dst_len"] != address["prefixlen"] or route.keys() & {"gateway", "via", "multipath"}:
+        return False
+    ips = {address["address"], address.get("local", address["address"])}
+    return any(str(ipaddress.ip_network((ip, route["dst_len"]), strict=False)[0]) == route.get("dst") for ip in ips)
 
 
 def address_entry(address: str) -> Entry:
@@ -91,17 +109,30 @@ def in_order(routes: Iterable[Entry]) -> list[Entry]:
     return sorted(routes, key=lambda entry: any(key in entry for key in ("gateway", "via", "multipath")))
 
 
-def add_route(netlink: Netlink, index: int, entry: Entry, former_index: int | None = None) -> None:
+def as_request(route: Entry) -> Entry:
+    """Return the entry that adds a listed route again, with its hops spelled out and its remaining lifetime."""
+    ticks = route["cacheinfo"]["rta_expires"] if "cacheinfo" in route else 0
+    expiry = {"expires": max(1, ticks // _TICKS_PER_SECOND)} if ticks > 0 else {}
+    return {key: value for key, value in route.items() if key not in ("cacheinfo", "nh_id")} | expiry
+
+
+def add_route(
+    netlink: Netlink, index: int, entry: Entry, former_index: int | None = None, *, append: bool = False
+) -> None:
     """Add a route over the link unless the same route exists.
 
-    Raises ``FileExistsError`` when another route has its destination, table and metric.
+    Raises ``FileExistsError`` when another route has its destination, table and metric; ``append`` adds it after that.
     """
     wanted = _over(entry, index, former_index)
     try:
         netlink.add_route(wanted)
     except FileExistsError:
-        if not any(_same_route(wanted, other) for other in netlink.routes(index)):
+        if any(_same_route(wanted, other) for other in netlink.routes(index)):
+            return
+        if not append:
             raise
+        with contextlib.suppress(FileExistsError):
+            netlink.add_route(wanted, append=True)
 
 
 def add_rule(netlink: Netlink, entry: Entry) -> None:
@@ -124,7 +155,8 @@ def describe_route(entry: Entry) -> str:
 
 
 def _over(entry: Entry, index: int, former_index: int | None) -> Entry:
-    wanted = entry | {"flags": entry.get("flags", 0) & _RTNH_F_ONLINK}
+    wanted = {key: value for key, value in entry.items() if key != "nexthop"}
+    wanted["flags"] = entry.get("flags", 0) & _RTNH_F_ONLINK
     if "multipath" not in entry:
         return wanted | {"oif": index}
     hops = [

@@ -136,6 +136,7 @@ NEIGHBOUR = Layout(
     probes=(4, _U32), NDA_IFINDEX=(8, _U32), protocol=(12, _U8),
 )  # fmt: skip
 TRAFFIC_CONTROL = Layout("", "=B3xiIII", "family index handle parent info", kind=(1, _TEXT), options=(2, _RAW))
+NEXTHOP_FILTER = Layout("NEXTHOP", "=B7x", "family", oif=(5, _U32))
 
 _INFO_KIND, _INFO_DATA = 1, 2
 _MACVLAN_MODES = {"private": 1, "vepa": 2, "bridge": 4, "passthru": 8, "source": 16}

@@ -23,6 +23,7 @@ _RTEXT_FILTER_SKIP_STATS = 0x8
 _FAMILIES = (socket.AF_INET, socket.AF_INET6)
 _CREATE = rtnl.NLM_F_CREATE | rtnl.NLM_F_EXCL
 _REPLACE = rtnl.NLM_F_CREATE | rtnl.NLM_F_REPLACE
+_APPEND = rtnl.NLM_F_CREATE | 0x800
 _DST_LEN_OFFSET = 17
 _LISTINGS = ListingParser()
 
@@ -137,9 +138,12 @@ class Netlink(rtnl.Rtnl):
         ]
         return nexthops.expanded(self, found)
 
-    def add_route(self, entry: Entry) -> None:
-        """Add a route; ``FileExistsError`` when there is one with that destination, table and metric."""
-        self.request(layouts.ROUTE, _RTM_ROUTE, entry, _CREATE)
+    def add_route(self, entry: Entry, *, replace: bool = False, append: bool = False) -> None:
+        """Add a route; ``FileExistsError`` when there is one with that destination, table and metric.
+
+        ``replace`` replaces the first such route instead. ``append`` adds the route after them, unless one is equal.
+        """
+        self.request(layouts.ROUTE, _RTM_ROUTE, entry, _REPLACE if replace else _APPEND if append else _CREATE)
 
     def delete_route(self, entry: Entry) -> None:
         """Delete a route."""

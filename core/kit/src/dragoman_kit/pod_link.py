@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from dragoman_hookspecs import DeviceError, JsonObject, Netns, Parameters, json_key
-from dragoman_kit import configure, ebpf, ethtool, neighbours, netns, routing, sysctl, tags
+from dragoman_kit import _inherited, configure, ebpf, ethtool, neighbours, netns, routing, sysctl, tags
 from dragoman_kit.configure import step
 from dragoman_kit.leases import LeasedLink, Leases
 from dragoman_kit.linkinfo import OFFLOAD_SIZES
@@ -65,7 +65,7 @@ class PodLink:
         parameters, link = self.parameters, self.link
         for what, key, value in (
             ("the MTU", "mtu", parameters.mtu),
-            ("the MAC", "address", parameters.mac),
+            ("the MAC", "address", None if (parameters.mac or "").lower() == link.mac else parameters.mac),
             ("txQueueLength", "txqlen", parameters.tx_queue_length),
         ):
             if value is not None:
@@ -131,11 +131,7 @@ class PodLink:
         return self.former[what] if what in self.parameters.inherit else []
 
     def _inherited_addresses(self) -> list[Entry]:
-        # A label starts with the name that the link had on the host.
-        return [
-            {"local": entry["address"]} | {key: value for key, value in entry.items() if key != "label"}
-            for entry in self._inherited("addresses")
-        ]
+        return [_inherited.address(entry, self.former, self.parameters) for entry in self._inherited("addresses")]
 
     def _add_addresses(self, entries: Sequence[Entry]) -> None:
         for entry in entries:
@@ -146,7 +142,7 @@ class PodLink:
         routes = [configure.route_entry(route) for route in self.parameters.routes]
         if inherited := self._inherited("routes"):
             local = {entry.get("local") or entry["address"] for entry in self.netlink.addresses(self.link.index)}
-            routes += [_inherited_route(entry, self.former["ifindex"], local) for entry in inherited]
+            routes += [_inherited.route(entry, self.former["ifindex"], local) for entry in inherited]
         return configure.in_order(entry | {"table": table} if self.parameters.vrf else entry for entry in routes)
 
     def _acquire_lease(self, leases: Leases | None, table: int, routes: Sequence[Entry]) -> None:
@@ -174,6 +170,9 @@ class PodLink:
                 routing.add_route(self.netlink, self.link.index, entry, self.former["ifindex"])
         for rule in self.parameters.rules:
             routing.add_rule(self.netlink, rule)
+        for entry in _inherited.rules(self.former, self.parameters):
+            with step(f"add the inherited rule of priority {entry.get('priority', 0)} to table {entry['table']}"):
+                configure.add_rule(self.netlink, entry)
         written = [
             {"family": socket.AF_INET6 if ":" in each.address else socket.AF_INET, "state": _NUD_PERMANENT}
             | {"dst": each.address, "lladdr": each.mac}
@@ -195,11 +194,3 @@ class PodLink:
             neighbours.announce(self.target, self.link, ips, router=router)
         elif ips:
             neighbours.announce_on_carrier(self.target, self.link.index, ips, router=router)
-
-
-def _inherited_route(entry: Entry, former_index: int, local: set[str]) -> Entry:
-    """Return a host route without a source that the pod lacks and without hops over other links."""
-    route = {key: value for key, value in entry.items() if key != "prefsrc" or value in local}
-    if "multipath" in entry:
-        route["multipath"] = [hop for hop in entry["multipath"] if hop["oif"] == former_index]
-    return route

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from pyroute2.netlink import nla_base, nla_slot, nlmsg
+from pyroute2.netlink import NLA_F_NESTED, nla, nla_base, nla_slot, nlmsg
 from pyroute2.netlink.rtnl.fibmsg import fibmsg
 from pyroute2.netlink.rtnl.ifaddrmsg import ifaddrmsg
 from pyroute2.netlink.rtnl.ifinfmsg import ifinfmsg
@@ -36,7 +36,7 @@ class _Route(rtmsg):  # type: ignore[misc]  # pyroute2 has no types
 
 
 class _Nexthop(nlmsg):  # type: ignore[misc]  # pyroute2 has no types
-    """A nexthop object (nexthop.h): only its links and gateways."""
+    """A nexthop object (nexthop.h)."""
 
     prefix = "NHA_"
     fields = (("family", "B"), ("scope", "B"), ("protocol", "B"), ("resvd", "B"), ("flags", "I"))
@@ -48,7 +48,19 @@ class _Nexthop(nlmsg):  # type: ignore[misc]  # pyroute2 has no types
         ("NHA_BLACKHOLE", "flag"),
         ("NHA_OIF", "uint32"),
         ("NHA_GATEWAY", "cdata"),
+        ("NHA_ENCAP_TYPE", "uint16"),
+        ("NHA_ENCAP", "cdata"),
+        ("NHA_GROUPS", "flag"),
+        ("NHA_MASTER", "uint32"),
+        ("NHA_FDB", "flag"),
+        ("NHA_RES_GROUP", "Resilience"),
     )
+
+    class Resilience(nla):  # type: ignore[misc]  # as above
+        """The hash table of a resilient group."""
+
+        nla_flags = NLA_F_NESTED
+        nla_map = ((1, "BUCKETS", "uint16"), (2, "IDLE_TIMER", "uint32"), (3, "UNBALANCED_TIMER", "uint32"))
 
 
 LINK: MessageClass = ifinfmsg

@@ -4,17 +4,15 @@ from __future__ import annotations
 
 import contextlib
 import time
-from collections.abc import Collection, Iterator
 from typing import Any
 
 from dragoman_hookspecs import DeviceError, ForeignLink, HostPaths, JsonObject, Netns, Parameters
-from dragoman_kit import configure, ethtool, hardware, identity, netns, routing, sysctl
-from dragoman_kit.configure import step
+from dragoman_kit import _host_routes, _inherited, configure, ethtool, hardware, identity, netns, routing, sysctl
+from dragoman_kit.configure import noting, step
 from dragoman_kit.leases import Leases
 from dragoman_kit.linkinfo import SETTABLE_FLAGS
 from dragoman_kit.netlink import LinkInfo, Netlink
 from dragoman_kit.snapshot import find_unchanged
-from dragoman_kit.wire import Entry
 
 SPARE_NAME = "dragoman%d"
 """The name of a returning link whose own name is taken. The kernel fills in a free number."""
@@ -66,6 +64,7 @@ def _fetch(outside: Netlink, former: JsonObject, target: Netns, parameters: Para
                 _send_home(outside, inside, link, home, former)
         if parameters:
             routing.undo(inside, parameters)
+            routing.remove_rules(inside, _inherited.rules(former, parameters))
 
 
 def _send_home(outside: Netlink, inside: Netlink, link: LinkInfo, home: int, former: JsonObject) -> None:
@@ -123,18 +122,23 @@ def _restore(outside: Netlink, link: LinkInfo, former: JsonObject, host: HostPat
     for key in ("mtu", "mac", "alias", "flags", "group", "queue_length"):
         # Older snapshots lack some keys.
         if (value := former.get(key)) is not None and value != getattr(link, key):
-            with _noting(failures, f"set {key} to {value}"):
+            with noting(failures, f"set {key} to {value}"):
                 outside.set_link(link.index, **_change(key, value))
     _restore_altnames(outside, link, former, failures)
-    with _noting(failures, f"make it a port of {former['master']}"):
+    with noting(failures, f"make it a port of {former['master']}"):
         _enslave(outside, link, former["master"])
     name = former["name"] if named else _find_name(outside, former)
     _restore_driver(outside, link, name, former, failures)
     for family, leaves in former["sysctls"].items():
         for leaf, value in leaves.items():
-            with _noting(failures, f"set net.{family}.conf.{name}.{leaf}"):
+            with noting(failures, f"set net.{family}.conf.{name}.{leaf}"):
                 sysctl.write(host.proc, family, name, {leaf: value})
-    with _noting(failures, f"bring it {'up' if former['up'] else 'down'}"):
+    if dead_hops := former.get("dead_hops"):
+        # The kernel takes a hop only over a link that is up. It carried no traffic, so a failure is not worth a retry.
+        with contextlib.suppress(OSError):
+            outside.set_link(link.index, up=True)
+            _restore_network(outside, link, former | {"routes": dead_hops}, [])
+    with noting(failures, f"bring it {'up' if former['up'] else 'down'}"):
         outside.set_link(link.index, up=former["up"])
     _restore_network(outside, link, former, failures)
     if failures:
@@ -148,35 +152,21 @@ def _restore(outside: Netlink, link: LinkInfo, former: JsonObject, host: HostPat
 def _restore_driver(outside: Netlink, link: LinkInfo, name: str, former: JsonObject, failures: list[str]) -> None:
     sizes = former.get("offload_sizes", {})
     if any(size != getattr(link, key) for key, size in sizes.items()):
-        with _noting(failures, "restore its GSO and GRO sizes"):
+        with noting(failures, "restore its GSO and GRO sizes"):
             outside.set_link(link.index, **sizes)
     for group, values in former.get("ethtool", {}).items():
-        with _noting(failures, f"restore its ethtool {group}"):
+        with noting(failures, f"restore its ethtool {group}"):
             ethtool.Driver(outside, name).restore(group, values)
 
 
 def _restore_network(outside: Netlink, link: LinkInfo, former: JsonObject, failures: list[str]) -> None:
     for entry in former["addresses"]:
-        with _noting(failures, f"give it address {entry['address']}/{entry['prefixlen']}"):
+        with noting(failures, f"give it address {entry['address']}/{entry['prefixlen']}"):
             configure.add_address(outside, link.index, entry, detect_duplicates=True)
-    hops = {hop["oif"] for route in former["routes"] for hop in route.get("multipath", ())}
-    present = {former["ifindex"], *filter(outside.link_at, hops)}
-    for entry in configure.in_order(_over(present, route) for route in former["routes"]):
-        with _noting(failures, f"add route {configure.describe_route(entry)}"):
-            configure.add_route(outside, link.index, entry, former["ifindex"])
-    for entry in former["rules"]:
-        with _noting(failures, f"add the rule of priority {entry.get('priority')} to table {entry['table']}"):
-            configure.add_rule(outside, entry)
+    _host_routes.restore(outside, link.index, former, failures)
     for entry in former["neighbours"]:
-        with _noting(failures, f"add neighbour {entry['dst']}"):
+        with noting(failures, f"add neighbour {entry['dst']}"):
             configure.add_neighbour(outside, link.index, entry)
-
-
-def _over(present: Collection[int], route: Entry) -> Entry:
-    """Leave out hops over links that were deleted meanwhile, as the kernel does: the route could never be added."""
-    if "multipath" not in route:
-        return route
-    return route | {"multipath": [hop for hop in route["multipath"] if hop["oif"] in present]}
 
 
 def _rename(outside: Netlink, link: LinkInfo, former: JsonObject) -> bool:
@@ -198,11 +188,11 @@ def _rename(outside: Netlink, link: LinkInfo, former: JsonObject) -> bool:
 def _restore_altnames(outside: Netlink, link: LinkInfo, former: JsonObject, failures: list[str]) -> None:
     wanted = former.get("altnames", link.altnames)
     for name in set(link.altnames) - set(wanted):
-        with _noting(failures, f"take alternative name {name} from it"):
+        with noting(failures, f"take alternative name {name} from it"):
             outside.delete_altname(link.index, name)
     for name in wanted:
         if outside.link(name) is None:
-            with _noting(failures, f"give it alternative name {name}"), contextlib.suppress(FileExistsError):
+            with noting(failures, f"give it alternative name {name}"), contextlib.suppress(FileExistsError):
                 outside.add_altname(link.index, name)
 
 
@@ -220,11 +210,3 @@ def _enslave(outside: Netlink, link: LinkInfo, name: str | None) -> None:
 def _find_name(outside: Netlink, former: JsonObject) -> str:
     link = _find(outside, former)
     return link.name if link else former["name"]
-
-
-@contextlib.contextmanager
-def _noting(failures: list[str], what: str) -> Iterator[None]:
-    try:
-        yield
-    except (OSError, DeviceError) as error:
-        failures.append(f"{what}: {getattr(error, 'strerror', None) or error}")

@@ -7,7 +7,7 @@ import errno
 import ipaddress
 import socket
 import zlib
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 
 from dragoman_hookspecs import DeviceError, Parameters, Rule, Vrf
 from dragoman_kit import configure
@@ -24,6 +24,7 @@ FALLBACK_METRIC = 100 * DEMOTION
 """Routes with this metric or more are a last resort, and are never demoted or promoted."""
 
 _TYPE_UNICAST = _ACTION_LOOKUP = 1
+_PROTO_KERNEL = 2
 _IPV6_METRIC = 1024
 
 
@@ -35,7 +36,8 @@ def add_route(inside: Netlink, index: int, entry: Entry, former_index: int | Non
     if not entry["dst_len"]:
         entry = _take_precedence(inside, index, entry)
     try:
-        configure.add_route(inside, index, entry, former_index)
+        # Like the kernel's own, inherited subnet routes such as fe80::/64 can exist once for each link.
+        configure.add_route(inside, index, entry, former_index, append=entry.get("proto") == _PROTO_KERNEL)
     except FileExistsError:
         raise OSError(errno.EEXIST, "the pod already has a route there; set a different metric or table") from None
 
@@ -133,11 +135,7 @@ def undo(inside: Netlink, parameters: Parameters) -> None:
 
     Errors are ignored: the workload may have changed any of it, and that must not keep a device from returning.
     """
-    for rule in parameters.rules:
-        for entry in _rule_entries(rule):
-            with contextlib.suppress(OSError):
-                if rule.table == MAIN_TABLE or not inside.table(rule.table):
-                    inside.delete_rule(entry)
+    remove_rules(inside, (entry for rule in parameters.rules for entry in _rule_entries(rule)))
     with contextlib.suppress(OSError):
         vrf = parameters.vrf and inside.link(parameters.vrf.name)
         if vrf and vrf.kind == "vrf" and all(link.master != vrf.index for link in inside.links()):
@@ -145,6 +143,15 @@ def undo(inside: Netlink, parameters: Parameters) -> None:
     if "routes" in parameters.inherit or any(not route.network.prefixlen for route in parameters.routes):
         with contextlib.suppress(OSError):
             _promote_defaults(inside)
+
+
+def remove_rules(inside: Netlink, entries: Iterable[Entry]) -> None:
+    """Remove the rules of a link that has left a pod, except those to a table that another link still uses."""
+    for entry in entries:
+        with contextlib.suppress(OSError):
+            named = "iifname" in entry or "oifname" in entry
+            if named or entry["table"] == MAIN_TABLE or not inside.table(entry["table"]):
+                inside.delete_rule(entry)
 
 
 def _promote_defaults(inside: Netlink) -> None:

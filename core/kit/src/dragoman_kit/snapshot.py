@@ -2,23 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
-
 from dragoman_hookspecs import HostPaths, JsonObject, Link
-from dragoman_kit import ethtool, hardware, identity, netns, sysctl
+from dragoman_kit import _host_routes, ethtool, hardware, identity, netns, sysctl
 from dragoman_kit.configure import step
 from dragoman_kit.linkinfo import OFFLOAD_SIZES
 from dragoman_kit.netlink import LinkInfo, Netlink
 from dragoman_kit.wire import Entry
 
 _SNAPSHOT_VERSION = 1
-
-# Route protocols and types from rtnetlink(7).
-_PROTO_REDIRECT, _PROTO_KERNEL, _PROTO_RA = 1, 2, 9
-_TYPE_UNICAST = 1
-_FLAG_CLONED = 0x200
-_TICKS_PER_SECOND = 100
-_STANDING_TABLES = frozenset({253, 254, 255})
 
 # if_addr.h: IFA_PROTO of addresses that the kernel makes itself (loopback, router advertisement, link-local).
 _ADDRESS_OF_KERNEL = frozenset({1, 2, 3})
@@ -40,12 +31,11 @@ def snapshot(link: Link, *, host: HostPaths | None = None) -> JsonObject:
     """
     with step(f"read link {link.name} on the host"), Netlink() as netlink:
         found = identity.require(netlink, link.identity, link.name)
-        # A link that is down has no routes: the kernel deletes them and refuses new ones.
-        routes = _routes(netlink, found) if found.up else []
-        return shown(link, found, _master(netlink, found)) | {
-            **_host_settings(netlink, found, routes, host or HostPaths()),
-            "addresses": [entry for entry in netlink.addresses(found.index) if _is_own_address(entry)],
-            "routes": routes,
+        master, addresses = _master(netlink, found), netlink.addresses(found.index)
+        return shown(link, found, master) | {
+            **_host_settings(netlink, found, host or HostPaths()),
+            **_host_routes.record(netlink, found, master, addresses),
+            "addresses": [entry for entry in addresses if _is_own_address(entry)],
             "neighbours": [entry for entry in netlink.neighbours(found.index) if entry["state"] & _NUD_PERMANENT],
         }
 
@@ -98,46 +88,15 @@ def remnant(link: Link, found: LinkInfo) -> JsonObject:
     }
 
 
-def _host_settings(netlink: Netlink, link: LinkInfo, routes: list[Entry], host: HostPaths) -> JsonObject:
+def _host_settings(netlink: Netlink, link: LinkInfo, host: HostPaths) -> JsonObject:
     if identity.tag_of(link) is not None:
         # Nobody has tuned a link that Dragoman created, and it is deleted with its claim.
-        return {"rules": _rules(netlink, link, routes) if link.up else []}
+        return {}
     return {
         "sysctls": sysctl.differing(host.proc, link.name, (netns.own().cookie, netlink.sysctl_fingerprint(link.index))),
-        "rules": _rules(netlink, link, routes),
         "ethtool": ethtool.Driver(netlink, link.name).state(),
         "device": hardware.device_of(host.sys, link),
     }
-
-
-def _routes(netlink: Netlink, link: LinkInfo) -> list[Entry]:
-    kernel = {_PROTO_REDIRECT, _PROTO_KERNEL, _PROTO_RA}
-    return [
-        {key: value for key, value in entry.items() if key not in ("cacheinfo", "nh_id")} | _expiry(entry)
-        for entry in netlink.routes(link.index)
-        if entry["proto"] not in kernel and not entry["flags"] & _FLAG_CLONED
-    ]
-
-
-def _expiry(entry: Entry) -> Entry:
-    ticks = entry["cacheinfo"]["rta_expires"] if "cacheinfo" in entry else 0
-    return {"expires": max(1, ticks // _TICKS_PER_SECOND)} if ticks > 0 else {}
-
-
-def _rules(netlink: Netlink, link: LinkInfo, routes: Iterable[Entry]) -> list[Entry]:
-    """Rules that name the link, and those that lead to a table which only this link makes useful."""
-    tables = {entry["table"] for entry in routes} - _STANDING_TABLES
-    own = {number for number in tables if not any(_over_another(entry, link) for entry in netlink.table(number))}
-    return [
-        entry
-        for entry in netlink.rules()
-        if link.name in (entry.get("iifname"), entry.get("oifname")) or entry["table"] in own
-    ]
-
-
-def _over_another(entry: Entry, link: LinkInfo) -> bool:
-    hops = entry.get("multipath") or [entry]
-    return entry["type"] == _TYPE_UNICAST and any(hop.get("oif") != link.index for hop in hops)
 
 
 def _is_own_address(entry: Entry) -> bool:
