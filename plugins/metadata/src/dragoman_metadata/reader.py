@@ -37,7 +37,10 @@ def read_template_claim(pod_claim: str, request: str | None = None, *, base: str
 def read_file(path: str | Path) -> DeviceMetadata:
     """Read the file of one driver. Raises as ``read_claim``."""
     try:
+        # The agent updates the file in place, so a read can overlap a write. Two equal reads rule that out.
         content = Path(path).read_bytes()
+        while content != (content := Path(path).read_bytes()):
+            pass
     except FileNotFoundError:
         raise NoMetadata(f"{path} does not exist; does this container name the claim?") from None
     except OSError as error:

@@ -120,7 +120,11 @@ class MetadataWriter:
         if previous is not None:
             same = replace(previous, generation=0) == replace(metadata, generation=0)
             metadata = replace(metadata, generation=previous.generation + (0 if same else 1))
-        files.write_atomic(path, encode(metadata, self._settings.versions), durable=False)
+        content = encode(metadata, self._settings.versions)
+        if previous is None:
+            files.write_atomic(path, content, durable=False)
+        else:
+            _overwrite(path, content)
         return path
 
     def _spec(self, uid: str) -> Path:
@@ -180,6 +184,21 @@ def _device(device: MetadataDevice) -> Device:
         attributes=device.attributes,
         network_data=network,
     )
+
+
+def _overwrite(path: Path, content: bytes) -> None:
+    """Update the file in place, because running containers have its inode mounted and would not see a new one.
+
+    The file is a valid stream after each step: trailing spaces reserve room, and one write replaces the content.
+    """
+    if (old := path.read_bytes()) == content:
+        return
+    with path.open("r+b") as file:
+        file.seek(len(old))
+        file.write(b" " * (len(content) - len(old)))
+        file.seek(0)
+        file.write(content.ljust(len(old)))
+        file.truncate(len(content))
 
 
 def _previous(path: Path) -> DeviceMetadata | None:
