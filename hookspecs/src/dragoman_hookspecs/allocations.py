@@ -117,9 +117,12 @@ class Link:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class InPlace:
-    """The prepared device is an interface that the pod has already, e.g. ``eth0``; nothing is moved or renamed."""
+    """The prepared device is an interface that the pod has already, e.g. ``eth0``; nothing is moved or renamed.
 
-    name: str
+    Without a name, the device joins the pod's network namespace but has no interface, like an exclusive RDMA device.
+    """
+
+    name: str = ""
 
 
 Target = Link | InPlace | None

@@ -87,7 +87,7 @@ class ControlApi:
 
     async def _verify(self, _: Call) -> JsonObject:
         sandboxes = list(self.agent.current.engine.sandboxes.running())
-        return await Verification(self.agent.ledger, self.agent.clients, sandboxes).run()
+        return await Verification(self.agent.current.engine.context, self.agent.clients, sandboxes).run()
 
     async def _release(self, call: Call) -> JsonObject:
         """Release claim ``uid``, a UID or ``namespace/name``; from a running pod only with ``force``."""

@@ -14,11 +14,11 @@ from typing import Any, NamedTuple
 from dragoman.app.wiring import Clients
 from dragoman.kube.client import decode
 from dragoman.kube.errors import ApiError
-from dragoman.ledger.ledger import Ledger
 from dragoman.model.records import AllocationRow, AttachmentRow
 from dragoman.model.sandboxes import Sandbox
 from dragoman.model.states import AllocationState
-from dragoman_hookspecs import Attached, DragomanError, JsonObject, Link
+from dragoman.reconcile.context import EngineContext
+from dragoman_hookspecs import Attached, DragomanError, JsonObject, Link, Verified
 
 _SOURCE_TIMEOUT = 40.0
 
@@ -38,6 +38,7 @@ class _Evidence:
     attachment: AttachmentRow | None = None
     in_kernel: bool | None = None
     link: Attached | None = None
+    verified: Verified | None = None
     pods: list[str] = field(default_factory=list)
     entry: JsonObject | None = None
 
@@ -45,7 +46,8 @@ class _Evidence:
 class Verification:
     """One comparison."""
 
-    def __init__(self, ledger: Ledger, clients: Clients, sandboxes: Sequence[Sandbox]) -> None:
+    def __init__(self, context: EngineContext, clients: Clients, sandboxes: Sequence[Sandbox]) -> None:
+        ledger, self._context = context.ledger, context
         self._clients = clients
         self._sandboxes = sandboxes
         self._ours = clients.settings.driver_name, clients.settings.node
@@ -71,9 +73,21 @@ class Verification:
         return {"rows": sorted(rows, key=lambda row: not row["differences"]), "unread": self._unread}
 
     async def _read_kernel(self) -> None:
+        await self._read_links()
+        for info in self._context.hooks.managers():
+            found = [
+                (each, self._context.record(each.row, each.attachment))
+                for each in self._found.values()
+                if each.row and each.row.serves_pods and each.row.manager == info.type and not each.row.failure
+            ]
+            results = await self._context.hooks.verify_devices(info.type, [record for _, record in found])
+            for (each, _), result in zip(found, results, strict=True):
+                each.verified = result
+
+    async def _read_links(self) -> None:
         links = self._clients.links
         for each in self._found.values():
-            if not (each.row and each.attachment and each.attachment.attached):
+            if not (each.row and each.attachment and each.attachment.attached and each.attachment.interface):
                 continue
             netns, attached = each.attachment.netns, each.attachment.attached
             if isinstance(each.row.target, Link):
@@ -119,12 +133,26 @@ class Verification:
             "device": key.device,
             "share": key.share or None,
             "ledger": f"in {each.attachment.pod_name}" if each.attachment else state,
-            "kernel": each.link.interface if each.link else "absent" if each.in_kernel is False else None,
+            "kernel": _kernel_state(each),
             "kubelet": ", ".join(each.pods) or None,
             "claimStatus": _claim_state(each.entry),
             **dict.fromkeys(self._unread, "unknown"),
             "differences": differences,
         }
+
+
+def _kernel_state(each: _Evidence) -> str | None:
+    if each.in_kernel is False or _loss(each):
+        return "absent"
+    if each.link:
+        return each.link.interface
+    return "present" if each.verified and each.row and (each.row.nodes_only or each.attachment) else None
+
+
+def _loss(each: _Evidence) -> str:
+    if each.verified:
+        return each.verified.lost
+    return each.row.failure if each.row and each.row.serves_pods else ""
 
 
 def _node_differences(each: _Evidence) -> Iterator[str]:
@@ -135,6 +163,9 @@ def _node_differences(each: _Evidence) -> Iterator[str]:
         yield f"the kubelet assigned it to pod {each.pods[0]}, but it is not attached"
     if each.in_kernel is False:
         yield "the ledger says attached, but the link is not in the pod"
+    if loss := _loss(each):
+        yield f"it is lost: {loss}"
+    yield from each.verified.drift if each.verified else ()
     if each.link and each.attachment and (recorded := each.attachment.attached):
         if each.link.interface != recorded.interface:
             yield f"the link was attached as {recorded.interface} and is now {each.link.interface}"
@@ -149,12 +180,12 @@ def _status_differences(each: _Evidence) -> Iterator[str]:
             yield f"the claim status says {reported}, but the ledger does not have it"
     elif each.row.state is AllocationState.PREPARED:
         expected = "attached" if each.attachment else "prepared"
-        if reported != expected and (each.row.target or reported != "attached"):
+        if reported != expected and not each.row.failure:
             yield f"the ledger says {expected}, but the claim status says {reported}"
 
 
 def _claim_state(entry: JsonObject | None) -> str:
     if entry is None:
         return "nothing"
-    true = {each["type"] for each in entry.get("conditions") or () if each["status"] == "True"}
-    return "attached" if "NetworkReady" in true else "prepared" if "Ready" in true else "not ready"
+    true = {each["type"]: each.get("reason") for each in entry.get("conditions") or () if each["status"] == "True"}
+    return "attached" if true.get("NetworkReady") == "Attached" else "prepared" if "Ready" in true else "not ready"

@@ -13,7 +13,7 @@ from dragoman.hooks.results import result_errors
 from dragoman.hooks.workers import Call, Inline, NotStarted, Runner, StillRunning, TimedOut, Worker
 from dragoman.plugins import LoadedPlugin
 from dragoman.schema.messages import described
-from dragoman_hookspecs import AddressProvider, Allocation, DeviceManager, DragomanError, InvalidConfig
+from dragoman_hookspecs import AddressProvider, Allocation, AttachPending, DeviceManager, DragomanError, InvalidConfig
 
 _HARMLESS = frozenset({"stop", "check_config", "plan_device", "device_metadata", "container_edits"})
 """Hooks that change no device or file, however late they return."""
@@ -47,6 +47,7 @@ class Limits:
     detach_device: float = 20.0
     free_device: float = 20.0
     recover_devices: float = 60.0
+    verify_devices: float = 10.0
     device_metadata: float = 2.0
     container_edits: float = 2.0
     recover_addresses: float = 60.0
@@ -85,7 +86,7 @@ def about(allocation: Allocation) -> About:
 
 
 class PluginCalls:
-    """Calls the hooks of one plugin. Scans have their own thread, so that an attach never waits for one.
+    """Calls the hooks of one plugin. Scans and verifications have their own threads, so no attach waits for one.
 
     ``down``: why no hook but ``start`` and ``stop`` may be called; empty while the plugin works.
     """
@@ -96,11 +97,14 @@ class PluginCalls:
         self._limits = limits
         threads = plugin.descriptor.concurrent if isinstance(plugin.descriptor, DeviceManager | AddressProvider) else 1
         self._worker = _runner(plugin.status.name, threads, inline=inline)
-        self._scanner = _runner(f"{plugin.status.name}-scan", 1, inline=inline)
+        self._readers = {
+            "discover_devices": _runner(f"{plugin.status.name}-scan", 1, inline=inline),
+            "verify_devices": _runner(f"{plugin.status.name}-verify", 1, inline=inline),
+        }
 
     def problem(self) -> str:
         """Return why the plugin is degraded, or ""."""
-        hanging = [*self._worker.abandoned_calls(), *self._scanner.abandoned_calls()]
+        hanging = [call for runner in (self._worker, *self._readers.values()) for call in runner.abandoned_calls()]
         return "; ".join(filter(None, [self.down, *(f"{call} has not returned yet" for call in hanging)]))
 
     def unfinished(self) -> list[str]:
@@ -109,8 +113,8 @@ class PluginCalls:
 
     def close(self) -> None:
         """Let idle threads exit, without joining them."""
-        self._worker.close()
-        self._scanner.close()
+        for runner in (self._worker, *self._readers.values()):
+            runner.close()
 
     async def call(
         self, hook: str, request: object = None, *, about: About = NOTHING, wait_for_abandoned: bool = False
@@ -120,6 +124,9 @@ class PluginCalls:
         began = time.monotonic()
         try:
             result = await self._checked(hook, request, about, wait_for_abandoned=wait_for_abandoned)
+        except AttachPending as error:
+            bound.debug(f"{hook} has not finished: {error}")
+            raise
         except InvalidConfig as error:
             bound.debug(f"{hook} refused the configuration after {time.monotonic() - began:.3f} s: {error}")
             raise
@@ -127,7 +134,8 @@ class PluginCalls:
             bound.warning(f"{hook} failed after {time.monotonic() - began:.3f} s: {error}")
             bound.opt(exception=error).debug(f"where {hook} failed")
             raise
-        bound.debug(f"{hook} took {time.monotonic() - began:.3f} s")
+        if hook != "verify_devices":  # it runs every few seconds
+            bound.debug(f"{hook} took {time.monotonic() - began:.3f} s")
         return result
 
     async def _checked(self, hook: str, request: object, about: About, *, wait_for_abandoned: bool) -> Any:
@@ -150,7 +158,7 @@ class PluginCalls:
             key=about.key or hook,
             wait_for_abandoned=wait_for_abandoned,
         )
-        runner = self._scanner if hook == "discover_devices" else self._worker
+        runner = self._readers.get(hook, self._worker)
         what = self._what(hook, about)
         try:
             await runner.run(call)

@@ -41,6 +41,8 @@ from dragoman_hookspecs import (
     Recovered,
     RemoveMetadata,
     SetupDevice,
+    Verified,
+    VerifyDevices,
     WriteMetadata,
     WrittenMetadata,
 )
@@ -187,7 +189,7 @@ class Hooks:
         calls = self._with(type_, "attach_device")
         request = AttachDevice(record=record, netns=netns)
         attached: Attached = await calls.call("attach_device", request, about=about(record.allocation))
-        return await self.addresses.attach(record, netns, attached)
+        return attached
 
     async def detach_device(self, type_: str, record: Record, netns: Netns | None) -> JsonObject:
         """Detach, after any abandoned call for this device has returned."""
@@ -212,6 +214,14 @@ class Hooks:
         request = RecoverDevices(records=tuple(records), complete=complete)
         recovered: Sequence[Recovered] = await self._of(type_).call("recover_devices", request, about=subject)
         return recovered
+
+    async def verify_devices(self, type_: str, records: Sequence[Record]) -> Sequence[Verified]:
+        """Verify; one result for each record, and no findings where the hook is absent."""
+        calls = self._of(type_)
+        if not (records and calls.plugin.has("verify_devices")):
+            return [Verified()] * len(records)
+        verified: Sequence[Verified] = await calls.call("verify_devices", VerifyDevices(records=tuple(records)))
+        return verified
 
     async def device_metadata(self, type_: str, record: Record) -> Metadata:
         """Describe; empty where the hook is absent."""

@@ -19,6 +19,7 @@ from dragoman_hookspecs import (
     Prepared,
     Recovered,
     Recovery,
+    Verified,
     WrittenMetadata,
 )
 
@@ -53,6 +54,8 @@ def _errors(hook: str, request: Any, result: Any) -> Iterable[Fault]:
         return _type_error(result, InvalidConfig) if result is not None else ()
     if hook == "recover_devices":
         return _recovery_errors(request.records, result)
+    if hook == "verify_devices":
+        return _verification_errors(request.records, result)
     expected = _TYPES.get(hook)
     if expected is None:
         return ()
@@ -82,13 +85,25 @@ def _json_errors(path: str, value: object) -> list[Fault]:
     return [Fault(f"{path}.{fault.path}".strip("."), fault.message) for fault in json_errors(value)]
 
 
-def _recovery_errors(records: Sequence[object], result: object) -> Iterator[Fault]:
+def _count_errors(records: Sequence[object], answers: Sequence[object]) -> Iterator[Fault]:
+    if len(answers) != len(records):
+        yield Fault("", f"has {len(answers)} answers for {len(records)} records")
+
+
+def _verification_errors(records: Sequence[object], result: Any) -> Iterator[Fault]:
+    if faults := _listed(result, Verified):
+        yield from faults
+        return
+    yield from _count_errors(records, result)
+    for index, answer in enumerate(result):
+        yield from _state_errors(f"[{index}].attached", answer.attached)
+
+
+def _recovery_errors(records: Sequence[object], result: Any) -> Iterator[Fault]:
     if faults := _listed(result, Recovered):
         yield from faults
         return
-    assert isinstance(result, (list, tuple))
-    if len(result) != len(records):
-        yield Fault("", f"has {len(result)} answers for {len(records)} records")
+    yield from _count_errors(records, result)
     for index, answer in enumerate(result):
         yield from _state_errors(f"[{index}].prepared", answer.prepared)
         if answer.outcome is Recovery.RESTORED and answer.prepared is None:

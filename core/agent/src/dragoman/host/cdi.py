@@ -5,6 +5,9 @@ the device's health in the pod's status. The same response names the guard (clas
 after the attach. Until then the runtime cannot resolve it and refuses to create the container. The guard mounts the
 pod's network namespace, so a stale spec from a dead sandbox blocks the container too.
 
+A device with nothing to attach is guarded by its own spec, which is removed while the device is lost. That needs no
+further id in the response, so it also holds for claims that the kubelet had prepared by an agent without this rule.
+
 Specs need no fsync: a reboot may empty the folder anyway, and recovery rewrites them before a container needs one.
 """
 
@@ -56,6 +59,10 @@ class CdiFolder:
             env={variable: key.request, **edits.env}, device_nodes=edits.device_nodes, mounts=edits.mounts
         )
         self._write("device", key, edits)
+
+    async def remove_device(self, key: AllocationKey) -> None:
+        """Remove the device's spec; absent is success."""
+        self._remove(self._path("device", key))
 
     async def open_guard(self, key: AllocationKey, netns: Netns) -> None:
         """Write the guard's spec: one read-only mount of the namespace handle."""

@@ -2,11 +2,22 @@
 
 from __future__ import annotations
 
+from dataclasses import dataclass
+
 from dragoman.model import envelope
 from dragoman.model.attribute_json import attribute_json
 from dragoman.model.records import AllocationRow, AttachmentRow
 from dragoman.model.status import Condition, DeviceStatus
 from dragoman_hookspecs import InPlace, JsonObject, Metadata, MetadataClaim, MetadataDevice, NetworkData
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Findings:
+    """What is wrong with a device. ``lost``: it was in its pod before. ``drifted``: its host-side settings differ."""
+
+    problem: str = ""
+    lost: bool = False
+    drifted: bool = False
 
 
 def metadata_claim(row: AllocationRow) -> MetadataClaim:
@@ -36,15 +47,18 @@ def metadata_device(row: AllocationRow, attachment: AttachmentRow | None, metada
     )
 
 
+def is_available(row: AllocationRow, attachment: AttachmentRow | None) -> bool:
+    """Return whether a pod can use the device now. ``attachment`` is the finished one, if any."""
+    return attachment is not None or (row.nodes_only and not row.failure)
+
+
 def device_status(
-    row: AllocationRow, attachment: AttachmentRow | None, metadata: Metadata, boot_id: str, *, problem: str, lost: bool
+    row: AllocationRow, attachment: AttachmentRow | None, metadata: Metadata, boot_id: str, findings: Findings
 ) -> DeviceStatus:
-    """Return the status entry. ``problem`` is why the device is not in its pod; ``lost`` means that it was before."""
-    conditions = [Condition(type="Ready", status="True", reason="Prepared", message="the device is prepared")]
-    if row.failure:
-        conditions = [Condition(type="Ready", status="False", reason="Failed", message=row.failure)]
-    if row.target is not None:
-        conditions.append(_network_ready(attachment, problem, lost=lost))
+    """Return the status entry."""
+    conditions = [_ready(row, findings)]
+    if not row.admin_access:
+        conditions.append(_network_ready(row, attachment, findings))
     return DeviceStatus(
         driver=row.key.driver,
         pool=row.key.pool,
@@ -52,15 +66,28 @@ def device_status(
         share_id=row.key.share_id or None,
         conditions=tuple(conditions),
         data=envelope.encode(row, attachment, boot_id),
-        network_data=_network_data(row, attachment, metadata) if attachment else None,
+        network_data=_network_data(row, attachment, metadata) if is_available(row, attachment) else None,
     )
 
 
-def _network_ready(attachment: AttachmentRow | None, problem: str, *, lost: bool) -> Condition:
+def _ready(row: AllocationRow, findings: Findings) -> Condition:
+    if row.failure:
+        return Condition(type="Ready", status="False", reason="Failed", message=row.failure)
+    if findings.drifted:
+        return Condition(type="Ready", status="False", reason="Drifted", message=findings.problem)
+    return Condition(type="Ready", status="True", reason="Prepared", message="the device is prepared")
+
+
+def _network_ready(row: AllocationRow, attachment: AttachmentRow | None, findings: Findings) -> Condition:
+    problem = findings.problem
+    if row.nodes_only and row.failure:
+        return Condition(type="NetworkReady", status="False", reason="DeviceLost", message=row.failure)
+    if row.nodes_only:
+        return Condition(type="NetworkReady", status="True", reason="Available", message="containers can open it")
     if attachment is not None:
         message = f"attached to {attachment.sandbox}"
         return Condition(type="NetworkReady", status="True", reason="Attached", message=message)
-    reason = "LinkLost" if lost else "AttachFailed" if problem else "NotAttached"
+    reason = "LinkLost" if findings.lost else "AttachFailed" if problem else "NotAttached"
     return Condition(type="NetworkReady", status="False", reason=reason, message=problem or "the device is in no pod")
 
 
@@ -68,7 +95,7 @@ def _network_data(row: AllocationRow, attachment: AttachmentRow | None, metadata
     """Return what the pod sees. Before the attach only the configured name is known."""
     if metadata.network_data is not None:
         return metadata.network_data
-    if attachment is not None and (seen := attachment.attached) is not None:
+    if attachment is not None and (seen := attachment.attached) is not None and seen.interface:
         return NetworkData(interface_name=seen.interface, hardware_address=seen.mac, ips=seen.ips)
     name = row.interface if isinstance(row.target, InPlace) else row.parameters.get("podIfName")
     return NetworkData(interface_name=name) if name else None

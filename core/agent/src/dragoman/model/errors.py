@@ -6,7 +6,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 
 from dragoman.model.claims import ClaimRef
-from dragoman.model.records import AttachmentRow
+from dragoman.model.sandboxes import DeviceUse
 from dragoman_hookspecs import DragomanError
 
 
@@ -37,8 +37,8 @@ class NotKept(DragomanError):
 class ClaimInUse(DragomanError):
     """Freeing the claim would take devices from a running pod."""
 
-    def __init__(self, claim: ClaimRef, attachments: Sequence[AttachmentRow], *, reallocated: bool) -> None:
-        where = ", ".join(f"device {each.key.allocation.device} is attached to {each.sandbox}" for each in attachments)
+    def __init__(self, claim: ClaimRef, uses: Sequence[DeviceUse], *, reallocated: bool) -> None:
+        where = ", ".join(f"device {each.device} is attached to {each.sandbox}" for each in uses)
         super().__init__(
             f"{claim} is recorded with other devices than it has now, and {where}; delete that pod first"
             if reallocated

@@ -37,7 +37,7 @@ class SandboxTable:
 
     def users(self, rows: Sequence[AllocationRow]) -> list[RunningSandbox]:
         """Return the sandboxes that need the devices in these rows of one claim."""
-        if not any(row.wants_sandbox for row in rows):
+        if not any(row.serves_pods for row in rows):
             return []
         uid, pods = rows[0].claim.uid, {consumer.uid for consumer in rows[0].reserved_for}
         return [each for each in self.running.values() if each.sandbox.pod_uid in pods or uid in each.claims]

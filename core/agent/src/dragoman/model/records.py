@@ -22,6 +22,9 @@ from dragoman_hookspecs import (
     Target,
 )
 
+NOT_RECOVERED = "its manager has not recovered it since the node or the agent started"
+"""The failure of a row whose state may be that of an earlier boot."""
+
 
 # Keys are structs because every step hashes them dozens of times, which a dataclass does in Python.
 class AllocationKey(msgspec.Struct, frozen=True, kw_only=True, order=True):
@@ -70,8 +73,13 @@ class AllocationRow:
 
     @property
     def target(self) -> Target:
-        """What is attached to a sandbox. A device without a target has no guard either."""
+        """What is attached to a sandbox."""
         return self.prepared.target if self.prepared and not self.admin_access else None
+
+    @property
+    def nodes_only(self) -> bool:
+        """Whether containers get the device through its CDI spec alone, as under vfio. That spec is then its guard."""
+        return self.prepared is not None and self.prepared.target is None and not self.admin_access
 
     @property
     def interface(self) -> str:
@@ -79,9 +87,14 @@ class AllocationRow:
         return self.parameters.get("podIfName") or (self.target.name if self.target else "")
 
     @property
+    def serves_pods(self) -> bool:
+        """Whether the device is prepared for use; admin access only looks at it."""
+        return self.state is AllocationState.PREPARED and not self.admin_access
+
+    @property
     def wants_sandbox(self) -> bool:
         """Whether the device is ready to be attached."""
-        return self.state is AllocationState.PREPARED and self.target is not None
+        return self.serves_pods and self.target is not None
 
     @property
     def expects_more_pods(self) -> bool:

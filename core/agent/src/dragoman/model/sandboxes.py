@@ -25,6 +25,14 @@ class Sandbox:
         return f"{self.pod_namespace}/{self.pod_name}"
 
 
+@dataclass(frozen=True, slots=True)
+class DeviceUse:
+    """A device that a running sandbox has."""
+
+    device: str
+    sandbox: Sandbox
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Container:
     """A container that the runtime is about to create."""

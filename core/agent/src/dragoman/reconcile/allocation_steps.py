@@ -13,7 +13,7 @@ from dragoman.model.records import AllocationKey, AllocationRow
 from dragoman.model.states import AllocationState
 from dragoman.reconcile import describe
 from dragoman.reconcile.context import EngineContext
-from dragoman_hookspecs import DeviceError, DragomanError, Prepared
+from dragoman_hookspecs import DeviceError, DragomanError, Prepared, Recovered, Verified
 
 
 async def prepare(context: EngineContext, claim: Claim) -> Mapping[str, tuple[str, ...]]:
@@ -85,10 +85,41 @@ async def restore(context: EngineContext, row: AllocationRow) -> None:
     """Have the manager recreate or find a missing device. Raises ``DeviceError`` if it is lost."""
     record = context.record(row, context.ledger.attachment(row.key))
     (answer,) = await context.hooks.recover_devices(row.manager, [record])
-    row = row.recovered(answer)
+    row = await recovered(context, row, answer)
     context.ledger.put_allocations([row])
+    context.on_rows_changed()
     if row.failure:
         raise DeviceError(f"it is lost: {row.failure}")
+
+
+async def recovered(context: EngineContext, row: AllocationRow, answer: Recovered) -> AllocationRow:
+    """Return the row after a recovery. A held device is published from its row, so changed attributes follow."""
+    after = row.recovered(answer)
+    if after.prepared == row.prepared:
+        return after
+    try:
+        was, now = [
+            (await context.hooks.device_metadata(row.manager, context.record(each))).attributes for each in (row, after)
+        ]
+    except DragomanError:
+        return after  # the new state must be stored regardless; writing the files reports this error
+    # An attribute that metadata has always overridden, such as a VF's driver, describes the device without the claim.
+    attributes = {
+        name: now.get(name, value) if was.get(name, value) == value else value
+        for name, value in row.device.attributes.items()
+    }
+    return replace(after, device=replace(row.device, attributes=attributes))
+
+
+async def verify(context: EngineContext, row: AllocationRow) -> Verified:
+    """Return what the manager finds, and store a loss or new addresses."""
+    attachment = context.ledger.attachment(row.key)
+    (result,) = await context.hooks.verify_devices(row.manager, [context.record(row, attachment)])
+    if result.lost:
+        context.ledger.put_allocations([replace(row, failure=result.lost)])
+    elif attachment is not None and result.attached is not None:
+        context.ledger.put_attachments([replace(attachment, attached=result.attached)])
+    return result
 
 
 async def free(context: EngineContext, rows: Sequence[AllocationRow], *, manual: bool) -> None:

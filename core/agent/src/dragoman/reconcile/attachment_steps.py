@@ -14,7 +14,7 @@ from dragoman.model.records import AllocationRow, AttachmentRow
 from dragoman.model.sandboxes import Sandbox
 from dragoman.model.states import AttachmentState
 from dragoman.reconcile.context import EngineContext
-from dragoman_hookspecs import DeviceError, DragomanError, InPlace, JsonObject, Link, Netns, Prepared
+from dragoman_hookspecs import AttachPending, DeviceError, DragomanError, InPlace, JsonObject, Link, Netns, Prepared
 
 
 async def attach(context: EngineContext, row: AllocationRow, sandbox: Sandbox, *, check_names: bool) -> None:
@@ -33,9 +33,20 @@ async def attach(context: EngineContext, row: AllocationRow, sandbox: Sandbox, *
     snapshot = next((result for result in results if isinstance(result, dict)), None)  # the checks return None
     attachment = AttachmentRow.of(row.key, sandbox, netns, snapshot)
     context.ledger.put_attachments([attachment])
-    attached = await context.hooks.attach_device(row.manager, context.record(row, attachment), netns)
+    await finish_attach(context, row, attachment)
+
+
+async def finish_attach(context: EngineContext, row: AllocationRow, attachment: AttachmentRow) -> None:
+    """Call the attach hooks that have not succeeded yet. May be repeated after ``AttachPending``."""
+    record, netns, sandbox = context.record(row, attachment), attachment.netns, attachment.sandbox
+    attached = attachment.attached or await context.hooks.attach_device(row.manager, record, netns)
+    try:
+        attached = await context.hooks.addresses.attach(record, netns, attached)
+    except AttachPending:
+        context.ledger.put_attachments([replace(attachment, attached=attached)])
+        raise
     context.ledger.put_attachments([replace(attachment, state=AttachmentState.ATTACHED, attached=attached)])
-    _log(row, sandbox, f"is in {sandbox} as {attached.interface}")
+    _log(row, sandbox, f"is in {sandbox}" + (f" as {attached.interface}" if attached.interface else ""))
 
 
 async def _check_names(context: EngineContext, claim_uid: str, sandbox: Sandbox, netns: Netns) -> None:
@@ -46,7 +57,7 @@ async def _check_names(context: EngineContext, claim_uid: str, sandbox: Sandbox,
         if row.claim.uid != claim_uid and isinstance(row.target, Link):
             taken[row.interface] = f"device {row.key.device} of {row.claim} is to have that name too"
     for row in ledger.of_claim(claim_uid):
-        if isinstance(row.target, InPlace) and row.target.name not in taken:
+        if isinstance(row.target, InPlace) and row.target.name and row.target.name not in taken:
             raise DeviceError(
                 f"request {row.key.request} uses interface {row.target.name}, which {sandbox} does not have"
             )
@@ -63,7 +74,7 @@ async def is_present(context: EngineContext, row: AllocationRow, attachment: Att
     """Return whether the link is in the pod. Its name or its identity is enough: the pod may change either."""
     netns = _netns(context, attachment.sandbox)
     if not isinstance(row.target, Link):
-        return True  # the pod's own interface, which has no identity to follow through a rename
+        return True  # only its manager can tell
     if attachment.interface in await context.links.interfaces(netns):
         return True
     return await context.links.find_inside(row.target, netns) is not None

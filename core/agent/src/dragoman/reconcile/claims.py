@@ -86,7 +86,7 @@ class ClaimService:
 
         # Kubernetes clears status entries on deallocation, but this claim may stay allocated.
         self._context.status.report(claim.uid, no_devices)
-        taken = tuple(Taken(device=each.key.allocation.device, pod=each.sandbox.label) for each in outcome.taken)
+        taken = tuple(Taken(device=each.device, pod=each.sandbox.label) for each in outcome.taken)
         return Released(claim=claim.path, devices=tuple(row.key.device for row in rows), taken=taken)
 
     async def _prepare(self, ref: ClaimRef) -> PrepareAnswer:

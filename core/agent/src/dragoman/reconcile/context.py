@@ -15,6 +15,7 @@ from dragoman.model.parameters import Kind
 from dragoman.model.placement import SandboxTable
 from dragoman.model.plan import Known
 from dragoman.model.records import AllocationRow, AttachmentRow
+from dragoman.model.sandboxes import Sandbox
 from dragoman.reconcile.ports import CdiFiles, ClaimSource, EventSink, Links, NodeClaims, PodResources
 from dragoman.reconcile.status_queue import StatusQueue
 from dragoman_hookspecs import Device, DeviceError, Record
@@ -71,6 +72,12 @@ class EngineContext:
     def held(self) -> list[AllocationRow]:
         """Return the rows that hold their device; admin access holds nothing."""
         return [row for row in self.ledger.allocations() if not row.admin_access]
+
+    def users(self, row: AllocationRow) -> list[Sandbox]:
+        """Return the sandboxes that have a device: the one it is attached to, or all that can open its nodes."""
+        if attachment := self.ledger.attachment(row.key):
+            return [attachment.sandbox]
+        return [each.sandbox for each in self.sandboxes.users([row])] if row.nodes_only else []
 
     async def check_host_links(self, devices: Sequence[Device]) -> None:
         """Apply the host-link rule to devices that are about to be used. Raises ``DeviceError``."""

@@ -48,12 +48,16 @@ class Action(enum.StrEnum):
     """Store the claim's `reservedFor` in its rows."""
     VERIFY = "verify"
     """Look for the link in the pod, by name or by identity."""
+    CHECK = "check"
+    """Call `verify_devices` for the device, and store that it is lost, has drifted or has new addresses."""
     RESTORE = "restore"
     """Call `recover_devices` for the device."""
+    REPAIR = "repair"
+    """Call `recover_devices` with the device where it is, and fail while `verify_devices` still finds drift."""
     ATTACH = "attach"
     """Write `ATTACHING` with a snapshot of the host side, call `attach_device`, write `ATTACHED`."""
     WRITE_FILES = "write files"
-    """Write the devices' CDI specs and metadata."""
+    """Write the metadata, and the CDI specs of the devices that are not lost."""
     OPEN_GUARD = "open guard"
     """Write the CDI spec that lets containers start."""
     CLOSE_GUARD = "close guard"
@@ -75,7 +79,14 @@ class DeviceState:
     allocation: AllocationState = AllocationState.PREPARED
     attachable: bool = True
     missing: bool = False
+    suspect: bool = False
+    """Its manager has reported a change, which has to be confirmed."""
+    drifted: bool = False
+    opened: bool = False
+    """It has nothing to attach, and a running pod may have its device nodes open."""
     attachment: AttachmentState | None = None
+    pending: bool = False
+    """Its attach has asked to be called again."""
     presence: Presence | None = None
     misplaced: bool = False
     """It is attached to another sandbox than the one that should have the claim."""
@@ -85,7 +96,13 @@ class DeviceState:
     @property
     def in_use(self) -> bool:
         """Whether a pod may be running with the device."""
-        return self.attachment is AttachmentState.ATTACHED and self.presence is not Presence.NAMESPACE_GONE
+        attached = self.attachment is AttachmentState.ATTACHED and self.presence is not Presence.NAMESPACE_GONE
+        return attached or self.opened
+
+    @property
+    def settled(self) -> bool:
+        """Whether it is known to be either on the host or in its pod."""
+        return self.attachment is None or self.presence is Presence.PRESENT
 
 
 @dataclass(slots=True, kw_only=True)
@@ -154,19 +171,30 @@ RULES: tuple[ClaimRule | DeviceRule, ...] = (
         lambda c: bool(c.devices) and not c.prepared and not c.all_are(AllocationState.FREEING),
     ),
     DeviceRule(
+        Action.CLOSE_GUARD,
+        "a device with nothing to attach is lost or being freed",
+        lambda _, d: (
+            not d.attachable and (d.missing or d.allocation is AllocationState.FREEING) and d.guard_open is not False
+        ),
+    ),
+    DeviceRule(
         Action.DETACH,
         "an attached device is being freed, or its sandbox has stopped or was replaced",
         lambda _, d: d.attachment is not None and (d.misplaced or d.allocation is AllocationState.FREEING),
     ),
     DeviceRule(
         Action.DETACH,
-        "the link or its namespace is gone",
+        "the attached device or its namespace is gone",
         lambda _, d: d.presence in (Presence.LINK_GONE, Presence.NAMESPACE_GONE),
     ),
     DeviceRule(
         Action.DETACH,
         "an attach or detach failed or was interrupted, unless the namespace is hidden",
-        lambda _, d: d.attachment not in (None, AttachmentState.ATTACHED) and d.presence != Presence.NAMESPACE_HIDDEN,
+        lambda _, d: (
+            d.attachment not in (None, AttachmentState.ATTACHED)
+            and not d.pending
+            and d.presence is not Presence.NAMESPACE_HIDDEN
+        ),
     ),
     ClaimRule(
         Action.FREE,
@@ -194,14 +222,29 @@ RULES: tuple[ClaimRule | DeviceRule, ...] = (
         lambda c, d: d.presence is Presence.NAMESPACE_HIDDEN and c.has_sandbox,
     ),
     DeviceRule(
+        Action.CHECK,
+        "the periodic verification found a change, or a container is about to get a device with nothing to attach",
+        lambda c, d: d.suspect and not d.missing and d.settled and c.prepared,
+    ),
+    DeviceRule(
         Action.RESTORE,
         "a prepared device is missing",
-        lambda c, d: d.missing and (d.attachment is None or d.presence is Presence.PRESENT) and c.prepared,
+        lambda c, d: d.missing and d.settled and c.prepared,
+    ),
+    DeviceRule(
+        Action.REPAIR,
+        "a setting on the host differs from the parameters",
+        lambda c, d: d.drifted and not d.missing and d.settled and c.prepared,
     ),
     DeviceRule(
         Action.ATTACH,
         "a running sandbox should have a prepared device that is in no pod",
         lambda c, d: c.has_sandbox and d.attachable and d.attachment is None and not d.missing and c.prepared,
+    ),
+    DeviceRule(
+        Action.ATTACH,
+        "an attach waits for the network, as for a DHCP lease",
+        lambda c, d: c.has_sandbox and d.pending and not d.misplaced and c.prepared,
     ),
     DeviceRule(
         Action.CLOSE_GUARD,

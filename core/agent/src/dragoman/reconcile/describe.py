@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Container, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 
 from dragoman.hooks import PluginMissing
 from dragoman.model.claims import PreparedDevice, base_request
-from dragoman.model.descriptions import device_status, metadata_claim, metadata_device
+from dragoman.model.descriptions import Findings, device_status, is_available, metadata_claim, metadata_device
 from dragoman.model.records import AllocationKey, AllocationRow
 from dragoman.model.status import ClaimStatus
 from dragoman.reconcile.context import EngineContext
@@ -14,21 +14,23 @@ from dragoman_hookspecs import ContainerEdits, Metadata, Record
 
 
 async def write_files(context: EngineContext, rows: Sequence[AllocationRow]) -> Mapping[str, tuple[str, ...]]:
-    """Write a claim's device specs and metadata, and return the metadata's CDI ids by request. Idempotent."""
-    claim, devices = metadata_claim(rows[0]), []
+    """Write a claim's metadata and device specs, and return the metadata's CDI ids by request. Idempotent."""
+    devices, specs = [], {}
     for row in rows:
-        attachment, edits = context.ledger.attached(row.key), ContainerEdits()
+        attachment = context.ledger.attached(row.key)
         record = context.record(row, attachment)
-        if not row.admin_access:
-            edits = await context.hooks.container_edits(row.manager, record)
-        await context.cdi.write_device(row.key, edits)
-        if claim.shared:  # what one pod of a shared claim sees is not for the others
-            attachment, record = None, context.record(row)
+        if row.admin_access:
+            specs[row.key] = ContainerEdits()
+        elif not row.failure:  # the device nodes of a lost device may be another device's by now
+            specs[row.key] = await context.hooks.container_edits(row.manager, record)
         devices.append(metadata_device(row, attachment, await _metadata(context, row, record)))
     ids: dict[str, tuple[str, ...]] = {}
-    for written in await context.hooks.write_metadata(claim, devices):
+    for written in await context.hooks.write_metadata(metadata_claim(rows[0]), devices):
         for request, names in written.cdi_devices.items():
             ids[request] = (*ids.get(request, ()), *names)
+    # Last, because a spec lets containers start if its device has nothing to attach.
+    for key, edits in specs.items():
+        await context.cdi.write_device(key, edits)
     return ids
 
 
@@ -54,22 +56,20 @@ def answer(
 
 
 async def status(
-    context: EngineContext,
-    rows: Sequence[AllocationRow],
-    problems: Mapping[AllocationKey, str],
-    lost: Container[AllocationKey],
+    context: EngineContext, rows: Sequence[AllocationRow], findings: Mapping[AllocationKey, Findings]
 ) -> ClaimStatus:
     """Return the status entries of a claim."""
     devices, boot_id = [], context.ledger.boot_id
     for row in rows:
-        attachment, problem = context.ledger.attached(row.key), problems.get(row.key, "")
-        metadata = await _metadata(context, row, context.record(row, attachment)) if attachment else Metadata()
-        devices.append(device_status(row, attachment, metadata, boot_id, problem=problem, lost=row.key in lost))
+        attachment, metadata = context.ledger.attached(row.key), Metadata()
+        if is_available(row, attachment):
+            metadata = await _metadata(context, row, context.record(row, attachment))
+        devices.append(device_status(row, attachment, metadata, boot_id, findings.get(row.key, Findings())))
     return ClaimStatus(claim=rows[0].claim, devices=tuple(devices))
 
 
 async def _metadata(context: EngineContext, row: AllocationRow, record: Record) -> Metadata:
-    if row.admin_access:
+    if row.admin_access or (row.failure and record.attached is None):
         return Metadata()
     try:
         return await context.hooks.device_metadata(row.manager, record)

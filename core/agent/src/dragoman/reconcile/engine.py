@@ -15,6 +15,7 @@ from dragoman.reconcile.rebuild import LedgerRebuild
 from dragoman.reconcile.recovery import NodeRecovery
 from dragoman.reconcile.sandboxes import SandboxService
 from dragoman.reconcile.sweep import Sweeper
+from dragoman.reconcile.verifier import Verifier
 from dragoman.reconcile.worker import Workers
 from dragoman_hookspecs import Link
 
@@ -26,14 +27,16 @@ class Engine:
         self.context = context
         self.workers = Workers(context)
         self.sandboxes = SandboxService(context, self.workers)
-        self.recovery = NodeRecovery(context, self.workers)
+        self.verifier = Verifier(context, self.workers)
+        self.recovery = NodeRecovery(context, self.workers, self.verifier)
         self.rebuild = LedgerRebuild(context, self.sandboxes, self.recovery)
         self.claims = ClaimService(context, self.workers, self.rebuild)
         self.sweeper = Sweeper(context, self.workers, orphan_grace)
 
     def background(self) -> Sequence[Work]:
         """Return the tasks to run while the agent is active."""
-        return self.watch_links, self.sweeper.run, self.rebuild.run, self.recovery.run, self.sandboxes.resync_missed
+        periodic = self.verifier.run, self.sweeper.run, self.recovery.run, self.sandboxes.resync_missed
+        return self.watch_links, self.rebuild.run, *periodic
 
     async def watch_links(self) -> None:
         """Reconcile the claims whose links the kernel removes from pods, until cancelled."""
@@ -80,8 +83,9 @@ class CurrentEngine:
         self._engine = engine
 
     def retry_now(self) -> None:
-        """Skip the back-off of claims with lost devices, because the inventory has changed."""
+        """Verify the devices and skip the back-off of lost ones, because the inventory has changed."""
         if self._engine is not None and not (workers := self._engine.workers).draining:
+            self._engine.verifier.wakeup.set()
             workers.request(uid for uid, worker in workers.items() if worker.retry and worker.reporter.unhealthy)
 
     async def prepare(self, claims: Sequence[ClaimRef]) -> Mapping[str, PrepareAnswer]:

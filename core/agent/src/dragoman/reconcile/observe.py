@@ -27,6 +27,10 @@ class Observer:
         self.stopped: set[str] = set()
         self.links: dict[AllocationKey, Presence] = {}
         self.missing: set[AllocationKey] = set()
+        self.pending: set[AllocationKey] = set()
+        self.suspect: set[AllocationKey] = set()
+        self.drift: dict[AllocationKey, tuple[str, ...]] = {}
+        """The host-side settings that differ from the parameters."""
         self.guards: dict[AllocationKey, bool] = {}
         self.files: Mapping[str, tuple[str, ...]] | None = None
         """The metadata's CDI ids by request; None while the files may be out of date."""
@@ -44,7 +48,8 @@ class Observer:
         # An attachment's sandbox counts even if the runtime has not listed it: it may be newer than the list.
         sandboxes = {each.key.sandbox_id: each.sandbox for each in attachments.values()}
         self.stopped &= sandboxes.keys()
-        sandboxes |= {each.sandbox.id: each.sandbox for each in table.users(rows)}
+        users = table.users(rows)
+        sandboxes |= {each.sandbox.id: each.sandbox for each in users}
         if self.sandbox is not None and self.sandbox.id in table.running:
             sandboxes.setdefault(self.sandbox.id, self.sandbox)
         self._namespaces = {id_: netns for id_, netns in self._namespaces.items() if id_ in sandboxes}
@@ -59,7 +64,7 @@ class Observer:
             goal=goal,
             allocated=allocated_keys(claim, self._context.driver) if claim else frozenset(),
             has_sandbox=self.sandbox is not None and self.sandbox.id in table.running,
-            devices=tuple(self._device(row, attachments.get(row.key), namespaces) for row in rows),
+            devices=tuple(self._device(row, attachments.get(row.key), namespaces, used=bool(users)) for row in rows),
             files_written=self.files is not None,
             consumers_changed=claim is not None and any(row.reserved_for != claim.reserved_for for row in rows),
         )
@@ -93,17 +98,21 @@ class Observer:
         )
 
     def _device(
-        self, row: AllocationRow, attachment: AttachmentRow | None, namespaces: Mapping[str, Presence]
+        self, row: AllocationRow, attachment: AttachmentRow | None, namespaces: Mapping[str, Presence], *, used: bool
     ) -> DeviceState:
         device = DeviceState(
             key=row.key,
             allocation=row.state,
             attachable=row.target is not None,
             missing=bool(row.failure) or row.key in self.missing,
+            suspect=row.key in self.suspect,
+            drifted=row.key in self.drift,
+            opened=row.nodes_only and used,
             guard_open=self.guards.get(row.key),
         )
         if attachment is not None:
             device.attachment = attachment.state
+            device.pending = attachment.state is AttachmentState.ATTACHING and row.key in self.pending
             device.misplaced = self.sandbox is None or self.sandbox.id != attachment.key.sandbox_id
             device.presence = namespaces[attachment.key.sandbox_id]
             if device.presence is Presence.PRESENT:

@@ -36,7 +36,7 @@ class PodLookup:
         # By name, which also leaves out a leftover claim that one of the pod's own has replaced.
         own = {row.claim.name for row in ledger.of_pod(sandbox.pod_uid)}
         rows = (row for row in ledger.allocations() if row.claim.namespace == sandbox.pod_namespace)
-        return (row for row in rows if row.claim.name not in own and row.wants_sandbox)
+        return (row for row in rows if row.claim.name not in own and row.serves_pods)
 
     def start(self, running: RunningSandbox) -> None:
         """Start a lookup, unless its result cannot matter."""

@@ -91,6 +91,9 @@ class CdiFiles(Protocol):
     async def write_device(self, key: AllocationKey, edits: ContainerEdits) -> None:
         """Write the device's spec."""
 
+    async def remove_device(self, key: AllocationKey) -> None:
+        """Remove the device's spec."""
+
     async def open_guard(self, key: AllocationKey, netns: Netns) -> None:
         """Write the guard's spec."""
 

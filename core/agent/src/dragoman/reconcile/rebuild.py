@@ -19,7 +19,7 @@ from dragoman.aio.wakeup import LogOnce
 from dragoman.model.claims import Claim, ClaimRef
 from dragoman.model.errors import Unavailable
 from dragoman.model.rebuild import Node, RebuiltDevice, rebuild_claim
-from dragoman.model.records import AllocationRow, AttachmentRow
+from dragoman.model.records import NOT_RECOVERED, AllocationRow, AttachmentRow
 from dragoman.model.states import AttachmentState
 from dragoman.reconcile.context import EngineContext
 from dragoman.reconcile.recovery import NodeRecovery
@@ -103,10 +103,12 @@ class LedgerRebuild:
         self._problems.update([f"cannot be restored: {problem}" for claim in found for problem in claim.problems])
         devices = [each for claim in found for each in claim.devices if ledger.allocation(each.row.key) is None]
         attachments = [attachment for each in devices if (attachment := await self._locate(each))]
-        ledger.restore([each.row for each in devices], attachments)
+        # Only an attachment's status names its boot, so stored device nodes may be those of an earlier one.
+        rows = [replace(each.row, failure=NOT_RECOVERED) if each.row.nodes_only else each.row for each in devices]
+        ledger.restore(rows, attachments)
         context.on_rows_changed()
         self._progress.notify()
-        for row in (each.row for each in devices):
+        for row in rows:
             logger.bind(claim=row.claim.label).info("device {} of {} is restored", row.key.device, row.claim)
 
     async def _locate(self, device: RebuiltDevice) -> AttachmentRow | None:

@@ -4,25 +4,31 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Iterable
+from dataclasses import replace
 
 from loguru import logger
 
 from dragoman.aio.backoff import Backoff
 from dragoman.hooks import PluginTimeout
-from dragoman.model.records import AllocationRow
+from dragoman.model.records import NOT_RECOVERED, AllocationRow
 from dragoman.model.states import AllocationState
+from dragoman.reconcile import allocation_steps
 from dragoman.reconcile.context import EngineContext
+from dragoman.reconcile.verifier import Verifier
 from dragoman.reconcile.worker import Workers
 from dragoman_hookspecs import DragomanError
 
 BATCH = 32
 """Claims reconciled at once, so that none times out in a plugin's queue."""
+BOOT_KEY = "boot of the prepared devices"
+"""Key in the ledger for the boot in which its rows without a failure were prepared or recovered."""
 
 
 class NodeRecovery:
     """Runs at start, after a ledger rebuild, and for a manager that was recreated. Never raises for one device."""
 
-    def __init__(self, context: EngineContext, workers: Workers) -> None:
+    def __init__(self, context: EngineContext, workers: Workers, verifier: Verifier) -> None:
+        self._verifier = verifier
         self._context = context
         self._workers = workers
         self._failed: dict[str, DragomanError] = {}
@@ -37,6 +43,7 @@ class NodeRecovery:
         context, ledger = self._context, self._context.ledger
         self._workers.draining = False
         self._workers.publish_lost()
+        self._distrust_earlier_boot()
         records = [context.record(row) for row in context.held() if "addressFrom" in row.parameters]
         await context.hooks.addresses.recover(records, complete=not ledger.rebuilt)
         for info in context.hooks.managers():
@@ -70,6 +77,18 @@ class NodeRecovery:
                 if not isinstance(error, PluginTimeout):
                     await self.recover_manager(type_)
 
+    def _distrust_earlier_boot(self) -> None:
+        """Count devices as lost until their manager has recovered them: their names and numbers may be others' now."""
+        ledger = self._context.ledger
+        if ledger.meta(BOOT_KEY) == ledger.boot_id:
+            return
+        rows = [row for row in ledger.allocations() if row.serves_pods and ledger.attachment(row.key) is None]
+        try:
+            ledger.put_allocations([replace(row, failure=row.failure or NOT_RECOVERED) for row in rows])
+            ledger.set_meta(BOOT_KEY, ledger.boot_id)
+        except DragomanError as error:
+            logger.error("cannot record that the node has rebooted: {}", error)
+
     async def _reconcile(self, rows: Iterable[AllocationRow]) -> None:
         uids = list(dict.fromkeys(row.claim.uid for row in rows))
         for start in range(0, len(uids), BATCH):
@@ -87,7 +106,8 @@ class NodeRecovery:
             records = [context.record(row, ledger.attachment(row.key)) for row in rows]
             try:
                 answers = await context.hooks.recover_devices(type_, records, complete=not ledger.rebuilt)
-                ledger.put_allocations([row.recovered(answer) for row, answer in zip(rows, answers, strict=True)])
+                pairs = zip(rows, answers, strict=True)
+                ledger.put_allocations([await allocation_steps.recovered(context, row, each) for row, each in pairs])
                 await ledger.flush()
             except DragomanError as error:
                 if str(self._failed.get(type_, "")) != str(error):
@@ -96,3 +116,4 @@ class NodeRecovery:
                 self._failed[type_] = error
             else:
                 self._failed.pop(type_, None)
+        await self._verifier.verify(type_)  # recovery cannot see what is in a pod

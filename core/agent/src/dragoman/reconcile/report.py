@@ -2,18 +2,20 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 
 from loguru import logger
 
+from dragoman.model.descriptions import Findings, is_available
 from dragoman.model.errors import Failure, summarize
-from dragoman.model.records import AllocationKey, AllocationRow, AttachmentRow, are_prepared
+from dragoman.model.records import AllocationKey, AllocationRow, are_prepared
 from dragoman.model.sandboxes import Sandbox
 from dragoman.model.status import ClaimStatus, Event, Subject
 from dragoman.reconcile import describe
 from dragoman.reconcile.context import EngineContext
 from dragoman.reconcile.decide import Action, Step
 from dragoman.reconcile.status_queue import DETACH_DELAY, WRITE_DELAY
+from dragoman_hookspecs import AttachPending
 
 
 class Reporter:
@@ -24,6 +26,7 @@ class Reporter:
         self._uid = uid
         self._health_changed = health_changed
         self._lost: dict[AllocationKey, str] = {}
+        self._drifted: frozenset[AllocationKey] = frozenset()
         self._logged: set[str] = set()
         self._status: tuple[object, object, object] = (None, None, None)
         self._inherited = context.ledger.of_claim(uid)
@@ -33,28 +36,35 @@ class Reporter:
         """Why a sandbox lacks devices of the claim, by sandbox id."""
         self.unhealthy: dict[str, str] = {}
 
-    def link_lost(self, row: AllocationRow, attachment: AttachmentRow) -> None:
-        """Report a lost link at once, since restoring it may take long."""
-        reason = f"interface {attachment.interface} disappeared from {attachment.sandbox}"
+    def lost(self, row: AllocationRow, reason: str) -> None:
+        """Report a lost device at once, since restoring it may take long."""
         self._lost[row.key] = self.problems[row.key] = reason
-        logger.bind(claim=row.claim.label, device=row.key.device).warning("{}; restoring it", reason)
-        self._emit(attachment.sandbox, "DeviceLost", f"device {row.key.device}: {reason}; restoring it")
+        advice = "; containers that had it open get it again when they restart" if row.nodes_only else ""
+        self._warn(row, "DeviceLost", f"{reason}; restoring it{advice}")
         self._publish(self._context.ledger.of_claim(self._uid))
 
-    def report(self, sandbox: Sandbox | None, failed: Mapping[Step, Failure]) -> None:
+    def drifted(self, row: AllocationRow, differences: str) -> None:
+        """Report that settings were changed on the host. After a quick repair, only this shows that it happened."""
+        self._warn(row, "DeviceDrifted", f"it was changed on the host ({differences}); repairing it")
+
+    def report(
+        self, sandbox: Sandbox | None, failed: Mapping[Step, Failure], drifted: Collection[AllocationKey]
+    ) -> None:
         """Report the end of a pass. ``sandbox`` is the one that should have the devices."""
         ledger = self._context.ledger
         rows = ledger.of_claim(self._uid)
         self._log(rows, failed)
         failed = {step: each for step, each in failed.items() if step.action not in (Action.REFUSE, Action.PREPARE)}
-        absent = {row.key for row in rows if sandbox is not None and ledger.attached(row.key) is None}
+        absent = {row.key for row in rows if sandbox is not None and not is_available(row, ledger.attached(row.key))}
+        self._drifted = frozenset(drifted)
         self._lost = {key: reason for key, reason in self._lost.items() if key in absent}
         self.problems = {}
         for row in rows:
             reasons = [each.reason for step, each in failed.items() if step.device in (row.key, None)]
             if problem := "; ".join(filter(None, [self._lost.get(row.key), *reasons])):
                 self.problems[row.key] = problem
-        self._report_waiting(rows, sandbox, summarize(failed.values()))
+        blocking = (each for step, each in failed.items() if step.action not in (Action.CHECK, Action.REPAIR))
+        self._report_waiting(rows, sandbox, summarize(blocking))
         self._publish(rows)
 
     def _log(self, rows: Sequence[AllocationRow], failed: Mapping[Step, Failure]) -> None:
@@ -66,7 +76,8 @@ class Reporter:
         for message, failure in messages.items():
             if message not in self._logged:
                 log = logger.bind(claim=rows[0].claim.label if rows else self._uid, device=failure.device)
-                log.opt(exception=failure.error if failure.is_bug else None).error("{}", message)
+                level = "INFO" if isinstance(failure.error, AttachPending) else "ERROR"
+                log.opt(exception=failure.error if failure.is_bug else None).log(level, "{}", message)
         self._logged = set(messages)
 
     def _report_waiting(self, rows: Sequence[AllocationRow], chosen: Sandbox | None, problem: str) -> None:
@@ -75,8 +86,7 @@ class Reporter:
             sandbox, reason = user.sandbox, problem
             if chosen is None or (sandbox.id != chosen.id and sandbox.pod_uid == chosen.pod_uid):
                 continue
-            if sandbox.id != chosen.id:
-                devices = ", ".join(row.key.device for row in rows if row.target)
+            if sandbox.id != chosen.id and (devices := ", ".join(row.key.device for row in rows if row.target)):
                 reason = (
                     f"device {devices} of {rows[0].claim} is attached to {chosen}; {sandbox} follows when that pod ends"
                 )
@@ -87,7 +97,8 @@ class Reporter:
 
     def _publish(self, rows: Sequence[AllocationRow]) -> None:
         # What one pod does to its share must not taint the device for all others, unless the manager confirms it.
-        lost = [row for row in rows if row.failure or (row.key in self._lost and not row.key.share_id)]
+        faulty = {*self._lost, *self._drifted}
+        lost = [row for row in rows if row.failure or (row.key in faulty and not row.key.share_id)]
         unhealthy = {row.key.device: self.problems.get(row.key, row.failure) for row in lost if are_prepared(rows)}
         if unhealthy != self.unhealthy:
             self.unhealthy = unhealthy
@@ -96,12 +107,22 @@ class Reporter:
         before, self._status = self._status, (rows, attached, dict(self.problems))
         if before != self._status and are_prepared(rows):
             # A status that the previous run has probably written is not urgent either.
-            detached = (before[1] or rows == self._inherited) and not attached and not self.problems
+            idle = not (attached or self.problems or any(row.nodes_only for row in rows))
+            detached = (before[1] or rows == self._inherited) and idle
             self._context.status.report(self._uid, self._build_status, after=DETACH_DELAY if detached else WRITE_DELAY)
 
     async def _build_status(self) -> ClaimStatus | None:
         rows = self._context.ledger.of_claim(self._uid)
-        return await describe.status(self._context, rows, self.problems, self._lost) if are_prepared(rows) else None
+        findings = {
+            key: Findings(problem=problem, lost=key in self._lost, drifted=key in self._drifted)
+            for key, problem in self.problems.items()
+        }
+        return await describe.status(self._context, rows, findings) if are_prepared(rows) else None
+
+    def _warn(self, row: AllocationRow, reason: str, message: str) -> None:
+        logger.bind(claim=row.claim.label, device=row.key.device).warning("{}", message)
+        for sandbox in self._context.users(row):
+            self._emit(sandbox, reason, f"device {row.key.device}: {message}")
 
     def _emit(self, sandbox: Sandbox, reason: str, message: str) -> None:
         subject = Subject(kind="Pod", namespace=sandbox.pod_namespace, name=sandbox.pod_name, uid=sandbox.pod_uid)

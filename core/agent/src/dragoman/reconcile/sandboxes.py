@@ -21,7 +21,7 @@ from dragoman.reconcile.worker import Workers
 from dragoman_hookspecs import DeviceError
 
 LOOKUP_TIMEOUT = 1.0
-"""Seconds that a container waits for the lookup of its pod's claims; runtimes give a plugin 2 s."""
+"""Seconds that a container waits for its pod's claims to be looked up and checked; runtimes give a plugin 2 s."""
 RESYNC_DELAY, RESYNC_ATTEMPTS = 10.0, 2
 """When and how often a prepared claim without a sandbox makes the agent ask for the runtime's list again."""
 
@@ -83,13 +83,16 @@ class SandboxService:
             self._add(sandbox)
             self._workers.request(self._claims(sandbox))
         waits = f"container {container.name} of {sandbox} waits for"
-        if not await self._wait(self.lookup.pending(sandbox), self._context.clock.monotonic() + LOOKUP_TIMEOUT):
+        deadline = self._context.clock.monotonic() + LOOKUP_TIMEOUT
+        if not await self._wait(self.lookup.pending(sandbox), deadline):
             return f"{waits} the API server to list the pod's claims"
+        if stale := await self._stale_nodes(sandbox, deadline):
+            return f"{waits} {stale}"
         ledger = self._context.ledger
         inside = {
             each.key.allocation for each in ledger.attachments_in(sandbox.id) if ledger.attached(each.key.allocation)
         }
-        if missing := sorted(row.key.device for row in self._rows(sandbox) if row.key not in inside):
+        if missing := sorted(row.key.device for row in self._rows(sandbox) if row.target and row.key not in inside):
             return f"{waits} {', '.join(missing)}: {self.waiting().get(sandbox.id, 'attaching has not finished')}"
         return None
 
@@ -119,6 +122,22 @@ class SandboxService:
             if any(count <= RESYNC_ATTEMPTS for count in attempts.values()):
                 self._context.resync_runtime()
 
+    async def _stale_nodes(self, sandbox: Sandbox, deadline: float) -> str:
+        """Check the devices with nothing to attach, whose specs the runtime has read already. Return why one is wrong.
+
+        A driver reload gives their nodes to other devices, possibly before the periodic verification notices.
+        """
+        rows = [row for row in self._rows(sandbox) if row.nodes_only]
+        if not self._workers.draining:
+            for row in rows:
+                self._workers[row.claim.uid].observer.suspect.add(row.key)
+            await self._wait(self._workers.request(row.claim.uid for row in rows if not row.failure), deadline)
+        for row in rows:
+            now = self._context.ledger.allocation(row.key) or row
+            if now.failure or now.prepared != row.prepared:
+                return f"{row.key.device}: {now.failure or 'it has just been restored with other device nodes'}"
+        return ""
+
     def _without_sandbox(self) -> set[str]:
         return {row.claim.uid for row in self._context.held() if row.wants_sandbox and not self._table.users([row])}
 
@@ -145,7 +164,7 @@ class SandboxService:
     def _rows(self, sandbox: Sandbox) -> list[AllocationRow]:
         ledger, running = self._context.ledger, self._table.running.get(sandbox.id)
         named = [row for uid in running.claims for row in ledger.of_claim(uid)] if running else []
-        return [row for row in (*ledger.of_pod(sandbox.pod_uid), *named) if row.wants_sandbox]
+        return [row for row in (*ledger.of_pod(sandbox.pod_uid), *named) if row.serves_pods]
 
     def _claims(self, sandbox: Sandbox) -> list[str]:
         attached = [each.key.allocation.claim_uid for each in self._context.ledger.attachments_in(sandbox.id)]

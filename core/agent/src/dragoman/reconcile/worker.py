@@ -10,16 +10,19 @@ from dragoman.aio.backoff import Backoff
 from dragoman.model.claims import Claim
 from dragoman.model.errors import ClaimInUse, Failure
 from dragoman.model.records import AllocationKey, AllocationRow, AttachmentRow
+from dragoman.model.sandboxes import DeviceUse
 from dragoman.model.states import AllocationState
 from dragoman.reconcile import allocation_steps, attachment_steps, describe
 from dragoman.reconcile.context import EngineContext
 from dragoman.reconcile.decide import Action, ClaimState, Goal, Presence, Step, next_step
 from dragoman.reconcile.observe import Observer
 from dragoman.reconcile.report import Reporter
-from dragoman_hookspecs import LinkMissing
+from dragoman_hookspecs import AttachPending, DeviceError, LinkMissing
 
 FIRST_RETRY, LAST_RETRY = 0.5, 10.0
 """Seconds until a pass with failed steps is repeated; the delay doubles from the first to the last."""
+PENDING_RETRY = 1.0
+"""Seconds until an attach that waits for the network is continued."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -37,8 +40,8 @@ class Outcome:
 
     done: set[Step] = field(default_factory=set)
     failed: dict[Step, Failure] = field(default_factory=dict)
-    taken: list[AttachmentRow] = field(default_factory=list)
-    """Attachments that were in use when the claim was marked FREEING."""
+    taken: list[DeviceUse] = field(default_factory=list)
+    """Devices that were in use when the claim was marked FREEING."""
     rows: tuple[AllocationRow, ...] = ()
     files: Mapping[str, tuple[str, ...]] | None = None
 
@@ -99,12 +102,17 @@ class Worker:
             except Exception as error:  # noqa: BLE001 - a bug in one step must not end the retries
                 outcome.failed[step] = Failure(error, step.device.device if step.device else "")
         outcome.rows, outcome.files = tuple(context.ledger.of_claim(self._uid)), self.observer.files
-        self.reporter.report(self.observer.sandbox, outcome.failed)
+        self.reporter.report(self.observer.sandbox, outcome.failed, self.observer.drift.keys())
 
     async def _claim_step(self, action: Action, state: ClaimState, request: Request, outcome: Outcome) -> None:
         context, ledger = self._context, self._context.ledger
         rows = ledger.of_claim(self._uid)
-        in_use = [each for device in state.devices if device.in_use and (each := ledger.attachment(device.key))]
+        in_use = [
+            DeviceUse(row.key.device, sandbox)
+            for row, device in zip(rows, state.devices, strict=True)
+            if device.in_use
+            for sandbox in context.users(row)
+        ]
         match action:
             case Action.REFUSE:
                 raise ClaimInUse(rows[0].claim, in_use, reallocated=request.goal is Goal.PREPARE)
@@ -112,11 +120,13 @@ class Worker:
                 ledger.put_allocations([replace(row, state=AllocationState.FREEING) for row in rows])
                 context.on_rows_changed()
                 context.status.forget(self._uid)
+                self.observer.drift.clear()
                 outcome.taken = in_use
             case Action.FREE:
                 await allocation_steps.free(context, rows, manual=request.manual)
             case Action.PREPARE:
                 assert request.claim is not None
+                self.observer.guards.clear()
                 self.observer.files = await allocation_steps.prepare(context, request.claim)
             case Action.UPDATE_CONSUMERS:
                 assert request.claim is not None
@@ -130,17 +140,19 @@ class Worker:
         row, attachment = context.ledger.allocation(key), context.ledger.attachment(key)
         assert row is not None
         match action, attachment:
-            case Action.ATTACH, None:
-                await self._attach(row, outcome)
+            case Action.ATTACH, _:
+                await self._attach(row, attachment, outcome)
             case Action.DETACH, AttachmentRow():
                 observer.guards[key] = False
                 await attachment_steps.detach(context, row, attachment)
             case Action.VERIFY, AttachmentRow():
                 await self._verify(row, attachment)
+            case Action.CHECK, _:
+                await self._check(key)
             case Action.RESTORE, _:
-                await allocation_steps.restore(context, row)
-                observer.missing.discard(key)
-                observer.files = None
+                await self._restore(row)
+            case Action.REPAIR, _:
+                await self._repair(row)
             case Action.OPEN_GUARD, AttachmentRow():
                 await context.cdi.open_guard(key, attachment.netns)
                 observer.guards[key] = True
@@ -148,17 +160,24 @@ class Worker:
                 if running is not None and not running.runtime_waits:
                     context.on_late_attach([key.device])
             case Action.CLOSE_GUARD, None:
-                await context.cdi.close_guard(key)
+                await (context.cdi.close_guard(key) if row.target else context.cdi.remove_device(key))
                 observer.guards[key] = False
 
-    async def _attach(self, row: AllocationRow, outcome: Outcome) -> None:
+    async def _attach(self, row: AllocationRow, pending: AttachmentRow | None, outcome: Outcome) -> None:
         observer = self.observer
         assert observer.sandbox is not None
         # Set first, so that a link event during the step invalidates it.
         observer.links[row.key] = Presence.PRESENT
+        observer.pending.discard(row.key)
         checked = any(step.action is Action.ATTACH for step in outcome.done)
         try:
-            await attachment_steps.attach(self._context, row, observer.sandbox, check_names=not checked)
+            if pending is None:
+                await attachment_steps.attach(self._context, row, observer.sandbox, check_names=not checked)
+            else:
+                await attachment_steps.finish_attach(self._context, row, pending)
+        except AttachPending:
+            observer.pending.add(row.key)
+            raise
         except LinkMissing:
             observer.missing.add(row.key)
             if Step(Action.RESTORE, row.key) in outcome.done:
@@ -176,19 +195,49 @@ class Worker:
             raise
         if not present:
             observer.links[row.key] = Presence.LINK_GONE
-            self.reporter.link_lost(row, attachment)
+            self.reporter.lost(row, f"interface {attachment.interface} disappeared from {attachment.sandbox}")
+
+    async def _check(self, key: AllocationKey) -> None:
+        observer, row = self.observer, self._context.ledger.allocation(key)
+        assert row is not None
+        observer.suspect.discard(key)
+        result = await allocation_steps.verify(self._context, row)
+        known = observer.drift.pop(key, ())
+        if result.lost:
+            observer.links[key] = Presence.LINK_GONE
+            self.reporter.lost(row, result.lost)
+        elif result.drift:
+            observer.drift[key] = result.drift
+            if result.drift != known:
+                self.reporter.drifted(row, "; ".join(result.drift))
+        if result.attached is not None:
+            observer.files = None
+
+    async def _restore(self, row: AllocationRow) -> None:
+        await allocation_steps.restore(self._context, row)
+        self.observer.missing.discard(row.key)
+        self.observer.files = None
+        if row.nodes_only:
+            self.observer.guards.pop(row.key, None)  # writing the files opens it
+
+    async def _repair(self, row: AllocationRow) -> None:
+        await self._restore(row)
+        await self._check(row.key)
+        if drift := self.observer.drift.get(row.key):
+            raise DeviceError(f"{'; '.join(drift)}; correct that on the host, or recreate the pod")
 
     def _schedule_retry(self, outcome: Outcome) -> None:
         if self.retry is not None:
             self.retry.cancel()
         if outcome.failed and outcome.rows and not self._pool.draining:
-            self.retry = asyncio.create_task(self._retry_later())
+            pending = any(isinstance(failure.error, AttachPending) for failure in outcome.failed.values())
+            self.retry = asyncio.create_task(self._retry_later(pending=pending))
         else:
             self.retry = None
             self._backoff.reset()
 
-    async def _retry_later(self) -> None:
-        await self._context.clock.sleep(self._backoff.next())
+    async def _retry_later(self, *, pending: bool) -> None:
+        await self._context.clock.sleep(PENDING_RETRY if pending else self._backoff.next())
         self.request()
 
 

@@ -36,6 +36,7 @@ from dragoman_hookspecs import (
     Record,
     Recovered,
     Recovery,
+    Verified,
     WrittenMetadata,
 )
 from dragoman_hookspecs.descriptors import Schema
@@ -256,6 +257,13 @@ class FakeHooks(Hooks):
 
         names = ",".join(record.allocation.device.name for record in records)
         return await self._run("recover_devices", type_, names, lambda: [outcome(r) for r in records], records)
+
+    async def verify_devices(self, type_: str, records: Sequence[Record]) -> Sequence[Verified]:
+        """Find nothing, unless the manager's ``answers`` has this hook."""
+        if "verify_devices" not in self._fake(type_).answers:
+            return [Verified()] * len(records)
+        names = ",".join(record.allocation.device.name for record in records)
+        return await self._run("verify_devices", type_, names, list, records)
 
     async def device_metadata(self, type_: str, record: Record) -> Metadata:
         """Return nothing more."""

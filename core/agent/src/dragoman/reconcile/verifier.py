@@ -1,0 +1,80 @@
+"""Asks the managers whether their prepared devices still match the ledger. The workers act on what changed."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Sequence
+from typing import NamedTuple
+
+from dragoman.aio.wakeup import Wakeup
+from dragoman.model.records import AllocationKey, AllocationRow, AttachmentRow
+from dragoman.model.states import AttachmentState
+from dragoman.reconcile.context import EngineContext
+from dragoman.reconcile.worker import Workers
+from dragoman_hookspecs import DragomanError, Record
+
+INTERVAL = 3.0
+"""Seconds between verifications. The kernel announces no change of a VF's settings or a queue's lease."""
+AFTER_FAILURE = 9.0
+"""Seconds for which a manager is left out after its hook failed, which is logged each time."""
+
+
+class _Subject(NamedTuple):
+    row: AllocationRow
+    attachment: AttachmentRow | None
+    record: Record
+
+
+class Verifier:
+    """Takes no claim's lock, so a result may be out of date: it only marks the device as suspect."""
+
+    def __init__(self, context: EngineContext, workers: Workers) -> None:
+        self._context = context
+        self._workers = workers
+        self._subjects: dict[str, dict[AllocationKey, _Subject]] = {}
+        self._failed_at: dict[str, float] = {}
+        self.wakeup = Wakeup()
+
+    async def run(self) -> None:
+        """Verify periodically and after each ``wakeup``, until cancelled."""
+        while True:
+            await self.wakeup.wait(self._context.clock, INTERVAL)
+            for uids in await asyncio.gather(*(self.verify(info.type) for info in self._context.hooks.managers())):
+                self._workers.request(uids)
+
+    async def verify(self, manager: str) -> list[str]:
+        """Mark the manager's devices that have changed, and return the UIDs of their claims."""
+        context, now = self._context, self._context.clock.monotonic()
+        if manager in self._failed_at and now < self._failed_at[manager] + AFTER_FAILURE:
+            return []
+        if not (subjects := self._subjects_of(manager)):
+            return []
+        try:
+            results = await context.hooks.verify_devices(manager, [each.record for each in subjects])
+        except DragomanError:
+            self._failed_at[manager] = now
+            return []
+        uids = []
+        for (row, attachment, _), result in zip(subjects, results, strict=True):
+            if context.ledger.allocation(row.key) is None:
+                continue
+            observer = self._workers[row.claim.uid].observer
+            readdressed = attachment is not None and result.attached not in (None, attachment.attached)
+            if result.lost or readdressed or result.drift != observer.drift.get(row.key, ()):
+                observer.suspect.add(row.key)
+                uids.append(row.claim.uid)
+        return uids
+
+    def _subjects_of(self, manager: str) -> Sequence[_Subject]:
+        """Return the devices that no step is moving or restoring. Records are reused: most rounds change nothing."""
+        context, before, found = self._context, self._subjects.get(manager, {}), {}
+        for row in context.ledger.allocations():
+            if row.manager != manager or not row.serves_pods or row.failure:
+                continue
+            attachment, known = context.ledger.attachment(row.key), before.get(row.key)
+            if known is not None and known.row is row and known.attachment is attachment:
+                found[row.key] = known
+            elif attachment is None or attachment.state is AttachmentState.ATTACHED:
+                found[row.key] = _Subject(row, attachment, context.record(row, attachment))
+        self._subjects[manager] = found
+        return list(found.values())
