@@ -7,7 +7,18 @@ import time
 from typing import Any
 
 from dragoman_hookspecs import DeviceError, ForeignLink, HostPaths, JsonObject, Netns, Parameters
-from dragoman_kit import _host_routes, _inherited, configure, ethtool, hardware, identity, netns, routing, sysctl
+from dragoman_kit import (
+    _host_routes,
+    _inherited,
+    _lifetimes,
+    configure,
+    ethtool,
+    hardware,
+    identity,
+    netns,
+    routing,
+    sysctl,
+)
 from dragoman_kit.configure import noting, step
 from dragoman_kit.leases import Leases
 from dragoman_kit.linkinfo import SETTABLE_FLAGS
@@ -160,6 +171,7 @@ def _restore_driver(outside: Netlink, link: LinkInfo, name: str, former: JsonObj
 
 
 def _restore_network(outside: Netlink, link: LinkInfo, former: JsonObject, failures: list[str]) -> None:
+    former = _lifetimes.aged(former)
     for entry in former["addresses"]:
         with noting(failures, f"give it address {entry['address']}/{entry['prefixlen']}"):
             configure.add_address(outside, link.index, entry, detect_duplicates=True)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from dragoman_hookspecs import HostPaths, JsonObject, Link
-from dragoman_kit import _host_routes, ethtool, hardware, identity, netns, sysctl
+from dragoman_kit import _host_routes, _lifetimes, ethtool, hardware, identity, netns, sysctl
 from dragoman_kit.configure import step
 from dragoman_kit.linkinfo import OFFLOAD_SIZES
 from dragoman_kit.netlink import LinkInfo, Netlink
@@ -25,19 +25,21 @@ def snapshot(link: Link, *, host: HostPaths | None = None) -> JsonObject:
     ``mtu``, ``mac``, ``master`` (a name or None), ``flags``, ``group``, ``queue_length``, ``altnames``, ``sysctls`` by
     family, and the lists ``addresses``, ``routes``, ``rules`` and ``neighbours``, whose items are entries of
     ``dragoman_kit.wire``. What the kernel creates by itself is left out. ``offload_sizes``, ``ethtool`` and ``device``
-    (its folder in sysfs) are optional: older snapshots lack them.
+    (its folder in sysfs) are optional: older snapshots lack them. If anything in it expires, ``taken`` says when it
+    was read.
 
     Raises ``LinkMissing``, ``ForeignLink``, or ``DeviceError`` when the kernel could not be asked.
     """
     with step(f"read link {link.name} on the host"), Netlink() as netlink:
         found = identity.require(netlink, link.identity, link.name)
         master, addresses = _master(netlink, found), netlink.addresses(found.index)
-        return shown(link, found, master) | {
+        former = shown(link, found, master) | {
             **_host_settings(netlink, found, host or HostPaths()),
             **_host_routes.record(netlink, found, master, addresses),
             "addresses": [entry for entry in addresses if _is_own_address(entry)],
             "neighbours": [entry for entry in netlink.neighbours(found.index) if entry["state"] & _NUD_PERMANENT],
         }
+        return _lifetimes.stamped(former)
 
 
 def find_unchanged(netlink: Netlink, former: JsonObject) -> LinkInfo | None:
