@@ -8,10 +8,24 @@ from __future__ import annotations
 
 import contextlib
 import ipaddress
+import time
+from collections.abc import Iterator
+from dataclasses import replace
 
-from dragoman_hookspecs import Attached, DeviceError, HostPaths, JsonObject, Link, Netns, Parameters, rules
+from dragoman_hookspecs import (
+    Attached,
+    AttachPending,
+    DeviceError,
+    HostPaths,
+    JsonObject,
+    Link,
+    Netns,
+    Parameters,
+    Record,
+    rules,
+)
 from dragoman_hookspecs.parameter_rules import MAX_ADDRESSES
-from dragoman_kit import identity, netns
+from dragoman_kit import _lifetimes, identity, multipath, netns
 from dragoman_kit.configure import step
 from dragoman_kit.leases import Leases
 from dragoman_kit.netlink import LinkInfo, Netlink
@@ -19,7 +33,7 @@ from dragoman_kit.pod_link import PodLink
 from dragoman_kit.restore import move_back
 from dragoman_kit.snapshot import find_unchanged, remnant, snapshot
 
-__all__ = ["find_inside", "move_back", "move_in", "snapshot"]
+__all__ = ["current", "find_inside", "move_back", "move_in", "snapshot"]
 
 _SCOPE_LINK = 253
 
@@ -39,32 +53,69 @@ def move_in(
 
     Raises ``LinkMissing``, ``ForeignLink``, or ``DeviceError`` with the step that failed. After a failure the link is
     restored on the host; if that fails too, the error has a note.
+
+    After ``AttachPending`` the link stays up in the pod and waits for its lease, because a switch port with spanning
+    tree starts over whenever the link goes down. Call again with the same arguments, or give up with ``move_back``.
     """
     name = parameters.pod_if_name or former["name"]
     if fault := rules.interface_name(name):
         raise DeviceError(f"link {former['name']} cannot go into the pod: {fault}")
+    _lifetimes.check_inherit(former, parameters)
     host = host or HostPaths()
     with step(f"attach link {former['name']}"), contextlib.ExitStack() as stack:
         with step(f"open the network namespace of the pod for link {former['name']}"):
             handle = stack.enter_context(netns.opened(target))
+        inside = stack.enter_context(Netlink.inside(handle))
+
+        def in_pod(probe_on: int | None) -> PodLink:
+            return PodLink(inside, _in_pod(inside, name), former, parameters, target, handle, host.proc, probe_on)
+
+        if parameters.dhcp and leases and (waiting := leases.pending(former["identity"], target)):
+            with _undone_on_error(former, parameters, target, host, leases):
+                return _describe(inside, in_pod(waiting.probe_on).finish(leases, waiting.table))
         outside = stack.enter_context(Netlink())
         link = _check_on_host(outside, former, parameters)
-        # The answer to an ARP probe has no destination address, so it reaches an ipvlan link's parent, not the link.
-        probe_on = link.lower if link.kind == "ipvlan" else None
-        try:
+        with _undone_on_error(former, parameters, target, host, leases):
             with step(f"move link {link.name} into the pod as {name}"):
+                multipath.withdraw(outside, link.index)
                 if name in link.altnames:
                     outside.delete_altname(link.index, name)
                 outside.set_link(link.index, net_ns_fd=handle, ifname=name)
-            with Netlink.inside(handle) as inside:
-                moved = PodLink(inside, _in_pod(inside, name), former, parameters, target, handle, host.proc, probe_on)
-                return _describe(inside, moved.configure(leases))
-        except BaseException as error:
-            try:
-                move_back(former, target, host=host, parameters=parameters, leases=leases)
-            except (DeviceError, OSError) as undoing:
-                error.add_note(f"and undoing it failed: {undoing}")
-            raise
+            # The answer to an ARP probe has no destination address, so only an ipvlan link's parent receives it.
+            return _describe(inside, in_pod(link.lower if link.kind == "ipvlan" else None).configure(leases))
+
+
+@contextlib.contextmanager
+def _undone_on_error(
+    former: JsonObject, parameters: Parameters, target: Netns, host: HostPaths, leases: Leases | None
+) -> Iterator[None]:
+    try:
+        yield
+    except AttachPending:
+        raise
+    except BaseException as error:
+        try:
+            move_back(former, target, host=host, parameters=parameters, leases=leases)
+        except (DeviceError, OSError) as undoing:
+            error.add_note(f"and undoing it failed: {undoing}")
+        raise
+
+
+def current(record: Record, leases: Leases) -> Attached | None:
+    """Return what the pod sees if its DHCP address is no longer the one in ``record.attached``, else None.
+
+    While the link has no valid lease, the result has no address from DHCP. This does not ask the kernel, so what the
+    workload did to its link is not reported.
+    """
+    parameters, former, attached = record.allocation.parameters, record.snapshot, record.attached
+    if not (parameters.dhcp and former and attached) or (lease := leases.lease(former["identity"])) is None:
+        return None
+    inherited = _lifetimes.inherited(former, parameters, "addresses")
+    static = {address.partition("/")[0] for address in parameters.addresses} | set(map(_lifetimes.ip_of, inherited))
+    ips = [ip for ip in attached.ips if ":" in ip or ip.partition("/")[0] in static]
+    if time.monotonic() < lease.expires_at:
+        ips = [lease.address, *ips][:MAX_ADDRESSES]
+    return None if set(ips) == set(attached.ips) else replace(attached, ips=tuple(ips))
 
 
 def _check_on_host(outside: Netlink, former: JsonObject, parameters: Parameters) -> LinkInfo:

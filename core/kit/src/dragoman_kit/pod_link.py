@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from dragoman_hookspecs import DeviceError, JsonObject, Netns, Parameters, json_key
-from dragoman_kit import _inherited, configure, ebpf, ethtool, neighbours, netns, routing, sysctl, tags
+from dragoman_kit import _inherited, _lifetimes, configure, ebpf, ethtool, neighbours, netns, routing, sysctl, tags
 from dragoman_kit.configure import step
 from dragoman_kit.leases import LeasedLink, Leases
 from dragoman_kit.linkinfo import OFFLOAD_SIZES
@@ -54,11 +54,18 @@ class PodLink:
                 neighbours.probe(self.target, self.link.index, self.parameters.addresses, host_link=self.probe_on)
             self._add_addresses(addresses)
         self._add_addresses(inherited)
+        return self.finish(leases, table)
+
+    def finish(self, leases: Leases | None, table: int) -> LinkInfo:
+        """Run the steps of ``configure`` from DHCP on. After ``AttachPending`` this is called again."""
         routes = self._routes(table)
         if self.parameters.dhcp:
             self._acquire_lease(leases, table, routes)
         self._add_routing(routes)
-        self._announce([*addresses, *inherited], now=probing)
+        addresses = [configure.address_entry(address) for address in self.parameters.addresses]
+        self._announce(
+            [*addresses, *self._inherited_addresses()], now=bool(addresses) and self.parameters.detect_conflicts
+        )
         return self.link
 
     def _set_link(self) -> None:
@@ -128,7 +135,7 @@ class PodLink:
                 sysctl.write(self.proc, "ipv6", self.link.name, {"mtu": mtu})
 
     def _inherited(self, what: str) -> Sequence[Entry]:
-        return self.former[what] if what in self.parameters.inherit else []
+        return _lifetimes.inherited(self.former, self.parameters, what)
 
     def _inherited_addresses(self) -> list[Entry]:
         return [_inherited.address(entry, self.former, self.parameters) for entry in self._inherited("addresses")]
@@ -160,6 +167,7 @@ class PodLink:
             routes=[entry for entry in routes if entry["family"] == socket.AF_INET],
             detect_conflicts=self.parameters.detect_conflicts,
             probe_on=self.probe_on,
+            host_ip=_lifetimes.leased_ip(self.former),
         )
         with step(f"get an address for link {self.link.name}"):
             leases.acquire(leased)

@@ -1,0 +1,100 @@
+"""A DHCP server whose answers a test changes at will. The lab runs the same cases against dnsmasq."""
+
+from __future__ import annotations
+
+import contextlib
+import ipaddress
+import select
+import socket
+import threading
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, field, replace
+from typing import Any
+
+_ADDRESS = "192.0.2.1"
+_DISCOVER, _OFFER, _REQUEST, _ACK, _NAK = 1, 2, 3, 5, 6
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Offer:
+    """What any client gets. ``routes`` are pairs of destination and gateway. A lease is renewed every second."""
+
+    address: str = "192.0.2.50/24"
+    routes: Sequence[tuple[str, str]] = ()
+    seconds: int = 600
+    refuses_others: bool = True
+    """Whether a request for another address gets a DHCPNAK, or a DHCPACK with this one."""
+
+
+@dataclass(frozen=True, slots=True)
+class Received:
+    """A client's message: its type as in RFC 2132 (``DISCOVER``), and the address that it names."""
+
+    type: str
+    ip: str | None
+
+
+@dataclass(slots=True)
+class DhcpServer:
+    """Silent while ``offer`` is None."""
+
+    offer: Offer | None
+    received: list[Received] = field(default_factory=list)
+
+    def change(self, **changes: Any) -> None:
+        """Change fields of the offer, and answer again."""
+        self.offer = replace(self.offer or Offer(), **changes)
+
+    def answer(self, request: bytes) -> bytes | None:
+        """Return the reply to a message, if it gets one."""
+        from pyroute2.dhcp.dhcp4msg import dhcp4msg  # noqa: PLC0415 - slow to import
+
+        message, offer = dhcp4msg(buf=request).decode(), self.offer
+        type_ = message["options"]["message_type"]
+        ip = message["options"].get("requested_ip") or (message["ciaddr"] if any(request[12:16]) else None)
+        self.received.append(Received(type_.name, ip))
+        if offer is None or type_ not in (_DISCOVER, _REQUEST):
+            return None
+        address = ipaddress.IPv4Interface(offer.address)
+        refused = offer.refuses_others and ip != str(address.ip)
+        options = {
+            53: bytes([_OFFER if type_ == _DISCOVER else _NAK if refused else _ACK]),
+            54: socket.inet_aton(_ADDRESS),
+            51: offer.seconds.to_bytes(4),
+            58: (1).to_bytes(4),
+            1: address.netmask.packed,
+            121: b"".join(_route(*route) for route in offer.routes),
+        }
+        parts = [(code, value[at : at + 255]) for code, value in options.items() for at in range(0, len(value), 255)]
+        header = b"\x02" + request[1:16] + address.ip.packed + request[20:240]
+        return header + b"".join(bytes([code, len(value)]) + value for code, value in parts) + b"\xff"
+
+
+@contextlib.contextmanager
+def serving(link: str, offer: Offer | None) -> Iterator[DhcpServer]:
+    """Serve on a link of the calling thread's namespace. The link must have the address 192.0.2.1."""
+    server, stopped = DhcpServer(offer), threading.Event()
+
+    def run() -> None:
+        while not stopped.is_set():
+            if select.select([udp], [], [], 0.05)[0] and (reply := server.answer(udp.recv(2048))):
+                with contextlib.suppress(OSError):  # The link may have gone down.
+                    udp.sendto(reply, ("255.255.255.255", 68))
+
+    with socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as udp:
+        udp.setsockopt(socket.SOL_SOCKET, socket.SO_BINDTODEVICE, link.encode())
+        udp.setsockopt(socket.SOL_SOCKET, socket.SO_BROADCAST, 1)
+        udp.bind(("", 67))
+        thread = threading.Thread(target=run, name="dhcp server")
+        thread.start()
+        try:
+            yield server
+        finally:
+            stopped.set()
+            thread.join()
+
+
+def _route(destination: str, gateway: str) -> bytes:
+    network = ipaddress.IPv4Network(destination)
+    significant = network.network_address.packed[: (network.prefixlen + 7) // 8]
+    return bytes([network.prefixlen]) + significant + socket.inet_aton(gateway)
