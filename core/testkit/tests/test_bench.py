@@ -8,9 +8,9 @@ from collections.abc import Callable
 
 import pytest
 
-from dragoman_hookspecs import Device, Parameters
+from dragoman_hookspecs import Attached, AttachPending, Device, InPlace, Netns, Parameters, Prepared, Record
 from dragoman_kit import netns
-from dragoman_testkit.bench import Blocked, Strayed, allocate, durable, within
+from dragoman_testkit.bench import Bench, Blocked, Strayed, allocate, durable, within
 from dragoman_testkit.sandbox.runtime_netns import enter_network
 
 
@@ -49,3 +49,33 @@ def test_a_shareable_device_is_allocated_in_shares() -> None:
     shares: Callable[[int], str | None] = lambda number: allocate(device, Parameters(), number).share_id  # noqa: E731 - short
     assert shares(0) != shares(1)
     assert None not in (shares(0), shares(1))
+
+
+class Pending:
+    def __init__(self, times):
+        self.times = times
+        self.detached = False
+
+    def attach_device(self):
+        self.times -= 1
+        if self.times >= 0:
+            raise AttachPending("no lease yet")
+        return Attached(interface="eth0")
+
+    def detach_device(self):
+        self.detached = True
+        return {}
+
+
+def test_a_pending_attach_is_repeated_and_undone_only_at_the_timeout():
+    allocation = allocate(Device(name="queue", identity="x"), Parameters())
+    record, netns = (
+        Record(allocation=allocation, prepared=Prepared(target=InPlace(name="eth0"))),
+        Netns(path="", cookie=""),
+    )
+    soon, never = Pending(2), Pending(10**6)
+
+    assert Bench(soon, 60).attach(record, netns).attached == Attached(interface="eth0")
+    with pytest.raises(AttachPending):
+        Bench(never, 1).attach(record, netns)
+    assert (soon.detached, never.detached) == (False, True)

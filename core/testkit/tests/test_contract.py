@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+import shutil
 import subprocess
 import sys
 from collections.abc import Mapping
@@ -12,9 +13,15 @@ import pytest
 
 pytestmark = pytest.mark.kernel
 
-MANAGERS = Path(__file__).with_name("contract_managers.py")
+MANAGERS = [Path(__file__).with_name(name) for name in ("contract_managers.py", "life_cycle_managers.py")]
 
-KEEPING = ("Good", "Bare", "Tuned", "Opening", "Loopback")
+KEEPING = ("Good", "Bare", "Tuned", "Opening", "Loopback", "Linkless", "Leased", "Linked", "OwnHelper")
+
+REBOOT = "test_after_a_reboot_the_device_is_recovered_and_described_as_it_is_now"
+LOSS = "test_a_device_that_is_lost_under_its_pod_is_reported_and_repaired"
+DRIFT = "test_a_host_side_setting_that_changed_is_reported_and_written_again_in_place"
+WORKLOAD = "test_what_a_pod_does_to_its_device_is_neither_reported_nor_undone"
+NEXT_POD = "test_the_next_pod_and_the_host_find_the_device_as_the_first_pod_did"
 
 EXPECTED: Mapping[str, str] = {
     "Restless": "test_two_scans_of_the_same_host_give_the_same_and_change_nothing",
@@ -48,6 +55,14 @@ EXPECTED: Mapping[str, str] = {
     "ReadsSettings": "test_describing_reads_the_record_and_not_the_settings",
     "Unchecked": "test_an_in_place_device_is_not_attached_through_a_stale_path",
     "Hasty": "test_a_recovery_that_died_is_finished_by_the_next_one",
+    "AlwaysLost": "test_verification_finds_nothing_and_changes_nothing_while_the_device_is_as_claimed",
+    "VerifiesBackwards": "test_verification_reports_each_record_in_order",
+    "NoMac": "test_container_edits_and_metadata_describe_the_hardware",
+    **dict.fromkeys(("IgnoresGroup", "StaleNode", "StaleVariable", "StaleMac"), REBOOT),
+    **dict.fromkeys(("IgnoresLease", "StaleAttribute"), LOSS),
+    **dict.fromkeys(("RepairsInVerify", "IgnoresVlan", "DriftIsLoss", "NeverRepairs"), DRIFT),
+    **dict.fromkeys(("ReportsPod", "UndoesPod"), WORKLOAD),
+    **dict.fromkeys(("DirtyAfterFree", "DirtyAfterDetach", "KeepsPodsMtu"), NEXT_POD),
 }
 
 
@@ -55,7 +70,9 @@ EXPECTED: Mapping[str, str] = {
 def failures(tmp_path_factory: pytest.TempPathFactory) -> Mapping[str, set[str]]:
     """What the suite finds in each manager, by its name: all tests of those that keep the contract, else the one."""
     folder = tmp_path_factory.mktemp("broken")
-    Path(folder, "test_broken.py").write_text(MANAGERS.read_text())
+    for file in MANAGERS:
+        shutil.copy(file, folder)
+    Path(folder, "test_broken.py").write_text("".join(f"from {file.stem} import *\n" for file in MANAGERS))
     chosen = [f"test_broken.py::Test{name}" for name in KEEPING]
     chosen += [f"test_broken.py::Test{name}::{test}" for name, test in EXPECTED.items()]
     command = [sys.executable, "-m", "pytest", "-q", "-rfE", "--tb=no", "-p", "no:cacheprovider", *chosen]

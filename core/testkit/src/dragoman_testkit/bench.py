@@ -5,6 +5,7 @@ from __future__ import annotations
 import inspect
 import json
 import threading
+import time
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path
@@ -14,6 +15,7 @@ from dragoman_hookspecs import (
     Allocation,
     AttachDevice,
     Attached,
+    AttachPending,
     Context,
     DescribeDevice,
     DetachDevice,
@@ -44,6 +46,7 @@ T = TypeVar("T")
 
 # rtnetlink(7): what the kernel makes for every link that is up.
 _SCOPE_LINK, _PROTO_KERNEL = 253, 2
+_PENDING_SECONDS = 0.1
 
 SHARES = ("5a0c1d52-0000-4000-8000-000000000001", "5a0c1d52-0000-4000-8000-000000000002")
 CLAIMS = ("c1a10000-0000-4000-8000-000000000001", "c1a10000-0000-4000-8000-000000000002")
@@ -118,10 +121,29 @@ class Bench:
         return replace(record, snapshot=durable(within(self.limit, "snapshot", snapshot, record.prepared.target)))
 
     def attach(self, record: Record, netns: Netns) -> Record:
-        """Take the snapshot and attach. Return the resulting record."""
+        """Take the snapshot and attach. Return the resulting record.
+
+        An attach that is pending is repeated, and undone if it is still pending after ``limit`` seconds.
+        """
         record = self.remember(record)
-        attached: Attached = self.call("attach_device", AttachDevice(record=record, netns=netns))
+        try:
+            attached = self._finish_attach(AttachDevice(record=record, netns=netns))
+        except AttachPending:
+            self.detach(replace(record, netns=netns), netns)
+            raise
         return replace(record, netns=netns, attached=replace(attached, state=durable(attached.state)))
+
+    def _finish_attach(self, request: AttachDevice) -> Attached:
+        deadline = time.monotonic() + self.limit
+        while True:
+            try:
+                attached: Attached = self.call("attach_device", request)
+            except AttachPending:
+                if time.monotonic() > deadline:
+                    raise
+                time.sleep(_PENDING_SECONDS)
+            else:
+                return attached
 
     def detach(self, record: Record, netns: Netns | None) -> Record:
         """Detach. Return the resulting record."""

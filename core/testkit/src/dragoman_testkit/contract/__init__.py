@@ -13,6 +13,8 @@ from __future__ import annotations
 
 import pytest
 
+from dragoman_testkit.contract._life_cycle import LifeCycle
+from dragoman_testkit.contract._observed import ObservedDevice, reconfigure_link
 from dragoman_testkit.contract.addresses import AddressProviderContract
 from dragoman_testkit.contract.attaching import Attaching
 from dragoman_testkit.contract.describing import Describing
@@ -22,9 +24,9 @@ from dragoman_testkit.contract.inventory import Inventories
 from dragoman_testkit.contract.preparing import Preparing
 from dragoman_testkit.contract.restarting import Restarting
 
-__all__ = ["AddressProviderContract", "ManagerContract"]
+__all__ = ["AddressProviderContract", "ManagerContract", "ObservedDevice", "reconfigure_link"]
 
 
 @pytest.mark.kernel
-class ManagerContract(Inventories, Preparing, Attaching, InPlaceDevices, Restarting, Dying, Describing):
+class ManagerContract(Inventories, Preparing, Attaching, InPlaceDevices, Restarting, Dying, Describing, LifeCycle):
     """The behaviour that the agent needs from every manager. ``limit`` is each hook's timeout in seconds."""

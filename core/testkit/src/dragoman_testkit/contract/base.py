@@ -13,6 +13,7 @@ from dragoman_hookspecs import DeviceManager, HostPaths, Link, Parameters, Recor
 from dragoman_kit.netlink import Netlink
 from dragoman_testkit import netns as namespaces
 from dragoman_testkit.bench import Bench, allocate, host_links
+from dragoman_testkit.contract._observed import ObservedDevice
 from dragoman_testkit.netns import Pod
 
 FOREIGN_MAC = "02:00:00:00:f0:01"
@@ -57,6 +58,23 @@ class Ground:
         """Return parameters that the devices accept. Override if the defaults are not enough."""
         own = self.descriptor.parameters() if self.descriptor.parameters else None
         return Parameters(pod_if_name="net1" if "podIfName" in self.descriptor.applies else None, own=own)
+
+    def observe_device(self, record: Record, pod: Pod) -> ObservedDevice:
+        """Read the device without the manager. ``record`` is attached to the pod, unless it has no target."""
+        del record, pod
+        return ObservedDevice()
+
+    def simulate_reboot(self, record: Record) -> None:
+        """Put a prepared device into its state after a boot, with other numbers, names and random addresses."""
+
+    def simulate_loss(self, record: Record, pod: Pod) -> None:
+        """Break the device under its pod in a way that recovery can repair, as a reload of its driver does."""
+
+    def simulate_drift(self, record: Record) -> None:
+        """Change a host-side setting of this one device that ``parameters`` sets and that can be written live."""
+
+    def simulate_workload(self, record: Record, pod: Pod) -> None:
+        """Change what a pod can change of its device. For a link, start with ``reconfigure_link``."""
 
     @pytest.fixture
     def bench(self, tmp_path: Path) -> Iterator[Bench]:

@@ -25,7 +25,7 @@ class InPlaceDevices(Ground):
         if not isinstance(wanted, InPlace):
             pytest.skip("no device of this manager is used in place")
         with pod.entered():
-            if wanted.name not in host_links():
+            if wanted.name and wanted.name not in host_links():
                 pytest.skip(f"the pod has no {wanted.name}: override prepare_pod")
         return prepared
 

@@ -1,0 +1,209 @@
+"""Contract tests for the life cycle that all devices share, with or without a link: verification and repair."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, replace
+from pathlib import Path
+
+import pytest
+
+from dragoman_hookspecs import InPlace, Link, Record, Recovery, Verified, hooks
+from dragoman_testkit.bench import Bench, allocate, host_links
+from dragoman_testkit.contract._observed import assert_described
+from dragoman_testkit.contract.base import Ground, target
+from dragoman_testkit.netns import Pod
+
+_MAC = 2
+"""Position in the values of ``host_links``."""
+
+
+# Subclasses own every name that a release did not define, so the helpers are functions.
+class LifeCycle(Ground):
+    """What is reported is what the hardware has, and the next pod finds a device as the first one did."""
+
+    def test_verification_finds_nothing_and_changes_nothing_while_the_device_is_as_claimed(
+        self, bench: Bench, prepared: Record, pod: Pod, tmp_path: Path
+    ) -> None:
+        if not _verifies(bench):
+            pytest.skip("the manager has no verify_devices")
+        assert bench.verify() == []
+        _assert_clean(self, bench, prepared, pod)
+        record = _give(bench, prepared, pod)
+        _assert_clean(self, bench, record, pod)
+        later = self.life(tmp_path)
+        record = _repair(later, record)
+        _assert_clean(self, later, record, pod)
+        later.free(_take_back(later, record))
+
+    def test_container_edits_and_metadata_describe_the_hardware(self, bench: Bench, prepared: Record, pod: Pod) -> None:
+        _require(self, "observe_device")
+        record = _give(bench, prepared, pod)
+        assert_described(bench, record, self.observe_device(record, pod))
+        bench.free(_take_back(bench, record))
+
+    def test_after_a_reboot_the_device_is_recovered_and_described_as_it_is_now(
+        self, prepared: Record, pod: Pod, tmp_path: Path
+    ) -> None:
+        _require(self, "simulate_reboot")
+        self.simulate_reboot(prepared)
+        later = self.life(tmp_path)
+        stale = _verify(self, later, prepared, pod)
+        record = _repair(later, prepared)
+        if target(record) is None and record.prepared != prepared.prepared:
+            assert stale.lost or stale.drift, "verify_devices must report a record that recovery has to change"
+        assert later.recover(record)[0].outcome is Recovery.INTACT
+        record = _give(later, record, pod)
+        _assert_working(self, later, record, pod)
+        later.free(_take_back(later, record))
+
+    def test_a_device_that_is_lost_under_its_pod_is_reported_and_repaired(
+        self, bench: Bench, prepared: Record, pod: Pod
+    ) -> None:
+        _require(self, "simulate_loss")
+        record = _give(bench, prepared, pod)
+        self.simulate_loss(record, pod)
+        # The agent itself notices a link that has left its pod.
+        if not isinstance(target(record), Link) or _link(record, pod):
+            assert _verify(self, bench, record, pod).lost, "verify_devices must report the loss"
+        record = _give(bench, _repair(bench, _take_back(bench, record)), pod)
+        _assert_working(self, bench, record, pod)
+        bench.free(_take_back(bench, record))
+
+    def test_a_host_side_setting_that_changed_is_reported_and_written_again_in_place(
+        self, bench: Bench, prepared: Record, pod: Pod
+    ) -> None:
+        _require(self, "simulate_drift")
+        record = _give(bench, prepared, pod)
+        before = _state(self, pod)
+        self.simulate_drift(record)
+        found = _verify(self, bench, record, pod)
+        assert found.drift, "verify_devices must report the setting"
+        assert not found.lost, "a device is not taken from its pod for a setting that can be written live"
+        record = _repair(bench, record)
+        assert _state(self, pod) == before
+        _assert_working(self, bench, record, pod)
+        bench.free(_take_back(bench, record))
+
+    def test_verification_reports_each_record_in_order(self, bench: Bench) -> None:
+        _require(self, "simulate_drift")
+        first, second = self.two(bench)
+        self.simulate_drift(first)
+        assert [bool(found.drift) for found in bench.verify(second, first)] == [False, True]
+        for record in (first, second):
+            bench.free(record)
+
+    def test_what_a_pod_does_to_its_device_is_neither_reported_nor_undone(
+        self, bench: Bench, prepared: Record, pod: Pod
+    ) -> None:
+        _require(self, "simulate_workload")
+        record = _give(bench, prepared, pod)
+        self.simulate_workload(record, pod)
+        _assert_clean(self, bench, record, pod)
+        before = _state(self, pod)
+        record = _repair(bench, record)
+        assert _state(self, pod) == before
+        bench.free(_take_back(bench, record))
+
+    def test_the_next_pod_and_the_host_find_the_device_as_the_first_pod_did(self, bench: Bench) -> None:
+        _require(self, "simulate_workload")
+        before = self.host_state()
+        allocation = allocate(bench.scan().devices[0], self.parameters())
+        record, first = _run_pod(self, bench, bench.prepare(allocation))
+        # No hook runs between the pods of a claim whose device has no target.
+        if target(record) is not None:
+            record, second = _run_pod(self, bench, record)
+            assert second == first, "the claim's next pod"
+        bench.free(record)
+        assert self.host_state() == before
+
+        record, other = _run_pod(self, bench, bench.prepare(allocation))
+        assert replace(other, mac=first.mac) == first, "the next claim's pod"
+        bench.free(record)
+        assert self.host_state() == before
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class _Experience:
+    """How a pod found its device, and whether it could change the MAC. A manager may choose a MAC for each claim."""
+
+    link: tuple[object, ...]
+    mac: object
+    settings: object
+    changed_mac: bool
+
+
+def _run_pod(suite: Ground, bench: Bench, record: Record) -> tuple[Record, _Experience]:
+    with suite.new_pod() as pod:
+        record = _give(bench, record, pod)
+        found, settings = _link(record, pod), suite.observe_device(record, pod).settings
+        suite.simulate_workload(record, pod)
+        left = next((link for link in _pod_links(pod).values() if link[:1] == found[:1]), found)
+        experience = _Experience(
+            link=found[_MAC + 1 :],
+            mac=found[_MAC] if found else None,
+            settings=settings,
+            changed_mac=bool(found) and left[_MAC] != found[_MAC],
+        )
+        return _take_back(bench, record), experience
+
+
+def _require(suite: Ground, method: str) -> None:
+    if getattr(type(suite), method) is getattr(Ground, method):
+        pytest.skip(f"override {method}")
+
+
+def _give(bench: Bench, record: Record, pod: Pod) -> Record:
+    """Attach the device if it has a target."""
+    wanted = target(record)
+    if isinstance(wanted, InPlace) and wanted.name and wanted.name not in _pod_links(pod):
+        pytest.skip(f"the pod has no {wanted.name}: override prepare_pod")
+    return record if wanted is None else bench.attach(record, pod.netns)
+
+
+def _take_back(bench: Bench, record: Record) -> Record:
+    return bench.detach(record, record.netns) if record.attached else record
+
+
+def _repair(bench: Bench, record: Record) -> Record:
+    (answer,) = bench.recover(record)
+    assert answer.outcome is not Recovery.LOST, f"recover_devices did not repair the device: {answer.message}"
+    return replace(record, prepared=answer.prepared or record.prepared)
+
+
+def _verifies(bench: Bench) -> bool:
+    """A manager that is older than the hook may have a method of its own with that name."""
+    return hasattr(getattr(bench.manager, "verify_devices", None), f"{hooks.PROJECT}_impl")
+
+
+def _verify(suite: Ground, bench: Bench, record: Record, pod: Pod) -> Verified:
+    if not _verifies(bench):
+        return Verified()
+    before = _state(suite, pod)
+    (found,) = bench.verify(record)
+    assert _state(suite, pod) == before, "verify_devices must change nothing"
+    return found
+
+
+def _assert_clean(suite: Ground, bench: Bench, record: Record, pod: Pod) -> None:
+    assert _verify(suite, bench, record, pod) in (Verified(), Verified(attached=record.attached))
+
+
+def _assert_working(suite: Ground, bench: Bench, record: Record, pod: Pod) -> None:
+    _assert_clean(suite, bench, record, pod)
+    assert_described(bench, record, suite.observe_device(record, pod))
+
+
+def _state(suite: Ground, pod: Pod) -> tuple[object, object]:
+    return suite.host_state(), _pod_links(pod)
+
+
+def _pod_links(pod: Pod) -> dict[str, tuple[object, ...]]:
+    with pod.entered():
+        return dict(host_links())
+
+
+def _link(record: Record, pod: Pod) -> tuple[object, ...]:
+    """Return the values of the link that was moved into the pod; nothing if there is none."""
+    if record.attached is None or not isinstance(target(record), Link):
+        return ()
+    return _pod_links(pod).get(record.attached.interface, ())

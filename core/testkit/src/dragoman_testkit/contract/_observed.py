@@ -1,0 +1,67 @@
+"""What a contract class reports about its hardware, and the comparison with what the manager says."""
+
+from __future__ import annotations
+
+import contextlib
+import re
+from collections.abc import Collection, Mapping
+from dataclasses import dataclass, field
+
+from dragoman_hookspecs import AttributeValue, ContainerEdits, Metadata, Record
+from dragoman_kit import configure
+from dragoman_kit.netlink import Netlink
+from dragoman_testkit.bench import Bench
+from dragoman_testkit.netns import Pod
+
+_POD_MAC = "02:00:00:00:f0:02"
+_MIN_IPV6_MTU = 1280
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ObservedDevice:
+    """A device as the hardware has it now, read without the manager. What is left out is not checked.
+
+    ``device_nodes`` are the host paths of all nodes that a container needs, and ``mac`` is the address that the
+    workload gets. ``attributes`` are those that a boot or a rebind can change. ``settings`` is any comparable value
+    for what a pod can change besides its link, such as ethtool settings or an XDP program.
+    """
+
+    device_nodes: Collection[str] | None = None
+    mac: str | None = None
+    attributes: Mapping[str, AttributeValue] = field(default_factory=dict)
+    settings: object = None
+
+
+def reconfigure_link(record: Record, pod: Pod) -> None:
+    """Change the name, MTU, addresses and, if the device allows it, the MAC of a link in a pod, as a workload may."""
+    assert record.attached is not None
+    with pod.entered(), Netlink() as netlink:
+        link = netlink.link(record.attached.interface)
+        assert link is not None
+        netlink.set_link(link.index, up=False)
+        with contextlib.suppress(OSError):
+            netlink.set_link(link.index, address=_POD_MAC)
+        netlink.set_link(link.index, ifname="renamed", mtu=_MIN_IPV6_MTU, up=True)
+        netlink.add_address(configure.address_entry("198.51.100.200/24") | {"index": link.index})
+
+
+def assert_described(bench: Bench, record: Record, observed: ObservedDevice) -> None:
+    """Assert that container edits, metadata and the result of the attach agree with the hardware."""
+    edits = bench.describe("container_edits", record) if bench.has("container_edits") else ContainerEdits()
+    metadata = bench.describe("device_metadata", record) if bench.has("device_metadata") else Metadata()
+    assert isinstance(edits, ContainerEdits)
+    assert isinstance(metadata, Metadata)
+    if observed.device_nodes is not None:
+        nodes = {node.host_path or node.path for node in edits.device_nodes}
+        assert nodes == set(observed.device_nodes), "container_edits must name the present device nodes"
+        named = set(re.findall(r"/dev/[\w/.-]+", " ".join(edits.env.values())))
+        assert named <= nodes | {node.path for node in edits.device_nodes}, "a variable names another device node"
+    if observed.mac is not None:
+        macs = {
+            record.attached and record.attached.mac,
+            metadata.network_data and metadata.network_data.hardware_address,
+        }
+        assert macs - {None} == {observed.mac}, "the reported MAC must be the one that the workload gets"
+    attributes = {**record.allocation.device.attributes, **metadata.attributes}
+    reported = {name: attributes.get(name) for name in observed.attributes}
+    assert reported == dict(observed.attributes), "device_metadata must override published attributes that changed"
