@@ -1,4 +1,4 @@
-"""Lists the public API of the installed libraries. ``released/api.txt`` is its output for release 0.1.0."""
+"""Lists the public API of the installed libraries. Each ``api.txt`` in ``released/`` is its output."""
 
 import dataclasses
 import importlib
@@ -6,12 +6,18 @@ import inspect
 import pkgutil
 import re
 import sys
+from importlib.metadata import entry_points
+from importlib.util import find_spec
 
 PACKAGES = ("dragoman_hookspecs", "dragoman_kit", "dragoman_allocator")
 MODULES = (
     "dragoman_testkit.bench",
     "dragoman_testkit.netns",
     "dragoman_testkit.contract",
+    "dragoman_testkit.contract.addresses",
+    "dragoman_testkit.contract.base",
+    "dragoman_testkit.death",
+    "dragoman_testkit.sysfs",
     "dragoman_metadata.model",
     "dragoman_metadata.reader",
 )
@@ -46,11 +52,25 @@ def _modules():
         # The allocator's subpackages export their API; the modules inside them are its implementation.
         found = pkgutil.iter_modules(importlib.import_module(package).__path__)
         yield from (f"{package}.{each.name}" for each in found if not each.name.startswith("_"))
+    for plugin in _plugins():
+        yield from filter(find_spec, (plugin, f"{plugin}.settings", f"{plugin}.parameters"))
+
+
+def _plugins():
+    return {each.module for each in entry_points(group="dragoman.plugins") if "." not in each.module}
+
+
+def _names(module):
+    """Return what a module defines and, for a plugin's package, the classes that it imports from its own modules."""
+    defined = re.findall(r"^(?:def |class )?([A-Za-z]\w+)(?:\(|:| =)", inspect.getsource(module), re.MULTILINE)
+    if module.__name__ in _plugins():
+        classes = inspect.getmembers(module, inspect.isclass)
+        defined += [name for name, value in classes if value.__module__.startswith(module.__name__)]
+    return getattr(module, "__all__", set(defined) & set(vars(module)))
 
 
 def _paths(module):
-    defined = re.findall(r"^(?:def |class )?([A-Za-z]\w+)(?:\(|:| =)", inspect.getsource(module), re.MULTILINE)
-    for name in getattr(module, "__all__", set(defined) & set(vars(module))):
+    for name in _names(module):
         yield f"{module.__name__}:{name}"
         value = getattr(module, name)
         if inspect.isclass(value) and value.__module__.startswith("dragoman"):

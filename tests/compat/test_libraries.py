@@ -1,4 +1,4 @@
-"""Code written against the released libraries still runs."""
+"""Code and configuration that use released names still work."""
 
 import json
 import os
@@ -11,6 +11,7 @@ from pathlib import Path
 import pytest
 from packaging.specifiers import SpecifierSet
 
+from tests.compat.names import listing
 from tests.compat.signatures import parameters, resolve
 
 RELEASED = Path(__file__).parent / "released"
@@ -29,9 +30,10 @@ def test_the_comparison_notices_a_removed_moved_or_newly_required_parameter(new)
     assert not accepts(new.split(), ["a", "b=", "*c"])
 
 
-def test_every_released_name_exists_and_takes_the_released_arguments():
+@pytest.mark.parametrize("file", ["api.txt", "14ee1fc/api.txt"])
+def test_every_released_name_exists_and_takes_the_released_arguments(file):
     broken = []
-    for path, *old in map(str.split, (RELEASED / "api.txt").read_text().splitlines()):
+    for path, *old in map(str.split, (RELEASED / file).read_text().splitlines()):
         try:
             new = parameters(resolve(path))
         except (AttributeError, ImportError):
@@ -41,6 +43,10 @@ def test_every_released_name_exists_and_takes_the_released_arguments():
         if not accepts(new, old) and not (path.startswith("dragoman_hookspecs.hooks:") and new == ["request"]):
             broken.append(f"{path} took {old} and takes {new}")
     assert not broken, "\n".join(broken)
+
+
+def test_every_released_setting_parameter_field_metric_chart_value_command_and_flag_exists():
+    assert set((RELEASED / "14ee1fc/names.txt").read_text().splitlines()) - listing() == set()
 
 
 @pytest.mark.parametrize("library", ["hookspecs", "kit", "testkit", "allocator"])

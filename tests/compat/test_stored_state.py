@@ -1,0 +1,146 @@
+"""Today's agent and plugins continue from the state folder of release 14ee1fc; ``recorders/`` says what is in it."""
+
+import json
+import shutil
+import socket
+import sqlite3
+import subprocess
+import time
+from contextlib import closing
+from dataclasses import replace
+
+import pytest
+
+import dragoman_macvlan
+import dragoman_netdev
+from dragoman.ledger.last_inventory import LastInventory
+from dragoman.model import parameters
+from dragoman_addresses import cni_provider
+from dragoman_hookspecs import RecoverAddresses
+from dragoman_metadata.reader import read_file
+from dragoman_testkit import netns
+from dragoman_testkit.bench import Bench, context
+from dragoman_testkit.contract.addresses import RunningProvider
+from tests.compat.stored import CARDS, NODE, STORED, descriptor, opened, records
+
+PLUGINS = STORED / "state/plugins"
+_ETH_P_IP = 0x0800
+
+
+def ip(*commands):
+    return subprocess.check_output(["ip", "-batch", "-"], input="\n".join(commands), text=True)
+
+
+def edited_copy(plugin, pattern, folder, edit):
+    """Copy a plugin's folder, and let ``edit`` replace the paths and times of the recording machine in one file."""
+    [file] = shutil.copytree(PLUGINS / plugin, folder, dirs_exist_ok=True).glob(pattern)
+    stored = json.loads(file.read_text())
+    edit(stored)
+    file.write_text(json.dumps(stored))
+    return file, stored
+
+
+@pytest.fixture
+def pod():
+    with netns.private_host(), netns.pod() as created:
+        yield created
+
+
+@pytest.mark.parametrize(("file", "attachments"), [(NODE, 4), (CARDS, 3)], ids=["node", "cards"])
+def test_the_ledger_opens_whole(file, attachments):
+    with closing(sqlite3.connect(f"file:{file}?immutable=1", uri=True)) as database:
+        meta = dict(database.execute("SELECT key, value FROM meta"))
+        stored, attached = (
+            {uid: json.loads(text) for uid, text in database.execute(f"SELECT claim_uid, document FROM {table}")}
+            for table in ("allocations", "attachments")
+        )
+
+    with opened(file) as ledger:
+        assert (ledger.rebuilt, len(ledger.allocations()), len(ledger.attachments())) == (False, 4, attachments)
+        for row in ledger.allocations():
+            was = stored[row.claim.uid]
+            assert (row.parameters, row.plan) == (was["parameters"], was["plan"])
+            assert (row.prepared.state, row.device.private) == (was["prepared"]["state"], was["device"]["private"])
+            parameters.decode(row.parameters, descriptor(row).parameters)
+            devices = LastInventory(ledger.meta, ledger.set_meta).load(row.manager).devices
+            assert len(devices) == len(json.loads(meta[f"devices of {row.manager}"])["devices"])
+        for row in ledger.attachments():
+            was = attached[row.key.allocation.claim_uid]
+            assert (row.snapshot, row.attached.state) == (was["snapshot"], was["attached"]["state"])
+
+
+def test_the_metadata_files_are_read():
+    for record in records(NODE).values():
+        [request] = read_file(PLUGINS / "metadata/claims" / record.allocation.claim_uid / "net.json").requests
+        assert tuple(request.devices[0].network_data.ips) == record.attached.ips
+
+
+def test_the_cni_journal_leads_to_a_del_with_what_add_got(tmp_path):
+    binary = tmp_path / "ipam"
+    binary.write_text('#!/bin/sh\n{ echo "$CNI_COMMAND $CNI_CONTAINERID $CNI_IFNAME"; cat; } > "$0.log"\n')
+    binary.chmod(0o755)
+    file, stored = edited_copy("addresses", "cni/*", tmp_path, lambda stored: stored.update(binary=str(binary)))
+
+    provider = RunningProvider(cni_provider, context(tmp_path), cni_provider.settings(), "storage")
+    provider.call("recover_addresses", RecoverAddresses(leases=(), cluster=None))
+
+    call, config = (tmp_path / "ipam.log").read_text().split("\n", 1)
+    assert (call, json.loads(config), file.exists()) == (f"DEL {file.stem} net1", stored["config"], False)
+
+
+@pytest.mark.kernel
+def test_a_host_nic_returns_with_what_its_snapshot_holds(pod, tmp_path):
+    record = replace(records(NODE)["nic"], netns=pod.netns)
+    link = f"index {record.snapshot['ifindex']} address {record.attached.mac} mtu 1300 netns {pod.netns.path}"
+    ip("link add wire index 100 up type veth peer name net1 " + link)
+
+    bench = Bench.of(dragoman_netdev.plugin, dragoman_netdev.plugin.settings(), tmp_path, 30)
+    bench.free(bench.detach(record, pod.netns))
+
+    host = ip("address show spare0", "route show table all", "rule show", "neighbour show nud permanent")
+    for line in (
+        "mtu 1400",
+        "inet 198.18.0.1/24",
+        "inet6 2001:db8:1::1/64",
+        "198.19.0.0/24 via 198.18.0.2 dev spare0 metric 7",
+        "198.19.1.0/24 via 198.18.0.2 dev spare0 table 100",
+        "from 198.18.0.1 lookup 100",
+        "198.18.0.9 dev spare0 lladdr 02:00:00:00:00:09",
+    ):
+        assert line in host
+
+
+@pytest.mark.kernel
+def test_a_dhcp_lease_is_renewed_and_released(pod, tmp_path):
+    record = replace(records(NODE)["dhcp"], netns=pod.netns)
+    was, now = record.snapshot, time.monotonic()
+    ip(
+        "link add uplink0 index 100 up type veth peer name wire index 101",
+        "link set wire up",
+        f"link add net1 index {was['ifindex']} link uplink0 address {was['mac']} type macvlan",
+        f"link set net1 alias {was['alias']} netns {pod.netns.path}",
+    )
+    with pod.entered():
+        ip("link set net1 up", "address add 192.0.2.50/24 dev net1")
+
+    def make_due(stored):
+        stored["link"]["target"] = {"path": pod.netns.path, "cookie": pod.netns.cookie}
+        stored["lease"].update(renew_at=now, rebind_at=now + 600, expires_at=now + 900)
+
+    file, stored = edited_copy("macvlan", "dhcp-leases/*", tmp_path, make_due)
+    bench = Bench.of(dragoman_macvlan.plugin, dragoman_macvlan.plugin.settings(), tmp_path, 30)
+    with socket.socket(socket.AF_PACKET, socket.SOCK_DGRAM) as wire:
+        wire.bind(("wire", _ETH_P_IP))
+        wire.settimeout(30)
+
+        def wait_for_message(message_type):
+            """RFC 2132: option 53 is the type, 3 a request and 7 a release."""
+            wanted = bytes([53, 1, message_type]), stored["link"]["client_id"].encode(), socket.inet_aton("192.0.2.50")
+            while not all(map(wire.recv(2048).__contains__, wanted)):
+                pass
+
+        bench.recover(record)
+        wait_for_message(3)
+        bench.free(bench.detach(record, pod.netns))
+        wait_for_message(7)
+    assert not file.exists()
