@@ -14,7 +14,7 @@ import select
 import socket
 import struct
 import sys
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from typing import Self
 
 from dragoman_hookspecs import DeviceError
@@ -71,14 +71,17 @@ class Rtnl:
         waiting.register(self._socket, select.POLLIN)
         return bool(waiting.poll(seconds * 1000))
 
-    def drain(self) -> None:
-        """Discard waiting multicast messages. They are only hints, so lost ones (ENOBUFS) are not an error."""
+    def drain(self, is_relevant: Callable[[bytes], bool] = bool) -> bool:
+        """Discard waiting multicast messages. Return whether one was relevant, or some were lost (ENOBUFS)."""
+        found = False
         while self.readable(0):
             try:
-                self._socket.recv(_RECEIVE_BYTES)
+                found |= is_relevant(self._socket.recv(_RECEIVE_BYTES))
             except OSError as error:
                 if error.errno != errno.ENOBUFS:
                     raise
+                found = True
+        return found
 
     def request(self, kind: wire.MessageClass, type_: int, entry: wire.Entry, flags: int = 0) -> list[bytes]:
         """Send one request; return the replies, header included, that came before its acknowledgement.
