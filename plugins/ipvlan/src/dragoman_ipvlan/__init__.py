@@ -17,7 +17,7 @@ from dragoman_hookspecs import (
     hookimpl,
 )
 from dragoman_kit.netlink import LinkInfo
-from dragoman_kit.stacked import Parent, StackedManager, check_distinct
+from dragoman_kit.stacked import Parent, StackedManager, StackedParameters, check_distinct
 
 _MODES = {"l2": 0, "l3": 1, "l3s": 2}
 
@@ -84,5 +84,6 @@ plugin = DeviceManager(
     settings=IpvlanSettings,
     create=Ipvlan,
     applies=(LINK_PARAMETERS | {"vlan"}) - {"mac"},
+    parameters=StackedParameters,
     concurrent=16,  # An attach may wait for DHCP.
 )

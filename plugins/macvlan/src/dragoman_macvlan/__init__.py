@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dragoman_hookspecs import LINK_PARAMETERS, DeviceManager
+from dragoman_kit.stacked import StackedParameters
 from dragoman_macvlan.manager import Macvlan
 from dragoman_macvlan.settings import MacvlanSettings
 
@@ -12,5 +13,6 @@ plugin = DeviceManager(
     settings=MacvlanSettings,
     create=Macvlan,
     applies=LINK_PARAMETERS | {"vlan"},
+    parameters=StackedParameters,
     concurrent=16,  # An attach may wait for DHCP.
 )

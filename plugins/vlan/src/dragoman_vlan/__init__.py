@@ -18,7 +18,7 @@ from dragoman_hookspecs import (
 )
 from dragoman_kit import made, tags
 from dragoman_kit.netlink import LinkInfo, Netlink
-from dragoman_kit.stacked import Parent, StackedManager, check_distinct
+from dragoman_kit.stacked import Parent, StackedManager, StackedParameters, check_distinct
 from dragoman_kit.stacked.settings import vlan_ids
 
 
@@ -102,5 +102,6 @@ plugin = DeviceManager(
     settings=VlanSettings,
     create=Vlan,
     applies=LINK_PARAMETERS | {"vlan"},
+    parameters=StackedParameters,
     concurrent=16,  # An attach may wait for DHCP.
 )

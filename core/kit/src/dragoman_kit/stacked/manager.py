@@ -13,25 +13,37 @@ from dragoman_hookspecs import (
     Attached,
     AttributeValue,
     CheckConfig,
+    ContainerEdits,
     Context,
+    DescribeDevice,
     DetachDevice,
     Device,
     DeviceError,
+    DeviceNode,
     FreeDevice,
     InvalidConfig,
     Inventory,
     JsonObject,
     Match,
+    Metadata,
     PlanDevice,
+    Prepared,
+    Record,
     RecoverDevices,
     Recovered,
+    Recovery,
+    SetupDevice,
+    Verified,
+    VerifyDevices,
     WatchDevices,
     hookimpl,
 )
-from dragoman_kit import identity, made, neighbours, shaping, tags
+from dragoman_kit import identity, made, neighbours, parents, shaping, tags
 from dragoman_kit.configure import step
+from dragoman_kit.events import watch_links
 from dragoman_kit.manager import NetdevManager
 from dragoman_kit.netlink import LinkInfo, Netlink
+from dragoman_kit.stacked._parent_state import ParentReader, ParentState, parent_name, usable_rdma_devices, wants_rdma
 from dragoman_kit.stacked.settings import BANDWIDTH, Parent, bits_per_second, vlan_ids
 from dragoman_kit.stacked.vlans import OnDemandVlans, VlanKey
 
@@ -58,11 +70,15 @@ class StackedManager(NetdevManager[Settings[P]]):
 
     def __init__(self, context: Context, settings: Settings[P]) -> None:
         super().__init__(context, settings)
-        self._vlans = OnDemandVlans(self._owner, context.host.proc)
+        self._vlans = OnDemandVlans(self._owner, context.host.proc, context.host.sys)
         self._kernel_support = False
+        self.__resolver = parents.Resolver(context.host.sys, [iface.choice for iface in settings.ifaces])
 
     def devices(self, iface: P, parent: LinkInfo, links: Sequence[LinkInfo]) -> Iterator[Device]:
-        """Yield the devices of one parent, built with ``device``. ``links`` are all links of the host."""
+        """Yield the devices of one parent, built with ``device``. ``links`` are all links of the host.
+
+        For a parent that selectors chose, ``iface.parent_if_name`` is its ``parents.stable_name``.
+        """
         raise NotImplementedError
 
     def link_options(self, allocation: Allocation) -> Mapping[str, Any]:
@@ -71,7 +87,7 @@ class StackedManager(NetdevManager[Settings[P]]):
 
     def lower_vlan(self, allocation: Allocation) -> VlanKey | None:
         """Return the VLAN between the parent and an allocation's link, if there is one."""
-        return VlanKey(_parent_name(allocation), allocation.parameters.vlan) if allocation.parameters.vlan else None
+        return VlanKey(parent_name(allocation), allocation.parameters.vlan) if allocation.parameters.vlan else None
 
     def device(self, iface: P, suffix: str, **attributes: AttributeValue) -> Device:
         """Return a device named after its parent and ``suffix``: the shared one, or one for a single link."""
@@ -99,23 +115,32 @@ class StackedManager(NetdevManager[Settings[P]]):
 
     def inventory(self) -> Inventory:
         """Return the devices of the parents that exist now, unhealthy where no link can be created."""
-        ifaces = [iface for iface in self.settings.ifaces if iface.link_count]
-        if not ifaces:
+        ifaces = self.settings.ifaces
+        if not any(iface.link_count for iface in ifaces):
             return Inventory(devices=())
         with step(f"look for the parents of {self.type} links"), Netlink() as netlink:
             links = netlink.links()
             self._kernel_support = self._kernel_support or _kernel_supports(self.type)
-        by_name, found, warnings = made.by_name(links), list[Device](), []
-        for iface in ifaces:
-            if (parent := by_name.get(iface.parent_if_name)) is None:
-                warnings.append(f"{self.type} devices on {iface.parent_if_name} are not offered: there is no such link")
-                continue
-            problem = self._problem(iface, parent, links)
-            found += (
-                replace(device, depends_on=(parent.name,), unhealthy=problem or device.unhealthy)
-                for device in self.devices(iface, parent, links)
-            )
-        return Inventory(devices=tuple(found), warnings=tuple(warnings))
+            found = self.__resolver.resolve(netlink, links)
+            devices = [device for chosen in found.chosen for device in self.__devices_on(chosen, links)]
+        warnings = [
+            f"{self.type} devices on {parents.label(entry, ifaces[entry].choice)} are not offered: {problem}"
+            for entry, problem in found.problems.items()
+            if ifaces[entry].link_count
+        ]
+        return Inventory(devices=tuple(devices), warnings=tuple(warnings))
+
+    def __devices_on(self, chosen: parents.Chosen, links: Sequence[LinkInfo]) -> Iterator[Device]:
+        iface, parent, sys = self.settings.ifaces[chosen.entry], chosen.link, self.context.host.sys
+        if not iface.link_count:
+            return
+        problem = self._problem(iface, parent, links)
+        inherited = parents.locality(sys, parent, links) | ({"rdma": True} if usable_rdma_devices(sys, parent) else {})
+        named = replace(iface, parent_if_name=chosen.name, selectors=()) if iface.selectors else iface
+        for device in self.devices(named, parent, links):
+            attributes, unhealthy = {**inherited, **device.attributes}, problem or device.unhealthy
+            placed = replace(device, attributes=attributes, depends_on=(parent.name,), unhealthy=unhealthy)
+            yield _on_selected(placed, chosen) if iface.selectors else placed
 
     def _problem(self, iface: P, parent: LinkInfo, links: Sequence[LinkInfo]) -> str:
         if not self._kernel_support:
@@ -138,13 +163,13 @@ class StackedManager(NetdevManager[Settings[P]]):
     def stop(self) -> None:
         """Forget who uses the VLANs: another agent may serve claims before this one starts again."""
         super().stop()
-        self._vlans = OnDemandVlans(self._owner, self.context.host.proc)
+        self._vlans = OnDemandVlans(self._owner, self.context.host.proc, self.context.host.sys)
 
     @hookimpl
     def watch_devices(self, request: WatchDevices) -> None:
         """Follow link events, unless no parent is configured."""
         if self.settings.ifaces:
-            super().watch_devices(request)
+            watch_links(request.changed, request.stopped, default_route=self.__resolver.default_route.is_used)
         request.stopped.wait()
 
     @hookimpl
@@ -153,7 +178,9 @@ class StackedManager(NetdevManager[Settings[P]]):
         vlan, offered = request.allocation.parameters.vlan, request.device.private.get("vlans", ())
         if vlan and vlan not in vlan_ids(offered):
             has = f"VLANs {', '.join(map(str, offered))}" if offered else "no VLANs"
-            advice = f"add it to vlans of parent {_parent_name(request.allocation)} in the {self.type} settings"
+            advice = (
+                f"add it to vlans of parent {request.device.attributes['parentIfName']} in the {self.type} settings"
+            )
             return InvalidConfig.at("vlan", f"device {request.device.name} offers {has}; to use {vlan}, {advice}")
         return super().check_config(request)
 
@@ -163,7 +190,7 @@ class StackedManager(NetdevManager[Settings[P]]):
         allocation, mtu = request.allocation, request.allocation.parameters.mtu
         if mtu is not None:
             with step(f"look for the parent of device {allocation.device.name}"), Netlink() as netlink:
-                parent = netlink.link(_parent_name(allocation))
+                parent = _find_parent(self.context, netlink, allocation)
             if parent is not None and mtu > parent.mtu:
                 raise DeviceError(
                     f"device {allocation.device.name} cannot have an MTU of {mtu}: that of its parent {parent.name} is "
@@ -171,12 +198,20 @@ class StackedManager(NetdevManager[Settings[P]]):
                 )
         return super().plan_device(request)
 
+    @hookimpl
+    def setup_device(self, request: SetupDevice) -> Prepared:
+        """Look up the parent's RDMA device if the class asks for it, and create the link."""
+        if not wants_rdma(request.allocation):
+            return super().setup_device(request)
+        state = ParentReader(self.context.host.sys).state(request.allocation)
+        return state.store(super().setup_device(request))
+
     def make_link(self, netlink: Netlink, name: str, allocation: Allocation) -> None:
         """Create the link on the parent, or on the parent's VLAN."""
         failed = f"device {allocation.device.name} cannot be set up"
-        parent = netlink.link(_parent_name(allocation))
+        parent = _find_parent(self.context, netlink, allocation)
         if parent is None:
-            raise DeviceError(f"{failed}: its parent {_parent_name(allocation)} is missing")
+            raise DeviceError(f"{failed}: its parent {parent_name(allocation)} is missing")
         if key := self.lower_vlan(allocation):
             parent = self._vlans.acquire(netlink, parent, key, self._tag(allocation))
         try:
@@ -213,18 +248,77 @@ class StackedManager(NetdevManager[Settings[P]]):
 
     @hookimpl
     def recover_devices(self, request: RecoverDevices) -> Sequence[Recovered]:
-        """Recreate missing links with their VLANs, and delete those that no record needs."""
+        """Recreate missing links with their VLANs, delete those that no record needs, and read the parents anew."""
         allocations = (record.allocation for record in request.records)
         users = {self._tag(each): key for each in allocations if (key := self.lower_vlan(each))}
         self._vlans.recover(users, complete=request.complete)
-        return super().recover_devices(request)
+        outcomes, reader = super().recover_devices(request), ParentReader(self.context.host.sys)
+        return [_refreshed(reader, *pair) for pair in zip(request.records, outcomes, strict=True)]
+
+    @hookimpl
+    def verify_devices(self, request: VerifyDevices) -> Sequence[Verified]:
+        """Also check that a parent's RDMA device still has the nodes that the containers were given."""
+        results, reader = [Verified()] * len(request.records), ParentReader(self.context.host.sys)
+        return [_verified(reader, *pair) for pair in zip(request.records, results, strict=True)]
+
+    @hookimpl
+    def device_metadata(self, request: DescribeDevice) -> Metadata:
+        """Name the RDMA device, and correct the parent's attributes if a reboot has changed them."""
+        return Metadata(attributes=ParentState.of(request.record.prepared).attributes)
+
+    @hookimpl
+    def container_edits(self, request: DescribeDevice) -> ContainerEdits:
+        """Add the character devices of the parent's RDMA device."""
+        paths = ParentState.of(request.record.prepared).rdma_nodes
+        return ContainerEdits(device_nodes=tuple(DeviceNode(path=path, permissions="rw") for path in paths))
 
     def _tag(self, allocation: Allocation) -> str:
         return tags.tag(self._owner, allocation)
 
 
-def _parent_name(allocation: Allocation) -> str:
-    return str(allocation.device.attributes["parentIfName"])
+def _on_selected(device: Device, chosen: parents.Chosen) -> Device:
+    """Publish the parent's present name. The device is named after its stable one, by which hooks find it."""
+    return replace(
+        device,
+        attributes={**device.attributes, "parentIfName": chosen.link.name},
+        filter_values={**device.filter_values, "parentIfNames": frozenset({chosen.link.name, *chosen.link.altnames})},
+        private={**device.private, "parent": chosen.name},
+    )
+
+
+def _find_parent(context: Context, netlink: Netlink, allocation: Allocation) -> LinkInfo | None:
+    name = parent_name(allocation)
+    if (link := netlink.link(name)) or "parent" not in allocation.device.private:
+        return link
+    return parents.find(context.host.sys, netlink.links(), name)
+
+
+def _refreshed(reader: ParentReader, record: Record, recovered: Recovered) -> Recovered:
+    prepared = recovered.prepared or record.prepared
+    if recovered.outcome is Recovery.LOST or prepared is None:
+        return recovered
+    try:
+        current = reader.state(record.allocation).store(prepared)
+    except DeviceError as error:
+        return Recovered(outcome=Recovery.LOST, message=str(error))
+    return recovered if current == prepared else Recovered(outcome=Recovery.RESTORED, prepared=current)
+
+
+def _verified(reader: ParentReader, record: Record, result: Verified) -> Verified:
+    if result.lost or not wants_rdma(record.allocation):
+        return result
+    try:
+        stored, current = ParentState.of(record.prepared), reader.state(record.allocation)
+    except DeviceError as error:
+        return replace(result, lost=str(error))
+    if current.rdma_nodes != stored.rdma_nodes:
+        now, before = (", ".join(state.rdma_nodes) for state in (current, stored))
+        return replace(result, lost=f"the RDMA device nodes of its parent are now {now}, not {before}")
+    # udev renames an RDMA device shortly after it appears. That concerns only the metadata.
+    drift = [
+        f"{key} is now {value}" for key, value in current.attributes.items() if stored.attributes.get(key) != value
+    ]
+    return replace(result, drift=(*result.drift, *drift))
 
 
 def _rate(allocation: Allocation) -> int:

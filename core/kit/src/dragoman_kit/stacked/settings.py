@@ -9,7 +9,8 @@ from dataclasses import dataclass
 from decimal import Decimal
 
 from dragoman_hookspecs import Capacity, Fault, InvalidConfig, RequestPolicy
-from dragoman_hookspecs.rules import interface_name
+from dragoman_kit.parents import Choice, check_choices, choice_faults
+from dragoman_kit.selectors import Selector
 
 LINKS, BANDWIDTH = "links", "bandwidth"
 """Names of the capacities of a shared device."""
@@ -24,10 +25,12 @@ _VLAN_RANGE = re.compile(r"([0-9]{1,4})(?: ?- ?([0-9]{1,4}))?")
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Parent:
-    """One parent interface. A subclass adds its own fields and provides ``link_count``."""
+    """One parent interface, or all that selectors match. A subclass adds its own fields and provides ``link_count``."""
 
-    parent_if_name: str
+    parent_if_name: str = ""
     """The NIC, bond or bridge that the links are created on."""
+    selectors: tuple[Selector, ...] = ()
+    """Instead of `parentIfName`: every link that one of these matches is a parent."""
     shared: bool = False
     """Offer one device that many claims share, instead of one device per link."""
     vlans: tuple[int | str, ...] = ()
@@ -40,6 +43,11 @@ class Parent:
     def __post_init__(self) -> None:
         if faults := (*self._faults(), *self.own_faults()):
             raise InvalidConfig(faults)
+
+    @property
+    def choice(self) -> Choice:
+        """How the parents are chosen."""
+        return self.parent_if_name or self.selectors
 
     @property
     def link_count(self) -> int:
@@ -60,8 +68,7 @@ class Parent:
         return found
 
     def _faults(self) -> Iterator[Fault]:
-        if message := interface_name(self.parent_if_name):
-            yield Fault("parentIfName", message)
+        yield from choice_faults("parentIfName", self.parent_if_name, self.selectors)
         for index, item in enumerate(self.vlans):
             if not _vlan_range(item):
                 yield Fault(f"vlans[{index}]", f"must be a VLAN id of 1–4094 or a range such as 200-299, not {item!r}")
@@ -76,14 +83,7 @@ class Parent:
 
 def check_distinct(parents: Sequence[Parent]) -> None:
     """Raise ``InvalidConfig`` if the list ``ifaces`` names a parent twice."""
-    names = [parent.parent_if_name for parent in parents]
-    faults = [
-        Fault(f"ifaces[{index}].parentIfName", f"{name} is listed twice")
-        for index, name in enumerate(names)
-        if name in names[:index]
-    ]
-    if faults:
-        raise InvalidConfig(faults)
+    check_choices("parentIfName", [parent.choice for parent in parents])
 
 
 def bits_per_second(quantity: str) -> int:

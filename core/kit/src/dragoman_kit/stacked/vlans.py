@@ -9,17 +9,18 @@ from __future__ import annotations
 
 import contextlib
 import threading
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from pathlib import Path
 from typing import NamedTuple
 
 from dragoman_hookspecs import DeviceError
-from dragoman_kit import identity, made, sysctl, tags
+from dragoman_kit import identity, made, parents, sysctl, tags
+from dragoman_kit.configure import step
 from dragoman_kit.netlink import LinkInfo, Netlink
 
 
 class VlanKey(NamedTuple):
-    """A VLAN id on a parent, named as in the settings."""
+    """A VLAN id on a parent, whose name is that of ``parents.Chosen``."""
 
     parent: str
     id: int
@@ -36,12 +37,13 @@ class OnDemandVlans:
     Methods raise ``DeviceError``, ``acquire`` also ``OSError``.
     """
 
-    def __init__(self, owner: str, proc: Path) -> None:
+    def __init__(self, owner: str, proc: Path, sys: Path = Path("/sys")) -> None:
         self._owner = f"{owner}-vlans"
         self._proc = proc
+        self._sys = sys
         self._lock = threading.Lock()
         self._users: dict[str, VlanKey] = {}
-        self._created: set[VlanKey] = set()
+        self._created: set[str] = set()
         self._all_known = False
 
     def acquire(self, netlink: Netlink, parent: LinkInfo, key: VlanKey, user: str) -> LinkInfo:
@@ -51,7 +53,7 @@ class OnDemandVlans:
             link = find_vlan(netlink.links(), parent, key.id)
             if link is None or link.name == tags.staging_name(self._tag(key)):
                 link = self._create(netlink, parent, key)
-            if identity.tag_of(link) == self._tag(key):
+            if made.is_of(self._owner, link):
                 if not link.up:
                     self._bring_up(netlink, link)
             elif identity.tag_of(link) is not None or tags.is_staging_name(link.name):
@@ -67,11 +69,12 @@ class OnDemandVlans:
         """Delete the VLAN's link if this was certainly its last user. Otherwise ``recover`` will decide."""
         with self._lock:
             self._users.pop(user, None)
-            if key not in self._users.values() and (self._all_known or key in self._created):
-                made.remove(self._tag(key))
-                self._created.discard(key)
-            else:
-                self._remove_unfinished(key)
+            if key not in self._users.values():
+                for tag in self._tags({key}) - self._tags(set(self._users.values())):
+                    if self._all_known or tag in self._created:
+                        made.remove(tag)
+                        self._created.discard(tag)
+            self._remove_unfinished(key)
 
     def recover(self, users: Mapping[str, VlanKey], *, complete: bool) -> None:
         """Register the users of a previous run. If the list is ``complete``, delete the VLANs that have none."""
@@ -79,10 +82,25 @@ class OnDemandVlans:
             self._users.update(users)
             if complete:
                 self._all_known = True
-                made.prune(self._owner, {self._tag(key) for key in self._users.values()})
+                made.prune(self._owner, self._tags(set(self._users.values())))
 
     def _tag(self, key: VlanKey) -> str:
         return f"{self._owner}/{key.parent}/{key.id}"
+
+    def _tags(self, keys: Collection[VlanKey]) -> set[str]:
+        """Return the tags that the links of these VLANs may have.
+
+        A link keeps the tag of its first user, who may have known the parent by another name: the settings can change
+        between a name, an alternative name and selectors.
+        """
+        found = {self._tag(key) for key in keys}
+        if keys:
+            with step("look for the VLAN links in use"), Netlink() as netlink:
+                links = netlink.links()
+                by_name = {name: parents.find(self._sys, links, name) for name in {key.parent for key in keys}}
+            vlans = (find_vlan(links, parent, key.id) for key in keys if (parent := by_name[key.parent]))
+            found |= {identity.tag_of(link) or "" for link in vlans if link and made.is_of(self._owner, link)}
+        return found
 
     def _create(self, netlink: Netlink, parent: LinkInfo, key: VlanKey) -> LinkInfo:
         def add(netlink: Netlink, name: str) -> None:
@@ -93,7 +111,7 @@ class OnDemandVlans:
 
         name = tags.fitting_name(parent.name, f".{key.id}")
         if made.ensure(name, self._tag(key), add):
-            self._created.add(key)
+            self._created.add(self._tag(key))
         return identity.require(netlink, identity.of_tag(self._tag(key)), name)
 
     def _remove_unfinished(self, key: VlanKey) -> None:
