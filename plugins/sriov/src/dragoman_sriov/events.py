@@ -2,13 +2,15 @@
 
 from __future__ import annotations
 
-import errno
+import contextlib
 import socket
 import threading
 import time
 from collections.abc import Callable, Iterator
 
+from dragoman_kit.events import DEFAULT_ROUTE_GROUPS, may_move_default_route
 from dragoman_kit.linkinfo import parse_link
+from dragoman_kit.rtnl import Rtnl
 
 _NETLINK_KOBJECT_UEVENT = 15
 _GROUP = 1
@@ -17,21 +19,33 @@ _TICK_SECONDS = 0.5
 _RESYNC_SECONDS = 60.0
 
 
-def changes(requested: threading.Event, stopped: threading.Event) -> Iterator[None]:
-    """Yield at first, after link or PCI events, when ``requested`` is set, and every minute; at most once per tick.
+def changes(
+    requested: threading.Event,
+    stopped: threading.Event,
+    is_due: Callable[[], bool] = lambda: False,
+    *,
+    default_route: bool = False,
+) -> Iterator[None]:
+    """Yield at first, after link or PCI events, when ``requested`` or ``is_due``, and every minute; once per tick.
 
-    A VF without a network interface causes no link events, and a change of carrier no uevent.
+    A VF without a network interface causes no link events, and a change of carrier no uevent. With ``default_route``,
+    changes of default routes count too.
     """
-    with (
-        socket.socket(socket.AF_NETLINK, socket.SOCK_RAW, socket.NETLINK_ROUTE) as links,
-        socket.socket(socket.AF_NETLINK, socket.SOCK_RAW, _NETLINK_KOBJECT_UEVENT) as devices,
-    ):
-        links.bind((0, _GROUP))
-        devices.bind((0, _GROUP))
+    sources = [
+        (socket.NETLINK_ROUTE, _GROUP, _is_hardware_link),
+        (_NETLINK_KOBJECT_UEVENT, _GROUP, _is_on_pci),
+        *([(socket.NETLINK_ROUTE, DEFAULT_ROUTE_GROUPS, may_move_default_route)] if default_route else []),
+    ]
+    with contextlib.ExitStack() as stack:
+        watched = []
+        for protocol, groups, is_relevant in sources:
+            connection = stack.enter_context(socket.socket(socket.AF_NETLINK, socket.SOCK_RAW, protocol))
+            connection.bind((0, groups))
+            watched.append((Rtnl(connection=connection), is_relevant))
         resync_at = 0.0
         while not stopped.wait(_TICK_SECONDS):
-            received = [_drain(links, _is_hardware_link), _drain(devices, _is_on_pci)]
-            if any(received) or requested.is_set() or time.monotonic() >= resync_at:
+            received = [events.drain(is_relevant) for events, is_relevant in watched]
+            if any(received) or requested.is_set() or is_due() or time.monotonic() >= resync_at:
                 requested.clear()
                 resync_at = time.monotonic() + _RESYNC_SECONDS
                 yield
@@ -45,17 +59,3 @@ def _is_hardware_link(message: bytes) -> bool:
 def _is_on_pci(uevent: bytes) -> bool:
     """This matches the device path, so it covers a function's RDMA device too."""
     return b"/pci" in uevent
-
-
-def _drain(events: socket.socket, is_relevant: Callable[[bytes], bool]) -> bool:
-    """Read all pending messages; return whether one was relevant, or some were lost."""
-    found = False
-    while True:
-        try:
-            found |= is_relevant(events.recv(1 << 16, socket.MSG_DONTWAIT))
-        except BlockingIOError:
-            return found
-        except OSError as error:
-            if error.errno != errno.ENOBUFS:
-                raise
-            found = True

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from pathlib import Path
 
@@ -12,16 +12,17 @@ from dragoman_kit import pci, rdma, uplinks
 from dragoman_kit.pci_drivers import is_vfio
 from dragoman_sriov import bandwidth, sysfs
 from dragoman_sriov.holdings import Holding, Holdings
-from dragoman_sriov.settings import SriovSettings
+from dragoman_sriov.settings import Iface, SriovSettings
 from dragoman_sriov.sysfs import Pf, Vf
 
 
 class Scan:
     """One reading of the node. ``warnings`` names what had to be left out."""
 
-    def __init__(self, sys: Path, settings: SriovSettings, holdings: Holdings) -> None:
+    def __init__(self, sys: Path, settings: SriovSettings, holdings: Holdings, ifaces: Mapping[str, Iface]) -> None:
         self.warnings: list[str] = []
         self._settings = settings
+        self._ifaces = ifaces
         held_before = holdings.snapshot()
         self._pfs = {pf: pf.vfs(self.warnings.append) for pf in sysfs.physical_functions(sys)}
         self._rdma: dict[str | None, list[rdma.RdmaDevice]] = {}
@@ -44,7 +45,7 @@ class Scan:
         return tuple(found.values())
 
     def _devices_of(self, pf: Pf, vfs: Sequence[Vf]) -> Iterator[Device]:
-        iface = self._settings.iface(pf.name)
+        iface = self._ifaces.get(pf.address)
         if not self._settings.configured or (iface is None and self._settings.offer == "listed"):
             return
         attributes: dict[str, AttributeValue] = {"pfName": pf.name or "", "pfPciBusID": pf.address}

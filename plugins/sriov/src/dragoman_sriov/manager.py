@@ -67,7 +67,7 @@ class Sriov(NetdevManager[SriovSettings]):
         """Scan sysfs."""
         if self._is_idle():
             return Inventory(devices=())
-        scan = Scan(self.context.host.sys, self.settings, self._holdings)
+        scan = Scan(self.context.host.sys, self.settings, self._holdings, self._provisioner.resolver.resolve().ifaces)
         return Inventory(devices=scan.devices(), warnings=(*self._provisioning_problems, *scan.warnings))
 
     @hookimpl
@@ -76,7 +76,8 @@ class Sriov(NetdevManager[SriovSettings]):
         if self._is_idle():
             request.stopped.wait()
             return
-        for _ in events.changes(self._rescan, request.stopped):
+        routed = self._provisioner.resolver.default_route.is_used
+        for _ in events.changes(self._rescan, request.stopped, self._provisioner.is_due, default_route=routed):
             self._provisioning_problems = self._provisioner.run()
             request.changed()
 

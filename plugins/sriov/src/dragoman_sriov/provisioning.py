@@ -1,75 +1,124 @@
-"""Create the VFs that the settings ask for (``sriov_numvfs``)."""
+"""Give the listed PFs the MTU and the VFs (``sriov_numvfs``) that the settings ask for."""
 
 from __future__ import annotations
 
+import contextlib
 import time
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
+from dataclasses import dataclass
 from pathlib import Path
+from typing import NamedTuple
 
 from dragoman_hookspecs import DeviceError
-from dragoman_kit import pci
 from dragoman_kit.configure import step
+from dragoman_kit.netlink import Netlink
 from dragoman_sriov import sysfs
 from dragoman_sriov.holdings import Holdings
-from dragoman_sriov.settings import SriovSettings
+from dragoman_sriov.selection import PfResolver
+from dragoman_sriov.settings import Iface, SriovSettings
 from dragoman_sriov.sysfs import Pf
 
-_RETRY_SECONDS = 300.0
+_FIRST_RETRY_SECONDS, _LONGEST_RETRY_SECONDS = 10.0, 300.0
 """A failed attempt causes device events itself, which must not trigger the next one."""
 
-_Instance = tuple[str, int | None]
-"""A PF's address and interface index. The index changes when the card is plugged in again or its driver reloaded."""
+
+class _Instance(NamedTuple):
+    """A PF as one binding of its driver: ``serial`` changes when the card is plugged in again or rebound."""
+
+    address: str
+    serial: int | None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class _Failure:
+    message: str
+    delay: float
+    retry_at: float
+    pf_was_down: bool
 
 
 class Provisioner:
-    """Sets VF counts. It removes no VF until ``holdings_complete`` is set: before that, any VF may be a claim's."""
+    """Raises MTUs and sets VF counts. ``write`` writes a sysfs file.
 
-    def __init__(self, sys: Path, settings: SriovSettings, holdings: Holdings) -> None:
+    It removes no VF until ``holdings_complete`` is set: before that, any VF may be a claim's.
+    """
+
+    def __init__(
+        self,
+        sys: Path,
+        settings: SriovSettings,
+        holdings: Holdings,
+        write: Callable[[Path, str], object] = Path.write_text,
+        clock: Callable[[], float] = time.monotonic,
+    ) -> None:
         self.holdings_complete = False
+        self.resolver = PfResolver(sys, settings)
         self._sys = sys
         self._settings = settings
         self._holdings = holdings
+        self._write = write
+        self._clock = clock
         self._provisioned: set[_Instance] = set()
-        self._failures: dict[_Instance, tuple[float, str]] = {}
+        self._failures: dict[tuple[_Instance, str], _Failure] = {}
+        self._last_run = clock()
 
     def run(self) -> list[str]:
         """Do what is possible now, and return why PFs differ from their settings."""
+        self._last_run = self._clock()
+        try:
+            selection = self.resolver.resolve()
+        except DeviceError as error:
+            return [str(error)]
         problems = []
-        for iface in self._settings.ifaces:
-            try:
-                with step("read its VF count"):
-                    pf = self._find(iface.if_name)
-                    if iface.vf_count is not None:
-                        self._provision(pf, iface.vf_count)
-            except (DeviceError, ValueError) as error:
-                problems.append(f"PF {iface.if_name}: {error}")
+        for entry, iface in enumerate(self._settings.ifaces):
+            if entry in selection.problems:
+                problems.append(selection.problems[entry])
+            for address in (address for address, owner in selection.ifaces.items() if owner is iface):
+                problems += self._provision(Pf.at(self._sys, address), iface)
         return problems
 
-    def _find(self, name: str) -> Pf:
-        if (address := pci.address_of_link(self._sys, name)) is None:
-            raise DeviceError("the host has no PCI network interface of this name; check ifaces[].ifName")
-        pf = Pf.at(self._sys, address)
-        if pf.name != name:
-            raise DeviceError(pf.problem or f"it is a representor; name the PF's own interface, {pf.name}")
-        if not (pf.path / "sriov_totalvfs").exists():
-            raise DeviceError("it does not support SR-IOV, or SR-IOV is disabled in the firmware")
-        return pf
+    def is_due(self) -> bool:
+        """Return whether the time to retry a failed change has come since the last ``run``."""
+        return any(self._last_run < failure.retry_at <= self._clock() for failure in self._failures.values())
 
-    def _provision(self, pf: Pf, wanted: int) -> None:
-        instance, current = (pf.address, pf.link_number("ifindex")), len(pf.vf_indexes())
+    def _provision(self, pf: Pf, iface: Iface) -> Iterator[str]:
+        # The MTU comes first, so that no claim gets a VF whose PF is still to be reset for it.
+        for provide, wanted in ((self._raise_mtu, iface.mtu), (self._provide_vfs, iface.vf_count)):
+            try:
+                if wanted is not None:
+                    with step("read its state"):
+                        provide(pf, wanted)
+            except (DeviceError, ValueError) as error:
+                yield f"PF {pf.name or pf.address}: {error}"
+
+    def _raise_mtu(self, pf: Pf, wanted: int) -> None:
+        if pf.name is None:
+            raise DeviceError(f"mtu is {wanted}, but it has no network interface")
+        with Netlink() as netlink:
+            if (link := netlink.link(pf.name)) and link.mtu < wanted:
+                with self._attempt(pf, "mtu"), step(f"raise its MTU from {link.mtu} to {wanted}"):
+                    netlink.set_link(link.index, mtu=wanted)
+
+    def _provide_vfs(self, pf: Pf, wanted: int) -> None:
+        instance, current = _instance(pf), len(pf.vf_indexes())
         if current:
             self._provisioned.add(instance)
         if current == wanted:
+            self._failures.pop((instance, "vfCount"), None)
             return
         if wanted > (total := int((pf.path / "sriov_totalvfs").read_text())):
             raise DeviceError(f"vfCount is {wanted}, but it supports at most {total} VFs")
         # An administrator changes the count by way of 0, so that alone is no reason to create VFs again.
         if instance in self._provisioned and not self._settings.reconcile_vfs:
-            raise DeviceError(f"it keeps its {current} VFs although vfCount is {wanted}; set reconcileVfs to change it")
+            failure = self._failures.get((instance, "vfCount"))
+            kept = f"it keeps its {current} VFs although vfCount is {wanted}; set reconcileVfs to change it"
+            raise DeviceError(failure.message if failure else kept)
         with self._holdings.lock(pf.address):
             if current and (obstacle := next(self._obstacles(pf), None)):
                 raise DeviceError(f"the change from {current} to {wanted} VFs is postponed: {obstacle}")
-            self._resize(pf, instance, current, wanted)
+            # Each attempt destroys the existing VFs, so it is repeated rarely.
+            with self._attempt(pf, "vfCount", _LONGEST_RETRY_SECONDS if current else _FIRST_RETRY_SECONDS):
+                self._resize(pf, current, wanted)
         self._provisioned.add(instance)
 
     def _obstacles(self, pf: Pf) -> Iterator[str]:
@@ -82,21 +131,56 @@ class Provisioner:
             if vf.unavailable or sysfs.is_up(self._sys, vf):
                 yield f"VF {vf.function.address} is in use: {vf.unavailable or f'its interface {vf.link} is up'}"
 
-    def _resize(self, pf: Pf, instance: _Instance, current: int, wanted: int) -> None:
-        retry_at, message = self._failures.get(instance, (0.0, ""))
-        if time.monotonic() < retry_at:
-            raise DeviceError(message)
+    @contextlib.contextmanager
+    def _attempt(self, pf: Pf, setting: str, first_delay: float = _FIRST_RETRY_SECONDS) -> Iterator[None]:
+        """Raise the previous error instead of trying again, until its delay is over or the PF has come up."""
+        key, is_down = (_instance(pf), setting), _is_down(pf)
+        previous = self._failures.get(key)
+        if previous and previous.pf_was_down and not is_down:
+            previous = None
+        if previous and self._clock() < previous.retry_at:
+            raise DeviceError(previous.message)
         try:
-            if current:
-                _write_count(pf, 0)
-            _write_count(pf, wanted)
+            yield
         except DeviceError as error:
-            self._failures[instance] = (time.monotonic() + _RETRY_SECONDS, str(error))
-            if current:
-                _write_count(pf, current)
+            delay = min(max(first_delay, previous.delay * 2 if previous else 0), _LONGEST_RETRY_SECONDS)
+            retry_at = self._clock() + delay
+            self._failures[key] = _Failure(message=str(error), delay=delay, retry_at=retry_at, pf_was_down=is_down)
+            raise
+        self._failures.pop(key, None)
+
+    def _resize(self, pf: Pf, current: int, wanted: int) -> None:
+        if current:
+            self._set_count(pf, 0)
+        try:
+            self._set_count(pf, wanted)
+        except DeviceError:
+            if current and not _count(pf):
+                self._set_count(pf, current)
             raise
 
+    def _set_count(self, pf: Pf, count: int) -> None:
+        with step(f"set its VF count to {count}"):
+            self._write(pf.path / "sriov_numvfs", str(count))
+            actual = _count(pf)
+        # The write succeeds whatever number the driver settles on. bnxt does nothing while the PF is down or its
+        # firmware resets, and creates fewer VFs when it runs out of rings.
+        if actual != count:
+            advice = "bring the PF up" if _is_down(pf) else "see the kernel's log"
+            raise DeviceError(f"its driver accepted a count of {count} VFs, but it has {actual}; {advice}")
 
-def _write_count(pf: Pf, count: int) -> None:
-    with step(f"set its VF count to {count}"):
-        (pf.path / "sriov_numvfs").write_text(str(count))
+
+def _instance(pf: Pf) -> _Instance:
+    # Without an interface, the inode of the link to the driver serves: sysfs does not reuse it.
+    return _Instance(pf.address, pf.link_number("ifindex") if pf.name else (pf.path / "driver").lstat().st_ino)
+
+
+def _count(pf: Pf) -> int:
+    return int((pf.path / "sriov_numvfs").read_text())
+
+
+def _is_down(pf: Pf) -> bool:
+    try:
+        return pf.name is not None and not int((pf.path / "net" / pf.name / "flags").read_text(), 16) & 1
+    except OSError:  # It has just been renamed, and its link event follows.
+        return True

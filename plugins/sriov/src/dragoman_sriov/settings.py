@@ -7,16 +7,21 @@ from dataclasses import dataclass
 from typing import Literal
 
 from dragoman_hookspecs import Fault, InvalidConfig
-from dragoman_hookspecs.rules import interface_name
+from dragoman_kit.parents import Choice, check_choices, choice_faults
+from dragoman_kit.selectors import Selector
 from dragoman_sriov import bandwidth
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Iface:
-    """One physical function (PF)."""
+    """One physical function (PF), or all that selectors match."""
 
-    if_name: str
+    if_name: str = ""
     """Name of the PF's interface."""
+    selectors: tuple[Selector, ...] = ()
+    """Instead of `ifName`: the entry applies to every PF that one of these matches."""
+    mtu: int | None = None
+    """Raise the PF's MTU to this. A higher one is kept."""
     vf_count: int | None = None
     """Number of VFs to create if the PF has none."""
     bandwidth: str | None = None
@@ -26,9 +31,15 @@ class Iface:
         if faults := tuple(self._faults()):
             raise InvalidConfig(faults)
 
+    @property
+    def choice(self) -> Choice:
+        """How the PFs are chosen."""
+        return self.if_name or self.selectors
+
     def _faults(self) -> Iterator[Fault]:
-        if fault := interface_name(self.if_name):
-            yield Fault("ifName", fault)
+        yield from choice_faults("ifName", self.if_name, self.selectors)
+        if self.mtu is not None and not 68 <= self.mtu <= 65535:
+            yield Fault("mtu", f"must be between 68 and 65535, not {self.mtu}")
         if self.vf_count is not None and not 0 <= self.vf_count <= 65535:
             yield Fault("vfCount", f"must be between 0 and 65535, not {self.vf_count}")
         if self.bandwidth is not None and (fault := bandwidth.fault(self.bandwidth)):
@@ -47,14 +58,7 @@ class SriovSettings:
     """Also change an existing VF count to ``vfCount``, as soon as no VF of that PF is in use."""
 
     def __post_init__(self) -> None:
-        names = [iface.if_name for iface in self.ifaces]
-        faults = [
-            Fault(f"ifaces[{index}].ifName", f"{name} is listed twice")
-            for index, name in enumerate(names)
-            if name in names[:index]
-        ]
-        if faults:
-            raise InvalidConfig(faults)
+        check_choices("ifName", [iface.choice for iface in self.ifaces])
 
     @property
     def configured(self) -> bool:
@@ -62,5 +66,5 @@ class SriovSettings:
         return bool(self.ifaces) or self.offer == "all"
 
     def iface(self, name: str | None) -> Iface | None:
-        """Return the entry of a PF."""
+        """Return the entry that has this ``ifName``."""
         return next((iface for iface in self.ifaces if iface.if_name == name), None)

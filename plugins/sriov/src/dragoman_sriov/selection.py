@@ -1,0 +1,103 @@
+"""Which PFs the entries of ``ifaces`` mean on this node.
+
+Selectors are applied to the PCI functions that support SR-IOV, so a VF, a representor or a virtual link cannot match.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator, Mapping
+from dataclasses import dataclass
+from pathlib import Path
+
+from dragoman_hookspecs import DeviceError
+from dragoman_kit import parents, pci
+from dragoman_kit.configure import step
+from dragoman_kit.netlink import LinkInfo, Netlink
+from dragoman_kit.pci_drivers import is_vfio
+from dragoman_kit.selectors import Selector
+from dragoman_sriov.settings import Iface, SriovSettings
+from dragoman_sriov.sysfs import Pf
+
+_INFINIBAND_CLASS = "0x0207"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Selection:
+    """The entry of each listed PF by PCI address, and by index why an entry has no PF."""
+
+    ifaces: Mapping[str, Iface]
+    problems: Mapping[int, str]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class _Candidate:
+    """``link`` is None for an InfiniBand PF without IPoIB."""
+
+    function: pci.PciDevice
+    link: LinkInfo | None
+    has_default_route: bool
+
+    def matches(self, selector: Selector) -> bool:
+        return (
+            (selector.matches_name(self.link) if self.link else not selector.if_names)
+            and (self.has_default_route or not selector.default_route)
+            and selector.matches_hardware(self.function.driver, self.function)
+        )
+
+
+class PfResolver:
+    """A PF belongs to the entry that names it, or else to the first whose selectors match it."""
+
+    def __init__(self, sys: Path, settings: SriovSettings) -> None:
+        self._sys = sys
+        self._ifaces = settings.ifaces
+        self.default_route = parents.DefaultRoute(sys, [iface.choice for iface in settings.ifaces], physical=True)
+
+    def resolve(self) -> Selection:
+        """Read the node. Raises ``DeviceError`` if its links cannot be listed."""
+        owners, problems = dict[str, int](), dict[int, str]()
+        candidates = self._candidates() if any(iface.selectors for iface in self._ifaces) else []
+        for entry, iface in sorted(enumerate(self._ifaces), key=lambda item: bool(item[1].selectors)):
+            try:
+                matches = self._matching(iface, candidates) if iface.selectors else [self._named(iface.if_name)]
+                owned = [owners.setdefault(address, entry) for address in matches]
+                if entry not in owned:
+                    raise DeviceError(f"it means PF {matches[0]}, which belongs to ifaces[{owned[0]}]")
+            except DeviceError as error:
+                problems[entry] = f"PF {parents.label(entry, iface.choice)}: {error}"
+        ifaces = {address: self._ifaces[entry] for address, entry in owners.items()}
+        return Selection(ifaces=ifaces, problems=problems)
+
+    def _named(self, name: str) -> str:
+        with step("read it"):
+            if (address := pci.address_of_link(self._sys, name)) is None:
+                raise DeviceError("the host has no PCI network interface of this name; check ifaces[].ifName")
+            pf = Pf.at(self._sys, address)
+        if pf.name != name:
+            raise DeviceError(pf.problem or f"it is a representor; name the PF's own interface, {pf.name}")
+        if not (pf.path / "sriov_totalvfs").exists():
+            raise DeviceError("it does not support SR-IOV, or SR-IOV is disabled in the firmware")
+        return address
+
+    def _matching(self, iface: Iface, candidates: Collection[_Candidate]) -> list[str]:
+        if found := [each.function.address for each in candidates if any(map(each.matches, iface.selectors))]:
+            return found
+        raise DeviceError(self.default_route.problem(iface.selectors) or "its selectors match no card with SR-IOV")
+
+    def _candidates(self) -> list[_Candidate]:
+        with step("look for the PFs that the selectors match"), Netlink() as netlink:
+            links = netlink.links()
+            routed = self.default_route.indexes(netlink, links)
+        return list(self._capable({link.name: link for link in links}, routed))
+
+    def _capable(self, links: Mapping[str, LinkInfo], routed: Collection[int]) -> Iterator[_Candidate]:
+        for file in sorted(self._sys.glob("bus/pci/devices/*/sriov_totalvfs")):
+            try:
+                pf, function = Pf.at(self._sys, file.parent.name), pci.read(self._sys, file.parent.name)
+                link, has_driver = links.get(pf.name or ""), function.driver and not is_vfio(function.driver)
+                if link or (has_driver and (pf.path / "class").read_text().startswith(_INFINIBAND_CLASS)):
+                    yield _Candidate(
+                        function=function, link=link, has_default_route=bool(link and link.index in routed)
+                    )
+            except OSError:  # The card is being unplugged.
+                continue
