@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import errno
 
-from dragoman_hookspecs import DeviceError
+from dragoman_hookspecs import DeviceError, Netns
 from dragoman_kit import netns, queues
 from dragoman_kit.netlink import LinkInfo, Netlink
 from dragoman_rxqueue.nic import Nic
@@ -29,6 +29,26 @@ def pod_interface(pod: int, name: str) -> LinkInfo:
             "netkit; switch the CNI plugin to netkit"
         )
     return link
+
+
+def lease_problem(nic: Nic, queue: int, virtual: int, pod: Netns | None) -> str:
+    """Return why a queue is no longer queue ``virtual`` of an interface in the pod, or "". Raises ``OSError``.
+
+    The lease is followed and not the interface's name, which the pod may change. The kernel ends a lease with the
+    interface, so one that was recreated has none.
+    """
+    if not nic.link.up:
+        return ""
+    if (held := nic.lease_of(queue)) is None:
+        return f"RX queue {queue} of {nic.link.name} is no longer leased: the pod's interface or the NIC was removed"
+    if pod is None:
+        return ""
+    try:
+        with netns.opened(pod) as handle:
+            is_ours = (held.netns_id, held.queue) == (queues.netns_id(handle), virtual)
+    except FileNotFoundError:  # The pod has ended, and the kernel is about to end its lease.
+        return ""
+    return "" if is_ours else f"RX queue {queue} of {nic.link.name} is now leased to another interface"
 
 
 def ensure_lease(nic: Nic, queue: int, pod: int, interface: LinkInfo) -> int:

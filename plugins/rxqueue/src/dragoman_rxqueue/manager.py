@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import time
 from collections.abc import Sequence
+from dataclasses import replace
 
 from dragoman_hookspecs import (
     AttachDevice,
@@ -27,19 +28,23 @@ from dragoman_hookspecs import (
     Recovered,
     Recovery,
     SetupDevice,
+    Verified,
+    VerifyDevices,
     WatchDevices,
     hookimpl,
 )
-from dragoman_kit import netns, sysctl
+from dragoman_kit import netns, parents, sysctl
 from dragoman_kit.configure import step
+from dragoman_kit.events import watch_links
 from dragoman_kit.netlink import Netlink
-from dragoman_rxqueue.leasing import ensure_lease, pod_interface
+from dragoman_rxqueue.leasing import ensure_lease, lease_problem, pod_interface
 from dragoman_rxqueue.nic import CAPACITY, Nic
 from dragoman_rxqueue.settings import RxQueueSettings
 
 _PHYSICAL, _VIRTUAL = "physicalQueueID", "virtualQueueID"
+_CHANGED = "changedAttributes"
+"""In the state: the published attributes that have another value since a reboot or a rename."""
 _PRIMARY_INTERFACE = "eth0"
-_POLL_SECONDS = 2.0
 _RELEASE_DELAYS = (0, 0.05, 0.15, 0.3, 0.5, 1.0)
 """Seconds between looks at a lease: the kernel destroys a pod's namespace in the background."""
 
@@ -49,35 +54,40 @@ class RxQueues:
 
     def __init__(self, context: Context, settings: RxQueueSettings) -> None:
         self._context = context
+        self._sys = context.host.sys
         self._ifaces = settings.ifaces
+        self._resolver = parents.Resolver(self._sys, [iface.choice for iface in self._ifaces], physical=True)
+        self._offered: Sequence[str] = ()
 
     @hookimpl
     def discover_devices(self) -> Inventory:
         """Return a device for each NIC that exists; one that cannot lease now is unhealthy."""
-        devices, problems = [], []
-        for iface in self._ifaces:
+        if not self._ifaces:
+            return Inventory(devices=())
+        with step("look for the NICs of RX queues"), Netlink() as netlink:
+            found = self._resolver.resolve(netlink, netlink.links())
+        self._offered = [chosen.link.name for chosen in found.chosen]
+        devices = []
+        problems = [(parents.label(entry, self._ifaces[entry].choice), why) for entry, why in found.problems.items()]
+        for chosen in found.chosen:
             try:
-                with Netlink() as netlink:
-                    link = netlink.link(iface.if_name)
-                if link is None:
-                    problems.append(f"RX queues of {iface.if_name} are not offered: there is no such link")
-                else:
-                    devices.append(Nic.read(link).device(iface, self._context.host.sys))
+                devices.append(Nic.read(chosen.link).device(self._ifaces[chosen.entry], self._sys))
             except (OSError, DeviceError) as error:
-                problems.append(f"RX queues of {iface.if_name} are not offered: {error}")
-        return Inventory(devices=tuple(devices), warnings=tuple(problems))
+                problems.append((chosen.link.name, str(error)))
+        warnings = tuple(f"RX queues of {name} are not offered: {why}" for name, why in problems)
+        return Inventory(devices=tuple(devices), warnings=warnings)
 
     @hookimpl
     def watch_devices(self, request: WatchDevices) -> None:
-        """Poll the NICs: a change of the queue count causes no link event."""
-        folder, before = self._context.host.sys / "class/net", None
-        while not request.stopped.wait(_POLL_SECONDS if self._ifaces else None):
-            with Netlink() as netlink:
-                links = [netlink.link(iface.if_name) for iface in self._ifaces]
-            now = [(link, len(list((folder / link.name).glob("queues/rx-*")))) for link in links if link]
-            if now != before:
-                request.changed()
-            before = now
+        """Follow link events, and poll the queue counts: a change of those causes none."""
+
+        def queue_counts() -> list[int]:
+            return [len(list((self._sys / "class/net" / name).glob("queues/rx-*"))) for name in self._offered]
+
+        if self._ifaces:
+            routed = self._resolver.default_route.is_used
+            watch_links(request.changed, request.stopped, default_route=routed, poll=queue_counts)
+        request.stopped.wait()
 
     @hookimpl
     def check_config(self, request: CheckConfig) -> InvalidConfig | None:
@@ -100,7 +110,7 @@ class RxQueues:
             for other in request.others
             if other.allocation.device.name == device.name or other.allocation.device.identity == device.identity
         }
-        return {_PHYSICAL: Nic.of(device).choose_queue(device.private["count"], taken)}
+        return {_PHYSICAL: Nic.of(device, self._sys).choose_queue(device.private["count"], taken)}
 
     @hookimpl
     def setup_device(self, request: SetupDevice) -> Prepared:
@@ -119,13 +129,13 @@ class RxQueues:
             with netns.entered(pod):
                 sysctl.write(self._context.host.proc, "ipv4", interface.name, parameters.interface_sysctl_ipv4)
                 sysctl.write(self._context.host.proc, "ipv6", interface.name, parameters.interface_sysctl_ipv6)
-            virtual = ensure_lease(Nic.of(device), queue, pod, interface)
+            virtual = ensure_lease(Nic.of(device, self._sys), queue, pod, interface)
         return Attached(interface=name, mac=interface.mac, state={_PHYSICAL: queue, _VIRTUAL: virtual})
 
     @hookimpl
     def detach_device(self, request: DetachDevice) -> JsonObject:
         """Keep the reservation. A lease cannot be deleted; it ends with the pod's interface."""
-        return {_PHYSICAL: _queue(request.record)}
+        return request.record.prepared.state if request.record.prepared else request.record.plan
 
     @hookimpl
     def free_device(self, request: FreeDevice) -> None:
@@ -136,7 +146,7 @@ class RxQueues:
         for delay in _RELEASE_DELAYS:
             time.sleep(delay)
             try:
-                nic = Nic.of(record.allocation.device)
+                nic = Nic.of(record.allocation.device, self._sys)
             except LinkMissing:
                 return
             if nic.lease_of(_queue(record)) is None:
@@ -149,27 +159,61 @@ class RxQueues:
     @hookimpl
     def recover_devices(self, request: RecoverDevices) -> Sequence[Recovered]:
         """A reservation is intact while its queue exists, even if the settings no longer reserve it."""
-        return [_recover(record) for record in request.records]
+        return [self._recover(record) for record in request.records]
+
+    @hookimpl
+    def verify_devices(self, request: VerifyDevices) -> Sequence[Verified]:
+        """Check that each queue exists and, once attached, is leased to its pod."""
+        nics: dict[tuple[str, str], Nic] = {}
+        return [self._verify(record, nics) for record in request.records]
 
     @hookimpl
     def device_metadata(self, request: DescribeDevice) -> Metadata:
-        """Report the queue's id on the pod's interface, which is known once it is leased."""
+        """Report the queue's id on the pod's interface, which is known once it is leased, and the NIC as it is now."""
         attached = request.record.attached
         virtual = attached.state.get(_VIRTUAL) if attached else None
-        return Metadata(attributes={} if virtual is None else {"rxQueueID": virtual})
+        return Metadata(attributes=_changed(request.record) | ({} if virtual is None else {"rxQueueID": virtual}))
+
+    def _recover(self, record: Record) -> Recovered:
+        try:
+            nic = Nic.of(record.allocation.device, self._sys)
+            changed = self._changes(nic, record)
+        except DeviceError as error:
+            return Recovered(outcome=Recovery.LOST, message=str(error))
+        if why := nic.missing_queue(_queue(record)):
+            return Recovered(outcome=Recovery.LOST, message=why)
+        if record.prepared is None or changed == _changed(record):
+            return Recovered(outcome=Recovery.INTACT)
+        state = {**record.prepared.state, _CHANGED: changed}
+        return Recovered(outcome=Recovery.RESTORED, prepared=replace(record.prepared, state=state))
+
+    def _verify(self, record: Record, nics: dict[tuple[str, str], Nic]) -> Verified:
+        device, queue = record.allocation.device, _queue(record)
+        if (key := (device.name, device.identity)) not in nics:
+            try:
+                nics[key] = Nic.of(device, self._sys)
+            except LinkMissing as error:
+                return Verified(lost=str(error))
+        nic = nics[key]
+        lost = nic.missing_queue(queue)
+        if record.attached and not lost:
+            with step(f"verify the lease of RX queue {queue} of {device.name}"):
+                lost = lease_problem(nic, queue, record.attached.state[_VIRTUAL], record.netns)
+        if lost:
+            return Verified(lost=lost)
+        told, now = {**device.attributes, **_changed(record)}, {**device.attributes, **self._changes(nic, record)}
+        return Verified(drift=tuple(f"{key} is {now[key]}, not {told[key]}" for key in now if now[key] != told[key]))
+
+    def _changes(self, nic: Nic, record: Record) -> JsonObject:
+        device = record.allocation.device
+        with step(f"read the attributes of {nic.link.name}"):
+            now = nic.attributes(self._sys) | ({"ifName": nic.link.name} if "stableName" in device.private else {})
+        return {key: value for key, value in now.items() if device.attributes.get(key, value) != value}
 
 
 def _queue(record: Record) -> int:
     return int((record.prepared.state if record.prepared else record.plan)[_PHYSICAL])
 
 
-def _recover(record: Record) -> Recovered:
-    try:
-        nic = Nic.of(record.allocation.device)
-    except DeviceError as error:
-        return Recovered(outcome=Recovery.LOST, message=str(error))
-    # A link that is down shows no queues.
-    if nic.link.up and _queue(record) not in nic.rx_queues:
-        why = nic.problem(count=0) or f"{nic.link.name} no longer has RX queue {_queue(record)}"
-        return Recovered(outcome=Recovery.LOST, message=why)
-    return Recovered(outcome=Recovery.INTACT)
+def _changed(record: Record) -> JsonObject:
+    return dict(record.prepared.state.get(_CHANGED, {})) if record.prepared else {}

@@ -6,8 +6,17 @@ from collections.abc import Collection, Mapping
 from dataclasses import dataclass
 from pathlib import Path
 
-from dragoman_hookspecs import AttributeValue, Capacity, Device, DeviceError, ForeignLink, LinkSource, RequestPolicy
-from dragoman_kit import identity, pci, queues, tags
+from dragoman_hookspecs import (
+    AttributeValue,
+    Capacity,
+    Device,
+    DeviceError,
+    ForeignLink,
+    LinkMissing,
+    LinkSource,
+    RequestPolicy,
+)
+from dragoman_kit import identity, parents, pci, queues, tags
 from dragoman_kit.configure import step
 from dragoman_kit.netlink import LinkInfo, Netlink
 from dragoman_rxqueue.settings import Iface
@@ -31,16 +40,10 @@ class Nic:
             return cls(link=link, rx_queues=queues.rx_queues(link.index) if can_lease else {}, can_lease=can_lease)
 
     @classmethod
-    def of(cls, device: Device) -> Nic:
+    def of(cls, device: Device, sys: Path) -> Nic:
         """Read the NIC behind a device, even if it was renamed or replaced. Raises ``LinkMissing``, ``DeviceError``."""
-        name = device.private["name"]
-        with step(f"look for link {name}"), Netlink() as netlink:
-            try:
-                return cls.read(identity.require(netlink, device.private["identity"], name))
-            except ForeignLink:
-                if replacement := netlink.link(name):
-                    return cls.read(replacement)
-                raise
+        with step(f"look for the NIC of device {device.name}"), Netlink() as netlink:
+            return cls.read(_find(netlink, device, sys))
 
     def problem(self, count: int) -> str:
         """Return why ``count`` queues cannot be reserved, or ""."""
@@ -57,6 +60,12 @@ class Nic:
                 "lower count or add queues with ethtool -L"
             )
         return ""
+
+    def missing_queue(self, queue: int) -> str:
+        """Return why a reserved queue no longer exists, or "". A link that is down shows none, but keeps them."""
+        if not self.link.up or queue in self.rx_queues:
+            return ""
+        return self.problem(count=0) or f"{self.link.name} no longer has RX queue {queue}"
 
     def choose_queue(self, count: int, taken: Collection[int]) -> int:
         """Return the highest of the top ``count`` queues that is neither taken nor busy. Raises ``DeviceError``."""
@@ -75,24 +84,49 @@ class Nic:
         """Return the lease that the kernel shows on a queue."""
         return self.rx_queues[queue].lease if queue in self.rx_queues else None
 
-    def device(self, iface: Iface, sys: Path) -> Device:
-        """Return the shareable device. Raises ``OSError`` if its PCI function cannot be read."""
+    def attributes(self, sys: Path) -> dict[str, AttributeValue]:
+        """Return the attributes that the link determines. Raises ``OSError`` if its PCI function cannot be read."""
         link = self.link
-        attributes: dict[str, AttributeValue] = {"ifName": iface.if_name, "kernelIfName": link.name}
+        attributes: dict[str, AttributeValue] = {"kernelIfName": link.name}
         if link.mac:
             attributes["mac"] = link.mac
         if link.parent_device and (address := pci.address_of_link(sys, link.name)):
             attributes |= pci.read(sys, address).standard_attributes()
+        return attributes
+
+    def device(self, iface: Iface, sys: Path) -> Device:
+        """Return the shareable device. Raises ``OSError`` if its PCI function cannot be read."""
+        link = self.link
+        name = iface.if_name or parents.stable_name(sys, link)
+        private = {"name": link.name, "identity": identity.identify(link), "count": iface.count}
         one_per_claim = RequestPolicy(default="1", valid_values=("1",))
         return Device(
-            name=tags.device_name(iface.if_name),
+            # Without a suffix, a VF would have the name that the SR-IOV manager gives it.
+            name=tags.device_name(name, "-rx" if iface.selectors else ""),
             identity=f"rxqueue:{identity.identify(link)}",
             link_source=LinkSource.NONE,
             depends_on=(link.name,),
             allow_multiple_allocations=True,
             capacity={CAPACITY: Capacity(value=str(iface.count), policy=one_per_claim)},
-            attributes=attributes,
-            filter_values={"ifNames": frozenset({iface.if_name, link.name})},
-            private={"name": link.name, "identity": identity.identify(link), "count": iface.count},
+            attributes={"ifName": iface.if_name or link.name, **self.attributes(sys)},
+            filter_values={"ifNames": frozenset({link.name, *(link.altnames if iface.selectors else [name])})},
+            private=private | ({"stableName": name} if iface.selectors else {}),
             unhealthy=self.problem(iface.count),
         )
+
+
+def _find(netlink: Netlink, device: Device, sys: Path) -> LinkInfo:
+    name = device.private["name"]
+    if stable_name := device.private.get("stableName"):
+        link = netlink.link(name)
+        if link is None or parents.stable_name(sys, link) != stable_name:
+            link = parents.find(sys, netlink.links(), stable_name)
+        if link is None:
+            raise LinkMissing(f"NIC {stable_name}, last seen as {name}, does not exist on the host")
+        return link
+    try:
+        return identity.require(netlink, device.private["identity"], name)
+    except ForeignLink:
+        if replacement := netlink.link(name):
+            return replacement
+        raise

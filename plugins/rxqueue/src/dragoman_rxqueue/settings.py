@@ -4,24 +4,32 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from dragoman_hookspecs import Fault, InvalidConfig
-from dragoman_hookspecs.rules import interface_name
+from dragoman_hookspecs import InvalidConfig
+from dragoman_kit.parents import Choice, check_choices, choice_faults
+from dragoman_kit.selectors import Selector
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Iface:
-    """A NIC whose highest RX queues are reserved for pods."""
+    """A NIC whose highest RX queues are reserved for pods, or all NICs that selectors match."""
 
-    if_name: str
+    if_name: str = ""
     """The physical interface."""
+    selectors: tuple[Selector, ...] = ()
+    """Instead of `ifName`: the entry applies to every NIC that one of these matches."""
     count: int = 1
     """How many queues are reserved. The interface needs at least one more."""
 
     def __post_init__(self) -> None:
-        if fault := interface_name(self.if_name):
-            raise InvalidConfig.at("ifName", fault)
+        if faults := tuple(choice_faults("ifName", self.if_name, self.selectors)):
+            raise InvalidConfig(faults)
         if self.count < 1:
             raise InvalidConfig.at("count", f"must be 1 or more, not {self.count}")
+
+    @property
+    def choice(self) -> Choice:
+        """How the NICs are chosen."""
+        return self.if_name or self.selectors
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -29,10 +37,7 @@ class RxQueueSettings:
     """NICs whose RX queues pods may lease."""
 
     ifaces: tuple[Iface, ...] = ()
-    """One entry for each NIC."""
+    """The NICs, each listed once."""
 
     def __post_init__(self) -> None:
-        names = [iface.if_name for iface in self.ifaces]
-        repeated = [(index, name) for index, name in enumerate(names) if name in names[:index]]
-        if repeated:
-            raise InvalidConfig(Fault(f"ifaces[{index}].ifName", f"{name} is listed twice") for index, name in repeated)
+        check_choices("ifName", [iface.choice for iface in self.ifaces])
