@@ -1,6 +1,7 @@
 """The CNI protocol against plugins that misbehave. tests/cluster runs the reference plugins."""
 
 import json
+import time
 from dataclasses import replace
 
 import pytest
@@ -10,7 +11,18 @@ from hypothesis import strategies as st
 from dragoman_addresses import cni_provider
 from dragoman_addresses.cni.protocol import parse_result
 from dragoman_addresses.settings import CniNetwork, CniSettings
-from dragoman_hookspecs import Context, DeviceError, RecoverAddresses, Route, rules
+from dragoman_hookspecs import (
+    AttachAddresses,
+    AttachPending,
+    Context,
+    DetachAddresses,
+    DeviceError,
+    RecoverAddresses,
+    Route,
+    rules,
+)
+from dragoman_kit.netlink import Netlink
+from dragoman_testkit import netns
 from dragoman_testkit.contract.addresses import RunningProvider
 
 LOGGING = """echo "$CNI_COMMAND $CNI_ARGS $(cat)" >> "$0.log"; echo '{"ips": [{"address": "192.0.2.9/24"}]}'"""
@@ -90,3 +102,50 @@ def test_a_result_is_valid_or_refused(ips, routes):
         return
     assert {rules.interface_address(each) for each in assigned.addresses} == {None}
     assert not any(rules.route_destination(each.destination) for each in assigned.routes)
+
+
+WAITING = """echo "$CNI_COMMAND" >> "$0.log"; [ "$CNI_COMMAND" = DEL ] && exit
+[ -e "$0.hangs" ] && exec sleep 600
+[ -e "$0.fails" ] && { echo '{"msg": "no more tries"}'; exit 1; }
+echo '{"ips": [{"address": "192.0.2.9/24"}]}'"""
+
+
+@pytest.fixture
+def on_link(tmp_path):
+    """A provider whose plugin needs the link, and the request to attach a link in a pod."""
+    running = provider(tmp_path, WAITING, needs_link=True)
+    with netns.pod() as pod:
+        with pod.entered(), Netlink() as netlink:
+            netlink.add_link("net1", "veth", peer="wire")
+            netlink.set_link(netlink.link("net1").index, up=True)
+        yield running, AttachAddresses(lease=running.assign(), netns=pod.netns, interface="net1")
+        running.call("stop")
+
+
+def answers(running, request):
+    """Repeat the hook as the agent does; yield each message, and at last the result."""
+    for _ in range(600):
+        try:
+            yield running.call("attach_addresses", request)
+        except AttachPending as pending:
+            yield str(pending)
+        time.sleep(0.1)
+
+
+@pytest.mark.kernel
+def test_an_add_on_the_link_that_fails_is_pending_until_it_succeeds(tmp_path, on_link):
+    (tmp_path / "ipam.fails").touch()
+    assert any("failed ADD: no more tries" in answer for answer in answers(*on_link))
+    (tmp_path / "ipam.fails").unlink()
+    assert next(answer for answer in answers(*on_link) if not isinstance(answer, str)).addresses == ("192.0.2.9/24",)
+
+
+@pytest.mark.kernel
+def test_a_detach_does_not_wait_for_an_add_on_the_link(tmp_path, on_link):
+    running, request = on_link
+    (tmp_path / "ipam.hangs").touch()
+    assert any(
+        "has no address for net1 yet" in answer and (tmp_path / "ipam.log").exists() for answer in answers(*on_link)
+    )
+    running.call("detach_addresses", DetachAddresses(lease=request.lease, netns=request.netns))
+    assert (tmp_path / "ipam.log").read_text().split() == ["ADD", "DEL"]

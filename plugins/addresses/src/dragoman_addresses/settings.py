@@ -41,7 +41,7 @@ class CniNetwork:
     needs_link: bool | None = None
     """Run the plugin once the link is in the pod; by default only `dhcp` is."""
     timeout_seconds: float = 25
-    """How long one run of the plugin may take."""
+    """How long one run of the plugin may take. With `needsLink`, ADD gets at least 300 s."""
 
     def __post_init__(self) -> None:
         if message := rules.dns_label(self.name):

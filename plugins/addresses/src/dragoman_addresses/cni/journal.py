@@ -5,6 +5,7 @@ from __future__ import annotations
 import contextlib
 import fcntl
 import json
+import threading
 import time
 from collections.abc import Iterator
 from dataclasses import asdict
@@ -29,13 +30,13 @@ class Journal:
         """Record an invocation durably. Only root can read it: a configuration may hold credentials."""
         files.write_atomic(self._path(invocation.container_id), json.dumps(asdict(invocation)).encode(), mode=0o600)
 
-    def add(self, invocation: Invocation, netns: str) -> AssignedAddresses:
+    def add(self, invocation: Invocation, netns: str, cancelled: threading.Event | None = None) -> AssignedAddresses:
         """Run ADD and return its result."""
         with contextlib.suppress(DeviceError):  # if the plugin is still broken, ADD reports it
             self.delete(invocation.container_id)
         self.record(invocation)
         with self._locked(invocation) as lock:
-            output = invocation.run("ADD", netns, lock)
+            output = invocation.run("ADD", netns, lock, cancelled)
         try:
             return parse_result(output)
         except ValueError as error:

@@ -2,18 +2,25 @@
 
 from __future__ import annotations
 
+import contextlib
 import ipaddress
 import json
 import os
 import subprocess
+import threading
+import time
 from dataclasses import dataclass
 from pathlib import Path
+from subprocess import PIPE
 
 from dragoman_hookspecs import AssignedAddresses, DeviceError, JsonObject, Route
 
 NO_NETNS = os.devnull
 """CNI_NETNS must be set even before a sandbox exists. The agent's own namespace would invite changes to the host."""
 _LONGEST_MESSAGE = 500
+_POLL_SECONDS = 0.1
+_ON_LINK_SECONDS = 300.0
+"""The daemon of the plugin ``dhcp`` goes on when the plugin is killed, so an earlier retry would get a second lease."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -30,8 +37,11 @@ class Invocation:
     def __str__(self) -> str:
         return f"CNI plugin {self.binary} of network {self.config['name']}"
 
-    def run(self, command: str, netns: str, lock: int) -> bytes:
-        """Run ADD or DEL and return the output. The plugin inherits the descriptor ``lock``. Raises ``DeviceError``."""
+    def run(self, command: str, netns: str, lock: int, cancelled: threading.Event | None = None) -> bytes:
+        """Run ADD or DEL and return the output. The plugin inherits the descriptor ``lock``. Raises ``DeviceError``.
+
+        A run that can be ``cancelled`` holds nothing up, and gets at least five minutes.
+        """
         environment = os.environ | {
             "CNI_COMMAND": command,
             "CNI_CONTAINERID": self.container_id,
@@ -41,22 +51,37 @@ class Invocation:
             "CNI_PATH": str(Path(self.binary).parent),
         }
         try:
-            done = subprocess.run(  # noqa: S603 - only the host's settings can name the program
-                [self.binary],
-                input=json.dumps(self.config).encode(),
-                env=environment,
-                pass_fds=[lock],
-                capture_output=True,
-                timeout=self.timeout,
-                check=False,
-            )
-        except subprocess.TimeoutExpired:
-            raise DeviceError(f"{self} did not finish {command} within {self.timeout:g} s") from None
+            # Not a pipe: ``communicate`` does not go on writing after its first timeout.
+            with os.fdopen(os.memfd_create("cni-config"), "w+b") as config:
+                config.write(json.dumps(self.config).encode())
+                config.seek(0)
+                process = subprocess.Popen(  # noqa: S603 - only the host's settings can name the program
+                    [self.binary], env=environment, pass_fds=[lock], stdin=config, stdout=PIPE, stderr=PIPE
+                )
         except OSError as error:
             raise DeviceError(f"cannot run {self}: {error.strerror}; install it where the agent sees it") from error
-        if done.returncode:
-            raise DeviceError(f"{self} failed {command}: {_reason(done)[:_LONGEST_MESSAGE]}")
-        return done.stdout
+        with process:
+            try:
+                output, errors = self._communicate(process, command, cancelled)
+            finally:
+                process.kill()
+        if process.returncode:
+            raise DeviceError(
+                f"{self} failed {command}: {_reason(output, errors, process.returncode)[:_LONGEST_MESSAGE]}"
+            )
+        return output
+
+    def _communicate(
+        self, process: subprocess.Popen[bytes], command: str, cancelled: threading.Event | None
+    ) -> tuple[bytes, bytes]:
+        timeout = max(self.timeout, _ON_LINK_SECONDS) if cancelled else self.timeout
+        deadline = time.monotonic() + timeout
+        while time.monotonic() < deadline:
+            if cancelled and cancelled.is_set():
+                raise DeviceError(f"{command} of {self} was cancelled")
+            with contextlib.suppress(subprocess.TimeoutExpired):
+                return process.communicate(timeout=_POLL_SECONDS)
+        raise DeviceError(f"{self} did not finish {command} within {timeout:g} s")
 
 
 def parse_result(output: bytes) -> AssignedAddresses:
@@ -88,10 +113,10 @@ def _route(entry: JsonObject, gateways: dict[int, str]) -> Route:
     )
 
 
-def _reason(done: subprocess.CompletedProcess[bytes]) -> str:
+def _reason(output: bytes, errors: bytes, code: int) -> str:
     try:
-        error = json.loads(done.stdout)
+        error = json.loads(output)
         return "; ".join(filter(None, (error["msg"], error.get("details"))))
     except (ValueError, KeyError, TypeError):
-        text = " ".join((done.stderr or done.stdout).decode(errors="replace").split())
-        return text or f"exit code {done.returncode}"
+        text = " ".join((errors or output).decode(errors="replace").split())
+        return text or f"exit code {code}"

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
+from dragoman_addresses.cni.background import BackgroundAdd
 from dragoman_addresses.cni.journal import Journal
 from dragoman_addresses.cni.protocol import NO_NETNS, Invocation
 from dragoman_addresses.settings import CniNetwork, CniSettings
@@ -12,6 +13,7 @@ from dragoman_hookspecs import (
     AssignAddresses,
     AssignedAddresses,
     AttachAddresses,
+    AttachPending,
     Context,
     DetachAddresses,
     DeviceError,
@@ -22,6 +24,9 @@ from dragoman_hookspecs import (
 from dragoman_kit import configure, neighbours, netns, routing
 from dragoman_kit.netlink import Netlink
 
+_WAIT_SECONDS = 1.0
+"""How long an attach waits for ADD before it is pending; runtimes give a plugin 2 s."""
+
 
 class CniProvider:
     """Serves ``addressFrom: {cni: NAME}``. The lease's ID is the CNI container ID."""
@@ -30,6 +35,13 @@ class CniProvider:
         self._logger = context.logger
         self._networks = {network.name: network for network in settings.networks}
         self._journal = Journal(context.state_dir / "cni")
+        self._adding: dict[str, BackgroundAdd] = {}
+
+    @hookimpl
+    def stop(self) -> None:
+        """Cancel the ADDs that still wait. The journal has them, so the next provider runs DEL."""
+        for lease in list(self._adding):
+            self._cancel(lease)
 
     @hookimpl
     def recover_addresses(self, request: RecoverAddresses) -> None:
@@ -61,7 +73,7 @@ class CniProvider:
         """Run ADD on the link in the pod, and configure the result there."""
         assert request.lease.assigned is not None
         invocation = self._invocation(request.lease, request.interface, request.lease.assigned.state["args"])
-        assigned = self._journal.add(invocation, request.netns.path)
+        assigned = self._add_on_link(invocation, request.netns.path)
         with (
             configure.step(f"apply the result of {invocation} to {request.interface}"),
             netns.opened(request.netns) as handle,
@@ -81,6 +93,7 @@ class CniProvider:
     @hookimpl
     def detach_addresses(self, request: DetachAddresses) -> None:
         """Run DEL while the link can still reach the server."""
+        self._cancel(request.lease.id)
         self._journal.delete(request.lease.id, request.netns.path if request.netns else "")
 
     @hookimpl
@@ -92,6 +105,23 @@ class CniProvider:
         else:
             # Whatever broke ADD usually breaks DEL too, and must not keep a pod that never ran from being deleted.
             self._try_delete(lease.id)
+
+    def _add_on_link(self, invocation: Invocation, path: str) -> AssignedAddresses:
+        """Return the result of ADD. Any error but ``AttachPending`` would flap the link and restart spanning tree."""
+        lease = invocation.container_id
+        if (add := self._adding.get(lease)) is None:
+            add = BackgroundAdd(self._journal, invocation, path)
+            add.start()
+            self._adding[lease] = add
+            add.join(_WAIT_SECONDS)
+        if add.result is None:
+            raise AttachPending(add.problem)
+        self._adding.pop(lease, None)
+        return add.result
+
+    def _cancel(self, lease: str) -> None:
+        if add := self._adding.pop(lease, None):
+            add.cancel()
 
     def _try_delete(self, lease: str) -> None:
         try:
