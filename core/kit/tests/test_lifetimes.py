@@ -2,6 +2,7 @@
 
 import json
 import socket
+import subprocess
 
 import pytest
 
@@ -139,3 +140,18 @@ def test_what_has_expired_does_not_return_nor_what_depends_on_it(host, nic, pod,
     assert set(routes(host)) == {"10.5.0.0", "10.6.0.0", "2001:db8:4::"}
     assert routes(host)["10.6.0.0"]["gateway"] == "198.51.100.1"
     assert all(entry["table"] != 10001 for entry in host.rules())
+
+
+def test_a_nexthop_object_does_not_return_without_the_address_that_reached_its_gateway(host, nic, pod):
+    add_address(host, "192.0.2.50/24", 600)
+    add_address(host, "198.51.100.5/24")
+    script = """nexthop add id 1 via 192.0.2.1 dev eth1
+    nexthop add id 2 via 198.51.100.1 dev eth1
+    nexthop add id 3 group 1/2
+    route add 10.1.0.0/16 nhid 1
+    route add 10.3.0.0/16 nhid 3"""
+    subprocess.run(["ip", "-batch", "-"], input=script, text=True, check=True)
+    move_back(earlier(lend(pod), 1000), pod.netns)
+    assert {(to, entry["nh_id"], entry["gateway"]) for to, entry in routes(host).items()} == {
+        ("10.3.0.0", 3, "198.51.100.1")
+    }

@@ -11,6 +11,7 @@ import math
 import socket
 import time
 from collections.abc import Sequence
+from dataclasses import dataclass
 from pathlib import Path
 
 from dragoman_hookspecs import DeviceError, JsonObject, Parameters
@@ -22,7 +23,7 @@ _BOOT_ID = Path("/proc/sys/kernel/random/boot_id")
 _STAMPS_PER_SECOND, _STAMP_RANGE = 100, 2**32
 _STAMP_SKEW = 1.0
 """Seconds by which the kernel's tick counter and ``time.monotonic`` may differ."""
-_PROTO_DHCP, _TYPE_UNICAST, _ON_LINK = 16, 1, 0x4
+_PROTO_DHCP, _TYPE_UNICAST, _ON_LINK, _NO_PREFIX_ROUTE = 16, 1, 0x4, 0x200
 
 _USE_DHCP = "set dhcp: true, so that the pod takes the lease over and Dragoman renews it"
 _USE_AUTOCONF = (
@@ -98,11 +99,12 @@ def aged(former: JsonObject) -> JsonObject:
     ]
     ended = [entry for entry in routes if entry.get("expires") == 0 or _came_with(entry, lost, addresses)]
     routes = [entry for entry in routes if entry not in ended]
-    gone, reachable = _on_link(lost, ended), _on_link(addresses, routes)
+    gateways = _Gateways(gone=[*map(_subnet, lost), *_on_link((), ended)], reachable=_on_link(addresses, routes))
     lost_ips = set(map(ip_of, lost))
     return former | {
         "addresses": addresses,
-        "routes": [kept for entry in routes if (kept := _still_routable(entry, former["ifindex"], gone, reachable))],
+        "routes": [kept for entry in routes if (kept := _still_routable(entry, former["ifindex"], gateways))],
+        "nexthops": [entry for entry in former.get("nexthops", ()) if gateways.reach(_gateway_of(entry), entry)],
         "rules": [rule for rule in former["rules"] if not _is_for(rule, lost_ips)],
     }
 
@@ -150,7 +152,7 @@ def _came_with(route: Entry, lost: Sequence[Entry], kept: Sequence[Entry]) -> bo
     """Return whether a route has a lost address as its source, is its subnet's, or is from the same lease."""
     lost, kept = ([entry for entry in entries if entry["family"] == route["family"]] for entries in (lost, kept))
     return bool(lost) and (
-        route.get("prefsrc") in map(ip_of, lost)
+        route.get("prefsrc") in set(map(ip_of, lost))
         or _destination(route) in set(map(_subnet, lost)) - set(map(_subnet, kept))
         or (route["proto"] == _PROTO_DHCP and not any(map(expires, kept)))
     )
@@ -163,18 +165,37 @@ def _on_link(addresses: Sequence[Entry], routes: Sequence[Entry]) -> list[Networ
         for route in routes
         if route["type"] == _TYPE_UNICAST and not route.keys() & {"gateway", "via", "multipath"}
     ]
-    return [*map(_subnet, addresses), *filter(None, direct)]
+    subnets = [_subnet(entry) for entry in addresses if not entry["flags"] & _NO_PREFIX_ROUTE]
+    return subnets + [network for network in direct if network]
 
 
-def _still_routable(route: Entry, index: int, gone: Sequence[Network], reachable: Sequence[Network]) -> Entry | None:
+@dataclass(frozen=True, slots=True, kw_only=True)
+class _Gateways:
+    """The networks that are no longer on a link, and those that still are."""
+
+    gone: Sequence[Network]
+    reachable: Sequence[Network]
+
+    def reach(self, gateway: str | bytes | None, hop: Entry) -> bool:
+        """Return whether the kernel still accepts a hop with this gateway."""
+        if not gateway or hop["flags"] & _ON_LINK:
+            return True
+        ip = ipaddress.ip_address(gateway)
+        return any(ip in each for each in self.reachable) or not any(ip in each for each in self.gone)
+
+
+def _gateway_of(nexthop: Entry) -> bytes:
+    return bytes.fromhex(nexthop.get("gateway", ""))
+
+
+def _still_routable(route: Entry, index: int, gateways: _Gateways) -> Entry | None:
     """Return a route without this link's hops to gateways that are no longer on it; None if it has no hop left."""
 
     def works(hop: Entry) -> bool:
-        via = hop.get("gateway") or dict(hop.get("attrs", ())).get("RTA_GATEWAY")
-        if via is None or hop.get("oif", index) != index or hop["flags"] & _ON_LINK:
-            return True
-        gateway = ipaddress.ip_address(via)
-        return any(gateway in each for each in reachable) or not any(gateway in each for each in gone)
+        attributes = dict(hop.get("attrs", ()))
+        other_family = hop.get("via") or attributes.get("RTA_VIA") or {}
+        gateway = hop.get("gateway") or attributes.get("RTA_GATEWAY") or other_family.get("addr")
+        return hop.get("oif", index) != index or gateways.reach(gateway, hop)
 
     if "multipath" not in route:
         return route if works(route) else None
