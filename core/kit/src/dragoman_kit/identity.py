@@ -1,7 +1,7 @@
 """Stable link identities: Dragoman's own tag, a PCI address or a permanent MAC.
 
-An identity is a prefixed string: ``tag:…``, ``pci:0000:03:00.1``, ``mac:02:00:00:00:00:01``. It survives a rename, a
-new interface index and a move to another network namespace.
+An identity is a prefixed string: ``tag:…``, ``pci:0000:03:00.1``, ``mac:02:00:00:00:00:01``, or ``vmbus:<GUID>`` for a
+netvsc link whose VF has the same MAC. It survives a rename, a new interface index and a move to another namespace.
 """
 
 from __future__ import annotations
@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 
 from dragoman_hookspecs import ForeignLink, LinkMissing
+from dragoman_kit import hardware
 from dragoman_kit.netlink import LinkInfo, Netlink
 
 ALIAS_PREFIX = "dragoman:"
@@ -44,8 +45,8 @@ def matches(identity: str, link: LinkInfo) -> bool:
     sort, _, value = identity.partition(":")
     if sort == "tag":
         return tag_of(link) == value
-    if sort == "pci":
-        return link.parent_bus == "pci" and link.parent_device == value
+    if sort in ("pci", "vmbus"):
+        return link.parent_bus == sort and link.parent_device == value
     return sort == "mac" and (link.permanent_mac or link.mac or "").lower() == value.lower()
 
 
@@ -68,6 +69,7 @@ def find(links: Iterable[LinkInfo], identity: str, mac: str | None = None) -> Li
     # Stacked links inherit the hardware's MAC, but only the hardware has it as its permanent MAC. A pod with NET_ADMIN
     # can also copy our tag to another link.
     found = [link for link in found if link.permanent_mac] or found
+    found = [link for link in found if hardware.is_netvsc(link)] or found  # A VF can join it at any time.
     found = [link for link in found if link.mac == mac] or found
     if len(found) > 1:
         names = ", ".join(link.name for link in found)

@@ -4,15 +4,16 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
-from typing import Generic, Protocol, TypeVar
+from functools import partial
+from typing import Generic, TypeVar
 
 from dragoman_hookspecs import (
     Allocation,
     AttachDevice,
     Attached,
     CheckConfig,
-    Companion,
     Context,
+    DescribeDevice,
     DetachDevice,
     Device,
     DeviceError,
@@ -22,7 +23,7 @@ from dragoman_hookspecs import (
     JsonObject,
     Link,
     LinkSource,
-    Netns,
+    Metadata,
     PlanDevice,
     Prepared,
     Record,
@@ -30,32 +31,22 @@ from dragoman_hookspecs import (
     Recovered,
     Recovery,
     SetupDevice,
+    Verified,
+    VerifyDevices,
     WatchDevices,
     hookimpl,
 )
 from dragoman_hookspecs.parameter_rules import check_parameters
-from dragoman_kit import identity, links, made, tags
+from dragoman_kit import _host_link, identity, links, made, tags
+from dragoman_kit._companions import Companions, Mover
 from dragoman_kit.configure import step
 from dragoman_kit.events import watch_links
 from dragoman_kit.leases import Leases
 from dragoman_kit.netlink import LinkInfo, Netlink
 
+__all__ = ["Mover", "NetdevManager"]
+
 S = TypeVar("S")
-
-
-class Mover(Protocol):
-    """Moves one kind of ``Companion`` along with a host link. All methods may raise ``DeviceError``."""
-
-    kind: str
-
-    def find(self, link: LinkInfo) -> Sequence[str]:
-        """Return the names of the companions that must move with a host link."""
-
-    def move_in(self, name: str, netns: Netns) -> None:
-        """Move a companion into the pod; do nothing if it is there already."""
-
-    def move_back(self, name: str, netns: Netns | None) -> None:
-        """Return a companion to the host; do nothing if it is not in the pod. ``netns`` is None once that is gone."""
 
 
 class NetdevManager(Generic[S]):
@@ -149,28 +140,26 @@ class NetdevManager(Generic[S]):
         prepared = _prepared(record)
         assert isinstance(prepared.target, Link)
         former = record.snapshot or links.snapshot(prepared.target, host=self.context.host)
-        attached = links.move_in(
-            former, record.allocation.parameters, request.netns, host=self.context.host, leases=self.__leases
-        )
-        for mover, name in _companions(self.__movers, prepared):
-            mover.move_in(name, request.netns)
-        return replace(attached, state=prepared.state)
+        host, companions = self.context.host, Companions(self.context.host, self.__movers)
+        former = companions.before_move_in(record, former, request.netns)
+        attached = links.move_in(former, record.allocation.parameters, request.netns, host=host, leases=self.__leases)
+        return replace(attached, state=prepared.state | companions.move_in(record, request.netns))
 
     @hookimpl
     def detach_device(self, request: DetachDevice) -> JsonObject:
         """Return the link to the host. ``gone`` in the state means that it was destroyed with the pod."""
-        state = {key: value for key, value in _prepared(request.record).state.items() if key != "gone"}
-        if request.record.snapshot is None:
+        record, host = request.record, self.context.host
+        state = {key: value for key, value in _prepared(record).state.items() if key != "gone"}
+        if record.snapshot is None:
             return state
-        for mover, name in reversed(_companions(self.__movers, _prepared(request.record))):
-            mover.move_back(name, request.netns)
-        found = links.move_back(
-            request.record.snapshot,
-            request.netns,
-            host=self.context.host,
-            parameters=request.record.allocation.parameters,
+        move_link = partial(
+            links.move_back,
+            target=request.netns,
+            host=host,
+            parameters=record.allocation.parameters,
             leases=self.__leases,
         )
+        found = Companions(host, self.__movers).move_back(record, record.snapshot, request.netns, move_link)
         return state if found else {**state, "gone": True}
 
     @hookimpl
@@ -196,13 +185,25 @@ class NetdevManager(Generic[S]):
             present = made.by_name(netlink.links())
         return [self._recover(record, present) for record in request.records]
 
+    @hookimpl
+    def verify_devices(self, request: VerifyDevices) -> Sequence[Verified]:
+        """Report an attached link's new DHCP lease, and what has become of its RDMA devices."""
+        results = [Verified() for record in request.records]
+        return Companions(self.context.host, self.__movers).verify(request.records, results)
+
+    @hookimpl
+    def device_metadata(self, request: DescribeDevice) -> Metadata:
+        """Replace the published link name, MAC and RDMA device, which a reboot or a rebind may have changed."""
+        rdma_devices = Companions(self.context.host, self.__movers).rdma_names(request.record)
+        return Metadata(attributes=_host_link.changed_attributes(request.record, rdma_devices))
+
     def _prepare(self, allocation: Allocation, plan: JsonObject) -> tuple[Prepared, bool]:
         """Prepare a device, and also return whether a link was created."""
         device = allocation.device
         if device.effective_link_source is LinkSource.NONE:
             return Prepared(), False
         if device.effective_link_source is LinkSource.HOST:
-            return Prepared(target=_find_host_link(device, self.__movers)), False
+            return _host_link.prepare(device, Companions(self.context.host, self.__movers)), False
         plan = plan or self.plan_device(PlanDevice(allocation=allocation))
         name, tag = plan["name"], plan["tag"]
         self._set_up.add(tag)
@@ -212,10 +213,15 @@ class NetdevManager(Generic[S]):
     def _recover(self, record: Record, present: Mapping[str, LinkInfo]) -> Recovered:
         # This thread cannot see a link that may be in a pod. The agent verifies those itself.
         away = record.attached is not None or record.snapshot is not None
-        if away or record.allocation.device.effective_link_source is LinkSource.NONE or _is_there(record, present):
+        device, there = record.allocation.device, _is_there(record, present)
+        if away or device.effective_link_source is LinkSource.NONE or (there and _is_created(device)):
             return Recovered(outcome=Recovery.INTACT)
         try:
-            prepared, was_made = self._prepare(record.allocation, record.plan)
+            if record.prepared and there:
+                companions = Companions(self.context.host, self.__movers)
+                prepared, was_made = _host_link.refresh(device, record.prepared, present, companions), False
+            else:
+                prepared, was_made = self._prepare(record.allocation, record.plan)
         except DeviceError as error:
             return Recovered(outcome=Recovery.LOST, message=str(error))
         if was_made or prepared != record.prepared:
@@ -236,19 +242,6 @@ class NetdevManager(Generic[S]):
 
 def _is_created(device: Device) -> bool:
     return device.effective_link_source is LinkSource.CREATED
-
-
-def _find_host_link(device: Device, movers: Sequence[Mover]) -> Link:
-    name = device.link or tags.fitting_name(device.name)
-    with step(f"look for link {name}"), Netlink() as netlink:
-        link = identity.require(netlink, device.identity, name)
-    companions = tuple(Companion(kind=mover.kind, name=name) for mover in movers for name in mover.find(link))
-    return Link(name=link.name, identity=device.identity, companions=companions)
-
-
-def _companions(movers: Sequence[Mover], prepared: Prepared) -> list[tuple[Mover, str]]:
-    companions = prepared.target.companions if isinstance(prepared.target, Link) else ()
-    return [(mover, each.name) for each in companions for mover in movers if mover.kind == each.kind]
 
 
 def _is_there(record: Record, present: Mapping[str, LinkInfo]) -> bool:

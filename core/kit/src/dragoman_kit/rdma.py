@@ -10,7 +10,7 @@ driver is bound, and the character devices are renumbered at every move.
 from __future__ import annotations
 
 import contextlib
-from collections.abc import Iterable, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -21,6 +21,9 @@ from dragoman_kit.configure import step
 from dragoman_kit.genl import messages, open_socket
 from dragoman_kit.linkinfo import LinkInfo
 from dragoman_kit.rtnl import Rtnl
+
+STATE_KEY = "rdmaDevices"
+"""The key that ``to_state`` adds to a device's state."""
 
 # rdma_netlink.h: a message type is the client (RDMA_NL_NLDEV) in the upper bits and the command in the lower ten.
 _NETLINK_RDMA = 20
@@ -41,6 +44,15 @@ class RdmaDevice:
     ports: int
 
 
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Instance:
+    """An RDMA device in any network namespace, with the name and character devices that it has now."""
+
+    name: str
+    parent: str
+    nodes: tuple[str, ...]
+
+
 def devices(sys: Path) -> list[RdmaDevice]:
     """List the hardware RDMA devices in the sysfs mounted at ``sys``.
 
@@ -57,14 +69,19 @@ def devices(sys: Path) -> list[RdmaDevice]:
             return found
 
 
-def names_of(sys: Path, parent: str) -> list[str]:
-    """Return the current names of the RDMA devices of some hardware, in whichever namespace they are.
+def instances(sys: Path) -> list[Instance]:
+    """List the hardware RDMA devices of all namespaces. sysfs hides one that is in a pod, but not its ``uverbs``."""
+    verbs = _children(sys / "class/infiniband_verbs")
+    parents = {name: parent for node in verbs if (name := _read(node / "ibdev")) and (parent := _parent(node))}
+    known = set(parents.values())
+    parents |= {device.name: device.parent for device in devices(sys) if device.parent not in known}
+    nodes = _character_devices(sys, parents)
+    return [Instance(name=name, parent=parent, nodes=tuple(nodes[name])) for name, parent in sorted(parents.items())]
 
-    ``parent`` is as in ``RdmaDevice``. sysfs hides a device that is in a pod, but not its ``uverbs`` node.
-    """
-    nodes = [node for node in _children(sys / "class/infiniband_verbs") if _parent(node) == parent]
-    names = {_read(node / "ibdev") for node in nodes} - {""}
-    return sorted(names or (device.name for device in devices(sys) if device.parent == parent))
+
+def names_of(sys: Path, parent: str) -> list[str]:
+    """Return the current names of the RDMA devices of some hardware, such as a PCI address, in any namespace."""
+    return [each.name for each in instances(sys) if each.parent == parent]
 
 
 def is_exclusive(sys: Path) -> bool:
@@ -105,17 +122,45 @@ def character_devices(sys: Path, name: str) -> list[str]:
     The kernel may renumber them at a reboot or when the device moves. ``issm`` is left out: it is
     for subnet managers.
     """
-    candidates = (*sys.glob("class/infiniband_verbs/uverbs*"), *sys.glob("class/infiniband_mad/umad*"))
-    nodes = [folder.name for folder in candidates if _read(folder / "ibdev") == name]
-    if (sys / "class/misc/rdma_cm").exists():
-        nodes.append("rdma_cm")
-    return [f"/dev/infiniband/{node}" for node in sorted(nodes)]
+    return _character_devices(sys, [name])[name]
 
 
 def device_nodes(sys: Path, names: Iterable[str]) -> tuple[DeviceNode, ...]:
     """Return the character devices of these RDMA devices, each once, for ``ContainerEdits``."""
-    paths = {path for name in names for path in character_devices(sys, name)}
+    paths = {path for nodes in _character_devices(sys, names).values() for path in nodes}
     return tuple(DeviceNode(path=path, permissions="rw") for path in sorted(paths))
+
+
+def to_state(found: Iterable[Instance]) -> JsonObject:
+    """Return the part of a device's state that records its RDMA devices; nothing if it has none."""
+    stored = [{"name": each.name, "parent": each.parent, "nodes": list(each.nodes)} for each in found]
+    return {STATE_KEY: stored} if stored else {}
+
+
+def from_state(state: JsonObject) -> list[Instance]:
+    """Return the RDMA devices as they were when ``to_state`` recorded them."""
+    stored = state.get(STATE_KEY, ())
+    return [Instance(name=each["name"], parent=each["parent"], nodes=tuple(each["nodes"])) for each in stored]
+
+
+def is_expected(record: Record) -> bool:
+    """Return whether a link was prepared together with an RDMA device."""
+    return bool(_prepared_names(record))
+
+
+def of_record(known: Sequence[Instance], record: Record) -> list[Instance]:
+    """Return the RDMA devices of a prepared link, out of ``instances``."""
+    if not record.prepared or not isinstance(record.prepared.target, Link):
+        return []
+    names = _prepared_names(record)
+    parents: Collection[str | None]
+    if stored := from_state((record.attached or record.prepared).state):
+        names, parents = [each.name for each in stored], {each.parent for each in stored}
+    else:
+        parents = {hardware.name_of(record.prepared.target.identity, record.snapshot)}
+    found = [each for each in known if each.parent in parents or None in parents]
+    # The name decides only if the hardware is unknown, or has further devices for its other links.
+    return [each for each in found if each.name in names] if None in parents or len(found) > len(names) else found
 
 
 class RdmaMover:
@@ -136,22 +181,7 @@ class RdmaMover:
 
     def current(self, record: Record) -> list[str]:
         """Return the names that the RDMA devices of a prepared link have now, on the host or in the pod."""
-        target = record.prepared and record.prepared.target
-        if not isinstance(target, Link):
-            return []
-        if record.attached and (state := record.attached.state.get(self.kind)):
-            return self._renamed([each["name"] for each in state], {each["parent"] for each in state})
-        names = [each.name for each in target.companions if each.kind == self.kind]
-        parent = hardware.name_of(target.identity, record.snapshot)
-        return self._renamed(names, {parent}) if names and parent else names
-
-    def state(self, names: Iterable[str]) -> list[JsonObject]:
-        """Return the name, hardware and character devices of each device, to be kept in ``Attached.state``."""
-        parents = {_read(node / "ibdev"): _parent(node) for node in _children(self._sys / "class/infiniband_verbs")}
-        parents |= {device.name: device.parent for device in devices(self._sys)}
-        return [
-            {"name": name, "parent": parents.get(name), "nodes": character_devices(self._sys, name)} for name in names
-        ]
+        return [each.name for each in of_record(instances(self._sys), record)] if is_expected(record) else []
 
     def device_nodes(self, names: Iterable[str]) -> tuple[DeviceNode, ...]:
         """Return the character devices of these RDMA devices, each once, for ``ContainerEdits``."""
@@ -162,8 +192,21 @@ class RdmaMover:
         return snapshot["kind"] == "ipoib" and is_exclusive(self._sys)
 
     def is_on_host(self, name: str) -> bool:
-        """Return whether the host sees the device. In shared mode it always does."""
-        return (self._sys / "class/infiniband" / name).exists()
+        """Return whether the host sees the device. In shared mode it sees all. Raises ``DeviceError``."""
+        if not is_exclusive(self._sys):
+            return (self._sys / "class/infiniband" / name).exists()
+        with step(f"look for RDMA device {name}"), _open() as host:
+            return _index(host, name) is not None
+
+    def problem(self, before: Sequence[Instance], now: Sequence[Instance], *, attached: bool) -> str:
+        """Return why a pod can no longer use the devices that it was given, or "". A new name does no harm."""
+        if not now:
+            return " ".join(["RDMA device", *(each.name for each in before), "no longer exists"])
+        old, new = ({node for each in side for node in each.nodes} for side in (before, now))
+        if old != new:
+            return f"RDMA device {now[0].name} now has the character devices {', '.join(sorted(new)) or '(none)'}"
+        left = [each.name for each in now if self.is_on_host(each.name)] if attached and is_exclusive(self._sys) else []
+        return f"RDMA device {left[0]} has left the pod" if left else ""
 
     def move_in(self, name: str, netns: Netns) -> None:
         """Move a device into a pod. Does nothing in shared mode or if it is there. Raises ``DeviceError``."""
@@ -172,6 +215,8 @@ class RdmaMover:
             if not self.is_on_host(name):
                 raise missing
             return
+        if not any("uverbs" in node for node in character_devices(self._sys, name)):
+            raise DeviceError(f"RDMA device {name} has no uverbs node; run `modprobe ib_uverbs` on the node")
         with step(f"move RDMA device {name} into the pod"), _open() as host, namespaces.opened(netns) as handle:
             if _move(host, name, handle):
                 return
@@ -195,10 +240,20 @@ class RdmaMover:
             with namespaces.opened(namespaces.own()) as home, namespaces.entered(handle), _open() as pod:
                 _move(pod, name, home)
 
-    def _renamed(self, names: Sequence[str], parents: Iterable[str | None]) -> list[str]:
-        found = sorted(name for parent in parents if parent for name in names_of(self._sys, parent))
-        # Some hardware has a device for each of its links, and the others are not this claim's.
-        return found if len(found) <= len(names) else [name for name in found if name in names]
+
+def _prepared_names(record: Record) -> list[str]:
+    target = record.prepared and record.prepared.target
+    return [each.name for each in target.companions if each.kind == RdmaMover.kind] if isinstance(target, Link) else []
+
+
+def _character_devices(sys: Path, names: Iterable[str]) -> dict[str, list[str]]:
+    shared = ["rdma_cm"] if (sys / "class/misc/rdma_cm").exists() else []
+    nodes = {name: list(shared) for name in names}
+    for folder in (
+        (*sys.glob("class/infiniband_verbs/uverbs*"), *sys.glob("class/infiniband_mad/umad*")) if nodes else ()
+    ):
+        nodes.get(_read(folder / "ibdev"), []).append(folder.name)
+    return {name: [f"/dev/infiniband/{node}" for node in sorted(own)] for name, own in nodes.items()}
 
 
 def _open() -> Rtnl:
