@@ -72,7 +72,7 @@ class NetdevManager(Generic[S]):
         self._owner = tags.owner(context.driver_name, self.type)
         self._set_up: set[str] = set()
         self.__movers = movers
-        self.__leases = Leases(context.state_dir / "dhcp-leases", context.logger)
+        self.__leases = Leases(context.state_dir / "dhcp-leases", context.logger, wait=1.0)
 
     def inventory(self) -> Inventory:
         """Return all devices. Override this."""
@@ -188,7 +188,7 @@ class NetdevManager(Generic[S]):
     @hookimpl
     def verify_devices(self, request: VerifyDevices) -> Sequence[Verified]:
         """Report an attached link's new DHCP lease, and what has become of its RDMA devices."""
-        results = [Verified() for record in request.records]
+        results = [Verified(attached=links.current(record, self.__leases)) for record in request.records]
         return Companions(self.context.host, self.__movers).verify(request.records, results)
 
     @hookimpl

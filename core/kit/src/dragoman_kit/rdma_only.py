@@ -91,7 +91,7 @@ class RdmaOnly:
             if not self._mover.is_on_host(each.name):
                 raise DeviceError(f"RDMA device {each.name} of {address} is in another network namespace")
         state = rdma.to_state(found) | {"guid": Facts.read(self._sys, found[0].name).guid}
-        return Prepared(state=state, target=InPlace(name="") if rdma.is_exclusive(self._sys) else None)
+        return Prepared(state=state, target=InPlace() if rdma.is_exclusive(self._sys) else None)
 
     def current(self, record: Record, known: Sequence[Instance] | None = None) -> list[Instance]:
         """Return a prepared function's RDMA devices as they are now. ``known`` is the result of ``rdma.instances``."""

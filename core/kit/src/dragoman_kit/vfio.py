@@ -42,7 +42,7 @@ def container_edits(context: Context, function: Function, others: Iterable[Funct
     """
     claim = [each for each in (*others, function) if each.allocation.claim_uid == function.allocation.claim_uid]
     claim.sort(key=lambda each: (each.allocation.request, each.address))
-    env = {}
+    env: dict[str, str] = {}
     for name in _variables(context, function):
         info = {each.address: _info(context.host.sys, each) for each in claim if name in _variables(context, each)}
         env |= {name: ",".join(info), f"{name}_INFO": json.dumps(info, separators=(",", ":"))}
