@@ -128,5 +128,21 @@ async def test_a_container_sees_its_metadata_at_the_path_of_the_protocol_and_the
     await node.drain()
 
 
+async def test_a_power_cut_ends_everything_without_notice_and_the_pod_starts_again(node: SandboxNode) -> None:
+    await node.agent.start()
+    node.api.create(demo_objects.pod("web", "nic"))
+    await phase(node, "Running")
+    container = node.pods.container("web")
+
+    async with node.powered_off():
+        assert (node.agent.pid, container.running, status(node)["phase"]) == (None, False, "Pending")
+        assert [path for name in ("run", "cdi", "netns") for path in (node.folder / name).iterdir()] == []
+    await node.agent.start()
+
+    await phase(node, "Running")
+    assert "net1" in [link.name for link in kernel.links(node.pods.netns("web"))]
+    await node.drain()
+
+
 def kernel_mounts() -> str:
     return Path("/proc/self/mountinfo").read_text()

@@ -6,7 +6,8 @@ import asyncio
 import json
 import shutil
 import tempfile
-from collections.abc import Callable, Mapping
+from collections.abc import AsyncIterator, Callable, Mapping
+from contextlib import asynccontextmanager
 from pathlib import Path
 from types import TracebackType
 from typing import Any, Self
@@ -19,6 +20,7 @@ from dragoman_testkit.sandbox.agent_process import AgentProcess
 from dragoman_testkit.sandbox.apiserver import ApiFault, ApiServer
 from dragoman_testkit.sandbox.kubelet import FakeKubelet, Timings
 from dragoman_testkit.sandbox.pod_life import Leaders, Pauses
+from dragoman_testkit.sandbox.pod_records import PodRecords
 from dragoman_testkit.sandbox.pods import Pods
 from dragoman_testkit.sandbox.runtime import FakeRuntime, NriOptions
 
@@ -132,6 +134,30 @@ class SandboxNode:
             self.api.delete("pods", pod["metadata"]["name"], pod["metadata"]["namespace"], grace_seconds=None)
         await self.until(lambda: not self.api.list("pods"), "all pods are gone", limit)
 
+    @asynccontextmanager
+    async def powered_off(self, *, keep_cdi: bool = False) -> AsyncIterator[None]:
+        """Cut the power for the duration of the block: no process is told, and the run and CDI folders are emptied.
+
+        Afterwards the kubelet starts the pods again. The caller starts the agent, and resets what belongs to the
+        kernel: the host's links and the boot ID. ``keep_cdi`` is for a CDI folder on disk, such as /etc/cdi.
+        """
+        if self.agent.pid is not None:
+            await self.agent.kill()
+        await self._stop_pods()
+        await self.kubelet.stop()
+        await self.runtime.close()
+        for folder in (self.folder / "run", *(() if keep_cdi else (self.cdi_dir,))):
+            shutil.rmtree(folder)
+            folder.mkdir()
+        for pod in self.api.list("pods"):
+            PodRecords(self.api, self.name).interrupted(pod)
+        try:
+            yield
+        finally:
+            await self.runtime.start()
+            await self.kubelet.restart()
+            self._leading = asyncio.create_task(self.pods.run())
+
     async def _start(self) -> None:
         for folder in (self.cdi_dir, self.state_dir, self.folder / "run"):
             folder.mkdir(parents=True, exist_ok=True)
@@ -142,10 +168,13 @@ class SandboxNode:
         self._leading = asyncio.create_task(self.pods.run())
         self.settings_file.write_text(yaml.safe_dump(self._all_settings(), sort_keys=False))
 
-    async def _stop(self) -> None:
+    async def _stop_pods(self) -> None:
         if self._leading:
             self._leading.cancel()
             await asyncio.gather(self._leading, return_exceptions=True)
+
+    async def _stop(self) -> None:
+        await self._stop_pods()
         await self.agent.close()
         await self.kubelet.stop()
         await self.runtime.close()

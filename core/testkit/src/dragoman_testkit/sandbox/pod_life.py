@@ -14,6 +14,7 @@ from dataclasses import dataclass, field
 
 from dragoman.aio.clock import Clock
 from dragoman_hookspecs import DragomanError, JsonObject
+from dragoman_testkit.sandbox._confinement import user_of
 from dragoman_testkit.sandbox.apiserver import ApiServer
 from dragoman_testkit.sandbox.kubelet import FakeKubelet, PodSpec, PrepareFailed, UnprepareFailed
 from dragoman_testkit.sandbox.pod_claims import PodClaims
@@ -155,7 +156,9 @@ class PodLife:
         while True:
             try:
                 devices = self._with.kubelet.cdi_devices(spec, name)
-                container = await runtime.create_container(sandbox, name, cdi_devices=devices, argv=command(body))
+                container = await runtime.create_container(
+                    sandbox, name, cdi_devices=devices, argv=command(body), user=user_of(self.pod, body)
+                )
                 await runtime.start_container(container)
             except CreateContainerError as error:
                 self._records.waiting(self.pod, name, "CreateContainerError", str(error), restarts)

@@ -58,6 +58,10 @@ class PodRecords:
         """Report the phase."""
         self._change(pod, phase=phase)
 
+    def interrupted(self, pod: JsonObject) -> None:
+        """Report that the pod's containers have to be created again."""
+        self._change(pod, phase="Pending", containerStatuses=[])
+
     def gone(self, pod: JsonObject) -> None:
         """Remove the pod's object, as the kubelet does when nothing of the pod is left."""
         if self._read(pod):

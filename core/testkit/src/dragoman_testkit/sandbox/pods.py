@@ -30,6 +30,7 @@ class Pods:
             for task in tasks:
                 task.cancel()
             await asyncio.gather(*tasks, return_exceptions=True)
+            self._lives.clear()
 
     def sandbox(self, pod: str, namespace: str = "default") -> FakeSandbox:
         """Find the sandbox of a pod. Raises ``LookupError``."""

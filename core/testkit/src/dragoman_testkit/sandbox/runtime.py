@@ -16,6 +16,7 @@ from types import TracebackType
 from dragoman.aio.clock import Clock
 from dragoman.nri._proto import nri_pb2 as pb
 from dragoman.nri.ttrpc import CallError
+from dragoman_testkit.sandbox._confinement import User
 from dragoman_testkit.sandbox.cdi import CdiRegistry, Edits, Unresolvable
 from dragoman_testkit.sandbox.runtime_container import CreateContainerError, FakeContainer
 from dragoman_testkit.sandbox.runtime_netns import PodNetwork
@@ -69,7 +70,8 @@ class FakeRuntime:
     """The runtime of one node; an async context manager. What it made is gone when it is closed.
 
     ``crio_order``: the network namespace is gone before plugins are told that the sandbox stops. ``nri`` is its NRI
-    side: ``stop`` and ``start`` it to be without NRI for a while.
+    side: ``stop`` and ``start`` it to be without NRI for a while. With ``confines``, which needs real root, a container
+    that is not root runs as its user and sees only its own device nodes.
     """
 
     def __init__(
@@ -87,6 +89,7 @@ class FakeRuntime:
         self.options = options or NriOptions()
         self.nri = NriEnd(nri_socket, self.options, clock, self._pods, self._containers)
         self.crio_order = crio_order
+        self.confines = False
         self._netns_dir = netns_dir
         self._numbers = itertools.count(2)
 
@@ -172,6 +175,7 @@ class FakeRuntime:
         *,
         cdi_devices: Sequence[str] = (),
         argv: Sequence[str] = ("sleep", "infinity"),
+        user: User | None = None,
     ) -> FakeContainer:
         """Create a container: CDI devices first, then plugins are asked. Raises ``CreateContainerError``."""
         edits = self._edits(cdi_devices)
@@ -182,7 +186,7 @@ class FakeRuntime:
             edits.env |= await self.nri.create_container(pod, message)
         except CallError as error:
             raise CreateContainerError(f"failed to get NRI adjustment for container: {_go_text(error)}") from error
-        container = FakeContainer(container_id, name, argv, edits, sandbox.netns_path)
+        container = FakeContainer(container_id, name, argv, edits, sandbox.netns_path, user if self.confines else None)
         sandbox.containers.append(container)
         return container
 

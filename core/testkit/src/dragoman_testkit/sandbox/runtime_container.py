@@ -10,6 +10,7 @@ import tempfile
 from collections.abc import Sequence
 from pathlib import Path, PurePosixPath
 
+from dragoman_testkit.sandbox import _confinement
 from dragoman_testkit.sandbox.cdi import Edits
 from dragoman_testkit.sandbox.runtime_mounts import inside
 
@@ -29,13 +30,24 @@ class FakeContainer:
 
     Mounts are taken when it starts and keep what they show: a file that is replaced later is still the old one inside,
     a folder shows the new file, and a namespace handle stays open until the container ends.
+    With a ``user``, its processes run as that user and see only its own device nodes.
     """
 
-    def __init__(self, container_id: str, name: str, argv: Sequence[str], edits: Edits, netns: Path | None) -> None:
+    def __init__(
+        self,
+        container_id: str,
+        name: str,
+        argv: Sequence[str],
+        edits: Edits,
+        netns: Path | None,
+        user: _confinement.User | None = None,
+    ) -> None:
         self.id = container_id
         self.name = name
         self.env = {"PATH": _PATH, **edits.env}
+        self.device_nodes = edits.device_nodes
         self._argv = tuple(argv)
+        self._confine = _confinement.prefix(user, edits.device_nodes) if user else ()
         self._mounts = edits.sorted_mounts()
         self._netns = netns
         self._held: dict[str, int] = {}
@@ -70,8 +82,9 @@ class FakeContainer:
 
     def output(self) -> str:
         """Return what its process has written so far."""
-        self._output.seek(0)
-        return self._output.read().decode()
+        # The process shares the file's position, so it must not be moved.
+        descriptor = self._output.fileno()
+        return os.pread(descriptor, os.fstat(descriptor).st_size, 0).decode()
 
     async def exec(self, *argv: str) -> str:
         """Run a command beside its process and give what it wrote. Raises ``OSError`` if it fails."""
@@ -111,7 +124,7 @@ class FakeContainer:
         enter = ("nsenter", f"--net={self._netns}", "--") if self._netns else ()
         return await asyncio.create_subprocess_exec(
             *enter,
-            *inside(self._mounts, argv),
+            *inside(self._mounts, (*self._confine, *argv)),
             env=self.env,
             stdin=asyncio.subprocess.DEVNULL,
             stdout=output,

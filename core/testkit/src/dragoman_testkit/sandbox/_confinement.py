@@ -1,0 +1,63 @@
+"""Confine a container as containerd and runc do: its own user, its own /dev, and a read-only /sys. Needs real root.
+
+The CDI library gives a device node the host's numbers and mode, and the container's user as its owner. That is why a
+container that is not root can open ``/dev/vfio/N``, which on the host has mode 0600 and belongs to root.
+"""
+
+from __future__ import annotations
+
+import os
+import shlex
+import stat
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from pathlib import Path
+
+from dragoman_hookspecs import JsonObject
+
+_DEFAULT_NODES = {f"/dev/{name}": f"/dev/{name}" for name in ("null", "zero", "full", "random", "urandom", "tty")}
+_MEMLOCK = 8 << 20
+"""Bytes that a container may lock: systemd's default, which it inherits from the runtime."""
+
+
+@dataclass(frozen=True, slots=True)
+class User:
+    """A container's user. ``capabilities`` only bound what a program with file capabilities may gain."""
+
+    uid: int
+    gid: int
+    capabilities: tuple[str, ...]
+
+
+def user_of(pod: JsonObject, container: JsonObject) -> User | None:
+    """Return the user that the security contexts name; None for root."""
+    context = {**(pod["spec"].get("securityContext") or {}), **(container.get("securityContext") or {})}
+    if not context.get("runAsUser"):
+        return None
+    added = (context.get("capabilities") or {}).get("add") or ()
+    return User(context["runAsUser"], context.get("runAsGroup", 0), tuple(added))
+
+
+def prefix(user: User, device_nodes: Mapping[str, str]) -> Sequence[str]:
+    """Return the command that runs its further arguments confined. ``device_nodes`` maps paths to host paths."""
+    nodes = _DEFAULT_NODES | dict(device_nodes)
+    commands = [
+        ["mount", "-t", "sysfs", "-o", "ro", "sysfs", "/sys"],
+        ["mount", "-t", "tmpfs", "-o", "mode=755", "tmpfs", "/dev"],
+        ["mkdir", "-p", *{str(Path(path).parent) for path in nodes}],
+        *(_mknod(path, Path(host_path).stat()) for path, host_path in nodes.items()),
+        ["chown", f"{user.uid}:{user.gid}", *nodes],
+    ]
+    script = "; ".join((*map(shlex.join, commands), 'exec "$@"'))
+    bounds = ",".join(("-all", *(f"+{name.lower()}" for name in user.capabilities)))
+    return (
+        *("unshare", "--mount", "--propagation", "private", "--", "sh", "-ec", script, "sh"),
+        *("prlimit", f"--memlock={_MEMLOCK}", "--"),
+        *("setpriv", f"--reuid={user.uid}", f"--regid={user.gid}", "--clear-groups", f"--bounding-set={bounds}", "--"),
+    )
+
+
+def _mknod(path: str, host: os.stat_result) -> list[str]:
+    kind = "b" if stat.S_ISBLK(host.st_mode) else "c"
+    numbers = os.major(host.st_rdev), os.minor(host.st_rdev)
+    return ["mknod", "-m", f"{stat.S_IMODE(host.st_mode):o}", path, kind, *map(str, numbers)]
