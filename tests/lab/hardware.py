@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 import subprocess
 import time
+import uuid
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
@@ -12,6 +13,7 @@ from typing import Any
 GUEST_MARK = "dragoman.lab"
 """On the kernel command line of the guest."""
 _NETDEVSIM = Path("/sys/bus/netdevsim")
+_BOOT_ID = Path("/run/boot_id")
 
 
 @dataclass(frozen=True, slots=True)
@@ -73,6 +75,28 @@ def add_netdevsim(name: str, queues: int = 4) -> int:
     [link] = (_NETDEVSIM / f"devices/netdevsim{number}/net").iterdir()
     sh(f"ip link set {link.name} name {name} up")
     return number
+
+
+def vfio_node(function: Path) -> str:
+    """Return the device node of a PCI function's present IOMMU group."""
+    return f"/dev/vfio/{(function / 'iommu_group').resolve().name}"
+
+
+def reload_driver(nic: Nic) -> None:
+    """Unbind a card and bind its default driver, as reloading the module does. Its VFs are destroyed."""
+    (nic.path / "driver/unbind").write_text(nic.address)
+    (nic.path / "driver_override").write_text("\n")
+    Path("/sys/bus/pci/drivers_probe").write_text(nic.address)
+
+
+def boot() -> None:
+    """Leave the kernel as after a boot: another boot ID, and every card probed again, with a new link."""
+    if not _BOOT_ID.exists():
+        sh(f"touch {_BOOT_ID}; mount --bind {_BOOT_ID} /proc/sys/kernel/random/boot_id")
+    _BOOT_ID.write_text(f"{uuid.uuid4()}\n")
+    for nic in NICS.values():
+        reload_driver(nic)
+    reset()
 
 
 def reset() -> None:

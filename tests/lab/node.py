@@ -4,10 +4,11 @@ from __future__ import annotations
 
 import asyncio
 import inspect
+import json
 import signal
 import tempfile
 import time
-from collections.abc import AsyncIterator, Callable
+from collections.abc import AsyncIterator, Callable, Sequence
 from contextlib import asynccontextmanager
 from dataclasses import fields
 from pathlib import Path
@@ -19,8 +20,9 @@ from dragoman.config.model import Limits
 from dragoman_hookspecs import JsonObject, json_key
 from dragoman_kit.files import write_atomic
 from dragoman_testkit.sandbox.agent_process import AgentProcess
+from dragoman_testkit.sandbox.cdi import Edits, Unresolvable
 from dragoman_testkit.sandbox.kubelet import Timings
-from dragoman_testkit.sandbox.node import SandboxNode
+from dragoman_testkit.sandbox.node import DRIVER, SandboxNode
 from dragoman_testkit.sandbox.pod_life import Pauses
 from dragoman_testkit.sandbox.runtime import NriOptions
 from tests.e2e import objects
@@ -31,6 +33,9 @@ TIMEOUT = 120.0
 """Seconds that a test waits for any one state."""
 _FOLDER = Path("/dev/shm/node")
 """In memory, and not below /run, which the sandbox hides from its containers."""
+USER = 1000
+"""The user and group of ``start_unprivileged_pod``."""
+_METADATA = f"/var/run/kubernetes.io/dra-device-attributes/*/nic/net/{DRIVER}-metadata.json"
 _SETTINGS = {
     "deviceManagerConfigs": {},
     "draRegistrationTimeout": TIMEOUT,
@@ -82,6 +87,60 @@ class Lab(Trial):
         """Return whether an address answers a pod, or the node, within two seconds."""
         return "bytes from" in await self.sh(f"ping -n -c 1 -i 0.3 -w 2 {address} || true", pod)
 
+    def start_unprivileged_pod(
+        self, name: str, parameters: JsonObject, request: JsonObject, *, command: str, capabilities: Sequence[str] = ()
+    ) -> None:
+        """Like ``start_pod``, but the container runs a shell command as ``USER`` and sees only its own device nodes."""
+        pod = objects.pod(name, templates={"nic": name})
+        context = {"runAsUser": USER, "runAsGroup": USER, "capabilities": {"drop": ["ALL"], "add": list(capabilities)}}
+        pod["spec"]["containers"][0] |= {"command": ["sh", "-c", command], "securityContext": context}
+        self.apply(objects.template(name, objects.devices([request], [objects.config(parameters)])), pod)
+
+    async def end(self, *pods: str) -> None:
+        """Delete pods and wait until they are gone."""
+        for pod in pods:
+            self.delete_pod(pod)
+        await self.ended(*pods)
+
+    def visible_nodes(self, pod: str) -> set[str]:
+        """Return the device nodes in the folders of /dev that a pod's process sees."""
+        root = Path(f"/proc/{self.node.pods.container(pod).pid}/root")
+        return {f"/{node.relative_to(root)}" for node in root.glob("dev/*/*")}
+
+    async def metadata(self, pod: str) -> JsonObject:
+        """Return the entry of a pod's device in the metadata file, as its container reads it."""
+        document, _ = json.JSONDecoder().raw_decode(
+            await self.node.pods.container(pod).exec("sh", "-c", f"cat {_METADATA}")
+        )
+        return document["requests"][0]["devices"][0]
+
+    async def reports_mac(self, pod: str, mac: str) -> None:
+        """Check that a pod's metadata has this MAC, and wait until the status of its claim has it too."""
+
+        def in_status() -> str | None:
+            [device] = self.claim_of(pod)["status"].get("devices") or [{}]
+            return (device.get("networkData") or {}).get("hardwareAddress")
+
+        assert (await self.metadata(pod))["networkData"]["hardwareAddress"] == mac
+        await self.until(lambda: in_status() == mac, f"the claim of pod {pod} reports {mac}")
+
+    def next_container(self, pod: str) -> Edits | None:
+        """Return what a pod's container would get if it were created again now; None if it is held back."""
+        kubelet, sandbox = self.node.kubelet, self.node.pods.sandbox(pod)
+        devices = kubelet.cdi_devices(kubelet.pods[sandbox.uid], "app")
+        try:
+            return self.node.runtime.cdi.resolve(devices)
+        except Unresolvable:
+            return None
+
+    @asynccontextmanager
+    async def reboot(self, *, keep_cdi: bool = False) -> AsyncIterator[None]:
+        """Cut the power and boot again. The block runs in the new boot, before the kubelet and the agent start."""
+        async with self.node.powered_off(keep_cdi=keep_cdi):
+            await asyncio.to_thread(hardware.boot)
+            yield
+        await self.agent.start()
+
     async def run(self, *arguments: str, **environ: str) -> Output:
         with tempfile.TemporaryDirectory() as folder:
             out, err = (Path(folder, name) for name in ("out", "err"))
@@ -124,6 +183,7 @@ async def running_lab() -> AsyncIterator[Lab]:
     nri = NriOptions(request_timeout=TIMEOUT, registration_timeout=TIMEOUT)
     node = SandboxNode(_FOLDER, settings=_SETTINGS, pauses=Pauses(prepare=2, container=1), timings=timings, nri=nri)
     node.agent = ForkedAgent(settings=node.settings_file, log=node.agent.log, control=_FOLDER / "run/control.sock")
+    node.runtime.confines = True
     async with node:
         lab = Lab(node)
         lab.apply(objects.device_class())

@@ -9,6 +9,7 @@ import yaml
 
 from dragoman_testkit.sandbox.node import DRIVER
 from tests.e2e import objects
+from tests.lab.hardware import vfio_node
 from tests.lab.node import eventually
 from tests.lab.sriov import crash, vfs
 from tests.lab.sriov.vfs import FIRST, SECOND, THIRD
@@ -18,12 +19,6 @@ EXAMPLE = list(yaml.safe_load_all((Path(__file__).parents[3] / "deploy/examples/
 
 def refusal(lab, pod):
     return " ".join(lab.events(pod, "FailedPrepare"))
-
-
-async def end(lab, *pods):
-    for pod in pods:
-        lab.delete_pod(pod)
-    await lab.ended(*pods)
 
 
 async def test_the_example_pods_reach_each_other_in_their_vlan_and_no_pod_in_another(lab):
@@ -41,12 +36,11 @@ async def test_the_example_pods_reach_each_other_in_their_vlan_and_no_pod_in_ano
     await eventually(lambda: lab.pings("sriov-left", "192.0.2.2"), "the pods reach each other")
     assert not await lab.pings("outsider", "192.0.2.1")
     assert await lab.sh("cat /proc/sys/net/ipv4/conf/net1/arp_filter", "sriov-left") == "1\n"
-    # Only the VLAN keeps it out.
-    index = lab.published()[lab.device_of("outsider")]["attributes"]["vfID"]["int"]
-    await lab.sh(f"ip link set ens1f0 vf {index} vlan 100")
-    await eventually(lambda: lab.pings("outsider", "192.0.2.1"), "the outsider reaches the VLAN")
+    # Only the VLAN keeps it out: it does reach its own.
+    await lab.sh("ip link add tagged up link virt1 type vlan id 200; ip address add 192.0.2.4/24 dev tagged")
+    await eventually(lambda: lab.pings("outsider", "192.0.2.4"), "the outsider reaches its VLAN")
 
-    await end(lab, "sriov-left", "sriov-right", "outsider")
+    await lab.end("sriov-left", "sriov-right", "outsider")
     assert [each["vlan_list"] for each in vfs.settings("ens1f0")] == [[{}]] * 4
 
 
@@ -70,7 +64,7 @@ async def test_a_class_grants_trust_a_claim_cannot_and_rejected_settings_name_th
     assert all(word in refusal(lab, "tenant") for word in ("trust", "spoofCheck", "device class"))
     assert "link state enable on VF 2 of pf0: Operation not supported" in refusal(lab, "unsupported")
 
-    await end(lab, "router", "tenant", "unsupported")
+    await lab.end("router", "tenant", "unsupported")
     assert vfs.state() == before
 
 
@@ -81,13 +75,11 @@ async def test_a_dpdk_pod_gets_device_nodes_and_variables_and_its_health_follows
     lab.start_pod("dpdk", {"driver": "vfio-pci", "resourceName": "intel.com/dpdk"}, objects.request(count=2))
     await lab.running("dpdk")
 
-    groups = [f"/dev/vfio/{(vfs.path(index) / 'iommu_group').resolve().name}" for index in (0, 1)]
+    groups = [vfio_node(vfs.path(index)) for index in (0, 1)]
     environment = lab.node.pods.container("dpdk").env
     assert environment["PCIDEVICE_INTEL_COM_DPDK"] == "0000:01:10.0,0000:01:10.2"
     assert json.loads(environment["PCIDEVICE_INTEL_COM_DPDK_INFO"])["0000:01:10.2"]["vfio"]["dev-mount"] == groups[1]
-    devices = [each for file in lab.node.cdi_dir.glob("*.json") for each in json.loads(file.read_text())["devices"]]
-    nodes = {node["path"] for each in devices for node in each["containerEdits"].get("deviceNodes", ())}
-    assert nodes == {"/dev/vfio/vfio", *groups}
+    assert set(lab.node.pods.container("dpdk").device_nodes) == {"/dev/vfio/vfio", *groups}
     assert vfs.driver(0) == vfs.driver(1) == "vfio-pci"
 
     await eventually(lambda: vfs.health(lab, FIRST) == "Healthy: ", "the VF is healthy")
@@ -95,7 +87,7 @@ async def test_a_dpdk_pod_gets_device_nodes_and_variables_and_its_health_follows
     await eventually(lambda: "renamed0 is down" in vfs.health(lab, FIRST), "the VF is unhealthy")
 
     await lab.sh("ip link set renamed0 up")
-    await end(lab, "dpdk")
+    await lab.end("dpdk")
     await lab.sh("ip link set renamed0 name pf0")
     assert vfs.state() == before
 
@@ -112,7 +104,7 @@ async def test_vfs_that_are_removed_under_their_claims_are_unhealthy_and_the_pod
     await eventually(lambda: all("Unhealthy" in vfs.health(lab, each) for each in (FIRST, SECOND)), "VFs are unhealthy")
     await eventually(lambda: "no longer exists" in vfs.health(lab, lab.device_of("dpdk")), "the reason is reported")
     await lab.until(lambda: lab.events("kernel", "DeviceLost"), "the pod has an event")
-    await end(lab, "kernel", "dpdk")
+    await lab.end("kernel", "dpdk")
     await lab.until(lambda: not lab.published(), "the VFs are withdrawn")
     assert vfs.count() == 0
 
@@ -131,7 +123,7 @@ async def test_the_inventory_follows_counts_drivers_names_and_hot_plug(lab):
     await lab.offer(deviceManagerConfigs=vfs.section({"ifName": "pf0", "vfCount": 2}, reconcileVfs=True))
     await eventually(lambda: "postponed: claim default/holder" in "".join(lab.agent.log_tail()), "the change waits")
     assert vfs.count() == 1
-    await end(lab, "holder")
+    await lab.end("holder")
     await lab.until(lambda: SECOND in lab.published(), "the count is changed")
 
     await lab.sh(f"ip link set $(ls {vfs.path(0)}/net) name blue0")
@@ -163,7 +155,7 @@ async def test_the_scheduler_accounts_for_bandwidth_and_the_pf_enforces_it(lab):
 
     lab.start_pod("waiting", request=objects.request(capacity={"requests": {"bandwidth": "200M"}}))
     await lab.until(lambda: "capacity" in lab.scheduling("waiting"), "1050 Mbit/s do not fit")
-    await end(lab, "large")
+    await lab.end("large")
     await lab.running("waiting")
     assert rates() == [0, 0, 200, 250]
 
@@ -177,7 +169,7 @@ async def test_pods_come_and_go_on_three_pfs_at_once(lab):
             await lab.running(pod)
             index = lab.published()[lab.device_of(pod)]["attributes"]["vfID"]["int"]
             assert vfs.settings(pf)[index]["vlan_list"] == [{"vlan": vlan}]
-            await end(lab, pod)
+            await lab.end(pod)
 
     counts = {"pf0": 2, "pf1": 1, "pf2": 1}
     for pf, number in counts.items():
