@@ -65,13 +65,9 @@ class Companions:
         known = rdma.instances(self._host.sys) if anonymous else ()
         return replace(target, companions=found), rdma.to_state(each for each in known if each.name in names)
 
-    def rdma_names(self, record: Record) -> list[str]:
-        """Return the current names of a link's RDMA devices."""
-        return self._rdma.current(record) if self._rdma else []
-
     def before_move_in(self, record: Record, former: JsonObject, netns: Netns) -> JsonObject:
         """Move an RDMA device that recreates its link when it moves, and return the snapshot for the link."""
-        if not self._rdma or not rdma.is_expected(record):
+        if not self._rdma or not rdma.prepared_names(record):
             return former
         if not (names := self._rdma.current(record)):
             raise LinkMissing(_no_rdma_device(former["name"]))
@@ -89,7 +85,7 @@ class Companions:
         """Move the companions after their link, and return what ``verify`` needs in the attached state."""
         for mover, name in self._current(record):
             mover.move_in(name, netns)
-        expected = self._rdma and rdma.is_expected(record)
+        expected = self._rdma and rdma.prepared_names(record)
         return rdma.to_state(rdma.of_record(rdma.instances(self._host.sys), record)) if expected else {}
 
     def move_back(
@@ -97,7 +93,7 @@ class Companions:
     ) -> bool:
         """Return the companions and the link to the host. ``move_link`` takes a snapshot, and decides the result."""
         recreating = (
-            self._rdma if self._rdma and self.rdma_names(record) and self._rdma.recreates_link(former) else None
+            self._rdma if self._rdma and self._rdma_names(record) and self._rdma.recreates_link(former) else None
         )
         if recreating or (netns is None and former["kind"] == "ipoib"):  # A reboot recreates the link too.
             former = _recreated(former)
@@ -106,13 +102,13 @@ class Companions:
                 move_link(former)
         for mover, name in reversed(self._current(record)):
             mover.move_back(name, netns)
-        if recreating and not all(map(recreating.is_on_host, self.rdma_names(record))):
+        if recreating and not all(map(recreating.is_on_host, self._rdma_names(record))):
             raise DeviceError(f"the RDMA device of link {former['name']} is not back on the host yet")
         return move_link(former)
 
     def verify(self, records: Sequence[Record], results: Sequence[Verified]) -> list[Verified]:
         """Add to each result what has become of the RDMA devices of an attached link."""
-        watched = [bool(self._rdma and record.attached and rdma.is_expected(record)) for record in records]
+        watched = [bool(self._rdma and record.attached and rdma.prepared_names(record)) for record in records]
         known = rdma.instances(self._host.sys) if any(watched) else []
         return [
             self._verify(record, result, rdma.of_record(known, record)) if is_watched else result
@@ -133,6 +129,9 @@ class Companions:
         state = attached.state | rdma.to_state(now)
         return result if state == attached.state else replace(result, attached=replace(attached, state=state))
 
+    def _rdma_names(self, record: Record) -> list[str]:
+        return self._rdma.current(record) if self._rdma else []
+
     def _current(self, record: Record) -> list[tuple[Mover, str]]:
         target = record.prepared and record.prepared.target
         prepared = target.companions if isinstance(target, Link) else ()
@@ -140,7 +139,7 @@ class Companions:
             (mover, name)
             for mover in self._movers
             for name in (
-                self.rdma_names(record)
+                self._rdma_names(record)
                 if mover is self._rdma
                 else [each.name for each in prepared if each.kind == mover.kind]
             )

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from dataclasses import replace
 
 from dragoman_hookspecs import AttributeValue, Device, Link, Prepared, Record
@@ -29,12 +29,14 @@ def refresh(device: Device, prepared: Prepared, present: Mapping[str, LinkInfo],
     return _describe(device, prepared, present[prepared.target.name], companions)
 
 
-def changed_attributes(record: Record, rdma_devices: Sequence[str]) -> dict[str, AttributeValue]:
+def changed_attributes(record: Record) -> dict[str, AttributeValue]:
     """Return the current value of each published attribute that is out of date."""
     device, prepared = record.allocation.device, record.prepared
     if prepared is None or not isinstance(prepared.target, Link):
         return {}
-    # The snapshot is taken at each attach, so it is never older than the prepared state.
+    # The snapshot and the attached state are from the last attach or verification, so they are the newer ones.
+    in_pod = rdma.from_state(record.attached.state) if record.attached else []
+    rdma_devices = [each.name for each in in_pod] or rdma.prepared_names(record)
     host = record.snapshot or {"name": prepared.target.name, "mac": prepared.state.get(_MAC)}
     current = {"mac": host["mac"], "rdmaDevice": min(rdma_devices, default=None)}
     current |= {key: host["name"] for key in ("ifName", "kernelIfName") if device.attributes.get(key) == device.link}

@@ -194,8 +194,7 @@ class NetdevManager(Generic[S]):
     @hookimpl
     def device_metadata(self, request: DescribeDevice) -> Metadata:
         """Replace the published link name, MAC and RDMA device, which a reboot or a rebind may have changed."""
-        rdma_devices = Companions(self.context.host, self.__movers).rdma_names(request.record)
-        return Metadata(attributes=_host_link.changed_attributes(request.record, rdma_devices))
+        return Metadata(attributes=_host_link.changed_attributes(request.record))
 
     def _prepare(self, allocation: Allocation, plan: JsonObject) -> tuple[Prepared, bool]:
         """Prepare a device, and also return whether a link was created."""

@@ -10,6 +10,7 @@ driver is bound, and the character devices are renumbered at every move.
 from __future__ import annotations
 
 import contextlib
+import errno
 from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass
 from pathlib import Path
@@ -143,16 +144,17 @@ def from_state(state: JsonObject) -> list[Instance]:
     return [Instance(name=each["name"], parent=each["parent"], nodes=tuple(each["nodes"])) for each in stored]
 
 
-def is_expected(record: Record) -> bool:
-    """Return whether a link was prepared together with an RDMA device."""
-    return bool(_prepared_names(record))
+def prepared_names(record: Record) -> list[str]:
+    """Return the names that a link's RDMA devices had when it was prepared or last recovered."""
+    target = record.prepared and record.prepared.target
+    return [each.name for each in target.companions if each.kind == RdmaMover.kind] if isinstance(target, Link) else []
 
 
 def of_record(known: Sequence[Instance], record: Record) -> list[Instance]:
     """Return the RDMA devices of a prepared link, out of ``instances``."""
     if not record.prepared or not isinstance(record.prepared.target, Link):
         return []
-    names = _prepared_names(record)
+    names = prepared_names(record)
     parents: Collection[str | None]
     if stored := from_state((record.attached or record.prepared).state):
         names, parents = [each.name for each in stored], {each.parent for each in stored}
@@ -181,7 +183,7 @@ class RdmaMover:
 
     def current(self, record: Record) -> list[str]:
         """Return the names that the RDMA devices of a prepared link have now, on the host or in the pod."""
-        return [each.name for each in of_record(instances(self._sys), record)] if is_expected(record) else []
+        return [each.name for each in of_record(instances(self._sys), record)] if prepared_names(record) else []
 
     def device_nodes(self, names: Iterable[str]) -> tuple[DeviceNode, ...]:
         """Return the character devices of these RDMA devices, each once, for ``ContainerEdits``."""
@@ -241,11 +243,6 @@ class RdmaMover:
                 _move(pod, name, home)
 
 
-def _prepared_names(record: Record) -> list[str]:
-    target = record.prepared and record.prepared.target
-    return [each.name for each in target.companions if each.kind == RdmaMover.kind] if isinstance(target, Link) else []
-
-
 def _character_devices(sys: Path, names: Iterable[str]) -> dict[str, list[str]]:
     shared = ["rdma_cm"] if (sys / "class/misc/rdma_cm").exists() else []
     nodes = {name: list(shared) for name in names}
@@ -269,9 +266,16 @@ def _index(socket: Rtnl, name: str) -> int | None:
 def _move(socket: Rtnl, name: str, destination: int) -> bool:
     """Return False if the socket's namespace has no such device."""
     index = _index(socket, name)
-    if index is not None:
+    if index is None:
+        return False
+    try:
         socket.request(messages().RdmaDevice, _SET, {"RDMA_INDEX": index, "RDMA_NET_NS_FD": destination})
-    return index is not None
+    except OSError as error:
+        if error.errno != errno.EOPNOTSUPP:
+            raise
+        # The kernel moves only devices that it can take away from running programs, which excludes EFA.
+        raise DeviceError(f"the driver of RDMA device {name} cannot change namespace; use shared RDMA mode") from error
+    return True
 
 
 def _folders(sys: Path) -> list[Path]:

@@ -138,11 +138,13 @@ class RdmaOnly:
         return Verified(drift=(f"RDMA device {before[0].name} is now named {now[0].name}",))
 
     def attributes(self, record: Record) -> dict[str, AttributeValue]:
-        """Return the attributes that a reboot or a rebind can change, for ``device_metadata``."""
-        values = {
-            "rdmaDevice": min((each.name for each in self.current(record)), default=None),
-            "guid": record.prepared.state.get("guid") if record.prepared else None,
-        }
+        """Return the attributes that a reboot or a rebind can change, for ``device_metadata``.
+
+        They come from the record, which ``verify`` and recovery keep up to date.
+        """
+        state = holder.state if (holder := record.attached or record.prepared) else {}
+        name = min((each.name for each in rdma.from_state(state)), default=None)
+        values = {"rdmaDevice": name, "guid": state.get("guid")}
         return {key: value for key, value in values.items() if value}
 
 
