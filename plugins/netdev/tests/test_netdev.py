@@ -1,14 +1,19 @@
 """The contract on veth links, and discovery on a fake sysfs. tests/lab runs the manager on emulated hardware."""
 
+from dataclasses import replace
+
 import pytest
 
 from dragoman_hookspecs import InvalidConfig
+from dragoman_kit import identity
 from dragoman_kit.netlink import LinkInfo
+from dragoman_kit.rdma import RdmaMover
 from dragoman_netdev import plugin
 from dragoman_netdev.discovery import discover
 from dragoman_netdev.settings import NetdevSettings, Selector
 from dragoman_testkit.bench import Bench
 from dragoman_testkit.contract import ManagerContract
+from dragoman_testkit.rdma import SimulatedRdma
 
 EVERYTHING = [Selector(if_names=("*",))]
 MAC = "02:00:00:00:00:01"
@@ -120,3 +125,45 @@ def test_a_link_that_cannot_be_offered_is_reported_and_affects_no_other(tmp_path
     assert [device.link for device in devices] == ["ens1"]
     for problem, reason in zip(problems, ("vendor", "ens1 also has", "a bridge", "nor a MAC"), strict=True):
         assert reason in problem
+
+
+def test_only_a_nic_that_is_named_exactly_counts_as_selected_by_name(tmp_path, add_nic):
+    links = [add_nic("ens1"), add_nic("ens2", "0000:3c:00.0", "02:00:00:00:00:02")]
+    devices, _ = discover(tmp_path, [*EVERYTHING, Selector(pci_addrs=("3c:00.0",))], links)
+    assert [device.selected_by_name for device in devices] == [False, True]
+
+
+def test_the_link_of_the_default_route_cannot_be_selected():
+    with pytest.raises(InvalidConfig, match=r"selectors\[0\].defaultRoute"):
+        NetdevSettings(selectors=(Selector(default_route=True),))
+
+
+@pytest.fixture
+def azure(tmp_path, add_nic):
+    """A netvsc link and its VF, which has the RDMA device."""
+    vf = replace(add_nic("enP1s1"), parent_bus="pci", parent_device="0000:3b:00.0", master=3)
+    (tmp_path / "bus/vmbus/devices/000d3a00").mkdir(parents=True)
+    (tmp_path / "class/net/eth1/lower_enP1s1").mkdir(parents=True)
+    SimulatedRdma(tmp_path).add("mlx5_0", tmp_path / "bus/pci/devices/0000:3b:00.0", link="enP1s1")
+    return [
+        vf,
+        LinkInfo(index=3, name="eth1", mac=MAC, permanent_mac=MAC, parent_bus="vmbus", parent_device="000d3a00"),
+    ]
+
+
+def test_on_azure_the_netvsc_link_is_offered_with_the_rdma_device_and_pcie_root_of_its_vf(tmp_path, azure):
+    (device,), problems = discover(tmp_path, EVERYTHING, azure)
+    assert (device.link, device.attributes["rdmaDevice"], problems) == ("eth1", "mlx5_0", [])
+    assert device.attributes["resource.kubernetes.io/pcieRoot"] == "pci0000:3a"
+    assert RdmaMover(tmp_path).find(azure[1]) == ["mlx5_0"]
+    assert identity.find(azure[:1], device.identity) is None
+    (alone,), _ = discover(tmp_path, EVERYTHING, azure[1:])
+    assert alone.name == device.name
+    assert identity.find(azure, device.identity) == identity.find(azure, alone.identity) == azure[1]
+
+
+def test_on_azure_the_vf_is_never_offered(tmp_path, azure):
+    devices, (problem,) = discover(tmp_path, [Selector(drivers=("mlx5_core",))], azure)
+    assert (devices, problem.endswith("select eth1")) == ([], True)
+    (tmp_path / "class/net/enP1s1/master").symlink_to("in-a-pod")
+    assert discover(tmp_path, EVERYTHING, azure[:1]) == ([], [])

@@ -1,9 +1,10 @@
-"""Device manager that moves selected host interfaces, with their RDMA devices, into pods."""
+"""Device manager that gives pods the host's NICs, as interfaces or through vfio, and its RDMA devices."""
 
 from __future__ import annotations
 
 from dragoman_hookspecs import LINK_PARAMETERS, DeviceManager
 from dragoman_netdev.manager import Netdev
+from dragoman_netdev.parameters import NetdevParameters, check
 from dragoman_netdev.settings import NetdevSettings
 
 plugin = DeviceManager(
@@ -12,5 +13,7 @@ plugin = DeviceManager(
     settings=NetdevSettings,
     create=Netdev,
     applies=LINK_PARAMETERS,
+    parameters=NetdevParameters,
+    check_parameters=check,
     concurrent=16,
 )

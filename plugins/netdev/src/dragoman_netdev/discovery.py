@@ -2,149 +2,138 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
-from dragoman_hookspecs import AttributeValue, Device, DeviceError, FilterValue
+from dragoman_hookspecs import AttributeValue, Device, DeviceError
 from dragoman_kit import hardware, identity, pci, rdma, tags
 from dragoman_kit.netlink import LinkInfo
-from dragoman_netdev.settings import Selector
+from dragoman_kit.rdma_only import Facts
+from dragoman_kit.selectors import Selected, Selector, select
+from dragoman_netdev import functions
 
 _IMMOVABLE = frozenset({"bond", "bridge", "openvswitch", "team", "vrf"})
-_REPRESENTOR = re.compile(r"(c\d+)?pf\d+([vs]f\d+)?")
-"""``phys_port_name`` of a switchdev representor (Documentation/networking/representors.rst)."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class _Nic:
-    """``virtual``: no hardware is behind the link. ``multiport``: its hardware has further links."""
+    """``multiport``: its hardware has further links. ``twins``: the other links with its MAC."""
 
-    link: LinkInfo
-    driver: str | None
-    function: pci.PciDevice | None = None
-    virtual: bool = False
-    multiport: bool = False
+    selected: Selected
+    multiport: bool
+    twins: Sequence[LinkInfo]
+
+    @property
+    def link(self) -> LinkInfo:
+        return self.selected.link
+
+    @property
+    def virtual(self) -> bool:
+        return self.selected.device is None
+
+    @property
+    def vf(self) -> LinkInfo | None:
+        """The VF that accelerates a netvsc link, and follows it into a pod."""
+        vfs = (twin for twin in self.twins if twin.parent_bus == "pci" and hardware.is_netvsc(self.link))
+        return next(vfs, None)
+
+    @property
+    def identity(self) -> str:
+        if self.vf:
+            return f"vmbus:{self.link.parent_device}"
+        return f"mac:{_mac(self.link)}" if self.multiport else identity.identify(self.link)
+
+    @property
+    def name(self) -> str:
+        """Hardware is not named after its link: it may return from a pod under the pod's name for it."""
+        if self.virtual:
+            return tags.device_name(f"nic-{self.link.name}")
+        if self.selected.function and not self.multiport:
+            return functions.device_name(self.selected.function.address)
+        return "nic-" + _mac(self.link).replace(":", "")
 
 
 def discover(sys: Path, selectors: Sequence[Selector], links: Sequence[LinkInfo]) -> tuple[list[Device], list[str]]:
     """Return the devices, and the reason for each selected link that cannot be offered."""
     devices, problems = [], []
     rdma_devices = rdma.devices(sys)
-    by_mac: dict[str | None, list[LinkInfo]] = {}
+    by_mac: dict[str, list[LinkInfo]] = {}
     for link in links:
-        by_mac.setdefault(link.permanent_mac or link.mac, []).append(link)
+        by_mac.setdefault(_mac(link), []).append(link)
     for link in links:
         try:
-            if nic := _select(sys, selectors, link):
-                _check_movable(nic, by_mac[link.permanent_mac or link.mac])
-                devices.append(_device(sys, nic, rdma_devices))
+            if selected := select(sys, selectors, link):
+                multiport = selected.device is not None and hardware.link_count(sys, selected.device) > 1
+                twins = [other for other in by_mac[_mac(link)] if other is not link]
+                nic = _Nic(selected=selected, multiport=multiport, twins=twins)
+                if _is_offered(sys, selectors, nic):
+                    devices.append(_device(sys, nic, rdma_devices))
         except (OSError, DeviceError) as error:
             problems.append(f"link {link.name} is not offered: {error}")
     return devices, problems
 
 
-def _select(sys: Path, selectors: Sequence[Selector], link: LinkInfo) -> _Nic | None:
-    candidates = [selector for selector in selectors if selector.matches_name(link)]
-    if not candidates or identity.tag_of(link) is not None:
-        return None
-    nic = _inspect(sys, link)
-    if nic.virtual:
-        candidates = [selector for selector in candidates if selector.asks_for_virtual(link)]
-    elif _is_representor(sys, link.name):
-        return None
-    return nic if any(selector.matches_hardware(nic.driver, nic.function) for selector in candidates) else None
-
-
-def _inspect(sys: Path, link: LinkInfo) -> _Nic:
-    device = hardware.device_of(sys, link)
-    if device is None:
-        return _Nic(link=link, driver=link.kind, virtual=True)
-    driver = sys / device / "driver"
-    address = pci.address_of_link(sys, link.name)
-    return _Nic(
-        link=link,
-        driver=driver.readlink().name if driver.is_symlink() else None,
-        function=pci.read(sys, address) if address else None,
-        multiport=hardware.link_count(sys, device) > 1,
-    )
-
-
-def _identity(nic: _Nic) -> str:
-    return f"mac:{nic.link.permanent_mac or nic.link.mac}" if nic.multiport else identity.identify(nic.link)
-
-
-def _check_movable(nic: _Nic, same_mac: Sequence[LinkInfo]) -> None:
+def _is_offered(sys: Path, selectors: Sequence[Selector], nic: _Nic) -> bool:
+    """Raises ``DeviceError`` where the administrator should learn why not."""
     link = nic.link
     if link.kind in _IMMOVABLE:
         raise DeviceError(f"the kernel does not move a {link.kind} link between network namespaces")
-    if not _identity(nic).startswith("mac:"):
-        return
+    if link.parent_bus == "pci" and (netvsc := next(filter(hardware.is_netvsc, nic.twins), None)):
+        if select(sys, selectors, netvsc):
+            return False
+        raise DeviceError(f"it is the VF of {netvsc.name} and follows that link everywhere; select {netvsc.name}")
+    if link.master and (master := sys / "class/net" / link.name / "master").is_symlink() and not master.exists():
+        return False  # Before Linux 6.12 a VF stays behind, as a port of the netvsc link in the pod.
+    if not nic.identity.startswith("mac:"):
+        return True
     if not (link.mac or "").strip("0:"):
         raise DeviceError("it has neither a PCI address nor a MAC address to be recognised by")
     # Hardware keeps its identity when a VLAN on top of it inherits the MAC.
-    if twins := [other.name for other in same_mac if other != link and (other.permanent_mac or not link.permanent_mac)]:
+    if twins := [other.name for other in nic.twins if other.permanent_mac or not link.permanent_mac]:
         raise DeviceError(f"it is recognised by its MAC address, which {twins[0]} also has; give it one of its own")
-
-
-def _name(nic: _Nic) -> str:
-    """Hardware is not named after its link: it may return from a pod under the pod's name for it."""
-    if nic.virtual:
-        return tags.device_name(f"nic-{nic.link.name}")
-    if nic.function and not nic.multiport:
-        return "nic-" + re.sub("[:.]", "-", nic.function.address)
-    return "nic-" + (nic.link.permanent_mac or nic.link.mac or "").replace(":", "")
+    return True
 
 
 def _device(sys: Path, nic: _Nic, rdma_devices: Sequence[rdma.RdmaDevice]) -> Device:
-    link, function = nic.link, nic.function
+    link, function, driver = nic.link, nic.selected.function, nic.selected.driver
     rdma_names = rdma.of_link(rdma_devices, link.name, function.address if function else None)
-    speed = "" if nic.virtual else _read(sys, link.name, "speed")
+    topology: dict[str, AttributeValue] = {}
+    if nic.vf and nic.vf.parent_device:
+        rdma_names += rdma.of_link(rdma_devices, nic.vf.name, nic.vf.parent_device)
+        topology = pci.read(sys, nic.vf.parent_device).standard_attributes()
     attributes: dict[str, AttributeValue | None] = {
         "ifName": link.name,
         "mac": link.mac,
         "mtu": link.mtu,
-        "speed": int(speed) if speed.isdigit() else None,
+        "speed": None if nic.virtual else _speed(sys, link.name),
         "carrier": link.carrier,
-        "driver": nic.driver,
+        "driver": driver,
         "rdma": bool(rdma_names),
         "rdmaDevice": min(rdma_names, default=None),
     }
-    filters: dict[str, FilterValue] = {"ifNames": frozenset({link.name, *link.altnames}), "drivers": nic.driver or ""}
-    parents: list[str] = []
-    if function:
-        attributes |= {"vendor": function.vendor, "product": function.device, **function.standard_attributes()}
-        filters |= {
-            "pciAddrs": function.address,
-            "vendorIDs": _ids(function.vendor),
-            "deviceIDs": _ids(function.device),
-        }
-    if function and function.physical_function:
-        parents = [name for name in pci.link_names(sys, function.physical_function) if not _is_representor(sys, name)]
-        filters["pfNames"] = frozenset(parents)
-    return Device(
-        name=_name(nic),
-        identity=_identity(nic),
+    if rdma_names:
+        facts = Facts.read(sys, min(rdma_names))
+        attributes |= {"linkLayer": facts.link_layer, "guid": facts.guid}
+    device = Device(
+        name=nic.name,
+        identity=nic.identity,
         link=link.name,
-        depends_on=tuple(parents),
-        attributes={name: value for name, value in attributes.items() if value is not None},
-        filter_values=filters,
+        selected_by_name=nic.selected.by_name,
+        attributes={name: value for name, value in attributes.items() if value is not None} | topology,
+        filter_values={"ifNames": frozenset({link.name, *link.altnames}), "drivers": driver or ""},
         unhealthy=f"link {link.name} has no carrier" if link.up and not (link.carrier or nic.virtual) else "",
     )
+    return functions.with_function(sys, device, function) if function else device
 
 
-def _ids(pci_id: str) -> frozenset[str]:
-    return frozenset({pci_id, pci_id.removeprefix("0x")})
+def _mac(link: LinkInfo) -> str:
+    return link.permanent_mac or link.mac or ""
 
 
-def _is_representor(sys: Path, name: str) -> bool:
-    return _REPRESENTOR.fullmatch(_read(sys, name, "phys_port_name")) is not None
-
-
-def _read(sys: Path, link: str, attribute: str) -> str:
-    """Return "" if the driver has no value, which sysfs reports as an error."""
+def _speed(sys: Path, link: str) -> int | None:
     try:
-        return (sys / "class/net" / link / attribute).read_text().strip()
-    except OSError:
-        return ""
+        text = (sys / "class/net" / link / "speed").read_text().strip()
+    except OSError:  # This is how a driver says that it has no value.
+        return None
+    return int(text) if text.isdigit() else None

@@ -1,44 +1,252 @@
-"""The netdev manager. The kit's base class moves and restores the links."""
+"""The hooks of the netdev manager.
+
+A claim uses its device in one of three ways: as a link, which the kit's base class moves and restores; through vfio;
+or as an RDMA device without a link. It has a plan only if vfio is involved, as the claim's driver or the host's.
+"""
 
 from __future__ import annotations
 
-from dragoman_hookspecs import ContainerEdits, Context, DescribeDevice, Inventory, Link, WatchDevices, hookimpl
+from collections.abc import Iterable, Sequence
+from dataclasses import replace
+
+from dragoman_hookspecs import (
+    Allocation,
+    AttachDevice,
+    Attached,
+    AttributeValue,
+    CheckConfig,
+    ContainerEdits,
+    Context,
+    DescribeDevice,
+    DetachDevice,
+    Device,
+    DeviceError,
+    FreeDevice,
+    InvalidConfig,
+    Inventory,
+    JsonObject,
+    Metadata,
+    NetworkData,
+    PlanDevice,
+    Prepared,
+    Record,
+    RecoverDevices,
+    Recovered,
+    Recovery,
+    SetupDevice,
+    Start,
+    Verified,
+    VerifyDevices,
+    WatchDevices,
+    hookimpl,
+)
+from dragoman_kit import identity, rdma, vfio
 from dragoman_kit.configure import step
+from dragoman_kit.events import watch_links
 from dragoman_kit.manager import NetdevManager
 from dragoman_kit.netlink import Netlink
+from dragoman_kit.pci_drivers import VFIO_PCI
 from dragoman_kit.rdma import RdmaMover
+from dragoman_kit.rdma_only import RdmaOnly
+from dragoman_netdev import binding, functions, parameters
+from dragoman_netdev.binding import Nic, Plan
 from dragoman_netdev.discovery import discover
+from dragoman_netdev.functions import is_rdma_only
+from dragoman_netdev.parameters import uses_vfio
 from dragoman_netdev.settings import NetdevSettings
 
 
 class Netdev(NetdevManager[NetdevSettings]):
-    """Offers the host interfaces that the settings select."""
+    """Offers the host's NICs and RDMA devices that the settings select."""
 
     type = "netdev"
 
-    def __init__(self, context: Context, settings: NetdevSettings) -> None:
-        self._rdma = RdmaMover(context.host.sys)
+    def __init__(self, context: Context, settings: NetdevSettings, *, mover: RdmaMover | None = None) -> None:
+        self._rdma = mover or RdmaMover(context.host.sys)
+        self._rdma_only = RdmaOnly(context.host.sys, self._rdma)
+        self._held: dict[str, Record] = {}
+        """By device name. Threads share it: read it through ``_records``."""
         super().__init__(context, settings, movers=[self._rdma])
 
+    @hookimpl
+    def start(self, request: Start) -> None:
+        """Learn which devices are held."""
+        self._held = {record.allocation.device.name: record for record in request.records}
+
     def inventory(self) -> Inventory:
-        """Return the selected links that are on the host now; core keeps publishing those in pods."""
+        """Return the selected devices that are on the host now; core keeps publishing those in pods."""
         if not self.settings.selectors:
             return Inventory(devices=())
         with step("list the host's links"), Netlink() as netlink:
-            devices, problems = discover(self.context.host.sys, self.settings.selectors, netlink.links())
-        return Inventory(devices=tuple(devices), warnings=tuple(problems))
+            nics, problems = discover(self.context.host.sys, self.settings.selectors, netlink.links())
+            others, more = self._without_link()
+        # A function that changed its driver between the two looks is in both lists.
+        names = {nic.name for nic in nics}
+        devices = (*nics, *(device for device in others if device.name not in names))
+        return Inventory(devices=devices, warnings=(*problems, *more))
 
     @hookimpl
     def watch_devices(self, request: WatchDevices) -> None:
-        """Follow link events, unless nothing is selected."""
-        if self.settings.selectors:
-            super().watch_devices(request)
-        else:
+        """Follow link events, unless nothing is selected. RDMA ports and vfio cause none, so they are polled."""
+        if not self.settings.selectors:
             request.stopped.wait()
+            return
+        rdma_class = self.context.host.sys / "class/infiniband"
+        watch_links(request.changed, request.stopped, poll=lambda: (set(rdma_class.glob("*")), self._without_link()))
+
+    @hookimpl
+    def check_config(self, request: CheckConfig) -> InvalidConfig | None:
+        """Refuse parameters that need a link where the pod gets none."""
+        faults = tuple(parameters.check_for_device(request.allocation))
+        return InvalidConfig(faults) if faults else super().check_config(request)
+
+    @hookimpl
+    def plan_device(self, request: PlanDevice) -> JsonObject:
+        """Record the driver and the link of a NIC that is, or will be, bound to vfio."""
+        allocation = request.allocation
+        if uses_vfio(allocation) or functions.rests_on_vfio(allocation.device):
+            return Nic(self.context, allocation.device).plan(use_vfio=uses_vfio(allocation)).to_json()
+        return {}
+
+    @hookimpl
+    def setup_device(self, request: SetupDevice) -> Prepared:
+        """Find the device, and bind it to the driver that the claim wants."""
+        return self._set_up_device(Record(allocation=request.allocation, plan=request.plan))
+
+    @hookimpl
+    def attach_device(self, request: AttachDevice) -> Attached:
+        """Move the link, or in exclusive mode the RDMA device that has none."""
+        if is_rdma_only(request.record.allocation.device):
+            return self._rdma_only.attach(request.record, request.netns)
+        return super().attach_device(request)
+
+    @hookimpl
+    def detach_device(self, request: DetachDevice) -> JsonObject:
+        """Undo ``attach_device``."""
+        if is_rdma_only(request.record.allocation.device):
+            return self._rdma_only.detach(request.record, request.netns)
+        return super().detach_device(request)
+
+    @hookimpl
+    def free_device(self, request: FreeDevice) -> None:
+        """Restore what the plan recorded."""
+        device = request.record.allocation.device
+        if request.record.plan:
+            Nic(self.context, device).restore(Plan.from_json(request.record.plan))
+        self._held.pop(device.name, None)
+
+    @hookimpl
+    def recover_devices(self, request: RecoverDevices) -> Sequence[Recovered]:
+        """Bind drivers again, and look up IOMMU groups, RDMA devices and links again."""
+        self._held.update((record.allocation.device.name, record) for record in request.records)
+        nics = tuple(filter(_is_host_link, request.records))
+        of_nics = iter(super().recover_devices(replace(request, records=nics)))
+        return [next(of_nics) if _is_host_link(each) else self._recover_function(each) for each in request.records]
+
+    @hookimpl
+    def verify_devices(self, request: VerifyDevices) -> Sequence[Verified]:
+        """Check drivers, IOMMU groups, RDMA devices and leases."""
+        results = list(super().verify_devices(request))
+        needs_rdma = any(is_rdma_only(record.allocation.device) for record in request.records)
+        known = rdma.instances(self.context.host.sys) if needs_rdma else []
+        for index, record in enumerate(request.records):
+            if is_rdma_only(record.allocation.device):
+                results[index] = self._rdma_only.verify(record, known)
+            elif record.prepared and uses_vfio(record.allocation):
+                results[index] = Verified(lost=Nic(self.context, record.allocation.device).problem(record.prepared))
+        return results
+
+    @hookimpl
+    def device_metadata(self, request: DescribeDevice) -> Metadata:
+        """Return what differs from the published device."""
+        record = request.record
+        if is_rdma_only(record.allocation.device):
+            return Metadata(attributes=self._rdma_only.attributes(record))
+        if record.prepared and uses_vfio(record.allocation):
+            return _vfio_metadata(record.allocation, record.prepared.state[binding.MAC])
+        metadata = super().device_metadata(request)
+        if driver := record.prepared and record.prepared.state.get("driver"):
+            return replace(metadata, attributes={**metadata.attributes, "driver": driver})
+        return metadata
 
     @hookimpl
     def container_edits(self, request: DescribeDevice) -> ContainerEdits:
-        """Add the character devices of the link's RDMA devices."""
-        target = request.record.prepared and request.record.prepared.target
-        companions = target.companions if isinstance(target, Link) else ()
-        return ContainerEdits(device_nodes=self._rdma.device_nodes(each.name for each in companions))
+        """Return the vfio or RDMA device nodes, and for a PCI function the ``PCIDEVICE_…`` variables."""
+        record, ours = request.record, parameters.own(request.record.allocation.parameters)
+        if function := self._function(record):
+            claim = (each for each in self._records() if each.allocation.claim_uid == record.allocation.claim_uid)
+            return vfio.container_edits(self.context, function, filter(None, map(self._function, claim)))
+        extra = vfio.vhost_nodes() if ours.need_vhost_net else ()
+        return ContainerEdits(device_nodes=(*self._rdma.device_nodes(self._rdma.current(record)), *extra))
+
+    def _records(self) -> Iterable[Record]:
+        return self._held.copy().values()
+
+    def _without_link(self) -> tuple[list[Device], list[str]]:
+        held = {functions.address_of(record.allocation.device) or "" for record in self._records() if record.plan}
+        return functions.discover(self.context.host.sys, self.settings.selectors, held)
+
+    def _set_up_device(self, record: Record) -> Prepared:
+        allocation, device = record.allocation, record.allocation.device
+        nic = Nic(self.context, device)
+        self._held[device.name] = record  # From now on a scan must not take the NIC for one that rests on vfio.
+        if is_rdma_only(device):
+            nic.require_present()
+            prepared = self._rdma_only.prepare(functions.address_of(device) or "")
+        elif uses_vfio(allocation):
+            prepared = nic.bind_vfio(record.prepared.state[binding.MAC] if record.prepared else record.plan["mac"])
+        elif record.plan:
+            link = nic.bind_kernel()
+            device = replace(device, link=link.name, link_source=None, identity=identity.identify(link))
+            prepared = super().setup_device(SetupDevice(allocation=replace(allocation, device=device), plan={}))
+            prepared = replace(prepared, state=prepared.state | {"driver": nic.driver()})
+        else:
+            prepared = super().setup_device(SetupDevice(allocation=allocation, plan={}))
+        self._held[device.name] = replace(record, prepared=prepared)
+        return prepared
+
+    def _recover_function(self, record: Record) -> Recovered:
+        if record.attached or record.snapshot or record.netns:
+            return Recovered(outcome=Recovery.INTACT)  # It may be in a pod, and is verified there.
+        try:
+            was_unbound = uses_vfio(record.allocation) and not Nic(self.context, record.allocation.device).is_on_vfio()
+            prepared = self._set_up_device(record)
+        except DeviceError as error:
+            return Recovered(outcome=Recovery.LOST, message=str(error))
+        if was_unbound or prepared != record.prepared:
+            return Recovered(outcome=Recovery.RESTORED, prepared=prepared)
+        return Recovered(outcome=Recovery.INTACT)
+
+    def _function(self, record: Record) -> vfio.Function | None:
+        """A link gets variables only on request: they could replace those of a VF in the same request."""
+        device, ours = record.allocation.device, parameters.own(record.allocation.parameters)
+        address, prepared = functions.address_of(device), record.prepared
+        if not address or not prepared or (_is_host_link(record) and not ours.resource_name):
+            return None
+        if is_rdma_only(device):
+            rdma_devices = [each.name for each in self._rdma_only.current(record)]
+        else:
+            rdma_devices = self._rdma.current(record)
+        return vfio.Function(
+            allocation=record.allocation,
+            address=address,
+            resource_name=ours.resource_name,
+            group_node=prepared.state.get(binding.GROUP),
+            rdma_devices=tuple(rdma_devices),
+            vhost_net=bool(ours.need_vhost_net),
+        )
+
+
+def _is_host_link(record: Record) -> bool:
+    """Return whether the device is a link on the host, and the claim uses it as that."""
+    return record.allocation.device.link is not None and not record.plan
+
+
+def _vfio_metadata(allocation: Allocation, mac: str | None) -> Metadata:
+    common = allocation.parameters
+    current: dict[str, AttributeValue]
+    current = {"ifName": "", "mac": mac or "", "rdmaDevice": "", "rdma": False, "driver": VFIO_PCI}
+    return Metadata(
+        attributes={name: value for name, value in current.items() if name in allocation.device.attributes},
+        network_data=NetworkData(interface_name=common.pod_if_name, hardware_address=mac, ips=common.addresses),
+    )

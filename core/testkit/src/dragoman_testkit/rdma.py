@@ -1,0 +1,141 @@
+"""RDMA devices in a fake sysfs tree, for kernels without RDMA. The lab checks its rules against the real kernel."""
+
+from __future__ import annotations
+
+import itertools
+import shutil
+from dataclasses import dataclass
+from pathlib import Path
+
+from dragoman_hookspecs import DeviceError, Netns
+from dragoman_kit import netns as namespaces
+from dragoman_kit import rdma
+
+_PORT_STATES = {"DOWN": 1, "INIT": 2, "ARMED": 3, "ACTIVE": 4}
+
+
+@dataclass(slots=True, kw_only=True)
+class _Device:
+    function: Path
+    link_layer: str
+    link: str | None
+    guid: str
+    state: str = "ACTIVE"
+    uverbs: int = 0
+    pod: Netns | None = None
+
+
+class SimulatedRdma(rdma.RdmaMover):
+    """Pass it to a manager as its ``RdmaMover``. ``sys`` is the root of the tree.
+
+    As in the kernel, a device takes the lowest free ``uverbs`` number whenever it is added or moved, and while it is in
+    a pod the host sees only that node.
+    """
+
+    def __init__(self, sys: Path, *, exclusive: bool = False) -> None:
+        super().__init__(sys)
+        self._devices: dict[str, _Device] = {}
+        self.set_mode(exclusive=exclusive)
+        _write(sys / "class/misc/rdma_cm/dev", "10:58")
+
+    def set_mode(self, *, exclusive: bool) -> None:
+        """Choose the RDMA namespace mode."""
+        _write(self._sys / "module/ib_core/parameters/netns_mode", "N" if exclusive else "Y")
+
+    def add(
+        self,
+        name: str,
+        function: Path,
+        *,
+        link_layer: str = "InfiniBand",
+        link: str | None = None,
+        guid: str = "0000:0000:0000:0000",
+    ) -> None:
+        """Add a device with one active port to the folder of a PCI function. ``link`` is the port's Ethernet link."""
+        self._register(name, _Device(function=function, link_layer=link_layer, link=link, guid=guid))
+
+    def remove(self, name: str) -> None:
+        """Remove a device, as unloading its driver does."""
+        self._unregister(name)
+
+    def rename(self, name: str, new: str) -> None:
+        """Rename a device, as udev does. It keeps its character device."""
+        device = self._unregister(name)
+        self._show(new, device)
+
+    def set_port_state(self, name: str, state: str) -> None:
+        """Set ``DOWN``, ``INIT``, ``ARMED`` or ``ACTIVE``."""
+        device = self._unregister(name)
+        device.state = state
+        self._show(name, device)
+
+    def name_of(self, function: Path) -> str:
+        """Return the name of a function's device."""
+        return next(name for name, device in self._devices.items() if device.function == function)
+
+    def nodes_of(self, name: str) -> set[str]:
+        """Return the character devices that a program needs for a device."""
+        return {"/dev/infiniband/rdma_cm", f"/dev/infiniband/uverbs{self._devices[name].uverbs}"}
+
+    def pod_of(self, name: str) -> Netns | None:
+        """Return the namespace that a device is in; None for the host's."""
+        return self._devices[name].pod
+
+    def is_on_host(self, name: str) -> bool:
+        """Return whether the host sees the device."""
+        return name in self._devices and self.pod_of(name) is None
+
+    def move_in(self, name: str, netns: Netns) -> None:
+        """Move a device into a pod, in exclusive mode."""
+        if not namespaces.same(netns):
+            raise DeviceError(f"cannot move RDMA device {name} into the pod: its namespace is gone")
+        if name not in self._devices or self.pod_of(name) not in (None, netns):
+            raise DeviceError(f"RDMA device {name} is not on the host")
+        if rdma.is_exclusive(self._sys) and self.is_on_host(name):
+            self.move(name, netns)
+
+    def move_back(self, name: str, netns: Netns | None) -> None:
+        """Return a device from that pod. One whose pod has ended is returned in any case, as the kernel does."""
+        pod = self.pod_of(name) if name in self._devices else None
+        if pod is not None and (pod == netns or not namespaces.same(pod)):
+            self.move(name, None)
+
+    def move(self, name: str, netns: Netns | None) -> None:
+        """Move a device, as ``rdma dev set`` does. Override this to add what its driver does at a move."""
+        device = self._unregister(name)
+        device.pod = netns
+        self._register(name, device)
+
+    def _register(self, name: str, device: _Device) -> None:
+        used = {each.uverbs for each in self._devices.values()}
+        device.uverbs = next(number for number in itertools.count() if number not in used)
+        self._show(name, device)
+
+    def _show(self, name: str, device: _Device) -> None:
+        self._devices[name] = device
+        verbs, folder = self._folders(name, device)
+        _write(verbs / "ibdev", name)
+        (verbs / "device").symlink_to(device.function)
+        if device.pod is not None:
+            return
+        _write(folder / "node_guid", device.guid)
+        _write(folder / "ports/1/state", f"{_PORT_STATES[device.state]}: {device.state}")
+        _write(folder / "ports/1/link_layer", device.link_layer)
+        _write(folder / "ports/1/rate", "200 Gb/sec (4X HDR)")
+        if device.link:
+            _write(folder / "ports/1/gid_attrs/ndevs/0", device.link)
+        (folder / "device").symlink_to(device.function)
+
+    def _unregister(self, name: str) -> _Device:
+        device = self._devices.pop(name)
+        for folder in filter(Path.exists, self._folders(name, device)):
+            shutil.rmtree(folder)
+        return device
+
+    def _folders(self, name: str, device: _Device) -> tuple[Path, Path]:
+        return self._sys / f"class/infiniband_verbs/uverbs{device.uverbs}", self._sys / "class/infiniband" / name
+
+
+def _write(path: Path, text: str) -> None:
+    path.parent.mkdir(parents=True, exist_ok=True)
+    path.write_text(f"{text}\n")

@@ -1,0 +1,189 @@
+"""Binds a NIC to vfio-pci or to its kernel driver for a claim, and back.
+
+Both directions compare with the kernel before every change, so they complete whatever an interrupted call left.
+"""
+
+from __future__ import annotations
+
+import time
+from dataclasses import asdict, dataclass
+
+from dragoman_hookspecs import Context, Device, DeviceError, ForeignLink, JsonObject, Link, Prepared
+from dragoman_kit import hardware, identity, links, multipath, pci, pci_drivers, uplinks, vfio
+from dragoman_kit.configure import step
+from dragoman_kit.netlink import LinkInfo, Netlink
+from dragoman_kit.pci_drivers import VFIO_PCI, Binding, is_vfio
+from dragoman_netdev import functions
+
+GROUP = "vfioGroup"
+MAC = "permanentMac"
+"""The keys of the prepared state under vfio."""
+
+_LINK_SECONDS = 10.0
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Plan:
+    """The NIC as it was before the claim. The ledger stores these field names.
+
+    ``link`` is the kit's snapshot of its link, which unbinding deletes. ``mac`` is the permanent one, which is what a
+    driver in user space reads from the card.
+    """
+
+    binding: Binding
+    link: JsonObject | None
+    mac: str | None
+
+    def to_json(self) -> JsonObject:
+        """Return it as ``plan_device`` must."""
+        return asdict(self)
+
+    @classmethod
+    def from_json(cls, plan: JsonObject) -> Plan:
+        """Read what ``to_json`` returned."""
+        return cls(binding=Binding(**plan["binding"]), link=plan["link"], mac=plan["mac"])
+
+
+class Nic:
+    """The PCI function of a device. All methods raise ``DeviceError``."""
+
+    def __init__(self, context: Context, device: Device) -> None:
+        self._context = context
+        self._sys = context.host.sys
+        self._device = device
+        self._address = functions.address_of(device) or ""
+        self._folder = pci.device_path(self._sys, self._address)
+
+    def plan(self, *, use_vfio: bool) -> Plan:
+        """Check that the claim can have the NIC, and record its state."""
+        self.require_present()
+        if use_vfio:
+            vfio.require_usable(self._sys, self._address)
+        with step(f"read NIC {self._address}"), Netlink() as netlink:
+            if pci_drivers.is_open(self._sys, self._address):
+                raise DeviceError(f"a process has {self._address} open through vfio; stop it")
+            link = self._require_unused(netlink)
+        binding = pci_drivers.binding(self._sys, self._address)
+        if link is None:
+            return Plan(binding=binding, link=None, mac=None)
+        snapshot = links.snapshot(Link(name=link.name, identity=identity.identify(link)), host=self._context.host)
+        return Plan(binding=binding, link=snapshot, mac=link.permanent_mac)
+
+    def bind_vfio(self, mac: str | None) -> Prepared:
+        """Bind it to vfio-pci, unless it is. ``mac`` is its permanent MAC as far as it is known."""
+        self.require_present()
+        if not self.is_on_vfio():
+            vfio.require_usable(self._sys, self._address)
+            with step(f"take the link of NIC {self._address} from the host"), Netlink() as netlink:
+                # After a reboot the host may have begun to use the link, and a VF may have another MAC.
+                if link := self._require_unused(netlink):
+                    mac = link.permanent_mac
+                    multipath.withdraw(netlink, link.index)
+            pci_drivers.bind(self._sys, self._address, Binding(VFIO_PCI, override=VFIO_PCI))
+        return Prepared(state={GROUP: vfio.group_node(self._sys, self._address), MAC: mac})
+
+    def bind_kernel(self) -> LinkInfo:
+        """Bind it to its kernel driver, unless it is, and return its link."""
+        self.require_present()
+        if self.is_on_vfio() or self.driver() is None:
+            pci_drivers.bind_default(self._sys, self._address)
+        return self._wait_for_link()
+
+    def restore(self, plan: Plan) -> None:
+        """Give the host its driver and its link back. A NIC that was removed needs nothing."""
+        if self._absence():
+            return
+        if self.driver() != plan.binding.driver:
+            with step(f"read NIC {self._address}"), Netlink() as netlink:
+                self._require_unused(netlink)
+        elif pci_drivers.is_open(self._sys, self._address):
+            raise DeviceError(f"cannot release {self._address}: a process still has it open through vfio")
+        pci_drivers.bind(self._sys, self._address, plan.binding)
+        if plan.link is not None:
+            self._restore_link(plan.link, plan.mac)
+
+    def problem(self, prepared: Prepared) -> str:
+        """Return why containers can no longer use the vfio nodes that were prepared, or ""."""
+        if absence := self._absence():
+            return absence
+        if not self.is_on_vfio():
+            return f"NIC {self._address} is bound to {self.driver() or 'no driver'}, not to vfio"
+        try:
+            node = vfio.group_node(self._sys, self._address)
+        except DeviceError as error:
+            return str(error)
+        return (
+            "" if node == prepared.state[GROUP] else f"NIC {self._address} is now {node}, not {prepared.state[GROUP]}"
+        )
+
+    def driver(self) -> str | None:
+        """Return the driver that it is bound to."""
+        return pci.driver(self._sys, self._address)
+
+    def is_on_vfio(self) -> bool:
+        """Return whether it is bound to vfio-pci or a variant of it."""
+        return is_vfio(self.driver())
+
+    def require_present(self) -> None:
+        """Raise unless the published card is at its address. After a reboot another may be there."""
+        if absence := self._absence():
+            raise DeviceError(absence)
+
+    def _absence(self) -> str:
+        with step(f"read NIC {self._address}"):
+            try:
+                function = pci.read(self._sys, self._address)
+            except FileNotFoundError:
+                return f"NIC {self._address} no longer exists"
+        same = (function.vendor, function.device) == tuple(map(self._device.attributes.get, ("vendor", "product")))
+        return "" if same else f"{self._address} is now another card ({function.vendor}:{function.device})"
+
+    def _require_unused(self, netlink: Netlink) -> LinkInfo | None:
+        """Return the link, if there is one, unless unbinding the driver would take something from the host or a pod."""
+        what = f"cannot unbind NIC {self._address}"
+        if (self._folder / "virtfn0").is_symlink():
+            raise DeviceError(f"{what}: that would delete its VFs; remove them first")
+        devices = [self._folder, *self._folder.glob("virtio*")]
+        if any(hardware.has_link_elsewhere(self._sys, str(each.relative_to(self._sys))) for each in devices):
+            raise DeviceError(f"{what}: its link is in another network namespace")
+        everything = netlink.links()
+        own = self._own_links(everything)
+        if len(own) > 1:
+            raise DeviceError(f"{what}: that would delete all of {', '.join(link.name for link in own)}")
+        use = uplinks.host_use(netlink, everything).get(own[0].name) if own else None
+        if use and (use.essential or not self._device.selected_by_name):
+            raise DeviceError(f"{what}: {use.reason}")
+        return own[0] if own else None
+
+    def _own_links(self, everything: list[LinkInfo]) -> list[LinkInfo]:
+        """Netlink's answer survives a rename by udev, but it names the hardware only since Linux 5.14."""
+        parents = {self._address, *(each.name for each in self._folder.glob("virtio*"))}
+        names = pci.link_names(self._sys, self._address)
+        return [
+            link for link in everything if (link.parent_device in parents if link.parent_device else link.name in names)
+        ]
+
+    def _wait_for_link(self) -> LinkInfo:
+        """Some drivers, such as iavf, register the link after binding has returned."""
+        deadline = time.monotonic() + _LINK_SECONDS
+        with step(f"look for the link of NIC {self._address}"), Netlink() as netlink:
+            while not (own := self._own_links(netlink.links())):
+                if time.monotonic() > deadline:
+                    raise DeviceError(f"NIC {self._address} has no network interface on the host; see the kernel log")
+                time.sleep(0.05)
+        return own[0]
+
+    def _restore_link(self, snapshot: JsonObject, permanent_mac: str | None) -> None:
+        link = self._wait_for_link()
+        with step(f"read link {link.name}"), Netlink() as netlink:
+            use = uplinks.host_use(netlink, netlink.links()).get(link.name)
+        if use and use.essential:
+            # The host configured the link at a boot and relies on it. An older snapshot could take it down.
+            self._context.logger.warning("NIC %s keeps its present configuration: %s", self._address, use.reason)
+            return
+        mac = None if snapshot["mac"] == permanent_mac else snapshot["mac"]
+        try:
+            links.move_back(snapshot | {"identity": identity.identify(link), "mac": mac}, None, host=self._context.host)
+        except ForeignLink as error:
+            # Names like eth3 go to whichever device appears first. Everything else has been restored.
+            self._context.logger.warning("NIC %s: %s", self._address, error)

@@ -1,0 +1,134 @@
+"""PCI functions as devices. Those without a link are found here: RDMA devices, and NICs that rest on vfio-pci."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Container, Sequence
+from dataclasses import replace
+from pathlib import Path
+
+from dragoman_hookspecs import Device, DeviceError, FilterValue, LinkSource
+from dragoman_kit import hardware, pci, pci_drivers, rdma, selectors, vfio
+from dragoman_kit.rdma_only import Facts
+from dragoman_kit.selectors import Selector
+
+_NETWORK_CLASS = "0x02"
+
+
+def device_name(address: str) -> str:
+    """Return the name of a function, which is the same under every driver, so that it is never offered twice."""
+    return "nic-" + re.sub("[:.]", "-", address)
+
+
+def address_of(device: Device) -> str | None:
+    """Return the address of the function that a device is, or is a port of."""
+    address = device.attributes.get(pci.PCI_BUS_ID)
+    return address if isinstance(address, str) else None
+
+
+def is_whole_function(device: Device) -> bool:
+    """Return False for a virtual link, a netvsc link, and one of several ports."""
+    return device.name == device_name(address_of(device) or "")
+
+
+def is_rdma_only(device: Device) -> bool:
+    """Return whether the device was published as an RDMA device without a link."""
+    return device.link is None and "rdmaDevice" in device.attributes
+
+
+def rests_on_vfio(device: Device) -> bool:
+    """Return whether the device was published as a NIC that the host keeps bound to vfio."""
+    return device.link is None and not is_rdma_only(device)
+
+
+def with_function(sys: Path, device: Device, function: pci.PciDevice) -> Device:
+    """Add the attributes and filter values of a function. A VF depends on its PF's link."""
+    filters: dict[str, FilterValue] = {
+        "pciAddrs": function.address,
+        "vendorIDs": _ids(function.vendor),
+        "deviceIDs": _ids(function.device),
+    }
+    parents: list[str] = []
+    if function.physical_function:
+        names = pci.link_names(sys, function.physical_function)
+        parents = [name for name in names if not selectors.is_representor(sys, name)]
+        filters["pfNames"] = frozenset(parents)
+    attributes = {"vendor": function.vendor, "product": function.device, **function.standard_attributes()}
+    return replace(
+        device,
+        attributes={**device.attributes, **attributes},
+        filter_values={**device.filter_values, **filters},
+        depends_on=tuple(parents),
+    )
+
+
+def discover(sys: Path, selecting: Sequence[Selector], held: Container[str]) -> tuple[list[Device], list[str]]:
+    """Return the selected functions without a link, and the reason for each that cannot be offered.
+
+    ``held`` has the addresses of those that claims have under vfio. Core keeps publishing them as they were.
+    """
+    selecting = [selector for selector in selecting if not selector.if_names]
+    devices, problems = [], []
+
+    def add(address: str, describe: Callable[[Path, Sequence[Selector], pci.PciDevice], Device | None]) -> None:
+        try:
+            if device := describe(sys, selecting, pci.read(sys, address)):
+                devices.append(device)
+        except (OSError, DeviceError) as error:
+            problems.append(f"{address} is not offered: {error}")
+
+    for address in _rdma_without_link(sys) if selecting else ():
+        add(address, _rdma_device)
+    # Such a NIC may belong to a virtual machine or to the host's own DPDK program, so vendor IDs are not enough.
+    selecting = [each for each in selecting if each.pci_addrs or any(map(pci_drivers.is_vfio, each.drivers))]
+    for path in sorted(sys.glob("bus/pci/devices/*")) if selecting else ():
+        if pci_drivers.is_vfio(pci.driver(sys, path.name)) and path.name not in held:
+            add(path.name, _vfio_device)
+    return devices, problems
+
+
+def _rdma_without_link(sys: Path) -> list[str]:
+    addresses = {each.parent for each in rdma.devices(sys) if pci.is_address(each.parent) and not each.links}
+    # The count includes a link that is in a pod.
+    return sorted(each for each in addresses if not hardware.link_count(sys, f"bus/pci/devices/{each}"))
+
+
+def _rdma_device(sys: Path, selecting: Sequence[Selector], function: pci.PciDevice) -> Device | None:
+    if not _is_selected(selecting, function) or not (names := rdma.names_of(sys, function.address)):
+        return None
+    facts = Facts.read(sys, names[0])
+    if facts.link_layer == "Ethernet":  # RoCE needs a link, which its driver is about to create.
+        return None
+    device = _device(sys, function)
+    return replace(device, attributes={**device.attributes, **facts.attributes()}, unhealthy=facts.unhealthy)
+
+
+def _vfio_device(sys: Path, selecting: Sequence[Selector], function: pci.PciDevice) -> Device | None:
+    # Where the PF is visible, the sriov manager binds VFs to vfio and back at any time.
+    if function.physical_function or not _is_selected(selecting, function):
+        return None
+    if not (pci.device_path(sys, function.address) / "class").read_text().startswith(_NETWORK_CLASS):
+        return None
+    if pci_drivers.is_open(sys, function.address):
+        raise DeviceError("a process has it open through vfio")
+    vfio.require_usable(sys, function.address)
+    return _device(sys, function)
+
+
+def _is_selected(selecting: Sequence[Selector], function: pci.PciDevice) -> bool:
+    return any(selector.matches_hardware(function.driver, function) for selector in selecting)
+
+
+def _device(sys: Path, function: pci.PciDevice) -> Device:
+    device = Device(
+        name=device_name(function.address),
+        identity=f"pci:{function.address}",
+        link_source=LinkSource.NONE,
+        attributes={"driver": function.driver or "", "rdma": False},
+        filter_values={"drivers": function.driver or ""},
+    )
+    return with_function(sys, device, function)
+
+
+def _ids(pci_id: str) -> frozenset[str]:
+    return frozenset({pci_id, pci_id.removeprefix("0x")})
