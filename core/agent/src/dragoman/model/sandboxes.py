@@ -15,6 +15,7 @@ class Sandbox:
     pod_name: str
     netns_path: str | None
     ips: tuple[str, ...] = ()
+    runtime_handler: str = ""
 
     def __str__(self) -> str:
         return f"pod {self.label}"

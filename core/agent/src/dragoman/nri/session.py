@@ -59,6 +59,7 @@ def sandbox_of(pod: pb.PodSandbox) -> Sandbox:
         pod_name=pod.name,
         netns_path=path or None,
         ips=tuple(pod.ips),
+        runtime_handler=pod.runtime_handler,
     )
 
 

@@ -16,9 +16,17 @@ from dragoman.model.states import AttachmentState
 from dragoman.reconcile.context import EngineContext
 from dragoman_hookspecs import AttachPending, DeviceError, DragomanError, InPlace, JsonObject, Link, Netns, Prepared
 
+_GVISOR = frozenset({"runsc", "gvisor"})
+"""The handler names of gVisor's documentation and of GKE. The runtime reports nothing else that identifies it."""
+
 
 async def attach(context: EngineContext, row: AllocationRow, sandbox: Sandbox, *, check_names: bool) -> None:
     """Attach a device. The guard stays closed. A failure may leave an ATTACHING row."""
+    if sandbox.runtime_handler in _GVISOR:
+        raise DeviceError(
+            f"{sandbox} runs under gVisor (runtime handler {sandbox.runtime_handler}), which ignores devices that "
+            "arrive after its sandbox has started; use another RuntimeClass"
+        )
     netns = _netns(context, sandbox)
     reads: list[Awaitable[JsonObject | None]] = []
     if check_names:
