@@ -118,7 +118,7 @@ def plugin_problems(plugins: Sequence[JsonObject], settings: Settings) -> Iterat
 
 def device_problems(devices: Sequence[JsonObject]) -> Iterator[Problem]:
     """Find devices that are unhealthy, or withheld for another reason than matching no pool."""
-    unhealthy = (each for each in devices if each["published"] and each["health"] == Health.UNHEALTHY)
+    unhealthy = (each for each in devices if each["published"] and each["health"] == Health.UNHEALTHY.value)
     for note, names in _by_note(unhealthy):
         advice = "check the link and its parent with ip link"
         yield Problem(reason="DeviceUnhealthy", message=f"{names} unhealthy: {note}", advice=advice)
