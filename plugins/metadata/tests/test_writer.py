@@ -84,6 +84,18 @@ def test_one_file_for_each_request_and_none_without_devices(writer: MetadataWrit
     assert [d.name for d in decode(host.read_bytes()).devices()] == ["a", "c"]
 
 
+def test_a_container_that_has_the_file_mounted_sees_longer_and_shorter_updates(
+    writer: MetadataWriter, tmp_path: Path
+) -> None:
+    writer.write_metadata(WriteMetadata(claim=claim(), devices=[device()]))
+    host, _ = mounted(tmp_path)
+    (in_container := tmp_path / "mount").hardlink_to(host)  # pins the inode, as a bind mount does
+    for ips in (("192.0.2.100/24", "2001:db8::100/64"), ("192.0.2.9/24",)):
+        writer.write_metadata(WriteMetadata(claim=claim(), devices=[device(network_data={"ips": list(ips)})]))
+        (seen,) = decode(in_container.read_bytes()).devices()
+        assert seen.network_data.ips == ips
+
+
 def test_the_generation_counts_changes_and_survives_a_new_life(writer: MetadataWriter, tmp_path: Path) -> None:
     request = WriteMetadata(claim=claim(), devices=[device()])
     writer.write_metadata(request)

@@ -57,7 +57,7 @@ class AfterCrash:
         container = Container(id="c1", sandbox_id=sandbox.id, name="main")
         if refusal := await self._agent.sandboxes.create_container(sandbox, container):
             self.problems.append(f"{claim.name} in use: {refusal}")
-        if len(self._agent.opened().attachments_in(sandbox.id)) != len(claim.results or ()):
+        if len(self._agent.opened().attachments_in(sandbox.id)) != len(set(devices) - {"vfio0"}):
             self.problems.append(f"{claim.name} in use: not every device is attached")
 
     async def _give_back(self, claim: Claim) -> None:

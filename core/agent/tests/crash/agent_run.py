@@ -31,6 +31,7 @@ from dragoman_metadata.writer import plugin as metadata
 from dragoman_testkit.fakes.cluster import MemoryEvents, MemoryPodResources, MemoryStatus
 
 from .boundaries import Boundaries, CountedHooks
+from .card import card
 from .world import DRIVER, MADE_KIND, NIC_MAC, POOL, World
 
 BUDGET = 120.0
@@ -50,7 +51,7 @@ class Nic(NetdevManager[NoSettings]):
 
 nic = DeviceManager(type=Nic.type, settings_key="nic", settings=NoSettings, create=Nic)
 
-PLUGINS = (("dummy", dummy), ("macvlan", macvlan), ("metadata", metadata), ("nic", nic))
+PLUGINS = (("dummy", dummy), ("macvlan", macvlan), ("metadata", metadata), ("nic", nic), ("card", card))
 SECTIONS = Sections(
     managers={
         "dummy": {"count": 6, "linkKind": MADE_KIND},
@@ -130,7 +131,7 @@ class AgentRun:
 
     async def open_ledger(self) -> None:
         """Open the ledger and build the engine on it."""
-        self.ledger = Ledger.open(self.world.state, "boot-1", self.boundaries.commit)
+        self.ledger = Ledger.open(self.world.state, f"boot-{self.world.boots}", self.boundaries.commit)
         context = EngineContext(
             driver=DRIVER,
             pool=POOL,

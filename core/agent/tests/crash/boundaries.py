@@ -29,6 +29,7 @@ CALLS = frozenset(
         "detach_device",
         "free_device",
         "recover_devices",
+        "verify_devices",
         "device_metadata",
         "container_edits",
         "write_metadata",

@@ -20,6 +20,7 @@ from dragoman_hookspecs import Link
 from dragoman_kit.netlink import LinkInfo, Netlink
 from dragoman_kit.wire import Entry
 
+from .card import TARGETS
 from .world import DRIVER, NIC, TABLES, World, inside
 
 Picture = Mapping[str, Any]
@@ -94,6 +95,8 @@ def violations(world: World, ledger: Ledger, before: Picture) -> list[str]:
         *_row_violations(rows, attachments),
         *_host_violations(rows, attachments, before),
         *_pod_violations(world, rows, attachments),
+        *_card_violations(world, rows, attachments),
+        *wrong_nodes(world),
         *_cdi_violations(world, rows, attachments),
         *_state_violations(world, rows),
     ]
@@ -112,12 +115,41 @@ def open_guards(world: World, ignore: str = "") -> list[str]:
         (mount,) = device["containerEdits"]["mounts"]
         name = device["name"].rpartition(".")[2]
         for pod in world.pods.values():
-            if pod.netns.path == mount["hostPath"] and name != ignore:
+            if pod.netns.path == mount["hostPath"] and name not in {ignore, *TARGETS}:
                 with pod.entered():
                     links = [link for _, link in socket.if_nameindex()]
                 if inside(name)["name"] not in links:
                     found.append(f"the guard of {name} is open, and its pod has only {links}")
     return found
+
+
+def wrong_nodes(world: World) -> list[str]:
+    """Return the specs that let a container start with a device node or a lease that is not its device's."""
+    groups, leases, found = world.card.read("group"), world.card.read("lease"), []
+    for path in world.cdi_dir.glob(f"{DRIVER}-*.json"):
+        device = json.loads(path.read_bytes())["devices"][0]
+        name, edits = device["name"].rpartition(".")[2], device["containerEdits"]
+        if name == "vfio0" and "-device_" in path.name:
+            if (node := edits["deviceNodes"][0]["path"]) != f"/dev/vfio/{groups.get(name)}":
+                found.append(f"the spec of {name} has {node}, but its group is {groups.get(name)}")
+        elif name in TARGETS and "-guard_" in path.name and leases.get(name) != edits["mounts"][0]["hostPath"]:
+            found.append(f"the guard of {name} is open, but it is leased to {leases.get(name)}")
+    return found
+
+
+def _card_violations(
+    world: World, rows: Iterable[AllocationRow], attachments: Iterable[AttachmentRow]
+) -> Iterator[str]:
+    groups = {row.key.device: row.prepared.state["group"] for row in rows if row.manager == "card" and row.prepared}
+    leases = {each.key.allocation.device: each.netns_path for each in attachments}
+    wanted = {
+        "group": groups,
+        "vlan": dict.fromkeys(groups, "100"),
+        "lease": {name: path for name, path in leases.items() if name in TARGETS},
+    }
+    for what, values in wanted.items():
+        if (now := {name: value for name, value in world.card.read(what).items() if name in TARGETS}) != values:
+            yield f"the card has {what} {now}, not {values}"
 
 
 def _row_violations(rows: Iterable[AllocationRow], attachments: Iterable[AttachmentRow]) -> Iterator[str]:
@@ -174,8 +206,8 @@ def _pod_violations(world: World, rows: Iterable[AllocationRow], attachments: It
         yield f"a device is attached to {path}, which is gone"
     for path, (name, pod) in pods.items():
         wanted = {}
-        for attachment in by_path.get(path, ()):
-            what = inside(attachment.key.allocation.device)
+        for device in {each.key.allocation.device for each in by_path.get(path, ())} - TARGETS.keys():
+            what = inside(device)
             wanted[what["name"]] = what
         with pod.entered():
             links = {link: value for link, value in host_picture()["links"].items() if link != "lo"}

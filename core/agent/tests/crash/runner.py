@@ -30,13 +30,14 @@ from dragoman_hookspecs import (
     Metadata,
     Prepared,
     Recovered,
+    Verified,
     WrittenMetadata,
 )
 
 from .after_crash import AfterCrash
 from .agent_run import PLUGINS, SECTIONS, AgentRun
 from .boundaries import DIED, Boundaries
-from .inspection import Picture, host_picture, open_guards
+from .inspection import Picture, host_picture, open_guards, wrong_nodes
 from .scenarios import SCENARIOS, NewAgent, Scenario, hand_over_lock, serve
 from .world import World, world
 
@@ -113,6 +114,7 @@ def case(folder: Path, scenario: Scenario, number: int) -> dict[str, Any]:
         problems = open_guards(made)
         passed = Child(lambda: live(made, Boundaries(number), scenario.act)).join()
         problems += open_guards(made, ignore=scenario.deleted if number == 1 else "")
+        problems += [] if scenario.resets_card else wrong_nodes(made)
         if scenario.lead_up is None:
             scenario.meanwhile(made)
         return {"passed": passed, "problems": problems + resume(made, scenario, before)}
@@ -188,7 +190,16 @@ def _ended(number: int, child: Child) -> dict[str, list[str]]:
 
 def warm_up() -> None:
     """Build what is otherwise built at the first use of each process: what types mean."""
-    for hint in (Inventory, Prepared, Attached, list[Recovered], Metadata, ContainerEdits, WrittenMetadata):
+    for hint in (
+        Inventory,
+        Prepared,
+        Attached,
+        list[Recovered],
+        list[Verified],
+        Metadata,
+        ContainerEdits,
+        WrittenMetadata,
+    ):
         type_errors(hint, None)
     for _, descriptor in PLUGINS:
         SECTIONS.open(descriptor)

@@ -9,9 +9,10 @@ from dataclasses import dataclass
 from dragoman_kit.netlink import Netlink
 
 from .agent_run import AgentRun
+from .card import TARGETS
 from .world import NIC, World
 
-DEVICES = (NIC, "dummy0", "up0-mv0")
+DEVICES = (NIC, "dummy0", "up0-mv0", *TARGETS)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -32,15 +33,17 @@ class Scenario:
     going: frozenset[str] = frozenset()
     deleted: str = ""
     """A device that the scenario deletes. Its guard is open until the agent's first change."""
+    resets_card: bool = False
+    """Whether the devices without a link are lost. No event announces that, so their specs stay for a while."""
 
 
 def one_claim(world: World) -> None:
-    """One claim of three devices; its pod does not run yet."""
+    """One claim with a device of each kind; its pod does not run yet."""
     world.claim("a", *DEVICES)
 
 
 def one_pod(world: World) -> None:
-    """One claim of three devices, and its pod."""
+    """One claim with a device of each kind, and its pod."""
     world.start_pod(world.claim("a", *DEVICES))
 
 
@@ -108,6 +111,38 @@ async def restore_deleted(agent: AgentRun) -> None:
         await asyncio.sleep(0.01)
     await agent.settled()
     watching.cancel()
+
+
+async def restore_card(agent: AgentRun) -> None:
+    """The card's driver is reloaded under a running pod, and the periodic verification finds that."""
+    await agent.take()
+    await attached(agent, "a")
+    agent.world.card.reset()
+    agent.arm()
+    await verified(agent)
+
+
+async def repair_vlans(agent: AgentRun) -> None:
+    """Somebody clears the VLANs on the host."""
+    await agent.take()
+    await attached(agent, "a")
+    for device in TARGETS:
+        agent.world.card.write(device, "vlan", None)
+    agent.arm()
+    await verified(agent)
+
+
+async def verified(agent: AgentRun) -> None:
+    """Run one round of verification."""
+    engine = agent.current.engine
+    engine.workers.request(await engine.verifier.verify("card"))
+    await agent.settled()
+
+
+async def run_pod(agent: AgentRun) -> None:
+    """Serve a pod until the node loses power."""
+    await agent.take()
+    await attached(agent, "a")
 
 
 async def recover(agent: AgentRun) -> None:
@@ -244,6 +279,9 @@ SCENARIOS = {
     "free": Scenario(setting=one_claim, act=free, going=frozenset({"a"})),
     "free-attached": Scenario(setting=one_pod, act=free_attached, meanwhile=pod_stops, going=frozenset({"a"})),
     "device-deleted": Scenario(setting=one_pod, act=restore_deleted, deleted="dummy0"),
+    "driver-reloaded": Scenario(setting=one_pod, act=restore_card, resets_card=True),
+    "vlan-cleared": Scenario(setting=one_pod, act=repair_vlans),
+    "reboot": Scenario(setting=one_pod, lead_up=run_pod, meanwhile=World.reboot, act=recover, resets_card=True),
     "recovery": Scenario(
         setting=all_unfinished,
         lead_up=leave_all_unfinished,

@@ -31,11 +31,19 @@ SCENARIOS = {
     "free": "the kubelet gives a claim back",
     "free-attached": "the kubelet gives a claim back whose devices are in a pod",
     "device-deleted": "a device is deleted under a running pod",
+    "driver-reloaded": "the devices without a link are lost under a running pod",
+    "vlan-cleared": "settings are changed on the host under a running pod",
+    "reboot": "an agent starts after a reboot",
     "recovery": "an agent recovers from everything that can be unfinished",
     "handover-give-up": "an agent gives up the lock in the midst of calls",
     "handover-take": "an agent takes the lock over, and the one that gave it up takes it back",
 }
-NO_COMMITS = frozenset({"handover-take"})
+UNTOUCHED = {
+    "handover-take": {"commit", "netlink"},
+    "vlan-cleared": {"commit", "netlink"},
+    "driver-reloaded": {"netlink"},
+}
+"""The kinds of boundary that a scenario does not have."""
 
 
 @pytest.fixture
@@ -65,7 +73,7 @@ def test_wherever_the_agent_dies_nothing_is_left_wrong_and_no_guard_is_open_with
         for number, problems in failures.items()
     ]
     assert not told, "\n".join([f"{len(told)} of {report['tried']} places", *told])
-    kinds = {"commit", "hook", "netlink", "file"} - ({"commit", "netlink"} if scenario in NO_COMMITS else set())
+    kinds = {"commit", "hook", "netlink", "file"} - UNTOUCHED.get(scenario, set())
     assert {label.split()[0] for label in boundaries} == kinds
     assert not list(folder.iterdir())
 

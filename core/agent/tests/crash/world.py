@@ -21,6 +21,8 @@ from dragoman_kit.netlink import Netlink
 from dragoman_testkit.fakes.cluster import MemoryClaims
 from dragoman_testkit.netns import Pod, private_host
 
+from .card import Hardware
+
 DRIVER, POOL = "net.dragoman.dev", "node-1"
 NIC, NIC_MAC = "eth1", "02:00:00:00:00:01"
 TABLES = (254, 100)
@@ -71,6 +73,22 @@ class World:
     all_claims: list[Claim] = field(default_factory=list)
     pods: dict[str, Pod] = field(default_factory=dict)
     running: set[str] = field(default_factory=set)
+    boots: int = 1
+
+    @property
+    def card(self) -> Hardware:
+        """The hardware of the devices without a link."""
+        return Hardware(self.folder / "card")
+
+    def reboot(self) -> None:
+        """End all pods, and bring the hardware up as new. The CDI folder survives, as it does on some hosts."""
+        for name in list(self.pods):
+            self.end_pod(self.named(name))
+        with Netlink() as host:
+            host.delete_link(host.link("switch1").index)
+            _add_nic(host)
+        self.card.reset()
+        self.boots += 1
 
     @property
     def state(self) -> Path:
@@ -156,6 +174,7 @@ def world(folder: Path) -> Iterator[World]:
     with private_host():
         _links()
         made = World(folder)
+        made.card.folder.mkdir(parents=True)
         try:
             yield made
         finally:
@@ -166,17 +185,22 @@ def world(folder: Path) -> Iterator[World]:
 def _links() -> None:
     with Netlink() as host:
         host.set_link(1, up=True)
-        host.add_link("eth1", "veth", peer="switch1", address=NIC_MAC)
         host.add_link("up0", "veth", peer="switch0", address="02:00:00:00:00:02")
         index = {link.name: link.index for link in host.links()}
-        host.set_link(index["eth1"], mtu=1400)
-        for name in ("switch0", "switch1", "up0", "eth1"):
+        for name in ("switch0", "up0"):
             host.set_link(index[name], up=True)
         _address(host, index["up0"], "192.168.9.2/24")
         configure.add_route(
             host, index["up0"], configure.route_entry(Route(destination="default", gateway="192.168.9.1"))
         )
-        _dress(host, index["eth1"])
+        _add_nic(host)
+
+
+def _add_nic(host: Netlink) -> None:
+    host.add_link("eth1", "veth", peer="switch1", address=NIC_MAC)
+    host.set_link(host.link("switch1").index, address="02:00:00:00:00:03", up=True)
+    host.set_link(host.link("eth1").index, mtu=1400, up=True)
+    _dress(host, host.link("eth1").index)
     sysctl = Path("/proc/sys/net/ipv4/conf/eth1/rp_filter")
     with netns.opened(netns.own()):
         sysctl.write_text("2")
@@ -192,9 +216,10 @@ def _dress(host: Netlink, index: int) -> None:
         Route(destination="2001:db8:9::/48", gateway="2001:db8::1"),
     ):
         configure.add_route(host, index, configure.route_entry(route))
-    host.add_rule(
-        {"family": 2, "action": 1, "table": TABLES[1], "src": "198.51.100.10", "src_len": 32, "priority": 900}
-    )
+    with contextlib.suppress(FileExistsError):  # a simulated reboot keeps the rules
+        host.add_rule(
+            {"family": 2, "action": 1, "table": TABLES[1], "src": "198.51.100.10", "src_len": 32, "priority": 900}
+        )
     host.add_neighbour(
         {"family": 2, "ifindex": index, "state": 0x80, "dst": "198.51.100.77", "lladdr": "02:00:00:00:00:77"}
     )

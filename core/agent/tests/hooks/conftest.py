@@ -24,6 +24,7 @@ from dragoman_hookspecs import (
     Record,
     Recovered,
     Recovery,
+    Verified,
     Writer,
     WrittenMetadata,
     hookimpl,
@@ -100,6 +101,10 @@ class Full(Plain):
     @hookimpl
     def plan_device(self, request: Any) -> Any:
         return self.answer("plan_device", request, {"planned": True})
+
+    @hookimpl
+    def verify_devices(self, request: Any) -> Any:
+        return self.answer("verify_devices", request, [Verified() for _ in request.records])
 
 
 class Watching(Plain):

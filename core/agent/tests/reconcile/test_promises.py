@@ -10,15 +10,20 @@ from hypothesis import HealthCheck, settings
 from hypothesis import strategies as st
 from hypothesis.stateful import RuleBasedStateMachine, initialize, invariant, rule
 
-from dragoman_hookspecs import DeviceError
+from dragoman.model.sandboxes import Container
+from dragoman_hookspecs import AttachPending, DeviceError, InPlace, Link
 from dragoman_testkit.fakes.node import FakeNode
 
-from .sandboxworld import BUDGET, gate
+from .cardworld import TARGETS, Card, specs
+from .sandboxworld import BUDGET
 
-DEVICES = {"a": ("dummy0", "dummy1"), "b": ("dummy2",)}
-claims, pods = st.sampled_from("ab"), st.sampled_from(["pod", "later"])
+DEVICES = {"a": ("vf0", "queue0", "vfio0"), "b": ("vfio1",), "c": ("rdma0",)}
+claims, pods, devices = st.sampled_from("abc"), st.sampled_from(["pod", "later"]), st.sampled_from(list(TARGETS))
 hooks = st.sampled_from(
-    ["setup_device", "attach_device", "detach_device", "free_device", "write_metadata", "remove_metadata"]
+    [
+        *("setup_device", "attach_device", "detach_device", "free_device", "recover_devices", "verify_devices"),
+        *("write_metadata", "remove_metadata"),
+    ]
 )
 
 
@@ -28,10 +33,13 @@ class Promises(RuleBasedStateMachine):
     def __init__(self):
         super().__init__()
         self.runner = asyncio.Runner()
-        self.node = FakeNode(Path(tempfile.mkdtemp()))
+        self.card, self.boot = Card(), 1
+        self.node = FakeNode(Path(tempfile.mkdtemp()), self.card.manager)
         self.claims = {name: self.node.claim(name, *devices, pod_claim_name=None) for name, devices in DEVICES.items()}
         self.node.source.pods = {f"{name}-later": {name} for name in DEVICES}
-        self.prepared, self.deleted = set(), set()
+        self.prepared = set()
+        self.unnoticed = set()
+        """Devices that are broken, and that the agent has had no chance to notice yet."""
         self.running, self.calls = {}, {}
         self.held, self.tasks = [], []
         self.sandboxes = 0
@@ -82,14 +90,30 @@ class Promises(RuleBasedStateMachine):
         if all(claim != name for claim, _ in self.running):
             self.kubelet(name, call)
 
-    @rule(device=st.sampled_from(["dummy0", "dummy1", "dummy2"]))
-    def delete_link(self, device):
+    @rule()
+    def delete_link(self):
         async def delete():
-            self.node.links.take_out(f"tag:{device}")
+            self.node.links.take_out("tag:vf0")
 
         if self.held:  # the worker may be unable to react
-            self.deleted.add(device)
+            self.unnoticed.add("vf0")
         self.spawn(delete())
+
+    @rule(device=devices, lease_only=st.booleans())
+    def lose(self, device, lease_only):
+        """No event announces this. A container's device nodes are checked before it starts, the rest periodically."""
+        (self.card.leases if lease_only else self.card.groups).pop(device, None)
+        if TARGETS[device] is not None:
+            self.unnoticed.add(device)
+
+    @rule(device=devices)
+    def clear_vlan(self, device):
+        if device in self.card.groups:
+            self.card.drift[device] = ("vlan is 0, not 100",)
+
+    @rule()
+    def wait_for_dhcp(self):
+        self.node.hooks.fail("attach_device", AttachPending("no offer"), times=3, after=True)
 
     @rule(hook=hooks, after=st.booleans())
     def fail(self, hook, after):
@@ -103,18 +127,46 @@ class Promises(RuleBasedStateMachine):
     def release_hooks(self):
         while self.held:
             self.held.pop().set()
-        self.deleted.clear()
 
     @rule()
     def kill(self):
         for task in asyncio.all_tasks(self.runner.get_loop()):
             task.cancel()
-        self.node = self.node.restart()
+        self.node = self.node.restart(f"b{self.boot}")
         self.release_hooks()
         self.start()
 
+    @rule(specs_survive=st.booleans())
+    def reboot(self, specs_survive):
+        """The kubelet forgets what it prepared, and starts the pods again."""
+        pods, self.running = self.running, {}
+        for sandbox in pods.values():
+            self.node.links.remove_namespace(sandbox.netns_path)
+        for spec in () if specs_survive else self.node.folder.glob("cdi/*"):
+            spec.unlink()
+        for each in (self.node.hooks.set_up, self.node.hooks.attached, self.prepared, self.unnoticed, self.calls):
+            each.clear()
+        self.card.reset()
+        self.boot += 1
+        self.kill()
+        for name, pod in reversed(pods):
+            self.start_pod(name, pod)
+
     def has(self, path, device):
-        return device in self.deleted or device in self.node.links.namespaces[path]
+        if device in self.unnoticed or TARGETS[device] is None:
+            return True
+        if isinstance(TARGETS[device], InPlace):
+            return self.card.leases.get(device) == path
+        assert isinstance(TARGETS[device], Link)
+        return device in self.node.links.namespaces[path]
+
+    def start_container(self, name, sandbox):
+        """Do what the runtime does: read the specs, then ask the agent. Return the groups, or None if refused."""
+        groups = {device: group for device, group in specs(self.node).items() if device in DEVICES[name]}
+        call = self.spawn(self.node.sandboxes.create_container(sandbox, Container(id="c", sandbox_id="", name="app")))
+        if not call.done():
+            self.runner.run(self.node.clock.advance(BUDGET))
+        return groups if call.result() is None and len(groups) == len(DEVICES[name]) else None
 
     @invariant()
     def no_container_starts_without_its_device(self):
@@ -122,9 +174,10 @@ class Promises(RuleBasedStateMachine):
             (guard,) = json.loads(spec.read_text())["devices"]
             path = guard["containerEdits"]["mounts"][0]["hostPath"]
             assert path not in self.node.links.namespaces or self.has(path, guard["name"].rpartition(".")[2])
-        for (name, _), sandbox in self.running.items():
-            if self.runner.run(gate(self.node, sandbox)) is None:
-                assert all(self.has(sandbox.netns_path, device) for device in DEVICES[name])
+        for (name, _), sandbox in list(self.running.items()):
+            for device, group in (self.start_container(name, sandbox) or {}).items():
+                assert self.has(sandbox.netns_path, device)
+                assert device in self.unnoticed or self.card.groups.get(device) == group
 
     @invariant()
     def every_side_effect_has_a_row(self):
@@ -139,13 +192,20 @@ class Promises(RuleBasedStateMachine):
         """Once the faults are over, one pod of each claim has the devices and the status says so."""
         self.release_hooks()
         self.runner.run(self.node.clock.advance(100))
+        self.unnoticed.clear()
         for name in self.prepared:
+            attachable = [device for device in DEVICES[name] if TARGETS[device]]
             users = [sandbox for (claim, _), sandbox in self.running.items() if claim == name]
-            served = [sandbox for sandbox in users if self.runner.run(gate(self.node, sandbox)) is None]
-            assert len(served) == min(1, len(users))
-            assert len(list(self.node.folder.glob(f"cdi/*-guard_uid-{name}_*"))) == len(served) * len(DEVICES[name])
-            status = self.node.status.last(f"uid-{name}")
-            assert {device.conditions[1].status for device in status.devices} == {str(bool(served))}
+            served = [sandbox for sandbox in users if self.start_container(name, sandbox)]
+            assert len(served) == (min(1, len(users)) if attachable else len(users))
+            assert len(list(self.node.folder.glob(f"cdi/*-guard_uid-{name}_*"))) == len(served) * len(attachable)
+            for each in self.node.status.last(f"uid-{name}").devices:
+                ready = bool(served) or each.device not in attachable
+                assert [condition.status for condition in each.conditions] == ["True", str(ready)]
+                assert (specs(self.node)[each.device], self.card.drift.get(each.device, ())) == (
+                    self.card.groups[each.device],
+                    (),
+                )
         assert (self.node.lost, self.node.engine.problems()) == ({}, {})
 
     def teardown(self):

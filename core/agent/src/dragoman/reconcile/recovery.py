@@ -116,4 +116,4 @@ class NodeRecovery:
                 self._failed[type_] = error
             else:
                 self._failed.pop(type_, None)
-        await self._verifier.verify(type_)  # recovery cannot see what is in a pod
+        await self._verifier.verify_recovered(type_)

@@ -42,6 +42,15 @@ class Verifier:
             for uids in await asyncio.gather(*(self.verify(info.type) for info in self._context.hooks.managers())):
                 self._workers.request(uids)
 
+    async def verify_recovered(self, manager: str) -> None:
+        """Cover what ``recover_devices`` cannot see: the devices that are in a pod, or on their way in or out."""
+        ledger = self._context.ledger
+        for attachment in ledger.attachments():
+            if attachment.state is not AttachmentState.ATTACHED:
+                key = attachment.key.allocation
+                self._workers[key.claim_uid].observer.suspect.add(key)
+        await self.verify(manager)
+
     async def verify(self, manager: str) -> list[str]:
         """Mark the manager's devices that have changed, and return the UIDs of their claims."""
         context, now = self._context, self._context.clock.monotonic()
