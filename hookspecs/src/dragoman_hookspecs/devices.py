@@ -147,7 +147,8 @@ class Device:
     ``vendorIDs``, ``deviceIDs`` and ``drivers``; a field that is absent here never matches.
     ``node_allocatable``: node resource name (``cpu``, ``memory``, ...) to mapping and overhead.
 
-    Core adds the attributes ``pool`` and ``deviceManager`` and owns these two names.
+    Core adds the attributes ``pool`` and ``deviceManager`` and owns these two names. It also adds those that the
+    settings give to the device's pool, and lists their names in ``pool_attributes``, which managers leave empty.
     """
 
     name: str
@@ -168,6 +169,7 @@ class Device:
     unhealthy: str = ""
     private: Mapping[str, Any] = field(default_factory=dict)
     selected_by_name: bool = False
+    pool_attributes: tuple[str, ...] = ()
 
     @property
     def effective_link_source(self) -> LinkSource:

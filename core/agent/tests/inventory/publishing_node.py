@@ -12,6 +12,7 @@ from dragoman.inventory.advertised import Advertised
 from dragoman.inventory.health import HealthBoard
 from dragoman.inventory.publisher import Publisher
 from dragoman.inventory.scanner import NodeInventory, ScanTimes
+from dragoman.ledger.last_health import LastHealth
 from dragoman.model.claims import ClaimRef
 from dragoman.model.host_links import Topology
 from dragoman.model.pools import PoolConfig, PoolFilter
@@ -49,9 +50,9 @@ def row(held: Device, pool: str | None = None, *, manager: str = "dummy", share:
 class Node:
     """All that stands between a manager and its slices."""
 
-    def __init__(self, *devices: Device) -> None:
+    def __init__(self, *devices: Device, health: bool = True, meta: dict[str, str] | None = None) -> None:
         self.clock = VirtualClock(epoch=1000.0)
-        self.manager = FakeManager(health=True, inventory=Inventory(devices=devices or (device("dummy0"),)))
+        self.manager = FakeManager(health=health, inventory=Inventory(devices=devices or (device("dummy0"),)))
         self.hooks = FakeHooks(self.manager)
         self.rows: Sequence[AllocationRow] = ()
         self.rules = Publishing(node="node-a", driver=DRIVER)
@@ -64,7 +65,10 @@ class Node:
             clock=self.clock,
             times=ScanTimes(interval=60, settle=0.5, first=10),
         )
-        self.health = HealthBoard(hooks=self.hooks, inventory=self.inventory, clock=self.clock, driver=DRIVER)
+        last = None if meta is None else LastHealth(meta.get, meta.__setitem__)
+        self.health = HealthBoard(
+            hooks=self.hooks, inventory=self.inventory, clock=self.clock, driver=DRIVER, last=last
+        )
         self.advertised = Advertised(
             hooks=self.hooks,
             inventory=self.inventory,
@@ -78,7 +82,7 @@ class Node:
         self.inventory.on_change(self.publisher.schedule)
         self.health.on_change(self.publisher.schedule)
 
-    async def topology(self):
+    async def topology(self, **_):
         return Topology(uplinks=self.uplinks)
 
     @asynccontextmanager

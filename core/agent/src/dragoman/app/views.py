@@ -8,6 +8,7 @@ from dataclasses import asdict
 from dragoman.inventory.advertised import Advertised, DeviceView
 from dragoman.inventory.scanner import Degraded
 from dragoman.ledger.ledger import Ledger
+from dragoman.model.attribute_json import attribute_json
 from dragoman.model.records import AllocationKey, AllocationRow, AttachmentRow
 from dragoman.model.states import AllocationState
 from dragoman.plugins import PluginState, PluginStatus
@@ -52,6 +53,7 @@ def _device(view: DeviceView, rows: Sequence[AllocationRow]) -> JsonObject:
             name: {"total": capacity.value, "free": _free(name, capacity.value, holders)}
             for name, capacity in device.capacity.items()
         },
+        "poolAttributes": {name: attribute_json(device.attributes[name]) for name in view.pool_attributes},
         "health": view.health.value,
         "holders": [f"{row.claim.namespace}/{row.claim.name}" for row in holders],
         "note": view.refusal or view.degraded or view.message,

@@ -9,6 +9,7 @@ from dragoman.cli.main import Options
 from dragoman.cli.output import output_option, show
 
 COLUMNS = ("device", "manager", "pool", "published", "shareable", "capacity", "health", "holders", "note")
+_ATTRIBUTES = "poolAttributes"
 
 
 @click.command("devices")
@@ -17,9 +18,18 @@ COLUMNS = ("device", "manager", "pool", "published", "shareable", "capacity", "h
 def devices(options: Options, output: str) -> None:
     """Show the devices of this node, published or not, and who holds them."""
     found = ask(options, "devices")
+    found = [{_ATTRIBUTES: {}, **device} for device in found]  # an older agent sends none
+    columns = [*COLUMNS[:-1], _ATTRIBUTES, COLUMNS[-1]]
     if output == "table":
-        found = [{**device, "capacity": _capacity(device["capacity"])} for device in found]
-    show(COLUMNS, [[device[column] for column in COLUMNS] for device in found], output)
+        for device in found:
+            device |= {"capacity": _capacity(device["capacity"]), _ATTRIBUTES: _attributes(device[_ATTRIBUTES])}
+        if not any(device[_ATTRIBUTES] for device in found):
+            columns.remove(_ATTRIBUTES)
+    show(columns, [[device[column] for column in columns] for device in found], output)
+
+
+def _attributes(attributes: dict[str, dict[str, object]]) -> str:
+    return ", ".join(f"{name}={value}" for name, typed in attributes.items() for value in typed.values())
 
 
 def _capacity(capacity: dict[str, dict[str, str]]) -> str:

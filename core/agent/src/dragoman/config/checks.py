@@ -9,6 +9,7 @@ from decimal import Decimal
 from pathlib import Path
 from urllib.parse import urlsplit
 
+from dragoman.model.pool_attributes import name_faults
 from dragoman.model.pools import PoolConfig
 from dragoman_hookspecs import Fault, InvalidConfig, json_key
 
@@ -96,8 +97,8 @@ def uid(value: str) -> str | None:
     return None if _UID.fullmatch(value) else f"must be a UID of letters, digits and dashes, is {value!r}"
 
 
-def pools(entries: Sequence[PoolConfig]) -> Iterator[Finding]:
-    """Check that pool names are valid and unique, filter values are not empty, and no interface is named twice.
+def pools(entries: Sequence[PoolConfig], driver: str) -> Iterator[Finding]:
+    """Check the names of pools and their attributes, that no filter value is empty and no interface named twice.
 
     A duplicate within one pool is refused too, because it is probably a typo for another name.
     """
@@ -109,6 +110,7 @@ def pools(entries: Sequence[PoolConfig]) -> Iterator[Finding]:
         if (first := names.setdefault(pool.name, index)) != index:
             yield f"{path}.name", f"{pool.name!r} is the name of pools[{first}] already"
         yield from _empty_values(path, pool)
+        yield from ((f"{path}.{fault.path}", fault.message) for fault in name_faults(pool.attributes, driver))
         for at, if_name in enumerate(pool.filter.if_names if pool.filter else ()):
             here = f"{path}.filter.ifNames[{at}]"
             if (there := if_names.setdefault(if_name, here)) != here:

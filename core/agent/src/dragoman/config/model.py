@@ -82,6 +82,7 @@ class Limits:
     detach_device: float = 10
     free_device: float = 20
     recover_devices: float = 60
+    verify_devices: float = 10
     device_metadata: float = 2
     container_edits: float = 2
     recover_addresses: float = 60
@@ -226,7 +227,7 @@ class Settings:
     orphans: OrphanSettings = field(default_factory=OrphanSettings)
 
     def __post_init__(self) -> None:
-        checks.raise_if_invalid([*self._values(), *checks.pools(self.pools), *self._plugins()])
+        checks.raise_if_invalid([*self._values(), *checks.pools(self.pools, self.driver_name), *self._plugins()])
 
     @property
     def node(self) -> str:

@@ -28,6 +28,11 @@ class DeviceView:
     health: Health
     message: str
 
+    @property
+    def pool_attributes(self) -> Sequence[str]:
+        """The names of the attributes that the device is published with because of its pool."""
+        return () if self.refusal else self.device.pool_attributes
+
 
 class Advertised:
     """Computes from memory. ``rules`` returns the current settings."""

@@ -42,7 +42,10 @@ _ROW = {
 }
 _ROW_IF_SET = {"addresses": "addresses", "logical_pool": "pool"}
 _DEVICE = {"identity": "identity", "link": "hostLink"}
-_UNPUBLISHED = {name: json_key(name) for name in ("link_source", "takes_over", "depends_on", "private")}
+_UNPUBLISHED = {
+    name: json_key(name)
+    for name in ("link_source", "takes_over", "depends_on", "private", "selected_by_name", "pool_attributes")
+}
 """Fields of the device that its hooks and the host-link rule need, so they are never cut."""
 _ADVERTISED = {
     name: json_key(name)

@@ -15,13 +15,17 @@ from dragoman_hookspecs import Device, Link, LinkSource, Target
 
 
 class HostLink(NamedTuple):
-    """A link on the host. ``built_on`` names its ports, or the link that it is stacked on."""
+    """A link on the host. ``built_on`` names its ports, or the link that it is stacked on.
+
+    ``carrier_losses`` is the kernel's count.
+    """
 
     name: str
     identity: str = ""
     up: bool = True
     carrier: bool = True
     built_on: tuple[str, ...] = ()
+    carrier_losses: int = 0
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -101,6 +105,16 @@ def dependency_problem(device: Device, topology: Topology) -> str:
     return ""
 
 
+def missed_outages(before: Mapping[str, HostLink], after: Mapping[str, HostLink]) -> dict[str, int]:
+    """Return how often each link lost its carrier and got it back between two readings, if it did."""
+    missed = {}
+    for name, link in after.items():
+        if (old := before.get(name)) and old.identity == link.identity and old.up and link.up:
+            visible = old.carrier and not link.carrier
+            missed[name] = link.carrier_losses - old.carrier_losses - visible
+    return {name: count for name, count in missed.items() if count > 0}
+
+
 def as_prepared(device: Device, target: Target) -> Device:
     """Return the device with the host link that attach will really move, whatever its manager declared."""
     if not isinstance(target, Link) or (device.link is None and target.identity.startswith("tag:")):
@@ -136,7 +150,8 @@ def dependencies(device: Device) -> tuple[str, ...]:
 
 def _taken_over(device: Device) -> tuple[str, ...]:
     # In API 0.1.0, which has no takes_over, this attribute is the only sign of a macvlan that takes its parent.
-    return device.takes_over or (dependencies(device) if device.attributes.get("mode") == "passthru" else ())
+    passthru = device.attributes.get("mode") == "passthru" and "mode" not in device.pool_attributes
+    return device.takes_over or (dependencies(device) if passthru else ())
 
 
 def _needed(device: Device) -> tuple[str, ...]:

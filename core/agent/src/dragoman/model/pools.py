@@ -6,6 +6,7 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, fields
 
 from dragoman.model.node_allocatable import node_allocatable_error
+from dragoman.model.pool_attributes import PoolAttribute
 from dragoman.model.records import AllocationRow
 from dragoman_hookspecs import Device, Fault, FilterValue, InvalidConfig, Match, NodeAllocatable, json_key
 
@@ -45,6 +46,8 @@ class PoolConfig:
     """A device must match one value of every field. An empty filter matches all devices, a missing filter none."""
     node_allocatable_resources: Mapping[str, NodeAllocatable] = field(default_factory=dict)
     """What each device costs of the node's ``cpu``, ``memory`` or ``hugepages-<size>`` (Kubernetes 1.37)."""
+    attributes: Mapping[str, PoolAttribute] = field(default_factory=dict)
+    """Attributes to add to each device, by name, such as ``rail`` or ``example.com/rack``."""
 
     def __post_init__(self) -> None:
         faults = [

@@ -4,10 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from functools import partial
 
 from dragoman.model.fitting import fit_counter_sets, fit_device
 from dragoman.model.inventory import MergedInventory, NodeDevice
 from dragoman.model.limits import Server, SliceWarning, is_qualified_name
+from dragoman.model.pool_attributes import own_attributes, with_pool_attributes
 from dragoman.model.pools import PoolConfig, assign
 from dragoman.model.slice_attributes import with_core_attributes
 from dragoman.model.slices import Placed, PoolSpec, split
@@ -35,12 +37,13 @@ class Publication:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Publishing:
-    """The inputs from the settings and the API server's version."""
+    """The inputs from the settings, the API server's version and the node's labels."""
 
     node: str
     driver: str
     pools: Sequence[PoolConfig] = ()
     server: Server = field(default_factory=Server)
+    labels: Mapping[str, str] = field(default_factory=dict)
 
 
 DecisionCache = dict[str, tuple[object, Decision, Sequence[SliceWarning]]]
@@ -116,16 +119,15 @@ class _Build:
             # Matching no pool is not an error.
             conflict = bool(self._pinned.get(device.name))
             return self._refuse(item, assignment.refusal, warn=conflict)
+        pool = next((each for each in rules.pools if each.name == assignment.pool), PoolConfig(name=""))
+        warn = partial(self._warn, device.name)
         attributes = with_core_attributes(
-            device.attributes,
-            manager=item.manager,
-            pool=assignment.pool,
-            driver=rules.driver,
-            warn=lambda what, why: self._warn(device.name, what, why),
+            own_attributes(device), manager=item.manager, pool=assignment.pool, driver=rules.driver, warn=warn
         )
-        costs = next((pool.node_allocatable_resources for pool in rules.pools if pool.name == assignment.pool), {})
+        costs = {**device.node_allocatable, **pool.node_allocatable_resources}
+        complete = replace(device, attributes=attributes, node_allocatable=costs)
         fitted = fit_device(
-            replace(device, attributes=attributes, node_allocatable={**device.node_allocatable, **costs}),
+            with_pool_attributes(complete, pool.attributes, labels=rules.labels, driver=rules.driver, warn=warn),
             driver=rules.driver,
             server=rules.server,
             sets=self.sets.get(item.manager, {}),
