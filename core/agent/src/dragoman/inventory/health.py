@@ -2,7 +2,7 @@
 
 A device is unhealthy if its pod lost it or its scan says so. Otherwise its manager's ``watch_health`` decides, until
 the report times out. Without that hook, a device is healthy while scans list it and the links it depends on work.
-Only unhealthy devices are tainted. Recovery is reported after a delay, so a flapping device stays unhealthy.
+Only unhealthy devices are tainted. Recovery is reported after a delay, which ``debounce`` chooses.
 """
 
 from __future__ import annotations
@@ -17,12 +17,15 @@ from loguru import logger
 from dragoman.aio.clock import Clock
 from dragoman.aio.wakeup import Wakeup
 from dragoman.hooks import Hooks, PluginMissing
+from dragoman.inventory.debounce import Debouncer, Observation
 from dragoman.inventory.scanner import Degraded, NodeInventory
 from dragoman.model.inventory import MergedInventory, NodeDevice
 from dragoman_hookspecs import DragomanError, Health, HealthReport, Taint
 
 DEFAULT_TIMEOUT = 30.0
 """Seconds for which a report without a timeout is valid (the kubelet's default)."""
+_FLAPPING = ""
+"""Stands for the manager in a saved report that means: the device flaps, and must be stable for ``timeout``."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -67,12 +70,12 @@ class HealthBoard:
         self._clock = clock
         self._times = times or HealthTimes()
         self._store = last
-        self._saved: frozenset[tuple[str, str]] = frozenset()
+        self._saved: Mapping[tuple[str, str], float] = {}
         self._taint = Taint(key=f"{driver}/unhealthy", value="true", effect="NoSchedule")
         self._entries: dict[tuple[str, str], _Entry] = {}
         self._failed: set[str] = set()
         self._lost: Mapping[str, str] = {}
-        self._unhealthy_until: dict[str, float] = {}
+        self._debouncer = Debouncer(self._times.settle)
         self._shown: dict[str, Health] = {}
         self._latest: tuple[MergedInventory | None, tuple[HealthReport, ...]] = (None, ())
         self._touched: frozenset[str] = frozenset()
@@ -88,12 +91,11 @@ class HealthBoard:
 
     async def run(self) -> None:
         """Notify watchers of changes, expired reports and recoveries, until cancelled."""
-        for manager, report in self._store.load() if self._store else ():
-            self._entries.setdefault((manager, report.device), _Entry(report, self._clock.monotonic() + report.timeout))
+        self._load()
         while True:
             self._update()
             now = self._clock.monotonic()
-            deadlines = (*self._unhealthy_until.values(), *(entry.expires for entry in self._entries.values()))
+            deadlines = (*self._debouncer.deadlines(), *(entry.expires for entry in self._entries.values()))
             await self._changed.wait(
                 self._clock, min((at - now for at in deadlines if now < at < math.inf), default=None)
             )
@@ -118,12 +120,11 @@ class HealthBoard:
     def reports(self) -> tuple[HealthReport, ...]:
         """Return the current health of every device that is not withheld, sorted by name."""
         degraded, merged = self._inventory.degraded(), self._inventory.merged()
-        items = (item for item in merged.devices if not item.withheld)
+        observed = [self._observe(item, degraded.get(item.manager)) for item in merged.devices if not item.withheld]
+        debounced = self._debouncer.update(merged, observed, self._clock.monotonic())
         reports = tuple(
-            self._unhealthy(item, self._lost[item.device.name])
-            if item.device.name in self._lost
-            else self._debounce(self._observe(item, degraded.get(item.manager)))
-            for item in items
+            self._unhealthy(each.item, self._lost[report.device]) if report.device in self._lost else report
+            for each, report in zip(observed, debounced, strict=True)
         )
         self._latest = merged, reports
         return reports
@@ -162,12 +163,15 @@ class HealthBoard:
         for watcher in self._watchers:
             watcher.set()
 
-    def _observe(self, item: NodeDevice, degraded: Degraded | None) -> HealthReport:
-        name, manager = item.device.name, item.manager
+    def _observe(self, item: NodeDevice, degraded: Degraded | None) -> Observation:
         try:
-            watched = self._hooks.has_health(manager)
+            watched = self._hooks.has_health(item.manager)
         except PluginMissing as error:
-            return _unknown(name, str(error))
+            return Observation(item, _unknown(item.device.name, str(error)), by_links=False)
+        return Observation(item, self._report(item, degraded, watched=watched), by_links=not watched)
+
+    def _report(self, item: NodeDevice, degraded: Degraded | None, *, watched: bool) -> HealthReport:
+        name, manager = item.device.name, item.manager
         if reason := item.device.unhealthy or ("" if watched else item.link_problem):
             return self._unhealthy(item, reason)
         if watched:
@@ -190,22 +194,12 @@ class HealthBoard:
             return _unknown(name, f"manager {manager} has not reported its health for {entry.report.timeout:g} s")
         return entry.report
 
-    def _debounce(self, report: HealthReport) -> HealthReport:
-        now, until = self._clock.monotonic(), self._unhealthy_until.pop(report.device, -math.inf)
-        if report.health is Health.UNHEALTHY:
-            self._unhealthy_until[report.device] = math.inf
-        elif report.health is Health.HEALTHY and now < (until := min(until, now + self._times.settle)):
-            self._unhealthy_until[report.device] = until
-            return replace(report, health=Health.UNHEALTHY, message="healthy again, but not yet for long enough")
-        return report
-
     def _update(self) -> None:
         """Notify if a device's health changed. A new message alone waits for the next resend."""
         reports, now = self.reports(), self._clock.monotonic()
         shown = {report.device: report.health for report in reports}
         self._entries = {key: entry for key, entry in self._entries.items() if key[1] in shown or now < entry.expires}
-        self._unhealthy_until = {name: until for name, until in self._unhealthy_until.items() if name in shown}
-        self._save({key: entry.report for key, entry in self._entries.items() if now < entry.expires})
+        self._save(now)
         if shown == self._shown:
             return
         for report in reports:
@@ -216,14 +210,27 @@ class HealthBoard:
         for callback in self._listeners:
             callback()
 
-    def _save(self, reports: Mapping[tuple[str, str], HealthReport]) -> None:
+    def _load(self) -> None:
+        now = self._clock.monotonic()
+        for manager, report in self._store.load() if self._store else ():
+            if manager == _FLAPPING:
+                self._debouncer.restore(report.device, report.timeout, now)
+            else:
+                self._entries.setdefault((manager, report.device), _Entry(report, now + report.timeout))
+
+    def _save(self, now: float) -> None:
         bad = {
-            key for key, each in reports.items() if each.health is Health.UNHEALTHY or key[1] in self._unhealthy_until
+            key: report
+            for key, (report, expires) in self._entries.items()
+            if now < expires and (report.health is Health.UNHEALTHY or self._debouncer.is_unhealthy(report.device))
         }
-        if self._store and bad != self._saved:
+        for name, hold in self._debouncer.flapping(now).items():
+            bad[_FLAPPING, name] = HealthReport(device=name, health=Health.UNHEALTHY, timeout=hold)
+        timeouts = {key: report.timeout for key, report in bad.items()}
+        if self._store and timeouts != self._saved:
             try:
-                self._store.save([(key[0], reports[key]) for key in sorted(bad)])
-                self._saved = frozenset(bad)
+                self._store.save([(key[0], bad[key]) for key in sorted(bad)])
+                self._saved = timeouts
             except DragomanError as error:
                 logger.warning("cannot save which devices are unhealthy: {}", error)
 

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any
 
-from dragoman.model.host_links import LinkUsage, Topology, dependency_problem, moved_link, taken
+from dragoman.model.host_links import HostLink, LinkUsage, Topology, dependency_problem, moved_link, taken
 from dragoman.model.records import AllocationRow
 from dragoman_hookspecs import CounterSet, Device, Inventory, LinkSource
 
@@ -30,12 +30,15 @@ class NodeDevice:
 class MergedInventory:
     """All devices of this node, sorted by name. Names are unique among those that are not withheld.
 
-    ``counter_sets`` and ``partition_types`` (names of attributes) are by manager type.
+    ``counter_sets`` and ``partition_types`` (names of attributes) are by manager type. ``links`` are the host links
+    that devices move or depend on, and ``held`` the names of the devices that claims hold.
     """
 
     devices: tuple[NodeDevice, ...] = ()
     counter_sets: Mapping[str, Sequence[CounterSet]] = field(default_factory=dict)
     partition_types: Mapping[str, str] = field(default_factory=dict)
+    links: Mapping[str, HostLink] = field(default_factory=dict)
+    held: frozenset[str] = frozenset()
 
 
 def listing_error(listing: Inventory) -> str:
@@ -64,7 +67,10 @@ def merge(lists: Mapping[str, Inventory], rows: Iterable[AllocationRow], topolog
         problem = dependency_problem(item.device, topology) if topology else ""
         return replace(item, withheld=withheld, link_problem=problem) if withheld or problem else item
 
-    return _assemble(lists, map(checked, devices))
+    merged = _assemble(lists, map(checked, devices))
+    names = {name for item in merged.devices for name in (item.device.link, *item.device.depends_on) if name}
+    links = {name: topology.links[name] for name in names if name in topology.links} if topology else {}
+    return replace(merged, links=links, held=frozenset(held))
 
 
 def merge_one(name: str, lists: Mapping[str, Inventory], rows: Iterable[AllocationRow]) -> MergedInventory:

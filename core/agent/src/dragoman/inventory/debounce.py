@@ -1,0 +1,139 @@
+"""Delays recoveries, so that a device's taint does not come and go.
+
+After one outage a device is healthy again within seconds. One that fails again soon is *flapping*, and must be stable
+for longer than it was between its failures.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from typing import NamedTuple
+
+from dragoman.model.host_links import missed_outages, moved_link
+from dragoman.model.inventory import MergedInventory, NodeDevice
+from dragoman_hookspecs import Health, HealthReport
+
+MIN_HOLD, MAX_HOLD = 120.0, 300.0
+"""Seconds for which a flapping device must be stable. Failures more than ``MAX_HOLD`` apart are unrelated."""
+_BOUNCES = 2
+"""Failures in quick succession that are still one outage: a cable that is plugged in often negotiates twice."""
+_RETURN_GRACE = 30.0
+"""Seconds after a claim in which a device's own link may lose its carrier: moving a link takes it down."""
+
+
+class Observation(NamedTuple):
+    """A device's health at this moment. ``by_links``: it follows from the host's links, not from a health watch."""
+
+    item: NodeDevice
+    report: HealthReport
+    by_links: bool
+
+
+@dataclass(slots=True)
+class _History:
+    """``last_failure`` is when the device was last known to fail. ``hold`` is 0 unless it flaps."""
+
+    last_failure: float = -math.inf
+    failing: bool = False
+    settling: bool = False
+    failures: int = 0
+    hold: float = 0.0
+    cause: str = ""
+
+    def count(self, failures: int, now: float, settle: float) -> None:
+        stable = 0.0 if self.failing else now - self.last_failure
+        if stable > MAX_HOLD:
+            self.failures, self.hold = 0, 0.0
+        gap = stable if self.failures else 0.0
+        self.failures += failures
+        if self.failures > _BOUNCES or gap >= settle:
+            self.hold = min(max(self.hold, MIN_HOLD, 2 * gap), MAX_HOLD)
+        self.last_failure = now
+
+    def is_flapping(self, now: float) -> bool:
+        return bool(self.hold) and (self.failing or now < self.last_failure + self.hold)
+
+
+class Debouncer:
+    """Remembers the recent failures of each device. ``settle`` is the delay after a single outage, in seconds."""
+
+    def __init__(self, settle: float) -> None:
+        self._settle = settle
+        self._histories: dict[str, _History] = {}
+        self._merged = MergedInventory()
+        self._present: set[str] = set()
+        self._released: dict[str, float] = {}
+
+    def update(self, merged: MergedInventory, observed: Sequence[Observation], now: float) -> list[HealthReport]:
+        """Record the observations of all devices, and return what to report for each."""
+        missed = {} if merged is self._merged else missed_outages(self._merged.links, merged.links)
+        self._released = {name: at for name, at in self._released.items() if now < at + _RETURN_GRACE}
+        self._released |= dict.fromkeys(self._merged.held | merged.held, now)
+        reports = [self._debounce(each, missed if each.by_links else {}, now) for each in observed]
+        self._merged, self._present = merged, {report.device for report in reports}
+        for name, history in list(self._histories.items()):
+            if name not in self._present:
+                history.failing = history.settling = False
+            if not history.failing and now > history.last_failure + MAX_HOLD:
+                del self._histories[name]
+        return reports
+
+    def is_unhealthy(self, device: str) -> bool:
+        """Return whether the device fails, or has only just recovered."""
+        return device in self._histories and self._histories[device].settling
+
+    def flapping(self, now: float) -> dict[str, float]:
+        """Return the devices that flap, each with the seconds for which it must be stable."""
+        return {name: each.hold for name, each in self._histories.items() if each.is_flapping(now)}
+
+    def restore(self, device: str, hold: float, now: float) -> None:
+        """Continue with a device that flapped before a restart. It must be stable for the whole time again."""
+        self._histories[device] = _History(last_failure=now, failures=_BOUNCES + 1, hold=hold)
+
+    def deadlines(self) -> Iterator[float]:
+        """Yield the times at which a report may change without a new observation."""
+        for history in self._histories.values():
+            if not history.failing:
+                yield from (history.last_failure + self._settle, history.last_failure + history.hold)
+
+    def _debounce(self, observation: Observation, missed: Mapping[str, int], now: float) -> HealthReport:
+        report = observation.report
+        failing = report.health is Health.UNHEALTHY
+        if not (failing or missed or report.device in self._histories):
+            return report
+        history = self._histories.setdefault(report.device, _History())
+        failures, cause = self._new_failures(observation, missed, was_failing=history.failing)
+        if failures:
+            history.count(failures, now, self._settle)
+            history.cause = cause
+        elif failing and not history.failing and not history.is_flapping(now):
+            history.failures, history.hold = 0, 0.0  # an outage that was to be expected must not revive older ones
+        if failing or history.failing:
+            history.last_failure = now
+        recent = report.health is Health.HEALTHY and now < history.last_failure + self._settle
+        history.failing, history.settling = failing, failing or (history.settling and recent)
+        if history.is_flapping(now):
+            why = report.message if failing else history.cause
+            message = f"it is flapping, and stays unhealthy until it has been stable for {history.hold:.0f} s"
+            return replace(report, health=Health.UNHEALTHY, message=f"{why}; {message}" if why else message)
+        if history.settling and not failing:
+            return replace(report, health=Health.UNHEALTHY, message="healthy again, but not yet for long enough")
+        return report
+
+    def _new_failures(
+        self, observation: Observation, missed: Mapping[str, int], *, was_failing: bool
+    ) -> tuple[int, str]:
+        """Return how often the device has failed since the last update, and why."""
+        device, report = observation.item.device, observation.report
+        if device.name not in self._present:
+            return 0, ""
+        own = moved_link(device)
+        moved = own is not None and device.name in self._released
+        links = (*device.depends_on, *(() if moved or own is None else (own,)))
+        # The largest count, not the sum: a VF loses its carrier with its PF, and both may show in the report.
+        found = [(missed[name], f"host link {name} lost its carrier") for name in links if name in missed]
+        if report.health is Health.UNHEALTHY and not was_failing and (observation.item.link_problem or not moved):
+            found.append((1, report.message))
+        return max(found, default=(0, ""))
