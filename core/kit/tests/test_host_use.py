@@ -107,6 +107,7 @@ SOURCE_RULE = ["route add 192.0.2.0/24 via 10.0.2.1 table 7", "rule add from 10.
         ("10.0.1.2", [], "eth1"),
         ("2001:db8::1", ["route add 2001:db8::/32 via fd00:2::1"], "eth2"),
         ("192.0.2.1", ["route add default via 10.0.1.1 table 7", "rule add to 192.0.2.0/24 table 7"], "eth1"),
+        ("192.0.2.1", ["route add default via 10.0.1.1 table 7", "rule add ipproto tcp dport 6443 table 7"], "eth1"),
         ("192.0.2.1", ["route add 192.0.2.0/24 via 10.0.1.1", *SOURCE_RULE], "eth1 eth2"),
         ("192.0.2.1", ["route add 192.0.2.0/24 nexthop via 10.0.1.1 nexthop via 10.0.3.1"], "eth1 eth3"),
         ("2001:db8::1", ["route add 2001:db8::/32 nexthop via fd00:1::1 nexthop via fd00:3::1"], "eth1 eth3"),
@@ -114,7 +115,7 @@ SOURCE_RULE = ["route add 192.0.2.0/24 via 10.0.2.1 table 7", "rule add from 10.
 )
 def test_the_route_to_the_api_server_is_essential(host, server, commands, essential):
     ip(*commands)
-    set_node_endpoints(NodeEndpoints(api_servers=(server,)))
+    set_node_endpoints(NodeEndpoints(api_servers=((server, 6443),)))
     assert uses(host) == (set(essential.split()), set())
 
 
@@ -125,7 +126,7 @@ def test_every_member_of_a_nexthop_group_is_essential(host, compatible):
     ip("nexthop add id 10 group 1/2", "nexthop add id 11 group 3/4", "route add default nhid 10")
     assert uses(host) == ({"eth0", "eth1"}, set())
     ip("route add 192.0.2.0/24 nhid 11")
-    set_node_endpoints(NodeEndpoints(api_servers=("192.0.2.1",)))
+    set_node_endpoints(NodeEndpoints(api_servers=(("192.0.2.1", 6443),)))
     assert uses(host) == ({"eth0", "eth1", "eth2", "eth3"}, set())
 
 

@@ -59,7 +59,7 @@ class Node:
             raise DragomanError("the disk is full")
         self.kept = reports
 
-    async def topology(self):
+    async def topology(self, **_):
         return Topology(uplinks=frozenset())
 
     @asynccontextmanager

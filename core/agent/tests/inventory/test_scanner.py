@@ -71,7 +71,7 @@ class Node:
     def count(self) -> None:
         self.changes += 1
 
-    async def topology(self):
+    async def topology(self, **_):
         if isinstance(self.protected, Exception):
             raise self.protected
         return Topology(uplinks=self.protected)

@@ -14,8 +14,8 @@ from dragoman_kit.genl import messages
 from dragoman_kit.netlink import LinkInfo, Netlink
 
 _RTM_GETNSID = 90
-_NOT_STACKED = frozenset({"veth", "netkit", "vxcan"})
-"""Kinds whose lower link is their peer."""
+_STACKED = frozenset({"vlan", "macvlan", "macvtap", "ipvlan", "ipvtap", "macsec", "ipoib", "vxlan"})
+"""Kinds whose link in another namespace is surely a lower one. Others name their peer there, or repeat their index."""
 _NETNS_MOUNT = re.compile(rb" net:\[(\d+)\] (\S+) ")
 """Root and mount point of a network namespace in mountinfo (proc(5))."""
 
@@ -32,7 +32,8 @@ def here(links: Sequence[LinkInfo]) -> Iterator[Upper]:
     """Yield the upper links among ``links``, except those that Dragoman created."""
     lower_of = {link.index: link.lower for link in links}
     for link in links:
-        if link.lower and lower_of.get(link.lower) != link.index and _is_foreign_upper(link):
+        is_peer = lower_of.get(link.lower or 0) == link.index
+        if link.lower and not is_peer and _is_foreign(link):
             yield Upper(link.lower, link)
 
 
@@ -59,11 +60,10 @@ def _mounted(own_inode: int) -> list[str]:
 
 def _inside(path: str, host: int) -> list[Upper]:
     with netns.opened(path) as handle, Netlink.inside(handle) as netlink:
-        # A link without a kind is hardware, whose other end can only be a peer.
         stacked = [
             (link.lower_elsewhere, link)
             for link in netlink.links()
-            if link.lower_elsewhere and link.kind and _is_foreign_upper(link)
+            if link.lower_elsewhere and link.kind in _STACKED and _is_foreign(link)
         ]
         if not stacked:
             return []
@@ -72,5 +72,5 @@ def _inside(path: str, host: int) -> list[Upper]:
     return [Upper(index, link, path) for (namespace, index), link in stacked if namespace == host_id]
 
 
-def _is_foreign_upper(link: LinkInfo) -> bool:
-    return link.kind not in _NOT_STACKED and identity.tag_of(link) is None and not tags.is_staging_name(link.name)
+def _is_foreign(link: LinkInfo) -> bool:
+    return identity.tag_of(link) is None and not tags.is_staging_name(link.name)

@@ -123,6 +123,7 @@ ROUTE = Layout(
     "ROUTE", "=8BI", "family dst_len src_len tos table proto scope type flags",
     dst=(1, _IP), src=(2, _IP), oif=(4, _U32), gateway=(5, _IP), priority=(6, _U32), prefsrc=(7, _IP),
     cacheinfo=(12, _ROUTE_CACHE), table=(15, _U32), pref=(20, _U8), expires=(23, _U32), nh_id=(30, _U32),
+    ip_proto=(27, _U8), dport=(29, _number("!H")),
 )  # fmt: skip
 RULE = Layout(
     "RULE", "=8BI", "family dst_len src_len tos table res1 res2 action flags",

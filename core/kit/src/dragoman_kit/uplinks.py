@@ -40,10 +40,10 @@ class HostUse:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class NodeEndpoints:
-    """IP addresses that only the cluster can tell: the node's primary one of each family, and the API server's."""
+    """The node's primary IP address of each family, and the address and TCP port of each API server."""
 
     addresses: tuple[str, ...] = ()
-    api_servers: tuple[str, ...] = ()
+    api_servers: tuple[tuple[str, int], ...] = ()
 
 
 _endpoints = NodeEndpoints()
@@ -131,8 +131,8 @@ def _node_links(netlink: Netlink, defaults: Sequence[Entry], endpoints: NodeEndp
         yield from ((index, "carries a default route of the host") for index in _outgoing(route))
     for address in endpoints.addresses:
         yield from ((index, f"has the node's address {address}") for index in _holders(netlink, address))
-    for server in endpoints.api_servers:
-        for route in _routes_to(netlink, server, endpoints.addresses):
+    for server, port in endpoints.api_servers:
+        for route in _routes_to(netlink, server, port, endpoints.addresses):
             yield from ((index, f"carries the route to the API server at {server}") for index in _outgoing(route))
 
 
@@ -170,21 +170,22 @@ def _holders(netlink: Netlink, address: str) -> list[int]:
     return [each["index"] for each in entries if ipaddress.ip_address(each.get("local") or each["address"]) == wanted]
 
 
-def _routes_to(netlink: Netlink, server: str, node_addresses: Sequence[str]) -> Iterator[Entry]:
+def _routes_to(netlink: Netlink, server: str, port: int, node_addresses: Sequence[str]) -> Iterator[Entry]:
     """Ask the kernel, so that policy rules apply.
 
     A connection is routed once to choose its source address, and again with that. The kubelet's replies come from the
     node's address.
     """
-    chosen = [route["prefsrc"] for route in _look_up(netlink, server) if "prefsrc" in route]
+    chosen = [route["prefsrc"] for route in _look_up(netlink, server, port) if "prefsrc" in route]
     for source in dict.fromkeys(("", *chosen, *node_addresses)):
         if not source or _family(source) == _family(server):
-            yield from nexthops.expanded(netlink, _look_up(netlink, server, source, all_hops=True))
+            yield from nexthops.expanded(netlink, _look_up(netlink, server, port, source, all_hops=True))
 
 
-def _look_up(netlink: Netlink, destination: str, source: str = "", *, all_hops: bool = False) -> list[Entry]:
+def _look_up(netlink: Netlink, destination: str, port: int, source: str = "", *, all_hops: bool = False) -> list[Entry]:
     length = ipaddress.ip_address(destination).max_prefixlen
     request: Entry = {"family": _family(destination), "dst": destination, "dst_len": length}
+    request |= {"ip_proto": socket.IPPROTO_TCP, "dport": port}
     request |= {"src": source, "src_len": length} if source else {}
     try:
         replies = netlink.request(layouts.ROUTE, _RTM_GETROUTE, request | {"flags": _RTM_F_FIB_MATCH * all_hops})

@@ -22,6 +22,7 @@ from dragoman.app import wiring
 from dragoman.app.control_api import ControlApi
 from dragoman.app.inspector import Inspector
 from dragoman.app.measured import MeasuredClaims, MeasuredSandboxes
+from dragoman.app.node_facts import NodeFactsTracker
 from dragoman.app.operations import Operations
 from dragoman.app.reload import KEPT_LAYER, LiveSettings
 from dragoman.control import forwarding, namespace_check
@@ -37,6 +38,7 @@ from dragoman.inventory.health import HealthBoard, HealthTimes
 from dragoman.inventory.publisher import Publisher
 from dragoman.inventory.scanner import NodeInventory
 from dragoman.kube.cluster import KubeCluster
+from dragoman.kube.node import NodeReader
 from dragoman.kube.node_config import NodeConfigClient
 from dragoman.kube.versions import Api
 from dragoman.kubelet.plugin import KubeletPlugin
@@ -122,10 +124,12 @@ class Agent:
         self._advertised = Advertised(
             hooks=self.hooks, inventory=self._inventory, health=self._health, rows=self._rows, rules=self._rules
         )
+        reader = NodeReader(self._clients.kube.client, self._clock, self._node)
+        self._facts = NodeFactsTracker(reader, self._inventory, self._clock)
         self._publisher = Publisher(
             source=self._advertised.publication,
             sink=self._clients.kube.slices,
-            first=self._inventory.wait_first,
+            first=self._facts.wait_first,
             clock=self._clock,
         )
         self._clients.kube.slices.on_change(self._publisher.republish)
@@ -133,6 +137,7 @@ class Agent:
         self._inventory.on_change(self._publisher.schedule)
         self._inventory.on_change(self._current.retry_now)
         self._health.on_change(self._publisher.schedule)
+        self._facts.on_change(self._publisher.schedule)
 
     def _build_services(self) -> None:
         settings, clock = self._live.now, self._clock
@@ -242,6 +247,7 @@ class Agent:
         self._ledger.set_meta(DRIVER_KEY, settings.driver_name)
         if (origin := self._live.loaded.origin("driverName")) not in {KEPT_LAYER, self._ledger.meta(DRIVER_ORIGIN_KEY)}:
             self._ledger.set_meta(DRIVER_ORIGIN_KEY, origin)
+        self._facts.load(self._ledger)
         context = replace(
             self._clients.engine_context(self._ledger, self.hooks, self._node, self._advertised.find),
             on_rows_changed=self._rows_changed,
@@ -272,7 +278,7 @@ class Agent:
 
     async def become_active(self) -> None:
         """Connect to the runtime (with a timeout), register with the kubelet, then publish."""
-        self._work.start(self._inventory.run, self._health.run, self._status_queue.run)
+        self._work.start(self._facts.run, self._inventory.run, self._health.run, self._status_queue.run)
         if self._runtime is None:
             self._runtime = Background(self._clock)
             self._runtime.start(self._nri.run)
@@ -370,5 +376,5 @@ class Agent:
             self._ledger.set_meta(key, value)
 
     def _rules(self) -> Publishing:
-        settings = self._live.now
-        return Publishing(node=self._node, driver=settings.driver_name, pools=settings.pools, server=self._server)
+        driver, pools = self._live.now.driver_name, self._live.now.pools
+        return Publishing(node=self._node, driver=driver, pools=pools, server=self._server, labels=self._facts.labels)

@@ -88,7 +88,7 @@ class HostLinks:
 
         ``other_namespaces`` includes the links that are stacked on them from there, at the cost of entering each.
         """
-        return await self._run(read_topology, other_namespaces=other_namespaces)
+        return await self._run(read_topology, self._host.sys, other_namespaces=other_namespaces)
 
     async def _run(self, function: Callable[P, T], *args: P.args, **kwargs: P.kwargs) -> T:
         return await self._threads.run(partial(function, *args, **kwargs))

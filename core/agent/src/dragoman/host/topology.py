@@ -3,18 +3,21 @@
 from __future__ import annotations
 
 from collections import defaultdict
+from collections.abc import Mapping, Sequence
+from pathlib import Path
 
 from dragoman.model.host_links import HostLink, Topology
-from dragoman_kit import identity, uplinks
+from dragoman_kit import identity, pci, uplinks
 from dragoman_kit.configure import step
-from dragoman_kit.netlink import Netlink
+from dragoman_kit.netlink import LinkInfo, Netlink
+from dragoman_kit.uplinks import HostUse
 
 
-def read_topology(*, other_namespaces: bool = True) -> Topology:
+def read_topology(sys: Path, *, other_namespaces: bool = True) -> Topology:
     """Return the links of the calling thread's namespace. Raises ``DeviceError``."""
     with step("list the links and routes of the host"), Netlink() as netlink:
         links = netlink.links()
-        uses = uplinks.host_use(netlink, links, other_namespaces=other_namespaces)
+        uses = _with_pfs(sys, links, uplinks.host_use(netlink, links, other_namespaces=other_namespaces))
     by_index = {link.index: link for link in links}
     built_on: defaultdict[int, list[str]] = defaultdict(list)
     for link in links:
@@ -30,6 +33,7 @@ def read_topology(*, other_namespaces: bool = True) -> Topology:
             up=link.up,
             carrier=link.carrier or link.kind == "bridge",  # a bridge gets its carrier from the ports that pods add
             built_on=tuple(built_on[link.index]),
+            carrier_losses=0 if link.kind == "bridge" else link.carrier_losses,
         )
         for link in links
         for name in (link.name, *link.altnames)
@@ -39,3 +43,26 @@ def read_topology(*, other_namespaces: bool = True) -> Topology:
         uplinks=frozenset(name for name, use in uses.items() if use.essential),
         host_use={name: use.reason for name, use in uses.items()},
     )
+
+
+def _with_pfs(sys: Path, links: Sequence[LinkInfo], uses: Mapping[str, HostUse]) -> Mapping[str, HostUse]:
+    """Add the PF of each VF that the host uses: a VF loses its carrier when its PF goes down, as in a move."""
+    found = dict(uses)
+    for link in links:
+        use = uses.get(link.name)
+        # A pod's veth needs no look at sysfs, and a bridge may have hundreds.
+        if use is None or link.lower_elsewhere:
+            continue
+        for name in _pf_links(sys, link.name):
+            if name not in found or use.essential > found[name].essential:
+                found[name] = HostUse(f"link {name} is the PF of {link.name}, and {use.reason}", use.essential)
+    return found
+
+
+def _pf_links(sys: Path, name: str) -> Sequence[str]:
+    try:
+        address = pci.address_of_link(sys, name)
+        pf = pci.read(sys, address).physical_function if address else None
+        return pci.link_names(sys, pf) if pf else ()
+    except FileNotFoundError:  # removed since the links were listed
+        return ()

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Awaitable, Callable, Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from copy import deepcopy
 from dataclasses import dataclass, field
 from typing import Protocol
@@ -15,7 +15,7 @@ from dragoman.aio.clock import Clock
 from dragoman.aio.tasks import cancel_and_wait
 from dragoman.aio.wakeup import LogOnce, Wakeup
 from dragoman.hooks import Hooks, PluginError
-from dragoman.model.host_links import Topology
+from dragoman.model.host_links import Topology, taken
 from dragoman.model.inventory import MergedInventory, listing_error, merge, merge_one
 from dragoman.model.records import AllocationRow
 from dragoman_hookspecs import DragomanError, Inventory
@@ -48,12 +48,20 @@ class ListStore(Protocol):
         """Save a list. Raises ``DragomanError``."""
 
 
+class TopologyReader(Protocol):
+    """Reads the host's links. ``other_namespaces`` includes the upper links there, which is slow with many pods."""
+
+    async def __call__(self, *, other_namespaces: bool) -> Topology:
+        """Raises ``DragomanError`` or ``OSError``."""
+
+
 @dataclass(slots=True)
 class _Manager:
     type: str
     listing: Inventory | None
     degraded: Degraded | None = None
     scanned: bool = False
+    takes_links: bool = False
     returned: dict[str, AllocationRow] = field(default_factory=dict)
     hint: Wakeup = field(default_factory=Wakeup)
     urgent: Wakeup = field(default_factory=Wakeup)
@@ -67,7 +75,7 @@ class NodeInventory:
         self,
         *,
         hooks: Hooks,
-        topology: Callable[[], Awaitable[Topology]],
+        topology: TopologyReader,
         rows: Callable[[], Sequence[AllocationRow]],
         clock: Clock,
         times: ScanTimes | None = None,
@@ -81,6 +89,7 @@ class NodeInventory:
         self._store = last
         self._managers: dict[str, _Manager] = {}
         self._topology: Topology | None = None
+        self._reading_topology = asyncio.Lock()
         self._topology_errors = LogOnce(logger.warning)
         self._cache: tuple[object, MergedInventory] = (None, MergedInventory())
         self._reconfigured = Wakeup()
@@ -125,6 +134,15 @@ class NodeInventory:
             self.hint(manager)
         self._reconfigured.set()
 
+    async def host_changed(self) -> None:
+        """Apply the host-link rule again now, because what the host depends on has changed, and rescan."""
+        before = self.merged()
+        self._topology = await self._try_read_topology() or self._topology
+        if self.merged() != before:
+            self._notify()
+        for manager in self._managers:
+            self.hint(manager)
+
     def returned(self, rows: Sequence[AllocationRow]) -> None:
         """Keep freed devices available to ``lookup``: another claim may get one before a scan lists it again."""
         for row in rows:
@@ -162,7 +180,8 @@ class NodeInventory:
     def _load(self, type_: str) -> _Manager:
         listing = self._store.load(type_) if self._store else None
         stale = Degraded(reason="not scanned yet since the start", since=self._clock.now())
-        return _Manager(type_, listing, stale if listing else None)
+        takes_links = listing is not None and any(map(taken, listing.devices))
+        return _Manager(type_, listing, stale if listing else None, takes_links=takes_links)
 
     async def _scan_loop(self, manager: _Manager) -> None:
         backoff = Backoff(maximum=self._times.interval)
@@ -182,6 +201,8 @@ class NodeInventory:
             and not result.devices
             and all(row.manager != manager.type for row in self._rows())
         )
+        if isinstance(result, Inventory):
+            manager.takes_links |= any(map(taken, result.devices))
         topology = None if unused else await self._try_read_topology()
         before = (self.merged(), manager.degraded, self.warnings())
         self._topology = topology or self._topology
@@ -232,7 +253,9 @@ class NodeInventory:
 
     async def _try_read_topology(self) -> Topology | None:
         try:
-            topology = await self._read_topology()
+            async with self._reading_topology:  # so that an older reading never replaces a newer one
+                takes_links = any(each.takes_links for each in self._managers.values())
+                topology = await self._read_topology(other_namespaces=takes_links)
         except (DragomanError, OSError) as error:
             self._topology_errors.update([f"cannot read the host's links, keeping the last known ones: {error}"])
             return None

@@ -53,6 +53,12 @@ class KubeClient:
         """Find the API server and load the credentials. Raises ``Refused`` without a usable configuration."""
         self._transport = await open_transport(self._access, connections=self._connections)
 
+    @property
+    def peer(self) -> tuple[str, int]:
+        """The host and port that connections go to: those of the server, or of its proxy."""
+        assert self._transport is not None, "connect() comes first"
+        return self._transport.peer
+
     async def __aenter__(self) -> Self:
         await self.connect()
         return self

@@ -36,6 +36,7 @@ packages.spare("kubernetes.config")
 class Transport:
     """Thread-safe. ``reload`` returns fresh credentials; it is called when they expire and after a 401.
 
+    ``peer`` is the host and port that connections go to: the server, or its proxy.
     Raises ``AccessError`` for an unusable server, proxy or impersonation.
     """
 
@@ -44,6 +45,8 @@ class Transport:
     ) -> None:
         self._server = _without_userinfo(_parse(context.cluster.server, "the server's address", ("https", "http")))
         self._configuration = _configuration(context, self._server, connections)
+        peer = urlsplit(self._configuration.proxy or self._server)
+        self.peer = peer.hostname or "", peer.port or {"https": 443, "http": 80}.get(peer.scheme, 1080)
         self._headers = [("User-Agent", "dragoman"), *impersonation_headers(context.user)]
         self._reload = reload
         self._lock = threading.Lock()

@@ -32,7 +32,9 @@ async def attach(context: EngineContext, row: AllocationRow, sandbox: Sandbox, *
     if check_names:
         reads.append(_check_names(context, row.claim.uid, sandbox, netns))
     if isinstance(row.target, Link):
-        reads += [context.check_host_links([as_prepared(row.device, row.target)]), context.links.snapshot(row.target)]
+        # Entering every pod's namespace is too slow here, and a move does not harm the upper links there.
+        check = context.check_host_links([as_prepared(row.device, row.target)], other_namespaces=False)
+        reads += [check, context.links.snapshot(row.target)]
     # Concurrent, because each may wait for the kernel's lock, and the runtime starts no other pod meanwhile.
     results = await asyncio.gather(*reads, return_exceptions=True)
     for result in results:

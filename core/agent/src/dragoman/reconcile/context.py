@@ -79,14 +79,14 @@ class EngineContext:
             return [attachment.sandbox]
         return [each.sandbox for each in self.sandboxes.users([row])] if row.nodes_only else []
 
-    async def check_host_links(self, devices: Sequence[Device]) -> None:
+    async def check_host_links(self, devices: Sequence[Device], *, other_namespaces: bool = True) -> None:
         """Apply the host-link rule to devices that are about to be used. Raises ``DeviceError``."""
 
         def in_use() -> list[Device]:
             return [*devices, *(row.device for row in self.held())]
 
         if any(needs_topology(device, in_use()) for device in devices):
-            topology = await self.links.topology()
+            topology = await self.links.topology(other_namespaces=other_namespaces)
             for device in devices:
                 if reason := conflict(device, in_use(), topology):
                     raise DeviceError(f"device {device.name} cannot be used: {reason}")

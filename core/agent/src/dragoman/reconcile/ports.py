@@ -72,8 +72,8 @@ class Links(Protocol):
     async def restore(self, snapshot: JsonObject, netns: Netns | None) -> None:
         """Return a link to the host as it was. A link that is gone for good is success."""
 
-    async def topology(self) -> Topology:
-        """Read the host's links and uplinks."""
+    async def topology(self, *, other_namespaces: bool = True) -> Topology:
+        """Read the host's links and what uses them; ``other_namespaces`` includes upper links there."""
 
     async def watch(self, removed: Callable[[Callable[[str], bool]], None]) -> None:
         """Call ``removed`` with a test for identities whenever a link may have left a pod, until cancelled."""

@@ -110,6 +110,7 @@ class MemoryLinks:
         self.take_out(snapshot["identity"])
         self.restored.append(snapshot)
 
-    async def topology(self) -> Topology:
+    async def topology(self, *, other_namespaces: bool = True) -> Topology:
         """Return the uplinks."""
+        del other_namespaces
         return Topology(uplinks=self.uplinks)
