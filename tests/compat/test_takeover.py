@@ -1,4 +1,4 @@
-"""Today's agent takes over a node from the released agent while pods are running."""
+"""Today's agent takes over a node from each released agent while pods are running."""
 
 import asyncio
 import json
@@ -8,17 +8,20 @@ import subprocess
 import sys
 import tempfile
 import uuid
+from functools import partial
 from pathlib import Path
 
 import pytest
 import yaml
 
 from dragoman.kubelet.environment import prepare_environment
+from dragoman_kit.files import write_atomic
 from tests.cluster import cache
-from tests.e2e import objects
+from tests.e2e import objects, thirdparty
+from tests.e2e.trial import eventually
 from tests.e2e.workplace import workplace
 
-RELEASE = "4f65ea9a379985ce8bfae77da5ea26c1cfe21af1"
+FIRST, SECOND = "4f65ea9a379985ce8bfae77da5ea26c1cfe21af1", "14ee1fc4c994bae3991938d48b713a6ad16801ea"
 DISTRIBUTIONS = [
     "hookspecs",
     "core/allocator",
@@ -36,11 +39,11 @@ pytestmark = [pytest.mark.kernel, pytest.mark.asyncio(loop_scope="session")]
 prepare_environment()
 
 
-def install_release(folder, _final):
+def install_release(release, folder, _final):
     missing = pytest.fail if os.environ.get("CI") else pytest.skip
-    archive = subprocess.run(["git", "archive", RELEASE], cwd=HERE.parents[1], capture_output=True, check=False)
+    archive = subprocess.run(["git", "archive", release], cwd=HERE.parents[1], capture_output=True, check=False)
     if archive.returncode:
-        missing(f"release commit {RELEASE[:7]} is not in this checkout: clone it with its history")
+        missing(f"release commit {release[:7]} is not in this checkout: clone it with its history")
     if len(socket.if_nameindex()) == 1:
         missing("installing the release needs a network, which a session in a user namespace lacks")
     subprocess.run([sys.executable, "-m", "venv", "--without-pip", folder], check=True)
@@ -50,10 +53,11 @@ def install_release(folder, _final):
         subprocess.run([*pip, *(Path(source, name) for name in DISTRIBUTIONS)], check=True)
 
 
-@pytest.fixture(scope="module")
-def released_python():
+@pytest.fixture
+def released_python(release):
     """The interpreter of a cached virtual environment with the release."""
-    return str(cache.kept(f"release-{RELEASE[:7]}-{sys.implementation.cache_tag}", install_release) / "bin" / "python")
+    name = f"release-{release[:7]}-{sys.implementation.cache_tag}"
+    return str(cache.kept(name, partial(install_release, release)) / "bin" / "python")
 
 
 def links(trial):
@@ -81,7 +85,7 @@ async def json_keys(trial):
     found = set()
     for view in VIEWS:
         command = [trial.agent.python, "-m", "dragoman", "--config", trial.node.settings_file, *view.split()]
-        output = json.loads(await asyncio.to_thread(subprocess.check_output, command))
+        output = json.loads(await asyncio.to_thread(subprocess.check_output, command, env=os.environ | trial.environ))
         if view.startswith("config"):
             found.update(key_types({row["path"]: row for row in output}, view))
         else:
@@ -89,37 +93,74 @@ async def json_keys(trial):
     return found
 
 
+def offer_chardev(trial):
+    """Install a manager of one device without a link. Return the file that holds the device's number."""
+    site, number = trial.node.folder / "site", trial.node.folder / "number"
+    number.write_text("18")
+    thirdparty.install(site, "chardev", (HERE / "chardev.py").read_text())
+    trial.environ.update(thirdparty.path(site))
+    sections = trial.settings()["deviceManagerConfigs"]
+    trial.configure(deviceManagerConfigs=sections | {"chardev": {"numberFile": str(number)}})
+    trial.apply(objects.device_class("chardev", objects.manager_is("chardev")))
+    trial.apply(objects.claim("chardev", objects.devices([objects.request("net", "chardev")])))
+    trial.apply(objects.pod("chardev-1", claims={"nic": "chardev"}))
+    return number
+
+
+async def check_that_a_lost_device_holds_containers_back(trial, number):
+    """The kubelet keeps the CDI ids that the released agent returned for the claim, and these name no guard."""
+    number.unlink(missing_ok=True)
+    await eventually(lambda: not list(trial.node.cdi_dir.glob(f"*-device_{claim_uid(trial)}_*")), "the spec is gone")
+    trial.apply(objects.pod("chardev-2", claims={"nic": "chardev"}))
+    await trial.until(lambda: "unresolvable CDI devices" in trial.waits("chardev-2"), "the container is held back")
+
+    write_atomic(number, b"19", durable=False)
+    await trial.running("chardev-2")
+    assert [trial.node.pods.container(pod).env["CHARDEV"] for pod in ("chardev-1", "chardev-2")] == ["18", "19"]
+
+
+def claim_uid(trial):
+    return trial.api.get("resourceclaims", "chardev", "default")["metadata"]["uid"]
+
+
 @pytest.mark.parametrize("how", ["handover", "kill"])
-async def test_pods_keep_their_links_and_everything_is_freed(released_python, how):
+@pytest.mark.parametrize("release", [FIRST, SECOND], ids=lambda release: release[:7])
+async def test_pods_keep_their_devices_and_everything_is_freed(released_python, release, how):
     async with workplace() as make:
         trial = await make(podUid=str(uuid.uuid4()))
         trial.offer_uplink()
         for name, manager in (("lab", "dummy"), ("shared", "macvlan")):
             trial.apply(objects.device_class(name, objects.manager_is(manager)))
+        number = offer_chardev(trial)
         old, new = trial.agent, trial.another_agent("new", podUid=str(uuid.uuid4()))
         old.python = released_python
-        settings = {key: value for key, value in trial.settings().items() if key != "monitoring"}  # a later key
-        trial.node.settings_file.write_text(yaml.safe_dump(settings))
+        if release == FIRST:
+            settings = {key: value for key, value in trial.settings().items() if key != "monitoring"}  # a later key
+            trial.node.settings_file.write_text(yaml.safe_dump(settings))
         await trial.start()
         for manifest in yaml.safe_load_all((HERE / "released" / "pods.yaml").read_text()):
             manifest["metadata"]["namespace"] = "default"
             trial.apply(manifest)
-        await trial.running(*PODS)
+        await trial.running(*PODS, "chardev-1")
         before, slices = links(trial), set(trial.slice_versions())
         assert set(before) == {("two", "net1"), ("two", "net2"), ("share", "net1")}
-        released_keys = await json_keys(trial) if how == "handover" else set()
+        # The last release prints all keys of the earlier ones.
+        released_keys = await json_keys(trial) if (release, how) == (SECOND, "handover") else None
 
         if how == "kill":
             await old.kill()
+            number.unlink()  # found by recovery; after a handover, it is lost later and found by verification
         trial.agent = new
         await trial.start()
         trial.start_pod("later")  # after a handover, the old agent forwards the calls that it still gets
         await trial.running("later")
         if how == "handover":
             assert await old.terminate() == 0
+        if released_keys is not None:
             assert released_keys - await json_keys(trial) == set()
 
         assert links(trial) == before
         assert set(trial.slice_versions()) == slices
-        assert len(await new.ask("allocations")) == len(trial.guards()) == 4
+        assert (len(await new.ask("allocations")), len(trial.guards())) == (5, 4)
+        await check_that_a_lost_device_holds_containers_back(trial, number)
         await trial.clean()
