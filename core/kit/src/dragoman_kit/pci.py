@@ -79,7 +79,10 @@ def driver(sysfs: Path, address: str) -> str | None:
 
 def address_of_link(sysfs: Path, name: str) -> str | None:
     """Return the address of the function behind a host link; None if the link is missing or is not a PCI device."""
-    device = Path(os.path.realpath(sysfs / "class/net" / name / "device"))
+    try:
+        device = Path(os.path.realpath(sysfs / "class/net" / name / "device", strict=True))
+    except OSError:  # Also if it is renamed meanwhile.
+        return None
     if device.name.startswith("virtio"):
         device = device.parent
     return device.name if is_address(device.name) else None
@@ -88,10 +91,37 @@ def address_of_link(sysfs: Path, name: str) -> str | None:
 def link_names(sysfs: Path, address: str) -> list[str]:
     """Return the sorted names of a function's links. Sysfs hides those in other network namespaces."""
     path = _folder(sysfs, address)
+    names = _link_names(path)
+    # A listing can miss a link that is being renamed, or show it twice.
+    while len(names) != 1 and names != (again := _link_names(path)):
+        names = again
+    return names
+
+
+def link_attributes(sysfs: Path, address: str, *files: str) -> dict[str, tuple[str, ...]]:
+    """Read sysfs files of each link of a function, such as ``ifindex``, even while udev renames the links.
+
+    Returns their contents by link name; "" where the driver has no answer.
+    """
+    folder, names = f"{_folder(sysfs, address)}/net", link_names(sysfs, address)
+    while True:
+        found = {name: tuple(_optional(f"{folder}/{name}/{file}") for file in files) for name in names}
+        if (names := link_names(sysfs, address)) == list(found):
+            return found
+
+
+def _link_names(path: str) -> list[str]:
     try:
         return sorted(os.listdir(f"{path}/net"))
     except FileNotFoundError:
         return sorted(os.path.basename(link) for link in glob.glob("virtio*/net/*", root_dir=path))
+
+
+def _optional(path: str) -> str:
+    try:
+        return _value(path)
+    except (OSError, ValueError):
+        return ""
 
 
 def _folder(sysfs: Path, address: str) -> str:

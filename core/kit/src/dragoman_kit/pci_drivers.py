@@ -1,10 +1,12 @@
 """Bind PCI functions to drivers through sysfs, which must be mounted writable, and find their vfio device nodes.
 
-A function keeps no trace of its previous driver: store ``binding`` durably before changing it.
+A function keeps no trace of its previous driver: store ``binding`` durably before changing it. ``write`` is how
+sysfs is written; a simulation passes its own.
 """
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -15,6 +17,12 @@ from dragoman_kit.configure import step
 VFIO_PCI = "vfio-pci"
 VFIO_CONTAINER = "/dev/vfio/vfio"
 _BRIDGE_CLASS = "0x06"
+_VF_DRIVERS = {"igb": "igbvf", "ixgbe": "ixgbevf", "i40e": "iavf", "ice": "iavf", "cxgb4": "cxgb4vf"} | {
+    driver: driver for driver in ("mlx5_core", "bnxt_en", "be2net", "qede", "sfc", "ionic")
+}
+"""By the driver of their PF."""
+
+_Write = Callable[[Path, str], object]
 
 
 @dataclass(frozen=True, slots=True)
@@ -42,7 +50,7 @@ def binding(sysfs: Path, address: str) -> Binding:
         return Binding(pci.driver(sysfs, address), None if override in ("", "(null)") else override)
 
 
-def unbind(sysfs: Path, address: str) -> None:
+def unbind(sysfs: Path, address: str, *, write: _Write = Path.write_text) -> None:
     """Detach a function from its driver, if it has one. This deletes its link, in whichever namespace that is.
 
     Raises ``DeviceError``, also while the function is open through vfio: the kernel would block until it is closed.
@@ -51,24 +59,27 @@ def unbind(sysfs: Path, address: str) -> None:
         if is_open(sysfs, address):
             raise DeviceError(f"cannot unbind {address}: a process still has it open through vfio")
         if pci.driver(sysfs, address):
-            (pci.device_path(sysfs, address) / "driver/unbind").write_text(address)
+            write(pci.device_path(sysfs, address) / "driver/unbind", address)
 
 
-def bind(sysfs: Path, address: str, wanted: Binding) -> None:
+def bind(sysfs: Path, address: str, wanted: Binding, *, write: _Write = Path.write_text) -> None:
     """Establish a binding. Idempotent, and completes an interrupted call. Raises ``DeviceError``."""
     if pci.driver(sysfs, address) != wanted.driver:
         if wanted.driver:
             require_driver(sysfs, wanted.driver)
-        unbind(sysfs, address)
+        unbind(sysfs, address, write=write)
         if wanted.driver:
-            _probe(sysfs, address, wanted.driver)
-    _set_override(sysfs, address, wanted.override)
+            _probe(sysfs, address, wanted.driver, write)
+    _set_override(sysfs, address, wanted.override, write)
 
 
-def bind_default(sysfs: Path, address: str) -> None:
+def bind_default(sysfs: Path, address: str, *, write: _Write = Path.write_text) -> None:
     """Rebind a function to the driver that the kernel chooses by its IDs. Raises ``DeviceError``."""
-    unbind(sysfs, address)
-    _probe(sysfs, address, None)
+    with step(f"find the default driver of {address}"):
+        driver = _driver_without_autoprobe(sysfs, address)
+    unbind(sysfs, address, write=write)
+    _probe(sysfs, address, driver, write)
+    _set_override(sysfs, address, None, write)
 
 
 def require_driver(sysfs: Path, driver: str) -> None:
@@ -96,16 +107,37 @@ def vfio_group_node(sysfs: Path, address: str) -> str:
     return f"/dev/vfio/{number}"
 
 
-def _probe(sysfs: Path, address: str, driver: str | None) -> None:
+def _driver_without_autoprobe(sysfs: Path, address: str) -> str | None:
+    """With ``sriov_drivers_autoprobe=0`` the kernel binds a VF only to the driver that its override names."""
+    pf = pci.device_path(sysfs, address) / "physfn"
+    switch = pf / "sriov_drivers_autoprobe"
+    if not switch.exists() or switch.read_text().strip() != "0":
+        return None
+    known = _VF_DRIVERS.get(pci.driver(sysfs, pf.readlink().name) or "")
+    of_siblings = (pci.driver(sysfs, link.readlink().name) for link in sorted(pf.glob("virtfn*")))
+    if driver := known or next((each for each in of_siblings if each and not _is_passthrough(each)), None):
+        require_driver(sysfs, driver)
+        return driver
+    raise DeviceError(
+        f"cannot find the default driver of {address}: sriov_drivers_autoprobe of its PF {pf.readlink().name} is 0; "
+        "set it to 1, or bind one of its VFs to the network driver"
+    )
+
+
+def _is_passthrough(driver: str) -> bool:
+    return is_vfio(driver) or "uio" in driver or "stub" in driver
+
+
+def _probe(sysfs: Path, address: str, driver: str | None, write: _Write) -> None:
     what = f"bind {address} to {driver or 'its default driver'}"
-    _set_override(sysfs, address, driver)
+    _set_override(sysfs, address, driver, write)
     with step(what):
-        (sysfs / "bus/pci/drivers_probe").write_text(address)
+        write(sysfs / "bus/pci/drivers_probe", address)
     if pci.driver(sysfs, address) is None:
         raise DeviceError(f"cannot {what}: the driver is missing or refused the device; see the kernel log")
 
 
-def _set_override(sysfs: Path, address: str, driver: str | None) -> None:
+def _set_override(sysfs: Path, address: str, driver: str | None, write: _Write) -> None:
     if binding(sysfs, address).override != driver:
         with step(f"set the driver override of {address}"):
-            (pci.device_path(sysfs, address) / "driver_override").write_text(f"{driver or ''}\n")
+            write(pci.device_path(sysfs, address) / "driver_override", f"{driver or ''}\n")
