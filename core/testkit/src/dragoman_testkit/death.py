@@ -2,14 +2,18 @@
 
 from __future__ import annotations
 
+import contextlib
 import functools
 import os
 import sys
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from contextvars import ContextVar
 from dataclasses import dataclass
 
 _MESSAGE_KINDS, _GET = 4, 2
 """rtnetlink(7): each object has four messages, new, delete, get and set; all but one change something."""
+_SIMULATED_CHANGE = "dragoman_testkit.change"
+_exempt = ContextVar("exempt", default=False)
 
 
 class Died(BaseException):
@@ -23,7 +27,7 @@ class _Life:
     left: int | None = None
 
     def audit(self, event: str, arguments: tuple[object, ...]) -> None:
-        if self.left is None or not _changes(event, arguments):
+        if self.left is None or is_exempt() or not _changes(event, arguments):
             return
         if self.left == 0:
             raise Died
@@ -47,6 +51,26 @@ def dies(changes: int, function: Callable[..., object], *arguments: object) -> b
     return False
 
 
+def change() -> None:
+    """Mark a crash point. Simulated hardware calls this before it accepts a change."""
+    sys.audit(_SIMULATED_CHANGE)
+
+
+@contextlib.contextmanager
+def exempt() -> Iterator[None]:
+    """Run the body without crash points: simulated hardware does not die with the agent."""
+    token = _exempt.set(True)
+    try:
+        yield
+    finally:
+        _exempt.reset(token)
+
+
+def is_exempt() -> bool:
+    """Return whether the caller runs inside ``exempt``."""
+    return _exempt.get()
+
+
 @functools.cache
 def _life() -> _Life:
     life = _Life()
@@ -55,6 +79,8 @@ def _life() -> _Life:
 
 
 def _changes(event: str, arguments: tuple[object, ...]) -> bool:
+    if event == _SIMULATED_CHANGE:
+        return True
     if event == "dragoman_kit.request":
         return isinstance(arguments[0], int) and arguments[0] % _MESSAGE_KINDS != _GET
     if event != "open" or not isinstance(arguments[2], int):

@@ -1,0 +1,208 @@
+"""One simulated PCI function: its folder in sysfs, its link and its RDMA device."""
+
+from __future__ import annotations
+
+import errno
+import os
+import shutil
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass, replace
+from pathlib import Path
+
+from dragoman_kit import identity
+from dragoman_kit.netlink import LinkInfo, Netlink
+from dragoman_kit.vf_settings import NO_GUID, NO_MAC, VfSettings
+from dragoman_testkit.sriov._profiles import Profile
+from dragoman_testkit.sysfs import add_symlink, write_files
+
+# addr_assign_type
+_PERMANENT, _RANDOM, _SET = 0, 1, 3
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Machine:
+    """What the functions share. Each link is a veth whose peer is in the namespace ``wire``.
+
+    ``numbers`` never repeats, so each IOMMU group, RDMA device and random MAC is new.
+    """
+
+    root: Path
+    profile: Profile
+    host: Netlink
+    wire: Netlink
+    wire_handle: int
+    numbers: Iterator[int]
+
+
+class Function:
+    """A PF, or with ``pf`` a VF. ``settings.mac`` is the admin MAC, and ``own_mac`` one that the VF chose."""
+
+    def __init__(self, machine: Machine, address: str, pf: Function | None = None) -> None:
+        self.address, self.pf = address, pf
+        self.path = machine.root / "devices/pci0000:00" / address
+        self.settings = machine.profile.defaults
+        self.own_mac = NO_MAC
+        self.resetting = 0
+        self.driver: str | None = None
+        self.link: LinkInfo | None = None
+        self.rdma_name: str | None = None
+        self._machine, self._root, self._profile = machine, machine.root, machine.profile
+        self._peer = address.replace(":", "")
+        self._mac, self._mac_origin = "", _PERMANENT
+        self._group = self._root / f"kernel/iommu_groups/{next(machine.numbers)}"
+        self._verbs = self._root
+        device = self._profile.vf_device if pf else self._profile.pf_device
+        write_files(self.path, vendor=self._profile.vendor, device=device, numa_node=-1, driver_override="(null)")
+        write_files(self.path, enable=0, **{"class": "0x020700" if self._profile.infiniband else "0x020000"})
+        add_symlink(self._root / "bus/pci/devices" / address, self.path)
+        add_symlink(self._group / "devices" / address, self.path)
+        add_symlink(self.path / "iommu_group", self._group)
+
+    @property
+    def shown(self) -> VfSettings:
+        """The settings that its PF reports."""
+        return replace(self.settings, mac=self.own_mac) if self.settings.mac == NO_MAC else self.settings
+
+    @property
+    def is_open(self) -> bool:
+        """Whether a process uses it through vfio."""
+        return self.driver == "vfio-pci" and (self.path / "enable").read_text().strip() == "1"
+
+    @property
+    def is_away(self) -> bool:
+        """Whether its link has left the host."""
+        return self.link is None and self._profile.links and self.driver not in (None, "vfio-pci")
+
+    def remove(self) -> None:
+        """Unplug it. The folder is kept elsewhere, because sysfs never reuses an inode number."""
+        write_files(self.path, enable=0)
+        self.unbind()
+        (self._root / "bus/pci/devices" / self.address).unlink()
+        shutil.rmtree(self._group)
+        self.path.rename(self._root / f"removed-{self._group.name}")
+
+    def bind(self, driver: str, name: str | None = None) -> None:
+        """Bind it. Without ``name``, its link gets the first free one like ``eth0``."""
+        self.driver = driver
+        add_symlink(self.path / "driver", self._root / "bus/pci/drivers" / driver)
+        if driver == "vfio-pci":
+            return
+        given = self.reset()
+        self._mac, self._mac_origin = given or self.random_mac(), _PERMANENT if given else _RANDOM
+        self.request_mac(self._mac)
+        if self._profile.links:
+            self._create_link(name)
+        if self._profile.rdma:
+            self._create_rdma_device()
+
+    def unbind(self) -> None:
+        """Unbind it, which deletes its link and RDMA device."""
+        if self.is_open:
+            raise OSError(errno.EDEADLK, "the kernel would block until the vfio device is closed")
+        if peer := self._machine.wire.link(self._peer):
+            self._machine.wire.delete_link(peer.index)
+        self._show_link(None)
+        shutil.rmtree(self.path / "net", ignore_errors=True)
+        if self.rdma_name:
+            (self._root / "class/infiniband" / self.rdma_name).unlink()
+            shutil.rmtree(self.path / "infiniband")
+            shutil.rmtree(self._verbs)
+        (self.path / "driver").unlink(missing_ok=True)
+        self.driver = self.rdma_name = None
+
+    def reset(self) -> str | None:
+        """Reset it, as any driver does first, and return the MAC that the PF then gives it."""
+        if not self._profile.keeps_own_mac:
+            self.own_mac = NO_MAC
+        return None if self.shown.mac == NO_MAC else self.shown.mac
+
+    def random_mac(self) -> str:
+        """Return a MAC that no function has had."""
+        return (0x0A00_0000_0000 + next(self._machine.numbers)).to_bytes(6).hex(":")
+
+    def request_mac(self, mac: str) -> bool:
+        """Ask the PF for a MAC, as the VF's driver does, and return whether it agrees."""
+        if not self._profile.shows_own_mac:
+            return True
+        if self.settings.mac == NO_MAC:
+            self.own_mac = mac
+        elif self.settings.trust:
+            self.settings = replace(self.settings, mac=mac)
+        return self.shown.mac == mac
+
+    def follow(self, host_links: Mapping[str, LinkInfo]) -> None:
+        """Catch up with what was done to its link. ``host_links`` are by alias."""
+        if not (self.link or self.is_away):
+            return
+        link = host_links.get(identity.alias_of(self.address))
+        if link is None and self._machine.wire.link(self._peer) is None:
+            # Unlike a veth, hardware returns to the host when a namespace is destroyed.
+            self._create_link(None)
+        elif link and link.mac and link.mac != self._mac and not self.request_mac(link.mac):
+            self._machine.host.set_link(link.index, address=self._mac)
+            self._show_link(replace(link, mac=self._mac))
+        elif link != self.link:
+            if link and link.mac and link.mac != self._mac:
+                self._mac, self._mac_origin = link.mac, _SET
+            self._show_link(link)
+
+    def rename_rdma_device(self, name: str) -> None:
+        """Give its RDMA device a name."""
+        folder = self.path / "infiniband" / name
+        if self.rdma_name:
+            (self._root / "class/infiniband" / self.rdma_name).unlink()
+            (self.path / "infiniband" / self.rdma_name).rename(folder)
+        add_symlink(self._root / "class/infiniband" / name, folder)
+        write_files(self._verbs, ibdev=name)
+        self.rdma_name = name
+
+    def _create_link(self, name: str | None) -> None:
+        """A veth has no PCI address and no permanent MAC, so the kit knows it by a tag."""
+        host = self._machine.host
+        name = name or next(f"eth{number}" for number in range(1000) if host.link(f"eth{number}") is None)
+        peer = {"ifname": self._peer, "net_ns_fd": self._machine.wire_handle}
+        host.add_link(name, "veth", address=self._mac, peer=peer)
+        link, other_end = host.link(name), self._machine.wire.link(self._peer)
+        assert link is not None
+        assert other_end is not None
+        host.set_link(link.index, ifalias=identity.alias_of(self.address), up=self.pf is None)
+        self._machine.wire.set_link(other_end.index, up=True)
+        self._show_link(host.link_at(link.index))
+
+    def _show_link(self, link: LinkInfo | None) -> None:
+        """sysfs hides a link that is in another namespace, but keeps the folder ``net``."""
+        if self.link and (link is None or link.name != self.link.name):
+            entry = self._root / "class/net" / self.link.name
+            if entry.resolve() == (self.path / "net" / self.link.name).resolve():  # Else another link has the name.
+                entry.unlink()
+            shutil.rmtree(self.path / "net" / self.link.name)
+        if link:
+            folder, flags = self.path / "net" / link.name, hex(0x1002 | link.up)
+            write_files(folder, ifindex=link.index, mtu=link.mtu, flags=flags, address=link.mac)
+            write_files(folder, addr_assign_type=self._mac_origin, type=32 if self._profile.infiniband else 1)
+            add_symlink(folder / "device", self.path)
+            add_symlink(self._root / "class/net" / link.name, folder)
+        self.link = link
+
+    def _create_rdma_device(self) -> None:
+        """The driver reads the GUIDs now. On Ethernet, mlx5 derives them from the admin MAC."""
+        number, mac = next(self._machine.numbers), self.settings.mac
+        derived = NO_GUID if mac is None or mac == NO_MAC else f"{mac[:8]}:ff:fe:{mac[9:]}"
+        folder = self.path / f"infiniband/mlx5_{number}"
+        write_files(folder, node_guid=_grouped(self.settings.node_guid or derived))
+        write_files(
+            folder / "ports/1/gids", **{"0": f"fe80:0000:0000:0000:{_grouped(self.settings.port_guid or derived)}"}
+        )
+        add_symlink(folder / "device", self.path)
+        self._verbs = self._root / f"class/infiniband_verbs/uverbs{number}"
+        add_symlink(self._verbs / "device", self.path)
+        self.rename_rdma_device(folder.name)
+
+
+def refuse(code: int) -> OSError:
+    """Return the error of a system call."""
+    return OSError(code, os.strerror(code))
+
+
+def _grouped(guid: str) -> str:
+    return bytes.fromhex(guid.replace(":", "")).hex(":", 2)
