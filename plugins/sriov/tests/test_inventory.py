@@ -100,16 +100,14 @@ def test_a_pf_of_which_only_a_representor_is_left_makes_only_its_own_vfs_unhealt
 
 
 def test_broken_vfs_are_reported_and_do_not_affect_the_others(tree):
-    pf = tree.add_pf("ens1", bus=3, vfs=5)
+    pf = tree.add_pf("ens1", bus=3, vfs=4)
     shutil.rmtree((pf / "virtfn0").resolve())
     (pf / "virtfn1/vendor").unlink()
     (pf / "virtfn2/numa_node").unlink()
     shutil.rmtree(pf / "virtfn3/net")
-    (pf / "virtfn4/net/ens1v4/master").symlink_to("../bond0")
     assert {device.attributes["vfID"]: device.unhealthy for device in scan(tree).values()} == {
         2: "",
         3: "its driver igbvf provides no network interface",
-        4: "its interface ens1v4 is a port of bond0",
     }
     assert [line.partition(":")[0] for line in inventory(tree).warnings] == [
         f"VF {n} of ens1 cannot be read" for n in (0, 1)

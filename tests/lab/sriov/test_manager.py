@@ -1,15 +1,13 @@
 """The hooks on real VFs, without an agent."""
 
-import fcntl
 import itertools
-import os
-from contextlib import ExitStack, contextmanager, nullcontext
+from contextlib import nullcontext
 from dataclasses import replace
 from pathlib import Path
 
 import pytest
 
-from dragoman_hookspecs import DeviceError, HostPaths, InvalidConfig, Parameters, Record, Recovery
+from dragoman_hookspecs import DeviceError, HostPaths, InvalidConfig, Parameters, Record, Recovery, Verified
 from dragoman_sriov import SriovParameters, SriovSettings, plugin
 from dragoman_sriov.settings import Iface
 from dragoman_testkit import netns
@@ -32,6 +30,7 @@ def _only_one_card():
     hardware.reset()
 
 
+@pytest.mark.extended
 class TestContract(ManagerContract):
     descriptor = plugin
     limit = 120.0
@@ -81,24 +80,12 @@ def claim(sriov, parameters):
     return allocate(sriov.scan().devices[0], parameters)
 
 
-@contextmanager
-def opened_through_vfio(nodes, address):
-    """Open a device as DPDK does, with the ioctls of linux/vfio.h."""
-    set_iommu, set_container, get_device, type1 = 0x3B66, 0x3B68, 0x3B6A, 1
-    with ExitStack() as stack:
-        container, group = (stack.enter_context(os.fdopen(os.open(node.path, os.O_RDWR), "rb")) for node in nodes)
-        fcntl.ioctl(group, set_container, container.fileno().to_bytes(4, "little"))
-        fcntl.ioctl(container, set_iommu, type1)
-        stack.callback(os.close, fcntl.ioctl(group, get_device, bytearray(f"{address}\0".encode())))
-        yield
-
-
 def test_a_vf_is_not_freed_while_a_process_uses_its_device_nodes(sriov):
     sh("ip link set pf0 vf 0 vlan 9 qos 2; ip link set pf0v0 mtu 1400 up; ip address add 192.0.2.9/24 dev pf0v0")
     before = vfs.state()
     record = sriov.prepare(claim(sriov, vfs.vfio(vlan=100)))
 
-    with opened_through_vfio(sriov.describe("container_edits", record).device_nodes, "0000:01:10.0"):
+    with vfs.opened([node.path for node in sriov.describe("container_edits", record).device_nodes], "0000:01:10.0"):
         with pytest.raises(DeviceError, match="a process still has it open"):
             sriov.free(record)
         assert vfs.settings()[0]["vlan_list"] == [{"vlan": 100}]
@@ -108,6 +95,45 @@ def test_a_vf_is_not_freed_while_a_process_uses_its_device_nodes(sriov):
     assert ip("-4 address show pf0v0")[0]["addr_info"][0]["local"] == "192.0.2.9"
 
 
+def test_drift_is_repaired_under_dpdk_and_the_next_pod_can_set_its_mac(sriov):
+    before = vfs.state()
+    record = sriov.prepare(claim(sriov, vfs.vfio(vlan=100)))
+    with vfs.opened(("/dev/vfio/vfio", hardware.vfio_node(vfs.path(0))), "0000:01:10.0"):
+        sh("ip link set pf0 vf 0 vlan 0")
+        assert sriov.verify(record) == [Verified(drift=("vlan is 0, not 100",))]
+        sriov.recover(record)
+        [vf], reported = vfs.settings(), sriov.describe("device_metadata", record).network_data.hardware_address
+        assert (vf["vlan_list"], vf["address"]) == ([{"vlan": 100}], reported)
+    sriov.free(record)
+    assert vfs.state() == before
+    sh(f"ip link set pf0v0 address {vfs.MAC}")
+
+
+@pytest.mark.extended
+def test_a_vf_whose_mac_was_changed_on_the_host_leaves_its_pod_and_is_unlocked(sriov):
+    before = vfs.state()
+    with netns.pod() as pod:
+        record = sriov.attach(sriov.prepare(claim(sriov, Parameters(mac=vfs.MAC, pod_if_name="net1"))), pod.netns)
+        sh("ip link set pf0 vf 0 mac 02:00:00:00:aa:02")
+        assert sriov.verify(record) == [Verified(drift=(f"mac is 02:00:00:00:aa:02, not {vfs.MAC}",))]
+        sh("ip link set net1 down; ip link set net1 up", pod.netns.path)
+        sriov.free(sriov.detach(record, pod.netns))
+    assert vfs.state() == before
+    sh(f"ip link set pf0v0 address {vfs.MAC}")
+
+
+@pytest.mark.extended
+def test_a_vf_under_a_vlan_interface_of_the_host_is_not_unbound(sriov):
+    allocation = claim(sriov, vfs.vfio())
+    plan = sriov.plan(allocation)
+    sh("ip link add storage link pf0v0 type vlan id 7")
+    with pytest.raises(DeviceError, match="pf0v0 carries vlan storage"):
+        sriov.setup(allocation, plan)
+    sriov.free(Record(allocation=allocation, plan=plan))
+    sh("ip link delete storage")
+
+
+@pytest.mark.extended
 def test_a_vfio_setup_and_its_undoing_can_be_interrupted_at_every_step(sriov):
     before, allocation = vfs.state(), claim(sriov, vfs.vfio(vlan=100, mac=vfs.MAC))
     record = Record(allocation=allocation, plan=sriov.plan(allocation))
@@ -133,6 +159,7 @@ def test_a_vf_that_was_bound_to_vfio_can_be_claimed_as_an_interface_and_returns_
     assert vfs.state() == before
 
 
+@pytest.mark.extended
 def test_recovery_after_a_reboot_binds_again_and_finds_the_new_iommu_group(sriov, tmp_path):
     record = sriov.prepare(claim(sriov, vfs.vfio(vlan=100)))
     old_group = (vfs.path(0) / "iommu_group").resolve().name
@@ -151,6 +178,7 @@ def test_recovery_after_a_reboot_binds_again_and_finds_the_new_iommu_group(sriov
     assert (vfs.driver(0), vfs.settings()[0]["vlan_list"]) == ("vfio-pci", [{"vlan": 100}])
 
 
+@pytest.mark.extended
 def test_a_vf_that_was_recreated_after_setup_enters_the_pod_in_its_vlan(sriov):
     record = sriov.prepare(claim(sriov, Parameters(vlan=100)))
     vfs.set_count(0)
@@ -160,6 +188,7 @@ def test_a_vf_that_was_recreated_after_setup_enters_the_pod_in_its_vlan(sriov):
         assert vfs.settings()[0]["vlan_list"] == [{"vlan": 100}]
 
 
+@pytest.mark.extended
 def test_a_vf_is_freed_although_a_new_link_took_its_name(sriov):
     with netns.pod() as pod:
         record = sriov.attach(sriov.prepare(claim(sriov, Parameters(vlan=100))), pod.netns)
@@ -170,6 +199,7 @@ def test_a_vf_is_freed_although_a_new_link_took_its_name(sriov):
     assert sriov.scan().devices[0].link
 
 
+@pytest.mark.extended
 def test_a_vf_that_someone_else_uses_is_neither_healthy_nor_prepared(sriov):
     allocation = claim(sriov, vfs.vfio())
     sh("ip link set pf0v0 netns parked")
@@ -194,6 +224,7 @@ def test_what_the_card_cannot_do_is_refused_with_the_reason_and_undone(sriov):
         assert vfs.state() == before
 
 
+@pytest.mark.extended
 def test_the_rdma_device_of_a_vf_comes_with_it(sriov):
     with rdma_devices(Path("/sys/class/net/pf0v0/device").resolve()):
         allocation = claim(sriov, Parameters())

@@ -1,5 +1,8 @@
 """Create and inspect VFs without the code under test."""
 
+import fcntl
+import os
+from contextlib import ExitStack, contextmanager
 from pathlib import Path
 
 from dragoman_hookspecs import Parameters
@@ -61,6 +64,18 @@ def state(pf="pf0"):
         (each, driver(index, pf), {file: file.read_text() for name in files for file in path(index, pf).glob(name)})
         for index, each in enumerate(settings(pf))
     ]
+
+
+@contextmanager
+def opened(paths, address):
+    """Open a device as DPDK does, with the ioctls of linux/vfio.h."""
+    set_iommu, set_container, get_device, type1 = 0x3B66, 0x3B68, 0x3B6A, 1
+    with ExitStack() as stack:
+        container, group = (stack.enter_context(os.fdopen(os.open(path, os.O_RDWR), "rb")) for path in paths)
+        fcntl.ioctl(group, set_container, container.fileno().to_bytes(4, "little"))
+        fcntl.ioctl(container, set_iommu, type1)
+        stack.callback(os.close, fcntl.ioctl(group, get_device, bytearray(f"{address}\0".encode())))
+        yield
 
 
 def section(*ifaces, **more):

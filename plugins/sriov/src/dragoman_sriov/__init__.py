@@ -1,4 +1,4 @@
-"""Device manager for SR-IOV virtual functions (VFs) of Ethernet cards."""
+"""Device manager for SR-IOV virtual functions (VFs) of Ethernet and InfiniBand cards."""
 
 from __future__ import annotations
 

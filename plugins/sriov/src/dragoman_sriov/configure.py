@@ -5,107 +5,212 @@ Both directions compare with the kernel before every change, so they complete wh
 
 from __future__ import annotations
 
-import time
+import errno
+import re
 from dataclasses import replace
 
 from dragoman_hookspecs import Companion, Context, DeviceError, ForeignLink, Link, LinkMissing, Prepared
-from dragoman_kit import identity, links, pci, pci_drivers, rdma, vf_settings
+from dragoman_kit import identity, links, pci_drivers, rdma, vf_settings
+from dragoman_kit.configure import step
 from dragoman_kit.netlink import LinkInfo, Netlink
 from dragoman_kit.pci_drivers import VFIO_PCI, Binding, is_vfio
-from dragoman_kit.vf_settings import VfSettings
-from dragoman_sriov import sysfs
-from dragoman_sriov.plan import Plan, require_name
+from dragoman_kit.rdma_only import RdmaOnly
+from dragoman_kit.sriov_kernel import SriovKernel
+from dragoman_kit.vf_settings import NO_GUID, NO_MAC, VfSettings
+from dragoman_sriov import addressing, parameters, plan, sysfs
+from dragoman_sriov.holdings import Holding
+from dragoman_sriov.state import State
+from dragoman_sriov.sysfs import Pf
 
-_LINK_SECONDS = 10.0
+_NOTHING = VfSettings()
+_PROVISIONAL_NAME = re.compile(r"(eth|ib|dev|dragoman)\d+")
 
 
 class VfConfigurator:
-    """One operation on the VF of a plan. All methods raise ``DeviceError``."""
+    """One operation on a held VF. Creating it and all methods raise ``DeviceError``; ``LinkMissing`` if the VF is gone.
 
-    def __init__(self, context: Context, plan: Plan) -> None:
+    ``recreated`` is for a record that does not name the instance of its VF, when there is other evidence.
+    """
+
+    def __init__(self, context: Context, kernel: SriovKernel, held: Holding, *, recreated: bool = False) -> None:
         self._context = context
-        self._sys = context.host.sys
-        self._plan = plan
-        self._pf = sysfs.Pf.at(self._sys, plan.pf)
+        self._allocation = held.allocation
+        self._wanted = parameters.vf_settings(held.allocation)
+        self._vf = held.plan.access(kernel)
+        self._mac = self._wanted.mac or held.state.mac
+        if held.plan.find(self._vf.pf()) is None:
+            raise LinkMissing(f"VF {held.plan.address} no longer exists; check the VF count of PF {held.plan.pf}")
+        self._instance = sysfs.instance(kernel.sys, context.host.proc, held.plan.address)
+        self._renewed = held.state.plan
+        if recreated or held.instance not in (None, self._instance):
+            self._renewed = plan.renew(held.plan, kernel, context.host, held.allocation)
+        self.plan = self._renewed or held.plan
 
-    def apply(self, wanted: VfSettings) -> bool:
-        """Apply the claim's settings and driver, and return whether anything had to change."""
-        plan = self._plan
-        if plan.find(self._pf) is None:
-            raise LinkMissing(f"VF {plan.address} no longer exists; check the VF count of PF {plan.pf}")
-        changed = self._write_settings(wanted)
-        driver = pci.driver(self._sys, plan.address)
-        if driver and is_vfio(driver) == plan.vfio:
-            return changed
-        self._unbind()
-        if plan.binding.driver and is_vfio(plan.binding.driver) == plan.vfio:
-            pci_drivers.bind(self._sys, plan.address, plan.binding)
-            self._restore_link(wanted.mac)
-        elif plan.vfio:
-            pci_drivers.bind(self._sys, plan.address, Binding(VFIO_PCI, override=VFIO_PCI))
-        else:
-            pci_drivers.bind_default(self._sys, plan.address)
-        return True
+    def apply(self) -> bool:
+        """Apply the claim's settings and driver to a VF that no pod uses, and return whether anything had to change."""
+        vf, vfio = self._vf, self.plan.vfio
+        current, driver, live = vf.settings(), vf.driver(), addressing.live(self._wanted)
+        address = self._address_to_set(current)
+        rebind = driver is None or is_vfio(driver) != vfio or (address != _NOTHING and not vfio)
+        changed = rebind or bool(vf_settings.changes(current, live))
+        if changed:
+            vf.require_unused()
+        vf.write(current, live)
+        if rebind:
+            vf.unbind()
+        self._set_address(address)
+        if rebind:
+            self._bind_for_claim(with_own_mac=not addressing.is_set(address.mac or self._admin_mac()))
+        return changed
+
+    def repair(self) -> bool:
+        """Write the settings that can change under a running workload, and return whether any had to."""
+        current, live = self._vf.settings(), addressing.live(self._wanted)
+        self._vf.write(current, live)
+        if self.plan.vfio and not self._wanted.mac and current.mac != self._mac:
+            if not self._vf.is_open():
+                self._set_address(VfSettings(mac=self._vfio_mac(current)))
+            elif addressing.is_set(current.mac):
+                self._mac = current.mac
+        return bool(vf_settings.changes(current, live))
 
     def restore(self) -> None:
-        """Restore the settings, the driver and the interface. A VF that no longer exists needs nothing."""
-        plan = self._plan
-        if (vf := plan.find(self._pf)) is None:
-            return
+        """Restore the settings, the driver and the interface."""
+        vf, previous = self._vf, self.plan
+        current = vf.settings()
+        address = self._address_to_restore(current)
         # First, so that a process that still has the VF open never sees it outside the claim's VLAN.
-        if vf.function.driver != plan.binding.driver or pci_drivers.is_open(self._sys, plan.address):
-            self._unbind()
-        self._write_settings(plan.settings)
-        pci_drivers.bind(self._sys, plan.address, plan.binding)
-        self._restore_link()
+        driver = vf.driver()
+        if driver != previous.binding.driver or vf.is_open() or (address != _NOTHING and not is_vfio(driver)):
+            vf.unbind()
+        vf.write(current, addressing.live(previous.settings))
+        try:
+            vf.write(_NOTHING, address)
+        except DeviceError:
+            if address.node_guid != NO_GUID:
+                raise
+            vf.write(_NOTHING, VfSettings(node_guid=addressing.RELEASED_GUID, port_guid=addressing.RELEASED_GUID))
+        vf.bind(previous.binding)
+        self._restore_link(with_mac=not addressing.is_set(self._admin_mac()) or vf.pf().is_mlx5)
 
     def prepared(self) -> Prepared:
-        """Return what the pod gets after ``apply``, with the names and numbers of the current boot."""
-        state = {"driver": pci.driver(self._sys, self._plan.address)}
-        if self._plan.vfio:
-            return Prepared(state=state | {"vfioGroup": pci_drivers.vfio_group_node(self._sys, self._plan.address)})
-        link, mover = self._wait_for_link(), rdma.RdmaMover(self._sys)
-        companions = tuple(Companion(kind=mover.kind, name=name) for name in mover.find(link))
+        """Return what the pod gets, with the names and numbers that the kernel has now."""
+        vf, pf = self._vf, self._vf.pf()
+        state = State(driver=vf.driver(), instance=self._instance, pf_name=pf.name, plan=self._renewed)
+        if pf.is_infiniband:
+            guid = self._wanted.node_guid or addressing.with_hardware_guids(vf, vf.settings()).node_guid
+            state = replace(state, guid=addressing.grouped(guid))
+        if self.plan.vfio:
+            group = pci_drivers.vfio_group_node(pf.sys, vf.address)
+            return Prepared(state=replace(state, vfio_group=group, mac=self._mac).to_json())
+        link = None if self.plan.is_rdma_only(pf) else vf.wait_for_link()
+        devices = vf.wait_for_rdma() if self.plan.rdma or link is None else vf.rdma_devices()
+        stored = replace(state, rdma_devices=tuple(devices)).to_json()
+        if link is None:
+            found = RdmaOnly(pf.sys).prepare(vf.address)
+            return replace(found, state=found.state | stored)
+        companions = tuple(Companion(kind=rdma.RdmaMover.kind, name=each.name) for each in devices)
         target = Link(name=link.name, identity=identity.identify(link), companions=companions)
-        return Prepared(state=state, target=target)
+        return Prepared(state=stored, target=target)
 
-    def _write_settings(self, wanted: VfSettings) -> bool:
-        """Leaves the VF unbound after a change of its MAC, which kernel drivers read only when they are bound."""
-        if wanted == VfSettings():
-            return False
-        pf, index = require_name(self._pf), self._plan.index
-        with Netlink() as netlink:
-            current = vf_settings.read(netlink, pf, index)
-            vf_settings.write(netlink, pf, index, replace(wanted, mac=None), current)
-            if wanted.mac not in (None, current.mac):
-                if not is_vfio(pci.driver(self._sys, self._plan.address)):
-                    self._unbind()
-                vf_settings.write(netlink, pf, index, VfSettings(mac=wanted.mac), current)
-        return current.updated(wanted) != current
+    def _address_to_set(self, current: VfSettings) -> VfSettings:
+        """Return the MAC or GUIDs to write: the claim's, or some without which the workload could not use the VF."""
+        if guid := self._wanted.node_guid or self._missing_guid(current):
+            has_it = current.node_guid == current.port_guid == guid
+            return _NOTHING if has_it else VfSettings(node_guid=guid, port_guid=guid)
+        if self.plan.vfio:
+            return VfSettings(mac=self._vfio_mac(current))
+        link = self._vf.link()
+        if mac := self._wanted.mac:
+            return _NOTHING if current.mac == mac and (link is None or link.mac == mac) else VfSettings(mac=mac)
+        # mlx5 derives the node GUID from the admin MAC, and rdma_cm ignores a device whose GUID is zero. With spoof
+        # checking, only the admin MAC may send.
+        needed = self.plan.rdma or self.plan.link is None or current.updated(self._wanted).spoof_check
+        if needed and current.mac == NO_MAC and self._vf.pf().is_mlx5:
+            return VfSettings(mac=(self.plan.link or {}).get("mac") or self._generated(6))
+        return _NOTHING
 
-    def _unbind(self) -> None:
-        if sysfs.is_in_other_namespace(self._sys, self._plan.address):
-            raise DeviceError(f"cannot unbind VF {self._plan.address}: its interface is in another network namespace")
-        pci_drivers.unbind(self._sys, self._plan.address)
+    def _vfio_mac(self, current: VfSettings) -> str | None:
+        """Only an admin MAC reaches the workload: opening the device resets the VF, and igb then forgets its own."""
+        if self._wanted.mac or current.mac is None:
+            return self._wanted.mac
+        return current.mac if addressing.is_set(current.mac) else self._generated(6)
 
-    def _restore_link(self, mac: str | None = None) -> None:
-        if (previous := self._plan.link) is None:
-            return
-        snapshot = previous | {"identity": identity.identify(self._wait_for_link()), "mac": mac or previous["mac"]}
+    def _missing_guid(self, current: VfSettings) -> str | None:
+        """The subnet manager activates no port without a GUID. An interrupted call may have set only the node's."""
+        generated = self._generated(8)
+        if current.node_guid is None or current.node_guid == generated:
+            return current.node_guid
+        if self.plan.rdma and not self._vf.rdma_devices():
+            return None  # A GUID from the firmware cannot be seen now, and must not be overwritten.
+        return None if addressing.is_set(addressing.with_hardware_guids(self._vf, current).node_guid) else generated
+
+    def _set_address(self, address: VfSettings) -> None:
+        """Write it even if the PF shows it already: that may be the VF's own choice."""
         try:
-            links.move_back(snapshot, None, host=self._context.host)
+            self._vf.write(_NOTHING, address)
+        except DeviceError as error:
+            if self._wanted.mac or not address.mac or getattr(error.__cause__, "errno", 0) != errno.EOPNOTSUPP:
+                raise
+            self._context.logger.warning("VF %s chooses its own MAC: %s", self._vf.address, error)
+            self._mac = None
+        else:
+            self._mac = address.mac
+
+    def _address_to_restore(self, current: VfSettings) -> VfSettings:
+        """Return the MAC or GUIDs to write. Writing a MAC that the VF chose would forbid the next pod to change it."""
+        previous = self.plan.settings
+        if current.node_guid is not None:
+            if previous.node_guid is None and self._generated(8) in (current.node_guid, current.port_guid):
+                previous = VfSettings(node_guid=NO_GUID, port_guid=NO_GUID)
+            guids = VfSettings(node_guid=previous.node_guid, port_guid=previous.port_guid)
+            return guids if vf_settings.changes(current, guids) else _NOTHING
+        admin, link = self._admin_mac(), self._vf.link()
+        if admin is None or current.mac == admin:
+            return _NOTHING
+        was_set = bool(self._wanted.mac or self.plan.vfio) and current.mac != previous.mac
+        if link and not was_set and addressing.is_own_mac(self._vf.pf(), current.mac, link.mac, self._vf.mac_origin()):
+            if admin == NO_MAC:
+                return _NOTHING
+            # The VF had no interface before. Its driver was given no MAC, so what the PF showed then was no admin MAC.
+            if self.plan.link is None:
+                with step(f"restore the MAC of VF {self._vf.address}"), Netlink() as netlink:
+                    netlink.set_link(link.index, address=admin)
+                return _NOTHING
+        return VfSettings(mac=admin)
+
+    def _admin_mac(self) -> str | None:
+        return addressing.admin_mac(self._vf.pf(), self.plan.settings.mac, self.plan.link)
+
+    def _generated(self, length: int) -> str:
+        return addressing.generate(self._allocation, self._vf.address, length)
+
+    def _bind_for_claim(self, *, with_own_mac: bool) -> None:
+        previous = self.plan.binding
+        if previous.driver and is_vfio(previous.driver) == self.plan.vfio:
+            self._vf.bind(previous)
+            self._restore_link(with_mac=with_own_mac)
+        else:
+            self._vf.bind(Binding(VFIO_PCI, override=VFIO_PCI) if self.plan.vfio else None)
+
+    def _restore_link(self, *, with_mac: bool) -> None:
+        if self.plan.link is None or self.plan.binding.driver is None or is_vfio(self.plan.binding.driver):
+            return
+        self._vf.wait_for_link()
+        pf = self._vf.pf()
+        try:
+            self._vf.with_link(lambda link: self._restore_snapshot(pf, link, with_mac=with_mac))
         except ForeignLink as error:
             # Names like eth3 go to whichever device appears first. A VF works under any name.
-            self._context.logger.warning("VF %s: %s", self._plan.address, error)
+            self._context.logger.warning("VF %s: %s", self._vf.address, error)
 
-    def _wait_for_link(self) -> LinkInfo:
-        """Some drivers, such as iavf, register the interface after binding has returned; udev then renames it."""
-        address, deadline = self._plan.address, time.monotonic() + _LINK_SECONDS
-        with Netlink() as netlink:
-            while time.monotonic() < deadline:
-                for name in pci.link_names(self._sys, address):
-                    if (link := netlink.link(name)) and pci.address_of_link(self._sys, name) == address:
-                        return link
-                time.sleep(0.05)
-        driver = pci.driver(self._sys, address)
-        raise DeviceError(f"VF {address} (driver {driver}) has no network interface on the host; see the kernel log")
+    def _restore_snapshot(self, pf: Pf, link: LinkInfo, *, with_mac: bool) -> None:
+        assert self.plan.link is not None
+        snapshot = self.plan.link | {"identity": identity.identify(link)}
+        # An IPoIB address contains the number of a queue pair, which changes with each bind.
+        if not with_mac or pf.is_infiniband:
+            snapshot["mac"] = None
+        # The snapshot of a new VF can be older than the name that udev gives it.
+        if _PROVISIONAL_NAME.fullmatch(snapshot["name"]) and not _PROVISIONAL_NAME.fullmatch(link.name):
+            snapshot |= {"name": link.name, "altnames": list(link.altnames)}
+        links.move_back(snapshot, None, host=self._context.host)

@@ -4,19 +4,49 @@ from __future__ import annotations
 
 import threading
 from collections.abc import Iterable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
+from functools import cached_property
 
-from dragoman_hookspecs import Allocation, Prepared
+from dragoman_hookspecs import Allocation, DeviceError, Link, Prepared, Record
 from dragoman_sriov.plan import Plan
+from dragoman_sriov.state import State
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)
 class Holding:
     """A held VF. ``prepared`` is None while it is being set up or freed."""
 
     allocation: Allocation
     plan: Plan
     prepared: Prepared | None = None
+
+    @classmethod
+    def of(cls, record: Record) -> Holding:
+        """Return the latest that a record knows. Raises ``DeviceError``."""
+        if not record.plan:
+            raise DeviceError(f"the record of device {record.allocation.device.name} is incomplete; recreate its pod")
+        prepared = record.prepared
+        # An attach configures a VF that was recreated since its setup.
+        if prepared and record.attached and State.from_json(record.attached.state).instance:
+            prepared = replace(prepared, state=record.attached.state)
+        renewed = State.from_json(prepared.state).plan if prepared else None
+        return cls(record.allocation, renewed or Plan.from_json(record.plan), prepared)
+
+    @cached_property
+    def state(self) -> State:
+        """The prepared state; empty if there is none."""
+        return State.from_json(self.prepared.state) if self.prepared else State()
+
+    @property
+    def instance(self) -> str | None:
+        """The ``sysfs.instance`` of the VF that was configured, if that is known."""
+        return self.state.instance or self.plan.instance
+
+    @property
+    def has_rdma(self) -> bool:
+        """Whether the pod gets an RDMA device."""
+        target = self.prepared and self.prepared.target
+        return bool(self.state.rdma_devices or (isinstance(target, Link) and target.companions))
 
 
 class Holdings:

@@ -3,13 +3,16 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
+from functools import cached_property
 from pathlib import Path
 
 from dragoman_hookspecs import AttributeValue, Device, FilterValue, LinkSource, Match
-from dragoman_kit import pci, rdma, uplinks
+from dragoman_kit import pci, rdma
+from dragoman_kit.configure import step
 from dragoman_kit.pci_drivers import is_vfio
+from dragoman_kit.rdma_only import Facts
 from dragoman_sriov import bandwidth, sysfs
 from dragoman_sriov.holdings import Holding, Holdings
 from dragoman_sriov.settings import Iface, SriovSettings
@@ -25,10 +28,7 @@ class Scan:
         self._ifaces = ifaces
         held_before = holdings.snapshot()
         self._pfs = {pf: pf.vfs(self.warnings.append) for pf in sysfs.physical_functions(sys)}
-        self._rdma: dict[str | None, list[rdma.RdmaDevice]] = {}
-        for device in rdma.devices(sys):
-            for key in (device.parent, *device.links):
-                self._rdma.setdefault(key, []).append(device)
+        self._rdma = {device.parent: device.name for device in rdma.devices(sys)}
         held_after = holdings.snapshot()
         # A VF that was set up or freed meanwhile may have been read in any state.
         self._held = held_before | held_after
@@ -48,15 +48,33 @@ class Scan:
         iface = self._ifaces.get(pf.address)
         if not self._settings.configured or (iface is None and self._settings.offer == "listed"):
             return
+        # Most claims that a pool of Ethernet VFs serves would fail on an InfiniBand VF.
+        if iface is None and pf.has_infiniband_class:
+            return
         attributes: dict[str, AttributeValue] = {"pfName": pf.name or "", "pfPciBusID": pf.address}
+        attributes |= {"linkLayer": "InfiniBand"} if pf.is_infiniband else {}
         total = iface.bandwidth if iface else None
+        if total is not None and pf.is_infiniband:
+            self.warnings.append(f"PF {pf.label}: InfiniBand cannot limit a VF's rate; remove bandwidth from its entry")
+            return
         vfs = list(self._before_claims(vfs, shared=total is not None))
         if total is None:
-            yield from (self._dedicated(pf, vf, attributes) for vf in vfs)
+            problem = pf.problem or self._port_problem(pf)
+            yield from (self._dedicated(pf, vf, attributes, problem) for vf in vfs)
             return
-        protected = uplinks.protected_links()
-        if usable := [vf for vf in vfs if not vf.unavailable and vf.link not in protected]:
+        if usable := [vf for vf in vfs if not vf.unavailable and vf.link not in self._used]:
             yield self._shared(pf, usable, total, attributes)
+
+    @cached_property
+    def _used(self) -> Collection[str]:
+        """The agent withholds a dedicated VF that the host uses, but cannot know which VFs a share may get."""
+        with step("find out which links the host uses"):
+            return sysfs.host_use().keys()
+
+    def _port_problem(self, pf: Pf) -> str:
+        """The agent follows the carrier of a PF's link, but an InfiniBand PF may have none."""
+        name = None if pf.name else self._rdma.get(pf.address)
+        return Facts.read(pf.sys, name).unhealthy if name else ""
 
     def _before_claims(self, vfs: Sequence[Vf], *, shared: bool) -> Iterator[Vf]:
         """Yield held VFs as they will be once freed, except those claimed before ``bandwidth`` was set or removed."""
@@ -67,7 +85,7 @@ class Scan:
                 function = replace(vf.function, driver=held.plan.binding.driver)
                 yield replace(vf, function=function, link=(held.plan.link or {}).get("name"), unavailable="")
 
-    def _dedicated(self, pf: Pf, vf: Vf, attributes: dict[str, AttributeValue]) -> Device:
+    def _dedicated(self, pf: Pf, vf: Vf, attributes: dict[str, AttributeValue], pf_problem: str) -> Device:
         function = vf.function
         own: dict[str, AttributeValue] = {
             "vfID": vf.index,
@@ -83,7 +101,7 @@ class Scan:
             link=vf.link,
             link_source=LinkSource.HOST if vf.link else LinkSource.NONE,
             depends_on=(pf.name,) if pf.name else (),
-            unhealthy=pf.problem or vf.unavailable,
+            unhealthy=pf_problem or vf.unavailable,
             private={"pf": pf.address, "vf": vf.index},
         )
 
@@ -103,12 +121,8 @@ class Scan:
         )
 
     def _has_rdma(self, vf: Vf) -> bool:
-        address = vf.function.address
-        if held := self._held.get(address):
-            return held.plan.rdma
-        if vf.link is None:
-            return False
-        return bool(rdma.of_link(self._rdma.get(address, []) + self._rdma.get(vf.link, []), vf.link, address))
+        held = self._held.get(vf.function.address)
+        return held.plan.rdma if held else vf.function.address in self._rdma
 
 
 def _loss(held: Holding, vf: Vf | None) -> str:

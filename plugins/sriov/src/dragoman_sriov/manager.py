@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import contextlib
 import threading
 from collections.abc import Sequence
 from dataclasses import replace
@@ -17,9 +18,11 @@ from dragoman_hookspecs import (
     DeviceError,
     ForeignLink,
     FreeDevice,
+    InPlace,
     InvalidConfig,
     Inventory,
     JsonObject,
+    Link,
     Metadata,
     PlanDevice,
     Prepared,
@@ -29,19 +32,23 @@ from dragoman_hookspecs import (
     Recovery,
     SetupDevice,
     Start,
+    Verified,
+    VerifyDevices,
     WatchDevices,
     hookimpl,
 )
-from dragoman_kit import pci
+from dragoman_kit import pci, rdma
 from dragoman_kit.manager import NetdevManager
-from dragoman_kit.rdma import RdmaMover
-from dragoman_sriov import events, parameters, plan, workload
+from dragoman_kit.rdma_only import RdmaOnly
+from dragoman_kit.sriov_kernel import LinuxKernel, SriovKernel
+from dragoman_sriov import addressing, events, parameters, plan, sysfs, workload
 from dragoman_sriov.configure import VfConfigurator
 from dragoman_sriov.holdings import Holding, Holdings
 from dragoman_sriov.inventory import Scan
 from dragoman_sriov.plan import Plan
 from dragoman_sriov.provisioning import Provisioner
 from dragoman_sriov.settings import SriovSettings
+from dragoman_sriov.verify import Inspection
 
 
 class Sriov(NetdevManager[SriovSettings]):
@@ -49,17 +56,19 @@ class Sriov(NetdevManager[SriovSettings]):
 
     type = "sr-iov"
 
-    def __init__(self, context: Context, settings: SriovSettings) -> None:
-        super().__init__(context, settings, movers=[RdmaMover(context.host.sys)])
+    def __init__(self, context: Context, settings: SriovSettings, *, kernel: SriovKernel | None = None) -> None:
+        super().__init__(context, settings, movers=[rdma.RdmaMover(context.host.sys)])
+        self._rdma_only = RdmaOnly(context.host.sys)
+        self._kernel = kernel or LinuxKernel(context.host.sys)
         self._holdings = Holdings()
-        self._provisioner = Provisioner(context.host.sys, settings, self._holdings)
+        self._provisioner = Provisioner(context.host.sys, settings, self._holdings, self._kernel.write)
         self._rescan = threading.Event()
         self._provisioning_problems: Sequence[str] = ()
 
     @hookimpl
     def start(self, request: Start) -> None:
         """Create missing VFs now: after a reboot, recovery needs them."""
-        self._holdings.reset(_holding(record) for record in request.records if record.plan)
+        self._holdings.reset(Holding.of(record) for record in request.records if record.plan)
         self._provisioner.holdings_complete = False
         self._provisioner.run()
 
@@ -67,7 +76,7 @@ class Sriov(NetdevManager[SriovSettings]):
         """Scan sysfs."""
         if self._is_idle():
             return Inventory(devices=())
-        scan = Scan(self.context.host.sys, self.settings, self._holdings, self._provisioner.resolver.resolve().ifaces)
+        scan = Scan(self._kernel.sys, self.settings, self._holdings, self._provisioner.resolver.resolve().ifaces)
         return Inventory(devices=scan.devices(), warnings=(*self._provisioning_problems, *scan.warnings))
 
     @hookimpl
@@ -91,7 +100,7 @@ class Sriov(NetdevManager[SriovSettings]):
     def plan_device(self, request: PlanDevice) -> JsonObject:
         """Choose the VF and record its complete state."""
         taken = {record.plan["address"] for record in request.others if record.plan}
-        return plan.create(self.context.host, request.allocation, taken).to_json()
+        return plan.create(self._kernel, self.context.host, request.allocation, taken).to_json()
 
     @hookimpl
     def setup_device(self, request: SetupDevice) -> Prepared:
@@ -102,29 +111,43 @@ class Sriov(NetdevManager[SriovSettings]):
     @hookimpl
     def attach_device(self, request: AttachDevice) -> Attached:
         """Move the interface. A VF that was recreated since setup has lost its VLAN, so check the settings first."""
-        held = _holding(request.record)
-        VfConfigurator(self.context, held.plan).apply(parameters.vf_settings(held.allocation))
-        return super().attach_device(request)
+        held = Holding.of(request.record)
+        prepared = held.prepared
+        if not sysfs.is_in_other_namespace(self._kernel.sys, held.plan.address):  # Else an earlier call has moved it.
+            prepared, _ = self._apply(held)
+        record = replace(request.record, prepared=prepared)
+        if prepared and isinstance(prepared.target, InPlace):
+            return self._rdma_only.attach(record, request.netns)
+        return super().attach_device(replace(request, record=record))
 
     @hookimpl
     def detach_device(self, request: DetachDevice) -> JsonObject:
         """Return the interface, under another name if a new link has taken its own; ``free_device`` tries again."""
+        held = Holding.of(request.record)
+        vf, record = held.plan.access(self._kernel), replace(request.record, prepared=held.prepared)
+        if held.prepared and isinstance(held.prepared.target, InPlace):
+            return self._rdma_only.detach(record, request.netns)
+        if record.snapshot and self._is_recreated(held):
+            # The snapshot is that of a VF that no longer exists, and nothing of it belongs on the new one.
+            record = replace(record, snapshot=vf.snapshot(self.context.host) or record.snapshot)
         try:
-            return super().detach_device(request)
-        except ForeignLink:
-            held = _holding(request.record)
-            if held.prepared is None or not pci.link_names(self.context.host.sys, held.plan.address):
+            return self._move_back(replace(request, record=record), held)
+        except DeviceError:
+            # A VF refuses its former MAC once it has been given another on the PF.
+            if not record.snapshot or not vf.link() or not addressing.is_set(vf.settings().mac):
                 raise
-            return held.prepared.state
+            record = replace(record, snapshot=record.snapshot | {"mac": None})
+            return self._move_back(replace(request, record=record), held)
 
     @hookimpl
     def free_device(self, request: FreeDevice) -> None:
-        """Restore what the plan recorded."""
+        """Restore what the plan recorded. A VF that no longer exists needs nothing."""
         if not request.record.plan:
             return
-        held = replace(_holding(request.record), prepared=None)
-        self._holdings.put(held)
-        VfConfigurator(self.context, held.plan).restore()
+        held = Holding.of(request.record)
+        self._holdings.put(replace(held, prepared=None))
+        if held.plan.find(held.plan.access(self._kernel).pf()):
+            VfConfigurator(self.context, self._kernel, held).restore()
         self._holdings.remove(held.plan.address)
         self._rescan.set()
 
@@ -133,51 +156,106 @@ class Sriov(NetdevManager[SriovSettings]):
         """Apply settings and drivers again where they are lost, and look up IOMMU groups and names again."""
         if any(record.allocation.parameters.dhcp for record in request.records):
             super().recover_devices(RecoverDevices(records=()))  # resumes the leases
-        outcomes = [self._recover_vf(record) for record in request.records]
+        inspection = Inspection(self._kernel, self.context.host)
+        outcomes = [self._recover_vf(record, inspection) for record in request.records]
         self._provisioner.holdings_complete |= request.complete
         self._rescan.set()
         return outcomes
 
     @hookimpl
+    def verify_devices(self, request: VerifyDevices) -> Sequence[Verified]:
+        """Report VFs that are gone, recreated or rebound, and settings that differ from the claim's."""
+        inspection = Inspection(self._kernel, self.context.host)
+        # The base class verifies the DHCP lease and the RDMA devices of a link.
+        links = iter(super().verify_devices(VerifyDevices(records=list(filter(_has_link, request.records)))))
+        return [
+            inspection.verify(record, next(links) if _has_link(record) else Verified()) for record in request.records
+        ]
+
+    @hookimpl
     def device_metadata(self, request: DescribeDevice) -> Metadata:
         """Describe the VF as the claim has it."""
-        return workload.metadata(_holding(request.record))
+        return workload.metadata(self.context, Holding.of(request.record))
 
     @hookimpl
     def container_edits(self, request: DescribeDevice) -> ContainerEdits:
         """Return the vfio or RDMA device nodes and the ``PCIDEVICE_…`` variables."""
-        return workload.container_edits(self.context, _holding(request.record), self._holdings.snapshot().values())
+        return workload.container_edits(self.context, Holding.of(request.record), self._holdings.snapshot().values())
 
-    def _apply(self, held: Holding) -> tuple[Prepared, bool]:
+    def _apply(self, held: Holding, *, in_use: bool = False) -> tuple[Prepared, bool]:
+        """Configure a VF, and return whether it had to change. One that is ``in_use`` is not rebound or reset."""
         self._holdings.put(held)
-        vf = VfConfigurator(self.context, held.plan)
-        changed = vf.apply(parameters.vf_settings(held.allocation))
+        vf = VfConfigurator(self.context, self._kernel, held, recreated=self._seems_recreated(held))
+        changed = self._repair(vf) if in_use else vf.apply()
         prepared = vf.prepared()
-        self._holdings.put(replace(held, prepared=prepared))
+        self._holdings.put(Holding(held.allocation, vf.plan, prepared))
         return prepared, changed
 
-    def _recover_vf(self, record: Record) -> Recovered:
+    def _repair(self, vf: VfConfigurator) -> bool:
+        """A setting that cannot be written is no reason to take the VF from its pod. It stays reported as drift."""
         try:
-            held = _holding(record)
-            if _may_be_in_pod(record):
-                self._holdings.put(held)
-                return Recovered(outcome=Recovery.INTACT)
-            prepared, changed = self._apply(held)
+            return vf.repair()
+        except DeviceError as error:
+            self.context.logger.warning("VF %s cannot be repaired: %s", vf.plan.address, error)
+            return False
+
+    def _recover_vf(self, record: Record, inspection: Inspection) -> Recovered:
+        try:
+            held = Holding.of(record)
+            self._holdings.put(held)
+            if record.attached is not None or record.snapshot is not None:
+                return self._recover_attached(record, held, inspection)
+            # Any number of containers may be using a device without a link.
+            intact = not _has_link(record) and held.state.instance and not inspection.loss(held)
+            prepared, changed = self._apply(held, in_use=bool(intact) or held.plan.access(self._kernel).is_open())
         except DeviceError as error:
             return Recovered(outcome=Recovery.LOST, message=str(error))
-        if changed or prepared != record.prepared:
+        if changed or not _only_adds(prepared, record.prepared):
             return Recovered(outcome=Recovery.RESTORED, prepared=prepared)
+        return Recovered(outcome=Recovery.INTACT, prepared=None if prepared == record.prepared else prepared)
+
+    def _recover_attached(self, record: Record, held: Holding, inspection: Inspection) -> Recovered:
+        """A VF that is lost is left as it is: core detaches it, and then recovers it."""
+        with contextlib.suppress(DeviceError):
+            drifted = not inspection.loss(held) and inspection.drift(held, record)
+            if drifted and self._repair(VfConfigurator(self.context, self._kernel, held)):
+                return Recovered(outcome=Recovery.RESTORED, prepared=record.prepared)
         return Recovered(outcome=Recovery.INTACT)
+
+    def _move_back(self, request: DetachDevice, held: Holding) -> JsonObject:
+        try:
+            return super().detach_device(request)
+        except ForeignLink:
+            if held.prepared is None or not pci.link_names(self._kernel.sys, held.plan.address):
+                raise
+            return held.prepared.state
+
+    def _is_recreated(self, held: Holding) -> bool:
+        with contextlib.suppress(DeviceError):
+            return held.instance not in (
+                None,
+                sysfs.instance(self._kernel.sys, self.context.host.proc, held.plan.address),
+            )
+        return False
+
+    def _seems_recreated(self, held: Holding) -> bool:
+        """Release 0.1.0 recorded no instance. A new VF has another driver, IOMMU group or random MAC."""
+        if held.instance or held.prepared is None:
+            return False
+        link, mac = held.plan.access(self._kernel).link(), held.allocation.parameters.mac
+        expected = mac.lower() if mac else (held.plan.link or {}).get("mac")
+        return bool(
+            Inspection(self._kernel, self.context.host).loss(held) or (link and expected not in (None, link.mac))
+        )
 
     def _is_idle(self) -> bool:
         return not self.settings.configured and not self._holdings.snapshot()
 
 
-def _holding(record: Record) -> Holding:
-    if not record.plan:
-        raise DeviceError(f"the record of device {record.allocation.device.name} is incomplete; recreate its pod")
-    return Holding(record.allocation, Plan.from_json(record.plan), record.prepared)
+def _has_link(record: Record) -> bool:
+    return record.prepared is not None and isinstance(record.prepared.target, Link)
 
 
-def _may_be_in_pod(record: Record) -> bool:
-    return record.attached is not None or record.snapshot is not None
+def _only_adds(new: Prepared, old: Prepared | None) -> bool:
+    """An earlier release recorded less of the same VF."""
+    return old is not None and new.target == old.target and new.state == new.state | old.state

@@ -4,16 +4,17 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
-from dataclasses import dataclass, field, fields
+from dataclasses import dataclass, field
 from typing import Literal
 
 from dragoman_hookspecs import Allocation, Fault, InvalidConfig, Parameters, json_key
+from dragoman_kit import vfio
 from dragoman_kit.vf_settings import LinkState, VfSettings, VlanProtocol
 from dragoman_sriov import bandwidth
 
 _MAX_RATE = 2**31 - 1
-_RESOURCE_NAME = re.compile(r"([A-Za-z0-9.-]{1,253}/)?[A-Za-z0-9_.-]{1,63}")
-_WITHOUT_LINK = frozenset({"vlan", "mac", "own", "pod_if_name", "addresses", "address_from"})
+_GUID = re.compile(r"(?!(00:){7}00|(ff:){7}ff)([0-9a-f]{2}:){7}[0-9a-f]{2}", re.IGNORECASE)
+_WITHOUT_LINK = frozenset({"vlan", "mac", "pod_if_name", "addresses", "address_from"})
 """The common parameters of a vfio device. Name and addresses reach the application through the device metadata."""
 
 
@@ -39,6 +40,10 @@ class SriovParameters:
     """Whether the pod gets a network interface or vfio device nodes."""
     resource_name: str | None = None
     """Names the ``PCIDEVICE_…`` variables, like a resource of the SR-IOV device plugin: ``example.com/dpdk``."""
+    need_vhost_net: bool | None = field(default=None, metadata={"class_only": (True,)})
+    """Add ``/dev/vhost-net`` and ``/dev/net/tun``, which DPDK needs for a virtio-user port."""
+    guid: str | None = None
+    """Node and port GUID of an InfiniBand VF, such as ``02:00:00:00:00:00:00:01``."""
 
     def __post_init__(self) -> None:
         if faults := tuple(self._faults()):
@@ -50,8 +55,9 @@ class SriovParameters:
                 yield Fault(json_key(name), f"must be between 0 and {highest}, not {value}")
         if 0 < (self.max_tx_rate or 0) < (self.min_tx_rate or 0):
             yield Fault("minTxRate", f"must not exceed maxTxRate ({self.max_tx_rate})")
-        if self.resource_name is not None and not _RESOURCE_NAME.fullmatch(self.resource_name):
-            yield Fault("resourceName", f"must look like example.com/dpdk, not {self.resource_name!r}")
+        yield from vfio.resource_name_faults(self.resource_name)
+        if self.guid is not None and not _GUID.fullmatch(self.guid):
+            yield Fault("guid", f"must be eight bytes like 02:00:00:00:00:00:00:01, not all 00 or ff: {self.guid!r}")
 
 
 def own(common: Parameters) -> SriovParameters:
@@ -73,6 +79,8 @@ def vf_settings(allocation: Allocation) -> VfSettings:
         min_tx_rate=ours.min_tx_rate,
         max_tx_rate=ours.max_tx_rate if granted is None else ours.max_tx_rate or granted,
         link_state=ours.link_state,
+        node_guid=ours.guid and ours.guid.lower(),
+        port_guid=ours.guid and ours.guid.lower(),
     )
 
 
@@ -89,10 +97,30 @@ def check(common: Parameters) -> Iterator[Fault]:
 
 def vfio_faults(common: Parameters) -> Iterator[Fault]:
     """Yield the parameters that cannot be applied to a VF under vfio."""
-    defaults = Parameters()
-    for each in fields(common):
-        if each.name not in _WITHOUT_LINK and getattr(common, each.name) != getattr(defaults, each.name):
-            yield Fault(json_key(each.name), "needs a network interface, which vfio-pci lacks; set driver: kernel")
+    message = "needs a network interface, which vfio-pci lacks; set driver: kernel"
+    return vfio.parameter_faults(common, _WITHOUT_LINK, message)
+
+
+def rdma_only_faults(common: Parameters) -> Iterator[Fault]:
+    """Yield the parameters that cannot be applied to a VF that has only an RDMA device."""
+    message = "needs a network interface, which this InfiniBand VF lacks; load the module ib_ipoib on the node"
+    return vfio.parameter_faults(common, ("vlan", "mac"), message)
+
+
+def link_layer_faults(allocation: Allocation, *, infiniband: bool, configurable: bool) -> Iterator[Fault]:
+    """Yield the parameters that a VF of this kind of PF does not have. A PF is configured through its interface."""
+    common, ours = allocation.parameters, own(allocation.parameters)
+    if not infiniband:
+        if ours.guid:
+            yield Fault("guid", "applies only to InfiniBand, and this is an Ethernet VF")
+        return
+    ethernet = {"vlan": common.vlan, "mac": common.mac, "trust": ours.trust, "spoofCheck": ours.spoof_check}
+    for key, value in (ethernet | {"minTxRate": ours.min_tx_rate, "maxTxRate": ours.max_tx_rate}).items():
+        if value is not None:
+            yield Fault(key, "applies only to Ethernet, and this is an InfiniBand VF")
+    for key, value in (("guid", ours.guid), ("linkState", ours.link_state)):
+        if value and not configurable:
+            yield Fault(key, "is set through the PF's IPoIB interface; load the module ib_ipoib on the node")
 
 
 def rate_faults(allocation: Allocation) -> Iterator[Fault]:

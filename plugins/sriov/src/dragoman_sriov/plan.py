@@ -2,25 +2,33 @@
 
 from __future__ import annotations
 
+import contextlib
 from collections.abc import Collection
-from dataclasses import asdict, dataclass
+from dataclasses import asdict, dataclass, replace
 
-from dragoman_hookspecs import Allocation, DeviceError, HostPaths, InvalidConfig, JsonObject, Link
-from dragoman_kit import identity, links, pci_drivers, rdma, uplinks, vf_settings
+from dragoman_hookspecs import Allocation, DeviceError, HostPaths, InvalidConfig, JsonObject
+from dragoman_kit import pci_drivers
 from dragoman_kit.configure import step
-from dragoman_kit.netlink import Netlink
-from dragoman_kit.pci_drivers import VFIO_PCI, Binding
-from dragoman_kit.vf_settings import VfSettings
-from dragoman_sriov import parameters
+from dragoman_kit.pci_drivers import VFIO_PCI, Binding, is_vfio
+from dragoman_kit.sriov_kernel import SriovKernel
+from dragoman_kit.vf_settings import NO_MAC, VfSettings
+from dragoman_sriov import addressing, parameters, sysfs
+from dragoman_sriov.access import VfAccess
 from dragoman_sriov.sysfs import Pf, Vf
+
+_INSTANCE = "vf_instance"
+_GUIDS = ("node_guid", "port_guid")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Plan:
-    """The VF, whether the claim uses it through vfio, and its previous state. The ledger stores these field names.
+    """The VF, whether the claim uses it through vfio, and its previous state.
 
     ``pf`` and ``address`` are PCI addresses; ``model`` tells whether another card is in the slot after a reboot.
     ``link`` is the kit's snapshot of the VF's interface, which is deleted whenever the driver is unbound.
+
+    The ledger stores these field names, and release 0.1.0 fails on any other, except inside ``link``. So ``settings``
+    has GUIDs only for a claim with ``guid``, which that release cannot read anyway.
     """
 
     pf: str
@@ -35,12 +43,22 @@ class Plan:
 
     def to_json(self) -> JsonObject:
         """Return it as ``plan_device`` must."""
-        return asdict(self)
+        settings = {key: value for key, value in asdict(self.settings).items() if value or key not in _GUIDS}
+        return asdict(self) | {"settings": settings}
 
     @classmethod
     def from_json(cls, plan: JsonObject) -> Plan:
         """Read what ``to_json`` returned."""
         return cls(**plan | {"settings": VfSettings(**plan["settings"]), "binding": Binding(**plan["binding"])})
+
+    @property
+    def instance(self) -> str | None:
+        """The ``sysfs.instance`` of the VF whose state this is, if that is known."""
+        return (self.link or {}).get(_INSTANCE)
+
+    def access(self, kernel: SriovKernel) -> VfAccess:
+        """Return the means to read and change the VF."""
+        return VfAccess(kernel=kernel, pf_address=self.pf, index=self.index, address=self.address)
 
     def find(self, pf: Pf) -> Vf | None:
         """Return the VF as it is now; None if it no longer exists. Raises ``DeviceError``."""
@@ -51,64 +69,107 @@ class Plan:
                 return None
         return vf if (vf.function.address, _model(vf)) == (self.address, self.model) else None
 
+    def is_rdma_only(self, pf: Pf) -> bool:
+        """Return whether the VF's kernel driver provides no interface, as on InfiniBand without IPoIB."""
+        return self.link is None and pf.is_infiniband and (self.rdma or pf.name is None)
 
-def create(host: HostPaths, allocation: Allocation, taken: Collection[str]) -> Plan:
+
+def create(kernel: SriovKernel, host: HostPaths, allocation: Allocation, taken: Collection[str]) -> Plan:
     """Plan an allocation on a VF whose address is not ``taken``. Raises ``DeviceError`` or ``InvalidConfig``."""
-    pf = Pf.at(host.sys, allocation.device.private["pf"])
-    name, index = require_name(pf), allocation.device.private.get("vf")
-    with step(f"read the VFs of {name}"), Netlink() as netlink:
-        vf = _any_free(pf, taken) if index is None else _dedicated(pf, index, taken)
-        address, driver = vf.function.address, parameters.own(allocation.parameters).driver
-        # A share can be any VF, so what the pod gets must not depend on how that one happens to be bound.
-        vfio = pci_drivers.is_vfio(driver or (None if index is None else vf.function.driver))
-        _check(pf, vf, allocation, vfio=vfio)
-        link = netlink.link(vf.link) if vf.link else None
-        return Plan(
-            pf=pf.address,
-            index=vf.index,
-            address=address,
-            model=_model(vf),
-            vfio=vfio,
-            settings=vf_settings.read(netlink, name, vf.index),
-            binding=pci_drivers.binding(host.sys, address),
-            link=links.snapshot(Link(name=link.name, identity=identity.identify(link)), host=host) if link else None,
-            rdma=bool(link and rdma.RdmaMover(host.sys).find(link)),
-        )
-
-
-def require_name(pf: Pf) -> str:
-    """Return the PF's interface name, through which VFs are configured. Raises ``DeviceError``."""
-    if pf.name is None:
+    pf, index = Pf.at(kernel.sys, allocation.device.private["pf"]), allocation.device.private.get("vf")
+    if pf.problem:
         raise DeviceError(pf.problem)
-    return pf.name
+    with step(f"read the VFs of {pf.label}"):
+        vf = _any_free(pf, taken) if index is None else _dedicated(pf, index, taken)
+        access = VfAccess(kernel=kernel, pf_address=pf.address, index=vf.index, address=vf.function.address)
+        access.require_unused()
+        # A share can be any VF, so what the pod gets must not depend on how that one happens to be bound.
+        vfio = is_vfio(parameters.own(allocation.parameters).driver or (None if index is None else vf.function.driver))
+        plan = _record(access, host, allocation, model=_model(vf), vfio=vfio)
+        _check(pf, plan, allocation)
+    return plan
+
+
+def renew(plan: Plan, kernel: SriovKernel, host: HostPaths, allocation: Allocation) -> Plan:
+    """Return the plan for a VF that was recreated: what it had before this claim is no longer what it must get back.
+
+    An interrupted recovery may have configured it already. So wherever it has what the claim wants, the old plan holds.
+    """
+    access = plan.access(kernel)
+    pf, driver = access.pf(), access.driver()
+    if driver and not is_vfio(driver) and not plan.is_rdma_only(pf):
+        with contextlib.suppress(DeviceError):
+            access.wait_for_link()
+    found = _record(access, host, allocation, model=plan.model, vfio=plan.vfio)
+    wanted, now = asdict(parameters.vf_settings(allocation)), asdict(found.settings)
+    kept = {key: value for key, value in asdict(plan.settings).items() if wanted[key] == now[key] is not None}
+    previous_mac, link = addressing.admin_mac(pf, plan.settings.mac, plan.link), found.link
+    may_be_ours = driver is None or is_vfio(driver) == plan.vfio
+    generated = addressing.generate(allocation, plan.address, 6)
+    if "mac" in kept or now["mac"] == generated or (may_be_ours and link is None and previous_mac == NO_MAC):
+        kept["mac"], link = previous_mac, link and link | {"mac": None}
+    return replace(
+        found,
+        settings=replace(found.settings, **kept),
+        binding=plan.binding if may_be_ours else found.binding,
+        link=link,
+        rdma=found.rdma or plan.rdma,
+    )
+
+
+def _record(access: VfAccess, host: HostPaths, allocation: Allocation, *, model: str, vfio: bool) -> Plan:
+    settings = access.settings()
+    if parameters.own(allocation.parameters).guid:
+        settings = addressing.with_hardware_guids(access, settings)
+    else:
+        settings = replace(settings, node_guid=None, port_guid=None)
+    if link := access.snapshot(host):
+        instance = sysfs.instance(access.kernel.sys, host.proc, access.address)
+        link |= {addressing.MAC_ORIGIN: access.mac_origin(), _INSTANCE: instance}
+    return Plan(
+        pf=access.pf_address,
+        index=access.index,
+        address=access.address,
+        model=model,
+        vfio=vfio,
+        settings=settings,
+        binding=pci_drivers.binding(access.kernel.sys, access.address),
+        link=link,
+        rdma=bool(access.rdma_devices()),
+    )
 
 
 def _dedicated(pf: Pf, index: int, taken: Collection[str]) -> Vf:
     if index not in pf.vf_indexes():
-        raise DeviceError(f"VF {index} of {pf.name} no longer exists; recreate the pod to get another one")
+        raise DeviceError(f"VF {index} of {pf.label} no longer exists; recreate the pod to get another one")
     vf = pf.vf(index)
     if reason := "another claim holds it" if vf.function.address in taken else vf.unavailable:
-        raise DeviceError(f"VF {vf.function.address} of {pf.name} is not available: {reason}")
+        raise DeviceError(f"VF {vf.function.address} of {pf.label} is not available: {reason}")
     return vf
 
 
 def _any_free(pf: Pf, taken: Collection[str]) -> Vf:
-    protected = uplinks.protected_links()
+    used = sysfs.host_use()
     for vf in pf.vfs(warn=lambda _: None):
-        if vf.function.address not in taken and not vf.unavailable and vf.link not in protected:
+        if vf.function.address not in taken and not vf.unavailable and vf.link not in used:
             return vf
-    raise DeviceError(f"{pf.name} has no free VF; the claim is prepared when one is released")
+    raise DeviceError(f"{pf.label} has no free VF; the claim is prepared when one is released")
 
 
-def _check(pf: Pf, vf: Vf, allocation: Allocation, *, vfio: bool) -> None:
-    if vfio and (faults := tuple(parameters.vfio_faults(allocation.parameters))):
+def _check(pf: Pf, plan: Plan, allocation: Allocation) -> None:
+    common = allocation.parameters
+    faults = list(parameters.link_layer_faults(allocation, infiniband=pf.is_infiniband, configurable=bool(pf.name)))
+    if plan.vfio:
+        faults += parameters.vfio_faults(common)
+    elif plan.is_rdma_only(pf):
+        faults += parameters.rdma_only_faults(common)
+    if faults:
         raise InvalidConfig(faults)
-    mtu, limit = allocation.parameters.mtu, pf.link_number("mtu")
-    if mtu and limit and mtu > limit:
-        raise DeviceError(f"mtu {mtu} exceeds the MTU of PF {pf.name}, {limit}; raise that first")
-    if vfio:
-        pci_drivers.vfio_group_node(pf.sys, vf.function.address)
-        if not pci_drivers.is_vfio(vf.function.driver):
+    if common.mtu and (limit := pf.link_number("mtu")) and common.mtu > limit:
+        raise DeviceError(f"mtu {common.mtu} exceeds the MTU of PF {pf.name}, {limit}; raise it with ifaces[].mtu")
+    if plan.vfio:
+        pci_drivers.vfio_group_node(pf.sys, plan.address)
+        if not is_vfio(plan.binding.driver):
             pci_drivers.require_driver(pf.sys, VFIO_PCI)
 
 

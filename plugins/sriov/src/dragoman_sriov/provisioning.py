@@ -127,7 +127,10 @@ class Provisioner:
         for address, held in self._holdings.snapshot().items():
             if held.plan.pf == pf.address:
                 yield f"claim {held.allocation.claim_namespace}/{held.allocation.claim_name} holds VF {address}"
+        used = sysfs.host_use()
         for vf in map(pf.vf, pf.vf_indexes()):
+            if vf.link and vf.link in used:
+                yield f"VF {vf.function.address} is in use: {used[vf.link].reason}"
             if vf.unavailable or sysfs.is_up(self._sys, vf):
                 yield f"VF {vf.function.address} is in use: {vf.unavailable or f'its interface {vf.link} is up'}"
 

@@ -3,14 +3,18 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from functools import cached_property
 from pathlib import Path
 
-from dragoman_kit import hardware, pci, pci_drivers
+from dragoman_kit import hardware, pci, pci_drivers, uplinks
+from dragoman_kit.configure import step
+from dragoman_kit.netlink import Netlink
 
 _ETHERNET_CLASS = "0x0200"
+_INFINIBAND_CLASSES = ("0x0207", "0x0c06")
+_ARPHRD_INFINIBAND = 32
 _REPRESENTOR = re.compile(r"(c\d+)?pf\d+([sv]f\d+)?|(vf)?\d+")
 """``phys_port_name`` of a representor (the kernel's switchdev.rst); early drivers used the VF's number."""
 
@@ -36,8 +40,9 @@ class Pf:
     @classmethod
     def at(cls, sys: Path, address: str) -> Pf:
         """Return the PF at a PCI address, under its current name."""
-        folder = pci.device_path(sys, address) / "net"
-        ports = {name: _optional(folder / name / "phys_port_name") for name in pci.link_names(sys, address)}
+        found = pci.link_attributes(sys, address, "phys_port_name", "ifindex", "iflink")
+        # The IPoIB interface of a partition is stacked on the PF's own.
+        ports = {name: port for name, (port, index, lower) in found.items() if lower in (index, "") or len(found) == 1}
         names = [name for name, port in ports.items() if not _REPRESENTOR.fullmatch(port)]
         # A representor has no port name while it is being registered.
         names = [name for name in names if ports[name]] or names
@@ -49,14 +54,41 @@ class Pf:
         return pci.device_path(self.sys, self.address)
 
     @property
+    def label(self) -> str:
+        """What messages call it."""
+        return self.name or self.address
+
+    @cached_property
+    def has_infiniband_class(self) -> bool:
+        """Whether it is an InfiniBand controller by its PCI class. Some cards have either class in either mode."""
+        return read_optional(self.path / "class").startswith(_INFINIBAND_CLASSES)
+
+    @cached_property
+    def is_infiniband(self) -> bool:
+        """Whether its port runs InfiniBand."""
+        link_type = self.link_number("type")
+        return self.has_infiniband_class if link_type is None else link_type == _ARPHRD_INFINIBAND
+
+    @cached_property
+    def is_mlx5(self) -> bool:
+        """Whether it is an NVIDIA ConnectX or BlueField, whose VF MACs work differently."""
+        return pci.driver(self.sys, self.address) == "mlx5_core"
+
+    @cached_property
     def problem(self) -> str:
-        """Why its VFs cannot be configured, or ""."""
-        return "" if self.name else f"PF {self.address} does not have exactly one network interface on the host"
+        """Why its VFs cannot be handed out, or "". InfiniBand works without IPoIB."""
+        if self.name or (self.is_infiniband and not (self.path / "net").exists()):
+            return ""
+        return f"PF {self.address} does not have exactly one network interface on the host"
 
     def link_number(self, attribute: str) -> int | None:
         """Return a number that its interface reports, such as ``mtu``; None if it is unknown."""
-        text = _optional(self.path / "net" / self.name / attribute) if self.name else ""
-        return int(text) if text.isdecimal() else None
+        if self.name is None:
+            return None
+        if (text := read_optional(self.path / "net" / self.name / attribute)).isdecimal():
+            return int(text)
+        renamed = Pf.at(self.sys, self.address)
+        return None if renamed.name == self.name else renamed.link_number(attribute)
 
     def vf_indexes(self) -> list[int]:
         """Return the numbers of its VFs. Unlike reading ``sriov_numvfs``, this does not block during a change."""
@@ -69,7 +101,7 @@ class Pf:
             try:
                 found.append(self.vf(index))
             except (OSError, ValueError) as error:
-                warn(f"VF {index} of {self.name or self.address} cannot be read: {error}")
+                warn(f"VF {index} of {self.label} cannot be read: {error}")
         return found
 
     def vf(self, index: int) -> Vf:
@@ -80,34 +112,56 @@ class Pf:
 
     def _unavailable(self, function: pci.PciDevice, link: str | None) -> str:
         if link is not None:
-            master = self.sys / f"class/net/{link}/master"
-            return f"its interface {link} is a port of {master.readlink().name}" if master.is_symlink() else ""
+            return ""
         if function.driver is None or pci_drivers.is_vfio(function.driver):
             return "a process has it open through vfio" if pci_drivers.is_open(self.sys, function.address) else ""
         if is_in_other_namespace(self.sys, function.address):
             return "its interface is in another network namespace"
+        if self.is_infiniband and (pci.device_path(self.sys, function.address) / "infiniband").is_dir():
+            here = any((pci.device_path(self.sys, function.address) / "infiniband").iterdir())
+            return "" if here else "its RDMA device is in another network namespace"
         return f"its driver {function.driver} provides no network interface"
 
 
 def physical_functions(sys: Path) -> list[Pf]:
-    """Return the Ethernet functions that have VFs, in address order."""
+    """Return the Ethernet and InfiniBand functions that have VFs, in address order."""
     folders = sorted(path for path in (sys / "bus/pci/devices").glob("*") if (path / "virtfn0").is_symlink())
-    return [Pf.at(sys, path.name) for path in folders if _optional(path / "class").startswith(_ETHERNET_CLASS)]
+    classes = (_ETHERNET_CLASS, *_INFINIBAND_CLASSES)
+    return [Pf.at(sys, path.name) for path in folders if read_optional(path / "class").startswith(classes)]
+
+
+def instance(sys: Path, proc: Path, address: str) -> str:
+    """Return a value that changes when the function is created again: sysfs reuses no inode number within a boot.
+
+    Raises ``DeviceError``.
+    """
+    with step(f"read VF {address}"):
+        return f"{read_optional(proc / 'sys/kernel/random/boot_id')}/{pci.device_path(sys, address).stat().st_ino}"
+
+
+def host_use() -> Mapping[str, uplinks.HostUse]:
+    """Return the links that the host uses, by name. No VF among them is handed out, reconfigured or unbound."""
+    with Netlink() as netlink:
+        return uplinks.host_use(netlink, netlink.links())
 
 
 def is_in_other_namespace(sys: Path, address: str) -> bool:
     """Return whether a function has an interface outside the host's network namespace."""
-    return hardware.has_link_elsewhere(sys, f"bus/pci/devices/{address}")
+    if not pci.link_names(sys, address):
+        return (pci.device_path(sys, address) / "net").is_dir()  # The folder goes with the last interface.
+    # A rename during the first reading looks like a hidden interface.
+    return all(hardware.has_link_elsewhere(sys, f"bus/pci/devices/{address}") for _ in range(2))
 
 
 def is_up(sys: Path, vf: Vf) -> bool:
-    """Return whether the VF's interface is administratively up on the host."""
-    flags = _optional(pci.device_path(sys, vf.function.address) / f"net/{vf.link}/flags") if vf.link else ""
-    return bool(int(flags or "0", 16) & 1)
+    """Return whether an interface of the VF is administratively up on the host."""
+    return any(
+        int(flags or "0", 16) & 1 for (flags,) in pci.link_attributes(sys, vf.function.address, "flags").values()
+    )
 
 
-def _optional(path: Path) -> str:
-    """Drivers answer with an error for attributes that they lack, or that need a link that is up."""
+def read_optional(path: Path) -> str:
+    """Return a sysfs value, or "": drivers answer with an error for one that they lack, or while a link is down."""
     try:
         return path.read_text(errors="replace").strip()
     except OSError:

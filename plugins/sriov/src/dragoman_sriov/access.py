@@ -1,0 +1,155 @@
+"""Read and change one VF. Links are looked up by PCI address each time, because udev renames them at any moment."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass
+from functools import partial
+from typing import TypeVar
+
+from dragoman_hookspecs import DeviceError, HostPaths, JsonObject, Link
+from dragoman_kit import identity, links, multipath, pci, pci_drivers, rdma, vf_settings
+from dragoman_kit.configure import step
+from dragoman_kit.netlink import LinkInfo, Netlink
+from dragoman_kit.pci_drivers import Binding
+from dragoman_kit.sriov_kernel import SriovKernel
+from dragoman_kit.vf_settings import VfSettings
+from dragoman_sriov import sysfs
+from dragoman_sriov.sysfs import Pf
+
+T = TypeVar("T")
+_APPEAR_SECONDS = 10.0
+
+
+def list_vfs(kernel: SriovKernel, pf: Pf) -> Mapping[int, VfSettings] | None:
+    """Return the settings of a PF's VFs; None if it has none to report. Raises ``OSError`` or ``DeviceError``."""
+    if pf.name is None and not pf.problem:
+        return None
+    listed = kernel.list_vfs(_ifindex(pf))
+    # mlx5 never leaves out a VF that resets. It lists none where the switch is not the host's, as on a BlueField.
+    return None if not listed and pf.is_mlx5 else listed
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class VfAccess:
+    """``pf_address`` and ``address`` are PCI addresses. All methods raise ``DeviceError``."""
+
+    kernel: SriovKernel
+    pf_address: str
+    index: int
+    address: str
+
+    def pf(self) -> Pf:
+        """Return its PF as it is now."""
+        return Pf.at(self.kernel.sys, self.pf_address)
+
+    def driver(self) -> str | None:
+        """Return the driver that it is bound to."""
+        return pci.driver(self.kernel.sys, self.address)
+
+    def is_open(self) -> bool:
+        """Return whether a process uses it through vfio."""
+        with step(f"read VF {self.address}"):
+            return pci_drivers.is_open(self.kernel.sys, self.address)
+
+    def settings(self) -> VfSettings:
+        """Read what the PF enforces on it. Waits while it resets."""
+        pf = self.pf()
+        with step(f"read the settings of VF {self.index} of {pf.name}"):
+            return vf_settings.when_ready(lambda: vf_settings.of_vf(list_vfs(self.kernel, pf), self.index))
+
+    def write(self, current: VfSettings, wanted: VfSettings) -> None:
+        """Write the settings that differ from ``current``."""
+        for what, change in vf_settings.changes(current, wanted):
+            pf = self.pf()
+            with step(f"set {what} on VF {self.index} of {pf.name}"):
+                vf_settings.when_ready(partial(self.kernel.set_vf, _ifindex(pf), self.index, change))
+
+    def require_unused(self) -> None:
+        """Raise unless the host can do without its interface."""
+        with step(f"find out whether the host uses VF {self.address}"):
+            use = self.with_link(lambda link: sysfs.host_use().get(link.name))
+        if use:
+            raise DeviceError(f"VF {self.address} is left as it is: {use.reason}")
+
+    def unbind(self) -> None:
+        """Detach it from its driver, which deletes its interface."""
+        if sysfs.is_in_other_namespace(self.kernel.sys, self.address):
+            raise DeviceError(f"cannot unbind VF {self.address}: its interface is in another network namespace")
+        if link := self.link():
+            self.require_unused()
+            with step(f"take VF {self.address} out of the host's routes"), Netlink() as netlink:
+                multipath.withdraw(netlink, link.index)
+        pci_drivers.unbind(self.kernel.sys, self.address, write=self.kernel.write)
+
+    def bind(self, binding: Binding | None) -> None:
+        """Establish a binding; None stands for the default driver."""
+        if binding is None:
+            pci_drivers.bind_default(self.kernel.sys, self.address, write=self.kernel.write)
+        else:
+            pci_drivers.bind(self.kernel.sys, self.address, binding, write=self.kernel.write)
+
+    def link(self) -> LinkInfo | None:
+        """Return its interface, if that is on the host."""
+        with step(f"look for the interface of VF {self.address}"), Netlink() as netlink:
+            while indexes := pci.link_attributes(self.kernel.sys, self.address, "ifindex"):
+                name = min(indexes)
+                if (link := netlink.link(name)) and (str(link.index),) == indexes[name]:
+                    return link
+                if indexes == pci.link_attributes(self.kernel.sys, self.address, "ifindex"):
+                    break
+        return None
+
+    def with_link(self, action: Callable[[LinkInfo], T]) -> T | None:
+        """Call a function that uses the interface's name, and again if that has changed. None without an interface."""
+        while link := self.link():
+            try:
+                result = action(link)
+            except DeviceError:
+                if self._has_name(link.name):
+                    raise
+            else:
+                if self._has_name(link.name):
+                    return result
+        return None
+
+    def mac_origin(self) -> str:
+        """Return ``addr_assign_type`` of its interface; "" without one."""
+        found = pci.link_attributes(self.kernel.sys, self.address, "addr_assign_type")
+        return found[min(found)][0] if found else ""
+
+    def snapshot(self, host: HostPaths) -> JsonObject | None:
+        """Return the kit's snapshot of its interface, if that is on the host."""
+        return self.with_link(
+            lambda link: links.snapshot(Link(name=link.name, identity=identity.identify(link)), host=host)
+        )
+
+    def rdma_devices(self) -> list[rdma.Instance]:
+        """Return its RDMA devices, on the host or in a pod."""
+        return [each for each in rdma.instances(self.kernel.sys) if each.parent == self.address]
+
+    def wait_for_link(self) -> LinkInfo:
+        """Some drivers, such as iavf, register the interface after binding has returned."""
+        return self._wait(self.link, "network interface on the host")
+
+    def wait_for_rdma(self) -> list[rdma.Instance]:
+        """The RDMA driver is a module of its own, which may be loaded only now."""
+        return self._wait(self.rdma_devices, "RDMA device")
+
+    def _wait(self, look: Callable[[], T | None], what: str) -> T:
+        deadline = time.monotonic() + _APPEAR_SECONDS
+        while not (found := look()):
+            if time.monotonic() > deadline:
+                raise DeviceError(f"VF {self.address} (driver {self.driver()}) has no {what}; see the kernel log")
+            time.sleep(0.05)
+        return found
+
+    def _has_name(self, name: str) -> bool:
+        return name in pci.link_names(self.kernel.sys, self.address)
+
+
+def _ifindex(pf: Pf) -> int:
+    if (index := pf.link_number("ifindex")) is None:
+        raise DeviceError(pf.problem or f"PF {pf.address} has no network interface; load the module ib_ipoib")
+    return index

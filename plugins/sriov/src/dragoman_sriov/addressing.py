@@ -1,0 +1,71 @@
+"""When a VF needs a MAC or GUID from its PF, and what has to be written to undo that.
+
+A MAC that is set on the PF, the admin MAC, forbids an untrusted VF to choose another; zero lifts that. Most drivers
+show a MAC that the VF chose in the same field, so only the VF's interface tells the two apart.
+"""
+
+from __future__ import annotations
+
+import hashlib
+from dataclasses import replace
+from pathlib import Path
+
+from dragoman_hookspecs import Allocation, JsonObject
+from dragoman_kit.vf_settings import NO_GUID, NO_MAC, VfSettings
+from dragoman_sriov.access import VfAccess
+from dragoman_sriov.sysfs import Pf, read_optional
+
+MAC_ORIGIN = "mac_origin"
+"""The key of ``addr_assign_type`` in the snapshot of a VF's interface. Release 0.1.0 did not record it."""
+RELEASED_GUID = "ff:ff:ff:ff:ff:ff:ff:ff"
+"""Stands for no GUID on firmware that refuses zero."""
+
+_FROM_PF, _SET_ON_LINK = "0", "3"
+_LOCALLY_ADMINISTERED = 0x02
+
+
+def live(settings: VfSettings) -> VfSettings:
+    """Return the settings that take effect while the VF is in use. Its driver reads the others when it is bound."""
+    return replace(settings, mac=None, node_guid=None, port_guid=None)
+
+
+def generate(allocation: Allocation, address: str, length: int) -> str:
+    """Return a locally administered unicast MAC or GUID, which stays the same for the life of a claim."""
+    digest = hashlib.sha256(f"{allocation.claim_uid} {address}".encode()).digest()
+    return bytes([_LOCALLY_ADMINISTERED, *digest[: length - 1]]).hex(":")
+
+
+def is_set(address: str | None) -> bool:
+    """Return whether a MAC or GUID is usable."""
+    return address not in (None, NO_MAC, NO_GUID, RELEASED_GUID)
+
+
+def grouped(guid: str | None) -> str | None:
+    """Return a GUID as ``ibv_devinfo`` prints it; None if it is not set."""
+    return bytes.fromhex(guid.replace(":", "")).hex(":", 2) if guid and is_set(guid) else None
+
+
+def is_own_mac(pf: Pf, shown: str | None, link_mac: str | None, origin: str) -> bool:
+    """Return whether the MAC that the PF shows was chosen by the VF."""
+    if shown is None or shown != link_mac or pf.is_mlx5 or origin == _FROM_PF:
+        return False
+    return origin == _SET_ON_LINK or bool(int(shown[:2], 16) & _LOCALLY_ADMINISTERED)
+
+
+def admin_mac(pf: Pf, shown: str | None, snapshot: JsonObject | None) -> str | None:
+    """Return the admin MAC of a VF with that interface. Without an interface, what the PF shows has to count."""
+    return NO_MAC if snapshot and is_own_mac(pf, shown, snapshot["mac"], snapshot.get(MAC_ORIGIN, "")) else shown
+
+
+def with_hardware_guids(vf: VfAccess, shown: VfSettings) -> VfSettings:
+    """Add the GUIDs that the PF shows as zero because they were not set through it, but in the firmware."""
+    if shown.node_guid is None or is_set(shown.node_guid) or not (devices := vf.rdma_devices()):
+        return shown
+    folder = vf.kernel.sys / "class/infiniband" / devices[0].name
+    node, port = _guid(folder / "node_guid"), _guid(folder / "ports/1/gids/0")
+    return replace(shown, node_guid=node, port_guid=port or node) if is_set(node) else shown
+
+
+def _guid(file: Path) -> str | None:
+    """A GUID is the lower half of a GID."""
+    return bytes.fromhex(read_optional(file).replace(":", "")[-16:]).hex(":") or None

@@ -1,0 +1,109 @@
+"""Compare held VFs with the kernel. Nothing here changes anything."""
+
+from __future__ import annotations
+
+import contextlib
+from collections.abc import Mapping
+from dataclasses import fields, replace
+from functools import cached_property
+
+from dragoman_hookspecs import DeviceError, HostPaths, Link, Record, Verified, json_key
+from dragoman_kit import links, rdma
+from dragoman_kit.configure import step
+from dragoman_kit.rdma_only import RdmaOnly
+from dragoman_kit.sriov_kernel import SriovKernel
+from dragoman_kit.vf_settings import VfSettings
+from dragoman_sriov import access, addressing, parameters, sysfs
+from dragoman_sriov.holdings import Holding
+from dragoman_sriov.sysfs import Pf
+
+
+class Inspection:
+    """One reading of the node, in which each PF is asked once."""
+
+    def __init__(self, kernel: SriovKernel, host: HostPaths) -> None:
+        self._kernel = kernel
+        self._host = host
+        self._pfs: dict[str, Pf] = {}
+        self._settings: dict[str, Mapping[int, VfSettings]] = {}
+
+    def verify(self, record: Record, link: Verified) -> Verified:
+        """Add the VF's differences to those of its ``link``. What cannot be read now is left for the next time."""
+        with contextlib.suppress(DeviceError):
+            held = Holding.of(record)
+            if lost := self.loss(held):
+                return Verified(lost=lost)
+            found = self._verify_rdma(held, record) or link
+            return replace(found, drift=self.drift(held, record) + found.drift)
+        return link
+
+    def loss(self, held: Holding) -> str:
+        """Return why the VF is no longer the one that was prepared, or "". Raises ``DeviceError``."""
+        state, name = held.state, f"VF {held.plan.address}"
+        if (vf := held.plan.find(self._pf(held))) is None:
+            return f"{name} no longer exists"
+        if held.instance not in (None, sysfs.instance(self._kernel.sys, self._host.proc, held.plan.address)):
+            return f"{name} was recreated"
+        if vf.function.driver != state.driver:
+            return f"{name} was taken from its claim: its driver is now {vf.function.driver or 'none'}"
+        if state.vfio_group not in (None, f"/dev/vfio/{vf.function.iommu_group}"):
+            return f"{name} is now in IOMMU group {vf.function.iommu_group}"
+        return ""
+
+    def drift(self, held: Holding, record: Record) -> tuple[str, ...]:
+        """Return the settings that differ from the claim's."""
+        if (current := self._listed(held).get(held.plan.index)) is None:
+            return ()
+        wanted = VfSettings(mac=held.state.mac).updated(parameters.vf_settings(held.allocation))
+        pairs = {each.name: (getattr(current, each.name), getattr(wanted, each.name)) for each in fields(wanted)}
+        return tuple(
+            f"{json_key(name)} is {_text(actual)}, not {_text(value)}"
+            for name, (actual, value) in pairs.items()
+            if None not in (actual, value)
+            and actual != value
+            and not (name == "mac" and self._is_workloads_mac(held, record, current))
+        )
+
+    def _is_workloads_mac(self, held: Holding, record: Record, current: VfSettings) -> bool:
+        """A trusted VF may change its MAC, and most PFs then show that one."""
+        if not current.trust or not addressing.is_set(current.mac) or self._pf(held).is_mlx5:
+            return False
+        target = held.prepared and held.prepared.target
+        if not isinstance(target, Link):
+            return held.plan.access(self._kernel).is_open()
+        found = record.netns and links.find_inside(target, record.netns)
+        return bool(found and found[1].mac == current.mac)
+
+    def _verify_rdma(self, held: Holding, record: Record) -> Verified | None:
+        """The base class verifies the RDMA devices of a link that is in a pod."""
+        before, sys = held.state.rdma_devices, self._host.sys
+        if not before or held.prepared is None:
+            return None
+        if not isinstance(held.prepared.target, Link):
+            return RdmaOnly(sys).verify(record, self._rdma)
+        if record.attached or record.snapshot:
+            return None
+        now = [each for each in self._rdma if each.parent == held.plan.address]
+        if problem := rdma.RdmaMover(sys).problem(before, now, attached=False):
+            return Verified(lost=problem)
+        return None if now[0].name == before[0].name else Verified(lost=f"its RDMA device is now named {now[0].name}")
+
+    @cached_property
+    def _rdma(self) -> list[rdma.Instance]:
+        return rdma.instances(self._kernel.sys)
+
+    def _pf(self, held: Holding) -> Pf:
+        if held.plan.pf not in self._pfs:
+            self._pfs[held.plan.pf] = Pf.at(self._kernel.sys, held.plan.pf)
+        return self._pfs[held.plan.pf]
+
+    def _listed(self, held: Holding) -> Mapping[int, VfSettings]:
+        if (address := held.plan.pf) not in self._settings:
+            self._settings[address] = {}
+            with step(f"read the VF settings of PF {address}"):
+                self._settings[address] = access.list_vfs(self._kernel, self._pf(held)) or {}
+        return self._settings[address]
+
+
+def _text(value: object) -> str:
+    return str(value).lower() if isinstance(value, bool) else str(value)
