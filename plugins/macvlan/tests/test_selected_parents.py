@@ -51,6 +51,20 @@ def test_every_match_is_a_parent_and_links_of_claims_never_are(tmp_path):
     assert inventory.warnings == ("macvlan devices on ifaces[1] are not offered: its selectors match no link",)
 
 
+def test_only_an_exact_name_lets_passthru_take_a_link_that_the_host_uses(tmp_path):
+    entries = [{"parent_if_name": "eth1"}, {"selectors": (Selector(if_names=("eth1",)),)}]
+    entries.append({"selectors": (Selector(if_names=("eth[1]",), drivers=("veth",)),)})
+    devices = [manager(tmp_path, Iface(mode="passthru", **entry)).scan().devices[0] for entry in entries]
+    assert [device.selected_by_name for device in devices] == [True, True, False]
+
+
+def test_a_parent_whose_name_is_not_ascii_can_be_selected(host, tmp_path):
+    sh("ip link add name nät up type bridge; ip route add default dev nät")
+    bench = manager(tmp_path, ROUTED)
+    record = bench.prepare(allocate(bench.scan().devices[0], Parameters()))
+    assert host.link(record.plan["name"]).lower == host.link("nät").index
+
+
 def test_a_claim_stays_on_its_parent_when_the_default_route_moves(host, tmp_path):
     sh("ip route add default dev eth1")
     bench = manager(tmp_path, ROUTED)

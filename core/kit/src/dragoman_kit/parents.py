@@ -25,11 +25,15 @@ _PAIRS = frozenset({"veth", "netkit"})
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Chosen:
-    """A link of the entry with index ``entry``. ``name`` is the name in the settings, or else its ``stable_name``."""
+    """A link of the entry with index ``entry``. ``name`` is the name in the settings, or else its ``stable_name``.
+
+    ``by_name``: the entry spells out the link's name or PCI address.
+    """
 
     entry: int
     link: LinkInfo
     name: str
+    by_name: bool
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -103,7 +107,7 @@ class Resolver:
                 elif not own:
                     problems[entry] = self.default_route.problem(choice) or "its selectors match no link"
             elif entry in named:
-                chosen.append(Chosen(entry=entry, link=named[entry], name=choice))
+                chosen.append(Chosen(entry=entry, link=named[entry], name=choice, by_name=True))
             else:
                 problems[entry] = "there is no such link"
         return Resolution(chosen=tuple(chosen), problems=problems)
@@ -118,7 +122,7 @@ class Resolver:
                 if found and found.function and found.function.physical_function and not found.by_name:
                     found = select(self._sys, routed, link, default_route)
                 if found:
-                    yield Chosen(entry=entry, link=link, name=stable_name(self._sys, link))
+                    yield Chosen(entry=entry, link=link, name=stable_name(self._sys, link), by_name=found.by_name)
             except OSError:  # The card is being unplugged, and its link event follows.
                 continue
 
@@ -130,12 +134,12 @@ def stable_name(sys: Path, link: LinkInfo) -> str:
     itself. A virtual link keeps the name that its administrator gave it. Raises ``OSError``.
     """
     if (device := hardware.device_of(sys, link)) is None:
-        return link.name
+        return tags.fitting_name(link.name)
     if address := _pci_address(device):
         representors = sum(is_representor(sys, name) for name in pci.link_names(sys, address))
         if hardware.link_count(sys, device) - representors <= 1 and not is_representor(sys, link.name):
             return tags.fitting_name(re.sub("[:.]", "-", address))
-    return tags.fitting_name(link.permanent_mac.replace(":", "")) if link.permanent_mac else link.name
+    return tags.fitting_name(link.permanent_mac.replace(":", "") if link.permanent_mac else link.name)
 
 
 def find(sys: Path, links: Sequence[LinkInfo], name: str) -> LinkInfo | None:

@@ -138,8 +138,13 @@ class StackedManager(NetdevManager[Settings[P]]):
         inherited = parents.locality(sys, parent, links) | ({"rdma": True} if usable_rdma_devices(sys, parent) else {})
         named = replace(iface, parent_if_name=chosen.name, selectors=()) if iface.selectors else iface
         for device in self.devices(named, parent, links):
-            attributes, unhealthy = {**inherited, **device.attributes}, problem or device.unhealthy
-            placed = replace(device, attributes=attributes, depends_on=(parent.name,), unhealthy=unhealthy)
+            placed = replace(
+                device,
+                attributes={**inherited, **device.attributes},
+                depends_on=(parent.name,),
+                unhealthy=problem or device.unhealthy,
+                selected_by_name=chosen.by_name,
+            )
             yield _on_selected(placed, chosen) if iface.selectors else placed
 
     def _problem(self, iface: P, parent: LinkInfo, links: Sequence[LinkInfo]) -> str:
@@ -167,9 +172,12 @@ class StackedManager(NetdevManager[Settings[P]]):
 
     @hookimpl
     def watch_devices(self, request: WatchDevices) -> None:
-        """Follow link events, unless no parent is configured."""
+        """Follow links, and the RDMA devices that appear some time after them, unless no parent is configured."""
+        verbs, routed = self.context.host.sys / "class/infiniband_verbs", self.__resolver.default_route.is_used
         if self.settings.ifaces:
-            watch_links(request.changed, request.stopped, default_route=self.__resolver.default_route.is_used)
+            watch_links(
+                request.changed, request.stopped, default_route=routed, poll=lambda: set(verbs.glob("*")) or None
+            )
         request.stopped.wait()
 
     @hookimpl
@@ -258,7 +266,7 @@ class StackedManager(NetdevManager[Settings[P]]):
     @hookimpl
     def verify_devices(self, request: VerifyDevices) -> Sequence[Verified]:
         """Also check that a parent's RDMA device still has the nodes that the containers were given."""
-        results, reader = [Verified()] * len(request.records), ParentReader(self.context.host.sys)
+        results, reader = super().verify_devices(request), ParentReader(self.context.host.sys)
         return [_verified(reader, *pair) for pair in zip(request.records, results, strict=True)]
 
     @hookimpl
