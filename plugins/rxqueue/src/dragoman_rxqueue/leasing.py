@@ -37,18 +37,22 @@ def lease_problem(nic: Nic, queue: int, virtual: int, pod: Netns | None) -> str:
     The lease is followed and not the interface's name, which the pod may change. The kernel ends a lease with the
     interface, so one that was recreated has none.
     """
-    if not nic.link.up:
-        return ""
-    if (held := nic.lease_of(queue)) is None:
-        return f"RX queue {queue} of {nic.link.name} is no longer leased: the pod's interface or the NIC was removed"
+    held, subject = nic.lease_of(queue), f"RX queue {queue} of {nic.link.name}"
+    ended = f"{subject} is no longer leased: the pod's interface or the NIC was removed"
+    if nic.link.up and held is None:
+        return ended
     if pod is None:
         return ""
     try:
         with netns.opened(pod) as handle:
+            if held is None:
+                # A NIC that is down hides its leases. One that was registered anew has taken the interface with it.
+                with Netlink.inside(handle) as netlink:
+                    return "" if any(link.kind == "netkit" for link in netlink.links()) else ended
             is_ours = (held.netns_id, held.queue) == (queues.netns_id(handle), virtual)
     except FileNotFoundError:  # The pod has ended, and the kernel is about to end its lease.
         return ""
-    return "" if is_ours else f"RX queue {queue} of {nic.link.name} is now leased to another interface"
+    return "" if is_ours else f"{subject} is now leased to another interface"
 
 
 def ensure_lease(nic: Nic, queue: int, pod: int, interface: LinkInfo) -> int:
