@@ -10,15 +10,16 @@ from pathlib import Path
 import pytest
 import yaml
 
-from dragoman_hookspecs import DeviceError, Parameters, Recovery
+from dragoman_hookspecs import DeviceError, Parameters, Recovery, Verified
 from dragoman_kit import queues
+from dragoman_kit.selectors import Selector
 from dragoman_rxqueue import plugin
 from dragoman_rxqueue.settings import Iface, RxQueueSettings
 from dragoman_testkit import netns
 from dragoman_testkit.bench import Bench, allocate
-from dragoman_testkit.contract import ManagerContract
+from dragoman_testkit.contract import ManagerContract, ObservedDevice
 from tests.e2e import objects
-from tests.lab.hardware import add_netdevsim, reset, sh
+from tests.lab.hardware import add_netdevsim, ip, reset, sh
 from tests.lab.node import eventually
 
 EXAMPLE = Path(__file__).parents[2] / "deploy/examples/rx-queue.yaml"
@@ -43,10 +44,14 @@ async def switch_to_netkit(lab, pod):
     """The sandbox gives pods a veth. Replace it as a netkit CNI plugin would, once the agent has complained."""
     await lab.until(lambda: any("can only be leased to netkit" in event for event in lab.events(pod)), "the reason")
     await lab.until(lambda: lab.waits(pod), "the container is held back")
+    await replace_interface(lab, pod)
+    await lab.running(pod)
+
+
+async def replace_interface(lab, pod):
     # Under the veth's name, the host end is deleted when the pod stops, as CNI DEL does.
     host_end = socket.if_indextoname((await lab.ip("link show eth0", pod))[0]["link_index"])
     await lab.sh(f"ip link del eth0; {netkit()}; ip link set primary netns {os.getpid()} name {host_end} up", pod)
-    await lab.running(pod)
 
 
 def metadata(lab, pod):
@@ -85,6 +90,19 @@ async def test_pods_lease_the_highest_queues_and_keep_them_across_a_restart(lab)
     assert leases().keys() == {5, 6}
 
 
+@pytest.mark.extended
+async def test_the_agent_leases_the_queue_again_to_a_recreated_interface(lab):
+    add_netdevsim("ens1f0", 8)
+    await lab.offer("ens1f0", **SETTINGS)
+    lab.apply(*yaml.safe_load_all(EXAMPLE.read_text()))
+    await switch_to_netkit(lab, "rx-queue-app")
+    await replace_interface(lab, "rx-queue-app")
+    await eventually(lambda: leases() == {7: 1}, "the new interface has the lease")
+    await lab.settled()
+    assert metadata(lab, "rx-queue-app") == [("eth0", 1)]
+
+
+@pytest.mark.extended
 async def test_queue_count_and_link_changes_are_published_live(lab):
     add_netdevsim("ens1f0", 8)
     await lab.offer("ens1f0", **SETTINGS)
@@ -179,6 +197,74 @@ class TestRefusals:
         sh("echo 3 > /sys/bus/netdevsim/del_device || true")
 
 
+class TestVerification:
+    """The NIC is ens1f0, of which queue 3 is reserved."""
+
+    @pytest.fixture
+    def bench(self, nics, tmp_path):
+        add_netdevsim("ens1f0")
+        return Bench.of(plugin, RxQueueSettings(ifaces=(Iface(if_name="ens1f0"),)), tmp_path, 120)
+
+    @pytest.fixture
+    def pod(self):
+        with netns.pod() as pod:
+            sh(netkit(), pod.netns.path)
+            yield pod
+
+    @pytest.fixture
+    def record(self, bench, pod):
+        record = bench.attach(bench.prepare(allocate(bench.scan().devices[0], Parameters())), pod.netns)
+        assert bench.verify(record) == [Verified()]
+        return record
+
+    def test_a_lease_that_ended_is_lost_and_a_renamed_interface_is_not(self, bench, pod, record):
+        sh("ip link set eth0 name own", pod.netns.path)
+        assert bench.verify(record) == [Verified()]
+        sh("ip link set ens1f0 down")
+        assert bench.verify(record) == [Verified()]
+        sh("ip link set ens1f0 up")
+        assert bench.verify(record) == [Verified()]
+        sh(f"ip link del own; {netkit()}", pod.netns.path)
+        assert "RX queue 3 of ens1f0 is no longer leased" in bench.verify(record)[0].lost
+
+    @pytest.mark.extended
+    def test_a_queue_that_went_to_another_pod_or_was_removed(self, bench, pod, record):
+        sh("ip link del eth0", pod.netns.path)
+        with netns.pod() as other:
+            sh(netkit(), other.netns.path)
+            bench.attach(bench.detach(record, pod.netns), other.netns)
+            assert "now leased to another interface" in bench.verify(record)[0].lost
+            sh("ip link del eth0", other.netns.path)
+        sh("ethtool -L ens1f0 combined 2")
+        lost = [each.lost for each in bench.verify(record, bench.detach(record, pod.netns))]
+        assert lost == ["ens1f0 no longer has RX queue 3"] * 2
+
+    @pytest.mark.extended
+    def test_a_nic_that_is_registered_anew(self, bench, pod, record):
+        sh("echo 1 > /sys/bus/netdevsim/del_device")
+        assert "does not exist on the host" in bench.verify(record)[0].lost
+        add_netdevsim("ens1f0")
+        for state in ("down", "up"):
+            sh(f"ip link set ens1f0 {state}")
+            assert "no longer leased" in bench.verify(record)[0].lost
+        record = bench.detach(record, pod.netns)
+        sh(netkit(), pod.netns.path)
+        record = bench.attach(replace(record, prepared=bench.recover(record)[0].prepared), pod.netns)
+        assert (bench.verify(record), leases()) == ([Verified()], {3: 1})
+        assert bench.describe("device_metadata", record).attributes["mac"] == ip("link show ens1f0")[0]["address"]
+
+    @pytest.mark.extended
+    def test_the_nic_below_the_default_route_leases_a_queue(self, bench, pod, tmp_path):
+        sh("ip link add v7 up link ens1f0 type vlan id 7; ip route add default dev v7")
+        settings = RxQueueSettings(ifaces=(Iface(selectors=(Selector(default_route=True),)),))
+        bench = Bench.of(plugin, settings, tmp_path, 120)
+        [device] = bench.scan().devices
+        record = bench.attach(bench.prepare(allocate(device, Parameters())), pod.netns)
+        sh("ip link del v7")
+        assert (device.name, leases(), bench.verify(record)) == ("ens1f0-rx", {3: 1}, [Verified()])
+
+
+@pytest.mark.extended
 class TestContract(ManagerContract):
     descriptor = plugin
     limit = 120
@@ -205,3 +291,15 @@ class TestContract(ManagerContract):
 
     def device_state(self):
         return leases()
+
+    def observe_device(self, record, pod):
+        return ObservedDevice(attributes={"mac": ip("link show ens1f0")[0]["address"], "rxQueueID": leases()[3]})
+
+    def simulate_reboot(self, record):
+        """The new card has another interface index and another random MAC."""
+        Path("/sys/bus/netdevsim/del_device").write_text("9")
+        Path("/sys/bus/netdevsim/new_device").write_text("9 1 4")
+        sh("ip link set eth0 name ens1f0 up")
+
+    def simulate_loss(self, record, pod):
+        sh(f"ip link del eth0; {netkit()}", pod.netns.path)

@@ -26,6 +26,7 @@ def net(tmp_path):
         yield created
 
 
+@pytest.mark.extended
 class TestIpvlan(Inventories, Preparing, Attaching):
     """The rest of the contract exercises only code shared with macvlan, which runs it outside the slow guest."""
 
@@ -93,6 +94,7 @@ def test_ipvlan_modes(net, mode, answers_arp):
 
 
 @pytest.mark.parametrize(("master", "kind"), [("bond", "macvlan"), ("bridge", "ipvlan"), ("bond", "vlan")])
+@pytest.mark.extended
 def test_a_vlan_on_a_bond_or_bridge(net, master, kind):
     sh(f"ip link add up0 up type {master}; ip link set eth1 down; ip link set eth1 master up0; ip link set eth1 up")
     net.add_switch_vlan()
@@ -102,6 +104,7 @@ def test_a_vlan_on_a_bond_or_bridge(net, master, kind):
 
 
 @pytest.mark.parametrize("address", ["198.51.100.1/24", "2001:db8:7::1/64"])
+@pytest.mark.extended
 def test_an_ipvlan_link_detects_a_conflict_only_in_its_vlan(net, address):
     net.add_switch_vlan()
     manager = net.manager("ipvlan", vlans=(7,))
@@ -111,6 +114,7 @@ def test_an_ipvlan_link_detects_a_conflict_only_in_its_vlan(net, address):
 
 
 @pytest.mark.parametrize(("first", "second"), [("macvlan", "ipvlan"), ("ipvlan", "vlan"), ("vlan", "macvlan")])
+@pytest.mark.extended
 def test_a_second_manager_is_refused_and_leaves_the_vlan_alone(net, first, second):
     net.add_switch_vlan()
     pod, _ = net.start(net.manager(first, vlans=(7,)), vlan=7, addresses=("198.51.100.2/24",))
@@ -134,6 +138,7 @@ def test_an_administrators_vlan_is_used_and_kept(net):
     assert "host's link storage" in net.manager("vlan", vlans=(7,), shared=False).scan().devices[0].unhealthy
 
 
+@pytest.mark.extended
 def test_a_vlan_with_unknown_users_is_kept(net):
     previous = net.manager("macvlan", vlans=(7,))
     previous.recover(complete=True)

@@ -3,11 +3,13 @@
 import ipaddress
 from pathlib import Path
 
+import pytest
 import yaml
 
 EXAMPLE = Path(__file__).parents[2] / "deploy" / "examples" / "storage-vlan.yaml"
 
 
+@pytest.mark.extended
 async def test_replicas_reach_the_gateway_in_the_vlan_from_their_own_addresses(lab):
     config, pool, device_class, template, deployment = yaml.safe_load_all(EXAMPLE.read_text())
     await lab.sh(
