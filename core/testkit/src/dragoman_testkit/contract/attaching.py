@@ -12,10 +12,10 @@ from dataclasses import replace
 
 import pytest
 
-from dragoman_hookspecs import DeviceError, Link, LinkSource, Record, Recovered, Recovery
+from dragoman_hookspecs import DeviceError, LinkSource, Record, Recovered, Recovery
 from dragoman_kit.netlink import Netlink
 from dragoman_testkit.bench import Bench, allocate, host_links
-from dragoman_testkit.contract.base import Ground, target, target_link, without_index
+from dragoman_testkit.contract.base import Ground, target_link, without_index
 from dragoman_testkit.descriptors import held
 from dragoman_testkit.netns import Pod
 
@@ -53,13 +53,12 @@ class Attaching(Ground):
         bench.detach(replace(attached, attached=None, snapshot=None), pod.netns)
         assert without_index(host_links()) == without_index(before)
 
-    def test_the_common_parameters_reach_the_pod(self, bench: Bench, pod: Pod) -> None:
+    def test_the_common_parameters_reach_the_pod(self, bench: Bench, movable: Record, pod: Pod) -> None:
+        bench.free(movable)
         mtu = 1400 if "mtu" in self.descriptor.applies else None
         addresses = {"192.0.2.200/24"} if "addresses" in self.descriptor.applies else set()
         parameters = replace(self.parameters(), mtu=mtu, addresses=tuple(addresses))
-        record = bench.prepare(allocate(bench.scan().devices[0], parameters))
-        if not isinstance(target(record), Link):
-            pytest.skip("no link of this manager is moved into a pod")
+        record = bench.prepare(allocate(movable.allocation.device, parameters))
         attached = bench.attach(record, pod.netns).attached
         assert attached is not None
         assert addresses <= set(attached.ips)
