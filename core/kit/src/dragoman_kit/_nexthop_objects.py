@@ -24,7 +24,7 @@ _MEMBER = struct.Struct("=I4s")
 """``struct nexthop_grp``: an id, then the weight and reserved bytes."""
 _ROUTE_KEY = ("family", "dst", "dst_len", "tos", "priority")
 _SPELLED_OUT = ("nexthop", "oif", "gateway", "via", "multipath", "encap", "encap_type", "flow")
-_CARRIER_SECONDS, _POLL_SECONDS = 8.0, 0.05
+_CARRIER_SECONDS, _POLL_SECONDS = 6.0, 0.05
 
 _log = logging.getLogger(__name__)
 _lock = threading.Lock()

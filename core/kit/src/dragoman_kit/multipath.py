@@ -73,6 +73,7 @@ def rejoin(netlink: Netlink, index: int, former_index: int, recorded: Entry) -> 
         present = _find(netlink, recorded, known)
         hops = _hops(with_weights(present)) if present else []
         if all(_among(hop, hops) for hop in own):
+            _delete_leftovers(netlink, recorded, hops)
             return
         if present and "multipath" not in with_weights(present):
             hops = [hop | {"hops": each["hops"]} for hop in hops for each in known if _among(hop, [each])] or hops
@@ -88,6 +89,13 @@ def rejoin(netlink: Netlink, index: int, former_index: int, recorded: Entry) -> 
             else:
                 return
         _merge(netlink, present, recorded, _in_order(hops, known), own)
+
+
+def _delete_leftovers(netlink: Netlink, recorded: Entry, hops: Sequence[Entry]) -> None:
+    """A daemon may have added its whole route again, behind the one hop that ``withdraw`` had left."""
+    for route in _with_key(netlink, recorded) if len(hops) > 1 else ():
+        if _mark(route) and "multipath" not in route and _among(_hops(route)[0], hops):
+            netlink.delete_route(configure.as_request(route) | {"flags": 0})
 
 
 def _merge(netlink: Netlink, present: Entry | None, recorded: Entry, hops: list[Entry], own: list[Entry]) -> None:

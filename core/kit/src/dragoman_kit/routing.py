@@ -35,9 +35,10 @@ def add_route(inside: Netlink, index: int, entry: Entry, former_index: int | Non
     """
     if not entry["dst_len"]:
         entry = _take_precedence(inside, index, entry)
+    # Several links can inherit one subnet route, such as fe80::/64, or a hop of one route.
+    shared = entry.get("proto") == _PROTO_KERNEL or "multipath" in entry
     try:
-        # Like the kernel's own, inherited subnet routes such as fe80::/64 can exist once for each link.
-        configure.add_route(inside, index, entry, former_index, append=entry.get("proto") == _PROTO_KERNEL)
+        configure.add_route(inside, index, entry, former_index, append=shared)
     except FileExistsError:
         raise OSError(errno.EEXIST, "the pod already has a route there; set a different metric or table") from None
 

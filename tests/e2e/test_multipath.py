@@ -1,0 +1,37 @@
+"""Two pods take the links of one multipath route, and the agent is killed between the steps."""
+
+import subprocess
+
+
+def ip(commands):
+    return subprocess.run(["ip", "-batch", "-"], input=commands, text=True, check=True, stdout=subprocess.PIPE).stdout
+
+
+async def test_the_route_is_whole_after_the_first_link_taken_returns_first(make_trial):
+    trial = await make_trial(deviceManagerConfigs={"netdev": {"selectors": [{"ifNames": ["eth1", "eth2"]}]}})
+    for n in (1, 2):
+        ip(f"""
+            link add eth{n} up type veth peer name port{n}
+            link set port{n} up
+            address add 10.0.{n}.2/24 dev eth{n}
+        """)
+    ip("route add 198.51.100.0/24 nexthop via 10.0.1.1 weight 2 nexthop via 10.0.2.1 weight 5")
+    await trial.start()
+    before = ip("route show 198.51.100.0/24")
+
+    async def restart():
+        await trial.agent.kill()
+        await trial.start()
+
+    for pod, left in (("first", 1), ("second", 0)):
+        trial.start_pod(pod)
+        await trial.running(pod)
+        assert ip("route show 198.51.100.0/24").count("via") == left
+        await restart()
+    trial.delete_pod("first")
+    await trial.ended("first")
+    assert ip("route show 198.51.100.0/24").count("via") == 1
+    await restart()
+    trial.delete_pod("second")
+    await trial.ended("second")
+    assert ip("route show 198.51.100.0/24") == before
