@@ -9,16 +9,15 @@ import array
 import contextlib
 import dataclasses
 import difflib
-import fcntl
 import fnmatch
 import struct
 from collections.abc import Mapping, Sequence
 
 from dragoman_hookspecs import Channels, DeviceError, Ethtool, JsonObject, Rings, json_key
+from dragoman_kit._ethtool_ioctl import Ioctl
 from dragoman_kit.configure import step
 from dragoman_kit.rtnl import Rtnl
 
-_SIOCETHTOOL = 0x8946
 _GSTRINGS, _GSSET_INFO = 0x1B, 0x37
 # The command that sets a group is one more than the command that gets it. Private flags can change the other limits,
 # so they come first.
@@ -52,7 +51,7 @@ class Driver:
     """The driver settings of the link ``name`` in the network namespace of ``netlink``."""
 
     def __init__(self, netlink: Rtnl, name: str) -> None:
-        self._socket = netlink.fileno()
+        self._call = Ioctl(netlink, name).ethtool
         self._name = name
 
     def state(self) -> JsonObject:
@@ -62,6 +61,10 @@ class Driver:
             with contextlib.suppress(OSError):
                 state[group] = self._get(group)
         return state
+
+    def features(self) -> JsonObject:
+        """Return the part of ``state`` that every link has. Raises ``OSError``."""
+        return {"features": self._get("features")}
 
     def restore(self, group: str, values: list[int]) -> None:
         """Set one group of ``state`` if it differs; many drivers reset the device for that. Raises ``OSError``."""
@@ -162,12 +165,6 @@ class Driver:
         words = self._call(_GSTRINGS, string_set, count, *[0] * (count * _NAME_BYTES // 4))[2:]
         names = struct.iter_unpack(f"{_NAME_BYTES}s", array.array("I", words))
         return [name.partition(b"\0")[0].decode(errors="replace") for (name,) in names]
-
-    def _call(self, command: int, *words: int) -> list[int]:
-        buffer = array.array("I", (command, *words))
-        name = self._name.encode(errors="surrogateescape")
-        fcntl.ioctl(self._socket, _SIOCETHTOOL, struct.pack("16sP16x", name, buffer.buffer_info()[0]))
-        return buffer.tolist()[1:]
 
 
 def _join(words: Sequence[int]) -> int:

@@ -111,6 +111,7 @@ LINK = Layout(
     linkinfo=(18, _RAW), ifalias=(20, _TEXT), group=(27, _U32), net_ns_fd=(28, _U32), ext_mask=(29, _U32),
     gso_max_size=(41, _U32), xdp=(43, _RAW), alt_ifname=(53, _TEXT), gro_max_size=(58, _U32),
     gso_ipv4_max_size=(63, _U32), gro_ipv4_max_size=(64, _U32), vfinfo_list=(22, _RAW),
+    broadcast=(2, _MAC), linkmode=(17, _U8), proto_down=(39, _U8), gso_max_segs=(40, _U32),
 )  # fmt: skip
 ADDRESS = Layout(
     "ADDRESS", "=BBBBI", "family prefixlen flags scope index",

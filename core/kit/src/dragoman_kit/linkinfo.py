@@ -15,6 +15,7 @@ _IFF_UP, _IFF_LOWER_UP = 0x1, 0x10000
 _ADDRESS, _IFNAME, _MTU, _LINK, _MASTER, _TXQLEN, _LINKINFO, _IFALIAS, _GROUP = 1, 3, 4, 5, 10, 13, 18, 20, 27
 _LINK_NETNSID, _PROP_LIST, _ALT_IFNAME, _PERM_ADDRESS, _PARENT_NAME, _PARENT_BUS = 37, 52, 53, 54, 56, 57
 _GSO_MAX_SIZE, _GRO_MAX_SIZE, _GSO_IPV4_MAX_SIZE, _GRO_IPV4_MAX_SIZE = 41, 58, 63, 64
+_BROADCAST, _LINKMODE, _PROTO_DOWN, _GSO_MAX_SEGS = 2, 17, 39, 40
 _AF_SPEC, _CARRIER_DOWN_COUNT = 26, 48
 _CONF = {2: 1, 10: 2}  # By address family.
 _INFO_KIND, _INFO_DATA = 1, 2
@@ -24,8 +25,8 @@ _KINDS_WITH_DATA = ("macvlan", "macvtap", "vlan", "vrf", "vxlan")
 _MODE_PASSTHRU = 8
 _DOT1Q = b"\x81\x00"
 
-SETTABLE_FLAGS = 0x80 | 0x100 | 0x200 | 0x1000
-"""Flags of a link that an administrator sets (netdevice(7)): NOARP, PROMISC, ALLMULTI, MULTICAST."""
+SETTABLE_FLAGS = 0x80 | 0x100 | 0x200 | 0x1000 | 0x8000
+"""Flags of a link that an administrator sets (netdevice(7)): NOARP, PROMISC, ALLMULTI, MULTICAST, DYNAMIC."""
 
 OFFLOAD_SIZES = ("gso_max_size", "gro_max_size", "gso_ipv4_max_size", "gro_ipv4_max_size")
 """Field names in the order to set them: the kernel copies a general size of up to 64 KiB to the IPv4 one."""
@@ -39,6 +40,7 @@ _WANTED = nlattr.Selector(
     {
         *(_ADDRESS, _IFNAME, _MTU, _LINK, _MASTER, _TXQLEN, _LINKINFO, _IFALIAS, _GROUP, _LINK_NETNSID, _PROP_LIST),
         *(_PERM_ADDRESS, _PARENT_NAME, _PARENT_BUS, _CARRIER_DOWN_COUNT),
+        *(_BROADCAST, _LINKMODE, _PROTO_DOWN, _GSO_MAX_SEGS),
         *(_GSO_MAX_SIZE, _GRO_MAX_SIZE, _GSO_IPV4_MAX_SIZE, _GRO_IPV4_MAX_SIZE),
     },
     _ATTRIBUTES_OFFSET,
@@ -58,7 +60,8 @@ class LinkInfo:
     ``passthru`` marks a macvlan or macvtap link of that mode. ``vlan_id`` is set for an 802.1Q link, ``vrf_table`` for
     a VRF. The GSO and GRO sizes are in bytes, and None on a kernel that lacks them. ``lower_elsewhere`` replaces
     ``lower`` if that link is in another namespace: the id of the namespace as seen from this one, and the index there.
-    ``carrier_losses`` counts how often the link has lost its carrier; comparisons ignore it.
+    ``carrier_losses`` counts how often the link has lost its carrier; comparisons ignore it. ``linkmode``
+    (1 is dormant) and ``proto_down`` are the kernel's numbers.
     """
 
     index: int
@@ -85,6 +88,10 @@ class LinkInfo:
     gro_max_size: int | None = None
     gso_ipv4_max_size: int | None = None
     gro_ipv4_max_size: int | None = None
+    gso_max_segs: int | None = None
+    broadcast: str | None = None
+    linkmode: int = 0
+    proto_down: int = 0
     lower_elsewhere: tuple[int, int] | None = None
     carrier_losses: int = field(default=0, compare=False)
 
@@ -147,6 +154,10 @@ def _parse(index: int, flags: int, types: tuple[int, ...], values: tuple[bytes, 
         gro_max_size=_number(found.get(_GRO_MAX_SIZE)),
         gso_ipv4_max_size=_number(found.get(_GSO_IPV4_MAX_SIZE)),
         gro_ipv4_max_size=_number(found.get(_GRO_IPV4_MAX_SIZE)),
+        gso_max_segs=_number(found.get(_GSO_MAX_SEGS)),
+        broadcast=_mac(found.get(_BROADCAST)),
+        linkmode=_number(found.get(_LINKMODE)) or 0,
+        proto_down=_number(found.get(_PROTO_DOWN)) or 0,
         lower_elsewhere=(namespace, lower) if lower and namespace is not None else None,
         carrier_losses=_number(found.get(_CARRIER_DOWN_COUNT)) or 0,
     )

@@ -3,16 +3,20 @@
 from __future__ import annotations
 
 import contextlib
+import logging
 import time
+from dataclasses import replace
 from typing import Any
 
 from dragoman_hookspecs import DeviceError, ForeignLink, HostPaths, JsonObject, Netns, Parameters
 from dragoman_kit import (
+    _driver_settings,
     _host_routes,
     _inherited,
     _lifetimes,
+    _network_manager,
     configure,
-    ethtool,
+    ebpf,
     hardware,
     identity,
     netns,
@@ -30,6 +34,13 @@ SPARE_NAME = "dragoman%d"
 
 _HARDWARE_SECONDS = 2.0
 _POLL_SECONDS = 0.05
+_ATTRIBUTES = (
+    *("mtu", "mac", "broadcast", "alias", "flags", "group", "queue_length"),
+    *("linkmode", "proto_down", "gso_max_segs"),
+)
+_STACKED_KINDS = frozenset({"vlan", "macvlan", "macvtap", "ipvlan", "ipvtap", "macsec"})
+
+_log = logging.getLogger(__name__)
 
 
 def move_back(
@@ -44,6 +55,7 @@ def move_back(
 
     The link is found by its identity in ``target``, or on the host, where the kernel puts hardware when a namespace is
     destroyed. With the ``parameters`` and ``leases`` of ``move_in``, its rules, VRF and DHCP lease are removed too.
+    A link that NetworkManager had configured is first offered to it, which can take some seconds.
 
     Raises ``DeviceError`` if hardware has not reappeared yet, or if a setting could not be restored (all others are).
     Raises ``ForeignLink`` if another link has taken the name; ours is then restored under a spare name. Both can be
@@ -56,7 +68,7 @@ def move_back(
             _fetch(outside, former, target, parameters)
         link = _on_host(outside, former, host or HostPaths())
         if link is not None:
-            _restore(outside, link, former, host or HostPaths())
+            _restore(outside, link, former, host or HostPaths(), parameters)
     return link is not None
 
 
@@ -72,10 +84,20 @@ def _fetch(outside: Netlink, former: JsonObject, target: Netns, parameters: Para
         inside = stack.enter_context(Netlink.inside(handle))
         if link := _find(inside, former):
             with step(f"move link {link.name} back to the host as {former['name']}"):
+                _delete_stacked(inside, link)
+                _driver_settings.restore_link_modes(inside, link, former)
                 _send_home(outside, inside, link, home, former)
         if parameters:
             routing.undo(inside, parameters)
             routing.remove_rules(inside, _inherited.rules(former, parameters))
+
+
+def _delete_stacked(inside: Netlink, link: LinkInfo) -> None:
+    """Delete the links that the pod created on top. They would stay connected while the next pod has the link."""
+    for other in inside.links():
+        if other.lower == link.index and other.kind in _STACKED_KINDS and identity.tag_of(other) is None:
+            with contextlib.suppress(OSError):
+                inside.delete_link(other.index)
 
 
 def _send_home(outside: Netlink, inside: Netlink, link: LinkInfo, home: int, former: JsonObject) -> None:
@@ -127,31 +149,36 @@ def _find(netlink: Netlink, former: JsonObject) -> LinkInfo | None:
     return identity.find(links, former["identity"], former["mac"])
 
 
-def _restore(outside: Netlink, link: LinkInfo, former: JsonObject, host: HostPaths) -> None:
+def _restore(
+    outside: Netlink, link: LinkInfo, former: JsonObject, host: HostPaths, parameters: Parameters | None
+) -> None:
     failures: list[str] = []
     named = link.name == former["name"] or _rename(outside, link, former)
-    for key in ("mtu", "mac", "alias", "flags", "group", "queue_length"):
-        # Older snapshots lack some keys.
-        if (value := former.get(key)) is not None and value != getattr(link, key):
-            with noting(failures, f"set {key} to {value}"):
-                outside.set_link(link.index, **_change(key, value))
+    name = former["name"] if named else _find_name(outside, former)
+    link = replace(link, name=name)
+    # First, because an XDP program limits the MTU, the channels and the features.
+    if "programs" in former:
+        with noting(failures, "detach the pod's eBPF programs"):
+            programs = (ebpf.Program(*program) for program in former["programs"])
+            ebpf.restore_programs(outside, link.index, programs, reattach=not (parameters and parameters.detach_ebpf))
+    _restore_attributes(outside, link, former, failures)
     _restore_altnames(outside, link, former, failures)
     with noting(failures, f"make it a port of {former['master']}"):
         _enslave(outside, link, former["master"])
-    name = former["name"] if named else _find_name(outside, former)
-    _restore_driver(outside, link, name, former, failures)
+    unfinished = _driver_settings.restore(outside, link, former, last_attempt=False)
     for family, leaves in former["sysctls"].items():
         for leaf, value in leaves.items():
             with noting(failures, f"set net.{family}.conf.{name}.{leaf}"):
                 sysctl.write(host.proc, family, name, {leaf: value})
-    if dead_hops := former.get("dead_hops"):
-        # The kernel takes a hop only over a link that is up. It carried no traffic, so a failure is not worth a retry.
-        with contextlib.suppress(OSError):
-            outside.set_link(link.index, up=True)
-            _restore_network(outside, link, former | {"routes": dead_hops}, [])
-    with noting(failures, f"bring it {'up' if former['up'] else 'down'}"):
-        outside.set_link(link.index, up=former["up"])
-    _restore_network(outside, link, former, failures)
+    rest = _offer_to_network_manager(outside, link, former)
+    if rest is None:
+        _restore_up_state(outside, link, former, failures)
+    if unfinished:  # Some settings depend on later ones, and some drivers take them only while the link is up.
+        failures += _driver_settings.restore(outside, link, former, last_attempt=True)
+    if rest is None:
+        _restore_network(outside, link, former, failures)
+    else:
+        _add_to_profile(outside, link, rest)
     if failures:
         raise DeviceError(f"link {former['name']} is back on the host, but one cannot {'; '.join(failures)}")
     if not named and not former["identity"].startswith("tag:"):
@@ -160,14 +187,43 @@ def _restore(outside: Netlink, link: LinkInfo, former: JsonObject, host: HostPat
         )
 
 
-def _restore_driver(outside: Netlink, link: LinkInfo, name: str, former: JsonObject, failures: list[str]) -> None:
+def _restore_attributes(outside: Netlink, link: LinkInfo, former: JsonObject, failures: list[str]) -> None:
+    """Write only what differs: a VF's driver may be forbidden to set a MAC. Older snapshots lack some keys."""
+    for key in _ATTRIBUTES:
+        value = former.get(key)
+        if value is not None and getattr(link, key) != (value.lower() if key == "mac" else value):
+            with noting(failures, f"set {key} to {value}"):
+                outside.set_link(link.index, **_change(key, value))
     sizes = former.get("offload_sizes", {})
     if any(size != getattr(link, key) for key, size in sizes.items()):
         with noting(failures, "restore its GSO and GRO sizes"):
             outside.set_link(link.index, **sizes)
-    for group, values in former.get("ethtool", {}).items():
-        with noting(failures, f"restore its ethtool {group}"):
-            ethtool.Driver(outside, name).restore(group, values)
+
+
+def _offer_to_network_manager(outside: Netlink, link: LinkInfo, former: JsonObject) -> JsonObject | None:
+    if not _network_manager.has_configured(former):
+        return None
+    if link.up:  # It has taken the link already, and does not bring it up again after our rename.
+        outside.set_link(link.index, up=True)
+    return _network_manager.hand_over(outside, link.index, former)
+
+
+def _restore_up_state(outside: Netlink, link: LinkInfo, former: JsonObject, failures: list[str]) -> None:
+    if dead_hops := former.get("dead_hops"):
+        # The kernel takes a hop only over a link that is up. It carried no traffic, so a failure is not worth a retry.
+        with contextlib.suppress(OSError):
+            outside.set_link(link.index, up=True)
+            _restore_network(outside, link, former | {"routes": dead_hops}, [])
+    with noting(failures, f"bring it {'up' if former['up'] else 'down'}"):
+        outside.set_link(link.index, up=former["up"])
+
+
+def _add_to_profile(outside: Netlink, link: LinkInfo, rest: JsonObject) -> None:
+    """Add what NetworkManager does not know. It may not fit the link's new addresses, and then never will."""
+    failures: list[str] = []
+    _restore_network(outside, link, rest, failures)
+    if failures:
+        _log.warning("link %s is back with NetworkManager, but one cannot %s", link.name, "; ".join(failures))
 
 
 def _restore_network(outside: Netlink, link: LinkInfo, former: JsonObject, failures: list[str]) -> None:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from dragoman_hookspecs import HostPaths, JsonObject, Link
-from dragoman_kit import _host_routes, _lifetimes, ethtool, hardware, identity, netns, sysctl
+from dragoman_kit import _driver_settings, _host_routes, _lifetimes, ebpf, ethtool, hardware, identity, netns, sysctl
 from dragoman_kit.configure import step
 from dragoman_kit.linkinfo import OFFLOAD_SIZES
 from dragoman_kit.netlink import LinkInfo, Netlink
@@ -24,8 +24,9 @@ def snapshot(link: Link, *, host: HostPaths | None = None) -> JsonObject:
     The object has ``version``, ``name``, ``ifindex``, ``identity``, ``kind`` (None for hardware), ``alias``, ``up``,
     ``mtu``, ``mac``, ``master`` (a name or None), ``flags``, ``group``, ``queue_length``, ``altnames``, ``sysctls`` by
     family, and the lists ``addresses``, ``routes``, ``rules`` and ``neighbours``, whose items are entries of
-    ``dragoman_kit.wire``. What the kernel creates by itself is left out. ``offload_sizes``, ``ethtool`` and ``device``
-    (its folder in sysfs) are optional: older snapshots lack them. If anything in it expires, ``taken`` says when it
+    ``dragoman_kit.wire``. What the kernel creates by itself is left out. Other keys are optional, because older
+    snapshots lack them: further link attributes, ``offload_sizes``, ``ethtool``, ``driver``, ``programs`` (eBPF),
+    ``nexthops``, ``dead_hops`` and ``device`` (its folder in sysfs). If anything in it expires, ``taken`` says when it
     was read.
 
     Raises ``LinkMissing``, ``ForeignLink``, or ``DeviceError`` when the kernel could not be asked.
@@ -61,6 +62,10 @@ def shown(link: Link, found: LinkInfo, master: LinkInfo | None) -> JsonObject:
         "flags": found.flags,
         "group": found.group,
         "queue_length": found.queue_length,
+        "broadcast": found.broadcast,
+        "linkmode": found.linkmode,
+        "proto_down": found.proto_down,
+        "gso_max_segs": found.gso_max_segs,
         "altnames": list(found.altnames),
         "offload_sizes": {key: size for key in OFFLOAD_SIZES if (size := getattr(found, key)) is not None},
     }
@@ -91,13 +96,19 @@ def remnant(link: Link, found: LinkInfo) -> JsonObject:
 
 
 def _host_settings(netlink: Netlink, link: LinkInfo, host: HostPaths) -> JsonObject:
+    driver = ethtool.Driver(netlink, link.name)
+    programs = [list(program) for program in ebpf.programs(netlink, link.index)]
     if identity.tag_of(link) is not None:
-        # Nobody has tuned a link that Dragoman created, and it is deleted with its claim.
-        return {}
+        # Nobody on the host has tuned a link that Dragoman created, but it can serve a second sandbox.
+        return {"programs": programs, "ethtool": driver.features()}
+    device = hardware.device_of(host.sys, link)
     return {
         "sysctls": sysctl.differing(host.proc, link.name, (netns.own().cookie, netlink.sysctl_fingerprint(link.index))),
-        "ethtool": ethtool.Driver(netlink, link.name).state(),
-        "device": hardware.device_of(host.sys, link),
+        "programs": programs,
+        "ethtool": driver.state(),
+        # A virtual link has none of these settings, or shows those of its parent.
+        "driver": _driver_settings.record(netlink, link) if device or link.kind is None else {},
+        "device": device,
     }
 
 

@@ -1,0 +1,31 @@
+"""Messages of the generic netlink family ``ethtool``, with only the attributes that the ioctl does not have.
+
+Importing this module loads pyroute2.
+"""
+
+from pyroute2.netlink import genlmsg
+from pyroute2.netlink.generic.ethtool import ethtoolheader
+
+
+def _message(name: str, **attributes: tuple[int, str]) -> type:
+    nla_map = ((1, "HEADER", "ethtoolheader"), *((number, key, kind) for key, (number, kind) in attributes.items()))
+    return type(name, (genlmsg,), {"nla_map": nla_map, "ethtoolheader": ethtoolheader})
+
+
+# The numbers are those of ethtool_netlink.h. The command that sets a group is one more than the one that gets it.
+GROUPS = {
+    "ring options": (15, _message(
+        "Rings", RX_BUF_LEN=(10, "uint32"), TCP_DATA_SPLIT=(11, "uint8"), CQE_SIZE=(12, "uint32"),
+        TX_PUSH=(13, "uint8"), RX_PUSH=(14, "uint8"), TX_PUSH_BUF_LEN=(15, "uint32"), HDS_THRESH=(17, "uint32"),
+    )),
+    "coalescing options": (19, _message(
+        "Coalescing", CQE_MODE_TX=(24, "uint8"), CQE_MODE_RX=(25, "uint8"), TX_AGGR_MAX_BYTES=(26, "uint32"),
+        TX_AGGR_MAX_FRAMES=(27, "uint32"), TX_AGGR_TIME_USECS=(28, "uint32"),
+    )),
+    "module power": (34, _message("Module", POWER_MODE_POLICY=(2, "uint8"))),
+    "MAC merge": (42, _message(
+        "MacMerge", PMAC_ENABLED=(2, "uint8"), TX_ENABLED=(3, "uint8"), TX_MIN_FRAG_SIZE=(5, "uint32"),
+        VERIFY_ENABLED=(7, "uint8"), VERIFY_TIME=(9, "uint32"),
+    )),
+}  # fmt: skip
+RSS_GET, RSS = 38, _message("Rss", CONTEXT=(2, "uint32"))

@@ -1,0 +1,90 @@
+"""Let NetworkManager configure a returning link that it had configured before.
+
+It treats a new link that already has addresses as somebody else's ("connected (externally)"): it does not activate the
+link's profile, and nobody renews its DHCP lease. So such a link is left down and without addresses at first.
+systemd-networkd needs none of this; it takes a link in any state.
+
+The agent's container cannot see the host's daemons. NetworkManager is recognised by the addresses that it made, and by
+its bringing the link up. If that does not happen, the snapshot is restored as usual.
+"""
+
+from __future__ import annotations
+
+import ipaddress
+import logging
+import socket
+import time
+
+from dragoman_hookspecs import DeviceError, JsonObject
+from dragoman_kit import _lifetimes
+from dragoman_kit.netlink import Netlink
+from dragoman_kit.wire import Entry
+
+_IFA_F_NOPREFIXROUTE = 0x200
+_PROTO_BOOT = 3
+"""The protocol of ``ip route add``. NetworkManager's routes are ``kernel``, ``static``, ``dhcp`` or ``ra``."""
+_WAIT_SECONDS, _POLL_SECONDS = 7.0, 0.05
+"""Within the default timeout of ``detach_device``."""
+_ACTIVATION_SECONDS = 60.0
+
+_log = logging.getLogger(__name__)
+_waiting_since: dict[str, float] = {}
+"""By identity, the links whose activation is awaited over several attempts."""
+
+
+def has_configured(former: JsonObject) -> bool:
+    """Return whether a snapshot has an address of NetworkManager's.
+
+    It sets ``noprefixroute`` on all of them. Unlike others who do, it also sets an IPv4 broadcast address, and creates
+    the IPv6 link-local address itself.
+    """
+    return bool(former["up"]) and any(
+        ("broadcast" in entry or _lifetimes.expires(entry)) if entry["family"] == socket.AF_INET else _is_local(entry)
+        for entry in _its_addresses(former["addresses"])
+    )
+
+
+def hand_over(netlink: Netlink, index: int, former: JsonObject) -> JsonObject | None:
+    """Wait for NetworkManager, and return the part of the snapshot that it does not restore; None if it is not there.
+
+    Raises ``DeviceError`` for a retry, for up to a minute, while that part has to wait for the link's activation.
+    """
+    wanted = _kinds(_its_addresses(former["addresses"]))
+    deadline = time.monotonic() + _WAIT_SECONDS
+    while not (active := wanted <= _kinds(netlink.addresses(index))) and time.monotonic() < deadline:
+        time.sleep(_POLL_SECONDS)
+    if not ((link := netlink.link_at(index)) and link.up):
+        return None
+    rest = {
+        "addresses": [
+            entry for entry in former["addresses"] if not _its_addresses([entry]) and not _lifetimes.expires(entry)
+        ],
+        "routes": [
+            entry
+            for entry in former["routes"]
+            if entry["proto"] == _PROTO_BOOT or entry.keys() & {"multipath", "nexthop"}
+        ],
+    }
+    since = _waiting_since.pop(former["identity"], time.monotonic())
+    if not active and any(rest.values()) and time.monotonic() - since < _ACTIVATION_SECONDS:
+        _waiting_since[former["identity"]] = since
+        raise DeviceError(
+            f"link {former['name']} is back on the host, where NetworkManager has not activated it yet; "
+            "the addresses and routes that are not in its profile are added after that"
+        )
+    if not active:
+        _log.warning("link %s is back, but NetworkManager has not activated it yet; see nmcli device", former["name"])
+    return former | rest | {"rules": []}
+
+
+def _its_addresses(addresses: list[Entry]) -> list[Entry]:
+    return [entry for entry in addresses if entry["flags"] & _IFA_F_NOPREFIXROUTE]
+
+
+def _kinds(addresses: list[Entry]) -> set[tuple[int, bool]]:
+    """The addresses themselves can change with a new lease or an edited profile."""
+    return {(entry["family"], _is_local(entry)) for entry in addresses}
+
+
+def _is_local(entry: Entry) -> bool:
+    return ipaddress.ip_address(entry["address"]).is_link_local
