@@ -27,6 +27,10 @@ def share(bandwidth="1G", common=None, **own):
         (SriovParameters, {"max_tx_rate": 2**32}, "maxTxRate"),
         (SriovParameters, {"min_tx_rate": 11, "max_tx_rate": 10}, "minTxRate"),
         (SriovParameters, {"resource_name": "a=b\n"}, "resourceName"),
+        *(
+            (SriovParameters, {"guid": text}, "guid")
+            for text in ("02:00:00:00:00:01", "00:" * 7 + "00", "FF:" * 7 + "ff")
+        ),
         (Iface, {"if_name": "../eth0"}, "ifName"),
         (Iface, {"if_name": "eth0", "vf_count": -1}, "vfCount"),
         *((Iface, {"if_name": "eth0", "bandwidth": text}, "bandwidth") for text in ("10Gbit", "100m", "1e99999999")),

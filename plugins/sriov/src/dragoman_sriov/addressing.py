@@ -18,7 +18,7 @@ from dragoman_sriov.sysfs import Pf, read_optional
 MAC_ORIGIN = "mac_origin"
 """The key of ``addr_assign_type`` in the snapshot of a VF's interface. Release 0.1.0 did not record it."""
 RELEASED_GUID = "ff:ff:ff:ff:ff:ff:ff:ff"
-"""Stands for no GUID on firmware that refuses zero."""
+"""Stands for no GUID if the firmware refuses zero, and on VFs that ib-sriov-cni has used."""
 
 _FROM_PF, _SET_ON_LINK = "0", "3"
 _LOCALLY_ADMINISTERED = 0x02

@@ -37,10 +37,11 @@ class VfConfigurator:
         self._allocation = held.allocation
         self._wanted = parameters.vf_settings(held.allocation)
         self._vf = held.plan.access(kernel)
+        self._before = held.prepared
         self._mac = self._wanted.mac or held.state.mac
         if held.plan.find(self._vf.pf()) is None:
             raise LinkMissing(f"VF {held.plan.address} no longer exists; check the VF count of PF {held.plan.pf}")
-        self._instance = sysfs.instance(kernel.sys, context.host.proc, held.plan.address)
+        self._instance = sysfs.instance(kernel.sys, sysfs.boot_id(context.host.proc), held.plan.address)
         self._renewed = held.state.plan
         if recreated or held.instance not in (None, self._instance):
             self._renewed = plan.renew(held.plan, kernel, context.host, held.allocation)
@@ -103,7 +104,8 @@ class VfConfigurator:
         if self.plan.vfio:
             group = pci_drivers.vfio_group_node(pf.sys, vf.address)
             return Prepared(state=replace(state, vfio_group=group, mac=self._mac).to_json())
-        link = None if self.plan.is_rdma_only(pf) else vf.wait_for_link()
+        has_link = isinstance(self._before.target, Link) if self._before else not self.plan.is_rdma_only(pf)
+        link = vf.wait_for_link() if has_link else None
         devices = vf.wait_for_rdma() if self.plan.rdma or link is None else vf.rdma_devices()
         stored = replace(state, rdma_devices=tuple(devices)).to_json()
         if link is None:

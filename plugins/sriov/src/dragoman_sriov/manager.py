@@ -127,7 +127,7 @@ class Sriov(NetdevManager[SriovSettings]):
         vf, record = held.plan.access(self._kernel), replace(request.record, prepared=held.prepared)
         if held.prepared and isinstance(held.prepared.target, InPlace):
             return self._rdma_only.detach(record, request.netns)
-        if record.snapshot and self._is_recreated(held):
+        if record.snapshot and held.instance and self._inspect().is_recreated(held):
             # The snapshot is that of a VF that no longer exists, and nothing of it belongs on the new one.
             record = replace(record, snapshot=vf.snapshot(self.context.host) or record.snapshot)
         try:
@@ -156,7 +156,7 @@ class Sriov(NetdevManager[SriovSettings]):
         """Apply settings and drivers again where they are lost, and look up IOMMU groups and names again."""
         if any(record.allocation.parameters.dhcp for record in request.records):
             super().recover_devices(RecoverDevices(records=()))  # resumes the leases
-        inspection = Inspection(self._kernel, self.context.host)
+        inspection = self._inspect()
         outcomes = [self._recover_vf(record, inspection) for record in request.records]
         self._provisioner.holdings_complete |= request.complete
         self._rescan.set()
@@ -165,7 +165,7 @@ class Sriov(NetdevManager[SriovSettings]):
     @hookimpl
     def verify_devices(self, request: VerifyDevices) -> Sequence[Verified]:
         """Report VFs that are gone, recreated or rebound, and settings that differ from the claim's."""
-        inspection = Inspection(self._kernel, self.context.host)
+        inspection = self._inspect()
         # The base class verifies the DHCP lease and the RDMA devices of a link.
         links = iter(super().verify_devices(VerifyDevices(records=list(filter(_has_link, request.records)))))
         return [
@@ -185,7 +185,7 @@ class Sriov(NetdevManager[SriovSettings]):
     def _apply(self, held: Holding, *, in_use: bool = False) -> tuple[Prepared, bool]:
         """Configure a VF, and return whether it had to change. One that is ``in_use`` is not rebound or reset."""
         self._holdings.put(held)
-        vf = VfConfigurator(self.context, self._kernel, held, recreated=self._seems_recreated(held))
+        vf = VfConfigurator(self.context, self._kernel, held, recreated=self._inspect().is_recreated(held))
         changed = self._repair(vf) if in_use else vf.apply()
         prepared = vf.prepared()
         self._holdings.put(Holding(held.allocation, vf.plan, prepared))
@@ -230,23 +230,8 @@ class Sriov(NetdevManager[SriovSettings]):
                 raise
             return held.prepared.state
 
-    def _is_recreated(self, held: Holding) -> bool:
-        with contextlib.suppress(DeviceError):
-            return held.instance not in (
-                None,
-                sysfs.instance(self._kernel.sys, self.context.host.proc, held.plan.address),
-            )
-        return False
-
-    def _seems_recreated(self, held: Holding) -> bool:
-        """Release 0.1.0 recorded no instance. A new VF has another driver, IOMMU group or random MAC."""
-        if held.instance or held.prepared is None:
-            return False
-        link, mac = held.plan.access(self._kernel).link(), held.allocation.parameters.mac
-        expected = mac.lower() if mac else (held.plan.link or {}).get("mac")
-        return bool(
-            Inspection(self._kernel, self.context.host).loss(held) or (link and expected not in (None, link.mac))
-        )
+    def _inspect(self) -> Inspection:
+        return Inspection(self._kernel, self.context.host)
 
     def _is_idle(self) -> bool:
         return not self.settings.configured and not self._holdings.snapshot()

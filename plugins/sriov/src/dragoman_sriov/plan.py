@@ -124,7 +124,7 @@ def _record(access: VfAccess, host: HostPaths, allocation: Allocation, *, model:
     else:
         settings = replace(settings, node_guid=None, port_guid=None)
     if link := access.snapshot(host):
-        instance = sysfs.instance(access.kernel.sys, host.proc, access.address)
+        instance = sysfs.instance(access.kernel.sys, sysfs.boot_id(host.proc), access.address)
         link |= {addressing.MAC_ORIGIN: access.mac_origin(), _INSTANCE: instance}
     return Plan(
         pf=access.pf_address,

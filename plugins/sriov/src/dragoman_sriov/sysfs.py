@@ -9,7 +9,6 @@ from functools import cached_property
 from pathlib import Path
 
 from dragoman_kit import hardware, pci, pci_drivers, uplinks
-from dragoman_kit.configure import step
 from dragoman_kit.netlink import Netlink
 
 _ETHERNET_CLASS = "0x0200"
@@ -130,13 +129,20 @@ def physical_functions(sys: Path) -> list[Pf]:
     return [Pf.at(sys, path.name) for path in folders if read_optional(path / "class").startswith(classes)]
 
 
-def instance(sys: Path, proc: Path, address: str) -> str:
-    """Return a value that changes when the function is created again: sysfs reuses no inode number within a boot.
+def boot_id(proc: Path) -> str:
+    """Return the kernel's ID of this boot."""
+    return read_optional(proc / "sys/kernel/random/boot_id")
 
-    Raises ``DeviceError``.
+
+def instance(sys: Path, boot: str, address: str) -> str | None:
+    """Return a value that changes when a function is created again; None if it does not exist.
+
+    sysfs reuses no inode number within a boot.
     """
-    with step(f"read VF {address}"):
-        return f"{read_optional(proc / 'sys/kernel/random/boot_id')}/{pci.device_path(sys, address).stat().st_ino}"
+    try:
+        return f"{boot}/{pci.device_path(sys, address).stat().st_ino}"
+    except FileNotFoundError:
+        return None
 
 
 def host_use() -> Mapping[str, uplinks.HostUse]:

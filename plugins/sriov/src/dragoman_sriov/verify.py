@@ -8,7 +8,7 @@ from dataclasses import fields, replace
 from functools import cached_property
 
 from dragoman_hookspecs import DeviceError, HostPaths, Link, Record, Verified, json_key
-from dragoman_kit import links, rdma
+from dragoman_kit import links, pci, rdma
 from dragoman_kit.configure import step
 from dragoman_kit.rdma_only import RdmaOnly
 from dragoman_kit.sriov_kernel import SriovKernel
@@ -24,6 +24,7 @@ class Inspection:
     def __init__(self, kernel: SriovKernel, host: HostPaths) -> None:
         self._kernel = kernel
         self._host = host
+        self._boot_id = sysfs.boot_id(host.proc)
         self._pfs: dict[str, Pf] = {}
         self._settings: dict[str, Mapping[int, VfSettings]] = {}
 
@@ -39,22 +40,43 @@ class Inspection:
 
     def loss(self, held: Holding) -> str:
         """Return why the VF is no longer the one that was prepared, or "". Raises ``DeviceError``."""
-        state, name = held.state, f"VF {held.plan.address}"
-        if (vf := held.plan.find(self._pf(held))) is None:
-            return f"{name} no longer exists"
-        if held.instance not in (None, sysfs.instance(self._kernel.sys, self._host.proc, held.plan.address)):
-            return f"{name} was recreated"
-        if vf.function.driver != state.driver:
-            return f"{name} was taken from its claim: its driver is now {vf.function.driver or 'none'}"
-        if state.vfio_group not in (None, f"/dev/vfio/{vf.function.iommu_group}"):
-            return f"{name} is now in IOMMU group {vf.function.iommu_group}"
+        state, address, sys = held.state, held.plan.address, self._kernel.sys
+        instance = self.instance(held)
+        if instance is None or instance != held.instance:
+            if held.plan.find(self._pf(held)) is None:
+                return f"VF {address} no longer exists"
+            if held.instance:
+                return f"VF {address} was recreated"
+        if (driver := pci.driver(sys, address)) != state.driver:
+            return f"VF {address} was taken from its claim: its driver is now {driver or 'none'}"
+        if state.vfio_group:
+            with step(f"read the IOMMU group of {address}"):
+                group = (pci.device_path(sys, address) / "iommu_group").readlink().name
+            if state.vfio_group != f"/dev/vfio/{group}":
+                return f"VF {address} is now in IOMMU group {group}"
         return ""
+
+    def is_recreated(self, held: Holding) -> bool:
+        """Return whether another VF has taken the place of the one that was prepared. Raises ``DeviceError``."""
+        if held.instance:
+            return self.instance(held) not in (None, held.instance)
+        if held.prepared is None:
+            return False
+        # Release 0.1.0 recorded no instance. A new VF has another driver, IOMMU group or random MAC.
+        link, mac = held.plan.access(self._kernel).link(), held.allocation.parameters.mac
+        expected = mac.lower() if mac else (held.plan.link or {}).get("mac")
+        return bool(self.loss(held) or (link and expected not in (None, link.mac)))
+
+    def instance(self, held: Holding) -> str | None:
+        """Return the ``sysfs.instance`` of the VF that has the address now."""
+        return sysfs.instance(self._kernel.sys, self._boot_id, held.plan.address)
 
     def drift(self, held: Holding, record: Record) -> tuple[str, ...]:
         """Return the settings that differ from the claim's."""
         if (current := self._listed(held).get(held.plan.index)) is None:
             return ()
-        wanted = VfSettings(mac=held.state.mac).updated(parameters.vf_settings(held.allocation))
+        wanted = parameters.vf_settings(held.allocation)
+        wanted = replace(wanted, mac=wanted.mac or held.state.mac)
         pairs = {each.name: (getattr(current, each.name), getattr(wanted, each.name)) for each in fields(wanted)}
         return tuple(
             f"{json_key(name)} is {_text(actual)}, not {_text(value)}"

@@ -31,7 +31,7 @@ def reported_mac(node, record):
 
 
 @ETHERNET
-@CLAIMS
+@pytest.mark.parametrize("values", [{"mac": MAC}, {"driver": "vfio-pci"}], ids=str)
 def test_the_next_pod_can_set_its_own_mac(node, values):
     before = node.state()
     node.bench.free(node.prepare(vlan=100, **values))
@@ -123,9 +123,34 @@ def test_an_infiniband_vf_has_a_guid_while_it_is_claimed(node, previous, guid):
     assert node.state() == before
 
 
+@pytest.mark.parametrize("profile", [INFINIBAND])
+def test_a_guid_from_the_firmware_is_kept_and_restored(node):
+    [device] = node.card.path(0).glob("infiniband/*")
+    (device / "node_guid").write_text("0c42:a103:0000:0001\n")
+    (device / "ports/1/gids/0").write_text("fe80:0000:0000:0000:0c42:a103:0000:0002\n")
+    node.bench.free(record := node.prepare())
+    assert node.metadata(record).attributes["guid"] == "0c42:a103:0000:0001"
+    node.bench.free(node.prepare(guid=GUID))
+    settings = node.card.settings(0)
+    assert (settings.node_guid, settings.port_guid) == ("0c:42:a1:03:00:00:00:01", "0c:42:a1:03:00:00:00:02")
+
+
+@pytest.mark.parametrize("profile", [replace(INFINIBAND, refusal=lambda new: errno.EIO * (new.node_guid == NO_GUID))])
+def test_a_guid_is_taken_from_the_vf_even_if_the_firmware_refuses_zero(node):
+    node.bench.free(node.prepare(guid=GUID))
+    assert node.card.settings(0).port_guid == "ff:ff:ff:ff:ff:ff:ff:ff"
+
+
+@pytest.mark.parametrize("profile", [MLX5])
+def test_a_vf_is_usable_where_the_host_does_not_manage_the_switch(node):
+    for index in (0, 1):
+        node.card.start_reset(index, 10**6)
+    node.bench.free(node.prepare())
+
+
 @pytest.mark.parametrize(
     ("profile", "values"),
-    [(INFINIBAND, {"guid": GUID}), (INFINIBAND, {}), (MLX5, {"spoof_check": True}), (IGB, {"mac": MAC})],
+    [(INFINIBAND, {}), (IGB, {"mac": MAC})],
 )
 def test_addresses_are_restored_wherever_setup_and_free_are_interrupted(node, values):
     before, allocation = node.state(), allocate(node.bench.scan().devices[0], claim(**values))

@@ -61,7 +61,6 @@ class TestLink(OnSimulatedCard):
 
 
 class TestVfio(OnSimulatedCard):
-    test_the_common_parameters_reach_the_pod = None
     __test__ = True
 
     def parameters(self):
@@ -78,7 +77,6 @@ class TestVfio(OnSimulatedCard):
 
 
 class TestRdmaOnly(OnSimulatedCard):
-    test_the_common_parameters_reach_the_pod = None
     __test__ = True
     profile = INFINIBAND_WITHOUT_IPOIB
     simulate_drift = ManagerContract.simulate_drift

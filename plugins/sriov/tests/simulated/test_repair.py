@@ -11,7 +11,7 @@ from dragoman_kit.vf_settings import VfSettings
 from dragoman_testkit import netns
 from dragoman_testkit.bench import allocate
 from dragoman_testkit.death import dies
-from dragoman_testkit.sriov import ICE, MLX5
+from dragoman_testkit.sriov import ICE, INFINIBAND, MLX5
 
 from .node import MAC, OTHER_MAC, claim
 
@@ -138,6 +138,14 @@ def test_a_recovery_that_died_does_not_take_the_claims_settings_for_the_vfs_own(
         if not died:
             break
     assert 3 <= changes < 19
+
+
+@pytest.mark.parametrize("profile", [INFINIBAND])
+def test_a_recreated_vf_that_has_no_driver_yet_gets_its_ipoib_link_again(node):
+    record = node.prepare()
+    node.card.reload()
+    node.card.rebind(0, None)
+    assert node.recover(record).prepared.target.name == node.link("name")
 
 
 def test_a_setup_that_died_with_the_node_leaves_the_new_vf_alone(node):
