@@ -1,0 +1,89 @@
+"""DHCP on a whole NIC, through the agent. The lab tests it against dnsmasq."""
+
+import contextlib
+import json
+import subprocess
+import sys
+
+from dragoman_testkit import netns
+from dragoman_testkit._dhcp_server import serving
+from tests.e2e import objects
+from tests.e2e.trial import eventually
+
+
+def ip(*commands):
+    return subprocess.run(
+        ["ip", "-json", "-stats", "-stats", "-batch", "-"],
+        input="\n".join(commands),
+        text=True,
+        check=True,
+        stdout=subprocess.PIPE,
+    ).stdout
+
+
+@contextlib.contextmanager
+def switch():
+    """Cable ``data0`` and ``data1`` to a bridge with spanning tree and a silent server. Also yield a flap counter."""
+
+    def flaps():
+        with namespace.entered():
+            return json.loads(ip("link show port0"))[0]["stats64"]["tx"]["carrier_changes"]
+
+    with netns.pod() as namespace, contextlib.ExitStack() as stack:
+        ip(*(f"link add data{n} type veth peer name port{n} netns {namespace.netns.path}" for n in range(2)))
+        with namespace.entered():
+            ip("link add bridge up type bridge stp_state 1 forward_delay 200", "address add 192.0.2.1/24 dev bridge")
+            ip(*(f"link set port{n} up master bridge" for n in range(2)))
+            server = stack.enter_context(serving("bridge", None))
+        yield server, flaps
+
+
+async def reported(trial, pod):
+    """Return the addresses of the link, of the claim's status and of the container's metadata."""
+    command = (sys.executable, "-m", "dragoman_metadata.cli", "show", "-o", "json")
+    metadata = json.loads(await trial.node.pods.container(pod, "app").exec(*command))["requests"][0]
+    views = (trial.claim_of(pod)["status"], metadata)
+    return [trial.pod_links(pod)["net1"].addresses, *(view["devices"][0]["networkData"].get("ips") for view in views)]
+
+
+async def test_a_nic_waits_for_its_lease_without_a_flap_and_every_view_follows_the_lease(make_trial):
+    trial = await make_trial()
+    with switch() as (server, flaps):
+        netdev = {"selectors": [{"ifNames": ["data0", "data1"]}]}
+        trial.configure(deviceManagerConfigs={**trial.settings()["deviceManagerConfigs"], "netdev": netdev})
+        trial.apply(objects.device_class("nic", objects.manager_is("netdev")))
+        await trial.start()
+        connected, before = (await trial.agent.ask("status"))["nri"]["since"], flaps()
+
+        for pod in ("app", "deleted"):
+            trial.start_pod(pod, {"podIfName": "net1", "dhcp": True}, objects.request("net", "nic"))
+            await trial.until(lambda pod=pod: "no DHCP server answered" in str(trial.events(pod)), "the pod says why")
+        assert trial.device_of("app") == "nic-data0"
+        trial.start_pod("other")
+        await trial.running("other")
+        trial.delete_pod("deleted")
+        await trial.ended("deleted")
+        assert "data1" in trial.host_links()
+        assert trial.phase("app") == "Pending"
+
+        server.change(address="192.0.2.50/24")
+        await trial.running("app")
+        assert flaps() == before + 1
+        assert (await trial.agent.ask("status"))["nri"]["since"] == connected
+
+        async def shows(address):
+            async def everywhere():
+                await trial.until(lambda: address in str(trial.claim_of("app")["status"]), "the status has it")
+                return await reported(trial, "app") == [[address]] * 3
+
+            await eventually(everywhere, f"the link, the status and the metadata have {address}")
+
+        server.change(address="192.0.2.60/24", refuses_others=False)
+        await shows("192.0.2.60/24")
+
+        server.change(address="192.0.2.70/24")
+        await eventually(lambda: trial.pod_links("app")["net1"].addresses == ["192.0.2.70/24"], "the link has it")
+        await trial.agent.kill()
+        await trial.agent.start()
+        await shows("192.0.2.70/24")
+        assert flaps() == before + 1
