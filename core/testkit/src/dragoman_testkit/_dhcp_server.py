@@ -13,6 +13,7 @@ from typing import Any
 
 _ADDRESS = "192.0.2.1"
 _DISCOVER, _OFFER, _REQUEST, _ACK, _NAK = 1, 2, 3, 5, 6
+_TYPES = {_DISCOVER: "DISCOVER", _REQUEST: "REQUEST", 4: "DECLINE", 7: "RELEASE"}
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -47,12 +48,10 @@ class DhcpServer:
 
     def answer(self, request: bytes) -> bytes | None:
         """Return the reply to a message, if it gets one."""
-        from pyroute2.dhcp.dhcp4msg import dhcp4msg  # noqa: PLC0415 - slow to import
-
-        message, offer = dhcp4msg(buf=request).decode(), self.offer
-        type_ = message["options"]["message_type"]
-        ip = message["options"].get("requested_ip") or (message["ciaddr"] if any(request[12:16]) else None)
-        self.received.append(Received(type_.name, ip))
+        asked, offer = dict(_options(request[240:])), self.offer
+        type_, named = asked[53][0], asked.get(50, request[12:16])
+        ip = socket.inet_ntoa(named) if any(named) else None
+        self.received.append(Received(_TYPES[type_], ip))
         if offer is None or type_ not in (_DISCOVER, _REQUEST):
             return None
         address = ipaddress.IPv4Interface(offer.address)
@@ -92,6 +91,12 @@ def serving(link: str, offer: Offer | None) -> Iterator[DhcpServer]:
         finally:
             stopped.set()
             thread.join()
+
+
+def _options(data: bytes) -> Iterator[tuple[int, bytes]]:
+    while data[0] != 255:
+        yield data[0], data[2 : 2 + data[1]]
+        data = data[2 + data[1] :]
 
 
 def _route(destination: str, gateway: str) -> bytes:
