@@ -14,7 +14,7 @@ from dragoman_hookspecs import (
     Parameters,
     Verified,
 )
-from dragoman_kit import rdma
+from dragoman_kit import configure, rdma
 from dragoman_kit.manager import NetdevManager
 from dragoman_kit.netlink import Netlink
 from dragoman_testkit import netns
@@ -170,6 +170,9 @@ def test_a_netvsc_link_stays_in_its_pod_while_its_vf_is_withdrawn(node, pod):
 @pytest.mark.parametrize("follows", [False, True])
 def test_an_ipoib_link_enters_the_pod_after_its_rdma_device_and_leaves_before_it(host, pod, tmp_path, follows):
     node = Node(host, tmp_path, Ipoib(tmp_path, host, pod, follows=follows))
+    index = host.link("eth1").index
+    host.set_link(index, up=True)
+    host.add_address(configure.address_entry("192.0.2.1/24") | {"index": index})
     before = host_links()["eth1"][1:]
     record = node.bench.attach(node.prepare(), pod.netns)
     with pod.entered(), Netlink() as inside:
@@ -186,3 +189,12 @@ def test_an_ipoib_link_in_connected_mode_is_not_recreated(host, pod, tmp_path):
     with pytest.raises(DeviceError, match="datagram mode"):
         node.bench.attach(node.prepare(), pod.netns)
     assert node.rdma.is_on_host("mlx5_0")
+
+
+def test_loading_the_connection_manager_later_adds_its_node_and_leaves_the_link_in_its_pod(node, pod, tmp_path):
+    (tmp_path / "class/misc").rename(tmp_path / "unloaded")
+    record = node.bench.attach(node.prepare(), pod.netns)
+    (tmp_path / "unloaded").rename(tmp_path / "class/misc")
+    [found] = node.bench.verify(record)
+    assert not found.lost
+    assert "/dev/infiniband/rdma_cm" in rdma.from_state(found.attached.state)[0].nodes

@@ -19,12 +19,14 @@ from dragoman_hookspecs import (
     Record,
     Verified,
 )
-from dragoman_kit import hardware, links, rdma
-from dragoman_kit.linkinfo import LinkInfo
+from dragoman_kit import hardware, identity, links, multipath, rdma
+from dragoman_kit.configure import step
+from dragoman_kit.netlink import LinkInfo, Netlink
 from dragoman_kit.rdma import Instance, RdmaMover
 
 _DATAGRAM_MTU = 4092
 """The largest MTU of an IPoIB link that is not in connected mode."""
+_ROUTING = ("addresses", "routes", "dead_hops", "nexthops", "rules", "neighbours")
 
 
 class Mover(Protocol):
@@ -61,9 +63,9 @@ class Companions:
         names = {each.name for each in found if self._rdma and each.kind == self._rdma.kind}
         if self._rdma and not names and device.attributes.get("rdma") is True:
             raise DeviceError(_no_rdma_device(link.name))
-        anonymous = names and hardware.name_of(target.identity, None) is None
-        known = rdma.instances(self._host.sys) if anonymous else ()
-        return replace(target, companions=found), rdma.to_state(each for each in known if each.name in names)
+        own = [each for each in rdma.instances(self._host.sys) if each.name in names] if names else []
+        implied = all(each.parent == hardware.name_of(target.identity, None) for each in own)
+        return replace(target, companions=found), {} if implied else rdma.to_state(own)
 
     def before_move_in(self, record: Record, former: JsonObject, netns: Netns) -> JsonObject:
         """Move an RDMA device that recreates its link when it moves, and return the snapshot for the link."""
@@ -75,10 +77,12 @@ class Companions:
             return former
         if staying := list(filter(self._rdma.is_on_host, names)):
             self._check_recreatable(former)
+            with step(f"take link {former['name']} out of the host's routes"), Netlink() as netlink:
+                multipath.withdraw(netlink, identity.require(netlink, former["identity"], former["name"]).index)
             for name in staying:
                 self._rdma.move_in(name, netns)
             # The new link has default settings. It is on the host, or since Linux 6.17 in the pod.
-            links.move_back(_recreated(former), netns, host=self._host)
+            links.move_back(_in_passing(_recreated(former)), netns, host=self._host)
         return _recreated(former)
 
     def move_in(self, record: Record, netns: Netns) -> JsonObject:
@@ -99,7 +103,7 @@ class Companions:
             former = _recreated(former)
         if recreating and netns:
             with contextlib.suppress(DeviceError):  # The call below meets the same errors, and must be reached.
-                move_link(former)
+                move_link(_in_passing(former))
         for mover, name in reversed(self._current(record)):
             mover.move_back(name, netns)
         if recreating and not all(map(recreating.is_on_host, self._rdma_names(record))):
@@ -156,6 +160,11 @@ class Companions:
 def _recreated(former: JsonObject) -> JsonObject:
     """An IPoIB address contains the number of a queue pair, and the driver refuses that of an earlier link."""
     return former | {"mac": None}
+
+
+def _in_passing(former: JsonObject) -> JsonObject:
+    """A link that is about to leave the host or to be recreated must not take part in the host's routing."""
+    return former | {"up": False} | {key: [] for key in _ROUTING}
 
 
 def _no_rdma_device(link: str) -> str:

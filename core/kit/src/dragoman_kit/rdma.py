@@ -204,9 +204,10 @@ class RdmaMover:
         """Return why a pod can no longer use the devices that it was given, or "". A new name does no harm."""
         if not now:
             return " ".join(["RDMA device", *(each.name for each in before), "no longer exists"])
-        old, new = ({node for each in side for node in each.nodes} for side in (before, now))
-        if old != new:
-            return f"RDMA device {now[0].name} now has the character devices {', '.join(sorted(new)) or '(none)'}"
+        # The other nodes come and go with their kernel modules, which does not disturb a running program.
+        old, new = ({node for each in side for node in each.nodes if "uverbs" in node} for side in (before, now))
+        if old - new:
+            return f"RDMA device {now[0].name} is now {', '.join(sorted(new)) or 'without a uverbs node'}"
         left = [each.name for each in now if self.is_on_host(each.name)] if attached and is_exclusive(self._sys) else []
         return f"RDMA device {left[0]} has left the pod" if left else ""
 

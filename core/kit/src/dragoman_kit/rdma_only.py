@@ -135,7 +135,7 @@ class RdmaOnly:
             return Verified()
         if attached:
             return Verified(attached=replace(attached, state=attached.state | rdma.to_state(now)))
-        return Verified(drift=(f"RDMA device {before[0].name} is now named {now[0].name}",))
+        return Verified(drift=(f"RDMA device {before[0].name} is now {now[0].name} with {', '.join(now[0].nodes)}",))
 
     def attributes(self, record: Record) -> dict[str, AttributeValue]:
         """Return the attributes that a reboot or a rebind can change, for ``device_metadata``.
