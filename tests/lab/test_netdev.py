@@ -7,7 +7,8 @@ from pathlib import Path
 import pytest
 import yaml
 
-from dragoman_hookspecs import DeviceError, Parameters
+from dragoman_hookspecs import DeviceError, Parameters, Verified
+from dragoman_kit.rdma import RdmaMover
 from dragoman_netdev import plugin
 from dragoman_netdev.settings import NetdevSettings, Selector
 from dragoman_testkit import netns
@@ -169,5 +170,24 @@ def test_in_exclusive_mode_the_rdma_device_moves_with_its_nic(nics, tmp_path):
         assert ("rxe1" in sh("rdma dev"), "rxe1" in sh("rdma dev", pod.netns.path)) == (False, True)
         nodes = [node.path for node in bench.describe("container_edits", record).device_nodes]
         assert nodes == ["/dev/infiniband/rdma_cm", "/dev/infiniband/uverbs0"]
+        assert bench.verify(record) == [Verified()]
         bench.detach(record, pod.netns)
         assert ("rxe1" in sh("rdma dev"), "rxe1" in sh("rdma dev", pod.netns.path)) == (True, False)
+
+
+@pytest.mark.extended
+def test_in_exclusive_mode_an_rdma_device_without_a_link_moves_by_itself(nics, tmp_path):
+    host_bridge = Path("/sys/bus/pci/devices/0000:00:00.0")
+    with rdma_devices(host_bridge, exclusive=True), netns.pod() as pod:
+        bench = Bench.of(plugin, NetdevSettings(selectors=(Selector(pci_addrs=(host_bridge.name,)),)), tmp_path, 120)
+        record = bench.attach(bench.prepare(allocate(bench.scan().devices[0], Parameters())), pod.netns)
+        assert ("rxe0" in sh("rdma dev"), "rxe0" in sh("rdma dev", pod.netns.path)) == (False, True)
+        assert bench.verify(record) == [Verified()]
+        with pytest.raises(DeviceError, match="not back on the host"):
+            bench.detach(record, None)
+
+        RdmaMover(Path("/sys")).move_back("rxe0", pod.netns)
+        assert "has left the pod" in bench.verify(record)[0].lost
+        record = bench.attach(bench.detach(record, pod.netns), pod.netns)
+        bench.free(bench.detach(record, pod.netns))
+        assert ("rxe0" in sh("rdma dev"), "rxe0" in sh("rdma dev", pod.netns.path)) == (True, False)

@@ -6,7 +6,9 @@ Both directions compare with the kernel before every change, so they complete wh
 from __future__ import annotations
 
 import time
+from collections.abc import Callable
 from dataclasses import asdict, dataclass
+from pathlib import Path
 
 from dragoman_hookspecs import Context, Device, DeviceError, ForeignLink, JsonObject, Link, Prepared
 from dragoman_kit import hardware, identity, links, multipath, pci, pci_drivers, uplinks, vfio
@@ -18,6 +20,9 @@ from dragoman_netdev import functions
 GROUP = "vfioGroup"
 MAC = "permanentMac"
 """The keys of the prepared state under vfio."""
+
+Write = Callable[[Path, str], object]
+"""Writes a file in sysfs."""
 
 _LINK_SECONDS = 10.0
 
@@ -47,7 +52,8 @@ class Plan:
 class Nic:
     """The PCI function of a device. All methods raise ``DeviceError``."""
 
-    def __init__(self, context: Context, device: Device) -> None:
+    def __init__(self, context: Context, device: Device, write: Write) -> None:
+        self._write = write
         self._context = context
         self._sys = context.host.sys
         self._device = device
@@ -62,7 +68,7 @@ class Nic:
         with step(f"read NIC {self._address}"), Netlink() as netlink:
             if pci_drivers.is_open(self._sys, self._address):
                 raise DeviceError(f"a process has {self._address} open through vfio; stop it")
-            link = self._require_unused(netlink)
+            link = self._require_unused(netlink, only_essential=self._device.selected_by_name)
         binding = pci_drivers.binding(self._sys, self._address)
         if link is None:
             return Plan(binding=binding, link=None, mac=None)
@@ -76,17 +82,17 @@ class Nic:
             vfio.require_usable(self._sys, self._address)
             with step(f"take the link of NIC {self._address} from the host"), Netlink() as netlink:
                 # After a reboot the host may have begun to use the link, and a VF may have another MAC.
-                if link := self._require_unused(netlink):
+                if link := self._require_unused(netlink, only_essential=self._device.selected_by_name):
                     mac = link.permanent_mac
                     multipath.withdraw(netlink, link.index)
-            pci_drivers.bind(self._sys, self._address, Binding(VFIO_PCI, override=VFIO_PCI))
+            pci_drivers.bind(self._sys, self._address, Binding(VFIO_PCI, override=VFIO_PCI), write=self._write)
         return Prepared(state={GROUP: vfio.group_node(self._sys, self._address), MAC: mac})
 
     def bind_kernel(self) -> LinkInfo:
         """Bind it to its kernel driver, unless it is, and return its link."""
         self.require_present()
         if self.is_on_vfio() or self.driver() is None:
-            pci_drivers.bind_default(self._sys, self._address)
+            pci_drivers.bind_default(self._sys, self._address, write=self._write)
         return self._wait_for_link()
 
     def restore(self, plan: Plan) -> None:
@@ -95,10 +101,11 @@ class Nic:
             return
         if self.driver() != plan.binding.driver:
             with step(f"read NIC {self._address}"), Netlink() as netlink:
-                self._require_unused(netlink)
+                # NetworkManager may give a link a default route as soon as it is back from the pod.
+                self._require_unused(netlink, only_essential=True)
         elif pci_drivers.is_open(self._sys, self._address):
             raise DeviceError(f"cannot release {self._address}: a process still has it open through vfio")
-        pci_drivers.bind(self._sys, self._address, plan.binding)
+        pci_drivers.bind(self._sys, self._address, plan.binding, write=self._write)
         if plan.link is not None:
             self._restore_link(plan.link, plan.mac)
 
@@ -138,7 +145,7 @@ class Nic:
         same = (function.vendor, function.device) == tuple(map(self._device.attributes.get, ("vendor", "product")))
         return "" if same else f"{self._address} is now another card ({function.vendor}:{function.device})"
 
-    def _require_unused(self, netlink: Netlink) -> LinkInfo | None:
+    def _require_unused(self, netlink: Netlink, *, only_essential: bool) -> LinkInfo | None:
         """Return the link, if there is one, unless unbinding the driver would take something from the host or a pod."""
         what = f"cannot unbind NIC {self._address}"
         if (self._folder / "virtfn0").is_symlink():
@@ -151,7 +158,7 @@ class Nic:
         if len(own) > 1:
             raise DeviceError(f"{what}: that would delete all of {', '.join(link.name for link in own)}")
         use = uplinks.host_use(netlink, everything).get(own[0].name) if own else None
-        if use and (use.essential or not self._device.selected_by_name):
+        if use and (use.essential or not only_essential):
             raise DeviceError(f"{what}: {use.reason}")
         return own[0] if own else None
 

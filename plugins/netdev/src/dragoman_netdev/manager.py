@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
+from pathlib import Path
 
 from dragoman_hookspecs import (
     Allocation,
@@ -49,7 +50,7 @@ from dragoman_kit.pci_drivers import VFIO_PCI
 from dragoman_kit.rdma import RdmaMover
 from dragoman_kit.rdma_only import RdmaOnly
 from dragoman_netdev import binding, functions, parameters
-from dragoman_netdev.binding import Nic, Plan
+from dragoman_netdev.binding import Nic, Plan, Write
 from dragoman_netdev.discovery import discover
 from dragoman_netdev.functions import is_rdma_only
 from dragoman_netdev.parameters import uses_vfio
@@ -57,11 +58,19 @@ from dragoman_netdev.settings import NetdevSettings
 
 
 class Netdev(NetdevManager[NetdevSettings]):
-    """Offers the host's NICs and RDMA devices that the settings select."""
+    """Offers the host's NICs and RDMA devices that the settings select. Tests replace ``mover`` and ``write``."""
 
     type = "netdev"
 
-    def __init__(self, context: Context, settings: NetdevSettings, *, mover: RdmaMover | None = None) -> None:
+    def __init__(
+        self,
+        context: Context,
+        settings: NetdevSettings,
+        *,
+        mover: RdmaMover | None = None,
+        write: Write = Path.write_text,
+    ) -> None:
+        self._write = write
         self._rdma = mover or RdmaMover(context.host.sys)
         self._rdma_only = RdmaOnly(context.host.sys, self._rdma)
         self._held: dict[str, Record] = {}
@@ -105,7 +114,7 @@ class Netdev(NetdevManager[NetdevSettings]):
         """Record the driver and the link of a NIC that is, or will be, bound to vfio."""
         allocation = request.allocation
         if uses_vfio(allocation) or functions.rests_on_vfio(allocation.device):
-            return Nic(self.context, allocation.device).plan(use_vfio=uses_vfio(allocation)).to_json()
+            return self._nic(allocation.device).plan(use_vfio=uses_vfio(allocation)).to_json()
         return {}
 
     @hookimpl
@@ -132,7 +141,7 @@ class Netdev(NetdevManager[NetdevSettings]):
         """Restore what the plan recorded."""
         device = request.record.allocation.device
         if request.record.plan:
-            Nic(self.context, device).restore(Plan.from_json(request.record.plan))
+            self._nic(device).restore(Plan.from_json(request.record.plan))
         self._held.pop(device.name, None)
 
     @hookimpl
@@ -153,7 +162,7 @@ class Netdev(NetdevManager[NetdevSettings]):
             if is_rdma_only(record.allocation.device):
                 results[index] = self._rdma_only.verify(record, known)
             elif record.prepared and uses_vfio(record.allocation):
-                results[index] = Verified(lost=Nic(self.context, record.allocation.device).problem(record.prepared))
+                results[index] = Verified(lost=self._nic(record.allocation.device).problem(record.prepared))
         return results
 
     @hookimpl
@@ -179,6 +188,9 @@ class Netdev(NetdevManager[NetdevSettings]):
         extra = vfio.vhost_nodes() if ours.need_vhost_net else ()
         return ContainerEdits(device_nodes=(*self._rdma.device_nodes(self._rdma.current(record)), *extra))
 
+    def _nic(self, device: Device) -> Nic:
+        return Nic(self.context, device, self._write)
+
     def _records(self) -> Iterable[Record]:
         return self._held.copy().values()
 
@@ -188,7 +200,7 @@ class Netdev(NetdevManager[NetdevSettings]):
 
     def _set_up_device(self, record: Record) -> Prepared:
         allocation, device = record.allocation, record.allocation.device
-        nic = Nic(self.context, device)
+        nic = self._nic(device)
         self._held[device.name] = record  # From now on a scan must not take the NIC for one that rests on vfio.
         if is_rdma_only(device):
             nic.require_present()
@@ -209,7 +221,7 @@ class Netdev(NetdevManager[NetdevSettings]):
         if record.attached or record.snapshot or record.netns:
             return Recovered(outcome=Recovery.INTACT)  # It may be in a pod, and is verified there.
         try:
-            was_unbound = uses_vfio(record.allocation) and not Nic(self.context, record.allocation.device).is_on_vfio()
+            was_unbound = uses_vfio(record.allocation) and not self._nic(record.allocation.device).is_on_vfio()
             prepared = self._set_up_device(record)
         except DeviceError as error:
             return Recovered(outcome=Recovery.LOST, message=str(error))
