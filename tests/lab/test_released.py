@@ -1,0 +1,80 @@
+"""Today's managers continue from the ledger that release 14ee1fc wrote on these cards, in another boot."""
+
+from dataclasses import replace
+
+import pytest
+
+import dragoman_netdev
+import dragoman_rxqueue
+import dragoman_sriov
+from dragoman_hookspecs import Recovery, Verified
+from dragoman_testkit import netns
+from dragoman_testkit.bench import Bench
+from tests.compat.stored import CARDS, records
+from tests.lab.hardware import NICS, add_netdevsim, ip, sh
+from tests.lab.rdma import rdma_devices
+from tests.lab.sriov import vfs
+
+pytestmark = [pytest.mark.extended, pytest.mark.usefixtures("nics")]
+
+
+def start(plugin, folder):
+    """A held device needs no settings."""
+    return Bench.of(plugin, plugin.settings(), folder, 120)
+
+
+def recovered(bench, record):
+    record = replace(record, snapshot=None, attached=None, netns=None)
+    [answer] = bench.recover(record)
+    assert answer.outcome is not Recovery.LOST, answer.message
+    record = replace(record, prepared=answer.prepared or record.prepared)
+    assert bench.verify(record) == [Verified()]
+    return record
+
+
+def nodes(bench, record):
+    return {node.path for node in bench.describe("container_edits", record).device_nodes}
+
+
+def test_vfs_are_recovered_and_freed(tmp_path):
+    vfs.create(2)
+    bench = start(dragoman_sriov.plugin, tmp_path)
+    link, vfio = (recovered(bench, records(CARDS)[pod]) for pod in ("link", "vfio"))
+    assert [each["vlan_list"] for each in vfs.settings()] == [[{"vlan": 100}], [{"vlan": 200}]]
+    assert nodes(bench, vfio) == {"/dev/vfio/vfio", f"/dev/vfio/{(vfs.path(1) / 'iommu_group').resolve().name}"}
+    with netns.pod() as pod:
+        link = bench.attach(link, pod.netns)
+        assert ip("link show net1", pod.netns.path)[0]["address"] == vfs.MAC
+        link = bench.detach(link, pod.netns)
+
+    for record in (link, vfio):
+        bench.free(record)
+    assert [(each["vlan_list"], each["rate"]["max_tx"]) for each in vfs.settings()] == [([{}], 0)] * 2
+    assert vfs.driver(0) == vfs.driver(1) == "igbvf"
+
+
+def test_an_attached_nic_with_rdma_is_verified_and_returns_with_its_configuration(tmp_path):
+    bench = start(dragoman_netdev.plugin, tmp_path)
+    with rdma_devices(NICS["pf2"].path), netns.pod() as pod:
+        record = replace(records(CARDS)["nic"], netns=pod.netns)
+        sh(f"ip link set pf2 mtu 1300 netns {pod.netns.path} name rdma0")
+        assert bench.verify(record)[0].lost == ""
+        assert nodes(bench, record) == {"/dev/infiniband/uverbs0", "/dev/infiniband/rdma_cm"}
+        bench.free(bench.detach(record, pod.netns))
+
+    assert "203.0.113.0/24 via 192.0.2.2" in sh("ip route show table 100")
+    assert ip("link show pf2")[0]["mtu"] == 1400
+    sh("ip rule del priority 100; ip neighbour flush dev pf2 nud permanent")
+
+
+def test_a_queue_is_leased_again_and_freed(tmp_path):
+    add_netdevsim("ens1f0")
+    bench = start(dragoman_rxqueue.plugin, tmp_path)
+    record = recovered(bench, records(CARDS)["queue"])
+    with netns.pod() as pod:
+        sh("ip link add primary numrxqueues 2 type netkit mode l2 peer name eth0 numrxqueues 2", pod.netns.path)
+        record = bench.attach(record, pod.netns)
+        assert record.attached.state["physicalQueueID"] == 3
+        assert bench.verify(record) == [Verified()]
+        sh("ip link del eth0", pod.netns.path)
+        bench.free(bench.detach(record, pod.netns))
