@@ -8,19 +8,22 @@ import subprocess
 import time
 from contextlib import closing
 from dataclasses import replace
+from functools import partial
 
 import pytest
 
 import dragoman_macvlan
 import dragoman_netdev
+import dragoman_sriov
 from dragoman.ledger.last_inventory import LastInventory
 from dragoman.model import parameters
 from dragoman_addresses import cni_provider
-from dragoman_hookspecs import RecoverAddresses
+from dragoman_hookspecs import HostPaths, RecoverAddresses, Verified
 from dragoman_metadata.reader import read_file
 from dragoman_testkit import netns
 from dragoman_testkit.bench import Bench, context
 from dragoman_testkit.contract.addresses import RunningProvider
+from dragoman_testkit.sriov import SimulatedCard
 from tests.compat.stored import CARDS, NODE, STORED, descriptor, opened, records
 
 PLUGINS = STORED / "state/plugins"
@@ -144,3 +147,20 @@ def test_a_dhcp_lease_is_renewed_and_released(pod, tmp_path):
         bench.free(bench.detach(record, pod.netns))
         wait_for_message(7)
     assert not file.exists()
+
+
+@pytest.mark.kernel
+@pytest.mark.parametrize(("name", "index", "vlan", "driver"), [("link", 0, 100, "igbvf"), ("vfio", 1, 200, "vfio-pci")])
+def test_a_vf_is_recovered_after_a_reboot_and_freed(tmp_path, name, index, vlan, driver):
+    record = replace(records(CARDS)[name], snapshot=None, attached=None, netns=None)
+    with netns.private_host(), SimulatedCard(tmp_path / "sys") as card:
+        manager = replace(dragoman_sriov.plugin, create=partial(dragoman_sriov.Sriov, kernel=card))
+        bench = Bench.of(manager, manager.settings(), tmp_path, 30, host=HostPaths(sys=card.sys))
+
+        def state():
+            return card.settings(index).vlan, (card.path(index) / "driver").resolve().name
+
+        record = replace(record, prepared=bench.recover(record)[0].prepared)
+        assert (state(), bench.verify(record)) == ((vlan, driver), [Verified()])
+        bench.free(record)
+        assert (state(), card.has_admin_mac(index)) == ((0, "igbvf"), False)

@@ -13,6 +13,7 @@ from pathlib import Path
 
 import pytest
 import yaml
+from hatchling.builders.wheel import WheelBuilder
 
 from dragoman.kubelet.environment import prepare_environment
 from dragoman_kit.files import write_atomic
@@ -49,8 +50,10 @@ def install_release(release, folder, _final):
     subprocess.run([sys.executable, "-m", "venv", "--without-pip", folder], check=True)
     with tempfile.TemporaryDirectory() as source:
         subprocess.run(["tar", "-x", "-C", source], input=archive.stdout, check=True)
+        # pip would create a build environment for each distribution.
+        wheels = [wheel for name in DISTRIBUTIONS for wheel in WheelBuilder(f"{source}/{name}").build(directory=source)]
         pip = [sys.executable, "-m", "pip", "--python", folder / "bin" / "python", "install", "-q", "--no-compile"]
-        subprocess.run([*pip, *(Path(source, name) for name in DISTRIBUTIONS)], check=True)
+        subprocess.run([*pip, *wheels], check=True)
 
 
 @pytest.fixture
