@@ -1,0 +1,45 @@
+"""The agent with an RDMA device that has no link, in a fake sysfs. Its character devices do not exist here."""
+
+import shutil
+
+import pytest
+
+from dragoman_testkit.rdma import SimulatedRdma
+from dragoman_testkit.sysfs import FakeSysfs
+from tests.e2e.trial import eventually
+
+pytestmark = pytest.mark.asyncio
+
+DEVICE = "nic-0000-01-00-0"
+
+
+async def test_specs_status_and_slices_follow_an_rdma_device_through_a_rename_and_a_driver_reload(make_trial, tmp_path):
+    function = FakeSysfs(tmp_path).add_pf("ib0", bus=1, vfs=0)
+    shutil.rmtree(function / "net")
+    rdma = SimulatedRdma(tmp_path)
+    rdma.add("mlx5_0", function)
+    trial = await make_trial(deviceManagerConfigs={"netdev": {"selectors": [{"pciAddrs": [function.name]}]}})
+    trial.configure(paths=trial.settings()["paths"] | {"sys": str(tmp_path)})
+    await trial.start()
+
+    def specs():
+        return "".join(path.read_text() for path in trial.node.cdi_dir.glob("*.json"))
+
+    def is_published_as(name):
+        return trial.published()[DEVICE]["attributes"]["rdmaDevice"] == {"string": name}
+
+    trial.start_pod("app")
+    await eventually(lambda: "uverbs0" in specs(), "the claim is prepared")
+    await trial.attached("app")
+
+    rdma.rename("mlx5_0", "ibp1s0")
+    await trial.until(lambda: is_published_as("ibp1s0"), "the slice has udev's name")
+    await eventually(lambda: "ibp1s0" in specs(), "the variable has udev's name")
+
+    rdma.remove("ibp1s0")
+    rdma.add("mlx5_0", tmp_path / "devices")
+    await eventually(lambda: "uverbs0" not in specs(), "containers no longer get the node of another card")
+    rdma.add("mlx5_1", function)
+    await eventually(lambda: "uverbs1" in specs(), "the device is recovered")
+    await trial.until(lambda: is_published_as("mlx5_1"), "the slice has the new name")
+    await trial.attached("app")
