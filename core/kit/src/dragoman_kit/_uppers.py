@@ -12,6 +12,7 @@ from typing import NamedTuple
 from dragoman_kit import identity, netns, tags, wire
 from dragoman_kit.genl import messages
 from dragoman_kit.netlink import LinkInfo, Netlink
+from dragoman_kit.rtnl import DumpInterrupted
 
 _RTM_GETNSID = 90
 _STACKED = frozenset({"vlan", "macvlan", "macvtap", "ipvlan", "ipvtap", "macsec", "ipoib", "vxlan"})
@@ -46,8 +47,8 @@ def elsewhere() -> list[Upper]:
     found: list[Upper] = []
     with netns.opened(netns.own()) as host:
         for path in _mounted(os.fstat(host).st_ino):
-            # A pod may have stopped meanwhile, and a namespace of another user is closed to us.
-            with contextlib.suppress(FileNotFoundError, PermissionError):
+            # A pod may have stopped, or keep changing its links. One that cannot be read must not block the node.
+            with contextlib.suppress(OSError, DumpInterrupted):
                 found += _inside(path, host)
     return found
 

@@ -61,7 +61,7 @@ def host_use(netlink: Netlink, links: Sequence[LinkInfo], *, other_namespaces: b
     Essential are the links of the main table's best default routes, of the node's primary addresses and of the routes
     to the API server, with all they are built on; ports of a bridge, bond or the like; and links under an upper link
     that Dragoman did not create. Links with another default route, and ports of a VRF, are not essential.
-    ``other_namespaces`` also looks for upper links there, which costs about 0.2 ms for each pod.
+    ``other_namespaces`` also looks for upper links there, which costs about 0.5 ms for each pod.
     """
     by_index = {link.index: link for link in links}
     defaults = _default_routes(netlink)
