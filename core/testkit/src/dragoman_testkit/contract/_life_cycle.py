@@ -8,6 +8,7 @@ from pathlib import Path
 import pytest
 
 from dragoman_hookspecs import InPlace, Link, Record, Recovery, Verified, hooks
+from dragoman_kit.netlink import Netlink
 from dragoman_testkit.bench import Bench, allocate, host_links
 from dragoman_testkit.contract._observed import assert_described
 from dragoman_testkit.contract.base import Ground, target
@@ -33,13 +34,13 @@ class LifeCycle(Ground):
         later = self.life(tmp_path)
         record = _repair(later, record)
         _assert_clean(self, later, record, pod)
-        later.free(_take_back(later, record))
+        later.free(_end_pod(later, record, pod))
 
     def test_container_edits_and_metadata_describe_the_hardware(self, bench: Bench, prepared: Record, pod: Pod) -> None:
         _require(self, "observe_device")
         record = _give(bench, prepared, pod)
         assert_described(bench, record, self.observe_device(record, pod))
-        bench.free(_take_back(bench, record))
+        bench.free(_end_pod(bench, record, pod))
 
     def test_after_a_reboot_the_device_is_recovered_and_described_as_it_is_now(
         self, prepared: Record, pod: Pod, tmp_path: Path
@@ -54,7 +55,7 @@ class LifeCycle(Ground):
         assert later.recover(record)[0].outcome is Recovery.INTACT
         record = _give(later, record, pod)
         _assert_working(self, later, record, pod)
-        later.free(_take_back(later, record))
+        later.free(_end_pod(later, record, pod))
 
     def test_a_device_that_is_lost_under_its_pod_is_reported_and_repaired(
         self, bench: Bench, prepared: Record, pod: Pod
@@ -67,7 +68,7 @@ class LifeCycle(Ground):
             assert _verify(self, bench, record, pod).lost, "verify_devices must report the loss"
         record = _give(bench, _repair(bench, _take_back(bench, record)), pod)
         _assert_working(self, bench, record, pod)
-        bench.free(_take_back(bench, record))
+        bench.free(_end_pod(bench, record, pod))
 
     def test_a_host_side_setting_that_changed_is_reported_and_written_again_in_place(
         self, bench: Bench, prepared: Record, pod: Pod
@@ -82,7 +83,7 @@ class LifeCycle(Ground):
         record = _repair(bench, record)
         assert _state(self, pod) == before
         _assert_working(self, bench, record, pod)
-        bench.free(_take_back(bench, record))
+        bench.free(_end_pod(bench, record, pod))
 
     def test_verification_reports_each_record_in_order(self, bench: Bench) -> None:
         _require(self, "simulate_drift")
@@ -102,7 +103,7 @@ class LifeCycle(Ground):
         before = _state(self, pod)
         record = _repair(bench, record)
         assert _state(self, pod) == before
-        bench.free(_take_back(bench, record))
+        bench.free(_end_pod(bench, record, pod))
 
     def test_the_next_pod_and_the_host_find_the_device_as_the_first_pod_did(self, bench: Bench) -> None:
         _require(self, "simulate_workload")
@@ -144,7 +145,7 @@ def _run_pod(suite: Ground, bench: Bench, record: Record) -> tuple[Record, _Expe
             settings=settings,
             changed_mac=bool(found) and left[_MAC] != found[_MAC],
         )
-        return _take_back(bench, record), experience
+        return _end_pod(bench, record, pod), experience
 
 
 def _require(suite: Ground, method: str) -> None:
@@ -162,6 +163,16 @@ def _give(bench: Bench, record: Record, pod: Pod) -> Record:
 
 def _take_back(bench: Bench, record: Record) -> Record:
     return bench.detach(record, record.netns) if record.attached else record
+
+
+def _end_pod(bench: Bench, record: Record, pod: Pod) -> Record:
+    """Detach, and delete the pod's own interface as CNI does: a queue stays leased until that is gone."""
+    record, wanted = _take_back(bench, record), target(record)
+    if isinstance(wanted, InPlace) and wanted.name:
+        with pod.entered(), Netlink() as netlink:
+            if (link := netlink.link(wanted.name)) and link.kind:
+                netlink.delete_link(link.index)
+    return record
 
 
 def _repair(bench: Bench, record: Record) -> Record:
