@@ -1,0 +1,72 @@
+"""Collects the results and the card's facts, as Markdown that can be pasted into a bug report."""
+
+from __future__ import annotations
+
+import platform
+from collections import Counter, defaultdict
+from collections.abc import Iterator
+from contextlib import suppress
+from pathlib import Path
+
+import pytest
+
+from tests.hardware.card import Card, read, run
+
+CARD = pytest.StashKey[Card]()
+
+
+class Results:
+    """A pytest plugin. It provides the card, and leaves out the tests for other kinds of device."""
+
+    def __init__(self, card: Card) -> None:
+        self._card = card
+        self._uses: dict[str, str] = {}
+        self._outcomes: dict[str, pytest.TestReport] = {}
+
+    def pytest_configure(self, config: pytest.Config) -> None:
+        config.stash[CARD] = self._card
+
+    def pytest_collection_modifyitems(self, items: list[pytest.Function]) -> None:
+        foreign = {"link": {"in_place"}, "vfio": {"in_place", "movable"}, "rdma": {"movable"}}
+        items[:] = [item for item in items if foreign[item.cls.use].isdisjoint(item.fixturenames)]
+        self._uses = {item.nodeid: item.cls.use for item in items}
+
+    def pytest_runtest_logreport(self, report: pytest.TestReport) -> None:
+        earlier = self._outcomes.get(report.nodeid)
+        if (report.when == "call" or not report.passed) and not (earlier and earlier.failed):
+            self._outcomes[report.nodeid] = report
+
+    def lines(self) -> Iterator[str]:
+        """Yield a count for each use of the card, the reasons for skips, and each failure."""
+        by_use = defaultdict(list)
+        for nodeid, report in self._outcomes.items():
+            by_use[self._uses[nodeid]].append(report)
+        for use, reports in by_use.items():
+            counts = Counter(report.outcome for report in reports)
+            yield f"- {use}: " + ", ".join(f"{counts[each]} {each}" for each in ("passed", "failed", "skipped"))
+            for reason in sorted({report.longrepr[2] for report in reports if report.skipped}):
+                yield f"  - skipped: {reason.removeprefix('Skipped: ')}"
+            for report in (report for report in reports if report.failed):
+                crash = getattr(report.longrepr, "reprcrash", None)
+                message = (crash.message if crash else report.longreprtext).partition("\n")[0]
+                yield f"  - failed: `{report.nodeid.rpartition('::')[2]}`: {message[:200]}"
+
+
+def facts(card: Card) -> Iterator[str]:
+    """Yield the versions of Dragoman, the kernel, the driver and the firmware."""
+    commit, about = "unknown", {}
+    with suppress(OSError):
+        commit = run("git", "-C", Path(__file__).parent, "rev-parse", "--short", "HEAD").strip()
+    if card.link:
+        with suppress(OSError):
+            about = dict(line.partition(": ")[::2] for line in run("ethtool", "-i", card.link).splitlines())
+    rdma = next(card.path.glob("infiniband/*"), None)
+    driver = about.get("driver") or (card.path / "driver").resolve().name
+    yield f"- Dragoman: {commit}"
+    yield f"- kernel: {platform.release()} {platform.machine()}"
+    yield f"- card: {card}, {read(card.path / 'vendor')}:{read(card.path / 'device')}"
+    yield f"- driver: {driver} {about.get('version') or read(card.path / 'driver/module/version')}".rstrip()
+    yield f"- firmware: {about.get('firmware-version') or (rdma and read(rdma / 'fw_ver')) or 'unknown'}"
+    if rdma:
+        shared = read(card.sys / "module/ib_core/parameters/netns_mode") != "N"
+        yield f"- RDMA: {rdma.name}, {'shared' if shared else 'exclusive'} mode"
