@@ -13,7 +13,6 @@ from typing import Any
 GUEST_MARK = "dragoman.lab"
 """On the kernel command line of the guest."""
 _NETDEVSIM = Path("/sys/bus/netdevsim")
-_BOOT_ID = Path("/run/boot_id")
 
 
 @dataclass(frozen=True, slots=True)
@@ -91,9 +90,8 @@ def reload_driver(nic: Nic) -> None:
 
 def boot() -> None:
     """Leave the kernel as after a boot: another boot ID, and every card probed again, with a new link."""
-    if not _BOOT_ID.exists():
-        sh(f"touch {_BOOT_ID}; mount --bind {_BOOT_ID} /proc/sys/kernel/random/boot_id")
-    _BOOT_ID.write_text(f"{uuid.uuid4()}\n")
+    boot_id = uuid.uuid4()
+    sh(f"echo {boot_id} >/run/{boot_id}; mount --bind /run/{boot_id} /proc/sys/kernel/random/boot_id")
     for nic in NICS.values():
         reload_driver(nic)
     reset()

@@ -6,10 +6,11 @@ import asyncio
 import inspect
 import json
 import signal
+import sqlite3
 import tempfile
 import time
 from collections.abc import AsyncIterator, Callable, Sequence
-from contextlib import asynccontextmanager
+from contextlib import asynccontextmanager, closing
 from dataclasses import fields
 from pathlib import Path
 from typing import Any
@@ -102,9 +103,11 @@ class Lab(Trial):
             self.delete_pod(pod)
         await self.ended(*pods)
 
-    def visible_nodes(self, pod: str) -> set[str]:
-        """Return the device nodes in the folders of /dev that a pod's process sees."""
-        root = Path(f"/proc/{self.node.pods.container(pod).pid}/root")
+    async def visible_nodes(self, pod: str) -> set[str]:
+        """Return the device nodes in the folders of /dev that the process of an unprivileged pod sees."""
+        process = Path(f"/proc/{self.node.pods.container(pod).pid}")
+        await eventually(lambda: f"Uid:\t{USER}\t" in (process / "status").read_text(), "the process is confined")
+        root = process / "root"
         return {f"/{node.relative_to(root)}" for node in root.glob("dev/*/*")}
 
     async def metadata(self, pod: str) -> JsonObject:
@@ -168,6 +171,17 @@ class Lab(Trial):
             self._reload(self._initial_settings)
             await self.until(lambda: not self.published(), "the test's settings are withdrawn")
             await asyncio.to_thread(hardware.reset)
+        await self._forget_flapping()
+
+    async def _forget_flapping(self) -> None:
+        """Devices that tests broke in turn count as flapping, and would stay tainted for minutes of later tests."""
+        with closing(sqlite3.connect(self.node.state_dir / "ledger.db")) as ledger:
+            saved = ledger.execute("SELECT value FROM meta WHERE key = 'unhealthy devices'").fetchone()
+        if saved and any(not entry["manager"] for entry in json.loads(saved[0])):
+            await self.agent.kill()
+            for file in self.node.state_dir.glob("ledger.db*"):
+                file.unlink()
+            await self.agent.start()
 
     def _reload(self, settings: JsonObject) -> None:
         write_atomic(self.node.settings_file, yaml.safe_dump(settings).encode(), durable=False)
