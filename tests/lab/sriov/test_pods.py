@@ -5,6 +5,7 @@ import json
 from importlib.metadata import entry_points
 from pathlib import Path
 
+import pytest
 import yaml
 
 from dragoman_testkit.sandbox.node import DRIVER
@@ -92,6 +93,7 @@ async def test_a_dpdk_pod_gets_device_nodes_and_variables_and_its_health_follows
     assert vfs.state() == before
 
 
+@pytest.mark.extended
 async def test_vfs_that_are_removed_under_their_claims_are_unhealthy_and_the_pods_can_end(lab):
     vfs.create(3)
     await lab.offer(THIRD, deviceManagerConfigs=vfs.section({"ifName": "pf0", "vfCount": 3}))
@@ -109,6 +111,7 @@ async def test_vfs_that_are_removed_under_their_claims_are_unhealthy_and_the_pod
     assert vfs.count() == 0
 
 
+@pytest.mark.extended
 async def test_the_inventory_follows_counts_drivers_names_and_hot_plug(lab):
     async def shows(attribute, value):
         def current():
@@ -160,6 +163,7 @@ async def test_the_scheduler_accounts_for_bandwidth_and_the_pf_enforces_it(lab):
     assert rates() == [0, 0, 200, 250]
 
 
+@pytest.mark.extended
 async def test_pods_come_and_go_on_three_pfs_at_once(lab):
     async def churn(pf, vlan):
         selector = {"cel": {"expression": f'device.attributes["{DRIVER}"].pfName == "{pf}"'}}
@@ -180,6 +184,7 @@ async def test_pods_come_and_go_on_three_pfs_at_once(lab):
     assert [vfs.state(pf) for pf in counts] == before
 
 
+@pytest.mark.extended
 async def test_a_vf_survives_a_kill_of_the_agent_at_each_step_of_its_life(lab):
     async def restart_until(condition):
         async with asyncio.timeout(800):
