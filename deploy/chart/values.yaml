@@ -22,7 +22,7 @@ deviceClasses: {}
 plugins:
   sriov:
     enabled: true
-    # VF counts and driver binding.
+    # VF counts and driver binding. Without sriov, set this for netdev to bind NICs to vfio-pci.
     writableSysfs: true
   addresses:
     enabled: true

@@ -113,6 +113,50 @@ spec:
                               type: string
                               description: The NIC, bond or bridge that the links are created on.
                               nullable: true
+                            selectors:
+                              type: array
+                              description: 'Instead of `parentIfName`: every link that one of these matches is a parent.'
+                              items:
+                                type: object
+                                description: Selects the interfaces that match one value of every field given.
+                                x-kubernetes-preserve-unknown-fields: true
+                                properties:
+                                  ifNames:
+                                    type: array
+                                    description: Names or alternative names, with the wildcards `*`, `?` and `[...]`.
+                                    items:
+                                      type: string
+                                    nullable: true
+                                  drivers:
+                                    type: array
+                                    description: Kernel drivers such as `mlx5_core`; for a virtual link its type, such as
+                                      `veth`.
+                                    items:
+                                      type: string
+                                    nullable: true
+                                  vendorIDs:
+                                    type: array
+                                    description: PCI vendor IDs, such as `0x15b3`.
+                                    items:
+                                      type: string
+                                    nullable: true
+                                  deviceIDs:
+                                    type: array
+                                    description: PCI device IDs, such as `0x1021`.
+                                    items:
+                                      type: string
+                                    nullable: true
+                                  pciAddrs:
+                                    type: array
+                                    description: PCI addresses, such as `0000:3b:00.1`.
+                                    items:
+                                      type: string
+                                    nullable: true
+                                  defaultRoute:
+                                    type: boolean
+                                    description: Only the link of the node's default route.
+                                    nullable: true
+                              nullable: true
                             shared:
                               type: boolean
                               description: Offer one device that many claims share, instead of one device per link.
@@ -167,6 +211,50 @@ spec:
                               type: string
                               description: The NIC, bond or bridge that the links are created on.
                               nullable: true
+                            selectors:
+                              type: array
+                              description: 'Instead of `parentIfName`: every link that one of these matches is a parent.'
+                              items:
+                                type: object
+                                description: Selects the interfaces that match one value of every field given.
+                                x-kubernetes-preserve-unknown-fields: true
+                                properties:
+                                  ifNames:
+                                    type: array
+                                    description: Names or alternative names, with the wildcards `*`, `?` and `[...]`.
+                                    items:
+                                      type: string
+                                    nullable: true
+                                  drivers:
+                                    type: array
+                                    description: Kernel drivers such as `mlx5_core`; for a virtual link its type, such as
+                                      `veth`.
+                                    items:
+                                      type: string
+                                    nullable: true
+                                  vendorIDs:
+                                    type: array
+                                    description: PCI vendor IDs, such as `0x15b3`.
+                                    items:
+                                      type: string
+                                    nullable: true
+                                  deviceIDs:
+                                    type: array
+                                    description: PCI device IDs, such as `0x1021`.
+                                    items:
+                                      type: string
+                                    nullable: true
+                                  pciAddrs:
+                                    type: array
+                                    description: PCI addresses, such as `0000:3b:00.1`.
+                                    items:
+                                      type: string
+                                    nullable: true
+                                  defaultRoute:
+                                    type: boolean
+                                    description: Only the link of the node's default route.
+                                    nullable: true
+                              nullable: true
                             shared:
                               type: boolean
                               description: Offer one device that many claims share, instead of one device per link.
@@ -204,7 +292,7 @@ spec:
                     nullable: true
                   netdev:
                     type: object
-                    description: Host interfaces that pods may take.
+                    description: Host interfaces and RDMA devices that pods may take.
                     x-kubernetes-preserve-unknown-fields: true
                     properties:
                       enabled:
@@ -213,7 +301,7 @@ spec:
                         nullable: true
                       selectors:
                         type: array
-                        description: An interface is offered if any selector matches it. Without selectors nothing is offered.
+                        description: A device is offered if any selector matches it. Without selectors nothing is offered.
                         items:
                           type: object
                           description: Selects the interfaces that match one value of every field given.
@@ -249,6 +337,10 @@ spec:
                               items:
                                 type: string
                               nullable: true
+                            defaultRoute:
+                              type: boolean
+                              description: Only the link of the node's default route.
+                              nullable: true
                         nullable: true
                     nullable: true
                   rxQueue:
@@ -262,15 +354,59 @@ spec:
                         nullable: true
                       ifaces:
                         type: array
-                        description: One entry for each NIC.
+                        description: The NICs, each listed once.
                         items:
                           type: object
-                          description: A NIC whose highest RX queues are reserved for pods.
+                          description: A NIC whose highest RX queues are reserved for pods, or all NICs that selectors match.
                           x-kubernetes-preserve-unknown-fields: true
                           properties:
                             ifName:
                               type: string
                               description: The physical interface.
+                              nullable: true
+                            selectors:
+                              type: array
+                              description: 'Instead of `ifName`: the entry applies to every NIC that one of these matches.'
+                              items:
+                                type: object
+                                description: Selects the interfaces that match one value of every field given.
+                                x-kubernetes-preserve-unknown-fields: true
+                                properties:
+                                  ifNames:
+                                    type: array
+                                    description: Names or alternative names, with the wildcards `*`, `?` and `[...]`.
+                                    items:
+                                      type: string
+                                    nullable: true
+                                  drivers:
+                                    type: array
+                                    description: Kernel drivers such as `mlx5_core`; for a virtual link its type, such as
+                                      `veth`.
+                                    items:
+                                      type: string
+                                    nullable: true
+                                  vendorIDs:
+                                    type: array
+                                    description: PCI vendor IDs, such as `0x15b3`.
+                                    items:
+                                      type: string
+                                    nullable: true
+                                  deviceIDs:
+                                    type: array
+                                    description: PCI device IDs, such as `0x1021`.
+                                    items:
+                                      type: string
+                                    nullable: true
+                                  pciAddrs:
+                                    type: array
+                                    description: PCI addresses, such as `0000:3b:00.1`.
+                                    items:
+                                      type: string
+                                    nullable: true
+                                  defaultRoute:
+                                    type: boolean
+                                    description: Only the link of the node's default route.
+                                    nullable: true
                               nullable: true
                             count:
                               type: integer
@@ -292,12 +428,60 @@ spec:
                         description: The PFs to manage.
                         items:
                           type: object
-                          description: One physical function (PF).
+                          description: One physical function (PF), or all that selectors match.
                           x-kubernetes-preserve-unknown-fields: true
                           properties:
                             ifName:
                               type: string
                               description: Name of the PF's interface.
+                              nullable: true
+                            selectors:
+                              type: array
+                              description: 'Instead of `ifName`: the entry applies to every PF that one of these matches.'
+                              items:
+                                type: object
+                                description: Selects the interfaces that match one value of every field given.
+                                x-kubernetes-preserve-unknown-fields: true
+                                properties:
+                                  ifNames:
+                                    type: array
+                                    description: Names or alternative names, with the wildcards `*`, `?` and `[...]`.
+                                    items:
+                                      type: string
+                                    nullable: true
+                                  drivers:
+                                    type: array
+                                    description: Kernel drivers such as `mlx5_core`; for a virtual link its type, such as
+                                      `veth`.
+                                    items:
+                                      type: string
+                                    nullable: true
+                                  vendorIDs:
+                                    type: array
+                                    description: PCI vendor IDs, such as `0x15b3`.
+                                    items:
+                                      type: string
+                                    nullable: true
+                                  deviceIDs:
+                                    type: array
+                                    description: PCI device IDs, such as `0x1021`.
+                                    items:
+                                      type: string
+                                    nullable: true
+                                  pciAddrs:
+                                    type: array
+                                    description: PCI addresses, such as `0000:3b:00.1`.
+                                    items:
+                                      type: string
+                                    nullable: true
+                                  defaultRoute:
+                                    type: boolean
+                                    description: Only the link of the node's default route.
+                                    nullable: true
+                              nullable: true
+                            mtu:
+                              type: integer
+                              description: Raise the PF's MTU to this. A higher one is kept.
                               nullable: true
                             vfCount:
                               type: integer
@@ -342,6 +526,50 @@ spec:
                             parentIfName:
                               type: string
                               description: The NIC, bond or bridge that the links are created on.
+                              nullable: true
+                            selectors:
+                              type: array
+                              description: 'Instead of `parentIfName`: every link that one of these matches is a parent.'
+                              items:
+                                type: object
+                                description: Selects the interfaces that match one value of every field given.
+                                x-kubernetes-preserve-unknown-fields: true
+                                properties:
+                                  ifNames:
+                                    type: array
+                                    description: Names or alternative names, with the wildcards `*`, `?` and `[...]`.
+                                    items:
+                                      type: string
+                                    nullable: true
+                                  drivers:
+                                    type: array
+                                    description: Kernel drivers such as `mlx5_core`; for a virtual link its type, such as
+                                      `veth`.
+                                    items:
+                                      type: string
+                                    nullable: true
+                                  vendorIDs:
+                                    type: array
+                                    description: PCI vendor IDs, such as `0x15b3`.
+                                    items:
+                                      type: string
+                                    nullable: true
+                                  deviceIDs:
+                                    type: array
+                                    description: PCI device IDs, such as `0x1021`.
+                                    items:
+                                      type: string
+                                    nullable: true
+                                  pciAddrs:
+                                    type: array
+                                    description: PCI addresses, such as `0000:3b:00.1`.
+                                    items:
+                                      type: string
+                                    nullable: true
+                                  defaultRoute:
+                                    type: boolean
+                                    description: Only the link of the node's default route.
+                                    nullable: true
                               nullable: true
                             shared:
                               type: boolean
@@ -555,6 +783,34 @@ spec:
                                 nullable: true
                             nullable: true
                       nullable: true
+                    attributes:
+                      type: object
+                      description: Attributes to add to each device, by name, such as `rail` or `example.com/rack`.
+                      additionalProperties:
+                        type: object
+                        description: One attribute. Give either `value` or `fromNodeLabel`.
+                        x-kubernetes-preserve-unknown-fields: true
+                        properties:
+                          value:
+                            description: A fixed value.
+                            x-kubernetes-preserve-unknown-fields: true
+                            nullable: true
+                          fromNodeLabel:
+                            type: string
+                            description: Key of the node label that has the value. A node without that label leaves the attribute
+                              out.
+                            nullable: true
+                          type:
+                            type: string
+                            description: How text is read; by default as a string. Attributes match only if they have the
+                              same type.
+                            enum:
+                            - string
+                            - int
+                            - bool
+                            - version
+                            nullable: true
+                      nullable: true
                 nullable: true
               inventory:
                 type: object
@@ -606,6 +862,9 @@ spec:
                     type: number
                     nullable: true
                   recoverDevices:
+                    type: number
+                    nullable: true
+                  verifyDevices:
                     type: number
                     nullable: true
                   deviceMetadata:

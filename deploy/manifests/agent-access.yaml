@@ -44,9 +44,14 @@ rules:
     resources: [resourceclaims/driver]
     resourceNames: ["net.dragoman.dev"]
     verbs: ["associated-node:patch", "associated-node:update"]
-  # The Node owns its slices and address blocks.
+  # The Node owns its slices and address blocks. Its labels become attributes, and the links with its addresses stay.
   - apiGroups: [""]
     resources: [nodes]
+    verbs: [get, watch]
+  # The link with the route to the API servers stays too.
+  - apiGroups: [discovery.k8s.io]
+    resources: [endpointslices]
+    resourceNames: [kubernetes]
     verbs: [get]
   # Find the claims of the node's pods.
   - apiGroups: [""]

@@ -69,6 +69,9 @@ gsoMaxSize:
   condition: p["gsoMaxSize"] == null || (type(p["gsoMaxSize"]) == int) && p["gsoMaxSize"] >= 1 && p["gsoMaxSize"]
     <= 524280
   expected: an integer from 1 to 524280
+guid:
+  condition: p["guid"] == null || type(p["guid"]) == string
+  expected: a string
 inherit:
   condition: type(p["inherit"]) == list && p["inherit"].all(v0, (type(v0) == string) && v0 in ["addresses", "neighbours",
     "routes"])
@@ -100,11 +103,17 @@ minTxRate:
 mtu:
   condition: p["mtu"] == null || (type(p["mtu"]) == int) && p["mtu"] >= 68 && p["mtu"] <= 65536
   expected: an integer from 68 to 65536
+needVhostNet:
+  condition: p["needVhostNet"] == null || type(p["needVhostNet"]) == bool
+  expected: true or false
 neighbours:
   condition: type(p["neighbours"]) == list && p["neighbours"].all(v0, type(v0) == map && v0.all(k, k in ["address",
     "mac"]) && "address" in v0 && ((type(v0["address"]) == string) && isIP(v0["address"])) && "mac" in v0 && (type(v0["mac"])
     == string))
   expected: 'a list, each item {address (required): an IP address; mac (required): a string}'
+parentRdma:
+  condition: type(p["parentRdma"]) == bool
+  expected: true or false
 podIfName:
   condition: p["podIfName"] == null || (type(p["podIfName"]) == string) && p["podIfName"].matches("^[!-~]{1,15}$")
     && !p["podIfName"].matches("[/:%]|^(lo|all|default|[.][.]?)$")

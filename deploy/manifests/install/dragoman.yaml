@@ -371,6 +371,10 @@ spec:
       message: >-
         parameter gsoMaxSize must be an integer from 1 to 524280
     - expression: >-
+        variables.parameters.all(p, !("guid" in p) || p["guid"] == null || type(p["guid"]) == string)
+      message: >-
+        parameter guid must be a string
+    - expression: >-
         variables.parameters.all(p, !("inherit" in p) || type(p["inherit"]) == list && p["inherit"].all(v0, (type(v0)
         == string) && v0 in ["addresses", "neighbours", "routes"]))
       message: >-
@@ -416,11 +420,20 @@ spec:
       message: >-
         parameter mtu must be an integer from 68 to 65536
     - expression: >-
+        variables.parameters.all(p, !("needVhostNet" in p) || p["needVhostNet"] == null || type(p["needVhostNet"]) ==
+        bool)
+      message: >-
+        parameter needVhostNet must be true or false
+    - expression: >-
         variables.parameters.all(p, !("neighbours" in p) || type(p["neighbours"]) == list && p["neighbours"].all(v0,
         type(v0) == map && v0.all(k, k in ["address", "mac"]) && "address" in v0 && ((type(v0["address"]) == string)
         && isIP(v0["address"])) && "mac" in v0 && (type(v0["mac"]) == string)))
       message: >-
         parameter neighbours must be a list, each item {address (required): an IP address; mac (required): a string}
+    - expression: >-
+        variables.parameters.all(p, !("parentRdma" in p) || type(p["parentRdma"]) == bool)
+      message: >-
+        parameter parentRdma must be true or false
     - expression: >-
         variables.parameters.all(p, !("podIfName" in p) || p["podIfName"] == null || (type(p["podIfName"]) == string)
         && p["podIfName"].matches("^[!-~]{1,15}$") && !p["podIfName"].matches("[/:%]|^(lo|all|default|[.][.]?)$"))
@@ -529,10 +542,10 @@ spec:
     - name: known
       expression: >-
         ["addressFrom", "addresses", "allowed", "detachEbpf", "detectConflicts", "dhcp", "driver", "ethtool",
-        "forwarding", "groIPv4MaxSize", "groMaxSize", "gsoIPv4MaxSize", "gsoMaxSize", "inherit",
+        "forwarding", "groIPv4MaxSize", "groMaxSize", "gsoIPv4MaxSize", "gsoMaxSize", "guid", "inherit",
         "interfaceSysctlIPv4", "interfaceSysctlIPv6", "linkState", "locked", "mac", "maxTxRate", "minTxRate", "mtu",
-        "neighbours", "podIfName", "resourceName", "routes", "rules", "spoofCheck", "trust", "txQueueLength", "vlan",
-        "vlanProtocol", "vlanQos", "vrf"]
+        "needVhostNet", "neighbours", "parentRdma", "podIfName", "resourceName", "routes", "rules", "spoofCheck",
+        "trust", "txQueueLength", "vlan", "vlanProtocol", "vlanQos", "vrf"]
     - name: unknown
       expression: >-
         variables.parameters.map(p, (p.map(k, k) +
