@@ -220,6 +220,7 @@ def test_the_hosts_lease_is_taken_over_renewed_and_not_released(server, client, 
     route = Route(destination="10.9.0.0/16", gateway="192.0.2.9", source="192.0.2.50", table=10001)
     configure.add_route(host, nic.index, configure.route_entry(route) | {"proto": 16})
 
+    server.change(seconds=600)
     client.attach(inherit=("addresses", "routes"))
     assert server.received[0] == Received("DISCOVER", "192.0.2.50")
     assert ("10.9.0.0/16", "192.0.2.9") in client.routes()

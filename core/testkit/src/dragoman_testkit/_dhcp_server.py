@@ -22,7 +22,7 @@ class Offer:
 
     address: str = "192.0.2.50/24"
     routes: Sequence[tuple[str, str]] = ()
-    seconds: int = 600
+    seconds: int = 60
     refuses_others: bool = True
     """Whether a request for another address gets a DHCPNAK, or a DHCPACK with this one."""
 
