@@ -107,7 +107,7 @@ class Link:
     """The prepared device is a host interface that will be moved into the pod.
 
     ``name`` is its name on the host now; ``identity`` is compared with the kernel before every move.
-    ``companions`` enter the pod after the link and return before it.
+    ``companions`` enter the pod after the link and return before it; for IPoIB the order is the reverse.
     """
 
     name: str

@@ -18,7 +18,8 @@ _UNDER_VFIO = frozenset({"pod_if_name", "addresses", "address_from"})
 class NetdevParameters:
     """The parameters beside the common ones."""
 
-    driver: Literal["kernel", "vfio-pci"] | None = None
+    # Under vfio an unprivileged pod controls the whole card, which a class written for links never meant to grant.
+    driver: Literal["kernel", "vfio-pci"] | None = field(default=None, metadata={"class_only": ("vfio-pci",)})
     """Whether the pod gets a network interface or vfio device nodes. By default the NIC keeps its driver."""
     resource_name: str | None = None
     """Names the ``PCIDEVICE_…`` variables, like a resource of the SR-IOV device plugin: ``example.com/dpdk``."""
