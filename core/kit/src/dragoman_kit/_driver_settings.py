@@ -34,6 +34,7 @@ class _Setting(NamedTuple):
 _SETTINGS = {
     "link modes": _Setting(_tuning.read_link_modes, _tuning.write_link_modes),
     **{name: _Setting(structure.read, structure.write) for name, structure in _tuning.STRUCTURES.items()},
+    "fec": _Setting(_tuning.FEC.read, _tuning.write_fec),
     "coalescing": _Setting(_tuning.read_coalescing, _tuning.write_coalescing),
     "queue coalescing": _Setting(_tuning.read_queue_coalescing, _tuning.write_queue_coalescing),
     "timestamping": _Setting(_tuning.read_timestamping, _tuning.write_timestamping),

@@ -20,6 +20,7 @@ _COALESCE_WORDS, _ADAPTIVE, _QUEUE_MASK_WORDS = 22, (9, 10), 128
 _LINK_HEADER = struct.Struct("=IBBBBBBBb32x")
 """``struct ethtool_link_settings`` after its command. The fields at its end must be written as zero."""
 _LINK_FIELDS = ("speed", "duplex", "port", "phy", "autoneg", "mdio", "mdix_state", "mdix", "mask_words")
+_FEC_NONE, _FEC_AUTO = 0x1, 0x2
 _UNKNOWN_SPEEDS = frozenset({0, 0xFFFF, 0xFFFFFFFF})
 
 
@@ -52,7 +53,6 @@ def _tunable(command: int, number: int, size: int) -> Structure:
 STRUCTURES = {
     "pause": Structure(0x12, [0] * 3, (0, 1, 2)),
     "eee": Structure(0x44, [0] * 9, (1, 4, 5, 6)),
-    "fec": Structure(0x50, [0] * 3, (1,)),
     "wol": Structure(0x05, [0] * 4, (1,)),
     "msglvl": Structure(0x07, [0], (0,)),
     "rx-copybreak": _tunable(0x48, 1, 4),
@@ -64,6 +64,12 @@ STRUCTURES = {
     "energy-detect-power-down": _tunable(0x4E, 3, 2),
 }
 """By their names in ethtool(8)."""
+FEC = Structure(0x50, [0] * 3, (1,))
+
+
+def write_fec(link: Ioctl, wanted: Sequence[int]) -> None:
+    """Set forward error correction. "None" means that it was never configured, and cannot be written."""
+    FEC.write(link, [wanted[0] & ~_FEC_NONE or _FEC_AUTO])
 
 
 def read_coalescing(link: Ioctl) -> list[int]:

@@ -14,7 +14,7 @@ from dragoman_kit import (
     _host_routes,
     _inherited,
     _lifetimes,
-    _network_manager,
+    _network_daemons,
     configure,
     ebpf,
     hardware,
@@ -55,7 +55,7 @@ def move_back(
 
     The link is found by its identity in ``target``, or on the host, where the kernel puts hardware when a namespace is
     destroyed. With the ``parameters`` and ``leases`` of ``move_in``, its rules, VRF and DHCP lease are removed too.
-    A link that NetworkManager had configured is first offered to it, which can take some seconds.
+    A link that NetworkManager or systemd-networkd had configured is first offered to it, which can take some seconds.
 
     Raises ``DeviceError`` if hardware has not reappeared yet, or if a setting could not be restored (all others are).
     Raises ``ForeignLink`` if another link has taken the name; ours is then restored under a spare name. Both can be
@@ -170,7 +170,7 @@ def _restore(
         for leaf, value in leaves.items():
             with noting(failures, f"set net.{family}.conf.{name}.{leaf}"):
                 sysctl.write(host.proc, family, name, {leaf: value})
-    rest = _offer_to_network_manager(outside, link, former)
+    rest = _offer_to_daemon(outside, link, former)
     if rest is None:
         _restore_up_state(outside, link, former, failures)
     if unfinished:  # Some settings depend on later ones, and some drivers take them only while the link is up.
@@ -178,7 +178,7 @@ def _restore(
     if rest is None:
         _restore_network(outside, link, former, failures)
     else:
-        _add_to_profile(outside, link, rest)
+        _add_the_rest(outside, link, rest)
     if failures:
         raise DeviceError(f"link {former['name']} is back on the host, but one cannot {'; '.join(failures)}")
     if not named and not former["identity"].startswith("tag:"):
@@ -200,12 +200,12 @@ def _restore_attributes(outside: Netlink, link: LinkInfo, former: JsonObject, fa
             outside.set_link(link.index, **sizes)
 
 
-def _offer_to_network_manager(outside: Netlink, link: LinkInfo, former: JsonObject) -> JsonObject | None:
-    if not _network_manager.has_configured(former):
+def _offer_to_daemon(outside: Netlink, link: LinkInfo, former: JsonObject) -> JsonObject | None:
+    if not _network_daemons.has_configured(former):
         return None
     if link.up:  # It has taken the link already, and does not bring it up again after our rename.
         outside.set_link(link.index, up=True)
-    return _network_manager.hand_over(outside, link.index, former)
+    return _network_daemons.hand_over(outside, link.index, former)
 
 
 def _restore_up_state(outside: Netlink, link: LinkInfo, former: JsonObject, failures: list[str]) -> None:
@@ -218,12 +218,12 @@ def _restore_up_state(outside: Netlink, link: LinkInfo, former: JsonObject, fail
         outside.set_link(link.index, up=former["up"])
 
 
-def _add_to_profile(outside: Netlink, link: LinkInfo, rest: JsonObject) -> None:
-    """Add what NetworkManager does not know. It may not fit the link's new addresses, and then never will."""
+def _add_the_rest(outside: Netlink, link: LinkInfo, rest: JsonObject) -> None:
+    """Add what the daemon does not know. It may not fit the link's new addresses, and then never will."""
     failures: list[str] = []
     _restore_network(outside, link, rest, failures)
     if failures:
-        _log.warning("link %s is back with NetworkManager, but one cannot %s", link.name, "; ".join(failures))
+        _log.warning("link %s is back with its network daemon, but one cannot %s", link.name, "; ".join(failures))
 
 
 def _restore_network(outside: Netlink, link: LinkInfo, former: JsonObject, failures: list[str]) -> None:

@@ -1,4 +1,4 @@
-"""A returning link is offered to NetworkManager. A thread plays its part here; the lab runs the real one."""
+"""A returning link is offered to its network daemon. The test plays that part; the lab runs the real ones."""
 
 from __future__ import annotations
 
