@@ -26,7 +26,7 @@ spec:
             driver: net.dragoman.dev
             parameters:
               podIfName: net1
-              inherit: [addresses, routes]
+              inherit: [addresses, routes]  # for a DHCP address, also set dhcp: true
 ---
 apiVersion: v1
 kind: Pod

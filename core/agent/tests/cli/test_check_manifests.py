@@ -6,6 +6,8 @@ import pytest
 import yaml
 from click.testing import CliRunner
 
+import dragoman_netdev
+import dragoman_sriov
 from dragoman.cli.check import files
 from dragoman.cli.main import main
 from dragoman_hookspecs import AddressProvider, DeviceManager, Fault
@@ -122,3 +124,19 @@ def test_an_object_in_a_file_and_on_standard_input_is_checked_once(tmp_path):
     (tmp_path / "a.yaml").write_text(text)
     result = CliRunner().invoke(main, ["config", "check", str(tmp_path), "-f", "-"], input=text.encode("utf-16"))
     assert (result.exit_code, result.stderr) == (1, "1 checked, 2 faults\n")
+
+
+@pytest.mark.parametrize(
+    ("manager", "of_class", "refused"),
+    [("netdev", {}, True), ("netdev", {"allowed": {"driver": {}}}, False), ("sr-iov", {}, False)],
+)
+def test_a_claim_can_put_a_vf_under_vfio_but_a_whole_nic_only_if_its_class_allows_it(
+    tmp_path, manager, of_class, refused
+):
+    objects = [
+        device_class(entry(**of_class), test=f'deviceManager == "{manager}"'),
+        template(entry(driver="vfio-pci")),
+    ]
+    (tmp_path / "app.yaml").write_text(yaml.safe_dump_all(objects))
+    found = files.check([tmp_path], [dragoman_netdev.plugin, dragoman_sriov.plugin], None).faults
+    assert ["only if the device class sets it" in str(each) for each in found] == [True] * refused
