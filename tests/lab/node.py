@@ -36,7 +36,7 @@ _FOLDER = Path("/dev/shm/node")
 """In memory, and not below /run, which the sandbox hides from its containers."""
 USER = 1000
 """The user and group of ``start_unprivileged_pod``."""
-_METADATA = f"/var/run/kubernetes.io/dra-device-attributes/*/nic/net/{DRIVER}-metadata.json"
+_METADATA = f"/var/run/kubernetes.io/dra-device-attributes/*/*/net/{DRIVER}-metadata.json"
 _SETTINGS = {
     "deviceManagerConfigs": {},
     "draRegistrationTimeout": TIMEOUT,
