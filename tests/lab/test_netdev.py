@@ -75,6 +75,7 @@ async def test_a_nic_takes_its_addresses_into_a_pod_and_is_restored(lab):
         assert state() == before
 
 
+@pytest.mark.extended
 async def test_a_nic_known_by_mac_is_restored_when_it_returns_late(lab):
     with configured("virt0") as state:
         before = state()
@@ -98,6 +99,7 @@ def _rdma_on_pf0_and_pf2(lab):
         yield
 
 
+@pytest.mark.extended
 @pytest.mark.usefixtures("_rdma_on_pf0_and_pf2")
 async def test_a_gpu_gets_the_rdma_nic_on_its_pcie_root_and_only_its_character_devices(lab):
     await lab.offer(PF0, PF2, **selecting(drivers=["igb", "igbvf"]))
@@ -139,6 +141,7 @@ def prepare_virt0(folder):
     return bench, bench.prepare(allocate(bench.scan().devices[0], Parameters(pod_if_name="net1")))
 
 
+@pytest.mark.extended
 def test_waiting_for_a_late_nic_ends_when_its_hardware_is_removed(nics, tmp_path):
     sh("ip link add same-mac link virt0 type vlan id 7")  # It stays on the host and must not be taken for the NIC.
     bench, record = prepare_virt0(tmp_path)
