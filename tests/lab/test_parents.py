@@ -108,7 +108,7 @@ async def test_a_claim_cannot_ask_for_rdma_and_a_pod_stays_when_the_default_rout
     assert (await lab.ip("link show net1", "app"))[0]["link_index"] == ip("link show virt0")[0]["ifindex"]
     lab.start_pod("greedy", {"parentRdma": True}, objects.request())
     await lab.until(lambda: "parentRdma" in json.dumps(lab.events("greedy")), "the refusal")
-    assert "DeviceClass" in json.dumps(lab.events("greedy"))
+    assert "only if the device class sets it" in json.dumps(lab.events("greedy"))
 
 
 async def test_a_pf_is_provisioned_when_it_gets_its_name_and_when_it_reappears(lab):
