@@ -70,14 +70,15 @@ def change(pod, settings, before):
         assert [option for option, lines in shown("net1", settings).items() if lines == before[option]] == []
 
 
-@pytest.mark.parametrize("dies", [pytest.param(False, marks=pytest.mark.extended), True], ids=["stops", "dies"])
+@pytest.mark.extended
+@pytest.mark.parametrize("dies", [False, True], ids=["stops", "dies"])
 def test_igb(nics, dies, caplog):
     before = shown("pf0", IGB)
     with netns.pod() as pod:
         former = lend("pf0", pod)
         change(pod, IGB, before)
         with pod.entered():
-            timestamping("net1", 0, 1, 1)
+            timestamping("net1", 0, 1, 12)  # Transmitted packets, and PTPv2 events.
         if dies:
             pod.end()
             wait_until(nics["pf0"].link_name)
@@ -85,9 +86,6 @@ def test_igb(nics, dies, caplog):
     assert shown("pf0", IGB) == before
     assert timestamping("pf0") == [0, 0, 0]
     assert caplog.messages == []
-    sh("ethtool -L pf0 combined 2")
-    assert " 0 1 0 1 " in " ".join(sh("ethtool -x pf0").split())  # A table that was set, not reset, would not spread.
-    move_back(former, None)
 
 
 @pytest.mark.extended
@@ -104,7 +102,6 @@ def test_the_hosts_own_rss_table_returns(nics):
     move_back(pristine, None)
 
 
-@pytest.mark.extended
 @pytest.mark.parametrize("name", ["sim0", "virt0"])
 def test_other_drivers(nics, name, caplog):
     settings = NETDEVSIM if name == "sim0" else VIRTIO

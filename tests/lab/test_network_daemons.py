@@ -51,6 +51,7 @@ def lend(nics, name, *, pod_dies):
         if pod_dies:
             pod.end()
             wait_until(nics[name].link_name)
+            sh("udevadm settle")  # The lab's names are not udev's, which it would assign if our rename overtook it.
         for _ in range(10):  # As the agent retries.
             try:
                 return move_back(former, pod.netns, parameters=parameters)

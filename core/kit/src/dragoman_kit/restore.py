@@ -173,7 +173,8 @@ def _restore(
     rest = _offer_to_daemon(outside, link, former)
     if rest is None:
         _restore_up_state(outside, link, former, failures)
-    if unfinished:  # Some settings depend on later ones, and some drivers take them only while the link is up.
+    # Some settings depend on later ones or need the link up, and igb rebuilds its RSS table when it comes up.
+    if unfinished or former.get("driver"):
         failures += _driver_settings.restore(outside, link, former, last_attempt=True)
     if rest is None:
         _restore_network(outside, link, former, failures)
