@@ -31,6 +31,8 @@ def leases(nics, tmp_path):
             log = stack.enter_context(dnsmasq(tmp_path, "virt1", "198.51.100.50,198.51.100.50"))
         yield lambda: log().count("DHCPACK")
     sh("while ip rule delete priority 100; do :; done")
+    for name in (STATIC, DYNAMIC):  # Replace NetworkManager's link-local address with the kernel's.
+        sh(f"ip link set {nics[name].link_name()} down; ip link set {nics[name].link_name()} addrgenmode eui64")
 
 
 def configuration(name):
