@@ -85,9 +85,9 @@ def _confirm(card: Card) -> None:
 
 def run_suite(card: Card, manager: str, uses: Sequence[str], expression: str) -> int:
     """Run the tests, restore the card and print the summary. Return the exit code."""
-    for number in (signal.SIGTERM, signal.SIGHUP):
-        signal.signal(number, signal.default_int_handler)  # pytest then runs its teardown
     function, results, facts = Function(card), report.Results(card), list(report.facts(card))
+    for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
+        signal.signal(number, results.stop)
     before, suite = _state(function), Path(__file__).with_name("suite.py")
     classes = [f"{suite}::Test{manager.title()}{use.title()}" for use in uses]
     try:

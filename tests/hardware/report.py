@@ -20,8 +20,17 @@ class Results:
 
     def __init__(self, card: Card) -> None:
         self._card = card
+        self._stopped = False
         self._uses: dict[str, str] = {}
         self._outcomes: dict[str, pytest.TestReport] = {}
+
+    def stop(self, *_signal: object) -> None:
+        """Stop after the current test. An exception now would leave a hook's thread changing the card."""
+        self._stopped = True
+
+    def pytest_runtest_teardown(self, item: pytest.Item) -> None:
+        if self._stopped:
+            item.session.shouldstop = "stopped by a signal"
 
     def pytest_configure(self, config: pytest.Config) -> None:
         config.stash[CARD] = self._card
