@@ -258,3 +258,16 @@ def test_source_routing_works_in_the_pod_and_leaves_with_the_link(pod: Pod, shar
     assert routing() == before
     with pod.entered():
         assert ip("rule show") == rules
+
+
+def test_proxy_neighbours_return_with_their_link(pod: Pod) -> None:
+    ip("""
+        neighbour add proxy 10.0.1.77 dev eth1
+        neighbour add proxy 2001:db8:1::77 dev eth1
+        neighbour add proxy 10.0.2.77 dev eth2
+    """)
+    before = sorted(ip("neighbour show proxy").splitlines())
+    former = take(1, pod)
+    assert ip("neighbour show proxy").split() == ["10.0.2.77", "dev", "eth2", "proxy"]
+    move_back(former, pod.netns)
+    assert sorted(ip("neighbour show proxy").splitlines()) == before

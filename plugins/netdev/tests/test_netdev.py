@@ -167,3 +167,12 @@ def test_on_azure_the_vf_is_never_offered(tmp_path, azure):
     assert (devices, problem.endswith("select eth1")) == ([], True)
     (tmp_path / "class/net/enP1s1/master").symlink_to("in-a-pod")
     assert discover(tmp_path, EVERYTHING, azure[:1]) == ([], [])
+
+
+def test_a_port_is_not_blamed_for_the_mac_that_its_bridge_took(tmp_path):
+    links = [
+        LinkInfo(index=2, name="veth0", kind="veth", mac=MAC, master=3),
+        LinkInfo(index=3, name="br0", kind="bridge", mac=MAC),
+    ]
+    devices, problems = discover(tmp_path, [Selector(if_names=("veth0",))], links)
+    assert ([device.link for device in devices], problems) == (["veth0"], [])  # the agent withholds it as a port

@@ -20,6 +20,7 @@ _IFF_UP = 0x1
 _RTM_LINK, _RTM_ADDRESS, _RTM_ROUTE, _RTM_NEIGHBOUR, _RTM_RULE = 16, 20, 24, 28, 32
 _RTM_SETLINK, _RTM_NEWLINKPROP, _RTM_DELLINKPROP = 19, 108, 109
 _RTEXT_FILTER_SKIP_STATS = 0x8
+_NTF_PROXY = 0x08
 _FAMILIES = (socket.AF_INET, socket.AF_INET6)
 _CREATE = rtnl.NLM_F_CREATE | rtnl.NLM_F_EXCL
 _REPLACE = rtnl.NLM_F_CREATE | rtnl.NLM_F_REPLACE
@@ -164,6 +165,10 @@ class Netlink(rtnl.Rtnl):
     def neighbours(self, index: int) -> list[Entry]:
         """List the neighbours of a link."""
         return self._entries(layouts.NEIGHBOUR, _RTM_NEIGHBOUR, {"NDA_IFINDEX": index})
+
+    def proxy_neighbours(self, index: int) -> list[Entry]:
+        """List the addresses for which a link answers ARP or NDP on behalf of others."""
+        return self._entries(layouts.NEIGHBOUR, _RTM_NEIGHBOUR, {"NDA_IFINDEX": index, "flags": _NTF_PROXY})
 
     def add_neighbour(self, entry: Entry) -> None:
         """Add a neighbour, or change the one that exists."""

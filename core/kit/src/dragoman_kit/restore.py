@@ -233,7 +233,7 @@ def _restore_network(outside: Netlink, link: LinkInfo, former: JsonObject, failu
         with noting(failures, f"give it address {entry['address']}/{entry['prefixlen']}"):
             configure.add_address(outside, link.index, entry, detect_duplicates=True)
     _host_routes.restore(outside, link.index, former, failures)
-    for entry in former["neighbours"]:
+    for entry in (*former["neighbours"], *former.get("proxies", ())):
         with noting(failures, f"add neighbour {entry['dst']}"):
             configure.add_neighbour(outside, link.index, entry)
 

@@ -90,7 +90,9 @@ def _is_offered(sys: Path, selectors: Sequence[Selector], nic: _Nic) -> bool:
     if not (link.mac or "").strip("0:"):
         raise DeviceError("it has neither a PCI address nor a MAC address to be recognised by")
     # Hardware keeps its identity when a VLAN on top of it inherits the MAC.
-    if twins := [other.name for other in nic.twins if other.permanent_mac or not link.permanent_mac]:
+    # A master takes its port's MAC too, but there the agent has the better reason to report.
+    rivals = [other for other in nic.twins if other.index != link.master]
+    if twins := [other.name for other in rivals if other.permanent_mac or not link.permanent_mac]:
         raise DeviceError(f"it is recognised by its MAC address, which {twins[0]} also has; give it one of its own")
     return True
 
