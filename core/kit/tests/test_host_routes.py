@@ -271,3 +271,25 @@ def test_proxy_neighbours_return_with_their_link(pod: Pod) -> None:
     assert ip("neighbour show proxy").split() == ["10.0.2.77", "dev", "eth2", "proxy"]
     move_back(former, pod.netns)
     assert sorted(ip("neighbour show proxy").splitlines()) == before
+
+
+@pytest.mark.parametrize("taken", [(1,), (2,), (1, 2), (2, 1)])
+@pytest.mark.parametrize("reverse", [False, True])
+def test_the_host_uses_the_same_link_of_a_shared_subnet_afterwards(pod: Pod, taken, reverse) -> None:
+    for n in (1, 2, 3):
+        ip(f"address add 10.8.0.{n}/24 dev eth{n}\nroute append 172.27.0.0/24 via 10.0.{n}.1")
+    before = routing()
+    formers = [take(n, pod) for n in taken]
+    for former in formers[::-1] if reverse else formers:
+        move_back(former, pod.netns)
+    assert routing() == before
+    assert "dev eth1 src 10.8.0.1" in ip("route get 10.8.0.99")
+    assert "dev eth1" in ip("route get 172.27.0.1")
+
+
+def test_a_subnet_route_that_an_interrupted_reordering_deleted_is_added_again(pod: Pod) -> None:
+    ip("address add 10.8.0.1/24 dev eth1\naddress add 10.8.0.2/24 dev eth2")
+    move_back(former := take(1, pod), pod.netns)
+    ip("route del 10.8.0.0/24 dev eth1")
+    move_back(former, None)
+    assert "dev eth1" in ip("route get 10.8.0.99")

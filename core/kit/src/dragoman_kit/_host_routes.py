@@ -7,7 +7,7 @@ import socket
 from collections.abc import Iterable, Sequence
 
 from dragoman_hookspecs import JsonObject
-from dragoman_kit import _nexthop_objects, configure, identity, multipath
+from dragoman_kit import _nexthop_objects, _route_order, configure, identity, multipath
 from dragoman_kit.configure import noting
 from dragoman_kit.netlink import LinkInfo, Netlink
 from dragoman_kit.wire import Entry
@@ -23,19 +23,21 @@ _SUBNET_METRIC = {socket.AF_INET: 0, socket.AF_INET6: 256}
 
 
 def record(netlink: Netlink, link: LinkInfo, master: LinkInfo | None, addresses: Sequence[Entry]) -> JsonObject:
-    """Return ``routes`` and ``rules`` of a snapshot, and ``nexthops`` and ``dead_hops`` if the link has any."""
+    """Return ``routes`` and ``rules`` of a snapshot, and ``nexthops``, ``dead_hops`` and ``order`` if needed."""
     if not link.up and identity.tag_of(link) is not None:
         return {"routes": [], "rules": []}
     table = (master and master.vrf_table) or _MAIN_TABLE
+    listed = netlink.routes(link.index)
     routes = [
         multipath.with_weights(configure.as_request(entry)) | ({"nexthop": entry["nh_id"]} if "nh_id" in entry else {})
-        for entry in netlink.routes(link.index)
+        for entry in listed
         if not _is_automatic(entry, addresses, table)
     ]
     # A link that is down keeps only its hops in IPv4 multipath routes.
     optional = {
         "dead_hops": [] if link.up else [entry for entry in routes if "multipath" in entry],
         "nexthops": _nexthop_objects.record(netlink, link.index) if link.up else [],
+        "order": _route_order.record(netlink, link.index, listed),
     }
     routes = routes if link.up else []
     return {"routes": routes, "rules": _rules(netlink, link, routes, addresses)} | {
@@ -101,6 +103,8 @@ def restore(netlink: Netlink, index: int, former: JsonObject, failures: list[str
                 _nexthop_objects.add_route(netlink, entry)
             elif not _nexthop_objects.is_routed(netlink, entry):
                 _add(netlink, index, former["ifindex"], {key: entry[key] for key in entry if key != "nexthop"})
+    with noting(failures, "put its routes ahead of those of other links"):
+        _route_order.restore(netlink, index, former.get("order", ()))
     for entry in former["rules"]:
         with noting(failures, f"add the rule of priority {entry.get('priority')} to table {entry['table']}"):
             configure.add_rule(netlink, entry)

@@ -26,8 +26,8 @@ def snapshot(link: Link, *, host: HostPaths | None = None) -> JsonObject:
     family, and the lists ``addresses``, ``routes``, ``rules`` and ``neighbours``, whose items are entries of
     ``dragoman_kit.wire``. What the kernel creates by itself is left out. Other keys are optional, because older
     snapshots lack them: further link attributes, ``offload_sizes``, ``ethtool``, ``driver``, ``programs`` (eBPF),
-    ``nexthops``, ``dead_hops``, ``proxies`` (neighbours) and ``device`` (its folder in sysfs). If anything in it
-    expires, ``taken`` says when it was read.
+    ``nexthops``, ``dead_hops``, ``order`` (of routes), ``proxies`` (neighbours) and ``device`` (its folder in sysfs).
+    If anything in it expires, ``taken`` says when it was read.
 
     Raises ``LinkMissing``, ``ForeignLink``, or ``DeviceError`` when the kernel could not be asked.
     """
