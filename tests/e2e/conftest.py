@@ -46,4 +46,4 @@ async def trial(shared: Trial) -> AsyncIterator[Trial]:
     slices = shared.published()
     yield shared
     await shared.clean()
-    assert shared.published() == slices
+    await shared.until(lambda: shared.published() == slices, "the slices are as before the test")

@@ -38,8 +38,9 @@ async def test_a_fault_shows_everywhere_until_it_is_repaired(make_trial, tmp_pat
     )
     code, rows = await verify(trial)
     assert (code, rows["vfio0"], rows["queue0"]) == (3, ("absent", ["it is lost: it is unplugged"]), ("lo", []))
-    status = await trial.run("status")
+    status = await trial.run("status", "-o", "json")
     assert (status.code, "vfio0 is unhealthy" in status.out) == (3, True), status.out
+    assert sum(pool["unhealthy"] for pool in json.loads(status.out)["pools"]) == 1
 
     card.write("vfio0", "unplugged", None)
     await trial.until(lambda: trial.conditions(trial.claim_of("app")) == ready, "the device is restored")

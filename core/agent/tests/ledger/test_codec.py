@@ -90,6 +90,8 @@ devices = full(
     takes_over=some(words),
     depends_on=some(words),
     private=json_objects,
+    selected_by_name=st.booleans(),
+    pool_attributes=some(words),
     unhealthy=words,
 )
 targets = (

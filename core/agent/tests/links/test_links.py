@@ -95,7 +95,11 @@ async def test_alternative_names_inside_a_namespace_are_taken_names_too(links: H
 
 async def test_uplinks_are_protected(links: HostLinks, host: Netlink) -> None:
     assert (await links.topology()).uplinks == frozenset()
-    host.add_route({"family": 2, "type": 1, "scope": 253, "table": 7, "oif": socket.if_nametoindex("eth1")})
+    default = {"family": 2, "type": 1, "scope": 253, "oif": socket.if_nametoindex("eth1")}
+    host.add_route(default | {"table": 7})
+    topology = await links.topology()
+    assert (topology.uplinks, set(topology.host_use)) == (frozenset(), {"eth1", "switch"})
+    host.add_route(default | {"table": 254})
     assert (await links.topology()).uplinks == {"eth1", "switch"}
 
 

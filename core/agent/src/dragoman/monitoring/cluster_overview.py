@@ -104,7 +104,7 @@ def _devices(found: ClusterObjects, driver: str) -> Iterator[JsonObject]:
                 "published": True,
                 "pool": (attributes.get("pool") or attributes.get(f"{driver}/pool") or {}).get("string"),
                 "holders": held,
-                "health": Health.UNHEALTHY if tainted else Health.UNKNOWN,
+                "health": (Health.UNHEALTHY if tainted else Health.UNKNOWN).value,
                 "shareable": device.get("allowMultipleAllocations", False),
                 "capacity": {
                     name: _capacity(name, each["value"], held) for name, each in device.get("capacity", {}).items()
@@ -163,7 +163,7 @@ def _node_problems(found: ClusterObjects, devices: Sequence[JsonObject]) -> Iter
             nodes[each["reason"], each["message"], each["advice"]].add(config["metadata"]["name"])
     reporting = {config["metadata"]["name"] for config in found.node_configs}
     for device in devices:
-        if device["health"] is Health.UNHEALTHY and device["node"] not in reporting:
+        if device["health"] == Health.UNHEALTHY.value and device["node"] not in reporting:
             nodes["DeviceUnhealthy", "devices are tainted", "run dragoman status on the node"].add(device["node"])
     for (reason, message, advice), names in nodes.items():
         yield Problem(reason=reason, message=f"node {some(sorted(names))}: {message}", advice=advice)

@@ -38,7 +38,7 @@ def pool_usage(pools: Sequence[PoolConfig], devices: Sequence[JsonObject]) -> li
             "name": name,
             "devices": len(found),
             "inUse": sum(bool(device["holders"]) for device in found),
-            "unhealthy": sum(device["health"] == Health.UNHEALTHY for device in found),
+            "unhealthy": sum(device["health"] == Health.UNHEALTHY.value for device in found),
             "percentUsed": round(100 * sum(map(_fraction_used, found)) / max(len(found), 1)),
         }
         for name, found in sorted(members.items())
