@@ -155,7 +155,8 @@ def _with_hops(route: Entry, hops: Sequence[Entry], *, mark: bool = True) -> Ent
 
 def _gateway(hop: Entry) -> str | None:
     attributes = dict(hop["attrs"])
-    return attributes.get("RTA_GATEWAY") or attributes.get("RTA_VIA", {}).get("addr")
+    gateway: str | None = attributes.get("RTA_GATEWAY") or attributes.get("RTA_VIA", {}).get("addr")
+    return gateway
 
 
 def _among(hop: Entry, hops: Iterable[Entry]) -> bool:
