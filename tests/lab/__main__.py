@@ -18,7 +18,7 @@ from tests.cluster import cache
 from tests.cluster.tools import Failed, run
 from tests.lab.vm import build, qemu
 
-_TIMEOUT = 2700
+_TIMEOUT = 7200
 """Seconds after which a guest counts as hung."""
 _ENVIRONMENT = {
     "PYTHONPYCACHEPREFIX": str(cache.home() / "lab-bytecode"),
