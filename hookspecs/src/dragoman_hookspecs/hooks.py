@@ -302,7 +302,7 @@ def detach_addresses(request: req.DetachAddresses) -> None:
 def write_metadata(request: req.WriteMetadata) -> WrittenMetadata:  # type: ignore[empty-body]
     """Write files for the claim, and return the CDI devices that expose them.
 
-    When: at the end of prepare, after each attach, and at start for prepared claims.
+    When: at the end of prepare, after each attach or repair, and at start for prepared claims.
     How often: any number of times. Writing the same data again must change nothing.
     May already be true: older files exist, or a reboot emptied the CDI directory.
     Never: leave a half-written file under its final name.

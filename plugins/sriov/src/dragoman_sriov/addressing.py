@@ -16,7 +16,7 @@ from dragoman_sriov.access import VfAccess
 from dragoman_sriov.sysfs import Pf, read_optional
 
 MAC_ORIGIN = "mac_origin"
-"""The key of ``addr_assign_type`` in the snapshot of a VF's interface. Release 0.1.0 did not record it."""
+"""The key of ``addr_assign_type`` in the snapshot of a VF's interface. Older records lack it."""
 RELEASED_GUID = "ff:ff:ff:ff:ff:ff:ff:ff"
 """Stands for no GUID if the firmware refuses zero, and on VFs that ib-sriov-cni has used."""
 

@@ -27,7 +27,7 @@ class Plan:
     ``pf`` and ``address`` are PCI addresses; ``model`` tells whether another card is in the slot after a reboot.
     ``link`` is the kit's snapshot of the VF's interface, which is deleted whenever the driver is unbound.
 
-    The ledger stores these field names, and release 0.1.0 fails on any other, except inside ``link``. So ``settings``
+    The ledger stores these field names, and older agents fail on any other, except inside ``link``. So ``settings``
     has GUIDs only for a claim with ``guid``, which that release cannot read anyway.
     """
 

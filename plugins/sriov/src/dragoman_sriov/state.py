@@ -11,7 +11,7 @@ from dragoman_sriov.plan import Plan
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class State:
-    """Release 0.1.0 recorded only ``driver`` and ``vfio_group``.
+    """Older records have only ``driver`` and ``vfio_group``.
 
     ``instance`` is that of ``sysfs.instance``. ``mac`` is what a workload gets under vfio. ``plan`` replaces the
     record's plan once the VF has been recreated.

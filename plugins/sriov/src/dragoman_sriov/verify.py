@@ -62,7 +62,7 @@ class Inspection:
             return self.instance(held) not in (None, held.instance)
         if held.prepared is None:
             return False
-        # Release 0.1.0 recorded no instance. A new VF has another driver, IOMMU group or random MAC.
+        # Older records have no instance. A new VF has another driver, IOMMU group or random MAC.
         link, mac = held.plan.access(self._kernel).link(), held.allocation.parameters.mac
         expected = mac.lower() if mac else (held.plan.link or {}).get("mac")
         return bool(self.loss(held) or (link and expected not in (None, link.mac)))

@@ -53,9 +53,9 @@ def _errors(hook: str, request: Any, result: Any) -> Iterable[Fault]:
     if hook == "check_config":
         return _type_error(result, InvalidConfig) if result is not None else ()
     if hook == "recover_devices":
-        return _recovery_errors(request.records, result)
+        return _answer_errors(request.records, result, Recovered)
     if hook == "verify_devices":
-        return _verification_errors(request.records, result)
+        return _answer_errors(request.records, result, Verified)
     expected = _TYPES.get(hook)
     if expected is None:
         return ()
@@ -85,26 +85,16 @@ def _json_errors(path: str, value: object) -> list[Fault]:
     return [Fault(f"{path}.{fault.path}".strip("."), fault.message) for fault in json_errors(value)]
 
 
-def _count_errors(records: Sequence[object], answers: Sequence[object]) -> Iterator[Fault]:
-    if len(answers) != len(records):
-        yield Fault("", f"has {len(answers)} answers for {len(records)} records")
-
-
-def _verification_errors(records: Sequence[object], result: Any) -> Iterator[Fault]:
-    if faults := _listed(result, Verified):
+def _answer_errors(records: Sequence[object], result: Any, expected: type) -> Iterator[Fault]:
+    if faults := _listed(result, expected):
         yield from faults
         return
-    yield from _count_errors(records, result)
+    if len(result) != len(records):
+        yield Fault("", f"has {len(result)} answers for {len(records)} records")
     for index, answer in enumerate(result):
-        yield from _state_errors(f"[{index}].attached", answer.attached)
-
-
-def _recovery_errors(records: Sequence[object], result: Any) -> Iterator[Fault]:
-    if faults := _listed(result, Recovered):
-        yield from faults
-        return
-    yield from _count_errors(records, result)
-    for index, answer in enumerate(result):
+        if isinstance(answer, Verified):
+            yield from _state_errors(f"[{index}].attached", answer.attached)
+            continue
         yield from _state_errors(f"[{index}].prepared", answer.prepared)
         if answer.outcome is Recovery.RESTORED and answer.prepared is None:
             yield Fault(f"[{index}].prepared", "must hold the new state of a restored device")
