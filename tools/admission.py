@@ -16,7 +16,7 @@ from typing import Any, Literal, get_args, get_origin
 
 import yaml
 
-from dragoman.model.policy import Policy
+from dragoman.model.claims.policy import Policy
 from dragoman.schema.types import field_types, members
 from dragoman_hookspecs import DeviceManager, Parameters, json_key, rules
 from dragoman_hookspecs.parameter_rules import MAX_ADDRESSES

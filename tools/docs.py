@@ -25,7 +25,7 @@ import config_crds
 import settings_schema
 
 import dragoman_hookspecs
-from dragoman.model import states
+from dragoman.model.allocations import states
 from dragoman.monitoring import metrics
 from dragoman.reconcile import decide
 from dragoman_hookspecs import allocations, descriptors, devices, hooks, requests, results

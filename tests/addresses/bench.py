@@ -13,9 +13,9 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 from dragoman.aio.clock import SystemClock
-from dragoman.kube.access import Access
-from dragoman.kube.client import KubeClient
-from dragoman.kube.cluster import KubeCluster
+from dragoman.kube.client.access import Access
+from dragoman.kube.client.cluster import KubeCluster
+from dragoman.kube.client.rest import KubeClient
 from dragoman.kubelet.environment import prepare_environment
 from dragoman_addresses.ipset import IpSet
 from dragoman_addresses.pool.allocator import NodeAllocator

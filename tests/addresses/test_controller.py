@@ -6,9 +6,9 @@ import threading
 import pytest
 
 from dragoman.aio.clock import SystemClock
-from dragoman.kube.access import Access
-from dragoman.kube.client import KubeClient
-from dragoman.kube.cluster import KubeCluster
+from dragoman.kube.client.access import Access
+from dragoman.kube.client.cluster import KubeCluster
+from dragoman.kube.client.rest import KubeClient
 from dragoman_addresses.controller.loop import AddressController
 from dragoman_hookspecs import Context, RunController
 from dragoman_testkit.sandbox.apiserver import ApiServer

@@ -18,8 +18,8 @@ from dragoman.kubelet.dra import dra_services
 from dragoman.kubelet.health import health_services
 from dragoman.kubelet.listener import Listener
 from dragoman.kubelet.registration import PluginInfo, Registrar, Retry
-from dragoman.model.claims import ClaimRef, PrepareAnswer, PreparedDevice
-from dragoman.model.sandboxes import Container, Sandbox
+from dragoman.model.claims.claim import ClaimRef, PrepareAnswer, PreparedDevice
+from dragoman.model.claims.sandboxes import Container, Sandbox
 from dragoman.nri.plugin import NriPlugin
 from dragoman_hookspecs import Health, HealthReport
 from tests.cluster import build, files, recording

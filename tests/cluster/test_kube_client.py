@@ -4,10 +4,10 @@ import asyncio
 import json
 
 from dragoman.aio.clock import SystemClock
-from dragoman.kube.access import Access
+from dragoman.kube.client.access import Access
+from dragoman.kube.client.connecting import connected
 from dragoman.kube.clients import KubeClients
-from dragoman.kube.connecting import connected
-from dragoman.model.slices import Placed, split
+from dragoman.model.slices.slice import Placed, split
 from dragoman_hookspecs import ApiRefused, CounterConsumption, CounterSet, Device, Taint
 from tests.cluster import build, files, parts
 from tests.cluster.waiting import until

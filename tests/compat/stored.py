@@ -8,8 +8,8 @@ from importlib.metadata import entry_points
 from pathlib import Path
 
 from dragoman.ledger.ledger import Ledger
-from dragoman.model.hook_records import to_record
-from dragoman.model.parameters import Kind
+from dragoman.model.allocations.hook_records import to_record
+from dragoman.model.claims.parameters import Kind
 
 STORED = Path(__file__).parent / "released/14ee1fc"
 NODE, CARDS = STORED / "state/ledger.db", STORED / "cards.db"

@@ -16,7 +16,7 @@ import dragoman_macvlan
 import dragoman_netdev
 import dragoman_sriov
 from dragoman.ledger.last_inventory import LastInventory
-from dragoman.model import parameters
+from dragoman.model.claims import parameters
 from dragoman_addresses import cni_provider
 from dragoman_hookspecs import HostPaths, RecoverAddresses, Verified
 from dragoman_metadata.reader import read_file

@@ -11,7 +11,7 @@ from typing import Any
 
 from dragoman.kubelet._proto import dra_v1_pb2 as dra
 from dragoman.kubelet.rpc import call
-from dragoman.model.claims import ClaimRef
+from dragoman.model.claims.claim import ClaimRef
 from dragoman_hookspecs import JsonObject
 from dragoman_testkit.sandbox.kubelet import ContainerSpec, PodSpec
 from dragoman_testkit.sandbox.kubelet.connection import dra_channel

@@ -4,7 +4,7 @@ import asyncio
 import contextlib
 
 from dragoman.app.controller import ControllerHost
-from dragoman.kube.access import Access
+from dragoman.kube.client.access import Access
 from dragoman.plugins import contexts
 from dragoman.plugins.loading import load_descriptors
 from dragoman_cluster_config import plugin

@@ -12,7 +12,7 @@ from collections.abc import Callable, Coroutine, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from dragoman.model.claims import ClaimRef
+from dragoman.model.claims.claim import ClaimRef
 from dragoman_hookspecs import JsonObject
 from dragoman_testkit.sandbox.kubelet import ContainerSpec, FakeKubelet, PodSpec, PrepareFailed, UnprepareFailed
 from tests.cluster import files, objects

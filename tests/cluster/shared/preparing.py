@@ -11,7 +11,7 @@ from typing import Any
 import grpc
 
 from dragoman.kubelet._proto import dra_v1_pb2, dra_v1beta1_pb2, health_v1_pb2, health_v1alpha1_pb2
-from dragoman.model.claims import ClaimRef, PreparedDevice
+from dragoman.model.claims.claim import ClaimRef, PreparedDevice
 from tests.cluster.shared.kubelets import Driver, Handlers, Kubelet
 from tests.cluster.shared.pods import POOL, REQUEST
 from tests.cluster.shared.wire import unique

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 
 import pytest
 
-from dragoman.model.claims import ClaimRef
+from dragoman.model.claims.claim import ClaimRef
 from tests.cluster.shared.kubelets import Kubelet
 from tests.cluster.shared.pods import Pods, Result
 from tests.cluster.shared.preparing import PREPARE, UNPREPARE, Preparing, device, registered

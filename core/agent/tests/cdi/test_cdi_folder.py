@@ -2,7 +2,7 @@ import json
 from pathlib import Path
 
 from dragoman.host.cdi import CdiFolder, device_name
-from dragoman.model.records import AllocationKey
+from dragoman.model.allocations.records import AllocationKey
 from dragoman_hookspecs import ContainerEdits, Netns
 
 UID = "11111111-2222-3333-4444-555555555555"

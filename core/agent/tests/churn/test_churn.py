@@ -22,10 +22,10 @@ from loguru import logger
 from dragoman.hooks import Hooks
 from dragoman.host.cdi import CdiFolder
 from dragoman.ledger.ledger import Ledger
-from dragoman.model.claims import AllocationResult, Claim, Consumer
-from dragoman.model.parameters import Kind
-from dragoman.model.plan import Known
-from dragoman.model.sandboxes import Container, Sandbox
+from dragoman.model.allocations.plan import Known
+from dragoman.model.claims.claim import AllocationResult, Claim, Consumer
+from dragoman.model.claims.parameters import Kind
+from dragoman.model.claims.sandboxes import Container, Sandbox
 from dragoman.plugins import Sections, contexts, load_descriptors
 from dragoman.reconcile.context import EngineContext
 from dragoman.reconcile.engine import Engine

@@ -18,7 +18,7 @@ from click.testing import CliRunner
 from dragoman.app.controller import ControllerHost, ListenFailed, NoControllers
 from dragoman.cli.controller import Address
 from dragoman.cli.main import main
-from dragoman.kube.access import Access
+from dragoman.kube.client.access import Access
 from dragoman.kube.leader_election import Lease
 from dragoman.monitoring.controllers import Readiness
 from dragoman.plugins import PluginSet, contexts

@@ -10,7 +10,7 @@ import pluggy
 import pytest
 
 from dragoman.config import Limits, Paths, Settings
-from dragoman.model.pools import PoolConfig, PoolFilter
+from dragoman.model.devices.pools import PoolConfig, PoolFilter
 from dragoman.schema import decode
 from dragoman_hookspecs import InvalidConfig, hooks
 

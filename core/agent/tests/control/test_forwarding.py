@@ -12,9 +12,9 @@ from dragoman.control.client import call
 from dragoman.control.forwarding import ActiveAgent
 from dragoman.control.messages import RemoteError
 from dragoman.control.server import ControlServer
-from dragoman.model.claims import ClaimRef, PrepareAnswer, PreparedDevice
+from dragoman.model.claims.claim import ClaimRef, PrepareAnswer, PreparedDevice
+from dragoman.model.claims.sandboxes import Container, Sandbox
 from dragoman.model.errors import Unavailable
-from dragoman.model.sandboxes import Container, Sandbox
 
 Serve = Callable[..., Awaitable[ControlServer]]
 

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from dragoman.model.claims import Claim
-from dragoman.model.sandboxes import Container
+from dragoman.model.claims.claim import Claim
+from dragoman.model.claims.sandboxes import Container
 
 from .agent_run import AgentRun
 from .inspection import Picture, leftovers, violations

@@ -14,11 +14,11 @@ from dragoman.hooks import Limits
 from dragoman.host.links import HostLinks
 from dragoman.ledger.ledger import Ledger
 from dragoman.ledger.lock import NodeLock
-from dragoman.model.claims import Claim, ClaimRef, PrepareAnswer
+from dragoman.model.allocations.plan import Known
+from dragoman.model.claims.claim import Claim, ClaimRef, PrepareAnswer
+from dragoman.model.claims.parameters import Kind
+from dragoman.model.claims.sandboxes import Container, Sandbox
 from dragoman.model.errors import Unavailable
-from dragoman.model.parameters import Kind
-from dragoman.model.plan import Known
-from dragoman.model.sandboxes import Container, Sandbox
 from dragoman.plugins import PluginSet, Sections, contexts, load_descriptors
 from dragoman.reconcile.context import EngineContext
 from dragoman.reconcile.engine import CurrentEngine, Engine

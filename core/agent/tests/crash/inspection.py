@@ -14,8 +14,8 @@ from pathlib import Path
 from typing import Any
 
 from dragoman.ledger.ledger import Ledger
-from dragoman.model.records import AllocationRow, AttachmentRow
-from dragoman.model.states import AllocationState, AttachmentState
+from dragoman.model.allocations.records import AllocationRow, AttachmentRow
+from dragoman.model.allocations.states import AllocationState, AttachmentState
 from dragoman_hookspecs import Link
 from dragoman_kit.netlink import LinkInfo, Netlink
 from dragoman_kit.wire import Entry

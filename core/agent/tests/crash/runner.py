@@ -21,7 +21,7 @@ from typing import Any
 
 from loguru import logger
 
-from dragoman.model import parameters
+from dragoman.model.claims import parameters
 from dragoman.schema import type_errors
 from dragoman_hookspecs import (
     Attached,

@@ -13,8 +13,8 @@ from pathlib import Path
 from typing import Any
 
 from dragoman.host.cdi import CdiFolder
-from dragoman.model.claims import AllocationResult, Claim, Consumer, OpaqueConfig
-from dragoman.model.sandboxes import Sandbox
+from dragoman.model.claims.claim import AllocationResult, Claim, Consumer, OpaqueConfig
+from dragoman.model.claims.sandboxes import Sandbox
 from dragoman_hookspecs import Route
 from dragoman_kit import configure, netns
 from dragoman_kit.netlink import Netlink

@@ -22,10 +22,10 @@ from dragoman.handover.services import GatedClaims, GatedSandboxes, LocalService
 from dragoman.host.links import HostLinks
 from dragoman.ledger.ledger import Ledger
 from dragoman.ledger.lock import NodeLock
-from dragoman.model.claims import ClaimRef, PrepareAnswer
-from dragoman.model.records import AllocationKey, AllocationRow, AttachmentKey, AttachmentRow
-from dragoman.model.sandboxes import Container, Sandbox
-from dragoman.model.states import AllocationState, AttachmentState
+from dragoman.model.allocations.records import AllocationKey, AllocationRow, AttachmentKey, AttachmentRow
+from dragoman.model.allocations.states import AllocationState, AttachmentState
+from dragoman.model.claims.claim import ClaimRef, PrepareAnswer
+from dragoman.model.claims.sandboxes import Container, Sandbox
 from dragoman_hookspecs import Device, DragomanError
 
 

@@ -10,9 +10,9 @@ import pytest
 
 from dragoman.handover.gate import Gate, NotActive
 from dragoman.handover.services import GatedClaims, GatedSandboxes, LocalServices
-from dragoman.model.claims import ClaimRef, PrepareAnswer
+from dragoman.model.claims.claim import ClaimRef, PrepareAnswer
+from dragoman.model.claims.sandboxes import Container, Sandbox
 from dragoman.model.errors import Unavailable
-from dragoman.model.sandboxes import Container, Sandbox
 from dragoman_testkit.fakes.clock import VirtualClock
 
 CLAIMS = [ClaimRef(uid="u1", namespace="default", name="c1")]

@@ -10,7 +10,7 @@ from dragoman.handover.coordinator import DRAIN_TIMEOUT, LOCK_TIMEOUT, RETRY_DEL
 from dragoman.handover.gate import Mode
 from dragoman.handover.state import TRANSITIONS, AgentState, State
 from dragoman.ledger.lock import NodeLock
-from dragoman.model.states import IllegalTransition
+from dragoman.model.allocations.states import IllegalTransition
 
 from .twoagents import World
 

@@ -12,8 +12,8 @@ import pytest
 from dragoman.control import namespace_check
 from dragoman.control.handover import LockRequest
 from dragoman.control.server import Call, ControlServer, Handler
+from dragoman.model.allocations.records import AttachmentRow
 from dragoman.model.errors import NamespaceMismatch, Refused, Unavailable
-from dragoman.model.records import AttachmentRow
 from dragoman_hookspecs import DeviceError, Netns
 
 from .agent_process import rows

@@ -13,12 +13,12 @@ from dragoman.inventory.health import HealthBoard
 from dragoman.inventory.publisher import Publisher
 from dragoman.inventory.scanner import NodeInventory, ScanTimes
 from dragoman.ledger.last_health import LastHealth
-from dragoman.model.claims import ClaimRef
-from dragoman.model.host_links import Topology
-from dragoman.model.pools import PoolConfig, PoolFilter
-from dragoman.model.publication import Publishing
-from dragoman.model.records import AllocationKey, AllocationRow
-from dragoman.model.states import AllocationState
+from dragoman.model.allocations.records import AllocationKey, AllocationRow
+from dragoman.model.allocations.states import AllocationState
+from dragoman.model.claims.claim import ClaimRef
+from dragoman.model.devices.host_links import Topology
+from dragoman.model.devices.pools import PoolConfig, PoolFilter
+from dragoman.model.devices.publication import Publishing
 from dragoman_hookspecs import Device, Inventory
 from dragoman_testkit.fakes.clock import VirtualClock
 from dragoman_testkit.fakes.hooks import FakeHooks, FakeManager

@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from dragoman.model.host_links import HostLink, Topology
+from dragoman.model.devices.host_links import HostLink, Topology
 from dragoman_hookspecs import Health
 
 from .publishing_node import Node, device, row

@@ -10,10 +10,10 @@ import pytest
 
 from dragoman.inventory.health import HealthBoard, HealthTimes
 from dragoman.inventory.scanner import NodeInventory, ScanTimes
-from dragoman.model.claims import ClaimRef
-from dragoman.model.host_links import Topology
-from dragoman.model.records import AllocationKey, AllocationRow
-from dragoman.model.states import AllocationState
+from dragoman.model.allocations.records import AllocationKey, AllocationRow
+from dragoman.model.allocations.states import AllocationState
+from dragoman.model.claims.claim import ClaimRef
+from dragoman.model.devices.host_links import Topology
 from dragoman_hookspecs import Device, DeviceError, DragomanError, Health, HealthReport, Inventory, Taint
 from dragoman_testkit.fakes.clock import VirtualClock
 from dragoman_testkit.fakes.hooks import FakeHooks, FakeManager

@@ -3,8 +3,8 @@
 import pytest
 
 from dragoman.config import Settings
-from dragoman.model import envelope
-from dragoman.model.host_links import taken
+from dragoman.model.allocations import envelope
+from dragoman.model.devices.host_links import taken
 from dragoman.schema.decoding import decode
 from dragoman_hookspecs import Capacity, InvalidConfig, Version
 

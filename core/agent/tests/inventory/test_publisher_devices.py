@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dragoman.model.limits import Server
+from dragoman.model.slices.limits import Server
 from dragoman_hookspecs import DeviceError, Health, HealthReport
 
 from .publishing_node import DRIVER, Node, device, pool, row

@@ -6,10 +6,10 @@ from typing import Any
 
 import pytest
 
-from dragoman.kube.access import Access
-from dragoman.kube.client import KubeClient
-from dragoman.kube.slices import SlicePublisher
-from dragoman.kube.versions import Versions
+from dragoman.kube.client.access import Access
+from dragoman.kube.client.rest import KubeClient
+from dragoman.kube.client.versions import Versions
+from dragoman.kube.slices.controller import SlicePublisher
 from dragoman_testkit.fakes.clock import VirtualClock
 from dragoman_testkit.sandbox.apiserver import ApiServer
 

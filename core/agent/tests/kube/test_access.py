@@ -8,13 +8,13 @@ from pathlib import Path
 
 import pytest
 
-from dragoman.kube.access import Access, open_transport
+from dragoman.kube.client.access import Access, open_transport
 from dragoman.model.errors import Refused
 
 SECRET = "s3cr3t-value"
 PROGRAM = """
 import asyncio, sys
-from dragoman.kube.access import Access, open_transport
+from dragoman.kube.client.access import Access, open_transport
 asyncio.run(open_transport(Access(kubeconfig=sys.argv[1]), connections=1)).close()
 print(*sys.modules)
 """

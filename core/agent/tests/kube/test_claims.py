@@ -5,11 +5,11 @@ from typing import Any
 
 import pytest
 
-from dragoman.kube.claims import ClaimReader
-from dragoman.kube.client import KubeClient
+from dragoman.kube.claims.reader import ClaimReader
+from dragoman.kube.client.rest import KubeClient
+from dragoman.kube.client.versions import Versions
 from dragoman.kube.conditions import TransitionTimes
-from dragoman.kube.versions import Versions
-from dragoman.model.claims import AllocationResult, ClaimRef, Consumer, OpaqueConfig
+from dragoman.model.claims.claim import AllocationResult, ClaimRef, Consumer, OpaqueConfig
 from dragoman.model.errors import ClaimNotFound, ClaimReplaced, Unavailable
 from dragoman_testkit.fakes.clock import VirtualClock
 from dragoman_testkit.sandbox.apiserver import ApiServer

@@ -11,9 +11,9 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 import pytest
 
-from dragoman.kube.access import Access
-from dragoman.kube.client import KubeClient
-from dragoman.kube.errors import ApiError, ServerUnavailable
+from dragoman.kube.client.access import Access
+from dragoman.kube.client.errors import ApiError, ServerUnavailable
+from dragoman.kube.client.rest import KubeClient
 
 EXEC = "client.authentication.k8s.io/v1"
 

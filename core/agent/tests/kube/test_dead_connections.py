@@ -10,8 +10,8 @@ from collections.abc import Iterator
 from pathlib import Path
 from urllib.parse import urlsplit
 
-from dragoman.kube.access import Access
-from dragoman.kube.client import KubeClient
+from dragoman.kube.client.access import Access
+from dragoman.kube.client.rest import KubeClient
 from dragoman.model.errors import Unavailable
 from dragoman_testkit.sandbox.apiserver import ApiServer
 from dragoman_testkit.sandbox.streams import listening

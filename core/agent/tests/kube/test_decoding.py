@@ -10,7 +10,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from dragoman.kube.decoding import LEVELS, TOO_DEEP, is_truncated, read
+from dragoman.kube.client.decoding import LEVELS, TOO_DEEP, is_truncated, read
 
 TEXTS = st.text(alphabet='[]{}"\\/a\n\u00e9\ud800')
 VALUES = st.recursive(

@@ -5,9 +5,9 @@ from typing import Any
 
 import pytest
 
-from dragoman.kube.client import KubeClient
+from dragoman.kube.client.rest import KubeClient
 from dragoman.kube.events import EventWriter
-from dragoman.model.status import Event, Subject
+from dragoman.model.claims.status import Event, Subject
 from dragoman_hookspecs import JsonObject
 from dragoman_testkit.fakes.clock import VirtualClock
 from dragoman_testkit.sandbox.apiserver import ApiServer

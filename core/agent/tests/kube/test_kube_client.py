@@ -12,10 +12,10 @@ from pathlib import Path
 
 import pytest
 
-from dragoman.kube.access import Access
-from dragoman.kube.client import KubeClient, decode
-from dragoman.kube.errors import ApiError, ServerUnavailable, failure
-from dragoman.kube.slice_cache import SliceList
+from dragoman.kube.client.access import Access
+from dragoman.kube.client.errors import ApiError, ServerUnavailable, failure
+from dragoman.kube.client.rest import KubeClient, decode
+from dragoman.kube.slices.cache import SliceList
 from dragoman.model.errors import Unavailable
 from dragoman_hookspecs import ApiRefused
 from dragoman_testkit.sandbox.apiserver import ApiServer, Cause
@@ -157,8 +157,8 @@ def test_a_process_with_a_pending_call_ends_without_waiting_for_it(what: str, tm
     script.write_text(
         textwrap.dedent("""
         import asyncio, sys
-        from dragoman.kube.access import Access
-        from dragoman.kube.client import KubeClient
+        from dragoman.kube.client.access import Access
+        from dragoman.kube.client.rest import KubeClient
 
         async def follow(client):
             async with client.watch("/version", {}, idle_timeout=3600) as events:

@@ -11,17 +11,17 @@ from typing import Any
 import pytest
 from loguru import logger
 
-from dragoman.kube.claims import ClaimReader
-from dragoman.kube.client import KubeClient
-from dragoman.kube.cluster import KubeCluster
-from dragoman.kube.collection import SYNCED, follow, read_all
+from dragoman.kube.claims.reader import ClaimReader
+from dragoman.kube.claims.status import StatusWriter
+from dragoman.kube.client.cluster import KubeCluster
+from dragoman.kube.client.collection import SYNCED, follow, read_all
+from dragoman.kube.client.decoding import LEVELS, TOO_DEEP, is_truncated, read
+from dragoman.kube.client.rest import KubeClient
+from dragoman.kube.client.versions import Versions
 from dragoman.kube.conditions import TransitionTimes
-from dragoman.kube.decoding import LEVELS, TOO_DEEP, is_truncated, read
-from dragoman.kube.status import StatusWriter
-from dragoman.kube.versions import Versions
-from dragoman.model.claims import ClaimRef
-from dragoman.model.parameters import merge
-from dragoman.model.status import ClaimStatus
+from dragoman.model.claims.claim import ClaimRef
+from dragoman.model.claims.parameters import merge
+from dragoman.model.claims.status import ClaimStatus
 from dragoman_hookspecs import InvalidConfig, JsonObject
 from dragoman_testkit.fakes.clock import VirtualClock
 from dragoman_testkit.sandbox.apiserver import ApiServer

@@ -7,12 +7,12 @@ from typing import Any
 
 import pytest
 
-from dragoman.kube.claims import ClaimReader
-from dragoman.kube.client import KubeClient
+from dragoman.kube.claims.node_claims import NodeClaimReader
+from dragoman.kube.claims.reader import ClaimReader
+from dragoman.kube.client.rest import KubeClient
+from dragoman.kube.client.versions import Versions
 from dragoman.kube.conditions import TransitionTimes
-from dragoman.kube.node_claims import NodeClaimReader
-from dragoman.kube.versions import Versions
-from dragoman.model.claims import StatusEntry
+from dragoman.model.claims.claim import StatusEntry
 from dragoman.model.errors import Refused, Unavailable
 from dragoman_testkit.fakes.clock import VirtualClock
 from dragoman_testkit.sandbox.apiserver import ApiServer

@@ -2,7 +2,7 @@
 
 import pytest
 
-from dragoman.kube.proxy import from_environment
+from dragoman.kube.client.proxy import from_environment
 
 
 @pytest.mark.parametrize(

@@ -8,9 +8,9 @@ from collections.abc import AsyncIterator
 
 import pytest
 
-from dragoman.kube.access import Access
-from dragoman.kube.client import KubeClient
-from dragoman.kube.reflector import MAX_DELAY_UNREACHABLE, Position, Reflector
+from dragoman.kube.client.access import Access
+from dragoman.kube.client.reflector import MAX_DELAY_UNREACHABLE, Position, Reflector
+from dragoman.kube.client.rest import KubeClient
 from dragoman_testkit.fakes.clock import VirtualClock
 from dragoman_testkit.sandbox.streams import listening
 

@@ -6,9 +6,9 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from dragoman.kube.slice_json import content_json, device_json, index_of, slice_name
-from dragoman.model.attribute_json import attribute_json
-from dragoman.model.slices import SliceSpec
+from dragoman.kube.slices.encoding import content_json, device_json, index_of, slice_name
+from dragoman.model.slices.attribute_json import attribute_json
+from dragoman.model.slices.slice import SliceSpec
 from dragoman_hookspecs import (
     AttributeValue,
     Capacity,

@@ -2,9 +2,9 @@
 
 import pytest
 
-from dragoman.kube.slice_content import DesiredSlices
-from dragoman.kube.versions import Api
-from dragoman.model.slices import Placed, split
+from dragoman.kube.client.versions import Api
+from dragoman.kube.slices.content import DesiredSlices
+from dragoman.model.slices.slice import Placed, split
 from dragoman_hookspecs import CounterConsumption, CounterSet, Device, Taint
 
 

@@ -3,7 +3,7 @@ from __future__ import annotations
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from dragoman.kube.slice_plan import SlicePlan, StoredSlice, make_plan
+from dragoman.kube.slices.plan import SlicePlan, StoredSlice, make_plan
 
 
 def stored(

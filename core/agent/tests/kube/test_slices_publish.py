@@ -5,12 +5,12 @@ from dataclasses import replace
 
 import pytest
 
-from dragoman.kube.access import Access
-from dragoman.kube.client import KubeClient
-from dragoman.kube.slices import SlicePublisher
-from dragoman.kube.versions import Versions
+from dragoman.kube.client.access import Access
+from dragoman.kube.client.rest import KubeClient
+from dragoman.kube.client.versions import Versions
+from dragoman.kube.slices.controller import SlicePublisher
 from dragoman.model.errors import Refused, Unavailable
-from dragoman.model.slices import PoolSpec, SliceSpec
+from dragoman.model.slices.slice import PoolSpec, SliceSpec
 from dragoman_hookspecs import Capacity, CounterConsumption, CounterSet, Device, JsonObject, Taint
 from dragoman_testkit.fakes.clock import VirtualClock
 from dragoman_testkit.sandbox.apiserver import ApiServer, Cause

@@ -6,13 +6,13 @@ from contextlib import asynccontextmanager, suppress
 
 import pytest
 
-from dragoman.kube.access import Access
-from dragoman.kube.client import KubeClient
-from dragoman.kube.reflector import MAX_DELAY_UNREACHABLE, Position, Reflector
-from dragoman.kube.slices import SlicePublisher
-from dragoman.kube.versions import Api, Versions
+from dragoman.kube.client.access import Access
+from dragoman.kube.client.reflector import MAX_DELAY_UNREACHABLE, Position, Reflector
+from dragoman.kube.client.rest import KubeClient
+from dragoman.kube.client.versions import Api, Versions
+from dragoman.kube.slices.controller import SlicePublisher
 from dragoman.model.errors import Unavailable
-from dragoman.model.slices import PoolSpec, SliceSpec
+from dragoman.model.slices.slice import PoolSpec, SliceSpec
 from dragoman_hookspecs import Device, Taint
 from dragoman_testkit.fakes.clock import VirtualClock
 from dragoman_testkit.sandbox.apiserver import ApiServer

@@ -3,9 +3,9 @@ from __future__ import annotations
 import pytest
 
 from dragoman.kube._proto import claim_pb2
-from dragoman.kube.errors import ApiError, ServerUnavailable
-from dragoman.kube.status_protobuf import replaced
-from dragoman.model.claims import ClaimRef
+from dragoman.kube.claims.status_protobuf import replaced
+from dragoman.kube.client.errors import ApiError, ServerUnavailable
+from dragoman.model.claims.claim import ClaimRef
 from dragoman_hookspecs import JsonObject
 
 DRIVER = "net.dragoman.dev"

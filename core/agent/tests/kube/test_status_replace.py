@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import pytest
 
-from dragoman.kube.client import KubeClient
+from dragoman.kube.claims.status import StatusWriter
+from dragoman.kube.claims.status_protobuf import FallbackClaims
+from dragoman.kube.client.rest import KubeClient
+from dragoman.kube.client.versions import Versions
 from dragoman.kube.conditions import TransitionTimes
-from dragoman.kube.status import StatusWriter
-from dragoman.kube.status_protobuf import FallbackClaims
-from dragoman.kube.versions import Versions
+from dragoman.model.claims.status import ClaimStatus
 from dragoman.model.errors import Unavailable
-from dragoman.model.status import ClaimStatus
 from dragoman_testkit.fakes.clock import VirtualClock
 from dragoman_testkit.sandbox.apiserver import ApiServer
 

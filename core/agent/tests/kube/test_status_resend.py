@@ -5,11 +5,11 @@ from __future__ import annotations
 import asyncio
 import contextlib
 
-from dragoman.kube.client import KubeClient
+from dragoman.kube.claims.status import StatusWriter
+from dragoman.kube.client.rest import KubeClient
+from dragoman.kube.client.versions import Versions
 from dragoman.kube.conditions import TransitionTimes
-from dragoman.kube.status import StatusWriter
-from dragoman.kube.versions import Versions
-from dragoman.model.status import ClaimStatus
+from dragoman.model.claims.status import ClaimStatus
 from dragoman.reconcile.status_queue import StatusQueue
 from dragoman_testkit.fakes.clock import VirtualClock
 from dragoman_testkit.sandbox.apiserver import ApiServer

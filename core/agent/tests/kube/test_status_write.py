@@ -6,13 +6,13 @@ from collections.abc import Callable
 
 import pytest
 
-from dragoman.kube.claims import ClaimReader
-from dragoman.kube.client import KubeClient
+from dragoman.kube.claims.reader import ClaimReader
+from dragoman.kube.claims.status import StatusWriter
+from dragoman.kube.client.rest import KubeClient
+from dragoman.kube.client.versions import Versions
 from dragoman.kube.conditions import TransitionTimes
-from dragoman.kube.status import StatusWriter
-from dragoman.kube.versions import Versions
+from dragoman.model.claims.status import ClaimStatus
 from dragoman.model.errors import NotKept, Refused, Unavailable
-from dragoman.model.status import ClaimStatus
 from dragoman_testkit.fakes.clock import VirtualClock
 from dragoman_testkit.sandbox.apiserver import ApiServer, Cause
 

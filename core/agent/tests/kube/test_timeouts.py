@@ -12,9 +12,9 @@ from pathlib import Path
 import pytest
 
 from dragoman.aio.timeouts import WaitPolicy
-from dragoman.kube.access import Access, open_transport
-from dragoman.kube.connecting import connected
-from dragoman.kube.errors import ServerUnavailable
+from dragoman.kube.client.access import Access, open_transport
+from dragoman.kube.client.connecting import connected
+from dragoman.kube.client.errors import ServerUnavailable
 from dragoman.model.errors import Refused
 
 from .execplugin import kubeconfig

@@ -4,9 +4,9 @@ import asyncio
 
 import pytest
 
-from dragoman.kube.client import KubeClient
-from dragoman.kube.errors import ApiError
-from dragoman.kube.versions import Api, Versions
+from dragoman.kube.client.errors import ApiError
+from dragoman.kube.client.rest import KubeClient
+from dragoman.kube.client.versions import Api, Versions
 from dragoman.model.errors import Unavailable
 from dragoman_testkit.sandbox.apiserver import ApiServer
 

@@ -17,7 +17,7 @@ from loguru import logger
 from dragoman.kubelet.plugin import KubeletOptions, KubeletPlugin
 from dragoman.kubelet.registration import Retry
 from dragoman.kubelet.rpc import call
-from dragoman.model.claims import ClaimRef, PrepareAnswer
+from dragoman.model.claims.claim import ClaimRef, PrepareAnswer
 from dragoman_hookspecs import HealthReport
 from dragoman_testkit.sandbox.kubelet import FakeKubelet, Timings
 

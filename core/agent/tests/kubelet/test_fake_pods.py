@@ -12,7 +12,7 @@ from dragoman.kubelet._proto import dra_v1_pb2, health_v1_pb2, podresources_pb2,
 from dragoman.kubelet.listener import Listener
 from dragoman.kubelet.podresources import PodResourcesClient
 from dragoman.kubelet.rpc import service
-from dragoman.model.claims import ClaimRef, PrepareAnswer, PreparedDevice
+from dragoman.model.claims.claim import ClaimRef, PrepareAnswer, PreparedDevice
 from dragoman_hookspecs import Health, HealthReport
 from dragoman_testkit.fakes.clock import VirtualClock
 from dragoman_testkit.sandbox.kubelet import ContainerSpec, FakeKubelet, PodSpec, PrepareFailed, UnprepareFailed

@@ -15,7 +15,7 @@ import pytest
 from dragoman.kubelet._proto import registration_pb2 as messages
 from dragoman.kubelet.listener import Listener
 from dragoman.kubelet.rpc import service
-from dragoman.model.claims import ClaimRef, PrepareAnswer
+from dragoman.model.claims.claim import ClaimRef, PrepareAnswer
 from dragoman_testkit.sandbox.kubelet import FakeKubelet, PodSpec, Timings
 from dragoman_testkit.sandbox.kubelet.plugins import Backoff
 

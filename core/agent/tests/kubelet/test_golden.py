@@ -17,7 +17,7 @@ from dragoman.kubelet.dra import dra_services
 from dragoman.kubelet.health import health_services
 from dragoman.kubelet.listener import Listener
 from dragoman.kubelet.registration import PluginInfo, Registrar, RegistrationState, Retry
-from dragoman.model.claims import ClaimRef, PrepareAnswer, PreparedDevice
+from dragoman.model.claims.claim import ClaimRef, PrepareAnswer, PreparedDevice
 from dragoman_hookspecs import Health, HealthReport
 
 THEIRS, OURS = ">", "<"

@@ -9,7 +9,7 @@ import pytest
 from dragoman.kubelet._proto import dra_v1_pb2, health_v1_pb2, registration_pb2
 from dragoman.kubelet.environment import GRPC_ENVIRONMENT, prepare_environment
 from dragoman.kubelet.rpc import call
-from dragoman.model.claims import PrepareAnswer
+from dragoman.model.claims.claim import PrepareAnswer
 
 REQUEST = dra_v1_pb2.NodePrepareResourcesRequest(claims=[dra_v1_pb2.Claim(uid="u1", namespace="team", name="one")])
 

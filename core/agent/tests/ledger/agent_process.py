@@ -16,9 +16,9 @@ from pathlib import Path
 
 from dragoman.ledger.ledger import Ledger
 from dragoman.ledger.lock import NodeLock
-from dragoman.model.claims import ClaimRef
-from dragoman.model.records import AllocationKey, AllocationRow, AttachmentKey, AttachmentRow
-from dragoman.model.states import AllocationState, AttachmentState
+from dragoman.model.allocations.records import AllocationKey, AllocationRow, AttachmentKey, AttachmentRow
+from dragoman.model.allocations.states import AllocationState, AttachmentState
+from dragoman.model.claims.claim import ClaimRef
 from dragoman_hookspecs import Device
 
 

@@ -7,9 +7,9 @@ from typing import Any
 
 import pytest
 
-from dragoman.model.claims import ClaimRef, Consumer
-from dragoman.model.records import AllocationKey, AllocationRow, AttachmentKey, AttachmentRow
-from dragoman.model.states import AllocationState, AttachmentState
+from dragoman.model.allocations.records import AllocationKey, AllocationRow, AttachmentKey, AttachmentRow
+from dragoman.model.allocations.states import AllocationState, AttachmentState
+from dragoman.model.claims.claim import ClaimRef, Consumer
 from dragoman_hookspecs import Device
 
 NewAllocation = Callable[..., AllocationRow]

@@ -14,8 +14,8 @@ from hypothesis import strategies as st
 
 from dragoman.ledger import checksum
 from dragoman.ledger.ledger import Ledger
-from dragoman.model.codec import Malformed
-from dragoman.model.records import AllocationRow, AttachmentRow
+from dragoman.model.allocations.codec import Malformed
+from dragoman.model.allocations.records import AllocationRow, AttachmentRow
 from dragoman_hookspecs import DragomanError
 
 NewAllocation = Callable[..., AllocationRow]

@@ -12,10 +12,10 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from dragoman.model import codec
-from dragoman.model.claims import ClaimRef, Consumer
-from dragoman.model.records import AllocationKey, AllocationRow, AttachmentKey, AttachmentRow
-from dragoman.model.states import AllocationState, AttachmentState
+from dragoman.model.allocations import codec
+from dragoman.model.allocations.records import AllocationKey, AllocationRow, AttachmentKey, AttachmentRow
+from dragoman.model.allocations.states import AllocationState, AttachmentState
+from dragoman.model.claims.claim import ClaimRef, Consumer
 from dragoman_hookspecs import (
     AssignedAddresses,
     Attached,

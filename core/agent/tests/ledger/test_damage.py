@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 
 from dragoman.ledger.ledger import Ledger, LedgerError
-from dragoman.model.records import AllocationRow, AttachmentRow
+from dragoman.model.allocations.records import AllocationRow, AttachmentRow
 
 NewAllocation = Callable[..., AllocationRow]
 NewAttachment = Callable[..., AttachmentRow]

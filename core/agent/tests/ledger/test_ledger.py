@@ -14,16 +14,16 @@ from hypothesis import strategies as st
 from msgspec import structs
 
 from dragoman.ledger.ledger import Ledger, LedgerError
-from dragoman.model.claims import Consumer
-from dragoman.model.codec import NotStorable
-from dragoman.model.records import AllocationRow, AttachmentRow
-from dragoman.model.states import (
+from dragoman.model.allocations.codec import NotStorable
+from dragoman.model.allocations.records import AllocationRow, AttachmentRow
+from dragoman.model.allocations.states import (
     ALLOCATION_TRANSITIONS,
     ATTACHMENT_TRANSITIONS,
     AllocationState,
     AttachmentState,
     IllegalTransition,
 )
+from dragoman.model.claims.claim import Consumer
 from dragoman_hookspecs import Prepared
 
 NewAllocation = Callable[..., AllocationRow]

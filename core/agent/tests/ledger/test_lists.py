@@ -7,7 +7,7 @@ import pytest
 
 from dragoman.ledger.last_inventory import LastInventory
 from dragoman.ledger.ledger import Ledger
-from dragoman.model.codec import NotStorable
+from dragoman.model.allocations.codec import NotStorable
 from dragoman_hookspecs import (
     Capacity,
     CounterConsumption,

@@ -11,9 +11,9 @@ import pytest
 from msgspec import structs
 
 from dragoman.ledger.ledger import Ledger
-from dragoman.model.codec import NotStorable
-from dragoman.model.records import AllocationRow, AttachmentRow
-from dragoman.model.states import AllocationState, AttachmentState, IllegalTransition
+from dragoman.model.allocations.codec import NotStorable
+from dragoman.model.allocations.records import AllocationRow, AttachmentRow
+from dragoman.model.allocations.states import AllocationState, AttachmentState, IllegalTransition
 
 NewAllocation = Callable[..., AllocationRow]
 NewAttachment = Callable[..., AttachmentRow]

@@ -14,8 +14,8 @@ from dragoman.ledger import schema
 from dragoman.ledger.database import Database
 from dragoman.ledger.ledger import Ledger, LedgerTooNew
 from dragoman.ledger.schema import Version
-from dragoman.model.records import AllocationRow
-from dragoman.model.states import AllocationState
+from dragoman.model.allocations.records import AllocationRow
+from dragoman.model.allocations.states import AllocationState
 
 NewAllocation = Callable[..., AllocationRow]
 NEWEST = max(schema.STEPS)

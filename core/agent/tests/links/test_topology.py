@@ -5,7 +5,7 @@ import subprocess
 import pytest
 
 from dragoman.host.topology import read_topology
-from dragoman.model.host_links import as_prepared, conflict
+from dragoman.model.devices.host_links import as_prepared, conflict
 from dragoman_hookspecs import Device, Link, LinkSource
 from dragoman_testkit import netns as namespaces
 from dragoman_testkit.sysfs import FakeSysfs

@@ -11,11 +11,11 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from dragoman.model import envelope
-from dragoman.model.claims import AllocationResult, Claim, Consumer
-from dragoman.model.envelope import BadEnvelope, UnknownVersion
-from dragoman.model.records import AllocationKey, AllocationRow, AttachmentKey, AttachmentRow
-from dragoman.model.states import AllocationState, AttachmentState
+from dragoman.model.allocations import envelope
+from dragoman.model.allocations.envelope import BadEnvelope, UnknownVersion
+from dragoman.model.allocations.records import AllocationKey, AllocationRow, AttachmentKey, AttachmentRow
+from dragoman.model.allocations.states import AllocationState, AttachmentState
+from dragoman.model.claims.claim import AllocationResult, Claim, Consumer
 from dragoman_hookspecs import (
     Attached,
     Capacity,

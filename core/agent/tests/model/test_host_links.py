@@ -2,7 +2,14 @@
 
 import pytest
 
-from dragoman.model.host_links import HostLink, Topology, as_prepared, conflict, dependency_problem, needs_topology
+from dragoman.model.devices.host_links import (
+    HostLink,
+    Topology,
+    as_prepared,
+    conflict,
+    dependency_problem,
+    needs_topology,
+)
 from dragoman_hookspecs import Device, Link
 
 LINKS = [

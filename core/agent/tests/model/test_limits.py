@@ -7,8 +7,16 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from dragoman.model.fitting import Fitted, fit_counter_sets, fit_device
-from dragoman.model.limits import Server, cut, is_dns_label, is_label_key, is_label_value, is_qualified_name, is_semver
+from dragoman.model.slices.fitting import Fitted, fit_counter_sets, fit_device
+from dragoman.model.slices.limits import (
+    Server,
+    cut,
+    is_dns_label,
+    is_label_key,
+    is_label_value,
+    is_qualified_name,
+    is_semver,
+)
 from dragoman_hookspecs import Capacity, CounterConsumption, CounterSet, Device, Taint, Version
 
 DRIVER = "net.example.org"

@@ -4,9 +4,9 @@ from typing import Any
 
 import pytest
 
-from dragoman.model.capacities import fit_capacity
-from dragoman.model.limits import Unfit
-from dragoman.model.node_allocatable import fit_node_allocatable, node_allocatable_error
+from dragoman.model.slices.capacities import fit_capacity
+from dragoman.model.slices.limits import Unfit
+from dragoman.model.slices.node_allocatable import fit_node_allocatable, node_allocatable_error
 from dragoman_hookspecs import (
     Capacity,
     NodeAllocatable,

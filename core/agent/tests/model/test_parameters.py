@@ -5,8 +5,8 @@ from typing import Any
 
 import pytest
 
-from dragoman.model.claims import OpaqueConfig
-from dragoman.model.parameters import Kind, effective, merge
+from dragoman.model.claims.claim import OpaqueConfig
+from dragoman.model.claims.parameters import Kind, effective, merge
 from dragoman_hookspecs import COMMON_PARAMETERS, InvalidConfig, Route
 
 DRIVER = "net.dragoman.dev"

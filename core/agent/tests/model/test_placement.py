@@ -2,8 +2,8 @@
 
 import pytest
 
-from dragoman.model.placement import Candidate, choose_sandbox
-from dragoman.model.sandboxes import Sandbox
+from dragoman.model.allocations.placement import Candidate, choose_sandbox
+from dragoman.model.claims.sandboxes import Sandbox
 
 WINNER, LOSER = (
     Sandbox(id=name, pod_uid="uid", pod_namespace="default", pod_name="pod", netns_path=f"/run/netns/{name}")

@@ -5,7 +5,7 @@ from __future__ import annotations
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from dragoman.model.capacities import fit_capacity
+from dragoman.model.slices.capacities import fit_capacity
 from dragoman_allocator.features import Features
 from dragoman_allocator.quantity import parse
 from dragoman_allocator.validation import validate

@@ -3,10 +3,10 @@ from __future__ import annotations
 import pytest
 
 from dragoman import schema
-from dragoman.model.claims import ClaimRef
-from dragoman.model.pools import Assignment, PoolConfig, PoolFilter, assign, matches, pins
-from dragoman.model.records import AllocationKey, AllocationRow
-from dragoman.model.states import AllocationState
+from dragoman.model.allocations.records import AllocationKey, AllocationRow
+from dragoman.model.allocations.states import AllocationState
+from dragoman.model.claims.claim import ClaimRef
+from dragoman.model.devices.pools import Assignment, PoolConfig, PoolFilter, assign, matches, pins
 from dragoman_hookspecs import Device, FilterValue, InvalidConfig, Match
 
 VF = Device(

@@ -8,13 +8,13 @@ from typing import Any
 import pytest
 from msgspec import structs
 
-from dragoman.model import envelope
-from dragoman.model.claims import AllocationResult, Claim, OpaqueConfig, StatusEntry
-from dragoman.model.parameters import Kind
-from dragoman.model.plan import Known
-from dragoman.model.rebuild import Node, own_entries, rebuild_claim
-from dragoman.model.records import AllocationKey, AllocationRow, AttachmentKey, AttachmentRow
-from dragoman.model.states import AllocationState, AttachmentState
+from dragoman.model.allocations import envelope
+from dragoman.model.allocations.plan import Known
+from dragoman.model.allocations.rebuild import Node, own_entries, rebuild_claim
+from dragoman.model.allocations.records import AllocationKey, AllocationRow, AttachmentKey, AttachmentRow
+from dragoman.model.allocations.states import AllocationState, AttachmentState
+from dragoman.model.claims.claim import AllocationResult, Claim, OpaqueConfig, StatusEntry
+from dragoman.model.claims.parameters import Kind
 from dragoman_hookspecs import COMMON_PARAMETERS, Device, JsonObject, Link, Prepared
 
 DRIVER, POOL, BOOT = "net.dragoman.dev", "node-1", "boot-1"

@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from dragoman.model.slices import (
+from dragoman.model.slices.slice import (
     COUNTER_SETS_PER_SLICE,
     Placed,
     PoolSpec,

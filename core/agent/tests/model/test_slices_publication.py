@@ -5,10 +5,10 @@ from typing import Any
 
 import pytest
 
-from dragoman.model.inventory import MergedInventory, NodeDevice
-from dragoman.model.limits import Server
-from dragoman.model.pools import PoolConfig, PoolFilter
-from dragoman.model.publication import Publication, Publishing, publication
+from dragoman.model.devices.inventory import MergedInventory, NodeDevice
+from dragoman.model.devices.pools import PoolConfig, PoolFilter
+from dragoman.model.devices.publication import Publication, Publishing, publication
+from dragoman.model.slices.limits import Server
 from dragoman_hookspecs import CounterConsumption, CounterSet, Device, Taint
 
 RULES = Publishing(node="node-a", driver="net.example.org")

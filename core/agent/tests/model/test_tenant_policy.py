@@ -4,8 +4,8 @@ from dataclasses import dataclass, field
 
 import pytest
 
-from dragoman.model.claims import OpaqueConfig
-from dragoman.model.parameters import COMMON_KEYS, Kind, effective
+from dragoman.model.claims.claim import OpaqueConfig
+from dragoman.model.claims.parameters import COMMON_KEYS, Kind, effective
 from dragoman_hookspecs import InvalidConfig
 
 

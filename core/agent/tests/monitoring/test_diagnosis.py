@@ -3,7 +3,7 @@
 import pytest
 
 from dragoman.config import Settings
-from dragoman.model.publication import DRAINING
+from dragoman.model.devices.publication import DRAINING
 from dragoman.monitoring.diagnosis import device_problems, plugin_problems
 from dragoman.monitoring.views import DeviceView
 from dragoman.plugins import PluginState, PluginStatus

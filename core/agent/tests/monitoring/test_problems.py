@@ -4,8 +4,8 @@ import pytest
 
 from dragoman.app.node_report import NodeReportWriter
 from dragoman.config import Settings
-from dragoman.kube.access import Access
-from dragoman.kube.client import KubeClient
+from dragoman.kube.client.access import Access
+from dragoman.kube.client.rest import KubeClient
 from dragoman.kube.node_report import NodeReportClient
 from dragoman.model.problems import Problem
 from dragoman.monitoring.problems import Persistence, ReportedProblems, summary

@@ -10,7 +10,7 @@ from typing import Any
 
 import pytest
 
-from dragoman.model.sandboxes import Container, Sandbox
+from dragoman.model.claims.sandboxes import Container, Sandbox
 from dragoman.nri._proto import nri_pb2 as pb
 from dragoman.nri.mux import PLUGIN_ID, RUNTIME_ID, Chunk, MuxReader, frames
 from dragoman.nri.plugin import NriPlugin

@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from contextlib import suppress
 from pathlib import Path
 
-from dragoman.model.sandboxes import Container, Sandbox
+from dragoman.model.claims.sandboxes import Container, Sandbox
 from dragoman.nri.connection import Connection
 from dragoman.nri.mux import PLUGIN_ID, RUNTIME_ID
 from dragoman.nri.plugin import RUNTIME_SERVICE, NriPlugin

@@ -11,7 +11,7 @@ from pathlib import Path
 
 import pytest
 
-from dragoman.model.sandboxes import Container, Sandbox
+from dragoman.model.claims.sandboxes import Container, Sandbox
 from dragoman.nri._proto import nri_pb2 as pb
 from dragoman.nri.mux import frames
 from dragoman.nri.plugin import NriPlugin

@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 from google.protobuf.message import Message
 
-from dragoman.model.sandboxes import Container, Sandbox
+from dragoman.model.claims.sandboxes import Container, Sandbox
 from dragoman.nri._proto import nri_pb2 as pb
 from dragoman.nri.queues import Queues
 from dragoman.nri.session import PLUGIN_SERVICE, Session, sandbox_of

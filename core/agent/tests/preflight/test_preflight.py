@@ -7,7 +7,7 @@ import pytest
 
 from dragoman.aio.clock import SystemClock
 from dragoman.config.model import Paths
-from dragoman.model.sandboxes import Sandbox
+from dragoman.model.claims.sandboxes import Sandbox
 from dragoman.nri.state import NriState
 from dragoman.preflight import mounts, runtime
 from dragoman.preflight.checks import Preflight

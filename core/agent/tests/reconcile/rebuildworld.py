@@ -7,9 +7,9 @@ from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from typing import Any
 
-from dragoman.model.claims import Claim
-from dragoman.model.records import AllocationRow
-from dragoman.model.sandboxes import Sandbox
+from dragoman.model.allocations.records import AllocationRow
+from dragoman.model.claims.claim import Claim
+from dragoman.model.claims.sandboxes import Sandbox
 from dragoman.reconcile.status_queue import WRITE_DELAY
 from dragoman_testkit.fakes.node import FakeNode
 

@@ -3,8 +3,8 @@
 import asyncio
 from typing import Any
 
-from dragoman.model.claims import Claim
-from dragoman.model.sandboxes import Container, Sandbox
+from dragoman.model.claims.claim import Claim
+from dragoman.model.claims.sandboxes import Container, Sandbox
 from dragoman_testkit.fakes.node import FakeNode
 
 BUDGET = 1.5

@@ -4,8 +4,8 @@ import asyncio
 from collections.abc import Callable
 from dataclasses import replace
 
-from dragoman.model.claims import AllocationResult, ClaimRef
-from dragoman.model.states import AllocationState
+from dragoman.model.allocations.states import AllocationState
+from dragoman.model.claims.claim import AllocationResult, ClaimRef
 from dragoman_hookspecs import DeviceError, InvalidConfig, Inventory, WrittenMetadata
 from dragoman_testkit.fakes.hooks import FakeManager
 from dragoman_testkit.fakes.node import DRIVER, POOL, FakeNode, devices, opaque, pod_consumer

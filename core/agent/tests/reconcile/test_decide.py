@@ -4,8 +4,8 @@ import itertools
 
 import pytest
 
-from dragoman.model.records import AllocationKey
-from dragoman.model.states import AllocationState, AttachmentState
+from dragoman.model.allocations.records import AllocationKey
+from dragoman.model.allocations.states import AllocationState, AttachmentState
 from dragoman.reconcile.decide import Action, ClaimState, DeviceState, Goal, Presence, Step, next_step
 
 A, B = (AllocationKey(claim_uid="u", request="r", driver="d", pool="p", device=name) for name in "ab")

@@ -2,7 +2,7 @@
 
 import asyncio
 
-from dragoman.model.sandboxes import Sandbox
+from dragoman.model.claims.sandboxes import Sandbox
 from dragoman_hookspecs import DeviceError
 from dragoman_testkit.fakes.node import FakeNode
 

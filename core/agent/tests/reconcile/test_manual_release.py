@@ -7,8 +7,8 @@ from dataclasses import replace
 
 import pytest
 
+from dragoman.model.allocations.states import AllocationState, AttachmentState
 from dragoman.model.errors import ClaimInUse
-from dragoman.model.states import AllocationState, AttachmentState
 from dragoman.reconcile.claims import AmbiguousClaim, Released, Taken
 from dragoman.reconcile.status_queue import WRITE_DELAY
 from dragoman_hookspecs import DeviceError

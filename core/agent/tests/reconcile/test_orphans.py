@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from dragoman.model.claims import PodDevice
+from dragoman.model.claims.claim import PodDevice
 from dragoman.reconcile.sweep import Sweeper
 from dragoman_hookspecs import DeviceError
 from dragoman_testkit.fakes.node import DRIVER, POOL, FakeNode

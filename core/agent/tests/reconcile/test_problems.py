@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from dragoman.model.claims import AllocationResult
+from dragoman.model.claims.claim import AllocationResult
 from dragoman_hookspecs import DeviceError
 from dragoman_testkit.fakes.node import opaque
 

@@ -10,7 +10,7 @@ from hypothesis import HealthCheck, settings
 from hypothesis import strategies as st
 from hypothesis.stateful import RuleBasedStateMachine, initialize, invariant, rule
 
-from dragoman.model.sandboxes import Container
+from dragoman.model.claims.sandboxes import Container
 from dragoman_hookspecs import AttachPending, DeviceError, InPlace, Link
 from dragoman_testkit.fakes.node import FakeNode
 

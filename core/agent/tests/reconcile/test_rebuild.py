@@ -7,8 +7,8 @@ from dataclasses import replace
 
 import pytest
 
-from dragoman.model.claims import AllocationResult, StatusEntry
-from dragoman.model.states import AllocationState
+from dragoman.model.allocations.states import AllocationState
+from dragoman.model.claims.claim import AllocationResult, StatusEntry
 from dragoman_hookspecs import Inventory
 from dragoman_testkit.fakes.hooks import FakeManager
 from dragoman_testkit.fakes.node import DRIVER, POOL, FakeNode, devices, opaque, pod_consumer

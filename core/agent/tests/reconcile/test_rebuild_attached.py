@@ -7,7 +7,7 @@ from dataclasses import replace
 
 import pytest
 
-from dragoman.model.sandboxes import Container
+from dragoman.model.claims.sandboxes import Container
 from dragoman_hookspecs import DeviceError, JsonObject, Record, Recovered, Recovery
 from dragoman_testkit.fakes.node import FakeNode, pod_consumer
 

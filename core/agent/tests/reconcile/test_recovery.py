@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from dragoman.model.states import AllocationState, AttachmentState
+from dragoman.model.allocations.states import AllocationState, AttachmentState
 from dragoman_hookspecs import DeviceError, Record, Recovered, Recovery
 from dragoman_testkit.fakes.node import FakeNode
 

@@ -4,8 +4,8 @@ import asyncio
 from collections.abc import Callable
 from dataclasses import replace
 
-from dragoman.model.sandboxes import Sandbox
-from dragoman.model.states import AttachmentState
+from dragoman.model.allocations.states import AttachmentState
+from dragoman.model.claims.sandboxes import Sandbox
 from dragoman_hookspecs import Device, DeviceError, Inventory, LinkMissing
 from dragoman_testkit.fakes.hooks import FakeManager
 from dragoman_testkit.fakes.node import FakeNode, opaque

@@ -5,7 +5,7 @@ from dataclasses import replace
 
 import pytest
 
-from dragoman.model.claims import PodDevice
+from dragoman.model.claims.claim import PodDevice
 from dragoman_hookspecs import DeviceError
 from dragoman_testkit.fakes.node import DRIVER, POOL, FakeNode, pod_consumer
 

@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 from loguru import logger
 
-from dragoman.model.states import AttachmentState
+from dragoman.model.allocations.states import AttachmentState
 from dragoman_hookspecs import DeviceError
 from dragoman_testkit.fakes.node import FakeNode
 

@@ -7,9 +7,9 @@ from collections.abc import Awaitable, Callable
 
 import pytest
 
-from dragoman.model.claims import ClaimRef
+from dragoman.model.claims.claim import ClaimRef
+from dragoman.model.claims.status import ClaimStatus
 from dragoman.model.errors import NotKept, Unavailable
-from dragoman.model.status import ClaimStatus
 from dragoman.reconcile.status_queue import WRITE_DELAY, StatusQueue
 from dragoman_testkit.fakes.clock import VirtualClock
 

@@ -11,7 +11,7 @@ from dragoman.app.views import allocation_views, device_views, plugin_views
 from dragoman.inventory.advertised import Advertised
 from dragoman.inventory.health import HealthBoard
 from dragoman.inventory.scanner import Degraded, NodeInventory
-from dragoman.model.publication import Publishing
+from dragoman.model.devices.publication import Publishing
 from dragoman.plugins import PluginState, PluginStatus
 from dragoman_hookspecs import Capacity, Device, DeviceError, Inventory, JsonObject
 from dragoman_testkit.fakes.node import DRIVER, POOL, FakeNode, devices

@@ -11,7 +11,7 @@ from pathlib import Path
 
 import pytest
 
-from dragoman.model.sandboxes import Container, Sandbox
+from dragoman.model.claims.sandboxes import Container, Sandbox
 from dragoman.nri.plugin import NriPlugin
 from dragoman_testkit.fakes.clock import VirtualClock
 from dragoman_testkit.sandbox.runtime import FakeRuntime, FakeSandbox, NriOptions

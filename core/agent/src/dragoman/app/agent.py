@@ -37,19 +37,19 @@ from dragoman.inventory.advertised import Advertised
 from dragoman.inventory.health import HealthBoard, HealthTimes
 from dragoman.inventory.publisher import Publisher
 from dragoman.inventory.scanner import NodeInventory
-from dragoman.kube.cluster import KubeCluster
+from dragoman.kube.client.cluster import KubeCluster
+from dragoman.kube.client.versions import Api
 from dragoman.kube.node import NodeReader
 from dragoman.kube.node_config import NodeConfigClient
-from dragoman.kube.versions import Api
 from dragoman.kubelet.plugin import KubeletPlugin
 from dragoman.ledger.last_health import LastHealth
 from dragoman.ledger.last_inventory import LastInventory
 from dragoman.ledger.ledger import Ledger
 from dragoman.ledger.lock import NodeLock
+from dragoman.model.allocations.records import AllocationRow, AttachmentRow
+from dragoman.model.devices.publication import Publishing
 from dragoman.model.errors import Unavailable
-from dragoman.model.limits import Server
-from dragoman.model.publication import Publishing
-from dragoman.model.records import AllocationRow, AttachmentRow
+from dragoman.model.slices.limits import Server
 from dragoman.monitoring.metrics import AgentMetrics
 from dragoman.monitoring.problems import ReportedProblems
 from dragoman.nri.plugin import NriPlugin

@@ -13,14 +13,14 @@ from dragoman.aio.clock import SystemClock
 from dragoman.aio.tasks import Background, run_until
 from dragoman.config.validation import check_document
 from dragoman.hooks import Hooks
-from dragoman.kube.access import Access
-from dragoman.kube.client import KubeClient
-from dragoman.kube.cluster import KubeCluster
+from dragoman.kube.client.access import Access
+from dragoman.kube.client.cluster import KubeCluster
+from dragoman.kube.client.rest import KubeClient
 from dragoman.kube.events import EventWriter
 from dragoman.kube.leader_election import LeaderElection, Lease
+from dragoman.model.claims.status import Event, Subject
 from dragoman.model.installed import Installed
 from dragoman.model.problems import Problem
-from dragoman.model.status import Event, Subject
 from dragoman.monitoring import server
 from dragoman.monitoring.controllers import ControllerMetrics, Readiness
 from dragoman.monitoring.diagnosis import broken_plugins

@@ -6,10 +6,10 @@ import contextlib
 import time
 from collections.abc import Mapping, Sequence
 
-from dragoman.model.claims import ClaimRef, PrepareAnswer
+from dragoman.model.allocations.records import AttachmentRow
+from dragoman.model.claims.claim import ClaimRef, PrepareAnswer
+from dragoman.model.claims.sandboxes import Container, Sandbox
 from dragoman.model.errors import Unavailable
-from dragoman.model.records import AttachmentRow
-from dragoman.model.sandboxes import Container, Sandbox
 from dragoman.model.services import Claims, Sandboxes
 from dragoman.monitoring.metrics import AgentMetrics
 from dragoman.reconcile.engine import CurrentEngine

@@ -17,12 +17,12 @@ from dragoman.aio.backoff import Backoff
 from dragoman.aio.clock import Clock, SystemClock
 from dragoman.aio.wakeup import LogOnce
 from dragoman.config import Settings
-from dragoman.kube.access import Access
-from dragoman.kube.client import KubeClient
-from dragoman.kube.errors import ApiError
+from dragoman.kube.client.access import Access
+from dragoman.kube.client.errors import ApiError
+from dragoman.kube.client.rest import KubeClient
+from dragoman.kube.client.times import timestamp
 from dragoman.kube.events import EventWriter
 from dragoman.kube.node_report import NodeReportClient
-from dragoman.kube.times import timestamp
 from dragoman.model.problems import Problem
 from dragoman.monitoring.api_objects import AgentReport, Condition, ReportStatus
 from dragoman.monitoring.problems import health, node_event, summary

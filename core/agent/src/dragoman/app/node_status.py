@@ -17,11 +17,11 @@ from dragoman.app.inspector import Inspector
 from dragoman.app.node_report import NodeReportWriter
 from dragoman.config.kinds import NODE_CONFIG
 from dragoman.handover.state import State
+from dragoman.kube.client.times import timestamp
 from dragoman.kube.node_report import NodeReportClient
-from dragoman.kube.times import timestamp
+from dragoman.model.claims.status import Event, Subject
 from dragoman.model.errors import Unavailable
 from dragoman.model.problems import Problem
-from dragoman.model.status import Event, Subject
 from dragoman.monitoring.api_objects import Config, ConfigStatus, DeviceCounts
 from dragoman.monitoring.problems import Persistence, health, new_condition, summary
 from dragoman.monitoring.usage import pool_usage

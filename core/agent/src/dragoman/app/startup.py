@@ -21,8 +21,8 @@ from dragoman.config import Settings, last_applied
 from dragoman.config.kinds import NODE_CONFIG
 from dragoman.config.loading import Source
 from dragoman.config.redaction import redact_settings
-from dragoman.kube.access import Access
-from dragoman.kube.client import KubeClient
+from dragoman.kube.client.access import Access
+from dragoman.kube.client.rest import KubeClient
 from dragoman.kube.node_config import NodeConfigClient
 from dragoman.plugins import PluginSet, Sections
 from dragoman.plugins.sections import section_path

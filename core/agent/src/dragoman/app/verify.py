@@ -12,11 +12,11 @@ from dataclasses import dataclass, field
 from typing import NamedTuple
 
 from dragoman.app.wiring import Clients
-from dragoman.kube.client import decode
-from dragoman.kube.errors import ApiError
-from dragoman.model.records import AllocationRow, AttachmentRow
-from dragoman.model.sandboxes import Sandbox
-from dragoman.model.states import AllocationState
+from dragoman.kube.client.errors import ApiError
+from dragoman.kube.client.rest import decode
+from dragoman.model.allocations.records import AllocationRow, AttachmentRow
+from dragoman.model.allocations.states import AllocationState
+from dragoman.model.claims.sandboxes import Sandbox
 from dragoman.monitoring.api_objects import Claim, Entry
 from dragoman.monitoring.views import VerifiedRow, VerifyResult
 from dragoman.reconcile.context import EngineContext

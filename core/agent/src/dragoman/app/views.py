@@ -7,11 +7,11 @@ from collections.abc import Iterator, Mapping, Sequence
 from dragoman.inventory import advertised
 from dragoman.inventory.scanner import Degraded
 from dragoman.ledger.ledger import Ledger
-from dragoman.model.attribute_json import attribute_json
-from dragoman.model.claims import ClaimRef
-from dragoman.model.publication import DRAINING
-from dragoman.model.records import AllocationKey, AllocationRow, AttachmentRow
-from dragoman.model.states import AllocationState
+from dragoman.model.allocations.records import AllocationKey, AllocationRow, AttachmentRow
+from dragoman.model.allocations.states import AllocationState
+from dragoman.model.claims.claim import ClaimRef
+from dragoman.model.devices.publication import DRAINING
+from dragoman.model.slices.attribute_json import attribute_json
 from dragoman.monitoring.usage import amount
 from dragoman.monitoring.views import AllocationView, DeviceView
 from dragoman.plugins import PluginState, PluginStatus

@@ -13,13 +13,13 @@ from dragoman.hooks.calls import Limits
 from dragoman.host.cdi import CdiFolder
 from dragoman.host.links import HostLinks
 from dragoman.inventory.scanner import ScanTimes
-from dragoman.kube.access import Access
+from dragoman.kube.client.access import Access
 from dragoman.kube.clients import KubeClients
 from dragoman.kubelet.plugin import KubeletOptions
 from dragoman.kubelet.podresources import PodResourcesClient
 from dragoman.kubelet.registration import Retry
 from dragoman.ledger.ledger import Ledger
-from dragoman.model.plan import Known
+from dragoman.model.allocations.plan import Known
 from dragoman.plugins import PluginSet, contexts, load
 from dragoman.plugins.sections import Sections
 from dragoman.reconcile.context import EngineContext

@@ -70,7 +70,7 @@ async def _is_running(path: Path) -> bool:
 
 async def _withdraw(settings: Settings) -> None:
     from dragoman.aio.clock import SystemClock  # noqa: PLC0415 - with the next
-    from dragoman.kube.access import Access  # noqa: PLC0415 - imports the official client
+    from dragoman.kube.client.access import Access  # noqa: PLC0415 - imports the official client
     from dragoman.kube.clients import KubeClients  # noqa: PLC0415 - as above
 
     node = settings.node

@@ -13,7 +13,7 @@ from dragoman.app.controller import ControllerHost
 from dragoman.cli.main import Options
 from dragoman.config import Settings, cluster_wide
 from dragoman.config.checks import dns_label, listen_address
-from dragoman.kube.access import Access
+from dragoman.kube.client.access import Access
 from dragoman.kube.leader_election import Lease
 from dragoman.plugins import Sections, contexts, load
 from dragoman_hookspecs import Context, Controller

@@ -10,8 +10,8 @@ from typing import Any
 
 import click
 
+from dragoman.model.claims.parameters import Kind
 from dragoman.model.installed import Installed
-from dragoman.model.parameters import Kind
 from dragoman.plugins import entrypoints, loading
 from dragoman.plugins.catalog import Catalog
 from dragoman.plugins.importing import Rejected, run_with_timeout

@@ -184,8 +184,8 @@ def open_cluster(
 ) -> AbstractContextManager[Cluster]:
     """Connect to the API server that the arguments name, or else to that of the settings."""
     from dragoman.aio.timeouts import DEFAULT_WAIT, WaitPolicy  # noqa: PLC0415 - with the others
-    from dragoman.kube.access import Access  # noqa: PLC0415 - only for commands that ask for it
-    from dragoman.kube.connecting import connected  # noqa: PLC0415 - imports the official client
+    from dragoman.kube.client.access import Access  # noqa: PLC0415 - only for commands that ask for it
+    from dragoman.kube.client.connecting import connected  # noqa: PLC0415 - imports the official client
 
     timeout = request_timeout or DEFAULT_WAIT.timeout
     wait_policy = WaitPolicy(timeout=timeout, notify=waiting(timeout))

@@ -9,8 +9,8 @@ import click
 
 from dragoman.aio.clock import SystemClock
 from dragoman.cli.main import Options
-from dragoman.kube.access import Access
-from dragoman.kube.client import KubeClient
+from dragoman.kube.client.access import Access
+from dragoman.kube.client.rest import KubeClient
 from dragoman.uninstall.cluster import Uninstaller
 from dragoman.uninstall.node import remove_files
 

@@ -9,8 +9,8 @@ from decimal import Decimal
 from pathlib import Path
 from urllib.parse import urlsplit
 
-from dragoman.model.pool_attributes import name_faults
-from dragoman.model.pools import PoolConfig
+from dragoman.model.devices.pool_attributes import name_faults
+from dragoman.model.devices.pools import PoolConfig
 from dragoman_hookspecs import Fault, InvalidConfig, json_key
 
 Finding = tuple[str, str | None]

@@ -13,7 +13,7 @@ from pathlib import Path
 from typing import Any
 
 from dragoman.config import checks
-from dragoman.model.pools import PoolConfig
+from dragoman.model.devices.pools import PoolConfig
 from dragoman_hookspecs import HOST_ONLY, json_key
 
 LIVE = frozenset({"device_manager_configs", "plugin_configs", "pools", "logging", "monitoring"})

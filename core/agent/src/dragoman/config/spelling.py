@@ -8,8 +8,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 
+from dragoman.model.devices.pools import PoolConfig
 from dragoman.model.installed import MANAGER_PART, PLUGIN_PART, Installed, section_part
-from dragoman.model.pools import PoolConfig
 from dragoman.model.spelling import letters, near_miss
 from dragoman.model.standard_plugins import MANAGER_TYPES, PLUGIN_KEYS
 from dragoman.schema.types import dotted

@@ -11,9 +11,9 @@ import msgspec
 from dragoman.control.client import call
 from dragoman.control.messages import RemoteError
 from dragoman.control.server import Call, Handler
-from dragoman.model.claims import ClaimRef, PrepareAnswer
+from dragoman.model.claims.claim import ClaimRef, PrepareAnswer
+from dragoman.model.claims.sandboxes import Container, Sandbox
 from dragoman.model.errors import Unavailable
-from dragoman.model.sandboxes import Container, Sandbox
 from dragoman.model.services import ForwardedCalls
 
 T = TypeVar("T")

@@ -15,8 +15,8 @@ from typing import Protocol
 import msgspec
 
 from dragoman.control.server import Call, Handler
+from dragoman.model.allocations.records import AttachmentRow
 from dragoman.model.errors import NamespaceMismatch
-from dragoman.model.records import AttachmentRow
 from dragoman_hookspecs import DeviceError, Netns
 
 

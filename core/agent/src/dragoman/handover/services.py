@@ -10,9 +10,9 @@ from loguru import logger
 
 from dragoman.aio.clock import Clock, wait_for
 from dragoman.handover.gate import Gate, Mode, NotActive
-from dragoman.model.claims import ClaimRef, PrepareAnswer
+from dragoman.model.claims.claim import ClaimRef, PrepareAnswer
+from dragoman.model.claims.sandboxes import Container, Sandbox
 from dragoman.model.errors import Unavailable
-from dragoman.model.sandboxes import Container, Sandbox
 from dragoman.model.services import Claims, ForwardedCalls, Sandboxes, SandboxEvents
 
 T = TypeVar("T")

@@ -7,7 +7,7 @@ from collections.abc import Mapping
 
 from loguru import logger
 
-from dragoman.model.states import IllegalTransition
+from dragoman.model.allocations.states import IllegalTransition
 
 
 class State(enum.StrEnum):

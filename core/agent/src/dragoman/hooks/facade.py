@@ -10,7 +10,7 @@ from dragoman.hooks.addresses import AddressHooks
 from dragoman.hooks.calls import NOTHING, About, Limits, PluginCalls, PluginError, PluginMissing, PluginTimeout, about
 from dragoman.hooks.lifecycle import Applied, Lifecycle, RunRequest
 from dragoman.hooks.watches import WatchClock
-from dragoman.model.parameters import Kind
+from dragoman.model.claims.parameters import Kind
 from dragoman.plugins import LoadedPlugin, PluginSet, PluginStatus, Sections
 from dragoman_hookspecs import (
     Allocation,

@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterable, Sequence
 from functools import cached_property
 from typing import Any
 
-from dragoman.model.records import AllocationRow
+from dragoman.model.allocations.records import AllocationRow
 from dragoman_hookspecs import Record
 
 

@@ -18,7 +18,7 @@ from collections.abc import Collection, Iterator, Sequence
 from contextlib import contextmanager
 from pathlib import Path
 
-from dragoman.model.records import AllocationKey
+from dragoman.model.allocations.records import AllocationKey
 from dragoman_hookspecs import ContainerEdits, DragomanError, Mount, Netns
 from dragoman_kit import cdi, files
 

@@ -10,7 +10,7 @@ from dragoman.aio.threads import DaemonThreads
 from dragoman.host.held_namespaces import HeldNamespaces
 from dragoman.host.link_events import Removed, watch_removed_links
 from dragoman.host.topology import read_topology
-from dragoman.model.host_links import Topology
+from dragoman.model.devices.host_links import Topology
 from dragoman_hookspecs import Attached, DeviceError, HostPaths, JsonObject, Link, Netns
 from dragoman_kit import links, netns
 from dragoman_kit.configure import step

@@ -6,7 +6,7 @@ from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 
-from dragoman.model.host_links import HostLink, Topology
+from dragoman.model.devices.host_links import HostLink, Topology
 from dragoman_kit import identity, pci, uplinks
 from dragoman_kit.configure import step
 from dragoman_kit.netlink import LinkInfo, Netlink

@@ -8,11 +8,11 @@ from dataclasses import dataclass, replace
 from dragoman.hooks import Hooks, PluginMissing
 from dragoman.inventory.health import HealthBoard
 from dragoman.inventory.scanner import NodeInventory
-from dragoman.model.plan import Known
-from dragoman.model.pools import pins
-from dragoman.model.publication import Decision, DecisionCache, Publication, Publishing, publication
-from dragoman.model.records import AllocationRow
-from dragoman.model.slice_attributes import without_core_attributes
+from dragoman.model.allocations.plan import Known
+from dragoman.model.allocations.records import AllocationRow
+from dragoman.model.devices.pools import pins
+from dragoman.model.devices.publication import Decision, DecisionCache, Publication, Publishing, publication
+from dragoman.model.slices.attributes import without_core_attributes
 from dragoman_hookspecs import Device, Health
 
 

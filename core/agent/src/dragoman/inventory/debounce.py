@@ -11,8 +11,8 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import NamedTuple
 
-from dragoman.model.host_links import missed_outages, moved_link
-from dragoman.model.inventory import MergedInventory, NodeDevice
+from dragoman.model.devices.host_links import missed_outages, moved_link
+from dragoman.model.devices.inventory import MergedInventory, NodeDevice
 from dragoman_hookspecs import Health, HealthReport
 
 MIN_HOLD, MAX_HOLD = 120.0, 300.0

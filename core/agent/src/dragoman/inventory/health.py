@@ -19,7 +19,7 @@ from dragoman.aio.wakeup import Wakeup
 from dragoman.hooks import Hooks, PluginMissing
 from dragoman.inventory.debounce import Debouncer, Observation
 from dragoman.inventory.scanner import Degraded, NodeInventory
-from dragoman.model.inventory import MergedInventory, NodeDevice
+from dragoman.model.devices.inventory import MergedInventory, NodeDevice
 from dragoman_hookspecs import DragomanError, Health, HealthReport, Taint
 
 DEFAULT_TIMEOUT = 30.0

@@ -11,9 +11,9 @@ from loguru import logger
 from dragoman.aio.backoff import Backoff
 from dragoman.aio.clock import Clock
 from dragoman.aio.wakeup import LogOnce, Wakeup
+from dragoman.model.devices.publication import Publication
 from dragoman.model.errors import Refused, Unavailable
-from dragoman.model.publication import Publication
-from dragoman.model.slices import PoolSpec
+from dragoman.model.slices.slice import PoolSpec
 
 _DEBOUNCE_SECONDS, _MAX_DEBOUNCE_SECONDS = 0.1, 1.0
 _CPU_SHARE = 0.03

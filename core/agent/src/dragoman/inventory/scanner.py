@@ -15,9 +15,9 @@ from dragoman.aio.clock import Clock
 from dragoman.aio.tasks import cancel_and_wait
 from dragoman.aio.wakeup import LogOnce, Wakeup
 from dragoman.hooks import Hooks, PluginError
-from dragoman.model.host_links import Topology, taken
-from dragoman.model.inventory import MergedInventory, listing_error, merge, merge_one
-from dragoman.model.records import AllocationRow
+from dragoman.model.allocations.records import AllocationRow
+from dragoman.model.devices.host_links import Topology, taken
+from dragoman.model.devices.inventory import MergedInventory, listing_error, merge, merge_one
 from dragoman_hookspecs import DragomanError, Inventory
 
 

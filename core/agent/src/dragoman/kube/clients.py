@@ -5,15 +5,15 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from dragoman.aio.clock import Clock
-from dragoman.kube.access import Access
-from dragoman.kube.claims import ClaimReader
-from dragoman.kube.client import KubeClient
+from dragoman.kube.claims.node_claims import NodeClaimReader
+from dragoman.kube.claims.reader import ClaimReader
+from dragoman.kube.claims.status import StatusWriter
+from dragoman.kube.client.access import Access
+from dragoman.kube.client.rest import KubeClient
+from dragoman.kube.client.versions import Versions
 from dragoman.kube.conditions import TransitionTimes
 from dragoman.kube.events import EventWriter
-from dragoman.kube.node_claims import NodeClaimReader
-from dragoman.kube.slices import SlicePublisher
-from dragoman.kube.status import StatusWriter
-from dragoman.kube.versions import Versions
+from dragoman.kube.slices.controller import SlicePublisher
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -11,11 +11,11 @@ from loguru import logger
 
 from dragoman.aio.clock import Clock
 from dragoman.aio.work_queue import WorkQueue
-from dragoman.kube.client import MERGE_PATCH, KubeClient, decode
-from dragoman.kube.errors import ApiError
-from dragoman.kube.times import timestamp
+from dragoman.kube.client.errors import ApiError
+from dragoman.kube.client.rest import MERGE_PATCH, KubeClient, decode
+from dragoman.kube.client.times import timestamp
+from dragoman.model.claims.status import Event
 from dragoman.model.errors import Unavailable
-from dragoman.model.status import Event
 from dragoman_hookspecs import DragomanError, JsonObject, api_path
 
 _QUEUE = 256

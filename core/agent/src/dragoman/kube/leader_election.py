@@ -18,8 +18,8 @@ from typing import Any
 
 from loguru import logger
 
-from dragoman.kube.client import KubeClient, decode
-from dragoman.kube.errors import ApiError
+from dragoman.kube.client.errors import ApiError
+from dragoman.kube.client.rest import KubeClient, decode
 from dragoman_hookspecs import DragomanError, JsonObject, api_path
 
 

@@ -15,11 +15,11 @@ from loguru import logger
 from dragoman.aio.clock import Clock
 from dragoman.aio.threads import DaemonThreads
 from dragoman.aio.wakeup import LogOnce
-from dragoman.kube.client import KubeClient, decode
-from dragoman.kube.decoding import read
-from dragoman.kube.errors import ApiError
-from dragoman.kube.reflector import Position, Reflector
-from dragoman.kube.watch import WatchEvent, watch_query
+from dragoman.kube.client.decoding import read
+from dragoman.kube.client.errors import ApiError
+from dragoman.kube.client.reflector import Position, Reflector
+from dragoman.kube.client.rest import KubeClient, decode
+from dragoman.kube.client.watch import WatchEvent, watch_query
 from dragoman_hookspecs import DragomanError, api_path, field_selector
 
 _NODES: Final = "/api/v1/nodes"

@@ -10,12 +10,12 @@ from loguru import logger
 
 from dragoman.aio.backoff import Backoff
 from dragoman.aio.clock import Clock
-from dragoman.kube.client import MERGE_PATCH, KubeClient, decode
-from dragoman.kube.collection import Page
-from dragoman.kube.decoding import read
-from dragoman.kube.errors import ApiError
-from dragoman.kube.reflector import Position, Reflector
-from dragoman.kube.watch import WatchEvent, watch_query
+from dragoman.kube.client.collection import Page
+from dragoman.kube.client.decoding import read
+from dragoman.kube.client.errors import ApiError
+from dragoman.kube.client.reflector import Position, Reflector
+from dragoman.kube.client.rest import MERGE_PATCH, KubeClient, decode
+from dragoman.kube.client.watch import WatchEvent, watch_query
 from dragoman_hookspecs import JsonObject, api_path, field_selector
 
 PATH: Final = "/apis/dragoman.dev/v1alpha1/nodeconfigs"

@@ -6,8 +6,8 @@ import hashlib
 from http import HTTPStatus
 from typing import Any, Final
 
-from dragoman.kube.client import MERGE_PATCH, KubeClient, decode
-from dragoman.kube.errors import ApiError
+from dragoman.kube.client.errors import ApiError
+from dragoman.kube.client.rest import MERGE_PATCH, KubeClient, decode
 from dragoman_hookspecs import JsonObject, api_path
 
 _API_VERSION: Final = "dragoman.dev/v1alpha1"

@@ -10,7 +10,7 @@ from loguru import logger
 from dragoman.kubelet._proto import dra_v1_pb2, dra_v1beta1_pb2
 from dragoman.kubelet.calls import Calls
 from dragoman.kubelet.rpc import Handler, clean, service
-from dragoman.model.claims import ClaimRef, PrepareAnswer, PreparedDevice
+from dragoman.model.claims.claim import ClaimRef, PrepareAnswer, PreparedDevice
 from dragoman.model.services import Claims
 
 DRA_VERSIONS: Final = ("v1.DRAPlugin", "v1beta1.DRAPlugin")

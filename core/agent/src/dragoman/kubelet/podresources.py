@@ -12,7 +12,7 @@ from dragoman.aio.backoff import Backoff
 from dragoman.aio.clock import Clock
 from dragoman.kubelet._proto import podresources_pb2
 from dragoman.kubelet.rpc import call
-from dragoman.model.claims import PodDevice
+from dragoman.model.claims.claim import PodDevice
 from dragoman.model.errors import Unavailable
 
 FIRST_DELAY: Final = 0.02

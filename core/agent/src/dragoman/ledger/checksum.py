@@ -11,7 +11,7 @@ import re
 import zlib
 from collections.abc import Iterable
 
-from dragoman.model.codec import Malformed
+from dragoman.model.allocations.codec import Malformed
 
 _WITH_CHECKSUM = re.compile(rb'(\{.+),"check":"([0-9a-f]{8})"\}', re.DOTALL)
 

@@ -10,7 +10,7 @@ from collections.abc import Callable
 import msgspec
 from loguru import logger
 
-from dragoman.model import codec
+from dragoman.model.allocations import codec
 from dragoman_hookspecs import CounterSet, Device, Inventory
 
 _KEY = "devices of "

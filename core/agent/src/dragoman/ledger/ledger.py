@@ -20,8 +20,8 @@ from dragoman.ledger.database import CommitHook, Database
 from dragoman.ledger.errors import LedgerDamaged, LedgerError, LedgerTooNew
 from dragoman.ledger.rows import ALLOCATIONS, ATTACHMENTS, Damaged, as_bytes, drop
 from dragoman.ledger.tables import Table
-from dragoman.model.records import AllocationKey, AllocationRow, AttachmentKey, AttachmentRow
-from dragoman.model.states import (
+from dragoman.model.allocations.records import AllocationKey, AllocationRow, AttachmentKey, AttachmentRow
+from dragoman.model.allocations.states import (
     AllocationState,
     AttachmentState,
     IllegalTransition,

@@ -10,9 +10,9 @@ from typing import Any, Generic, Protocol, TypeVar
 from dragoman.ledger import checksum
 from dragoman.ledger.database import Database
 from dragoman.ledger.schema import ALLOCATION_KEY, ATTACHMENT_KEY
-from dragoman.model import codec
-from dragoman.model.records import AllocationKey, AllocationRow, AttachmentKey, AttachmentRow
-from dragoman.model.states import AllocationState, AttachmentState
+from dragoman.model.allocations import codec
+from dragoman.model.allocations.records import AllocationKey, AllocationRow, AttachmentKey, AttachmentRow
+from dragoman.model.allocations.states import AllocationState, AttachmentState
 
 
 class Row(Protocol):

@@ -9,7 +9,7 @@ from typing import Generic, TypeVar
 from dragoman.ledger.database import Database
 from dragoman.ledger.index import Index
 from dragoman.ledger.rows import Damaged, K, Layout, R
-from dragoman.model.states import IllegalTransition
+from dragoman.model.allocations.states import IllegalTransition
 
 S = TypeVar("S", bound=enum.StrEnum)
 

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 
-from dragoman.model.claims import ClaimRef
-from dragoman.model.sandboxes import DeviceUse
+from dragoman.model.claims.claim import ClaimRef
+from dragoman.model.claims.sandboxes import DeviceUse
 from dragoman_hookspecs import DragomanError
 
 

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Protocol
 
-from dragoman.model.claims import ClaimRef, PrepareAnswer
-from dragoman.model.sandboxes import Container, Sandbox
+from dragoman.model.claims.claim import ClaimRef, PrepareAnswer
+from dragoman.model.claims.sandboxes import Container, Sandbox
 
 
 class Claims(Protocol):

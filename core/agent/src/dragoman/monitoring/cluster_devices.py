@@ -9,9 +9,9 @@ from typing import NamedTuple
 
 import msgspec
 
-from dragoman.model import parameters
-from dragoman.model.claims import OpaqueConfig
-from dragoman.model.states import AllocationState, AttachmentState
+from dragoman.model.allocations.states import AllocationState, AttachmentState
+from dragoman.model.claims import parameters
+from dragoman.model.claims.claim import OpaqueConfig
 from dragoman.monitoring.api_objects import Claim, Entry, Result, Slice, SliceDevice, condition
 from dragoman.monitoring.usage import amount
 from dragoman.monitoring.views import AllocationView, DeviceView, Record

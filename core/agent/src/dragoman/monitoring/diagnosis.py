@@ -10,10 +10,10 @@ from dataclasses import fields
 from dragoman import schema
 from dragoman.config import Settings
 from dragoman.config.validation import suggestion
-from dragoman.model.claims import ClaimRef
-from dragoman.model.pools import PoolConfig, PoolFilter, matches
+from dragoman.model.claims.claim import ClaimRef
+from dragoman.model.devices.pools import PoolConfig, PoolFilter, matches
+from dragoman.model.devices.publication import DRAINING
 from dragoman.model.problems import Problem, some
-from dragoman.model.publication import DRAINING
 from dragoman.model.standard_plugins import MANAGER_TYPES
 from dragoman.monitoring.views import DeviceView
 from dragoman.plugins import PluginState, PluginStatus

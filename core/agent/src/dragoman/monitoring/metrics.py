@@ -14,9 +14,9 @@ from typing import Final
 from prometheus_client import CollectorRegistry, Counter, Histogram, Metric, ProcessCollector, generate_latest
 from prometheus_client.core import CounterMetricFamily, GaugeMetricFamily
 
+from dragoman.model.allocations.records import AllocationRow
+from dragoman.model.allocations.states import AllocationState
 from dragoman.model.problems import Problem
-from dragoman.model.records import AllocationRow
-from dragoman.model.states import AllocationState
 from dragoman.monitoring import traffic
 from dragoman.monitoring.usage import fraction_used
 from dragoman.monitoring.views import DeviceView, PoolUsage

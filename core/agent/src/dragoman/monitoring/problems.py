@@ -9,8 +9,8 @@ from typing import Final, NamedTuple
 from loguru import logger
 
 from dragoman.aio.clock import Clock
+from dragoman.model.claims.status import Event, Subject
 from dragoman.model.problems import Problem
-from dragoman.model.status import Event, Subject
 from dragoman.monitoring.api_objects import Condition, condition
 from dragoman.monitoring.views import ProblemView
 from dragoman.redaction import redact_text

@@ -8,8 +8,8 @@ from __future__ import annotations
 
 import msgspec
 
+from dragoman.model.allocations.states import AllocationState, AttachmentState
 from dragoman.model.problems import Problem
-from dragoman.model.states import AllocationState, AttachmentState
 from dragoman_hookspecs import Health, JsonObject
 
 

@@ -13,7 +13,7 @@ from google.protobuf.message import DecodeError
 from loguru import logger
 
 from dragoman.aio.clock import Clock, finished
-from dragoman.model.sandboxes import Container, Sandbox
+from dragoman.model.claims.sandboxes import Container, Sandbox
 from dragoman.model.services import Sandboxes
 from dragoman.nri._proto import nri_pb2 as pb
 from dragoman.nri.queues import Queues

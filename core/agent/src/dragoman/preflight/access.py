@@ -12,8 +12,8 @@ from pathlib import Path
 import msgspec
 
 from dragoman.config import Settings
-from dragoman.kube.client import KubeClient
-from dragoman.kube.errors import ApiError
+from dragoman.kube.client.errors import ApiError
+from dragoman.kube.client.rest import KubeClient
 from dragoman.kubelet.sockets import has_live_agent, is_listening
 from dragoman.model.errors import Unavailable
 from dragoman.model.problems import Problem

@@ -13,10 +13,10 @@ from dragoman.aio.tasks import Background
 from dragoman.config import Settings
 from dragoman.config.model import Paths
 from dragoman.host.cdi import CdiFolder
-from dragoman.kube.client import KubeClient
+from dragoman.kube.client.rest import KubeClient
 from dragoman.ledger.lock import NodeLock
+from dragoman.model.claims.sandboxes import Container, Sandbox
 from dragoman.model.problems import Problem
-from dragoman.model.sandboxes import Container, Sandbox
 from dragoman.model.takeover import Baseline
 from dragoman.nri.plugin import NriPlugin
 from dragoman.preflight import access, mounts, runtime

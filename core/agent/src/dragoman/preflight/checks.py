@@ -7,8 +7,8 @@ from collections.abc import Callable, Iterable, Sequence
 from dragoman.aio.clock import Clock
 from dragoman.config.model import Paths
 from dragoman.kubelet.sockets import is_listening
+from dragoman.model.claims.sandboxes import Sandbox
 from dragoman.model.problems import Problem
-from dragoman.model.sandboxes import Sandbox
 from dragoman.nri.state import NriState
 from dragoman.preflight import mounts, runtime
 

@@ -6,11 +6,11 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
 from dragoman.hooks import LazyRecords, PluginMissing
-from dragoman.model.claims import Claim
+from dragoman.model.allocations.plan import Planned, UnusableClaim, check_held, plan_claim
+from dragoman.model.allocations.records import AllocationKey, AllocationRow
+from dragoman.model.allocations.states import AllocationState
+from dragoman.model.claims.claim import Claim
 from dragoman.model.errors import Failure, summarize
-from dragoman.model.plan import Planned, UnusableClaim, check_held, plan_claim
-from dragoman.model.records import AllocationKey, AllocationRow
-from dragoman.model.states import AllocationState
 from dragoman.reconcile import describe
 from dragoman.reconcile.context import EngineContext
 from dragoman_hookspecs import DeviceError, DragomanError, Prepared, Recovered, Verified

@@ -9,10 +9,10 @@ from dataclasses import replace
 from loguru import logger
 
 from dragoman.hooks import PluginMissing
-from dragoman.model.host_links import as_prepared
-from dragoman.model.records import AllocationRow, AttachmentRow
-from dragoman.model.sandboxes import Sandbox
-from dragoman.model.states import AttachmentState
+from dragoman.model.allocations.records import AllocationRow, AttachmentRow
+from dragoman.model.allocations.states import AttachmentState
+from dragoman.model.claims.sandboxes import Sandbox
+from dragoman.model.devices.host_links import as_prepared
 from dragoman.reconcile.context import EngineContext
 from dragoman_hookspecs import AttachPending, DeviceError, DragomanError, InPlace, JsonObject, Link, Netns, Prepared
 

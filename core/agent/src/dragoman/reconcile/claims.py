@@ -8,13 +8,13 @@ from dataclasses import dataclass
 
 from loguru import logger
 
-from dragoman.model.claims import Claim, ClaimRef, PrepareAnswer
+from dragoman.model.allocations.plan import DeviceHeld, allocated_keys
+from dragoman.model.allocations.rebuild import own_entries
+from dragoman.model.allocations.records import AllocationRow, are_prepared
+from dragoman.model.allocations.states import AllocationState
+from dragoman.model.claims.claim import Claim, ClaimRef, PrepareAnswer
+from dragoman.model.claims.status import ClaimStatus
 from dragoman.model.errors import ClaimNotFound, ClaimReplaced, Failure, Unavailable, summarize
-from dragoman.model.plan import DeviceHeld, allocated_keys
-from dragoman.model.rebuild import own_entries
-from dragoman.model.records import AllocationRow, are_prepared
-from dragoman.model.states import AllocationState
-from dragoman.model.status import ClaimStatus
 from dragoman.reconcile import describe
 from dragoman.reconcile.context import EngineContext
 from dragoman.reconcile.decide import Action, Goal, Step

@@ -9,13 +9,13 @@ from dragoman.aio.clock import Clock
 from dragoman.aio.locks import Changes, KeyedLocks, SharedLocks
 from dragoman.hooks import Hooks, PluginMissing
 from dragoman.ledger.ledger import Ledger
-from dragoman.model.hook_records import to_record
-from dragoman.model.host_links import conflict, needs_topology
-from dragoman.model.parameters import Kind
-from dragoman.model.placement import SandboxTable
-from dragoman.model.plan import Known
-from dragoman.model.records import AllocationRow, AttachmentRow
-from dragoman.model.sandboxes import Sandbox
+from dragoman.model.allocations.hook_records import to_record
+from dragoman.model.allocations.placement import SandboxTable
+from dragoman.model.allocations.plan import Known
+from dragoman.model.allocations.records import AllocationRow, AttachmentRow
+from dragoman.model.claims.parameters import Kind
+from dragoman.model.claims.sandboxes import Sandbox
+from dragoman.model.devices.host_links import conflict, needs_topology
 from dragoman.reconcile.ports import CdiFiles, ClaimSource, EventSink, Links, NodeClaims, PodResources
 from dragoman.reconcile.status_queue import StatusQueue
 from dragoman_hookspecs import Device, DeviceError, Record

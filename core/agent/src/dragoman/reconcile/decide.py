@@ -7,8 +7,8 @@ from collections.abc import Callable, Container
 from dataclasses import dataclass
 from typing import NamedTuple
 
-from dragoman.model.records import AllocationKey
-from dragoman.model.states import AllocationState, AttachmentState
+from dragoman.model.allocations.records import AllocationKey
+from dragoman.model.allocations.states import AllocationState, AttachmentState
 
 
 class Goal(enum.Enum):

@@ -5,10 +5,16 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 
 from dragoman.hooks import PluginMissing
-from dragoman.model.claims import PreparedDevice, base_request
-from dragoman.model.descriptions import Findings, device_status, is_available, metadata_claim, metadata_device
-from dragoman.model.records import AllocationKey, AllocationRow
-from dragoman.model.status import ClaimStatus
+from dragoman.model.allocations.descriptions import (
+    Findings,
+    device_status,
+    is_available,
+    metadata_claim,
+    metadata_device,
+)
+from dragoman.model.allocations.records import AllocationKey, AllocationRow
+from dragoman.model.claims.claim import PreparedDevice, base_request
+from dragoman.model.claims.status import ClaimStatus
 from dragoman.reconcile.context import EngineContext
 from dragoman_hookspecs import ContainerEdits, Metadata, Record
 

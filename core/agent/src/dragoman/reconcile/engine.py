@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 
 from dragoman.aio.tasks import Work
-from dragoman.model.claims import ClaimRef, PrepareAnswer
+from dragoman.model.allocations.records import AllocationKey
+from dragoman.model.claims.claim import ClaimRef, PrepareAnswer
+from dragoman.model.claims.sandboxes import Container, Sandbox
 from dragoman.model.errors import Unavailable
 from dragoman.model.problems import Problem
-from dragoman.model.records import AllocationKey
-from dragoman.model.sandboxes import Container, Sandbox
 from dragoman.reconcile.claims import ClaimService
 from dragoman.reconcile.context import EngineContext
 from dragoman.reconcile.problems import ClaimProblems

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 
-from dragoman.model.claims import Claim
-from dragoman.model.placement import Candidate, choose_sandbox
-from dragoman.model.plan import allocated_keys
-from dragoman.model.records import AllocationKey, AllocationRow, AttachmentRow
-from dragoman.model.sandboxes import Sandbox
-from dragoman.model.states import AttachmentState
+from dragoman.model.allocations.placement import Candidate, choose_sandbox
+from dragoman.model.allocations.plan import allocated_keys
+from dragoman.model.allocations.records import AllocationKey, AllocationRow, AttachmentRow
+from dragoman.model.allocations.states import AttachmentState
+from dragoman.model.claims.claim import Claim
+from dragoman.model.claims.sandboxes import Sandbox
 from dragoman.reconcile.context import EngineContext
 from dragoman.reconcile.decide import ClaimState, DeviceState, Goal, Presence
 from dragoman_hookspecs import DeviceError, Netns

@@ -15,10 +15,10 @@ from loguru import logger
 
 from dragoman.aio.backoff import Backoff
 from dragoman.aio.wakeup import Wakeup
+from dragoman.model.allocations.placement import RunningSandbox
+from dragoman.model.allocations.records import AllocationRow
+from dragoman.model.claims.sandboxes import Container, Sandbox
 from dragoman.model.errors import Unavailable
-from dragoman.model.placement import RunningSandbox
-from dragoman.model.records import AllocationRow
-from dragoman.model.sandboxes import Container, Sandbox
 from dragoman.reconcile.context import EngineContext
 from dragoman_hookspecs import DragomanError
 

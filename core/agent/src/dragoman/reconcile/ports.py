@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Sequence
 from typing import Protocol
 
-from dragoman.model.claims import Claim, ClaimRef, NodeClaimsRead, PodDevice
-from dragoman.model.host_links import Topology
-from dragoman.model.records import AllocationKey
-from dragoman.model.sandboxes import Sandbox
-from dragoman.model.status import ClaimStatus, Event
+from dragoman.model.allocations.records import AllocationKey
+from dragoman.model.claims.claim import Claim, ClaimRef, NodeClaimsRead, PodDevice
+from dragoman.model.claims.sandboxes import Sandbox
+from dragoman.model.claims.status import ClaimStatus, Event
+from dragoman.model.devices.host_links import Topology
 from dragoman_hookspecs import Attached, ContainerEdits, JsonObject, Link, Netns
 
 

@@ -7,9 +7,9 @@ from dataclasses import dataclass
 
 from loguru import logger
 
-from dragoman.model.claims import Claim, ClaimRef, Consumer, misspelt_drivers
+from dragoman.model.claims.claim import Claim, ClaimRef, Consumer, misspelt_drivers
+from dragoman.model.claims.status import Event, Subject
 from dragoman.model.problems import Problem, some
-from dragoman.model.status import Event, Subject
 from dragoman.reconcile.context import EngineContext
 from dragoman.reconcile.worker import Workers
 

@@ -16,11 +16,11 @@ from dragoman.aio.backoff import Backoff
 from dragoman.aio.clock import finished
 from dragoman.aio.locks import Changes
 from dragoman.aio.wakeup import LogOnce
-from dragoman.model.claims import Claim, ClaimRef
+from dragoman.model.allocations.rebuild import Node, RebuiltDevice, rebuild_claim
+from dragoman.model.allocations.records import NOT_RECOVERED, AllocationRow, AttachmentRow
+from dragoman.model.allocations.states import AttachmentState
+from dragoman.model.claims.claim import Claim, ClaimRef
 from dragoman.model.errors import Unavailable
-from dragoman.model.rebuild import Node, RebuiltDevice, rebuild_claim
-from dragoman.model.records import NOT_RECOVERED, AllocationRow, AttachmentRow
-from dragoman.model.states import AttachmentState
 from dragoman.reconcile.context import EngineContext
 from dragoman.reconcile.recovery import NodeRecovery
 from dragoman.reconcile.sandboxes import SandboxService

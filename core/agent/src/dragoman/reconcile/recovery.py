@@ -9,8 +9,8 @@ from dataclasses import replace
 from loguru import logger
 
 from dragoman.aio.work_queue import WorkQueue
-from dragoman.model.records import NOT_RECOVERED, AllocationRow
-from dragoman.model.states import AllocationState
+from dragoman.model.allocations.records import NOT_RECOVERED, AllocationRow
+from dragoman.model.allocations.states import AllocationState
 from dragoman.reconcile import allocation_steps
 from dragoman.reconcile.context import EngineContext
 from dragoman.reconcile.verifier import Verifier

@@ -6,11 +6,11 @@ from collections.abc import Callable, Collection, Mapping, Sequence
 
 from loguru import logger
 
-from dragoman.model.descriptions import Findings, is_available
+from dragoman.model.allocations.descriptions import Findings, is_available
+from dragoman.model.allocations.records import AllocationKey, AllocationRow, are_prepared
+from dragoman.model.claims.sandboxes import Sandbox
+from dragoman.model.claims.status import ClaimStatus, Event
 from dragoman.model.errors import Failure, summarize
-from dragoman.model.records import AllocationKey, AllocationRow, are_prepared
-from dragoman.model.sandboxes import Sandbox
-from dragoman.model.status import ClaimStatus, Event
 from dragoman.reconcile import describe
 from dragoman.reconcile.context import EngineContext
 from dragoman.reconcile.decide import Action, Step

@@ -12,10 +12,10 @@ from loguru import logger
 
 from dragoman.aio.clock import finished
 from dragoman.aio.wakeup import Wakeup
-from dragoman.model.placement import RunningSandbox
-from dragoman.model.records import AllocationRow
-from dragoman.model.sandboxes import Container, Sandbox
-from dragoman.model.status import Event
+from dragoman.model.allocations.placement import RunningSandbox
+from dragoman.model.allocations.records import AllocationRow
+from dragoman.model.claims.sandboxes import Container, Sandbox
+from dragoman.model.claims.status import Event
 from dragoman.reconcile.context import EngineContext
 from dragoman.reconcile.pod_lookup import PodLookup
 from dragoman.reconcile.worker import Workers

@@ -8,8 +8,8 @@ from loguru import logger
 
 from dragoman.aio.clock import Clock
 from dragoman.aio.work_queue import WorkQueue
+from dragoman.model.claims.status import ClaimStatus
 from dragoman.model.errors import Failure, NotKept, Unavailable
-from dragoman.model.status import ClaimStatus
 from dragoman.reconcile.ports import ClaimStatusSink
 
 WRITE_DELAY = 0.2

@@ -7,9 +7,9 @@ from collections.abc import Sequence
 
 from loguru import logger
 
+from dragoman.model.allocations.plan import key_of
+from dragoman.model.allocations.records import AllocationRow, are_prepared
 from dragoman.model.errors import ClaimNotFound, ClaimReplaced, Unavailable
-from dragoman.model.plan import key_of
-from dragoman.model.records import AllocationRow, are_prepared
 from dragoman.reconcile.context import EngineContext
 from dragoman.reconcile.decide import Goal
 from dragoman.reconcile.worker import Request, Workers

@@ -8,8 +8,8 @@ from contextlib import suppress
 from typing import NamedTuple
 
 from dragoman.aio.wakeup import Wakeup
-from dragoman.model.records import AllocationKey, AllocationRow, AttachmentRow
-from dragoman.model.states import AttachmentState
+from dragoman.model.allocations.records import AllocationKey, AllocationRow, AttachmentRow
+from dragoman.model.allocations.states import AttachmentState
 from dragoman.reconcile.context import EngineContext
 from dragoman.reconcile.worker import Workers
 from dragoman_hookspecs import DeviceError, DragomanError, Record

@@ -7,11 +7,11 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field, replace
 
 from dragoman.aio.backoff import Backoff
-from dragoman.model.claims import Claim
+from dragoman.model.allocations.records import AllocationKey, AllocationRow, AttachmentRow
+from dragoman.model.allocations.states import AllocationState
+from dragoman.model.claims.claim import Claim
+from dragoman.model.claims.sandboxes import DeviceUse
 from dragoman.model.errors import ClaimInUse, Failure
-from dragoman.model.records import AllocationKey, AllocationRow, AttachmentRow
-from dragoman.model.sandboxes import DeviceUse
-from dragoman.model.states import AllocationState
 from dragoman.reconcile import allocation_steps, attachment_steps, describe
 from dragoman.reconcile.context import EngineContext
 from dragoman.reconcile.decide import Action, ClaimState, Goal, Presence, Step, next_step

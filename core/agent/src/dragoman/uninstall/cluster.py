@@ -11,9 +11,9 @@ from http import HTTPStatus
 
 from dragoman.aio.clock import Clock
 from dragoman.kube import node_config
-from dragoman.kube.client import KubeClient
-from dragoman.kube.errors import ApiError
-from dragoman.kube.versions import Versions
+from dragoman.kube.client.errors import ApiError
+from dragoman.kube.client.rest import KubeClient
+from dragoman.kube.client.versions import Versions
 from dragoman_hookspecs import DragomanError, JsonObject, api_path, field_selector, label_selector
 
 _ORIGINAL = "dragoman.dev/spec-before-uninstall"

@@ -6,10 +6,10 @@ import json
 from collections.abc import Sequence
 from dataclasses import replace
 
-from dragoman.model.claims import Claim, ClaimRef, NodeClaimsRead, PodDevice, StatusEntry
+from dragoman.model.claims.claim import Claim, ClaimRef, NodeClaimsRead, PodDevice, StatusEntry
+from dragoman.model.claims.sandboxes import Sandbox
+from dragoman.model.claims.status import ClaimStatus, Event
 from dragoman.model.errors import ClaimNotFound, ClaimReplaced, Unavailable
-from dragoman.model.sandboxes import Sandbox
-from dragoman.model.status import ClaimStatus, Event
 
 
 class MemoryClaims:

@@ -8,7 +8,7 @@ from __future__ import annotations
 import asyncio
 from collections.abc import Callable, Sequence
 
-from dragoman.model.host_links import Topology
+from dragoman.model.devices.host_links import Topology
 from dragoman_hookspecs import Attached, DeviceError, ForeignLink, JsonObject, Link, LinkMissing, Netns
 
 

@@ -18,11 +18,11 @@ from typing import Any
 
 from dragoman.host.cdi import CdiFolder
 from dragoman.ledger.ledger import Ledger
-from dragoman.model.claims import AllocationResult, Claim, Consumer, OpaqueConfig, PrepareAnswer
-from dragoman.model.parameters import Kind
-from dragoman.model.plan import Known
-from dragoman.model.records import AllocationRow
-from dragoman.model.sandboxes import Sandbox
+from dragoman.model.allocations.plan import Known
+from dragoman.model.allocations.records import AllocationRow
+from dragoman.model.claims.claim import AllocationResult, Claim, Consumer, OpaqueConfig, PrepareAnswer
+from dragoman.model.claims.parameters import Kind
+from dragoman.model.claims.sandboxes import Sandbox
 from dragoman.reconcile.context import EngineContext
 from dragoman.reconcile.engine import Engine
 from dragoman.reconcile.status_queue import StatusQueue

@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 from collections.abc import Sequence
 
-from dragoman.model.slices import PoolSpec
+from dragoman.model.slices.slice import PoolSpec
 from dragoman_hookspecs import Device
 
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 
-from dragoman.model.claims import ClaimRef
+from dragoman.model.claims.claim import ClaimRef
 from dragoman_hookspecs import JsonObject
 from dragoman_testkit.sandbox.apiserver import ApiFault, ApiServer
 from dragoman_testkit.sandbox.kubelet import ContainerSpec, PodSpec

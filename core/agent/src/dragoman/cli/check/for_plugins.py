@@ -10,9 +10,9 @@ from dragoman.cli import descriptors
 from dragoman.cli.check import requests
 from dragoman.cli.check.objects import opaque_configs
 from dragoman.cli.check.parameters import ANY_DEVICE, Plugins, entry_errors
-from dragoman.model import policy
-from dragoman.model.claims import OpaqueConfig
-from dragoman.model.parameters import COMMON_KEYS, covers
+from dragoman.model.claims import policy
+from dragoman.model.claims.claim import OpaqueConfig
+from dragoman.model.claims.parameters import COMMON_KEYS, covers
 from dragoman.model.spelling import near_miss
 from dragoman_allocator.decode import decode
 from dragoman_allocator.objects import DeviceClass, DeviceSelector, ResourceClaim

@@ -9,7 +9,7 @@ from typing import Final
 from dragoman.cli.check import names, pods, requests
 from dragoman.cli.check.parameters import Plugins, entry_errors
 from dragoman.cli.check.results import Results
-from dragoman.model.claims import OpaqueConfig
+from dragoman.model.claims.claim import OpaqueConfig
 from dragoman.schema.types import below
 from dragoman_allocator.decode import decode
 from dragoman_allocator.errors import InvalidMember

@@ -8,9 +8,9 @@ from dataclasses import dataclass
 from typing import Final
 
 from dragoman.cli import descriptors
-from dragoman.model import policy
-from dragoman.model.claims import OpaqueConfig
-from dragoman.model.parameters import COMMON_KEYS, Kind, effective, merge
+from dragoman.model.claims import policy
+from dragoman.model.claims.claim import OpaqueConfig
+from dragoman.model.claims.parameters import COMMON_KEYS, Kind, effective, merge
 from dragoman.schema.types import unknown_key
 from dragoman_hookspecs import AddressProvider, Descriptor, DeviceManager, Fault, InvalidConfig, JsonObject
 

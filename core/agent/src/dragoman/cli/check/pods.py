@@ -9,7 +9,7 @@ from typing import Final, TypeAlias
 
 from dragoman.cli.check.requests import Request
 from dragoman.cli.check.results import Results
-from dragoman.model.parameters import COMMON_KEYS
+from dragoman.model.claims.parameters import COMMON_KEYS
 from dragoman_allocator.decode import decode
 from dragoman_allocator.objects import Pod
 from dragoman_allocator.objects.pods import PodClaim, PodSpec

@@ -8,8 +8,8 @@ from dataclasses import dataclass
 from typing import Final
 
 from dragoman.cli.check.parameters import Plugins, key_of, request_errors, required_values
-from dragoman.model.claims import OpaqueConfig, base_request
-from dragoman.model.parameters import Kind, covers, merge
+from dragoman.model.claims.claim import OpaqueConfig, base_request
+from dragoman.model.claims.parameters import Kind, covers, merge
 from dragoman.schema.types import below
 from dragoman_allocator.objects import ClaimDevices, DeviceSelector, DeviceSubRequest, ExactRequest
 from dragoman_hookspecs import Fault, JsonObject

@@ -9,7 +9,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
-from dragoman.model.claims import ClaimRef, PreparedDevice
+from dragoman.model.claims.claim import ClaimRef, PreparedDevice
 
 
 @dataclass(slots=True, kw_only=True)

@@ -9,7 +9,7 @@ from typing import Any, Final
 
 import grpc
 
-from dragoman.model.claims import ClaimRef, PreparedDevice
+from dragoman.model.claims.claim import ClaimRef, PreparedDevice
 from dragoman_testkit.sandbox.kubelet.cache import ClaimCache, Entry
 from dragoman_testkit.sandbox.kubelet.drivers import Drivers, Instance
 from dragoman_testkit.sandbox.kubelet.pods import ClaimReader, PodSpec, PrepareFailed, Timings, UnprepareFailed

@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import Any
 
 from dragoman.aio.clock import Clock
-from dragoman.model.claims import PreparedDevice, base_request
+from dragoman.model.claims.claim import PreparedDevice, base_request
 from dragoman_testkit.sandbox.kubelet.claims import Claims
 from dragoman_testkit.sandbox.kubelet.drivers import Drivers
 from dragoman_testkit.sandbox.kubelet.health import Device, HealthCache

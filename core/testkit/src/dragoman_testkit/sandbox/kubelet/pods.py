@@ -6,7 +6,7 @@ from collections.abc import Awaitable, Callable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from dragoman.model.claims import ClaimRef
+from dragoman.model.claims.claim import ClaimRef
 
 ClaimReader = Callable[[str, str], Awaitable[Mapping[str, Any] | None]]
 """Reads a ResourceClaim's JSON by namespace and name; None if there is none."""

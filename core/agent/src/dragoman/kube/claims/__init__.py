@@ -1,0 +1,1 @@
+"""Reads ResourceClaims and writes their device status."""

@@ -1,0 +1,189 @@
+"""The claims that the pods of this node name."""
+
+from __future__ import annotations
+
+import asyncio
+from collections import ChainMap
+from collections.abc import Iterator
+from typing import TypeAlias
+
+import msgspec
+from loguru import logger
+
+from dragoman.aio.clock import Clock
+from dragoman.kube.claims.reader import ClaimReader
+from dragoman.kube.client.decoding import read
+from dragoman.kube.client.errors import ApiError, ServerUnavailable
+from dragoman.kube.client.reflector import Position, Reflector
+from dragoman.kube.client.rest import KubeClient, decode
+from dragoman.kube.client.retry import with_retries
+from dragoman.kube.client.watch import WatchEvent, watch_query
+from dragoman.model.claims.claim import Claim, NodeClaimsRead
+from dragoman.model.claims.sandboxes import Sandbox
+from dragoman.model.errors import ClaimNotFound, Refused, Unavailable
+from dragoman_hookspecs import api_path, field_selector
+
+_PODS = "/api/v1/pods"
+_POD_TIMEOUT = 5.0
+_FORBIDDEN_RETRY = 300.0
+
+Name: TypeAlias = tuple[str, str]
+"""Namespace and name of a claim."""
+
+
+class PodClaim(msgspec.Struct, rename="camel"):
+    """An entry of ``spec.resourceClaims`` or ``status.resourceClaimStatuses``; that of a template has no claim name."""
+
+    resource_claim_name: str | None = None
+
+
+class Spec(msgspec.Struct, rename="camel"):
+    """``spec``."""
+
+    resource_claims: list[PodClaim] | None = None
+
+
+class Status(msgspec.Struct, rename="camel"):
+    """``status``."""
+
+    resource_claim_statuses: list[PodClaim] | None = None
+    extended_resource_claim_status: PodClaim | None = None
+
+
+class Meta(msgspec.Struct):
+    """``metadata``."""
+
+    namespace: str = ""
+    uid: str = ""
+
+
+class Pod(msgspec.Struct):
+    """The fields of a pod that name claims."""
+
+    metadata: Meta = msgspec.field(default_factory=Meta)
+    spec: Spec = msgspec.field(default_factory=Spec)
+    status: Status = msgspec.field(default_factory=Status)
+
+    @property
+    def claims_resolved(self) -> bool:
+        """Whether the claim of every template has its name. From then on, ``claims`` no longer changes."""
+        templates = [entry for entry in self.spec.resource_claims or () if not entry.resource_claim_name]
+        return len(templates) <= len(self.status.resource_claim_statuses or ())
+
+    def claims(self) -> Iterator[Name]:
+        """Yield the pod's claims: named directly, generated from templates, and generated for extended resources."""
+        entries = [*(self.spec.resource_claims or ()), *(self.status.resource_claim_statuses or ())]
+        if self.status.extended_resource_claim_status is not None:
+            entries.append(self.status.extended_resource_claim_status)
+        for entry in entries:
+            if entry.resource_claim_name:
+                yield self.metadata.namespace, entry.resource_claim_name
+
+
+class ListMeta(msgspec.Struct, rename={"continue_": "continue"}):
+    """``metadata`` of a list."""
+
+    continue_: str | None = None
+
+
+class PodList(msgspec.Struct):
+    """One page of pods."""
+
+    metadata: ListMeta = msgspec.field(default_factory=ListMeta)
+    items: list[Pod] | None = None
+
+
+class NodeClaimReader:
+    """Implements ``NodeClaims``: one list of pods by node name, then one read for each claim.
+
+    ``page``: how many pods are listed with one request.
+    """
+
+    def __init__(self, client: KubeClient, claims: ClaimReader, clock: Clock, *, node: str, page: int = 500) -> None:
+        self._client = client
+        self._claims = claims
+        self._clock = clock
+        self._node = node
+        self._size = page
+        self._watched: ChainMap[str, set[str]] = ChainMap({}, {})
+        """Claim names by pod UID, from the present watch and the one before, which covers the time between them."""
+
+    async def watch_pods(self) -> None:
+        """Follow the node's pods until cancelled. A watch that is open keeps working while requests are slow."""
+
+        async def position() -> Position:
+            if self._watched.maps[0]:
+                self._watched = ChainMap({}, self._watched.maps[0])
+            # From version 0, a watch begins with an event for each pod that exists.
+            return _PODS, watch_query("0") | {"fieldSelector": field_selector({"spec.nodeName": self._node})}
+
+        def on_event(event: WatchEvent) -> None:
+            pod = read(event.object, Pod)
+            if event.type == "DELETED":
+                self._watched.pop(pod.metadata.uid, None)
+            elif pod.claims_resolved:
+                self._watched[pod.metadata.uid] = {name for _, name in pod.claims()}
+
+        reflector = Reflector(self._client, self._clock, "pods", position=position, on_event=on_event, final={403})
+        while True:
+            try:
+                await reflector.run()
+            except ApiError as error:  # older RBAC rules allow only list
+                logger.debug("each pod is looked up with a request: {}", error)
+                await self._clock.sleep(_FORBIDDEN_RETRY)
+
+    async def of_node(self) -> NodeClaimsRead:
+        """Read the claims of all pods on the node, including finished pods, whose devices may not be freed yet.
+
+        Deleted claims are skipped. Raises ``Unavailable``, or ``Refused`` if listing pods is forbidden.
+        """
+        found = await asyncio.gather(*map(self._read, await self._names()))
+        return NodeClaimsRead(
+            claims=tuple(each for each in found if isinstance(each, Claim)),
+            unreadable=tuple(each for each in found if isinstance(each, str)),
+        )
+
+    async def of_pod(self, sandbox: Sandbox) -> set[str] | None:
+        """Return the names of one pod's claims; None if it is gone. Raises ``Unavailable`` or ``Refused``."""
+        if (names := self._watched.get(sandbox.pod_uid)) is not None:
+            return names
+        # A list by name is as cheap as a get, and needs no further RBAC verb.
+        path = api_path("/api/v1/namespaces", sandbox.pod_namespace, "pods")
+        query = {"fieldSelector": field_selector({"spec.nodeName": self._node, "metadata.name": sandbox.pod_name})}
+        try:
+            async with asyncio.timeout(_POD_TIMEOUT):
+                page = await self._page(query, path)
+        except TimeoutError:
+            raise Unavailable(f"the API server did not answer within {_POD_TIMEOUT:g} s") from None
+        pod = next((pod for pod in page.items or () if pod.metadata.uid == sandbox.pod_uid), None)
+        return None if pod is None else {name for _, name in pod.claims()}
+
+    async def _read(self, name: Name) -> Claim | str | None:
+        try:
+            return await self._claims.find(*name)
+        except ClaimNotFound:
+            return None
+        except Unavailable as error:
+            return f"claim {'/'.join(name)} cannot be read: {error}"
+
+    async def _names(self) -> list[Name]:
+        names: dict[Name, None] = {}
+        query = {"fieldSelector": field_selector({"spec.nodeName": self._node}), "limit": str(self._size)}
+        while True:
+            page = await self._page(query)
+            for pod in page.items or ():
+                names.update(dict.fromkeys(pod.claims()))
+            if not page.metadata.continue_:
+                return list(names)
+            query = {**query, "continue": page.metadata.continue_}
+
+    async def _page(self, query: dict[str, str], path: str = _PODS) -> PodList:
+        try:
+            body = await with_retries(self._clock, lambda: self._client.get(path, query))
+        except ApiError as error:
+            what = f"the pods of node {self._node} cannot be listed: {error.message}"
+            if error.status == 403:
+                raise Refused(f"{what}; allow list on pods to the agent's account") from error
+            # Includes 410, after which the caller lists again.
+            raise ServerUnavailable(what, status=error.status) from error
+        return decode(path, body, PodList)

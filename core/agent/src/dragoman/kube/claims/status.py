@@ -1,0 +1,172 @@
+"""Writes this driver's entries of ``status.devices`` with server-side apply."""
+
+from __future__ import annotations
+
+import functools
+import re
+from http import HTTPStatus
+
+from loguru import logger
+
+from dragoman.aio.clock import Clock
+from dragoman.kube.claims.reader import ClaimObject, claim_path, get_claim
+from dragoman.kube.claims.status_json import entry_json
+from dragoman.kube.claims.status_protobuf import FallbackClaims, is_allocation_change, put_status
+from dragoman.kube.client.errors import REPLACED, ApiError, ServerUnavailable, replacement
+from dragoman.kube.client.rest import APPLY_PATCH, KubeClient, decode
+from dragoman.kube.client.times import timestamp
+from dragoman.kube.client.versions import Api, Versions
+from dragoman.kube.conditions import TransitionTimes, entry_key
+from dragoman.model.claims.claim import ClaimRef
+from dragoman.model.claims.status import ClaimStatus, DeviceStatus
+from dragoman.model.errors import NotKept, Refused
+from dragoman_hookspecs import JsonObject
+
+GATE = "DRAResourceClaimDeviceStatus"
+_ENTRY = re.compile(r"status\.devices\[\d+\]")
+"""The field of the cause for an entry whose device is not allocated; other errors name a part of the entry."""
+
+_NODES_OWN = "associated-node:patch and associated-node:update"
+_BOUND = "and a token that is bound to the node (arbitrary-node:… without one, or where the device is not local)"
+
+_FINAL = (HTTPStatus.BAD_REQUEST, HTTPStatus.REQUEST_ENTITY_TOO_LARGE, HTTPStatus.UNPROCESSABLE_ENTITY)
+"""Statuses that reject the content. All others may be transient."""
+
+
+class StatusWriter:
+    """Implements ``ClaimStatusSink``. The caller must not write one claim concurrently.
+
+    ``warning`` is set while the server drops device status. Nothing is written until ``Versions`` sees a new server.
+    """
+
+    def __init__(
+        self, client: KubeClient, versions: Versions, clock: Clock, times: TransitionTimes, *, driver: str
+    ) -> None:
+        self._client = client
+        self._versions = versions
+        self._clock = clock
+        self._times = times
+        self._driver = driver
+        self._gate_off: int | None = None
+        self._put: int | None = None
+        self._fallback = FallbackClaims()
+        self.warning = ""
+
+    async def write(self, status: ClaimStatus) -> None:
+        """Replace this driver's entries. Deleted or recreated claims and deallocated devices are skipped.
+
+        Raises ``Refused`` for invalid content, ``NotKept`` if the server drops it, and otherwise ``Unavailable``. That
+        includes a 403: RBAC can be fixed, and a server that just started has not loaded it.
+        """
+        try:
+            await self._versions.call(functools.partial(self._write, status=status))
+        except ApiError as error:
+            if not self._gone(error):
+                raise self._refused(status.claim, error) from error
+            self._times.forget(status.claim.uid)
+
+    async def _write(self, api: Api, status: ClaimStatus) -> None:
+        if self._gate_off == api.epoch:
+            raise NotKept(self.warning)
+        claim = status.claim
+        if status.devices and not self._times.knows(claim.uid):
+            await self._learn(api, claim)
+        devices = status.devices
+        try:
+            answer = await self._send(api, claim, devices)
+        except ApiError as error:
+            if not any(c.reason == "FieldValueInvalid" and _ENTRY.fullmatch(c.field) for c in error.causes):
+                raise
+            devices = await self._still_allocated(api, status)
+            answer = await self._send(api, claim, devices)
+        self._after(api, claim, devices, answer)
+
+    async def _send(self, api: Api, claim: ClaimRef, devices: tuple[DeviceStatus, ...]) -> ClaimObject:
+        entries = [self._entry(claim, device) for device in devices]
+        if self._put != api.epoch and claim.uid not in self._fallback:
+            try:
+                return await self._apply(api, claim, entries)
+            except (ApiError, ServerUnavailable) as error:
+                if error.status == HTTPStatus.INTERNAL_SERVER_ERROR and api.server < (1, 34):
+                    # They may fail to apply an entry without the optional key shareID, and report no cause.
+                    self._put = api.epoch
+                elif is_allocation_change(error):
+                    self._fallback.add(claim.uid)
+                else:
+                    raise
+        return await put_status(self._client, api, claim, self._driver, entries)
+
+    async def _apply(self, api: Api, claim: ClaimRef, entries: list[JsonObject]) -> ClaimObject:
+        path = f"{claim_path(api, claim)}/status"
+        body = {
+            "apiVersion": api.api_version,
+            "kind": "ResourceClaim",
+            "metadata": {"name": claim.name, "namespace": claim.namespace, "uid": claim.uid},
+            "status": {"devices": entries} if entries else {},
+        }
+        query = {"fieldManager": self._driver, "force": "true"}
+        try:
+            raw = await self._client.request("PATCH", path, query=query, body=body, content_type=APPLY_PATCH)
+        except ApiError as error:
+            if error.status != HTTPStatus.CONFLICT:
+                raise
+            # Either the UID precondition failed, or the server ran out of retries against other writers.
+            await self._learn(api, claim)
+            raise ServerUnavailable(f"conflicting writes to {claim}: {error.message}", status=error.status) from error
+        return decode(path, raw, ClaimObject)
+
+    def _entry(self, claim: ClaimRef, device: DeviceStatus) -> JsonObject:
+        now = timestamp(self._clock)
+        key = device.driver, device.pool, device.device, device.share_id or ""
+        times = {c.type: self._times.time_of(claim.uid, key, c.type, c.status, now) for c in device.conditions}
+        return entry_json(device, times)
+
+    async def _learn(self, api: Api, claim: ClaimRef) -> None:
+        found = await get_claim(self._client, api, claim)
+        if found.metadata.uid != claim.uid:
+            raise replacement(claim)
+        self._times.learn(claim.uid, (found.status.devices if found.status else None) or ())
+
+    async def _still_allocated(self, api: Api, status: ClaimStatus) -> tuple[DeviceStatus, ...]:
+        found = await get_claim(self._client, api, status.claim)
+        if found.metadata.uid != status.claim.uid:
+            raise replacement(status.claim)
+        has = {(r.driver, r.pool, r.device, r.share_id or "") for r in found.allocated() or ()}
+        return tuple(d for d in status.devices if (d.driver, d.pool, d.device, d.share_id or "") in has)
+
+    def _after(self, api: Api, claim: ClaimRef, devices: tuple[DeviceStatus, ...], answer: ClaimObject) -> None:
+        entries = (answer.status.devices if answer.status else None) or []
+        if not devices:
+            self._times.forget(claim.uid)
+            return
+        self._times.learn(claim.uid, entries)
+        sent = {(d.driver, d.pool, d.device, d.share_id or "") for d in devices}
+        self.warning = ""
+        if sent.isdisjoint(map(entry_key, entries)):
+            self._gate_off = api.epoch
+            self.warning = (
+                f"the API server drops the device status of {claim}: feature gate {GATE} is off there; "
+                "no device status is written until the API server is restarted or upgraded"
+            )
+            logger.bind(claim=claim.label).warning(self.warning)
+            raise NotKept(self.warning)
+
+    def _gone(self, error: ApiError) -> bool:
+        replaced = error.status == 422 and any(cause.field == "metadata.uid" for cause in error.causes)
+        return replaced or error.reason == REPLACED or (error.status == 404 and not error.not_served)
+
+    def _refused(self, claim: ClaimRef, error: ApiError) -> Refused | ServerUnavailable:
+        what = f"the status of {claim} was refused"
+        if error.status == 403:
+            need = "get on resourceclaims, and patch and update on resourceclaims/status (resource.k8s.io)"
+            return ServerUnavailable(f"{what}: {error.message}; the agent's account needs {need}", status=403)
+        for cause in error.causes:
+            if cause.reason == "FieldValueForbidden" and cause.field == "status.devices":
+                need = f"{_NODES_OWN} on resourceclaims/driver (resource.k8s.io) for the resource name {self._driver}"
+                text = f"{what}: {cause.message}; the agent's account needs the verbs {need}, {_BOUND}"
+                return ServerUnavailable(text, status=error.status)
+        if error.status not in _FINAL:
+            # A rejected token, or a server of another version behind the same address.
+            return ServerUnavailable(f"{what}: {error}", status=error.status)
+        causes = ", ".join(map(str, error.causes)) or error.message
+        return Refused(f"{what}: {causes}")

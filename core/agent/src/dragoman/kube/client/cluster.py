@@ -1,0 +1,108 @@
+"""The blocking API access that plugins get, on top of the asynchronous client."""
+
+from __future__ import annotations
+
+import asyncio
+import queue
+import threading
+from collections.abc import Callable, Coroutine, Sequence
+from concurrent.futures import Future
+from typing import Any, Final, TypeVar
+
+from dragoman.aio.clock import Clock
+from dragoman.aio.timeouts import DEFAULT_WAIT, WaitPolicy
+from dragoman.kube.client.collection import follow, read_all
+from dragoman.kube.client.errors import ApiError, ServerUnavailable
+from dragoman.kube.client.rest import APPLY_PATCH, KubeClient, decode
+from dragoman_hookspecs import JsonObject
+
+_T = TypeVar("_T")
+_POLL_SECONDS: Final = 0.2
+"""Seconds between checks of a watch's stop event."""
+
+
+class KubeCluster:
+    """Implements ``dragoman_hookspecs.Cluster`` from any thread but that of the loop. ``manager`` names field managers.
+
+    ``wait_policy`` reports slow requests. Raises ``ServerUnavailable`` once the loop has ended.
+    """
+
+    def __init__(
+        self,
+        client: KubeClient,
+        clock: Clock,
+        loop: asyncio.AbstractEventLoop,
+        *,
+        manager: str,
+        wait_policy: WaitPolicy = DEFAULT_WAIT,
+    ) -> None:
+        self._client = client
+        self._clock = clock
+        self._loop = loop
+        self._manager = manager
+        self._wait_policy = wait_policy
+
+    def get(self, path: str) -> JsonObject:
+        """Read one object."""
+        return self._object(path, self._client.get(path))
+
+    def list(self, path: str) -> Sequence[JsonObject]:
+        """Read all objects of a collection, page by page."""
+        items, _ = self._result(path, read_all(self._client, path))
+        return items
+
+    def watch(self, path: str, changed: Callable[[str, JsonObject], None], stopped: threading.Event) -> None:
+        """Follow a collection until ``stopped``; ``changed`` is called in the caller's thread."""
+        events: queue.SimpleQueue[tuple[str, JsonObject]] = queue.SimpleQueue()
+        work = follow(self._client, self._clock, path, lambda type_, item: events.put((type_, item)))
+        watching = self._submit(work)
+        try:
+            while not stopped.is_set():
+                try:
+                    event = events.get(timeout=_POLL_SECONDS)
+                except queue.Empty:
+                    if watching.done():
+                        watching.result()
+                    continue
+                changed(*event)
+        finally:
+            watching.cancel()
+
+    def apply(self, path: str, body: JsonObject) -> JsonObject:
+        """Server-side apply."""
+        query = {"fieldManager": self._manager, "force": "true"}
+        return self._object(path, self._client.request("PATCH", path, query=query, body=body, content_type=APPLY_PATCH))
+
+    def create(self, path: str, body: JsonObject) -> JsonObject:
+        """Create an object in a collection."""
+        return self._object(path, self._client.request("POST", path, query={"fieldManager": self._manager}, body=body))
+
+    def update(self, path: str, body: JsonObject) -> JsonObject:
+        """Replace an object or its status."""
+        return self._object(path, self._client.request("PUT", path, query={"fieldManager": self._manager}, body=body))
+
+    def delete(self, path: str, *, uid: str | None = None) -> None:
+        """Delete an object. A missing object is not an error."""
+        body: JsonObject = {"apiVersion": "v1", "kind": "DeleteOptions"}
+        if uid is not None:
+            body["preconditions"] = {"uid": uid}
+        try:
+            self._result(path, self._client.request("DELETE", path, body=body))
+        except ApiError as error:
+            if error.status != 404:
+                raise
+
+    def _object(self, path: str, request: Coroutine[Any, Any, bytes]) -> JsonObject:
+        return decode(path, self._result(path, request), dict[str, Any])
+
+    def _result(self, path: str, work: Coroutine[Any, Any, _T]) -> _T:
+        reported = self._wait_policy.wait(f"the API server to answer about {path}", work)
+        return self._submit(reported, work).result()
+
+    def _submit(self, work: Coroutine[Any, Any, _T], *within: Coroutine[Any, Any, _T]) -> Future[_T]:
+        try:
+            return asyncio.run_coroutine_threadsafe(work, self._loop)
+        except RuntimeError as error:
+            for each in (work, *within):
+                each.close()
+            raise ServerUnavailable("the connection to the API server was closed") from error

@@ -1,0 +1,88 @@
+"""The list-and-watch loop, like client-go's reflector."""
+
+from __future__ import annotations
+
+import random
+from collections.abc import Awaitable, Callable, Container, Mapping
+from typing import Final, TypeAlias
+
+import msgspec
+from loguru import logger
+
+from dragoman.aio.backoff import Backoff
+from dragoman.aio.clock import Clock
+from dragoman.kube.client.errors import ApiError, ServerUnavailable
+from dragoman.kube.client.rest import KubeClient
+from dragoman.kube.client.watch import IDLE_TIMEOUT, WatchEvent
+from dragoman_hookspecs import DragomanError
+
+_FIRST_DELAY: Final = 1.0
+"""Seconds before the next watch, doubled after each failure. Jitter spreads the reconnects of all nodes."""
+_MAX_DELAY: Final = 30.0
+MAX_DELAY_UNREACHABLE: Final = 5.0
+"""The longest delay while no API server is reachable. It bounds how late its return is noticed."""
+
+Position: TypeAlias = tuple[str, Mapping[str, str]]
+"""Path and parameters of a watch."""
+
+
+class Reflector:
+    """Calls ``position``, which lists the collection, then watches from there, and repeats when the watch ends.
+
+    ``on_event`` gets every event except bookmarks. ``on_end`` is called after each watch or failure. ``what`` names
+    the collection in the log. ``idle_timeout`` is in seconds. A status in ``final`` ends the loop.
+    """
+
+    def __init__(
+        self,
+        client: KubeClient,
+        clock: Clock,
+        what: str,
+        *,
+        position: Callable[[], Awaitable[Position]],
+        on_event: Callable[[WatchEvent], None],
+        idle_timeout: float = IDLE_TIMEOUT,
+        on_end: Callable[[], None] = lambda: None,
+        final: Container[int] = (),
+    ) -> None:
+        self._client = client
+        self._clock = clock
+        self._what = what
+        self._position = position
+        self._on_event = on_event
+        self._idle_timeout = idle_timeout
+        self._on_end = on_end
+        self._final = final
+        self._backoff = Backoff(_FIRST_DELAY, _MAX_DELAY)
+
+    async def run(self) -> None:
+        """Run until cancelled. Raises ``ApiError`` for a status in ``final``."""
+        while True:
+            longest = _MAX_DELAY
+            try:
+                await self._watch(*await self._position())
+                self._backoff.reset()
+            except (DragomanError, msgspec.DecodeError) as error:
+                self._handle_error(error)
+                if isinstance(error, ServerUnavailable) and error.status is None:
+                    longest = MAX_DELAY_UNREACHABLE
+            except Exception:  # noqa: BLE001 - without the watch, slices that a kubelet wiped would never return
+                logger.exception("the watch of {} failed; restarting it", self._what)
+            self._on_end()
+            delay = min(self._backoff.next(), longest)
+            await self._clock.sleep(delay * random.uniform(0.5, 1.0))  # noqa: S311 - jitter
+
+    def _handle_error(self, error: Exception) -> None:
+        status = error.status if isinstance(error, ApiError) else None
+        if status in self._final:
+            raise error
+        if status == 410:
+            self._backoff.reset()  # An expired resourceVersion is routine.
+        logger.log("DEBUG" if status == 410 else "WARNING", "the watch of {} was interrupted: {}", self._what, error)
+
+    async def _watch(self, path: str, query: Mapping[str, str]) -> None:
+        async with self._client.watch(path, query, idle_timeout=self._idle_timeout) as events:
+            async for event in events:
+                self._backoff.reset()
+                if event.type != "BOOKMARK":
+                    self._on_event(event)

@@ -1,0 +1,172 @@
+"""One shared connection to the API server: raw JSON in and out, blocking calls in a few daemon threads."""
+
+from __future__ import annotations
+
+import asyncio
+import json
+import re
+import threading
+from collections.abc import Mapping
+from functools import partial
+from types import TracebackType
+from typing import Any, Self, TypeVar
+from urllib.parse import unquote, urlencode
+
+import msgspec
+from urllib3 import Timeout
+from urllib3.exceptions import HTTPError, ProtocolError
+
+from dragoman.aio.threads import DaemonThreads
+from dragoman.kube.client.access import Access, open_transport
+from dragoman.kube.client.decoding import read
+from dragoman.kube.client.errors import AccessError, ServerUnavailable
+from dragoman.kube.client.transport import Transport
+from dragoman.kube.client.watch import WatchStream
+from dragoman_hookspecs import ApiRefused
+
+JSON = "application/json"
+MERGE_PATCH = "application/merge-patch+json"
+APPLY_PATCH = "application/apply-patch+yaml"
+
+_CONNECT_SECONDS = 5.0
+_DISCOVERY = re.compile(r"/(?:version/|api/(?:[^/.]+/)?|apis/(?:\w[^/]*/){0,2})?")
+"""Paths that may end in a slash. Any other has lost its name, and would address the whole collection."""
+
+T = TypeVar("T")
+
+
+class KubeClient:
+    """An asynchronous client for raw API requests. Call ``connect`` first.
+
+    ``requests`` counts the requests sent. ``timeout`` limits each in seconds, including the wait for a thread. A
+    request raises ``ApiError`` if it is rejected, and ``ServerUnavailable`` if a retry may help.
+    """
+
+    def __init__(self, access: Access, *, timeout: float = 10.0, threads: int = 8) -> None:
+        self._access = access
+        self._transport: Transport | None = None
+        self._timeout = timeout
+        self._connections = threads
+        self._threads = DaemonThreads("kube", threads)
+        self._streams: set[WatchStream] = set()
+        self._lock = threading.Lock()
+        self._closed = False
+        self.requests = 0
+
+    async def connect(self) -> None:
+        """Find the API server and load the credentials. Raises ``Refused`` without a usable configuration."""
+        self._transport = await open_transport(self._access, connections=self._connections)
+
+    @property
+    def peer(self) -> tuple[str, int]:
+        """The host and port that connections go to: those of the server, or of its proxy."""
+        assert self._transport is not None, "connect() comes first"
+        return self._transport.peer
+
+    async def __aenter__(self) -> Self:
+        await self.connect()
+        return self
+
+    async def __aexit__(
+        self, kind: type[BaseException] | None, error: BaseException | None, trace: TracebackType | None
+    ) -> None:
+        await self.aclose()
+
+    async def aclose(self) -> None:
+        """Stop watches and threads and close idle connections, without waiting for running requests."""
+        self._closed = True
+        for stream in tuple(self._streams):
+            stream.stop()
+        self._threads.close()
+        if self._transport is not None:
+            self._transport.close()
+
+    async def get(self, path: str, query: Mapping[str, str] | None = None) -> bytes:
+        """Send a GET. It is repeated once if the server had closed the keep-alive connection."""
+        return await self.request("GET", path, query=query)
+
+    async def request(
+        self,
+        method: str,
+        path: str,
+        *,
+        query: Mapping[str, str] | None = None,
+        body: Mapping[str, Any] | bytes | None = None,
+        content_type: str = JSON,
+        accept: str = JSON,
+    ) -> bytes:
+        """Send one request and return the response body."""
+        if self._closed:
+            raise ServerUnavailable(f"{method} {path}: the connection to the API server was closed")
+        timeout = Timeout(connect=min(_CONNECT_SECONDS, self._timeout), read=self._timeout)
+        what = f"{method} {path}"
+        headers = {"Accept": accept} | ({} if body is None else {"Content-Type": content_type})
+
+        def call() -> bytes:
+            encoded = json.dumps(body, default=dict).encode() if isinstance(body, Mapping) else body
+            return _read(what, self._send(method, path, query, headers, encoded, timeout))
+
+        try:
+            async with asyncio.timeout(self._timeout + _CONNECT_SECONDS):
+                return await self._threads.run(call)
+        except TimeoutError as error:
+            raise ServerUnavailable(f"{what}: no answer within {self._timeout:g} s") from error
+
+    def watch(self, path: str, query: Mapping[str, str], *, idle_timeout: float) -> WatchStream:
+        """Return a watch to iterate over within ``async with``. It fails after ``idle_timeout`` idle seconds."""
+        timeout = Timeout(connect=_CONNECT_SECONDS, read=idle_timeout)
+        connect = partial(self._send, "GET", path, query, {"Accept": JSON}, None, timeout)
+        return WatchStream(f"watch {path}", connect, self._streams)
+
+    def _send(
+        self,
+        method: str,
+        path: str,
+        query: Mapping[str, str] | None,
+        headers: Mapping[str, str],
+        body: bytes | None,
+        timeout: Timeout,
+    ) -> Any:
+        """Block until the response headers arrive, and return the urllib3 response with its body unread."""
+        assert self._transport is not None, "connect() comes first"
+        _check_path(method, path)
+        target = f"{path}{'&' if '?' in path else '?'}{urlencode(query)}" if query else path
+        tries = 2 if method == "GET" else 1
+        while True:
+            tries -= 1
+            with self._lock:
+                self.requests += 1
+            try:
+                return self._transport.send(method, target, headers, body, timeout)
+            except ProtocolError as error:
+                if not tries:
+                    raise ServerUnavailable(f"{method} {path}: the connection broke: {error}") from error
+            except (HTTPError, OSError) as error:
+                raise ServerUnavailable(f"{method} {path}: the API server cannot be reached: {error}") from error
+            except AccessError as error:
+                why = f"the credentials were rejected and cannot be renewed: {error}"
+                raise ServerUnavailable(f"{method} {path}: {why}", status=401) from None
+
+
+def _check_path(method: str, target: str) -> None:
+    """Refuse a path that a plugin joined without ``api_path``, if a name in it would change what it addresses."""
+    path = target.partition("?")[0]
+    first, *segments = map(unquote, (path.removesuffix("/") if _DISCOVERY.fullmatch(path) else path).split("/"))
+    if first or "#" in target or any(each in ("", ".", "..") or "/" in each or "%" in each for each in segments):
+        why = "a name in it is empty, '.' or '..', or has '/', '%' or '#'; build it with api_path"
+        raise ApiRefused(f"{method} {target!r} was not sent: {why}", status=400)
+
+
+def _read(what: str, response: Any) -> bytes:
+    try:
+        return response.data or b""
+    except (HTTPError, OSError) as error:
+        raise ServerUnavailable(f"{what}: the response was truncated: {error}") from error
+
+
+def decode(what: str, body: bytes, kind: type[T]) -> T:
+    """Decode a response. Raises ``ServerUnavailable`` if it is not the expected JSON."""
+    try:
+        return read(body, kind)
+    except msgspec.DecodeError as error:
+        raise ServerUnavailable(f"{what}: the response cannot be read: {error}") from error

@@ -1,0 +1,128 @@
+"""One watch request: a daemon thread reads the stream and passes its events to asyncio."""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import random
+import threading
+from collections.abc import AsyncIterator, Callable, Iterator
+from types import TracebackType
+from typing import Any, Self
+
+import msgspec
+from urllib3.exceptions import HTTPError
+
+from dragoman.kube.client.decoding import read
+from dragoman.kube.client.errors import ServerUnavailable, event_failure
+from dragoman_hookspecs import DragomanError
+
+PERIOD = (300, 600)
+"""Range of seconds after which the server ends a watch. The list that follows repairs anything missed."""
+IDLE_TIMEOUT = PERIOD[1] + 60.0
+"""Seconds without data before a watch counts as dead. It exceeds the period because bookmarks are optional; TCP
+keepalive finds a dead peer much sooner."""
+
+
+def watch_query(version: str) -> dict[str, str]:
+    """Return the parameters of a watch that begins after this version of a list."""
+    return {
+        "watch": "true",
+        "resourceVersion": version,
+        "allowWatchBookmarks": "true",
+        "timeoutSeconds": str(random.randint(*PERIOD)),  # noqa: S311 - jitter
+    }
+
+
+class WatchEvent(msgspec.Struct, frozen=True):
+    """One event; ``type`` is ADDED, MODIFIED, DELETED or BOOKMARK."""
+
+    type: str
+    object: msgspec.Raw
+
+
+class WatchStream:
+    """The events of one watch request, until the server ends it or ``stop`` is called.
+
+    Iterating raises ``ApiError`` (including 410) or ``ServerUnavailable``.
+    """
+
+    def __init__(self, what: str, connect: Callable[[], Any], running: set[WatchStream]) -> None:
+        self._what = what
+        self._connect = connect
+        self._running = running
+        self._items: asyncio.Queue[WatchEvent | DragomanError | None] = asyncio.Queue()
+        self._loop = asyncio.get_running_loop()
+        self._lock = threading.Lock()
+        self._response: Any = None
+        self._stopped = False
+
+    async def __aenter__(self) -> Self:
+        self._running.add(self)
+        threading.Thread(target=self._follow, name="kube-watch", daemon=True).start()
+        return self
+
+    async def __aexit__(
+        self, kind: type[BaseException] | None, error: BaseException | None, trace: TracebackType | None
+    ) -> None:
+        self.stop()
+
+    async def __aiter__(self) -> AsyncIterator[WatchEvent]:
+        while (item := await self._items.get()) is not None:
+            if isinstance(item, DragomanError):
+                raise item
+            yield item
+
+    def stop(self) -> None:
+        """End the watch; the thread closes the connection."""
+        self._running.discard(self)
+        with self._lock:
+            if self._response is not None and not self._stopped:
+                # The stream may have ended by itself; then there is nothing to wake.
+                with contextlib.suppress(Exception):
+                    self._response.shutdown()
+            self._stopped = True
+        self._deliver(None)
+
+    def _follow(self) -> None:
+        # However this thread exits, the consumer must be woken.
+        end: DragomanError | None = ServerUnavailable(f"{self._what}: the stream broke")
+        try:
+            for event in self._events():
+                self._deliver(event)
+            end = None
+        except DragomanError as error:
+            end = error
+        except (HTTPError, OSError, msgspec.DecodeError) as error:
+            end = ServerUnavailable(f"{self._what}: the stream broke: {error}")
+        finally:
+            self._deliver(end)
+
+    def _events(self) -> Iterator[WatchEvent]:
+        response = self._connect()
+        try:
+            with self._lock:
+                self._response = response
+                stopped = self._stopped
+            for line in () if stopped else _lines(response):
+                event = read(line, WatchEvent)
+                if event.type == "ERROR":
+                    raise event_failure(self._what, bytes(event.object))
+                yield event
+        finally:
+            with self._lock:
+                self._stopped = True
+                # Not released to the pool: the stream may be unread, and another request must not wait behind it.
+                response.close()
+
+    def _deliver(self, item: WatchEvent | DragomanError | None) -> None:
+        # The event loop may be closed already.
+        with contextlib.suppress(RuntimeError):
+            self._loop.call_soon_threadsafe(self._items.put_nowait, item)
+
+
+def _lines(response: Any) -> Iterator[bytes]:
+    rest = b""
+    while chunk := response.read1(1 << 16):
+        *lines, rest = (rest + chunk).split(b"\n")
+        yield from (line for line in lines if line.strip())

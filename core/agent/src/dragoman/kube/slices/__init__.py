@@ -1,0 +1,1 @@
+"""Publishes the ResourceSlices of this node."""

@@ -1,0 +1,173 @@
+"""The desired content of a pool's slices, adjusted to what the API server accepts."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection, Iterator, Sequence
+from dataclasses import dataclass, field
+
+from dragoman.kube.client.errors import ApiError, Cause
+from dragoman.kube.client.versions import Api
+from dragoman.kube.slices import legacy as slice_legacy
+from dragoman.kube.slices.compare import comparable, dropped, flat, within
+from dragoman.kube.slices.encoding import LIST_MEMBERS, content_json
+from dragoman.kube.slices.plan import StoredSlice
+from dragoman.model.slices.slice import PoolSpec, SliceSpec
+from dragoman_hookspecs import JsonObject
+
+_LIST_GATE = "DRAListTypeAttributes"
+_DEVICE_PATH = re.compile(r"^spec\.devices\[(\d+)\]")
+_HEAD = ("driver", "nodeName", "pool")
+
+
+@dataclass(slots=True)
+class ServerBehaviour:
+    """What a server does to our slices: (sent form, stored form) by index, and whether it drops list attributes."""
+
+    epoch: int = 0
+    adopted: dict[int, tuple[JsonObject, JsonObject]] = field(default_factory=dict)
+    lists_off: bool = False
+
+
+class DesiredSlices:
+    """The desired content by slice index, for the current server.
+
+    A server with a feature gate off stores less than was sent. That stored form counts as equal while the desired
+    content stays the same, so the slice is not rewritten forever. ``previous`` carries this knowledge over.
+    """
+
+    def __init__(self, pool: PoolSpec, previous: DesiredSlices | None = None) -> None:
+        self.pool = pool
+        self._api: Api | None = None
+        self._contents: dict[int, JsonObject] = {}
+        self._forms: dict[int, JsonObject] = {}
+        self.behaviour: ServerBehaviour = previous.behaviour if previous else ServerBehaviour()
+        self._omissions: list[str] = []
+        self._refused: dict[int, str] = {}
+
+    def render_for(self, api: Api) -> None:
+        """Render the slices for a server. A new server may accept what the last one rejected or dropped."""
+        if api == self._api:
+            return
+        self._api = api
+        if self.behaviour.epoch != api.epoch:
+            self.behaviour = ServerBehaviour(api.epoch)
+        self._refused.clear()
+        slices: Sequence[SliceSpec] = self.pool.slices
+        self._omissions = []
+        if api.server <= slice_legacy.LAST_RELEASE:
+            slices, self._omissions = slice_legacy.rearrange(slices)
+        self._contents = {index: content_json(spec, api.version) for index, spec in enumerate(slices)}
+        if self.behaviour.lists_off:
+            self._strip_lists()
+        self._compare()
+
+    def indices(self) -> Collection[int]:
+        """Return the indices that are to exist; an empty pool is one slice without devices."""
+        return self._contents.keys()
+
+    def header(self, generation: int) -> JsonObject:
+        """Return ``spec.pool``."""
+        return {"name": self.pool.name, "generation": generation, "resourceSliceCount": len(self._contents)}
+
+    def content(self, index: int) -> JsonObject:
+        """Return the spec of a slice without its head."""
+        return self._contents[index]
+
+    def same(self, index: int, stored: StoredSlice) -> bool:
+        """Return whether the stored slice equals the desired one, or what the server last stored for it."""
+        form = comparable(stored.spec)
+        return form == self._forms[index] or self.behaviour.adopted.get(index) == (self._forms[index], form)
+
+    def lacks_fields(self, index: int, stored: StoredSlice) -> bool:
+        """Return whether the stored slice only lacks fields, and the server is not yet known to drop them."""
+        return not self.same(index, stored) and within(comparable(stored.spec), self._forms[index])
+
+    def learn(self, index: int, stored: StoredSlice) -> None:
+        """Record what the server stored for a write."""
+        form = comparable(stored.spec)
+        if form == self._forms[index]:
+            self.behaviour.adopted.pop(index, None)
+        else:
+            self.behaviour.adopted[index] = (self._forms[index], form)
+
+    def refuse(self, index: int, name: str, error: ApiError, stored: StoredSlice | None) -> None:
+        """Handle a 422 by falling back: to no list attributes, to the last accepted content, or to no slice."""
+        if not self.behaviour.lists_off and _about_lists(error, self._contents[index]):
+            self.behaviour.lists_off = True
+            self._strip_lists()
+        else:
+            causes = ", ".join(self._explain(index, cause) for cause in error.causes) or error.message
+            fallback = None if index in self._refused or stored is None else self._still_wanted(index, stored)
+            self._refused.setdefault(
+                index,
+                f"slice {name} of pool {self.pool.name} was refused: {causes}; "
+                "correct or filter out the device, the slice is tried again when the pool changes",
+            )
+            if fallback is None:
+                del self._contents[index]
+            else:
+                self._contents[index] = fallback
+        self._compare()
+
+    def refusals(self) -> Sequence[str]:
+        """Return a message for each rejected slice."""
+        return [text for _, text in sorted(self._refused.items())]
+
+    def warnings(self) -> Sequence[str]:
+        """Return a message for everything that is left out of the slices."""
+        return [*self._omissions, *self._drops()]
+
+    def _drops(self) -> Iterator[str]:
+        for index, (wanted, stored) in sorted(self.behaviour.adopted.items()):
+            if self._forms.get(index) == wanted:
+                texts = list(dropped(wanted, stored))
+                yield from texts or [
+                    f"slice {index} of pool {self.pool.name}: the API server keeps other values than sent"
+                ]
+
+    def _compare(self) -> None:
+        if not self._contents:
+            self._contents = {0: {"devices": []}}
+        self._forms = {index: comparable(content) for index, content in self._contents.items()}
+
+    def _strip_lists(self) -> None:
+        for content in self._contents.values():
+            for device in content.get("devices") or ():
+                attributes: JsonObject = device.get("basic", device).get("attributes") or {}
+                for name in [name for name, value in attributes.items() if _is_list(value)]:
+                    del attributes[name]
+                    self._omissions.append(
+                        f"device {device['name']}: attribute {name} is a list and is left out: "
+                        f"feature gate {_LIST_GATE} is off at the API server"
+                    )
+
+    def _still_wanted(self, index: int, stored: StoredSlice) -> JsonObject:
+        wanted = {device["name"] for device in self._contents[index].get("devices") or ()}
+        content = {key: value for key, value in stored.spec.items() if key not in _HEAD}
+        if content.get("devices"):
+            content["devices"] = [device for device in content["devices"] if device.get("name") in wanted]
+        return content
+
+    def _explain(self, index: int, cause: Cause) -> str:
+        found = _DEVICE_PATH.match(cause.field)
+        devices = self._contents[index].get("devices") or []
+        if found is None or int(found[1]) >= len(devices):
+            return str(cause)
+        return f"device {devices[int(found[1])]['name']}: {cause}"
+
+
+def _is_list(attribute: JsonObject) -> bool:
+    return any(member in attribute for member in LIST_MEMBERS)
+
+
+def _about_lists(error: ApiError, content: JsonObject) -> bool:
+    """Return whether the server dropped the lists: it then reports each of them as an attribute without a value."""
+    lists = {
+        f"spec.devices[{index}].attributes[{name}]"
+        for index, device in enumerate(content.get("devices") or ())
+        for name, attribute in (flat(device).get("attributes") or {}).items()
+        if _is_list(attribute)
+    }
+    valueless = (cause for cause in error.causes if cause.reason in ("FieldValueRequired", "FieldValueInvalid"))
+    return bool(lists) and lists <= {cause.field.replace("].basic.", "].") for cause in valueless}

@@ -1,0 +1,157 @@
+"""Publishes this node's ResourceSlices and repairs changes by others."""
+
+from __future__ import annotations
+
+import asyncio
+import random
+from collections.abc import Callable, Sequence
+
+from loguru import logger
+
+from dragoman.aio.backoff import Backoff
+from dragoman.aio.clock import Clock
+from dragoman.aio.timer import Timer
+from dragoman.kube.client.decoding import read
+from dragoman.kube.client.reflector import Position, Reflector
+from dragoman.kube.client.rest import KubeClient
+from dragoman.kube.client.versions import Versions
+from dragoman.kube.client.watch import IDLE_TIMEOUT, WatchEvent, watch_query
+from dragoman.kube.slices.cache import SliceCache, SliceObject
+from dragoman.kube.slices.content import DesiredSlices
+from dragoman.kube.slices.sync import SliceSync
+from dragoman.kube.slices.writer import SliceWriter, collection
+from dragoman.model.errors import Refused, Unavailable
+from dragoman.model.slices.slice import PoolSpec
+
+_FOREIGN_CHANGE = 30.0
+"""Seconds before another client's change is reverted, as in the Go helper."""
+
+
+def _recreate_delay() -> float:
+    """Return the seconds before a deleted slice is recreated. Many kubelets may have wiped theirs at once."""
+    return random.uniform(0.2, 1.2)  # noqa: S311 - jitter
+
+
+class SlicePublisher:
+    """Implements ``SliceSink``.
+
+    ``recreate_delay`` returns the seconds before a deleted slice is recreated. ``idle_timeout`` is the watch's
+    idle timeout in seconds.
+    """
+
+    def __init__(
+        self,
+        client: KubeClient,
+        versions: Versions,
+        clock: Clock,
+        *,
+        driver: str,
+        node: str,
+        recreate_delay: Callable[[], float] = _recreate_delay,
+        idle_timeout: float = IDLE_TIMEOUT,
+    ) -> None:
+        self._recreate_delay = recreate_delay
+        self._lock = asyncio.Lock()
+        self._wanted: DesiredSlices | None = None
+        self._backoff = Backoff()
+        self._reported: tuple[Sequence[str], Sequence[str]] | None = None
+        self._listeners: list[Callable[[], None]] = []
+        self._versions = versions
+        self._writer = SliceWriter(client, driver=driver, node=node)
+        self._sync = SliceSync(self._writer, versions, SliceCache(self._changed), driver=driver, node=node)
+        self._timer = Timer(clock, self._repair)
+        self._reflector = Reflector(
+            client,
+            clock,
+            "the slices of this node",
+            position=self._position,
+            on_event=self._on_event,
+            idle_timeout=idle_timeout,
+            on_end=self._sync.invalidate,
+        )
+        self._watch_task: asyncio.Task[None] | None = None
+
+    async def publish(self, pool: PoolSpec) -> Sequence[str]:
+        """Write what differs, keep it that way until the next call, and return warnings about omitted fields.
+
+        A slice rejected with 422 keeps the still desired devices of its last accepted content, or is left out, so the
+        pool stays complete. It is retried when the pool or the server changes, and raises ``Refused``. Other errors
+        raise ``Unavailable`` and are retried in the background.
+        """
+        async with self._lock:
+            if self._wanted is None or self._wanted.pool != pool:
+                self._wanted = DesiredSlices(pool, self._wanted)
+            if self._watch_task is None:
+                self._watch_task = asyncio.create_task(self._reflector.run())
+            self._reported = None
+            await self._reconcile(self._wanted)
+            self._reported = refusals, warnings = self._wanted.refusals(), self._wanted.warnings()
+            if refusals:
+                raise Refused("; ".join(refusals))
+            return warnings
+
+    def on_change(self, callback: Callable[[], None]) -> None:
+        """Call ``callback()`` whenever ``publish`` would report other warnings or rejections than last time."""
+        self._listeners.append(callback)
+
+    async def withdraw(self) -> None:
+        """Delete every slice of this node and driver, and stop publishing. Raises ``Unavailable``."""
+        await self.pause()
+        async with self._lock:
+            self._wanted = None
+            await self._sync.delete_all()
+
+    async def pause(self) -> None:
+        """Stop watching and repairing until the next ``publish``, so that another agent can own the slices."""
+        if self._watch_task is not None:
+            self._watch_task.cancel()
+            self._watch_task = None
+        self._timer.stop()
+        self._sync.invalidate()
+
+    async def aclose(self) -> None:
+        """Stop watching. The slices stay."""
+        await self.pause()
+
+    async def _reconcile(self, wanted: DesiredSlices) -> None:
+        try:
+            await self._sync.reconcile(wanted)
+        except Unavailable:
+            self._timer.schedule(self._backoff.next())
+            raise
+        self._backoff.reset()
+
+    async def _repair(self) -> None:
+        async with self._lock:
+            if self._wanted is None:
+                return
+            try:
+                await self._reconcile_and_notify(self._wanted)
+            except Unavailable as error:
+                logger.warning("the slices of this node cannot be repaired: {}", error)
+
+    async def _reconcile_and_notify(self, wanted: DesiredSlices) -> None:
+        await self._reconcile(wanted)
+        if self._reported != (now := (wanted.refusals(), wanted.warnings())):
+            self._reported = now
+            for callback in self._listeners:
+                callback()
+
+    async def _position(self) -> Position:
+        async with self._lock:
+            if self._sync.position is None and self._wanted is not None:
+                await self._versions.renew()
+                await self._reconcile_and_notify(self._wanted)
+            if self._sync.position is None:
+                raise Unavailable("nothing is published yet")
+            api, version = self._sync.position
+        return collection(api), watch_query(version) | {"fieldSelector": self._writer.selector}
+
+    def _on_event(self, event: WatchEvent) -> None:
+        self._sync.cache.see(event.type, read(event.object, SliceObject).stored())
+
+    def _changed(self, deleted: bool) -> None:
+        if deleted:
+            # If the Node was recreated, the garbage collector would delete a slice with its old UID again.
+            self._writer.forget_owner()
+        self._timer.schedule(self._recreate_delay() if deleted else _FOREIGN_CHANGE)

@@ -1,0 +1,175 @@
+"""One sync of the slices: list, compare and write until they match the desired state."""
+
+from __future__ import annotations
+
+from collections.abc import Awaitable
+
+from dragoman.kube.client.errors import ApiError, ServerUnavailable
+from dragoman.kube.client.versions import Api, Versions
+from dragoman.kube.slices.cache import SliceCache
+from dragoman.kube.slices.content import DesiredSlices
+from dragoman.kube.slices.encoding import slice_name
+from dragoman.kube.slices.plan import StoredSlice, make_plan, match
+from dragoman.kube.slices.writer import SliceWriter
+from dragoman.model.errors import Unavailable
+from dragoman_hookspecs import JsonObject
+
+_ROUNDS = 8
+"""Attempts, plus two per slice, before giving up on a server whose slices keep changing."""
+
+
+class _Replan(Exception):
+    """The plan is out of date."""
+
+
+class SliceSync:
+    """Not safe for concurrent use: the publisher holds a lock."""
+
+    def __init__(self, writer: SliceWriter, versions: Versions, cache: SliceCache, *, driver: str, node: str) -> None:
+        self.cache = cache
+        self._writer = writer
+        self._versions = versions
+        self._names = (driver, node)
+        self._listed: tuple[Api, str] | None = None
+        self._attempts: dict[int, int] = {}
+        self._probed: int | None = None
+
+    @property
+    def position(self) -> tuple[Api, str] | None:
+        """API version and resource version from which to watch, or None when a list is due."""
+        return self._listed
+
+    def invalidate(self) -> None:
+        """Force a new list before the next write or watch."""
+        self._listed = None
+
+    async def reconcile(self, wanted: DesiredSlices) -> None:
+        """Write what differs. Refused slices are noted in ``wanted``. Raises ``Unavailable``."""
+        try:
+            await self._versions.call(lambda api: self._reconcile(api, wanted))
+        except ApiError as error:
+            raise _failed(error) from error
+
+    async def delete_all(self) -> None:
+        """Delete every slice of this node and driver. Raises ``Unavailable``."""
+        try:
+            await self._versions.call(self._delete_all)
+        except ApiError as error:
+            raise _failed(error) from error
+
+    async def _reconcile(self, api: Api, wanted: DesiredSlices) -> None:
+        wanted.render_for(api)
+        for _ in range(_ROUNDS + 2 * len(wanted.indices())):
+            if self._listed is None or self._listed[0] != api:
+                await self._list(api)
+            try:
+                await self._round(api, wanted)
+            except _Replan:
+                continue
+            except Unavailable:
+                # The write may have succeeded with its response lost.
+                self._listed = None
+                raise
+            return
+        raise ServerUnavailable(f"the slices of pool {wanted.pool.name} keep being changed by another client")
+
+    async def _list(self, api: Api) -> None:
+        listed = await self._writer.fetch(api)
+        self.cache.replace(listed)
+        self._listed = api, listed.resource_version
+
+    async def _delete_all(self, api: Api) -> None:
+        await self._list(api)
+        for stored in self.cache.all():
+            await self._delete_and_cache(api, stored)
+        self._listed = None
+
+    async def _round(self, api: Api, wanted: DesiredSlices) -> None:
+        if self._probed != api.epoch:
+            await self._probe(api, wanted)
+            self._probed = api.epoch
+        plan = make_plan(wanted.pool.name, wanted.indices(), self.cache.all(), wanted.same)
+        header = wanted.header(plan.generation)
+        for stored in plan.deletes:
+            await self._delete(api, stored)
+        for index, stored in plan.updates:
+            await self._update(api, wanted, index, stored, header)
+        for index in plan.creates:
+            await self._create(api, wanted, index, header)
+
+    async def _probe(self, api: Api, wanted: DesiredSlices) -> None:
+        """Find out, once per server, whether it drops the fields that stored slices lack.
+
+        Otherwise every restart with a feature gate off would rewrite all slices under a new generation.
+        """
+        for index, stored in match(wanted.pool.name, wanted.indices(), self.cache.all()).items():
+            if wanted.lacks_fields(index, stored):
+                await self._update(api, wanted, index, stored, stored.spec["pool"])
+
+    async def _delete(self, api: Api, stored: StoredSlice) -> None:
+        try:
+            await self._delete_and_cache(api, stored)
+        except ApiError as error:
+            await self._conflict(api, error)
+
+    async def _update(
+        self, api: Api, wanted: DesiredSlices, index: int, stored: StoredSlice, header: JsonObject
+    ) -> None:
+        try:
+            answer = await self._written(stored.name, self._writer.update(api, stored, header, wanted.content(index)))
+        except ApiError as error:
+            self._refusal(wanted, index, stored.name, error, stored)
+            await self._conflict(api, error)
+        else:
+            wanted.learn(index, answer)
+
+    async def _create(self, api: Api, wanted: DesiredSlices, index: int, header: JsonObject) -> None:
+        name = slice_name(*self._names, index, self._attempts.get(index, 0))
+        try:
+            answer = await self._written(name, self._writer.create(api, name, header, wanted.content(index)))
+        except ApiError as error:
+            self._refusal(wanted, index, name, error, None)
+            if error.reason == "AlreadyExists":
+                await self._list(api)
+                if self.cache.find(name) is None:
+                    # The name belongs to someone else's slice, or to one of ours that is terminating.
+                    self._attempts[index] = self._attempts.get(index, 0) + 1
+                raise _Replan from error
+            await self._conflict(api, error)
+        else:
+            wanted.learn(index, answer)
+
+    async def _written(self, name: str, request: Awaitable[StoredSlice]) -> StoredSlice:
+        with self.cache.writing(name):
+            answer = await request
+            self.cache.wrote(answer)
+        return answer
+
+    async def _delete_and_cache(self, api: Api, stored: StoredSlice) -> None:
+        with self.cache.writing(stored.name):
+            await self._writer.delete(api, stored)
+            self.cache.deleted(stored)
+
+    def _refusal(
+        self, wanted: DesiredSlices, index: int, name: str, error: ApiError, stored: StoredSlice | None
+    ) -> None:
+        if error.status == 422:
+            wanted.refuse(index, name, error, stored)
+            raise _Replan from error
+
+    async def _conflict(self, api: Api, error: ApiError) -> None:
+        """List and replan if the cache was stale. Other errors are re-raised."""
+        if error.status == 409 or (error.status == 404 and not error.not_served):
+            await self._list(api)
+            raise _Replan from error
+        raise error
+
+
+def _failed(error: ApiError) -> ServerUnavailable:
+    """Even a 403 is temporary: RBAC can be fixed, and a server that just started has not loaded it."""
+    if error.status == 403:
+        need = (
+            "the agent's account needs get, list, watch, create, update and delete on resourceslices (resource.k8s.io)"
+        )
+        return ServerUnavailable(f"the slices of this node may not be written: {error.message}; {need}", status=403)
+    return ServerUnavailable(f"the slices of this node cannot be written: {error}", status=error.status)

@@ -1,0 +1,112 @@
+"""What metadata files and claim status say about a prepared device."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from dragoman.model.allocations import envelope
+from dragoman.model.allocations.records import AllocationRow, AttachmentRow
+from dragoman.model.claims.status import Condition, DeviceStatus
+from dragoman.model.slices.attribute_json import attribute_json
+from dragoman_hookspecs import InPlace, JsonObject, Metadata, MetadataClaim, MetadataDevice, NetworkData
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Findings:
+    """What is wrong with a device. ``lost``: it was in its pod before. ``drifted``: its host-side settings differ."""
+
+    problem: str = ""
+    lost: bool = False
+    drifted: bool = False
+
+
+def metadata_claim(row: AllocationRow) -> MetadataClaim:
+    """Return the row's claim as writers see it."""
+    return MetadataClaim(
+        uid=row.claim.uid,
+        namespace=row.claim.namespace,
+        name=row.claim.name,
+        pod_claim_name=row.pod_claim_name,
+        shared=len(row.reserved_for) > 1,
+    )
+
+
+def metadata_device(row: AllocationRow, attachment: AttachmentRow | None, metadata: Metadata) -> MetadataDevice:
+    """Return the device as writers see it; ``metadata`` is its manager's."""
+    published = {**row.device.attributes, "deviceManager": row.manager}
+    if row.logical_pool is not None:
+        published["pool"] = row.logical_pool
+    return MetadataDevice(
+        request=row.key.request,
+        driver=row.key.driver,
+        pool=row.key.pool,
+        device=row.key.device,
+        share_id=row.key.share_id or None,
+        attributes={name: attribute_json(value) for name, value in {**published, **metadata.attributes}.items()},
+        network_data=_network_json(_network_data(row, attachment, metadata)),
+    )
+
+
+def is_available(row: AllocationRow, attachment: AttachmentRow | None) -> bool:
+    """Return whether a pod can use the device now. ``attachment`` is the finished one, if any."""
+    return attachment is not None or (row.nodes_only and not row.failure)
+
+
+def device_status(
+    row: AllocationRow, attachment: AttachmentRow | None, metadata: Metadata, boot_id: str, findings: Findings
+) -> DeviceStatus:
+    """Return the status entry."""
+    conditions = [_ready(row, findings)]
+    if not row.admin_access:
+        conditions.append(_network_ready(row, attachment, findings))
+    return DeviceStatus(
+        driver=row.key.driver,
+        pool=row.key.pool,
+        device=row.key.device,
+        share_id=row.key.share_id or None,
+        conditions=tuple(conditions),
+        data=envelope.encode(row, attachment, boot_id),
+        network_data=_network_data(row, attachment, metadata) if is_available(row, attachment) else None,
+    )
+
+
+def _ready(row: AllocationRow, findings: Findings) -> Condition:
+    if row.failure:
+        return Condition(type="Ready", status="False", reason="Failed", message=row.failure)
+    if findings.drifted:
+        return Condition(type="Ready", status="False", reason="Drifted", message=findings.problem)
+    return Condition(type="Ready", status="True", reason="Prepared", message="the device is prepared")
+
+
+def _network_ready(row: AllocationRow, attachment: AttachmentRow | None, findings: Findings) -> Condition:
+    problem = findings.problem
+    if row.nodes_only and row.failure:
+        return Condition(type="NetworkReady", status="False", reason="DeviceLost", message=row.failure)
+    if row.nodes_only:
+        return Condition(type="NetworkReady", status="True", reason="Available", message="containers can open it")
+    if attachment is not None:
+        message = f"attached to {attachment.sandbox}"
+        return Condition(type="NetworkReady", status="True", reason="Attached", message=message)
+    reason = "LinkLost" if findings.lost else "AttachFailed" if problem else "NotAttached"
+    return Condition(type="NetworkReady", status="False", reason=reason, message=problem or "the device is in no pod")
+
+
+def _network_data(row: AllocationRow, attachment: AttachmentRow | None, metadata: Metadata) -> NetworkData | None:
+    """Return what the pod sees. Before the attach only the configured name is known."""
+    if metadata.network_data is not None:
+        return metadata.network_data
+    if attachment is not None and (seen := attachment.attached) is not None and seen.interface:
+        return NetworkData(interface_name=seen.interface, hardware_address=seen.mac, ips=seen.ips)
+    name = row.interface if isinstance(row.target, InPlace) else row.parameters.get("podIfName")
+    return NetworkData(interface_name=name) if name else None
+
+
+def _network_json(network: NetworkData | None) -> JsonObject | None:
+    if network is None:
+        return None
+    values = {
+        "interfaceName": network.interface_name,
+        "hardwareAddress": network.hardware_address,
+        "ips": list(network.ips),
+    }
+    return {key: value for key, value in values.items() if value}

@@ -1,0 +1,208 @@
+"""Ledger rows as ``status.devices[].data`` of their claim, from which a lost ledger is rebuilt.
+
+An entry is the row codec's document under its published key names, without what the claim itself says.
+Unknown keys are ignored; another ``apiVersion`` is refused.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from typing import Any
+
+import msgspec
+
+from dragoman.model.allocations import codec
+from dragoman.model.allocations.plan import key_of
+from dragoman.model.allocations.records import AllocationRow, AttachmentKey, AttachmentRow
+from dragoman.model.allocations.states import AllocationState, AttachmentState
+from dragoman.model.claims.claim import AllocationResult, Claim
+from dragoman.model.slices.attribute_json import attribute_json, attribute_of_json
+from dragoman_hookspecs import Device, DragomanError, JsonObject, json_key
+
+VERSION = "status.dragoman.dev/v1"
+"""``apiVersion`` of the envelope."""
+
+DISPENSABLE = ("config", "advertised", "snapshot")
+"""Parts to drop, in this order, if the entry is too large.
+
+The claim, the inventory and the kernel can supply approximations.
+"""
+
+CUT = "truncated"
+"""Key that lists the parts that were cut."""
+
+# From the codec's field names to the entry's keys.
+_ROW = {
+    "manager": "manager",
+    "distribution": "distribution",
+    "plugin_version": "pluginVersion",
+    "plan": "plan",
+    "parameters": "config",
+}
+_ROW_IF_SET = {"addresses": "addresses", "logical_pool": "pool"}
+_DEVICE = {"identity": "identity", "link": "hostLink"}
+_UNPUBLISHED = {
+    name: json_key(name)
+    for name in ("link_source", "takes_over", "depends_on", "private", "selected_by_name", "pool_attributes")
+}
+"""Fields of the device that its hooks and the host-link rule need, so they are never cut."""
+_ADVERTISED = {
+    name: json_key(name)
+    for name in (
+        "capacity",
+        "allow_multiple_allocations",
+        "counters",
+        "taints",
+        "node_allocatable",
+        "binding_conditions",
+        "binding_failure_conditions",
+    )
+}
+_LINK = {"name": "link", "identity": "identity", "companions": "companions"}
+_ATTACHMENT = {
+    "pod_uid": "podUID",
+    "pod_namespace": "podNamespace",
+    "pod_name": "podName",
+    "netns_path": "netns",
+    "netns_cookie": "netnsCookie",
+    "attached": "attached",
+}
+
+
+class BadEnvelope(DragomanError):
+    """A status entry cannot be decoded."""
+
+
+class UnknownVersion(BadEnvelope):
+    """A status entry has a format version that this release does not know."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Envelope:
+    """The rows that an entry was written for. ``cut`` names the dispensable parts that it lost."""
+
+    row: AllocationRow
+    attachment: AttachmentRow | None = None
+    boot_id: str = ""
+    cut: frozenset[str] = frozenset()
+
+
+def encode(row: AllocationRow, attachment: AttachmentRow | None = None, boot_id: str = "") -> JsonObject:
+    """Return the data of a row's entry, with the attachment in which its device is."""
+    document = msgspec.json.decode(codec.dump(row))
+    device = document["device"]
+    attributes = {name: attribute_json(value) for name, value in row.device.attributes.items()}
+    data = {"apiVersion": VERSION, **_to_entry(document, _ROW), **_to_entry(device, _DEVICE)}
+    data |= {key: value for key, value in _to_entry(document, _ROW_IF_SET).items() if value is not None}
+    data |= _if_set(_to_entry(device, _UNPUBLISHED))
+    data["advertised"] = _if_set({"attributes": attributes, **_without_empty(_to_entry(device, _ADVERTISED))})
+    if prepared := document["prepared"]:
+        data |= {"device": prepared["state"], "target": _flat_target(prepared["target"])}
+    if row.key.share_id:
+        data |= {"shareID": row.key.share_id, "consumedCapacity": document["consumed_capacity"]}
+    if attachment is not None:
+        fields = _to_entry(msgspec.json.decode(codec.dump(attachment, without=("snapshot",))), _ATTACHMENT)
+        data["attachment"] = {"bootID": boot_id, "sandbox": attachment.key.sandbox_id, **fields}
+        if attachment.snapshot is not None:
+            data["snapshot"] = attachment.snapshot
+    return data
+
+
+def decode(data: object, claim: Claim, result: AllocationResult, position: int) -> Envelope:
+    """Decode the entry of one allocation result.
+
+    Raises ``UnknownVersion``, or ``BadEnvelope`` if it is malformed, or lacks a part that nothing else can supply.
+    """
+    device = result.device
+    try:
+        return _decode(_of(data, JsonObject), claim, result, position)
+    except (msgspec.ValidationError, KeyError, TypeError, ValueError) as error:
+        why = f"{error} is missing" if isinstance(error, KeyError) else error
+        raise BadEnvelope(f"the status entry of device {device} is malformed: {why}") from error
+
+
+def _decode(data: JsonObject, claim: Claim, result: AllocationResult, position: int) -> Envelope:
+    device = result.device
+    if data.get("apiVersion") != VERSION:
+        raise UnknownVersion(
+            f"the status entry of device {device} has version {data.get('apiVersion')}, and this release knows "
+            f"{VERSION}: start the release that wrote it"
+        )
+    cut = frozenset(_of(data.get(CUT, []), list[str]))
+    if lost := cut.difference(DISPENSABLE):
+        raise BadEnvelope(f"the status entry of device {device} was too large and lost {', '.join(sorted(lost))}")
+    prepared = {"state": data["device"], "target": _nested_target(_of(data["target"], JsonObject | None))}
+    row = codec.load(
+        AllocationRow,
+        {
+            **_from_entry(data, _ROW | _ROW_IF_SET, "manager", "distribution", "pluginVersion", "plan"),
+            "prepared": prepared,
+        },
+        key=key_of(claim, result),
+        claim=claim.ref,
+        position=position,
+        state=AllocationState.PREPARED,
+        consumed_capacity=result.consumed_capacity,
+        admin_access=result.admin_access,
+        reserved_for=claim.reserved_for,
+        pod_claim_name=claim.pod_claim_name,
+        device=_device(data, device),
+    )
+    if (stored := _of(data.get("attachment"), JsonObject | None)) is None:
+        return Envelope(row=row, cut=cut)
+    attachment = codec.load(
+        AttachmentRow,
+        {**_from_entry(stored, _ATTACHMENT, *_ATTACHMENT.values()), "snapshot": data.get("snapshot")},
+        key=AttachmentKey(allocation=row.key, sandbox_id=_of(stored["sandbox"], str)),
+        state=AttachmentState.ATTACHED,
+    )
+    return Envelope(row=row, attachment=attachment, boot_id=_of(stored["bootID"], str), cut=cut)
+
+
+def _device(data: JsonObject, name: str) -> Device:
+    advertised = _of(data.get("advertised", {}), JsonObject)
+    attributes = _of(advertised.get("attributes", {}), dict[str, JsonObject])
+    return codec.load(
+        Device,
+        _from_entry(data, _DEVICE | _UNPUBLISHED, *_DEVICE.values()) | _from_entry(advertised, _ADVERTISED),
+        name=name,
+        attributes={key: attribute_of_json(item) for key, item in attributes.items()},
+    )
+
+
+def _of(value: object, type_: Any) -> Any:
+    return msgspec.convert(value, type_)
+
+
+def _to_entry(document: JsonObject, keys: Mapping[str, str]) -> JsonObject:
+    return {key: document[name] for name, key in keys.items()}
+
+
+def _from_entry(entry: JsonObject, keys: Mapping[str, str], *required: str) -> JsonObject:
+    return {name: entry[key] for name, key in keys.items() if key in entry or key in required}
+
+
+def _flat_target(target: JsonObject | None) -> JsonObject | None:
+    if target is None:
+        return None
+    link = target.get("link")
+    return dict(_without_empty(_to_entry(link, _LINK))) if link else {"inPlace": target["inPlace"]["name"]}
+
+
+def _nested_target(target: JsonObject | None) -> JsonObject | None:
+    if target is None:
+        return None
+    if "inPlace" in target:
+        return {"inPlace": {"name": target["inPlace"]}}
+    return {"link": _from_entry(target, _LINK, "link", "identity")}
+
+
+def _if_set(values: JsonObject) -> JsonObject:
+    return {key: value for key, value in values.items() if value}
+
+
+def _without_empty(item: Any) -> Any:
+    if isinstance(item, dict):
+        return {key: _without_empty(value) for key, value in item.items() if value not in (None, [])}
+    return [_without_empty(value) for value in item] if isinstance(item, list) else item

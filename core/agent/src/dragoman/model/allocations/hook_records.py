@@ -1,0 +1,87 @@
+"""Turns ledger rows into the records that hooks get."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Hashable
+from copy import deepcopy
+from dataclasses import MISSING, fields, replace
+from functools import lru_cache
+from typing import Any, cast
+
+import msgspec
+
+from dragoman.model.allocations.records import AllocationRow, AttachmentRow
+from dragoman.model.claims import parameters
+from dragoman.model.claims.addresses import with_addresses
+from dragoman_hookspecs import Allocation, InvalidConfig, JsonObject, Parameters, Record
+from dragoman_hookspecs.descriptors import Schema
+
+_IMMUTABLE = (type(None), str, int, tuple)
+
+
+def to_record(row: AllocationRow, attachment: AttachmentRow | None, kind: parameters.Kind | None) -> Record:
+    """Return a record with copies of all JSON values, since a plugin may change them in place."""
+    attached = attachment.attached if attachment else None
+    return Record(
+        allocation=Allocation(
+            claim_uid=row.claim.uid,
+            claim_namespace=row.claim.namespace,
+            claim_name=row.claim.name,
+            request=row.key.request,
+            pool=row.key.pool,
+            device=row.device,
+            share_id=row.key.share_id or None,
+            consumed_capacity=dict(row.consumed_capacity),
+            parameters=with_addresses(_parameters(row.parameters, kind.own if kind else None), row.addresses),
+            admin_access=row.admin_access,
+        ),
+        plan=_copy(row.plan),
+        prepared=replace(row.prepared, state=_copy(row.prepared.state)) if row.prepared else None,
+        state_version=row.plugin_version,
+        snapshot=_copy(attachment.snapshot) if attachment else None,
+        attached=replace(attached, state=_copy(attached.state)) if attached else None,
+        addresses=row.addresses,
+        netns=attachment.netns if attachment else None,
+    )
+
+
+def _parameters(values: JsonObject, own: Schema | None) -> Parameters:
+    decoded, mutable = _cached(msgspec.json.encode(values), cast("Hashable", own))
+    # Other claims share the cached object, so what a plugin could change in place is copied.
+    return Parameters(**decoded | {name: {} if decoded[name] == {} else deepcopy(decoded[name]) for name in mutable})
+
+
+@lru_cache(maxsize=128)
+def _cached(document: bytes, own: Schema | None) -> tuple[dict[str, Any], list[str]]:
+    """Return the decoded fields and the names of the mutable ones. Validation costs more than most hooks."""
+    decoded = _decode(msgspec.json.decode(document), own)
+    values = {field.name: getattr(decoded, field.name) for field in fields(decoded)}
+    return values, [name for name, value in values.items() if not isinstance(value, _IMMUTABLE)]
+
+
+def _decode(values: JsonObject, own: Schema | None) -> Parameters:
+    """Decode parameters that were valid at prepare. Never fails: the device must still be detached and freed.
+
+    After an upgrade of the agent or the manager, keys that are now unknown or invalid take their defaults. If the
+    manager's class still cannot be built, all its fields take their defaults, and required ones are None.
+    """
+    try:
+        return parameters.decode(values, own)
+    except InvalidConfig as error:
+        invalid = {re.split(r"[.\[]", fault.path)[0] for fault in error.faults}
+    if invalid & values.keys():
+        return _decode({key: value for key, value in values.items() if key not in invalid}, own)
+    return replace(_decode(values, None), own=_defaults(own)) if own else Parameters()
+
+
+def _defaults(own: Any) -> object:
+    instance = object.__new__(own)  # its validation has just failed
+    for field in fields(own):
+        value = field.default if field.default_factory is MISSING else field.default_factory()
+        object.__setattr__(instance, field.name, None if value is MISSING else value)
+    return instance
+
+
+def _copy(value: JsonObject | None) -> Any:
+    return msgspec.json.decode(msgspec.json.encode(value))

@@ -1,0 +1,117 @@
+"""Rebuild the rows of a lost ledger from claims."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass, replace
+
+from dragoman.model.allocations import envelope
+from dragoman.model.allocations.envelope import BadEnvelope, Envelope
+from dragoman.model.allocations.plan import Known
+from dragoman.model.allocations.records import AllocationRow, AttachmentRow
+from dragoman.model.claims.claim import AllocationResult, Claim, StatusEntry
+from dragoman.model.claims.parameters import Kind, merge
+from dragoman_hookspecs import Device, InvalidConfig, JsonObject, Link, Prepared
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RebuiltDevice:
+    """A device as the previous run prepared it, and its last known attachment."""
+
+    row: AllocationRow
+    attachment: AttachmentRow | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RebuiltClaim:
+    """The restored devices of a claim, and a message for each that cannot be restored."""
+
+    devices: tuple[RebuiltDevice, ...] = ()
+    problems: tuple[str, ...] = ()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Node:
+    """The node whose ledger was lost. ``find`` finds a device that is seen now, ``kind`` what a manager takes."""
+
+    driver: str
+    pool: str
+    boot_id: str
+    find: Callable[[str], Known | None]
+    kind: Callable[[str], Kind | None]
+
+
+def own_entries(claim: Claim, driver: str) -> Sequence[StatusEntry]:
+    """Return the driver's entries: a claim that has some was prepared before, here or on another node."""
+    return [entry for entry in claim.entries if entry.driver == driver and entry.data is not None]
+
+
+def rebuild_claim(claim: Claim, node: Node) -> RebuiltClaim:
+    """Return the devices of a claim that this node had prepared. A bad entry is the problem of its device alone.
+
+    A device without an entry is left out: either it was never prepared, or the agent died before it wrote the status.
+    """
+    devices, problems = [], []
+    ours = [result for result in claim.results or () if result.driver == node.driver]
+    for position, result in enumerate(ours):
+        if result.pool != node.pool:
+            continue
+        entry = _entry(claim, result)
+        if entry is None:
+            problems.append(
+                f"device {result.device} of {claim.ref} has no status entry that records how it was prepared"
+            )
+            continue
+        try:
+            devices.append(_rebuild_device(claim, result, position, entry, node))
+        except BadEnvelope as error:
+            problems.append(f"{claim.ref}: {error}")
+    return RebuiltClaim(devices=tuple(devices), problems=tuple(problems))
+
+
+def _entry(claim: Claim, result: AllocationResult) -> StatusEntry | None:
+    key = result.driver, result.pool, result.device, result.share_id
+    entries = own_entries(claim, result.driver)
+    return next((entry for entry in entries if (entry.driver, entry.pool, entry.device, entry.share_id) == key), None)
+
+
+def _rebuild_device(
+    claim: Claim, result: AllocationResult, position: int, entry: StatusEntry, node: Node
+) -> RebuiltDevice:
+    stored = envelope.decode(entry.data, claim, result, position)
+    row = stored.row
+    if "config" in stored.cut:
+        row = replace(row, parameters=_parameters(claim, result, node.kind(row.manager)))
+    if "advertised" in stored.cut:
+        row = replace(row, device=_device(row.device, node.find(result.device)))
+    if result.admin_access:  # nothing is set up for it, and the entry may be that of a result that holds the device
+        return RebuiltDevice(row=replace(row, parameters={}, plan={}, prepared=Prepared(), addresses=None))
+    return RebuiltDevice(row=row, attachment=_attachment(stored, node.boot_id))
+
+
+def _parameters(claim: Claim, result: AllocationResult, kind: Kind | None) -> JsonObject:
+    try:
+        merged = merge(claim.config, result.driver, result.request)
+    except InvalidConfig:
+        return {}
+    return {key: value for key, value in merged.items() if kind is None or key in kind.keys}
+
+
+def _device(stored: Device, known: Known | None) -> Device:
+    device = stored
+    if known is None or known.device.identity != device.identity:
+        return device
+    return replace(known.device, link=device.link, link_source=device.link_source, private=device.private)
+
+
+def _attachment(stored: Envelope, boot_id: str) -> AttachmentRow | None:
+    """Return the attachment, unless the host has rebooted since or its snapshot is of another link."""
+    attachment, target = stored.attachment, stored.row.target
+    if attachment is None or stored.boot_id != boot_id:
+        return None
+    snapshot = attachment.snapshot
+    return (
+        None
+        if isinstance(target, Link) and snapshot is not None and snapshot.get("identity") != target.identity
+        else attachment
+    )

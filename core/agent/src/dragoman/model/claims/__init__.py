@@ -1,0 +1,1 @@
+"""A claim as the driver sees it: its parameters, its pods and its status."""

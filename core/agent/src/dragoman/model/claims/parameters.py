@@ -1,0 +1,148 @@
+"""Opaque parameters: which entries reach a device, how they merge, which keys its kind takes.
+
+Order of the rules: entries of this driver only; those of the class before those of the claim; key by key, and inside
+objects key by key as well; a key that the class lists in ``locked`` keeps the class's value. A reference to a
+request covers its sub-requests, an empty list covers all requests (resource.k8s.io, DeviceAllocationConfiguration).
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass, replace
+from typing import Any, TypeVar
+
+from dragoman import schema
+from dragoman.model.claims import policy
+from dragoman.model.claims.claim import OpaqueConfig, base_request
+from dragoman.schema.types import close_keys
+from dragoman_hookspecs import Fault, InvalidConfig, JsonObject, Parameters
+from dragoman_hookspecs.descriptors import Schema
+from dragoman_hookspecs.parameter_rules import check_parameters
+
+T = TypeVar("T")
+
+COMMON_KEYS = frozenset(schema.keys(Parameters)) - {"own"}
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Kind:
+    """What parameters a kind of device takes: JSON names of common ones, and the class of those it adds."""
+
+    type: str
+    applies: frozenset[str]
+    own: Schema | None = None
+
+    @property
+    def keys(self) -> frozenset[str]:
+        """All JSON names that this kind takes."""
+        return self.applies | (frozenset(schema.keys(self.own)) if self.own else frozenset())
+
+
+def covers(config: OpaqueConfig, request: str) -> bool:
+    """Return whether an entry is for a request (full reference)."""
+    return not config.requests or request in config.requests or base_request(request) in config.requests
+
+
+def merge(configs: Sequence[OpaqueConfig], driver: str, request: str) -> JsonObject:
+    """Merge the entries that reach a request of this driver into one object.
+
+    Raises ``InvalidConfig`` if an entry is malformed or a claim uses a key of the class's policy.
+    """
+    merged: JsonObject = {}
+    ours = [config for config in configs if config.driver == driver and covers(config, request)]
+    for config in sorted(ours, key=lambda config: config.source != "FromClass"):
+        if config.fault:
+            raise InvalidConfig.at("", config.fault)
+        if config.source != "FromClass" and (keys := policy.KEYS & config.parameters.keys()):
+            raise InvalidConfig(Fault(key, "belongs to the parameters of a device class") for key in sorted(keys))
+        values = {key: value for key, value in config.parameters.items() if key not in policy.KEYS}
+        merged = _overlay(merged, values)
+    return merged
+
+
+def effective(
+    configs: Sequence[OpaqueConfig],
+    driver: str,
+    request: str,
+    kind: Kind,
+    others: Collection[Kind] = (),
+    *,
+    class_known: bool = True,
+    installed: Collection[Kind] = (),
+) -> tuple[JsonObject, Parameters]:
+    """Return the parameters of a device of ``kind``, as JSON and decoded.
+
+    ``others`` are the kinds of the claim's other devices: an entry may cover several kinds, and each takes the keys
+    that apply to it. A key that applies to none of them is refused with the list of those that do.
+    A class may span managers, so its policy may name the parameters of all ``installed`` kinds.
+    Without ``class_known``, a class or a claim is checked alone: the policy must be valid, but is not enforced.
+    Raises ``InvalidConfig`` with every fault and its path.
+    """
+    merged = merge(configs, driver, request)
+    of_class = [
+        each for each in configs if (each.source, each.driver) == ("FromClass", driver) and covers(each, request)
+    ]
+    known = kind.keys.union(*(other.keys for other in others))
+    faults = [_not_applicable(key, kind) for key in sorted(merged.keys() - known)]
+    try:
+        policies = policy.parse(
+            (each.parameters for each in of_class), [each.own for each in (kind, *others, *installed) if each.own]
+        )
+        faults += policy.violations(policies, merge(of_class, driver, request), merged, kind.own) if class_known else []
+    except InvalidConfig as error:
+        faults += error.faults
+    own = {key: value for key, value in merged.items() if key in kind.keys}
+    try:
+        # A manager without the parameter dhcp may be older than it and assign addresses by itself.
+        parameters = decode(own, kind.own, complete=class_known and "dhcp" in kind.applies)
+    except InvalidConfig as error:
+        raise InvalidConfig([*faults, *error.faults]) from None
+    if faults:
+        raise InvalidConfig(faults)
+    return own, parameters
+
+
+def _not_applicable(key: str, kind: Kind) -> Fault:
+    close = [] if key in COMMON_KEYS else close_keys(key, kind.keys)
+    others = f": did you mean {' or '.join(close)}?" if close else f", which takes {', '.join(sorted(kind.keys))}"
+    return Fault(key, f"does not apply to a {kind.type} device{others}")
+
+
+def decode(values: JsonObject, own: Schema | None, *, complete: bool = False) -> Parameters:
+    """Decode effective parameters strictly. Raises ``InvalidConfig`` with every fault and its path."""
+    common, rest = _split(values, own)
+    faults: list[Fault] = []
+    parameters = _decode(Parameters, common, faults)
+    extra = _decode(own, rest, faults) if own else None
+    if own is None:
+        faults += [Fault(key, "is not a parameter of this kind of device") for key in sorted(rest)]
+    if parameters is not None:
+        faults += check_parameters(parameters, complete=complete)
+    if faults or parameters is None:
+        raise InvalidConfig(faults)
+    return replace(parameters, own=extra)
+
+
+def _split(values: JsonObject, own: Schema | None) -> tuple[JsonObject, JsonObject]:
+    # A manager's own parameter wins: the common one of that name may be newer than the manager.
+    keys = COMMON_KEYS.difference(schema.keys(own)) if own else COMMON_KEYS
+    common = {key: value for key, value in values.items() if key in keys}
+    return common, {key: value for key, value in values.items() if key not in keys}
+
+
+def _decode(class_: type[T], values: JsonObject, faults: list[Fault]) -> T | None:
+    try:
+        return schema.decode(class_, values)
+    except InvalidConfig as error:
+        faults += error.faults
+        return None
+
+
+def _overlay(base: Mapping[str, Any], top: Mapping[str, Any]) -> JsonObject:
+    out = dict(base)
+    for key, value in top.items():
+        old = out.get(key)
+        # addressFrom names one provider, so two of them cannot be merged.
+        mergeable = isinstance(old, dict) and isinstance(value, dict) and key != "addressFrom"
+        out[key] = _overlay(out[key], value) if mergeable else value
+    return out

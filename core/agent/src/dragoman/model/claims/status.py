@@ -1,0 +1,66 @@
+"""What is reported of a prepared device in ``status.devices`` of its claim, and as an event."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from dragoman.model.claims.claim import ClaimRef
+from dragoman.model.claims.sandboxes import Sandbox
+from dragoman_hookspecs import JsonObject, NetworkData
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Condition:
+    """A condition; ``status`` is ``True``, ``False`` or ``Unknown``. The sink keeps or sets ``lastTransitionTime``."""
+
+    type: str
+    status: str
+    reason: str
+    message: str = ""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DeviceStatus:
+    """One entry of ``status.devices``."""
+
+    driver: str
+    pool: str
+    device: str
+    share_id: str | None
+    conditions: tuple[Condition, ...]
+    data: JsonObject
+    network_data: NetworkData | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ClaimStatus:
+    """All of this driver's entries for one claim. An empty tuple removes them."""
+
+    claim: ClaimRef
+    devices: tuple[DeviceStatus, ...]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Subject:
+    """What an event is about: ``kind`` is ``Pod`` or ``ResourceClaim``."""
+
+    kind: str
+    namespace: str
+    name: str
+    uid: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Event:
+    """A Kubernetes event; ``reason`` is CamelCase, ``warning`` tells Warning from Normal."""
+
+    subject: Subject
+    reason: str
+    message: str
+    warning: bool = True
+
+    @classmethod
+    def on_pod(cls, sandbox: Sandbox, reason: str, message: str) -> Event:
+        """Return a warning about the pod of a sandbox."""
+        subject = Subject(kind="Pod", namespace=sandbox.pod_namespace, name=sandbox.pod_name, uid=sandbox.pod_uid)
+        return cls(subject=subject, reason=reason, message=message)

@@ -1,0 +1,173 @@
+"""Merges the managers' device lists with the devices in the ledger, and decides which must be withheld."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from typing import Any
+
+from dragoman.model.allocations.records import AllocationRow
+from dragoman.model.devices.host_links import HostLink, LinkUsage, Topology, dependency_problem, moved_link, taken
+from dragoman_hookspecs import CounterSet, Device, Inventory, LinkSource
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class NodeDevice:
+    """A device of this node.
+
+    ``withheld``: why it must not be published, whatever the pools say. ``seen``: False if only the ledger knows it,
+    because it is in a pod or its manager is not running. ``link_problem``: what is wrong with a link it depends on.
+    """
+
+    device: Device
+    manager: str
+    withheld: str = ""
+    seen: bool = True
+    link_problem: str = ""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MergedInventory:
+    """All devices of this node, sorted by name. Names are unique among those that are not withheld.
+
+    ``counter_sets`` and ``partition_types`` (names of attributes) are by manager type. ``links`` are the host links
+    that devices move or depend on, and ``held`` the names of the devices that claims hold, of which ``shared`` are
+    those that further claims could get a share of.
+    """
+
+    devices: tuple[NodeDevice, ...] = ()
+    counter_sets: Mapping[str, Sequence[CounterSet]] = field(default_factory=dict)
+    partition_types: Mapping[str, str] = field(default_factory=dict)
+    links: Mapping[str, HostLink] = field(default_factory=dict)
+    held: frozenset[str] = frozenset()
+    shared: frozenset[str] = frozenset()
+
+
+def listing_error(listing: Inventory) -> str:
+    """Return why a manager's list is unusable as a whole, or "". Other wrong values cost only their device."""
+    for device in listing.devices:
+        if not isinstance(device, Device) or not isinstance(device.name, str) or not _is_text(device.link):
+            return f"{device!r} is not a device with a name and a link"
+        if not isinstance(device.attributes, Mapping):
+            return f"the attributes of device {device.name} are not a mapping"
+    for item in listing.counter_sets:
+        if not isinstance(item, CounterSet) or not isinstance(item.name, str) or not isinstance(item.counters, Mapping):
+            return f"{item!r} is not a counter set with a name and counters"
+    return "" if _is_text(listing.partition_type_attribute) else "partition_type_attribute is not a name"
+
+
+def merge(lists: Mapping[str, Inventory], rows: Iterable[AllocationRow], topology: Topology | None) -> MergedInventory:
+    """Merge the managers' lists with the ledger and apply the host-link rule. ``topology`` is None while unknown."""
+    held = _held(rows)
+    devices = _resolve_owners(lists, held)
+    # The latest scan counts too: it has the new name of a parent that was renamed after prepare.
+    in_use = [each for listing in lists.values() for each in listing.devices if each.name in held]
+    usage = LinkUsage([*in_use, *(row.device for row in held.values())], topology) if topology else None
+
+    def checked(item: NodeDevice) -> NodeDevice:
+        withheld = item.withheld or ("" if item.device.name in held else _link_conflict(item.device, usage))
+        problem = dependency_problem(item.device, topology) if topology else ""
+        return replace(item, withheld=withheld, link_problem=problem) if withheld or problem else item
+
+    merged = _assemble(lists, map(checked, devices))
+    names = {name for item in merged.devices for name in (item.device.link, *item.device.depends_on) if name}
+    links = {name: topology.links[name] for name in names if name in topology.links} if topology else {}
+    shared = frozenset(name for name, row in held.items() if row.key.share_id)
+    return replace(merged, links=links, held=frozenset(held), shared=shared)
+
+
+def merge_one(name: str, lists: Mapping[str, Inventory], rows: Iterable[AllocationRow]) -> MergedInventory:
+    """Merge for one device only, without the host-link rule: prepare applies that to a fresh topology."""
+    named = [device for listing in lists.values() for device in listing.devices if device.name == name]
+    identities, links = {device.identity for device in named}, {device.link for device in named} - {None}
+
+    def is_related(device: Device) -> bool:
+        return device.name == name or device.identity in identities or device.link in links
+
+    related = {key: replace(each, devices=tuple(filter(is_related, each.devices))) for key, each in lists.items()}
+    devices = _resolve_owners(related, _held(row for row in rows if is_related(row.device)))
+    return _assemble(lists, (item for item in devices if item.device.name == name))
+
+
+def _assemble(lists: Mapping[str, Inventory], devices: Iterable[NodeDevice]) -> MergedInventory:
+    return MergedInventory(
+        devices=tuple(sorted(devices, key=lambda item: (item.device.name, bool(item.withheld)))),
+        counter_sets={manager: each.counter_sets for manager, each in lists.items() if each.counter_sets},
+        partition_types={manager: name for manager, each in lists.items() if (name := each.partition_type_attribute)},
+    )
+
+
+def _resolve_owners(lists: Mapping[str, Inventory], held: Mapping[str, AllocationRow]) -> Iterator[NodeDevice]:
+    """Give each name and piece of hardware to the manager that holds it, else to the first that lists it."""
+    found: dict[str, NodeDevice] = {}
+    for manager, listing in lists.items():
+        for device in listing.devices:
+            owner = found.get(device.name) or held.get(device.name)
+            if owner and (owner.manager != manager or device.name in found):
+                yield NodeDevice(device=device, manager=manager, withheld=_name_collision(owner.manager, manager))
+            else:
+                found[device.name] = NodeDevice(device=device, manager=manager)
+    owners: dict[tuple[str, str], NodeDevice] = {}
+    for name, row in held.items():
+        listed = found.pop(name, None)
+        item = _as_held(listed, row, lists.get(row.manager))
+        # Once the link is in a pod, another link may get its name.
+        owners |= dict.fromkeys(_hardware(row.device, moved_link(listed.device) if listed else None), item)
+        yield item
+    for item in found.values():
+        rivals = (owners.setdefault(key, item) for key in _hardware(item.device, moved_link(item.device)))
+        if rival := next((other for other in rivals if other.manager != item.manager), None):
+            reason = f"manager {rival.manager} offers the same hardware as {rival.device.name}; select it in only one"
+            yield replace(item, withheld=reason)
+        else:
+            yield item
+
+
+def _hardware(device: Device, link: str | None) -> Iterator[tuple[str, str]]:
+    if device.effective_link_source is not LinkSource.CREATED and not device.allow_multiple_allocations:
+        yield "identity", device.identity
+    if link:
+        yield "link", link
+
+
+def _is_text(value: object) -> bool:
+    return value is None or isinstance(value, str)
+
+
+def _held(rows: Iterable[AllocationRow]) -> dict[str, AllocationRow]:
+    """Return one row for each allocated device. Admin access holds nothing."""
+    held: dict[str, AllocationRow] = {}
+    for row in rows:
+        if not row.admin_access:
+            held.setdefault(row.key.device, row)
+    return held
+
+
+def _as_held(listed: NodeDevice | None, row: AllocationRow, listing: Inventory | None) -> NodeDevice:
+    """Keep a device as it was recorded: while it is in a pod, its manager sees less of it or nothing."""
+    if listed and row.key.share_id:
+        return listed
+    live, unhealthy = (listed.device, listed.device.unhealthy) if listed else (row.device, "")
+    # The API rejects a device that consumes from a counter set which is no longer published.
+    sets = {each.name for each in listing.counter_sets} if listing else set()
+    counters = tuple(each for each in row.device.counters if each.counter_set in sets)
+    device = _with(row.device, counters=counters, taints=live.taints, unhealthy=unhealthy, depends_on=live.depends_on)
+    return NodeDevice(device=device, manager=row.manager, seen=listed is not None)
+
+
+def _with(device: Device, **values: Any) -> Device:
+    """Like ``replace``, but an unchanged device stays the same object, which is far cheaper to create and compare."""
+    same = all(getattr(device, name) == value for name, value in values.items())
+    return device if same else replace(device, **values)
+
+
+def _name_collision(owner: str, manager: str) -> str:
+    if owner == manager:
+        return f"manager {manager} lists it twice; the first is used"
+    return f"managers {owner} and {manager} both have a device of this name; that of {owner} is used"
+
+
+def _link_conflict(device: Device, usage: LinkUsage | None) -> str:
+    if usage is not None:
+        return usage.conflict(device)
+    return next((f"whether the host needs link {name} is not known yet" for name in taken(device)), "")

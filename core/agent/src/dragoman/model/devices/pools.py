@@ -1,0 +1,128 @@
+"""Logical pools: which devices are published, and under which value of the attribute ``pool``."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from dataclasses import dataclass, field, fields
+
+from dragoman.model.allocations.records import AllocationRow
+from dragoman.model.devices.pool_attributes import PoolAttribute
+from dragoman.model.slices.node_allocatable import node_allocatable_error
+from dragoman_hookspecs import Device, Fault, FilterValue, InvalidConfig, Match, NodeAllocatable, json_key
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PoolFilter:
+    """``pools[].filter`` of the settings. Fields are ANDed, values of a field ORed, compared exactly.
+
+    An empty field asks for nothing, so an empty filter matches every device.
+    """
+
+    device_managers: tuple[str, ...] = ()
+    """Manager types, as in the MANAGER column of ``dragoman devices``."""
+    if_names: tuple[str, ...] = ()
+    """Names of the device or its link. A name can be in one pool only."""
+    pf_names: tuple[str, ...] = ()
+    """Interface names of a virtual function's physical function."""
+    parent_if_names: tuple[str, ...] = ()
+    """Names of the link on which the device is created."""
+    pci_addrs: tuple[str, ...] = ()
+    """PCI addresses, such as ``0000:03:00.1``."""
+    vendor_ids: tuple[str, ...] = ()
+    """PCI vendor IDs."""
+    device_ids: tuple[str, ...] = ()
+    """PCI device IDs."""
+    drivers: tuple[str, ...] = ()
+    """Kernel drivers, such as ``mlx5_core``."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PoolConfig:
+    """A named group of devices."""
+
+    name: str
+    """Value of the devices' ``pool`` attribute."""
+    filter: PoolFilter | None = None
+    """A device must match one value of every field. An empty filter matches all devices, a missing filter none."""
+    node_allocatable_resources: Mapping[str, NodeAllocatable] = field(default_factory=dict)
+    """What each device costs of the node's ``cpu``, ``memory`` or ``hugepages-<size>`` (Kubernetes 1.37)."""
+    attributes: Mapping[str, PoolAttribute] = field(default_factory=dict)
+    """Attributes to add to each device, by name, such as ``rail`` or ``example.com/rack``."""
+
+    def __post_init__(self) -> None:
+        faults = [
+            Fault(f"nodeAllocatableResources.{resource}", error)
+            for resource, entry in self.node_allocatable_resources.items()
+            if (error := node_allocatable_error(resource, entry, None))
+        ]
+        if faults:
+            raise InvalidConfig(faults)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Assignment:
+    """What the pools say of one device.
+
+    ``pool`` is the pool's name, None where no pool is configured. ``refusal`` says why the device is not
+    advertised ("" where it is). ``ambiguity`` is to be reported once: the device matches several pools.
+    """
+
+    pool: str | None = None
+    refusal: str = ""
+    ambiguity: str = ""
+
+
+def matches(pool_filter: PoolFilter | None, device: Device, manager: str) -> bool:
+    """Return whether the filter takes the device of the manager of that type."""
+    if pool_filter is None:
+        return False
+    answers: Mapping[str, FilterValue] = {**device.filter_values, "deviceManagers": manager}
+    return all(_answers(answers.get(key, Match.NEVER), wanted) for key, wanted in _asked(pool_filter))
+
+
+def pins(rows: Iterable[AllocationRow]) -> dict[str, frozenset[str | None]]:
+    """Return the logical pools in which each allocated device is held. Admin access holds nothing."""
+    held: dict[str, set[str | None]] = {}
+    for row in rows:
+        if not row.admin_access:
+            held.setdefault(row.key.device, set()).add(row.logical_pool)
+    return {device: frozenset(pools) for device, pools in held.items()}
+
+
+def assign(
+    device: Device, manager: str, pools: Sequence[PoolConfig], pinned: Collection[str | None] = frozenset()
+) -> Assignment:
+    """Return a device's pool: the recorded one while it is allocated, else the first match by name.
+
+    The recorded pool outlives settings changes, so that a running pod's metadata stays true.
+    """
+    found = sorted(pool.name for pool in pools if matches(pool.filter, device, manager))
+    if len(pinned) > 1:
+        names = ", ".join(sorted(name or "(none)" for name in pinned))
+        return Assignment(refusal=f"its allocations name different pools: {names}")
+    if pinned:
+        return Assignment(pool=next(iter(pinned)), ambiguity=_ambiguity(found))
+    if not pools:
+        return Assignment()
+    if not found:
+        return Assignment(refusal="no pool matches it")
+    return Assignment(pool=found[0], ambiguity=_ambiguity(found))
+
+
+def _asked(pool_filter: PoolFilter) -> Iterable[tuple[str, tuple[str, ...]]]:
+    for each in fields(pool_filter):
+        wanted: tuple[str, ...] = getattr(pool_filter, each.name)
+        if wanted:
+            yield json_key(each.name), wanted
+
+
+def _answers(value: FilterValue, wanted: Collection[str]) -> bool:
+    if isinstance(value, Match):
+        return value is Match.ALWAYS
+    if isinstance(value, str):
+        return value in wanted
+    return not value.isdisjoint(wanted)
+
+
+def _ambiguity(found: Sequence[str]) -> str:
+    return f"it matches several pools: {', '.join(found)}" if len(found) > 1 else ""

@@ -1,0 +1,196 @@
+"""Decides which devices are published and how, and why the others are not."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from functools import partial
+
+from dragoman.model.devices.inventory import MergedInventory, NodeDevice
+from dragoman.model.devices.pool_attributes import own_attributes, with_pool_attributes
+from dragoman.model.devices.pools import PoolConfig, assign
+from dragoman.model.slices.attributes import with_core_attributes
+from dragoman.model.slices.fitting import fit_counter_sets, fit_device
+from dragoman.model.slices.limits import Server, SliceWarning, is_qualified_name
+from dragoman.model.slices.slice import Placed, PoolSpec, split
+from dragoman_hookspecs import CounterSet, Device, Taint
+
+DRAINING = "it is no longer offered; the shares in use keep working"
+"""Why a shared device with holders is withdrawn. A taint would keep it listed, but not every cluster has taints."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Decision:
+    """The device as published, or as discovered if ``refusal`` says why it is not published."""
+
+    device: Device
+    manager: str
+    pool: str | None = None
+    refusal: str = ""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Publication:
+    """The pool to publish, a decision for every known device, and warnings."""
+
+    pool: PoolSpec
+    decisions: tuple[Decision, ...]
+    warnings: tuple[SliceWarning, ...]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Publishing:
+    """The inputs from the settings, the API server's version and the node's labels."""
+
+    node: str
+    driver: str
+    pools: Sequence[PoolConfig] = ()
+    server: Server = field(default_factory=Server)
+    labels: Mapping[str, str] = field(default_factory=dict)
+
+
+DecisionCache = dict[str, tuple[object, Decision, Sequence[SliceWarning]]]
+"""By device name: the inputs of the last decision, the decision and its warnings."""
+
+
+def publication(
+    rules: Publishing,
+    merged: MergedInventory,
+    *,
+    pinned: Mapping[str, frozenset[str | None]] | None = None,
+    taints: Mapping[str, Taint] | None = None,
+    cache: DecisionCache | None = None,
+) -> Publication:
+    """Decide for every device. ``pinned`` are the pools of allocated devices, ``taints`` those of health, by name.
+
+    Every claim causes publications. With the same ``cache`` each time, only devices that changed are decided again.
+    """
+    cache = {} if cache is None else cache
+    for name in cache.keys() - {item.device.name for item in merged.devices}:
+        del cache[name]
+    build = _Build(rules, merged, pinned or {}, taints or {})
+    decisions = [build.decide(item, cache) for item in merged.devices]
+    placed = [build.place(decision) for decision in decisions if not decision.refusal]
+    sets = [item for of_manager in build.sets.values() for item in of_manager.values()]
+    return Publication(
+        pool=split(rules.node, placed, sets), decisions=tuple(decisions), warnings=tuple(sorted(set(build.warnings)))
+    )
+
+
+class _Build:
+    def __init__(
+        self,
+        rules: Publishing,
+        merged: MergedInventory,
+        pinned: Mapping[str, frozenset[str | None]],
+        taints: Mapping[str, Taint],
+    ) -> None:
+        self._rules = rules
+        self._pinned = pinned
+        self._taints = taints
+        self._shared = merged.shared
+        self.warnings: list[SliceWarning] = []
+        self.sets = self._counter_sets(merged)
+        self._partition_types = {
+            manager: name
+            for manager, given in sorted(merged.partition_types.items())
+            if (name := self._partition_type(manager, given))
+        }
+
+    def decide(self, item: NodeDevice, cache: DecisionCache) -> Decision:
+        name, earlier = item.device.name, len(self.warnings)
+        of_manager = self.sets.get(item.manager), self._partition_types.get(item.manager)
+        inputs = (item, self._rules, self._pinned.get(name), self._taints.get(name), of_manager)
+        try:
+            if name in self._shared and not item.withheld and not self._is_offered(item):
+                return self._refuse(item, DRAINING, warn=False)
+            if name in cache and cache[name][0] == inputs:
+                self.warnings += cache[name][2]
+            else:
+                decision = self._decide(item)
+                cache[name] = inputs, decision, self.warnings[earlier:]
+            return cache[name][1]
+        except (TypeError, ValueError, AttributeError) as error:
+            # A value of the wrong type from a plugin must affect only that device.
+            return self._refuse(item, f"its manager returned a value of a wrong type: {error}")
+
+    def _is_offered(self, item: NodeDevice) -> bool:
+        """Return whether the device would be published if it had no holder."""
+        return item.seen and not assign(item.device, item.manager, self._rules.pools).refusal
+
+    def _decide(self, item: NodeDevice) -> Decision:
+        device, rules = item.device, self._rules
+        if item.withheld:
+            return self._refuse(item, item.withheld)
+        assignment = assign(device, item.manager, rules.pools, self._pinned.get(device.name, frozenset()))
+        if assignment.ambiguity:
+            self._warn(device.name, "pool", f"{assignment.ambiguity}; {assignment.pool or 'none'} is used")
+        if assignment.refusal:
+            # Matching no pool is not an error.
+            conflict = bool(self._pinned.get(device.name))
+            return self._refuse(item, assignment.refusal, warn=conflict)
+        pool = next((each for each in rules.pools if each.name == assignment.pool), PoolConfig(name=""))
+        warn = partial(self._warn, device.name)
+        attributes = with_core_attributes(
+            own_attributes(device), manager=item.manager, pool=assignment.pool, driver=rules.driver, warn=warn
+        )
+        costs = {**device.node_allocatable, **pool.node_allocatable_resources}
+        complete = replace(device, attributes=attributes, node_allocatable=costs)
+        fitted = fit_device(
+            with_pool_attributes(complete, pool.attributes, labels=rules.labels, driver=rules.driver, warn=warn),
+            driver=rules.driver,
+            server=rules.server,
+            sets=self.sets.get(item.manager, {}),
+            first=self._spellings(item.manager),
+            taint=self._taints.get(device.name),
+        )
+        self.warnings += fitted.warnings
+        return Decision(
+            device=fitted.device or device, manager=item.manager, pool=assignment.pool, refusal=fitted.refusal
+        )
+
+    def place(self, decision: Decision) -> Placed:
+        """Find the slice's partition type attribute: the API wants it as a string of every device with counters."""
+        device = decision.device
+        wanted = self._partition_types.get(decision.manager)
+        if wanted is None or not device.counters:
+            return Placed(device=device)
+        values = [device.attributes.get(name) for name in self._spellings(decision.manager)]
+        if any(isinstance(value, str) for value in values):
+            return Placed(device=device, partition_type=wanted)
+        self._warn(device.name, "partition type", f"the device has no string attribute {wanted}")
+        return Placed(device=device)
+
+    def _counter_sets(self, merged: MergedInventory) -> dict[str, dict[str, CounterSet]]:
+        found: dict[str, dict[str, CounterSet]] = {}
+        for manager, sets in sorted(merged.counter_sets.items()):
+            taken = {name for of_manager in found.values() for name in of_manager}
+
+            def warn(what: str, why: str, manager: str = manager) -> None:
+                self._warn("", f"{what} of {manager}", why)
+
+            found[manager] = fit_counter_sets(sets, taken, warn)
+        return found
+
+    def _partition_type(self, manager: str, given: str) -> str:
+        name = given if "/" in given else f"{self._rules.driver}/{given}"
+        # Unlike in an attribute's own name, the API refuses upper case in the domain of a reference.
+        if is_qualified_name(name) and name.rpartition("/")[0].islower():
+            return name
+        self._warn("", f"partition type of {manager}", f"{given!r} cannot be the name of an attribute; dropped")
+        return ""
+
+    def _spellings(self, manager: str) -> tuple[str, ...]:
+        name = self._partition_types.get(manager)
+        if name is None:
+            return ()
+        domain, _, bare = name.rpartition("/")
+        return (name, bare) if domain == self._rules.driver else (name,)
+
+    def _refuse(self, item: NodeDevice, why: str, *, warn: bool = True) -> Decision:
+        if warn:
+            self._warn(item.device.name, f"not published ({item.manager})", why)
+        return Decision(device=item.device, manager=item.manager, refusal=why)
+
+    def _warn(self, device: str, what: str, why: str) -> None:
+        self.warnings.append(SliceWarning(device=device, what=what, why=why))

@@ -1,0 +1,1 @@
+"""ResourceSlices within the limits of the API."""
