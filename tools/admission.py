@@ -17,9 +17,9 @@ from typing import Any, Literal, get_args, get_origin
 import yaml
 
 from dragoman.model.claims.policy import Policy
-from dragoman.schema.types import field_types, members
 from dragoman_hookspecs import DeviceManager, Parameters, json_key, rules
 from dragoman_hookspecs.parameter_rules import MAX_ADDRESSES
+from dragoman_kit.schema import field_types, types_at
 
 WORKSPACE = Path(__file__).resolve().parents[1]
 TARGET = WORKSPACE / "deploy" / "chart" / "files" / "parameters.yaml"
@@ -76,7 +76,7 @@ def render() -> str:
     hints: dict[str, list[Any]] = {}
     for schema in (Parameters, *_own_schemas(), Policy):
         for key, hint in field_types(schema).items():
-            hints.setdefault(key, []).extend(members(hint))
+            hints.setdefault(key, []).extend(types_at(hint))
     del hints["own"]
     checks = {key: _check(found, key, f'p["{key}"]') for key, found in hints.items()}
     content = {key: {"condition": cel, "expected": text} for key, (cel, text) in checks.items()}
@@ -94,7 +94,7 @@ def _own_schemas() -> Iterator[type]:
 
 def _check(hints: list[Any], path: str, value: str) -> Check:
     """Return the check of the CEL expression ``value``, which may have any of these types."""
-    choices = list(dict.fromkeys(member for hint in hints for member in members(hint)))
+    choices = list(dict.fromkeys(member for hint in hints for member in types_at(hint)))
     shapes = [_shape(hint, path, value) for hint in choices if hint is not type(None)]
     condition, text = " || ".join(cel for cel, _ in shapes), " or ".join(text for _, text in shapes)
     if path in _VALUES:

@@ -16,11 +16,11 @@ from typing import Any, Literal, get_args, get_origin
 
 from dragoman.cli import descriptors
 from dragoman.config import Settings
+from dragoman.config.host_only import host_only_keys
 from dragoman.config.model import LIVE
 from dragoman.config.validation import section_schemas
-from dragoman.schema.host_only import host_only_keys
-from dragoman.schema.types import field_types, members
 from dragoman_hookspecs import Commands, JsonObject, json_key
+from dragoman_kit.schema import field_types, types_at
 
 HOST_ONLY = "x-host-only"
 _SCALARS = {bool: "boolean", int: "integer", float: "number", str: "string", PurePath: "string"}
@@ -46,7 +46,7 @@ def settings_schema() -> JsonObject:
 
 def schema_of(hint: Any) -> JsonObject:
     """Return the schema of a type annotation."""
-    choices = [_single(member) for member in members(hint) if member is not type(None)]
+    choices = [_single(member) for member in types_at(hint) if member is not type(None)]
     return choices[0] if len(choices) == 1 else {"anyOf": choices}
 
 

@@ -21,7 +21,7 @@ import dragoman_kit
 from dragoman.cli.main import main
 from dragoman.config import Settings
 from dragoman.kubelet.environment import prepare_environment
-from dragoman.schema import decode
+from dragoman_kit.schema import decode
 
 _SOCKET = "/run/forkserver.sock"
 _IMPORTED_AT_START = ("kubernetes.client.rest", "kubernetes.client.configuration", "encodings.idna")

@@ -20,7 +20,7 @@ from typing import TYPE_CHECKING, Any, TextIO
 import msgspec
 from loguru import logger
 
-from dragoman.redaction import redact_text
+from dragoman_kit.redaction import redact_text
 
 if TYPE_CHECKING:
     from loguru import Message, Record  # exist in the stubs only

@@ -12,8 +12,7 @@ from dragoman.config import SectionSchemas, Settings
 from dragoman.config.environment import Environment
 from dragoman.config.layers import merge
 from dragoman.config.service_links import is_service_link
-from dragoman.schema import keys
-from dragoman.schema.types import known_keys
+from dragoman_kit.schema import keys
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -227,7 +226,7 @@ def test_misspelt_name_that_only_resembles_a_service_link_is_refused(name: str, 
 
 
 def paths(cls: type, path: tuple[str, ...] = ()) -> Iterator[tuple[str, ...]]:
-    for key in known_keys(cls, path):
+    for key in keys(cls, path):
         yield (*path, key)
         yield from paths(cls, (*path, key))
 

@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 
 from dragoman.config import Loaded, Settings, SettingsError, Source, check_file
-from dragoman.schema import decode
+from dragoman_kit.schema import decode
 
 
 @pytest.fixture

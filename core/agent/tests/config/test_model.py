@@ -11,8 +11,8 @@ import pytest
 
 from dragoman.config import Limits, Paths, Settings
 from dragoman.model.devices.pools import PoolConfig, PoolFilter
-from dragoman.schema import decode
 from dragoman_hookspecs import InvalidConfig, hooks
+from dragoman_kit.schema import decode
 
 
 def faults(data: dict[str, Any]) -> dict[str, str]:

@@ -22,7 +22,6 @@ from typing import Any
 from loguru import logger
 
 from dragoman.model.claims import parameters
-from dragoman.schema import type_errors
 from dragoman_hookspecs import (
     Attached,
     ContainerEdits,
@@ -33,6 +32,7 @@ from dragoman_hookspecs import (
     Verified,
     WrittenMetadata,
 )
+from dragoman_kit.schema import type_errors
 
 from .after_crash import AfterCrash
 from .agent_run import PLUGINS, SECTIONS, AgentRun

@@ -5,8 +5,8 @@ import pytest
 from dragoman.config import Settings
 from dragoman.model.allocations import envelope
 from dragoman.model.devices.host_links import taken
-from dragoman.schema.decoding import decode
 from dragoman_hookspecs import Capacity, InvalidConfig, Version
+from dragoman_kit.schema import decode
 
 from .publishing_node import DRIVER, Node, device, row
 

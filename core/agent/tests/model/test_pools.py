@@ -2,12 +2,12 @@ from __future__ import annotations
 
 import pytest
 
-from dragoman import schema
 from dragoman.model.allocations.records import AllocationKey, AllocationRow
 from dragoman.model.allocations.states import AllocationState
 from dragoman.model.claims.claim import ClaimRef
 from dragoman.model.devices.pools import Assignment, PoolConfig, PoolFilter, assign, matches, pins
 from dragoman_hookspecs import Device, FilterValue, InvalidConfig, Match
+from dragoman_kit import schema
 
 VF = Device(
     name="0000-03-00-1",

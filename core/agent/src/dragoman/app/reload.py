@@ -24,8 +24,8 @@ from dragoman.config.model import LIVE
 from dragoman.config.verdict import judge, misspellings, sections_of
 from dragoman.config.watching import FileWatcher
 from dragoman.model.installed import Installed, is_unconfigured
-from dragoman.schema.types import below
 from dragoman_hookspecs import DragomanError, InvalidConfig, JsonObject, json_key
+from dragoman_kit.schema import below
 
 KEPT_LAYER = "prepared claims"
 """The origin of a driver name that ``keep_driver`` has put in force."""

@@ -15,8 +15,8 @@ from dragoman.model.slices.attribute_json import attribute_json
 from dragoman.monitoring.usage import amount
 from dragoman.monitoring.views import AllocationView, DeviceView
 from dragoman.plugins import PluginState, PluginStatus
-from dragoman.redaction import redact
 from dragoman_hookspecs import Health
+from dragoman_kit.redaction import redact
 
 
 def plugin_views(statuses: Sequence[PluginStatus], degraded: Mapping[str, Degraded]) -> list[PluginStatus]:

@@ -15,8 +15,8 @@ from dragoman.cli.output import output_option, printable, show
 from dragoman.config import SettingsError
 from dragoman.config.layers import Path, walk
 from dragoman.config.loading import DEFAULTS
-from dragoman.schema.types import dotted
 from dragoman_hookspecs import DragomanError
+from dragoman_kit.schema import dotted
 
 _PLAIN = re.compile(r"(?!(?:y|n|yes|no|on|off|true|false|null)\Z)[a-z][a-z0-9]*", re.IGNORECASE | re.ASCII)
 """Keys that YAML reads as strings without quotes."""

@@ -28,9 +28,9 @@ from dragoman.cli.output import printable
 from dragoman.cli.scope import Scope, scope_options
 from dragoman.config.redaction import redact_settings
 from dragoman.monitoring import cluster_objects, cluster_overview
-from dragoman.redaction import redact, redact_text
 from dragoman_hookspecs import Cluster, DragomanError, JsonObject, api_path
 from dragoman_kit.netlink import Netlink
+from dragoman_kit.redaction import redact, redact_text
 
 _Parts = Mapping[str, Callable[[], Any]]
 """File names, and the functions that collect their content."""

@@ -14,7 +14,7 @@ from dragoman.config.layers import Layer
 from dragoman.config.loading import Files, Source, check, merged
 from dragoman.config.model import Settings
 from dragoman.model.spelling import near_miss
-from dragoman.schema.types import known_keys
+from dragoman_kit.schema import keys
 
 _NEEDED = ("driverName", "kubernetes", "blockedPlugins", "requiredPlugins")
 """Keys whose default is no safe replacement: it could be another driver or another cluster."""
@@ -37,7 +37,7 @@ def load(source: Source) -> Settings:
 
 def _is_needed(key: object) -> bool:
     """A misspelt key counts as the one that was meant."""
-    return key in _NEEDED or near_miss(str(key), known_keys(Settings, ())) in _NEEDED
+    return key in _NEEDED or near_miss(str(key), keys(Settings)) in _NEEDED
 
 
 def _keeps_variable(source: Source, name: str) -> bool:

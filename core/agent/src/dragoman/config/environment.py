@@ -8,21 +8,23 @@ it is not, a value is JSON if it can be read as such and text otherwise, and a n
 
 from __future__ import annotations
 
+import contextlib
+import dataclasses
 import functools
 import json
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Any
 
-from dragoman import schema
 from dragoman.config.errors import LayeredFault
 from dragoman.config.layers import Layer, Path
 from dragoman.config.model import Settings
 from dragoman.config.service_links import is_service_link
 from dragoman.model.installed import MANAGER_PART, PLUGIN_PART
 from dragoman.model.standard_plugins import MANAGER_TYPES, PLUGIN_KEYS
-from dragoman.schema.types import known_keys, unknown_key
-from dragoman_hookspecs import InvalidConfig, JsonObject, json_key
+from dragoman_hookspecs import Fault, InvalidConfig, JsonObject, json_key
 from dragoman_hookspecs.descriptors import Schema
+from dragoman_kit import schema
+from dragoman_kit.redaction import redact_text, secrets_in
 
 PREFIX = "DRAGOMAN_"
 CONFIG = "DRAGOMAN_CONFIG"
@@ -69,11 +71,11 @@ class Environment:
 
     def _setting(self, name: str, text: str) -> tuple[Path, Any]:
         words = name.removeprefix(PREFIX).split("__")
-        first = _match(words[0], known_keys(Settings, ()))
+        first = _match(words[0], schema.keys(Settings))
         if first in SECTIONS and len(words) > 1:
             return self._section(first, words[1:], text)
         path = _keys(Settings, (), words)
-        return path, schema.cast(Settings, path, text)
+        return path, cast(Settings, path, text)
 
     def _section(self, root: str, words: Sequence[str], text: str) -> tuple[Path, Any]:
         schemas = self._sections().get(root, {})
@@ -82,18 +84,37 @@ class Environment:
         standard = [key for key in SECTIONS[root] if _fold(key) not in map(_fold, known)]
         key = _match(words[0], [*known, *standard], camel=True)
         if key not in schemas:
-            return (root, key, *(_camel(word) for word in words[1:])), _guess(text)
+            return (root, key, *(_camel(word) for word in words[1:])), _parse(text)
         path = _keys(schemas[key], (), words[1:], camel=True)
         try:
-            value = schema.cast(schemas[key], path, text)
+            value = cast(schemas[key], path, text)
         except InvalidConfig:
-            value = _guess(text)  # the plugin's section is checked, and refused, with the plugin
+            value = _parse(text)  # the plugin's section is checked, and refused, with the plugin
         return (root, key, *path), value
+
+
+def cast(cls: Schema, path: Sequence[str], text: str) -> Any:
+    """Return the JSON value that ``text`` means at this path of a settings class. Raises ``InvalidConfig``.
+
+    ``007`` stays text where the field is text. An object may be partial: it is checked when all layers are merged.
+    """
+    hints, name = schema.types_at(cls, path), schema.dotted(path)
+    if not hints:
+        raise InvalidConfig.at(name, schema.unknown_key(path[-1], schema.keys(cls, path[:-1])))
+    is_text = Any not in hints and not all(_type_errors(hint, text) for hint in hints)
+    value = text if is_text else _parse(text)
+    is_partial = isinstance(value, dict) and any(map(dataclasses.is_dataclass, hints))
+    if is_partial or not all(errors := [_type_errors(hint, value) for hint in hints]):
+        return value
+    fault = errors[0][0]
+    message = redact_text(fault.message, secrets_in({name: value}))
+    advice = " (write it as JSON)" if "must be a list" in message or "must be an object" in message else ""
+    raise InvalidConfig.at(schema.below(name, fault.path), message + advice)
 
 
 def _keys(cls: Schema, path: Path, words: Sequence[str], *, camel: bool = False) -> Path:
     for word in words:
-        path = (*path, _match(word, known_keys(cls, path), camel=camel))
+        path = (*path, _match(word, schema.keys(cls, path), camel=camel))
     return path
 
 
@@ -105,7 +126,7 @@ def _match(word: str, keys: Iterable[str], *, camel: bool = False) -> str:
         return found[0]
     if camel and word:
         return _camel(word)
-    raise InvalidConfig.at("", f"{word} {unknown_key(word, keys)}")
+    raise InvalidConfig.at("", f"{word} {schema.unknown_key(word, keys)}")
 
 
 def _fold(name: str) -> str:
@@ -116,11 +137,21 @@ def _camel(word: str) -> str:
     return json_key(word.strip("_").lower()) if word == word.upper() else word
 
 
-def _guess(text: str) -> Any:
+def _parse(text: str) -> Any:
+    """Return the JSON value of the text, or the text if it is not JSON."""
+    with contextlib.suppress(ValueError, RecursionError):
+        value = json.loads(text)
+        if not schema.json_errors(value):
+            return value
+    return text
+
+
+def _type_errors(hint: Any, value: object) -> Sequence[Fault]:
     try:
-        return json.loads(text)
-    except ValueError:
-        return text
+        schema.decode(hint, value)
+    except InvalidConfig as error:
+        return error.faults
+    return ()
 
 
 def _nested(path: Path, value: Any) -> JsonObject:

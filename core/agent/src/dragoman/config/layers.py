@@ -11,9 +11,9 @@ from dataclasses import dataclass
 from functools import reduce
 from typing import Any
 
-from dragoman.schema.types import dotted
 from dragoman_hookspecs import JsonObject
 from dragoman_kit import packages
+from dragoman_kit.schema import dotted
 
 packages.spare("dynaconf")  # its loaders and their bundled parsers take 4 MB
 

@@ -8,15 +8,15 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from dragoman import schema
 from dragoman.config import files
 from dragoman.config.environment import Environment, SectionSchemas
 from dragoman.config.errors import LayeredFault, SettingsError
 from dragoman.config.kinds import NODE_CONFIG
 from dragoman.config.layers import Layer, merge, origin, origins, resets, walk, without_nulls
 from dragoman.config.model import Paths, Settings
-from dragoman.schema.types import at, dotted
 from dragoman_hookspecs import InvalidConfig, JsonObject, json_key
+from dragoman_kit import schema
+from dragoman_kit.schema import dotted, types_at
 
 DEFAULTS = "defaults"
 """Name of the layer of built-in defaults."""
@@ -138,7 +138,7 @@ class Source:
 
 def merged(layers: Sequence[Layer]) -> JsonObject:
     """Merge layers without checking them."""
-    return without_nulls(merge(layers), lambda path: at(Settings, path))
+    return without_nulls(merge(layers), lambda path: types_at(Settings, path))
 
 
 def check(layers: Sequence[Layer], warnings: tuple[str, ...] = ()) -> Loaded:

@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+from dragoman.config.host_only import host_only_paths
 from dragoman.config.validation import section_schemas
-from dragoman.redaction import REDACTED, redact
-from dragoman.schema.host_only import host_only_paths
 from dragoman_hookspecs import Descriptor, JsonObject
+from dragoman_kit.redaction import REDACTED, redact
 
 
 def redact_settings(spec: Mapping[str, Any], installed: Sequence[Descriptor]) -> JsonObject:

@@ -12,8 +12,8 @@ from dragoman.model.devices.pools import PoolConfig
 from dragoman.model.installed import MANAGER_PART, PLUGIN_PART, Installed, section_part
 from dragoman.model.spelling import letters, near_miss
 from dragoman.model.standard_plugins import MANAGER_TYPES, PLUGIN_KEYS
-from dragoman.schema.types import dotted
 from dragoman_hookspecs import DeviceManager, Fault
+from dragoman_kit.schema import dotted
 
 
 def section_keys(installed: Installed) -> dict[str, set[str]]:

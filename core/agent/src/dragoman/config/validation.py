@@ -6,7 +6,6 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
-from dragoman import schema
 from dragoman.config import spelling
 from dragoman.config.errors import LayeredFault
 from dragoman.config.files import DEFAULT_FILE
@@ -15,9 +14,10 @@ from dragoman.config.layers import Layer
 from dragoman.config.loading import Files, Source, layer_name
 from dragoman.config.verdict import Verdict, judge, only, sections_of
 from dragoman.model.installed import MANAGER_PART, PLUGIN_PART, Installed, section_part
-from dragoman.schema.types import below, close_keys, unknown_key
 from dragoman_hookspecs import Descriptor, Fault, InvalidConfig, JsonObject
 from dragoman_hookspecs.descriptors import Schema
+from dragoman_kit import schema
+from dragoman_kit.schema import below, close_keys, unknown_key
 
 _OBJECT_KEYS = ("apiVersion", "kind", "metadata", "spec", "status")
 _NO_ENVIRONMENT = Source(DEFAULT_FILE, environ={})

@@ -8,14 +8,14 @@ from typing import Any
 
 from dragoman.config import spelling
 from dragoman.config.errors import LayeredFault, SettingsError
+from dragoman.config.host_only import host_only_paths
 from dragoman.config.layers import Layer, origin, origins
 from dragoman.config.loading import DEFAULTS, Files, Loaded, Source, check, layer_name, merged
 from dragoman.config.model import Settings
 from dragoman.model.installed import MANAGER_PART, PLUGIN_PART, Installed, is_unconfigured, section_part
-from dragoman.schema.host_only import host_only_paths
-from dragoman.schema.sections import decode_section
-from dragoman.schema.types import dotted
+from dragoman.model.sections import decode_section
 from dragoman_hookspecs import Fault, InvalidConfig, JsonObject
+from dragoman_kit.schema import dotted
 
 
 @dataclass(slots=True)

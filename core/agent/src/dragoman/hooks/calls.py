@@ -12,8 +12,8 @@ from loguru import logger
 from dragoman.hooks.results import result_errors, without_secrets
 from dragoman.hooks.workers import Call, Inline, NotStarted, Runner, StillRunning, TimedOut, Worker
 from dragoman.plugins import LoadedPlugin
-from dragoman.schema.messages import described
 from dragoman_hookspecs import AddressProvider, Allocation, AttachPending, DeviceManager, DragomanError, InvalidConfig
+from dragoman_kit.redaction import described
 
 _HARMLESS = frozenset({"stop", "check_config", "plan_device", "device_metadata", "container_edits"})
 """Hooks that change no device or file, however late they return."""

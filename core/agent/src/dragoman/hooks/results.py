@@ -6,8 +6,6 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from typing import Any
 
-from dragoman.redaction import redact_fault, redact_text
-from dragoman.schema import json_errors, type_errors
 from dragoman_hookspecs import (
     AssignedAddresses,
     Attached,
@@ -25,6 +23,8 @@ from dragoman_hookspecs import (
     Verified,
     WrittenMetadata,
 )
+from dragoman_kit.redaction import redact_fault, redact_text
+from dragoman_kit.schema import json_errors, type_errors
 
 _TYPES: dict[str, Any] = {
     "discover_devices": Inventory,

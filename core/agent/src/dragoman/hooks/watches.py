@@ -8,7 +8,7 @@ from collections.abc import Callable
 from typing import Protocol
 
 from dragoman.aio.backoff import Backoff
-from dragoman.schema.messages import described
+from dragoman_kit.redaction import described
 
 RETURNED = "returned although it was not stopped"
 

@@ -15,8 +15,8 @@ from dragoman.model.claims.claim import OpaqueConfig
 from dragoman.monitoring.api_objects import Claim, Entry, Result, Slice, SliceDevice, condition
 from dragoman.monitoring.usage import amount
 from dragoman.monitoring.views import AllocationView, DeviceView, Record
-from dragoman.redaction import redact
 from dragoman_hookspecs import Health, InvalidConfig, JsonObject
+from dragoman_kit.redaction import redact
 
 
 class DeviceId(NamedTuple):

@@ -7,7 +7,6 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import fields
 
-from dragoman import schema
 from dragoman.config import Settings
 from dragoman.config.validation import suggestion
 from dragoman.model.claims.claim import ClaimRef
@@ -18,6 +17,7 @@ from dragoman.model.standard_plugins import MANAGER_TYPES
 from dragoman.monitoring.views import DeviceView
 from dragoman.plugins import PluginState, PluginStatus
 from dragoman_hookspecs import Device, Health
+from dragoman_kit import schema
 
 Known = Sequence[tuple[Device, str]]
 """Devices, each with the type of its manager."""

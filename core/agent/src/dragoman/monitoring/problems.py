@@ -13,7 +13,7 @@ from dragoman.model.claims.status import Event, Subject
 from dragoman.model.problems import Problem
 from dragoman.monitoring.api_objects import Condition, condition
 from dragoman.monitoring.views import ProblemView
-from dragoman.redaction import redact_text
+from dragoman_kit.redaction import redact_text
 
 _MAX_MESSAGE: Final = 2048
 _EVENTS_AT_ONCE: Final = 5

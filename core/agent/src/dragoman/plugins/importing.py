@@ -8,11 +8,9 @@ from collections.abc import Callable, Iterator, Sequence
 from importlib.metadata import EntryPoint
 from typing import Any
 
+from dragoman.model.sections import RESERVED_KEY
 from dragoman.plugins.entrypoints import PluginState
 from dragoman.plugins.hookcheck import KINDS
-from dragoman.schema import UnusableSchema, check_schema, keys
-from dragoman.schema.messages import described
-from dragoman.schema.sections import RESERVED_KEY
 from dragoman_hookspecs import (
     COMMON_PARAMETERS,
     LINK_PARAMETERS,
@@ -21,6 +19,8 @@ from dragoman_hookspecs import (
     DeviceManager,
     DragomanError,
 )
+from dragoman_kit.redaction import described
+from dragoman_kit.schema import UnusableSchema, check_schema, keys
 
 _NAME = re.compile(r"[A-Za-z0-9][A-Za-z0-9._-]*")
 _PARAMETERS = LINK_PARAMETERS | {"vlan"}

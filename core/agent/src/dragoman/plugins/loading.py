@@ -15,13 +15,13 @@ import pluggy
 from loguru import logger
 
 from dragoman.model.installed import Installed, is_unconfigured
+from dragoman.model.sections import BrokenSettingsClass
 from dragoman.plugins.catalog import Catalog, Entry, is_named
 from dragoman.plugins.entrypoints import PluginState, PluginStatus
 from dragoman.plugins.hookcheck import hook_errors, implemented
 from dragoman.plugins.importing import Rejected, run_with_timeout
 from dragoman.plugins.redacting import redacted_errors
 from dragoman.plugins.sections import Sections, section_path
-from dragoman.schema.sections import BrokenSettingsClass
 from dragoman_hookspecs import (
     PROJECT,
     Context,

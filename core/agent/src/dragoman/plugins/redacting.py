@@ -6,9 +6,9 @@ import traceback
 from collections.abc import Iterator
 from contextlib import contextmanager
 
-from dragoman import schema
-from dragoman.redaction import redact_fault, redact_text, secrets_in
 from dragoman_hookspecs import DragomanError, InvalidConfig
+from dragoman_kit import schema
+from dragoman_kit.redaction import redact_fault, redact_text, secrets_in
 
 
 @contextmanager

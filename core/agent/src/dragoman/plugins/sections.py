@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from dragoman.model.installed import MANAGER_PART, PLUGIN_PART, section_part
-from dragoman.schema.sections import decode_section
+from dragoman.model.sections import decode_section
 from dragoman_hookspecs import Descriptor
 
 

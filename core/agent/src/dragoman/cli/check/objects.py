@@ -10,7 +10,6 @@ from dragoman.cli.check import names, pods, requests
 from dragoman.cli.check.parameters import Plugins, entry_errors
 from dragoman.cli.check.results import Results
 from dragoman.model.claims.claim import OpaqueConfig
-from dragoman.schema.types import below
 from dragoman_allocator.decode import decode
 from dragoman_allocator.errors import InvalidMember
 from dragoman_allocator.features import Features
@@ -26,6 +25,7 @@ from dragoman_allocator.objects.claims import ClaimConfig
 from dragoman_allocator.validation.manifests import header_problem, pod_of, problems
 from dragoman_allocator.validation.types import GROUP
 from dragoman_hookspecs import Fault, JsonObject
+from dragoman_kit.schema import below
 
 _ALL_FEATURES: Final = Features.of("all")
 """The cluster's feature gates are not known."""

@@ -11,8 +11,8 @@ from dragoman.cli import descriptors
 from dragoman.model.claims import policy
 from dragoman.model.claims.claim import OpaqueConfig
 from dragoman.model.claims.parameters import COMMON_KEYS, Kind, effective, merge
-from dragoman.schema.types import unknown_key
 from dragoman_hookspecs import AddressProvider, Descriptor, DeviceManager, Fault, InvalidConfig, JsonObject
+from dragoman_kit.schema import unknown_key
 
 ANY_DEVICE: Final = Kind(type="network", applies=COMMON_KEYS)
 _EQUALITY: Final = re.compile(r"""device(\.driver|\.attributes\[[^]]*\]\.\w+)\s*==\s*["']([^"']*)["']""")

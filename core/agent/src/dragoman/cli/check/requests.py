@@ -10,9 +10,9 @@ from typing import Final
 from dragoman.cli.check.parameters import Plugins, key_of, request_errors, required_values
 from dragoman.model.claims.claim import OpaqueConfig, base_request
 from dragoman.model.claims.parameters import Kind, covers, merge
-from dragoman.schema.types import below
 from dragoman_allocator.objects import ClaimDevices, DeviceSelector, DeviceSubRequest, ExactRequest
 from dragoman_hookspecs import Fault, JsonObject
+from dragoman_kit.schema import below
 
 _POD_INTERFACES: Final = ("lo", "eth0")
 

@@ -6,8 +6,8 @@ from collections.abc import Iterable
 from dataclasses import dataclass, field
 
 from dragoman.config import LayeredFault
-from dragoman.schema.types import below
 from dragoman_hookspecs import Fault, JsonObject
+from dragoman_kit.schema import below
 
 
 @dataclass(slots=True)

@@ -11,13 +11,13 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any, TypeVar
 
-from dragoman import schema
 from dragoman.model.claims import policy
 from dragoman.model.claims.claim import OpaqueConfig, base_request
-from dragoman.schema.types import close_keys
 from dragoman_hookspecs import Fault, InvalidConfig, JsonObject, Parameters
 from dragoman_hookspecs.descriptors import Schema
 from dragoman_hookspecs.parameter_rules import check_parameters
+from dragoman_kit import schema
+from dragoman_kit.schema import close_keys
 
 T = TypeVar("T")
 

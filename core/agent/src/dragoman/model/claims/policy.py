@@ -14,11 +14,10 @@ from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
-from dragoman import schema
-from dragoman.redaction import redact_fault
-from dragoman.schema import types
 from dragoman_hookspecs import Fault, InvalidConfig, JsonObject, Parameters, json_key
 from dragoman_hookspecs.sysctl_rules import check_sysctl_name
+from dragoman_kit import schema
+from dragoman_kit.redaction import redact_fault
 
 KEYS = frozenset({"locked", "allowed"})
 """Keys that only a class may have."""
@@ -145,14 +144,14 @@ def _outside(name: str, limit: Limit, of_class: JsonObject, merged: JsonObject) 
 def _values(parameters: JsonObject, name: str) -> JsonObject:
     """Return the values that a dotted name reaches, by their full paths."""
 
-    def walk(value: Any, rest: Sequence[str], path: tuple[types.Segment, ...]) -> Iterator[tuple[str, Any]]:
+    def walk(value: Any, rest: Sequence[str], path: tuple[schema.Segment, ...]) -> Iterator[tuple[str, Any]]:
         if isinstance(value, list):
             for index, item in enumerate(value):
                 yield from walk(item, rest, (*path, index))
         elif rest and isinstance(value, Mapping):
             yield from walk(value.get(rest[0]), rest[1:], (*path, rest[0]))
         elif not rest and value is not None:
-            yield types.dotted(path), value
+            yield schema.dotted(path), value
 
     return dict(walk(parameters, name.split("."), ()))
 
@@ -160,13 +159,13 @@ def _values(parameters: JsonObject, name: str) -> JsonObject:
 def _changes(before: JsonObject, after: JsonObject) -> Iterator[str]:
     """Yield the dotted names of the innermost values that differ."""
 
-    def leaves(value: Any, name: str, path: tuple[types.Segment, ...]) -> Iterator[tuple[str, object, str]]:
+    def leaves(value: Any, name: str, path: tuple[schema.Segment, ...]) -> Iterator[tuple[str, object, str]]:
         if isinstance(value, list):
             for index, item in enumerate(value):
                 yield from leaves(item, name, (*path, index))
         elif isinstance(value, Mapping) and (value or not path):
             for key, item in value.items():
-                yield from leaves(item, types.below(name, str(key)), (*path, key))
+                yield from leaves(item, schema.below(name, str(key)), (*path, key))
         elif value is not None:
             yield name, path, repr(value)
 
@@ -182,7 +181,7 @@ def _mistakes(policy: Policy, schemas: Sequence[type]) -> Iterator[Fault]:
         if name != EVERYTHING and isinstance(found := _resolve(name, schemas), str):
             yield Fault(f"locked[{index}]", found)
     for name, limit in policy.allowed.items():
-        path, found = types.dotted(["allowed", name]), _resolve(name, schemas)
+        path, found = schema.dotted(["allowed", name]), _resolve(name, schemas)
         if isinstance(found, str):
             yield Fault(path, found)
         elif _covered(name, policy.locked):
@@ -200,10 +199,10 @@ def _resolve(name: str, schemas: Sequence[type]) -> list[Any] | str:
     """Return the types of the parameter with this dotted name, or why there is none."""
     hints: list[Any] = list(schemas)
     for key in name.split("."):
-        children = [child for hint in hints for child in types.at(hint, [key])]
+        children = [child for hint in hints for child in schema.types_at(hint, [key])]
         if not children or key in {"", "own", EVERYTHING}:
-            known = sorted({each for hint in hints for each in types.known_keys(hint, [])} - {"own"})
-            return f"{name!r} names no parameter: {key!r} {types.unknown_key(key, known)}"
+            known = sorted({each for hint in hints for each in schema.keys(hint)} - {"own"})
+            return f"{name!r} names no parameter: {key!r} {schema.unknown_key(key, known)}"
         hints = [item for child in children for item in _items(child)]
     parent, _, leaf = name.partition(".")
     if leaf and parent in _SYSCTLS and (mistake := check_sysctl_name(_SYSCTLS[parent], leaf)):
@@ -213,8 +212,8 @@ def _resolve(name: str, schemas: Sequence[type]) -> list[Any] | str:
 
 def _items(hint: Any) -> list[Any]:
     """Return the item types of a list type, and any other type as it is."""
-    is_mapping = bool(types.at(hint, ["key"]))
-    return [hint] if is_mapping else types.at(hint, [0]) or [hint]
+    is_mapping = bool(schema.types_at(hint, ["key"]))
+    return [hint] if is_mapping else schema.types_at(hint, [0]) or [hint]
 
 
 @functools.cache
@@ -224,8 +223,8 @@ def _class_only(cls: type, parents: tuple[type, ...] = ()) -> tuple[tuple[str, C
         key = json_key(each.name)
         if CLASS_ONLY in each.metadata:
             found.append((key, tuple(each.metadata[CLASS_ONLY])))
-        for inner in (item for hint in types.at(cls, [key]) for item in _items(hint)):
-            if types.is_object(inner) and inner not in parents:
+        for inner in (item for hint in schema.types_at(cls, [key]) for item in _items(hint)):
+            if isinstance(inner, type) and dataclasses.is_dataclass(inner) and inner not in parents:
                 found += [(f"{key}.{name}", values) for name, values in _class_only(inner, (*parents, cls))]
     return tuple(found)
 

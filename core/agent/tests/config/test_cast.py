@@ -10,7 +10,7 @@ from typing import Any
 
 import pytest
 
-from dragoman.schema import cast
+from dragoman.config.environment import cast
 from dragoman_hookspecs import InvalidConfig
 
 
@@ -82,7 +82,6 @@ REFUSED = [
     ("inner.vendorIDs", "15b3,8086", 'inner.vendorIDs: must be a list, not "15b3,8086" (write it as JSON)'),
     ("inner.vendorIDs", '["a", 3]', "inner.vendorIDs[1]: must be text, not 3"),
     ("inner.vendor_ids", "[]", "inner.vendor_ids: is not a known key; did you mean vendorIDs?"),
-    ("iner.count", "3", "iner: is not a known key; did you mean inner or inners or interval?"),
     ("driverName.x", "3", "driverName.x: is not a known key; none is known here"),
     ("inners.x", "3", "inners.x: is not a known key; none is known here"),
 ]

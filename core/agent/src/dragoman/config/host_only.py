@@ -7,15 +7,15 @@ from collections.abc import Iterator, Mapping
 from pathlib import PurePath
 from typing import Any, get_args
 
-from dragoman.schema.types import Segment, at, field_types, known_keys, members
 from dragoman_hookspecs import HOST_ONLY, json_key
+from dragoman_kit.schema import Segment, field_types, keys, types_at
 
 
 def host_only_keys(hint: Any) -> set[str]:
     """Return the keys of a dataclass that are marked ``HOST_ONLY`` or hold paths."""
     return {
         json_key(field.name)
-        for cls in members(hint)
+        for cls in types_at(hint)
         if isinstance(cls, type) and dataclasses.is_dataclass(cls)
         for field in dataclasses.fields(cls)
         if HOST_ONLY.items() <= field.metadata.items() or _holds_path(field_types(cls)[json_key(field.name)])
@@ -33,16 +33,16 @@ def host_only_paths(hint: Any, data: object, base: tuple[Segment, ...] = ()) -> 
         if key in restricted:
             yield (*base, key)
         else:
-            for child in at(hint, (key,)):
+            for child in types_at(hint, (key,)):
                 yield from host_only_paths(child, value, (*base, key))
 
 
 def _reset_paths(hint: Any, base: tuple[Segment, ...], enclosing: tuple[Any, ...]) -> Iterator[tuple[Segment, ...]]:
-    for key in () if hint in enclosing else known_keys(hint, ()):
+    for key in () if hint in enclosing else keys(hint):
         if key in host_only_keys(hint):
             yield (*base, key)
         else:
-            for child in at(hint, (key,)):
+            for child in types_at(hint, (key,)):
                 yield from _reset_paths(child, (*base, key), (*enclosing, hint))
 
 

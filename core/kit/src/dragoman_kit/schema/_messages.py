@@ -1,16 +1,15 @@
-"""Turns pydantic's errors, and values that JSON cannot represent, into messages with paths."""
+"""Turns pydantic's errors into messages with paths."""
 
 from __future__ import annotations
 
-import datetime as dt
 import json
-import math
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Any
 
-from dragoman.redaction import REDACTED, is_secret, redact, redact_text
-from dragoman.schema.types import Segment, below, dotted, known_keys, unknown_key
 from dragoman_hookspecs import Fault, InvalidConfig
+from dragoman_kit.redaction import REDACTED, is_secret, redact
+from dragoman_kit.schema._annotations import keys
+from dragoman_kit.schema._paths import Segment, below, dotted, unknown_key
 
 _EXPECTED = {
     "string_type": "must be text",
@@ -40,27 +39,6 @@ def from_errors(hint: Any, data: object, errors: Iterable[Mapping[str, Any]]) ->
     return [_merge(path, faults) for path, faults in found.items()]
 
 
-def not_json(value: object, path: tuple[Segment, ...] = ()) -> Iterator[Fault]:
-    """Find what JSON cannot represent: non-string keys, tuples, dates, NaN and other objects."""
-    if isinstance(value, dict):
-        for key, item in value.items():
-            if not isinstance(key, str):
-                yield Fault(dotted(path), f"has a key that is not text: {key!r}; put it in quotes")
-            else:
-                yield from _text(key, path)
-                yield from not_json(item, (*path, key))
-    elif isinstance(value, list):
-        for index, item in enumerate(value):
-            yield from not_json(item, (*path, index))
-    elif isinstance(value, str):
-        yield from _text(value, path)
-    elif isinstance(value, float) and not math.isfinite(value):
-        yield Fault(dotted(path), f"is {value}, which JSON does not have")
-    elif value is not None and not isinstance(value, (bool, int, float)):
-        hint = "; put it in quotes" if isinstance(value, dt.date) else ""
-        yield Fault(dotted(path), f"is a Python {type(value).__name__}, which JSON does not have{hint}")
-
-
 def shown(value: object, path: Sequence[Segment] = ()) -> str:
     """Show the value at ``path`` in a message, shortened. Secrets go first: a part of one could not be found later."""
     match value:
@@ -74,17 +52,6 @@ def shown(value: object, path: Sequence[Segment] = ()) -> str:
             text = json.dumps(redact(value), ensure_ascii=False)
             return text if len(text) <= 60 else text[:57] + "..."
     return f"a Python {type(value).__name__}"
-
-
-def described(error: BaseException) -> str:
-    """Write an exception in one line: its type, and its message, without secrets, if it has one."""
-    message = " ".join(redact_text(str(error)).split())
-    return f"{type(error).__name__}: {message}" if message else type(error).__name__
-
-
-def _text(value: str, path: tuple[Segment, ...]) -> Iterator[Fault]:
-    if not value.isascii() and any("\ud800" <= character <= "\udfff" for character in value):
-        yield Fault(dotted(path), "holds bytes that are not UTF-8")
 
 
 def _real_path(data: Any, error: Mapping[str, Any]) -> tuple[Segment, ...]:
@@ -131,7 +98,7 @@ def _choice(_hint: Any, path: Sequence[Segment], error: Mapping[str, Any]) -> st
 
 _SPECIAL: Mapping[str, Callable[[Any, Sequence[Segment], Mapping[str, Any]], str]] = {
     "missing": lambda _hint, _path, _error: "is missing",
-    "unexpected_keyword_argument": lambda hint, path, _error: unknown_key(str(path[-1]), known_keys(hint, path[:-1])),
+    "unexpected_keyword_argument": lambda hint, path, _error: unknown_key(str(path[-1]), keys(hint, path[:-1])),
     "value_error": _value_error,
     "assertion_error": _value_error,
     "enum": _choice,

@@ -5,10 +5,9 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from dragoman.schema.decoding import decode
-from dragoman.schema.types import UnusableSchema
 from dragoman_hookspecs import Fault, InvalidConfig
 from dragoman_hookspecs.descriptors import Schema
+from dragoman_kit.schema import UnusableSchema, decode
 
 RESERVED_KEY = "enabled"
 """The key of every section that turns the plugin on and off; no settings class may use it."""

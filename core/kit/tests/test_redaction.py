@@ -9,10 +9,10 @@ from dataclasses import dataclass
 import pytest
 import yaml
 
-from dragoman import schema
-from dragoman.redaction import redact, redact_text
 from dragoman_hookspecs import DragomanError, InvalidConfig
+from dragoman_kit import schema
 from dragoman_kit.documents import DocumentError, parse
+from dragoman_kit.redaction import redact, redact_text
 
 KEYS = ["password", "DB_PASSWD", "clientSecret", "api-key", "X-Auth-Token", "psk", "tls.pwd", "client-key-data", "auth"]
 MARK = "Zq9"

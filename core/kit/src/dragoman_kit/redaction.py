@@ -108,6 +108,12 @@ def redact_fault(fault: Fault, secrets: Iterable[str] = ()) -> Fault:
     return Fault(redact_text(fault.path), redact_text(message, secrets))
 
 
+def described(error: BaseException) -> str:
+    """Format an exception as one line: its type, and its redacted message if it has one."""
+    message = " ".join(redact_text(str(error)).split())
+    return f"{type(error).__name__}: {message}" if message else type(error).__name__
+
+
 def secrets_in(value: object) -> Iterator[str]:
     """Yield the strings and numbers under the secret-looking keys of JSON data."""
     pending, seen = [(value, False)], set()

@@ -5,16 +5,17 @@ from __future__ import annotations
 import datetime as dt
 import enum
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, make_dataclass
 from pathlib import Path
-from typing import Any, Literal
+from typing import Annotated, Any, Literal
 
+import pydantic
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from dragoman.schema import UnusableSchema, check_schema, decode, encode, json_errors, keys
 from dragoman_hookspecs import Fault, InvalidConfig
+from dragoman_kit.schema import UnusableSchema, check_schema, decode, encode, json_errors, keys
 
 
 class Mode(enum.Enum):
@@ -130,7 +131,7 @@ def test_what_is_not_exactly_right_is_refused_with_its_path(what: str) -> None:
     assert faults(Pool, {"name": "a", **data}) == [message]
 
 
-def test_all_faults_are_told_at_once_below_the_given_path() -> None:
+def test_all_faults_are_reported_at_once_below_the_given_path() -> None:
     data = {"pools": [{"name": "a"}, {"filter": {"drivers": ["", ""]}, "weight": "x"}], "byName": {"b": {"c": 1}}}
     assert faults(Root, data, "spec") == [
         "spec.pools[1].name: is missing",
@@ -142,7 +143,7 @@ def test_all_faults_are_told_at_once_below_the_given_path() -> None:
 
 
 @pytest.mark.parametrize("data", [None, [], "x", 3])
-def test_a_whole_that_is_no_object_is_refused(data: object) -> None:
+def test_a_whole_that_is_not_an_object_is_refused(data: object) -> None:
     (fault,) = faults(Root, data, "spec")
     assert fault.startswith("spec: must be an object, not ")
 
@@ -150,7 +151,7 @@ def test_a_whole_that_is_no_object_is_refused(data: object) -> None:
 def test_data_that_contains_itself_is_refused() -> None:
     data: dict[str, Any] = {}
     data["pools"] = data
-    assert faults(Root, data) == ["is nested too deeply"]
+    assert faults(Root, data) == ["pools.pools.pools: is nested too deeply: the limit is 128 levels"]
 
 
 def test_a_check_that_breaks_is_a_fault_of_the_schema_whatever_it_raises() -> None:
@@ -189,9 +190,17 @@ def test_a_class_that_json_cannot_fill_is_refused_before_any_data(cls: Any) -> N
         check_schema(cls)
 
 
+@pytest.mark.parametrize(
+    "spec", [(Annotated[int, pydantic.Field(ge=5)],), (int, pydantic.Field(default=5, ge=5))], ids=["type", "default"]
+)
+def test_a_class_can_use_the_constraints_of_pydantic(spec: Any) -> None:
+    cls = make_dataclass("Settings", [("count", *spec)], frozen=True)
+    assert faults(cls, {"count": 1}) == ["count: must be greater than or equal to 5, not 1"]
+
+
 def test_keys_are_the_json_names_in_order() -> None:
-    assert keys(Filter) == ("vendorIDs", "drivers")
-    assert keys(Root) == ("pools", "byName")
+    assert keys(Filter) == ["vendorIDs", "drivers"]
+    assert keys(Root) == ["pools", "byName"]
 
 
 def test_encoding_leaves_defaults_out() -> None:

@@ -1,0 +1,29 @@
+"""Validates JSON data against dataclasses, with pydantic: settings, parameters and the specs of custom resources.
+
+Keys are the ``json_key`` of the field names; unknown keys are refused. Types are exact: no ``"yes"`` for a ``bool``,
+no ``"3"`` for an ``int``. Lists become tuples or frozensets. Every error has its path and is redacted, including those
+that a ``__post_init__`` raises as ``InvalidConfig``.
+"""
+
+from dragoman_kit.schema._annotations import field_types, keys, types_at
+from dragoman_kit.schema._encoding import encode
+from dragoman_kit.schema._json import json_errors
+from dragoman_kit.schema._paths import Segment, below, close_keys, dotted, unknown_key
+from dragoman_kit.schema._validation import UnusableSchema, check_schema, decode, type_errors
+
+__all__ = [
+    "Segment",
+    "UnusableSchema",
+    "below",
+    "check_schema",
+    "close_keys",
+    "decode",
+    "dotted",
+    "encode",
+    "field_types",
+    "json_errors",
+    "keys",
+    "type_errors",
+    "types_at",
+    "unknown_key",
+]

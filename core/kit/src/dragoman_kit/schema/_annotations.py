@@ -1,0 +1,69 @@
+"""Looks up paths in the type annotations of settings and parameter classes."""
+
+from __future__ import annotations
+
+import dataclasses
+import functools
+import types
+from collections.abc import Iterator, Mapping, Sequence, Set
+from typing import Annotated, Any, Union, get_args, get_origin, get_type_hints
+
+from dragoman_hookspecs import json_key
+from dragoman_kit.schema._paths import Segment
+
+
+@functools.cache
+def field_types(cls: type) -> Mapping[str, Any]:
+    """Map the JSON keys of a dataclass, in order, to the annotations of its fields."""
+    hints = get_type_hints(cls, include_extras=True)
+    return {json_key(field.name): hints[field.name] for field in dataclasses.fields(cls)}
+
+
+def _members(hint: Any) -> Iterator[Any]:
+    """Take unions and ``Annotated`` apart."""
+    origin = get_origin(hint)
+    if origin is Annotated:
+        yield from _members(get_args(hint)[0])
+    elif origin in {Union, types.UnionType}:
+        for member in get_args(hint):
+            yield from _members(member)
+    else:
+        yield hint
+
+
+def types_at(hint: Any, path: Sequence[Segment] = ()) -> list[Any]:
+    """Return the types that a value at this path can have, with unions taken apart; none for an unknown path."""
+    hints = list(_members(hint))
+    for segment in path:
+        hints = [member for parent in hints for child in _children(parent, segment) for member in _members(child)]
+    return hints
+
+
+def keys(hint: Any, path: Sequence[Segment] = ()) -> list[str]:
+    """Return the JSON keys of the dataclass at this path, in order of its fields."""
+    classes = [member for member in types_at(hint, path) if dataclasses.is_dataclass(member)]
+    return [key for cls in classes for key in field_types(cls)]  # type: ignore[arg-type]  # annotations are classes
+
+
+def _children(hint: Any, segment: Segment) -> list[Any]:
+    """Return the type of one part of a value. From the environment an index comes as text."""
+    if hint is Any:
+        return [Any]
+    if dataclasses.is_dataclass(hint):
+        known = field_types(hint)  # type: ignore[arg-type]  # annotations are classes
+        return [known[segment]] if isinstance(segment, str) and segment in known else []
+    origin, args = get_origin(hint), get_args(hint)
+    if not isinstance(origin, type) or not args:
+        return []
+    if issubclass(origin, Mapping):
+        return [args[1]]
+    if issubclass(origin, (Sequence, Set)) and str(segment).isdigit():
+        return _element(args, int(segment))
+    return []
+
+
+def _element(args: Sequence[Any], index: int) -> list[Any]:
+    """Return the element type of ``list[X]``, ``tuple[X, ...]`` or ``tuple[X, Y]``."""
+    if len(args) == 1 or args[-1] is Ellipsis:
+        return [args[0]]
+    return list(args[index : index + 1])

@@ -1,0 +1,41 @@
+"""Formats the paths of errors, and suggests keys for a misspelt one."""
+
+from __future__ import annotations
+
+import difflib
+from collections.abc import Iterable
+
+Segment = str | int
+"""One step of a path: the key of an object, or the index in a list."""
+
+
+def close_keys(key: str, known: Iterable[str]) -> list[str]:
+    """Return up to three keys that a misspelt one may stand for, the closest first."""
+    lower = {name.lower(): name for name in known}
+    return [lower[name] for name in difflib.get_close_matches(key.lower().replace("_", ""), lower, n=3)]
+
+
+def unknown_key(key: str, known: Iterable[str]) -> str:
+    """Return the message for an unknown key, with suggestions."""
+    known = list(known)
+    if close := close_keys(key, known):
+        return f"is not a known key; did you mean {' or '.join(close)}?"
+    return f"is not a known key; known are {', '.join(known)}" if known else "is not a known key; none is known here"
+
+
+def dotted(path: Iterable[Segment]) -> str:
+    """Format a path as ``pools[1].filter.vendorIDs[0]``; a key that is not an identifier is quoted in brackets."""
+    text = ""
+    for segment in path:
+        if isinstance(segment, int):
+            text += f"[{segment}]"
+        elif segment.replace("-", "_").isidentifier():
+            text += f".{segment}" if text else segment
+        else:
+            text += f'["{segment}"]'
+    return text
+
+
+def below(prefix: str, path: str) -> str:
+    """Join two formatted paths."""
+    return prefix + path if not prefix or not path or path.startswith("[") else f"{prefix}.{path}"

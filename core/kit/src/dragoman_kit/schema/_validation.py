@@ -1,0 +1,85 @@
+"""Validation by pydantic. Each type's validator is built once."""
+
+from __future__ import annotations
+
+import dataclasses
+import functools
+import json
+from typing import Any, TypeVar
+
+from pydantic import ConfigDict, TypeAdapter, ValidationError
+from pydantic.errors import PydanticUndefinedAnnotation, PydanticUserError
+
+from dragoman_hookspecs import DragomanError, Fault, InvalidConfig, json_key
+from dragoman_kit.redaction import described, redact_fault, redact_text, secrets_in
+from dragoman_kit.schema._json import json_errors
+from dragoman_kit.schema._messages import from_errors
+from dragoman_kit.schema._paths import below, dotted
+
+_T = TypeVar("_T")
+
+_JSON = ConfigDict(strict=True, extra="forbid", alias_generator=json_key)
+# Plugins return instances, whose fields can hold anything and need validation too.
+_INSTANCES = ConfigDict(strict=True, revalidate_instances="always", arbitrary_types_allowed=True)
+
+
+class UnusableSchema(DragomanError):
+    """A dataclass cannot be decoded from any JSON: a bug in the agent or a plugin."""
+
+
+def decode(cls: type[_T], data: object, path: str = "") -> _T:
+    """Create a dataclass, or a value of another type, from JSON data.
+
+    Raises ``InvalidConfig`` with every error, its path prefixed with ``path``, or ``UnusableSchema``.
+    """
+    faults = json_errors(data)
+    if not faults:
+        adapter = _adapter(cls, instances=False)
+        try:
+            # Only in JSON mode does strict validation create dataclasses, tuples and paths.
+            instance: _T = adapter.validate_json(json.dumps([data]))[0]
+        except ValidationError as error:
+            entries = [{**entry, "loc": entry["loc"][1:]} for entry in error.errors(include_url=False)]
+            faults = from_errors(cls, data, entries)
+        except KeyboardInterrupt:
+            raise
+        except BaseException as error:  # noqa: BLE001 - checks of a plugin's class may even raise SystemExit
+            broke = redact_text(described(error), secrets_in(data))
+            # Without its cause, whose text a traceback would show.
+            raise UnusableSchema(f"a check of {cls.__name__} broke: {broke}") from None
+        else:
+            return instance
+    # A plugin's own checks may quote any value.
+    secrets = list(secrets_in(data))
+    raise InvalidConfig(redact_fault(Fault(below(path, fault.path), fault.message), secrets) for fault in faults)
+
+
+def type_errors(hint: Any, value: object) -> list[Fault]:
+    """Check a Python value against a type, field by field, without changing it."""
+    try:
+        _adapter(hint, instances=True).validate_python([value])
+    except ValidationError as error:
+        return [
+            Fault(dotted(entry["loc"][1:]), entry["msg"].replace("Input should", "must"))
+            for entry in error.errors(include_url=False)
+        ]
+    return []
+
+
+def check_schema(cls: type) -> None:
+    """Raise ``UnusableSchema`` unless ``cls`` is a dataclass that can be decoded."""
+    if not isinstance(cls, type) or not dataclasses.is_dataclass(cls):
+        raise UnusableSchema(f"{cls!r} is not a dataclass")
+    _adapter(cls, instances=False)
+
+
+@functools.cache
+def _adapter(hint: Any, *, instances: bool) -> TypeAdapter[list[Any]]:
+    # pydantic applies a config to a standard dataclass only through an enclosing type, hence the list.
+    try:
+        built = TypeAdapter(list[hint], config=_INSTANCES if instances else _JSON)
+        built.rebuild(raise_errors=True)  # a name that is not known would be left for the first use
+    except (PydanticUserError, PydanticUndefinedAnnotation, NameError, TypeError) as error:
+        first = str(error).partition("\n")[0]
+        raise UnusableSchema(f"the fields of {hint!r} cannot be read from JSON: {first}") from error
+    return built
