@@ -127,7 +127,7 @@ class ClaimService:
         deadline = clock.monotonic() + DEVICE_TIMEOUT
         while True:
             worker = self._workers[ref.uid]
-            worker.observer.files = None
+            worker.observer.invalidate_files()
             outcome = await asyncio.shield(worker.request(Request(Goal.PREPARE, claim) if claim else Request()))
             failure = outcome.failed.get(Step(Action.PREPARE))
             if failure is None:

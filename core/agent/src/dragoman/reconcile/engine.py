@@ -53,7 +53,7 @@ class Engine:
                 and self.context.ledger.attachment(row.key)
             ):
                 worker = self.workers[row.claim.uid]
-                worker.observer.links.pop(row.key, None)
+                worker.observer.invalidate_links(row.key)
                 worker.request()
 
     def problems(self) -> dict[AllocationKey, str]:

@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections import defaultdict
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass
 
 from dragoman.model.allocations.placement import Candidate, choose_sandbox
 from dragoman.model.allocations.plan import allocated_keys
@@ -15,30 +17,101 @@ from dragoman.reconcile.decide import ClaimState, DeviceState, Goal, Presence
 from dragoman_hookspecs import DeviceError, Netns
 
 
+@dataclass(slots=True)
+class _DeviceCache:
+    """What steps found out about one device. None: unknown."""
+
+    link: Presence | None = None
+    guard_open: bool | None = None
+    missing: bool = False
+    pending: bool = False
+    suspect: bool = False
+    drift: tuple[str, ...] = ()
+
+
 class Observer:
-    """Observes one claim. Steps record here what is slow to read; after a restart all of that is unknown."""
+    """Observes one claim, and caches what is slow to read. After a restart all of that is unknown.
+
+    Only the claim's worker calls ``record_*``, with the result of a step. Events call ``invalidate_*`` or ``mark_*``,
+    which has the next pass look again.
+    """
 
     def __init__(self, context: EngineContext, uid: str) -> None:
         self._context = context
         self._uid = uid
         self._namespaces: dict[str, Netns] = {}
-        self.sandbox: Sandbox | None = None
-        """The sandbox that should have the claim's devices."""
-        self.stopped: set[str] = set()
-        self.links: dict[AllocationKey, Presence] = {}
-        self.missing: set[AllocationKey] = set()
-        self.pending: set[AllocationKey] = set()
-        self.suspect: set[AllocationKey] = set()
-        self.drift: dict[AllocationKey, tuple[str, ...]] = {}
-        """The host-side settings that differ from the parameters."""
-        self.guards: dict[AllocationKey, bool] = {}
-        self.files: Mapping[str, tuple[str, ...]] | None = None
-        """The metadata's CDI ids by request; None while the files may be out of date."""
+        self._sandbox: Sandbox | None = None
+        self._stopped: set[str] = set()
+        self._devices: defaultdict[AllocationKey, _DeviceCache] = defaultdict(_DeviceCache)
+        self._files: Mapping[str, tuple[str, ...]] | None = None
 
-    def forget_files(self) -> None:
-        """Have the next pass write files and guards again."""
-        self.files = None
-        self.guards.clear()
+    @property
+    def sandbox(self) -> Sandbox | None:
+        """The sandbox that should have the claim's devices."""
+        return self._sandbox
+
+    @property
+    def files(self) -> Mapping[str, tuple[str, ...]] | None:
+        """The metadata's CDI ids by request; None while the files may be out of date."""
+        return self._files
+
+    @property
+    def drift(self) -> Mapping[AllocationKey, tuple[str, ...]]:
+        """The host-side settings that differ from the parameters, for the devices that have any."""
+        return {key: device.drift for key, device in self._devices.items() if device.drift}
+
+    def mark_stopped(self, sandbox_id: str) -> None:
+        """Note that the runtime has stopped a sandbox."""
+        self._stopped.add(sandbox_id)
+
+    def mark_suspect(self, key: AllocationKey) -> None:
+        """Have the device's manager verify it."""
+        self._devices[key].suspect = True
+
+    def invalidate_files(self) -> None:
+        """Have the metadata and the CDI specs written again."""
+        self._files = None
+
+    def invalidate_guards(self, key: AllocationKey | None = None) -> None:
+        """Have the guard of one device, or of all, opened or closed again."""
+        for device in self._select(key):
+            device.guard_open = None
+
+    def invalidate_links(self, key: AllocationKey | None = None) -> None:
+        """Have the link of one device, or of all, looked for in its pod."""
+        for device in self._select(key):
+            device.link = None
+
+    def record_files(self, files: Mapping[str, tuple[str, ...]]) -> None:
+        """Store the CDI ids of the files just written."""
+        self._files = files
+
+    def record_guard(self, key: AllocationKey, *, is_open: bool) -> None:
+        """Store whether containers can start with the device."""
+        self._devices[key].guard_open = is_open
+
+    def record_link(self, key: AllocationKey, presence: Presence) -> None:
+        """Store whether the link is in its pod."""
+        self._devices[key].link = presence
+
+    def record_missing(self, key: AllocationKey, *, missing: bool) -> None:
+        """Store whether the device has to be restored."""
+        self._devices[key].missing = missing
+
+    def record_pending(self, key: AllocationKey, *, pending: bool) -> None:
+        """Store whether the device's attach has asked to be called again."""
+        self._devices[key].pending = pending
+
+    def record_check_started(self, key: AllocationKey) -> None:
+        """Clear the suspicion before the check, so that a report during it causes another one."""
+        self._devices[key].suspect = False
+
+    def record_drift(self, key: AllocationKey, drift: tuple[str, ...]) -> None:
+        """Store the host-side settings that differ from the parameters."""
+        self._devices[key].drift = drift
+
+    def _select(self, key: AllocationKey | None) -> Iterable[_DeviceCache]:
+        return self._devices.values() if key is None else [self._devices[key]]
 
     def observe(self, goal: Goal, claim: Claim | None) -> ClaimState:
         """Return the claim's state. Never yields to the event loop, so the result is consistent."""
@@ -47,11 +120,11 @@ class Observer:
         attachments = {row.key: each for row in rows if (each := ledger.attachment(row.key))}
         # An attachment's sandbox counts even if the runtime has not listed it: it may be newer than the list.
         sandboxes = {each.key.sandbox_id: each.sandbox for each in attachments.values()}
-        self.stopped &= sandboxes.keys()
+        self._stopped &= sandboxes.keys()
         users = table.users(rows)
         sandboxes |= {each.sandbox.id: each.sandbox for each in users}
-        if self.sandbox is not None and self.sandbox.id in table.running:
-            sandboxes.setdefault(self.sandbox.id, self.sandbox)
+        if self._sandbox is not None and self._sandbox.id in table.running:
+            sandboxes.setdefault(self._sandbox.id, self._sandbox)
         self._namespaces = {id_: netns for id_, netns in self._namespaces.items() if id_ in sandboxes}
         namespaces, candidates = {}, []
         for id_, sandbox in sandboxes.items():
@@ -59,13 +132,13 @@ class Observer:
             namespaces[id_] = self._namespace(sandbox, inside)
             if candidate := self._candidate(sandbox, inside, namespaces[id_]):
                 candidates.append(candidate)
-        self.sandbox = choose_sandbox(candidates)
+        self._sandbox = choose_sandbox(candidates)
         return ClaimState(
             goal=goal,
             allocated=allocated_keys(claim, self._context.driver) if claim else frozenset(),
-            has_sandbox=self.sandbox is not None and self.sandbox.id in table.running,
+            has_sandbox=self._sandbox is not None and self._sandbox.id in table.running,
             devices=tuple(self._device(row, attachments.get(row.key), namespaces, used=bool(users)) for row in rows),
-            files_written=self.files is not None,
+            files_written=self._files is not None,
             consumers_changed=claim is not None and any(row.reserved_for != claim.reserved_for for row in rows),
         )
 
@@ -88,7 +161,7 @@ class Observer:
 
     def _candidate(self, sandbox: Sandbox, inside: Sequence[AttachmentRow], namespace: Presence) -> Candidate | None:
         running = self._context.sandboxes.running.get(sandbox.id)
-        if namespace is Presence.NAMESPACE_GONE or (running is None and sandbox.id in self.stopped):
+        if namespace is Presence.NAMESPACE_GONE or (running is None and sandbox.id in self._stopped):
             return None
         states = {each.state for each in inside}
         return Candidate(
@@ -96,29 +169,30 @@ class Observer:
             visible=namespace is Presence.PRESENT,
             started=running.started if running else 0,
             holds=AttachmentState.ATTACHED in states,
-            chosen=self.sandbox is not None and self.sandbox.id == sandbox.id,
+            chosen=self._sandbox is not None and self._sandbox.id == sandbox.id,
             leaving=AttachmentState.DETACHING in states,
         )
 
     def _device(
         self, row: AllocationRow, attachment: AttachmentRow | None, namespaces: Mapping[str, Presence], *, used: bool
     ) -> DeviceState:
+        cached = self._devices[row.key]
         device = DeviceState(
             key=row.key,
             allocation=row.state,
             attachable=row.target is not None,
-            missing=bool(row.failure) or row.key in self.missing,
-            suspect=row.key in self.suspect,
-            drifted=row.key in self.drift,
+            missing=bool(row.failure) or cached.missing,
+            suspect=cached.suspect,
+            drifted=bool(cached.drift),
             opened=row.nodes_only and used,
-            guard_open=self.guards.get(row.key),
+            guard_open=cached.guard_open,
         )
         if attachment is not None:
             device.attachment = attachment.state
-            device.pending = attachment.state is AttachmentState.ATTACHING and row.key in self.pending
-            device.misplaced = self.sandbox is None or self.sandbox.id != attachment.key.sandbox_id
+            device.pending = attachment.state is AttachmentState.ATTACHING and cached.pending
+            device.misplaced = self._sandbox is None or self._sandbox.id != attachment.key.sandbox_id
             device.presence = namespaces[attachment.key.sandbox_id]
             if device.presence is Presence.PRESENT:
-                checked = self.links.get(row.key) if attachment.state is AttachmentState.ATTACHED else None
+                checked = cached.link if attachment.state is AttachmentState.ATTACHED else None
                 device.presence = checked or Presence.UNCHECKED
         return device

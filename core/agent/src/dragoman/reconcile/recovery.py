@@ -97,8 +97,10 @@ class NodeRecovery:
         uids = list(dict.fromkeys(row.claim.uid for row in rows))
         for start in range(0, len(uids), BATCH):
             for uid in (batch := uids[start : start + BATCH]):
-                self._workers[uid].observer.forget_files()
-                self._workers[uid].observer.links.clear()
+                observer = self._workers[uid].observer
+                observer.invalidate_files()
+                observer.invalidate_guards()
+                observer.invalidate_links()
             await asyncio.wait(self._workers.request(batch))
 
     async def _recover_devices(self, type_: str) -> None:

@@ -54,7 +54,9 @@ class SandboxService:
             uids += self._claims(sandbox)
         # The runtime may have emptied the CDI folder, or refused containers while it was disconnected.
         for uid in uids if table.complete else ():
-            self._workers[uid].observer.forget_files()
+            observer = self._workers[uid].observer
+            observer.invalidate_files()
+            observer.invalidate_guards()
         table.complete = True
         self._workers.request(uids)
         self.synchronized.set()
@@ -138,7 +140,7 @@ class SandboxService:
         rows = [row for row in self._rows(sandbox) if row.nodes_only]
         if not self._workers.draining:
             for row in rows:
-                self._workers[row.claim.uid].observer.suspect.add(row.key)
+                self._workers[row.claim.uid].observer.mark_suspect(row.key)
             await self._wait(self._workers.request(row.claim.uid for row in rows if not row.failure), deadline)
         for row in rows:
             now = self._context.ledger.allocation(row.key) or row
@@ -178,7 +180,7 @@ class SandboxService:
         self._table.running.pop(sandbox.id, None)
         self.lookup.cancel(sandbox)
         for uid in uids:
-            self._workers[uid].observer.stopped.add(sandbox.id)
+            self._workers[uid].observer.mark_stopped(sandbox.id)
         return uids
 
     def _holds_devices(self, sandbox_id: str) -> bool:

@@ -41,7 +41,7 @@ class Sweeper:
             worker = self._workers[claim.uid]
             if worker.passes:
                 continue
-            worker.observer.links.clear()
+            worker.observer.invalidate_links()
             rows = (await asyncio.shield(worker.request())).rows
             if not await self._is_orphan(rows) or worker.passes or tuple(ledger.of_claim(claim.uid)) != rows:
                 continue

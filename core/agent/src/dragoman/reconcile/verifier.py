@@ -65,7 +65,7 @@ class Verifier:
         for attachment in ledger.attachments():
             if attachment.state is not AttachmentState.ATTACHED:
                 key = attachment.key.allocation
-                self._workers[key.claim_uid].observer.suspect.add(key)
+                self._workers[key.claim_uid].observer.mark_suspect(key)
         await self.verify(manager)
 
     async def verify(self, manager: str) -> list[str]:
@@ -87,7 +87,7 @@ class Verifier:
             observer = self._workers[row.claim.uid].observer
             readdressed = attachment is not None and result.attached not in (None, attachment.attached)
             if result.lost or readdressed or result.drift != observer.drift.get(row.key, ()):
-                observer.suspect.add(row.key)
+                observer.mark_suspect(row.key)
                 uids.append(row.claim.uid)
         return uids
 

@@ -120,20 +120,21 @@ class Worker:
                 ledger.put_allocations([replace(row, state=AllocationState.FREEING) for row in rows])
                 context.on_rows_changed()
                 context.status.forget(self._uid)
-                self.observer.drift.clear()
+                for row in rows:
+                    self.observer.record_drift(row.key, ())
                 outcome.taken = in_use
             case Action.FREE:
                 await allocation_steps.free(context, rows, manual=request.manual)
             case Action.PREPARE:
                 assert request.claim is not None
-                self.observer.guards.clear()
-                self.observer.files = await allocation_steps.prepare(context, request.claim)
+                self.observer.invalidate_guards()
+                self.observer.record_files(await allocation_steps.prepare(context, request.claim))
             case Action.UPDATE_CONSUMERS:
                 assert request.claim is not None
                 ledger.put_allocations([replace(row, reserved_for=request.claim.reserved_for) for row in rows])
-                self.observer.files = None
+                self.observer.invalidate_files()
             case Action.WRITE_FILES:
-                self.observer.files = await describe.write_files(context, rows)
+                self.observer.record_files(await describe.write_files(context, rows))
 
     async def _device_step(self, action: Action, key: AllocationKey, outcome: Outcome) -> None:
         context, observer = self._context, self.observer
@@ -143,7 +144,7 @@ class Worker:
             case Action.ATTACH, _:
                 await self._attach(row, attachment, outcome)
             case Action.DETACH, AttachmentRow():
-                observer.guards[key] = False
+                observer.record_guard(key, is_open=False)
                 await attachment_steps.detach(context, row, attachment)
             case Action.VERIFY, AttachmentRow():
                 await self._verify(row, attachment)
@@ -155,20 +156,20 @@ class Worker:
                 await self._repair(row)
             case Action.OPEN_GUARD, AttachmentRow():
                 await context.cdi.open_guard(key, attachment.netns)
-                observer.guards[key] = True
+                observer.record_guard(key, is_open=True)
                 running = context.sandboxes.running.get(attachment.key.sandbox_id)
                 if running is not None and not running.runtime_waits:
                     context.on_late_attach([key.device])
             case Action.CLOSE_GUARD, None:
                 await (context.cdi.close_guard(key) if row.target else context.cdi.remove_device(key))
-                observer.guards[key] = False
+                observer.record_guard(key, is_open=False)
 
     async def _attach(self, row: AllocationRow, pending: AttachmentRow | None, outcome: Outcome) -> None:
         observer = self.observer
         assert observer.sandbox is not None
         # Set first, so that a link event during the step invalidates it.
-        observer.links[row.key] = Presence.PRESENT
-        observer.pending.discard(row.key)
+        observer.record_link(row.key, Presence.PRESENT)
+        observer.record_pending(row.key, pending=False)
         checked = any(step.action is Action.ATTACH for step in outcome.done)
         try:
             if pending is None:
@@ -176,49 +177,48 @@ class Worker:
             else:
                 await attachment_steps.finish_attach(self._context, row, pending)
         except AttachPending:
-            observer.pending.add(row.key)
+            observer.record_pending(row.key, pending=True)
             raise
         except LinkMissing:
-            observer.missing.add(row.key)
+            observer.record_missing(row.key, missing=True)
             if Step(Action.RESTORE, row.key) in outcome.done:
                 raise
         else:
-            observer.files = None
+            observer.invalidate_files()
 
     async def _verify(self, row: AllocationRow, attachment: AttachmentRow) -> None:
         observer = self.observer
-        observer.links[row.key] = Presence.PRESENT
+        observer.record_link(row.key, Presence.PRESENT)
         try:
             present = await attachment_steps.is_present(self._context, row, attachment)
         except Exception:
-            observer.links.pop(row.key, None)
+            observer.invalidate_links(row.key)
             raise
         if not present:
-            observer.links[row.key] = Presence.LINK_GONE
+            observer.record_link(row.key, Presence.LINK_GONE)
             self.reporter.lost(row, f"interface {attachment.interface} disappeared from {attachment.sandbox}")
 
     async def _check(self, key: AllocationKey) -> None:
         observer, row = self.observer, self._context.ledger.allocation(key)
         assert row is not None
-        observer.suspect.discard(key)
+        observer.record_check_started(key)
         result = await allocation_steps.verify(self._context, row)
-        known = observer.drift.pop(key, ())
+        known, drift = observer.drift.get(key, ()), () if result.lost else result.drift
+        observer.record_drift(key, drift)
         if result.lost:
-            observer.links[key] = Presence.LINK_GONE
+            observer.record_link(key, Presence.LINK_GONE)
             self.reporter.lost(row, result.lost)
-        elif result.drift:
-            observer.drift[key] = result.drift
-            if result.drift != known:
-                self.reporter.drifted(row, "; ".join(result.drift))
+        elif drift and drift != known:
+            self.reporter.drifted(row, "; ".join(drift))
         if result.attached is not None:
-            observer.files = None
+            observer.invalidate_files()
 
     async def _restore(self, row: AllocationRow) -> None:
         await allocation_steps.restore(self._context, row)
-        self.observer.missing.discard(row.key)
-        self.observer.files = None
+        self.observer.record_missing(row.key, missing=False)
+        self.observer.invalidate_files()
         if row.nodes_only:
-            self.observer.guards.pop(row.key, None)  # writing the files opens it
+            self.observer.invalidate_guards(row.key)  # writing the files opens it
 
     async def _repair(self, row: AllocationRow) -> None:
         await self._restore(row)
