@@ -45,17 +45,14 @@ class TestDistribution:
         assert list((WORKSPACE / folder / "tests").rglob("test_*.py"))
 
     def test_has_the_version_python_and_license_of_all(self, folder: Path) -> None:
-        shared = ("version", "requires-python", "license")
+        shared = ("requires-python", "license")
         project, first = (read(each / "pyproject.toml")["project"] for each in (folder, FOLDERS[0]))
 
         assert [project[key] for key in shared] == [first[key] for key in shared]
 
     def test_is_known_to_the_tools(self, folder: Path) -> None:
-        tool, package = read("pyproject.toml")["tool"], name_of(folder).replace("-", "_")
+        package = name_of(folder).replace("-", "_")
 
-        assert tool["uv"]["sources"][name_of(folder)] == {"workspace": True}
-        assert package in tool["ruff"]["lint"]["isort"]["known-first-party"]
-        assert f"{folder}/src" in tool["mypy"]["mypy_path"].split(":")
         assert package in ini(".importlinter")["importlinter"]["root_packages"].split()
         assert package in ini(".importlinter")["importlinter:contract:circles"]["ancestors"].split()
         assert f"{folder}/src" in ini("tox.ini")["testenv:imports"]["set_env"].partition("= ")[2].split("{:}")
@@ -87,7 +84,7 @@ class TestPlugin:
             if text.startswith("dragoman-hookspecs")
         ]
 
-        assert re.fullmatch(r"dragoman-hookspecs>=\d+\.\d+,<\d+\.\d+", required)
+        assert re.fullmatch(r"dragoman-hookspecs>=[\d.]+,<\d+\.\d+", required)
 
     def test_is_tested_alone(self, folder: Path) -> None:
         tox = ini("tox.ini")

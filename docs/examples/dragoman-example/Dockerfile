@@ -1,3 +1,3 @@
-FROM dragoman:0.1.0
+FROM dragoman:0.1.1
 COPY . /src
 RUN pip install /src
