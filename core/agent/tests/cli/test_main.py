@@ -7,13 +7,14 @@ import socket
 import subprocess
 import sys
 from pathlib import Path
-from types import MappingProxyType
 
 import click
 import pytest
 from click.testing import CliRunner
 
-from dragoman.cli.main import COMMANDS, Options, Program, main
+from dragoman.builtin_registry import Command
+from dragoman.cli.lazy import LazyGroup
+from dragoman.cli.main import Options, Program, main
 from dragoman_hookspecs import DragomanError, InvalidConfig
 
 ERRORS = {
@@ -77,8 +78,8 @@ def test_help_names_every_command_with_a_line_and_imports_none() -> None:
         "assert not [name for name in sys.modules if name.startswith(('dragoman.cli.config', 'dynaconf'))]\n"
     )
     done = subprocess.run([sys.executable, "-c", script], capture_output=True, text=True, check=True)
-    for name, (_, line) in COMMANDS.items():
-        assert any(name in printed and line in printed for printed in done.stdout.splitlines())
+    for command in main.declared(click.Context(main)).values():
+        assert any(command.path in printed and command.help in printed for printed in done.stdout.splitlines())
 
 
 @pytest.mark.parametrize("module", ["dragoman.cli.main", "dragoman.cli.config", "dragoman.plugins", "dragoman.config"])
@@ -90,7 +91,7 @@ def test_light_commands_do_not_import_the_heavy_libraries(module: str) -> None:
 
 def test_command_that_is_missing_is_named_with_the_reason() -> None:
     class Broken(Program):
-        table = MappingProxyType({"gone": ("dragoman.no_such_module:gone", "Is gone.")})
+        own = (Command(path="gone", target="dragoman.no_such_module:gone", help="Is gone."),)
 
     result = CliRunner().invoke(Broken(name="dragoman", params=list(main.params), callback=main.callback), ["gone"])
     assert result.exit_code == 1
@@ -173,3 +174,18 @@ def test_a_command_of_a_plugin_that_is_not_installed_names_the_package(tmp_path)
     command = [sys.executable, "-m", "dragoman", "explain"]
     done = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, check=False)
     assert (done.returncode, "pip install 'dragoman-explain'" in done.stderr) == (2, True)
+
+
+def test_subcommand_is_listed_and_run_only_below_its_group() -> None:
+    class Nested(LazyGroup):
+        own = (Command(path="outer inner", target=f"{__name__}:inner", help="Print a word."),)
+
+    root = Nested("dragoman", commands=[Nested("outer")])
+    assert CliRunner().invoke(root, ["outer", "inner"]).stdout == "word\n"
+    assert "inner  Print a word." in CliRunner().invoke(root, ["outer", "--help"]).stdout
+    assert CliRunner().invoke(root, ["inner"]).exit_code == 2
+
+
+@click.command()
+def inner() -> None:
+    click.echo("word")

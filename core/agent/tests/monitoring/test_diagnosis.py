@@ -2,10 +2,10 @@
 
 import pytest
 
+from dragoman.builtin._shared.diagnosis import device_problems, plugin_problems
+from dragoman.builtin._shared.views import DeviceView
 from dragoman.config import Settings
 from dragoman.model.devices.publication import DRAINING
-from dragoman.monitoring.diagnosis import device_problems, plugin_problems
-from dragoman.monitoring.views import DeviceView
 from dragoman.plugins import PluginState, PluginStatus
 from dragoman_hookspecs import Health
 

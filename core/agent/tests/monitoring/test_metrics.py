@@ -1,8 +1,8 @@
 """The gauges that are computed from a snapshot."""
 
+from dragoman.builtin._shared.usage import amount
+from dragoman.builtin._shared.views import DeviceView
 from dragoman.monitoring.metrics import AgentMetrics, Snapshot
-from dragoman.monitoring.usage import amount
-from dragoman.monitoring.views import DeviceView
 from dragoman_hookspecs import Health
 
 

@@ -7,7 +7,7 @@ import struct
 
 import pytest
 
-from dragoman.monitoring import server
+from dragoman.builtin._shared import server
 from dragoman.monitoring.controllers import ControllerMetrics
 
 

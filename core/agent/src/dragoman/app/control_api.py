@@ -10,11 +10,7 @@ from typing import Any
 
 from dragoman.app.inspector import Inspector
 from dragoman.app.verify import Verification
-from dragoman.config.redaction import redact_settings
-from dragoman.control.server import Call, Handler
-from dragoman.handover.gate import Gate
-from dragoman.monitoring.listeners import Listeners
-from dragoman.monitoring.views import (
+from dragoman.builtin._shared.views import (
     AgentStatus,
     NodeOverview,
     ProblemView,
@@ -23,6 +19,10 @@ from dragoman.monitoring.views import (
     TakenDevice,
     VerifyResult,
 )
+from dragoman.config.redaction import redact_settings
+from dragoman.control.server import Call, Handler
+from dragoman.handover.gate import Gate
+from dragoman.monitoring.listeners import Listeners
 from dragoman.plugins import PluginSet
 from dragoman_hookspecs import JsonObject, json_key
 

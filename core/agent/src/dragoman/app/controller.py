@@ -11,6 +11,8 @@ from loguru import logger
 
 from dragoman.aio.clock import SystemClock
 from dragoman.aio.tasks import Background, run_until
+from dragoman.builtin._shared import server
+from dragoman.builtin._shared.diagnosis import broken_plugins
 from dragoman.config.validation import check_document
 from dragoman.hooks import Hooks
 from dragoman.kube.client.access import Access
@@ -21,9 +23,7 @@ from dragoman.kube.leader_election import LeaderElection, Lease
 from dragoman.model.claims.status import Event, Subject
 from dragoman.model.installed import Installed
 from dragoman.model.problems import Problem
-from dragoman.monitoring import server
 from dragoman.monitoring.controllers import ControllerMetrics, Readiness
-from dragoman.monitoring.diagnosis import broken_plugins
 from dragoman.plugins import PluginSet, PluginState
 from dragoman_hookspecs import DragomanError, RunController
 

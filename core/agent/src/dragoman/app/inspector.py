@@ -9,6 +9,9 @@ from dataclasses import dataclass, field, replace
 from dragoman.app.reload import LiveSettings
 from dragoman.app.views import allocation_views, device_views, failures, plugin_views
 from dragoman.app.wiring import Clients
+from dragoman.builtin._shared import diagnosis
+from dragoman.builtin._shared.usage import pool_usage
+from dragoman.builtin._shared.views import AllocationView, DeviceView
 from dragoman.handover.coordinator import Handover
 from dragoman.handover.state import State
 from dragoman.hooks import Hooks
@@ -20,12 +23,9 @@ from dragoman.kubelet.plugin import KubeletPlugin
 from dragoman.ledger.ledger import Ledger
 from dragoman.model.errors import Unavailable
 from dragoman.model.problems import Problem
-from dragoman.monitoring import diagnosis
 from dragoman.monitoring.metrics import AgentMetrics, Snapshot
 from dragoman.monitoring.problems import ReportedProblems
 from dragoman.monitoring.traffic import PodLink
-from dragoman.monitoring.usage import pool_usage
-from dragoman.monitoring.views import AllocationView, DeviceView
 from dragoman.nri.plugin import NriPlugin
 from dragoman.plugins import PluginStatus
 from dragoman.reconcile.engine import CurrentEngine

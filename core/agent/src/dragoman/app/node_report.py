@@ -16,6 +16,8 @@ from loguru import logger
 from dragoman.aio.backoff import Backoff
 from dragoman.aio.clock import Clock, SystemClock
 from dragoman.aio.wakeup import LogOnce
+from dragoman.builtin._shared.api_objects import AgentReport, Condition, ReportStatus
+from dragoman.builtin._shared.views import ProblemView
 from dragoman.config import Settings
 from dragoman.kube.client.access import Access
 from dragoman.kube.client.errors import ApiError
@@ -24,9 +26,7 @@ from dragoman.kube.client.times import timestamp
 from dragoman.kube.events import EventWriter
 from dragoman.kube.node_report import NodeReportClient
 from dragoman.model.problems import Problem
-from dragoman.monitoring.api_objects import AgentReport, Condition, ReportStatus
 from dragoman.monitoring.problems import health, node_event, summary
-from dragoman.monitoring.views import ProblemView
 from dragoman_hookspecs import DragomanError, JsonObject
 
 _HEARTBEAT_IN_POD, _HEARTBEAT = 300.0, 10.0

@@ -15,6 +15,8 @@ from dragoman.aio.clock import Clock
 from dragoman.aio.wakeup import LogOnce, Wakeup
 from dragoman.app.inspector import Inspector
 from dragoman.app.node_report import NodeReportWriter
+from dragoman.builtin._shared.api_objects import Config, ConfigStatus, DeviceCounts
+from dragoman.builtin._shared.usage import pool_usage
 from dragoman.config.kinds import NODE_CONFIG
 from dragoman.handover.state import State
 from dragoman.kube.client.times import timestamp
@@ -22,9 +24,7 @@ from dragoman.kube.node_report import NodeReportClient
 from dragoman.model.claims.status import Event, Subject
 from dragoman.model.errors import Unavailable
 from dragoman.model.problems import Problem
-from dragoman.monitoring.api_objects import Config, ConfigStatus, DeviceCounts
 from dragoman.monitoring.problems import Persistence, health, new_condition, summary
-from dragoman.monitoring.usage import pool_usage
 from dragoman_hookspecs import DragomanError
 
 _DEBOUNCE, _POLL = 1.0, 1.0

@@ -12,13 +12,13 @@ from dataclasses import dataclass, field
 from typing import NamedTuple
 
 from dragoman.app.wiring import Clients
+from dragoman.builtin._shared.api_objects import Claim, Entry
+from dragoman.builtin._shared.views import VerifiedRow, VerifyResult
 from dragoman.kube.client.errors import ApiError
 from dragoman.kube.client.rest import decode
 from dragoman.model.allocations.records import AllocationRow, AttachmentRow
 from dragoman.model.allocations.states import AllocationState
 from dragoman.model.claims.sandboxes import Sandbox
-from dragoman.monitoring.api_objects import Claim, Entry
-from dragoman.monitoring.views import VerifiedRow, VerifyResult
 from dragoman.reconcile.context import EngineContext
 from dragoman_hookspecs import Attached, DragomanError, Link, Verified, api_path
 

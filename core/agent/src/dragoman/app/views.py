@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 
+from dragoman.builtin._shared.usage import amount
+from dragoman.builtin._shared.views import AllocationView, DeviceView
 from dragoman.inventory import advertised
 from dragoman.inventory.scanner import Degraded
 from dragoman.ledger.ledger import Ledger
@@ -12,8 +14,6 @@ from dragoman.model.allocations.states import AllocationState
 from dragoman.model.claims.claim import ClaimRef
 from dragoman.model.devices.publication import DRAINING
 from dragoman.model.slices.attribute_json import attribute_json
-from dragoman.monitoring.usage import amount
-from dragoman.monitoring.views import AllocationView, DeviceView
 from dragoman.plugins import PluginState, PluginStatus
 from dragoman_hookspecs import Health
 from dragoman_kit.redaction import redact

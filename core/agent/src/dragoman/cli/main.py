@@ -3,9 +3,8 @@
 from __future__ import annotations
 
 import functools
-import importlib
 import os
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from contextlib import AbstractContextManager
 from dataclasses import dataclass
 from pathlib import Path
@@ -14,6 +13,8 @@ from typing import TYPE_CHECKING, Any
 import click
 
 from dragoman import logs
+from dragoman.builtin_registry import Command
+from dragoman.cli.lazy import LazyGroup
 from dragoman.cli.output import FULL, complete, printable, waiting
 from dragoman.model.standard_plugins import COMMAND_PACKAGES
 from dragoman_hookspecs import Cluster, DragomanError, JsonObject, ParameterFindings
@@ -21,18 +22,32 @@ from dragoman_hookspecs import Cluster, DragomanError, JsonObject, ParameterFind
 if TYPE_CHECKING:
     from dragoman.config import Loaded, SectionSchemas, Settings, Source  # not imported for every command
 
-COMMANDS: Mapping[str, tuple[str, str]] = {
-    "agent": ("dragoman.cli.agent:agent", "Run the node agent."),
-    "allocations": ("dragoman.cli.allocations:allocations", "Show what is prepared and attached, and release it."),
-    "config": ("dragoman.cli.config:config", "Show and check settings and parameters."),
-    "controller": ("dragoman.cli.controller:controller", "Run the cluster controllers of the installed plugins."),
-    "devices": ("dragoman.cli.devices:devices", "Show the devices of this node."),
-    "gather": ("dragoman.cli.gather:gather", "Write a support bundle without secrets."),
-    "plugins": ("dragoman.cli.plugins:plugins", "Show the installed plugins and their state."),
-    "status": ("dragoman.cli.status:status", "Show what is wrong on this node or in the cluster."),
-    "uninstall": ("dragoman.cli.uninstall:uninstall", "Remove what agents leave behind, on a node or in the cluster."),
-}
-"""Import path and help line of each built-in command, so that ``--help`` imports none of them."""
+COMMANDS = (
+    Command(path="agent", target="dragoman.cli.agent:agent", help="Run the node agent."),
+    Command(
+        path="allocations",
+        target="dragoman.cli.allocations:allocations",
+        help="Show what is prepared and attached, and release it.",
+    ),
+    Command(path="config", target="dragoman.cli.config:config", help="Show and check settings and parameters."),
+    Command(
+        path="controller",
+        target="dragoman.cli.controller:controller",
+        help="Run the cluster controllers of the installed plugins.",
+    ),
+    Command(path="devices", target="dragoman.cli.devices:devices", help="Show the devices of this node."),
+    Command(path="gather", target="dragoman.cli.gather:gather", help="Write a support bundle without secrets."),
+    Command(path="plugins", target="dragoman.cli.plugins:plugins", help="Show the installed plugins and their state."),
+    Command(
+        path="status", target="dragoman.cli.status:status", help="Show what is wrong on this node or in the cluster."
+    ),
+    Command(
+        path="uninstall",
+        target="dragoman.cli.uninstall:uninstall",
+        help="Remove what agents leave behind, on a node or in the cluster.",
+    ),
+)
+"""The commands of the core. Built-ins and plugins add theirs."""
 
 
 class Failure(click.ClickException):
@@ -100,39 +115,29 @@ class Options:
         return section_schemas(descriptors.installed())
 
 
-class Program(click.Group):
-    """Imports a built-in command on demand, and loads plugins only for a name that is not built in."""
+class Program(LazyGroup):
+    """Loads plugins only for a command that is not built in."""
 
-    table = COMMANDS
+    own: Sequence[Command] = COMMANDS
 
     def list_commands(self, ctx: click.Context) -> list[str]:
         """Return the names of all commands."""
-        return sorted({*self.table, *self._of_plugins(ctx)})
+        return sorted({*super().list_commands(ctx), *self._of_plugins(ctx)})
 
     def get_command(self, ctx: click.Context, cmd_name: str) -> click.Command | None:
-        """Import one command. Raises ``Failure`` if a built-in one cannot be imported."""
-        if cmd_name not in self.table:
-            found = self._of_plugins(ctx).get(cmd_name)
-            if found is None and cmd_name in COMMAND_PACKAGES and not ctx.resilient_parsing:
-                ctx.fail(
-                    f"No such command {cmd_name!r}. Install its plugin: pip install '{COMMAND_PACKAGES[cmd_name]}'. "
-                    "If that is installed, dragoman plugins shows why it is not loaded."
-                )
-            return found
-        module, _, name = self.table[cmd_name][0].partition(":")
-        try:
-            command: click.Command = getattr(importlib.import_module(module), name)
-        except (ImportError, AttributeError) as error:
-            raise Failure(f"command {cmd_name} is not available in this installation: {error}") from error
-        return command
+        """Import one command."""
+        found = super().get_command(ctx, cmd_name) or self._of_plugins(ctx).get(cmd_name)
+        if found is None and cmd_name in COMMAND_PACKAGES and not ctx.resilient_parsing:
+            ctx.fail(
+                f"No such command {cmd_name!r}. Install its plugin: pip install '{COMMAND_PACKAGES[cmd_name]}'. "
+                "If that is installed, dragoman plugins shows why it is not loaded."
+            )
+        return found
 
-    def format_commands(self, ctx: click.Context, formatter: click.HelpFormatter) -> None:
-        """Write the list of commands without importing the built-in ones."""
-        plugins = self._of_plugins(ctx)
-        lines = {name: line for name, (_, line) in self.table.items()}
-        lines |= {name: command.get_short_help_str(limit=120) for name, command in plugins.items()}
-        with formatter.section("Commands"):
-            formatter.write_dl(sorted(lines.items()))
+    def help_lines(self, ctx: click.Context) -> dict[str, str]:
+        """Add the commands of plugins."""
+        of_plugins = {name: command.get_short_help_str(limit=120) for name, command in self._of_plugins(ctx).items()}
+        return super().help_lines(ctx) | of_plugins
 
     def main(self, *args: Any, **kwargs: Any) -> Any:
         """Run the program; output that cannot be written is an error."""
@@ -163,7 +168,8 @@ class Program(click.Group):
 
         # click resolves commands before the group's callback runs.
         _configure_logs(debug=bool(ctx.params.get("debug")))
-        found, problems = descriptors.commands(taken=self.table, connect=connect, check_parameters=_check_parameters)
+        taken = self.declared(ctx)
+        found, problems = descriptors.commands(taken=taken, connect=connect, check_parameters=_check_parameters)
         for problem in problems:
             click.echo(f"Warning: {problem}", err=True)
         return found

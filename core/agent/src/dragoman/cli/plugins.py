@@ -11,7 +11,7 @@ import click
 
 from dragoman.cli import descriptors
 from dragoman.cli.agent_client import ask_for
-from dragoman.cli.main import COMMANDS, Options
+from dragoman.cli.main import Options, main
 from dragoman.cli.output import output_option, plain, show
 from dragoman.config import Settings
 from dragoman.control.client import AgentUnreachable
@@ -71,7 +71,7 @@ def loaded_here(settings: Settings) -> tuple[Sequence[PluginStatus], str]:
 
 def _without_commands(shown: Collection[str]) -> Sequence[str]:
     """Return warnings about missing commands that the table does not explain already."""
-    _, problems = descriptors.commands(taken=COMMANDS, connect=_no_cluster)
+    _, problems = descriptors.commands(taken=main.declared(click.Context(main)), connect=_no_cluster)
     return [problem for problem in problems if not any(reason and reason in problem for reason in shown)]
 
 

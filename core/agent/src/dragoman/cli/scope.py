@@ -10,11 +10,11 @@ from typing import Any
 
 import click
 
+from dragoman.builtin._shared.api_objects import Claim, Slice
+from dragoman.builtin._shared.views import DeviceView
 from dragoman.cli.main import Options, open_cluster
 from dragoman.config import checks
 from dragoman.monitoring import cluster_devices, cluster_objects
-from dragoman.monitoring.api_objects import Claim, Slice
-from dragoman.monitoring.views import DeviceView
 from dragoman_hookspecs import Cluster, DragomanError
 
 _Command = Callable[..., Any]

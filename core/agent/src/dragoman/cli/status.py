@@ -11,13 +11,13 @@ from typing import Any
 
 import click
 
+from dragoman.builtin._shared.views import ClusterOverview, NodeOverview, Overview, ProblemView
 from dragoman.cli.agent_client import ask_for
 from dragoman.cli.main import Options
 from dragoman.cli.output import dump, output_option, plain, printable, table
 from dragoman.cli.scope import Scope, scope_options
 from dragoman.model.problems import some
 from dragoman.monitoring import cluster_objects, cluster_overview
-from dragoman.monitoring.views import ClusterOverview, NodeOverview, Overview, ProblemView
 from dragoman_hookspecs import Cluster, DragomanError
 
 PROBLEMS_FOUND = 3

@@ -9,12 +9,12 @@ from typing import NamedTuple
 
 import msgspec
 
+from dragoman.builtin._shared.api_objects import Claim, Entry, Result, Slice, SliceDevice, condition
+from dragoman.builtin._shared.usage import amount
+from dragoman.builtin._shared.views import AllocationView, DeviceView, Record
 from dragoman.model.allocations.states import AllocationState, AttachmentState
 from dragoman.model.claims import parameters
 from dragoman.model.claims.claim import OpaqueConfig
-from dragoman.monitoring.api_objects import Claim, Entry, Result, Slice, SliceDevice, condition
-from dragoman.monitoring.usage import amount
-from dragoman.monitoring.views import AllocationView, DeviceView, Record
 from dragoman_hookspecs import Health, InvalidConfig, JsonObject
 from dragoman_kit.redaction import redact
 

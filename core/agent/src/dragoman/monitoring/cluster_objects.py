@@ -12,8 +12,8 @@ from urllib.parse import urlencode
 
 import msgspec
 
+from dragoman.builtin._shared.api_objects import Claim
 from dragoman.config.kinds import API_VERSION
-from dragoman.monitoring.api_objects import Claim
 from dragoman_hookspecs import ApiRefused, Cluster, DragomanError, JsonObject, field_selector
 
 T = TypeVar("T")

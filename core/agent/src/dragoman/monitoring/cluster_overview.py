@@ -11,9 +11,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Final
 
-from dragoman.model.problems import some
-from dragoman.monitoring import cluster_devices
-from dragoman.monitoring.api_objects import (
+from dragoman.builtin._shared.api_objects import (
     AgentReport,
     Claim,
     Config,
@@ -24,9 +22,11 @@ from dragoman.monitoring.api_objects import (
     Slice,
     condition,
 )
+from dragoman.builtin._shared.usage import pool_usage
+from dragoman.builtin._shared.views import ClusterOverview, DeviceView, ProblemView
+from dragoman.model.problems import some
+from dragoman.monitoring import cluster_devices
 from dragoman.monitoring.cluster_objects import ClusterObjects, decode
-from dragoman.monitoring.usage import pool_usage
-from dragoman.monitoring.views import ClusterOverview, DeviceView, ProblemView
 from dragoman_hookspecs import Health
 
 _CONFIG_ADVICE: Final = {

@@ -11,9 +11,10 @@ from loguru import logger
 
 from dragoman.aio.clock import Clock
 from dragoman.aio.wakeup import Wakeup
+from dragoman.builtin._shared import server
 from dragoman.config.checks import listen_address
 from dragoman.model.problems import Problem
-from dragoman.monitoring import probe, server
+from dragoman.monitoring import probe
 from dragoman.monitoring.metrics import AgentMetrics, Snapshot
 
 T = TypeVar("T")

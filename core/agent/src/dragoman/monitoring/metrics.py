@@ -14,12 +14,12 @@ from typing import Final
 from prometheus_client import CollectorRegistry, Counter, Histogram, Metric, ProcessCollector, generate_latest
 from prometheus_client.core import CounterMetricFamily, GaugeMetricFamily
 
+from dragoman.builtin._shared.usage import fraction_used
+from dragoman.builtin._shared.views import DeviceView, PoolUsage
 from dragoman.model.allocations.records import AllocationRow
 from dragoman.model.allocations.states import AllocationState
 from dragoman.model.problems import Problem
 from dragoman.monitoring import traffic
-from dragoman.monitoring.usage import fraction_used
-from dragoman.monitoring.views import DeviceView, PoolUsage
 from dragoman.plugins import PluginState, PluginStatus
 from dragoman_hookspecs import Health
 

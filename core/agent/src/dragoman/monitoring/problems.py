@@ -9,10 +9,10 @@ from typing import Final, NamedTuple
 from loguru import logger
 
 from dragoman.aio.clock import Clock
+from dragoman.builtin._shared.api_objects import Condition, condition
+from dragoman.builtin._shared.views import ProblemView
 from dragoman.model.claims.status import Event, Subject
 from dragoman.model.problems import Problem
-from dragoman.monitoring.api_objects import Condition, condition
-from dragoman.monitoring.views import ProblemView
 from dragoman_kit.redaction import redact_text
 
 _MAX_MESSAGE: Final = 2048

@@ -7,6 +7,7 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import fields
 
+from dragoman.builtin._shared.views import DeviceView
 from dragoman.config import Settings
 from dragoman.config.validation import suggestion
 from dragoman.model.claims.claim import ClaimRef
@@ -14,7 +15,6 @@ from dragoman.model.devices.pools import PoolConfig, PoolFilter, matches
 from dragoman.model.devices.publication import DRAINING
 from dragoman.model.problems import Problem, some
 from dragoman.model.standard_plugins import MANAGER_TYPES
-from dragoman.monitoring.views import DeviceView
 from dragoman.plugins import PluginState, PluginStatus
 from dragoman_hookspecs import Device, Health
 from dragoman_kit import schema

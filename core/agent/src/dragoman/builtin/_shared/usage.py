@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
 
-from dragoman.monitoring.views import Amount, DeviceView, PoolUsage
+from dragoman.builtin._shared.views import Amount, DeviceView, PoolUsage
 from dragoman_allocator.quantity import InvalidQuantity, parse
 from dragoman_hookspecs import Health
 

@@ -8,7 +8,7 @@ from typing import Any
 
 import msgspec
 
-from dragoman.monitoring.views import PoolUsage, ProblemView, Record
+from dragoman.builtin._shared.views import PoolUsage, ProblemView, Record
 from dragoman_hookspecs import JsonObject
 
 

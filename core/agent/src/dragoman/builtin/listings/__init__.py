@@ -1,0 +1,1 @@
+"""The listings of devices, allocations, plugins and settings."""

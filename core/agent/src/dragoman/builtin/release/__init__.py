@@ -1,0 +1,1 @@
+"""``dragoman allocations release``: frees the devices of a claim by hand."""

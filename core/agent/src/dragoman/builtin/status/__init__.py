@@ -1,0 +1,1 @@
+"""``dragoman status``: what is wrong on a node or in the cluster."""

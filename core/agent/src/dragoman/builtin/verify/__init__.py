@@ -1,0 +1,1 @@
+"""``dragoman allocations --verify``: compares the ledger with the kernel, the kubelet and the claims."""

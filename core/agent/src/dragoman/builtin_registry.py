@@ -1,0 +1,113 @@
+"""Finds the built-in plugins in ``dragoman.builtin`` and calls their hooks, which are private to this distribution.
+
+Unlike installed plugins, built-ins run on the caller's thread and may use the agent's internals.
+"""
+
+from __future__ import annotations
+
+import functools
+import importlib
+import importlib.util
+import pkgutil
+import sys
+from collections.abc import Awaitable, Callable, Collection, Iterator, Sequence
+from contextlib import contextmanager
+from dataclasses import dataclass
+from types import ModuleType
+from typing import Any, ParamSpec, TypeVar
+
+import pluggy
+from loguru import logger
+
+P = ParamSpec("P")
+T = TypeVar("T")
+
+PACKAGE = "dragoman.builtin"
+ALL = "builtin"
+"""The name in ``blockedPlugins`` for all built-ins. That of a single one is ``builtin.<name>``."""
+
+hookspec = pluggy.HookspecMarker("dragoman_builtin")
+hookimpl = pluggy.HookimplMarker("dragoman_builtin")
+
+
+class Builtins:
+    """Calls hooks in the order of the built-ins' names. One that raises is skipped, and recorded in ``failures``."""
+
+    def __init__(self, specs: ModuleType) -> None:
+        self._manager = pluggy.PluginManager(hookspec.project_name)
+        self._manager.add_hookspecs(specs)
+        self.failures: dict[tuple[str, str], str] = {}
+        """The error by built-in and hook, until a later call succeeds."""
+
+    def load(self, module: str = "", *, blocked: Collection[str] = (), package: str = PACKAGE) -> None:
+        """Register this module of each built-in that has it; by default the package itself."""
+        for found in pkgutil.iter_modules(importlib.import_module(package).__path__):
+            name, path = f"{ALL}.{found.name}", ".".join(filter(None, (package, found.name, module)))
+            if not found.name.startswith("_") and {ALL, name}.isdisjoint(blocked):
+                with self._contained(name, "import"):
+                    if importlib.util.find_spec(path):
+                        self._manager.register(importlib.import_module(path), name)
+                        self._manager.check_pending()
+
+    def instantiate(self, spec: Callable[P, object], *args: P.args, **kwargs: P.kwargs) -> None:
+        """Call a hook, and register the object that each built-in returns beside its module."""
+        for name, call in self._implementations(spec, kwargs):
+            with self._contained(name, spec.__name__):
+                self._manager.register(call(), f"{name}:{spec.__name__}")
+                self._manager.check_pending()
+
+    def call(self, spec: Callable[P, T | None], *args: P.args, **kwargs: P.kwargs) -> list[T]:
+        """Call a hook with keyword arguments, and return the results other than None."""
+        results = []
+        for name, call in self._implementations(spec, kwargs):
+            with self._contained(name, spec.__name__):
+                results.append(call())
+        return [each for each in results if each is not None]
+
+    async def call_async(self, spec: Callable[P, Awaitable[T | None]], *args: P.args, **kwargs: P.kwargs) -> list[T]:
+        """Like ``call``, and await one implementation after the other."""
+        results = []
+        for name, call in self._implementations(spec, kwargs):
+            with self._contained(name, spec.__name__):
+                results.append(await call())
+        return [each for each in results if each is not None]
+
+    def _implementations(self, spec: Callable[..., Any], arguments: Any) -> Iterator[tuple[str, Callable[[], Any]]]:
+        # pluggy's own call would end at the first exception, and does not await.
+        for each in getattr(self._manager.hook, spec.__name__).get_hookimpls():
+            name = each.plugin_name.partition(":")[0]
+            yield name, functools.partial(each.function, *(arguments[key] for key in each.argnames))
+
+    @contextmanager
+    def _contained(self, name: str, hook: str) -> Iterator[None]:
+        try:
+            yield
+        except Exception as error:  # noqa: BLE001 - the life cycle runs without any built-in
+            reason = f"{hook} raised {type(error).__name__}: {error}"
+            if self.failures.get((name, hook)) != reason:
+                logger.bind(plugin=name).opt(exception=error).error("plugin {}: {}", name, reason)
+            self.failures[name, hook] = reason
+        else:
+            self.failures.pop((name, hook), None)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Command:
+    """A command that is imported on use. ``path``: its words after ``dragoman``. ``target``: ``module:attribute``."""
+
+    path: str
+    target: str
+    help: str
+
+
+@hookspec
+def commands() -> Sequence[Command]:  # type: ignore[empty-body]  # a specification
+    """Declare commands and subcommands. Implemented in a built-in's ``__init__``, which must stay light."""
+
+
+@functools.cache
+def declared_commands() -> Sequence[Command]:
+    """Return the commands of all built-ins."""
+    builtins = Builtins(sys.modules[__name__])
+    builtins.load()
+    return [command for declared in builtins.call(commands) for command in declared]
