@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from dragoman_allocator.features import Features
-from dragoman_explain.nodes import Trying, at_all
+from dragoman_explain.nodes import NodeTrial, at_all
 from dragoman_explain.store import Key, Store
 from dragoman_explain.subjects import subject
 from dragoman_explain.world import World
@@ -75,8 +75,8 @@ def test_a_taint_that_evicts_is_told_with_rule_pod_and_time(tmp_path: Path) -> N
     result = run("claim/theirs", "-f", tmp_path)
     taint = f"taint k=v:NoExecute of rule repair on {DRIVER}/p/d1"
     assert result.stdout.splitlines()[-2:] == [
-        f"    its pods are evicted from 2026-01-01T00:00:00+00:00 on: {taint}",
-        f"  pod default/web is evicted at 2026-01-01T00:00:00+00:00: {taint}",
+        f"    its pods are evicted from 2026-01-01T00:00:00Z on: {taint}",
+        f"  pod default/web is evicted at 2026-01-01T00:00:00Z: {taint}",
     ]
 
 
@@ -171,8 +171,8 @@ def test_many_nodes_give_the_same_answer_from_several_processes() -> None:
     for manifest in manifests:
         store.add(manifest, "default")
     world = World.of(store, Features(), datetime(2026, 1, 1, tzinfo=UTC))
-    trying = Trying(world, subject(world, Key("ResourceClaim", "default", "mine"), new=False), nearest=None)
-    alone, together = at_all(trying, devices=0), at_all(trying, devices=10**9)
+    trial = NodeTrial(world, subject(world, Key("ResourceClaim", "default", "mine"), new=False), nearest=None)
+    alone, together = at_all(trial, devices=0), at_all(trial, devices=10**9)
     assert [each.node for each in alone] == ["n0", "n2", "n4", "n6", "n1", "n3", "n5", "n7"]
     assert [(each.node, each.state, each.text) for each in together] == [
         (each.node, each.state, each.text) for each in alone

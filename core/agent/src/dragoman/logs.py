@@ -21,6 +21,7 @@ import msgspec
 from loguru import logger
 
 from dragoman_kit.redaction import redact_text
+from dragoman_kit.timestamps import format_time
 
 if TYPE_CHECKING:
     from loguru import Message, Record  # exist in the stubs only
@@ -109,7 +110,7 @@ def _text(record: Record) -> str:
 
 
 def _time(record: Record) -> str:
-    return record["time"].astimezone(UTC).isoformat(timespec="milliseconds").replace("+00:00", "Z")
+    return format_time(record["time"].astimezone(UTC), "milliseconds")
 
 
 def _pairs(extra: Mapping[str, Any]) -> str:

@@ -41,7 +41,7 @@ def test_to_take_what_one_holds_changes_nothing(tmp_path: Path) -> None:
 def test_it_is_signed_for_people_while_it_is_held(tmp_path: Path) -> None:
     lock = NodeLock(tmp_path, VirtualClock(epoch=1_700_000_000.0))
     lock.try_acquire()
-    assert str(lock.holder()) == f"process {os.getpid()} since 2023-11-14T22:13:20+00:00"
+    assert str(lock.holder()) == f"process {os.getpid()} since 2023-11-14T22:13:20Z"
     lock.release()
     assert lock.holder() is None
 

@@ -19,6 +19,7 @@ from dragoman_cluster_config.objects import API_VERSION, CLUSTER_CONFIGS, NODE_C
 from dragoman_cluster_config.planning import ClusterState, Plan
 from dragoman_cluster_config.status import STATES, problem_counts, status_of
 from dragoman_hookspecs import ApiRefused, DragomanError, JsonObject, RunController, api_path
+from dragoman_kit.timestamps import format_time
 
 _WATCHED: Final = (CLUSTER_CONFIGS, NODE_CONFIGS, NODES)
 _WRITERS: Final = 8
@@ -163,7 +164,7 @@ class Reconciler:
         return None
 
     def _write_statuses(self, plan: Plan, threads: ThreadPoolExecutor) -> None:
-        now, configs = dt.datetime.now(dt.UTC).strftime("%Y-%m-%dT%H:%M:%SZ"), self._state.configs.values()
+        now, configs = format_time(dt.datetime.now(dt.UTC)), self._state.configs.values()
         statuses = [status_of(config, plan, self._state.node_configs, self._refused, now) for config in configs]
         counts = Counter(status["conditions"][0]["reason"] for status in statuses)
         for state in STATES:

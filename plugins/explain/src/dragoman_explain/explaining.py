@@ -10,7 +10,7 @@ from dragoman_allocator.errors import AllocatorError
 from dragoman_explain import holders, rights, scheduling
 from dragoman_explain.allocated import evicted, held, unpublished
 from dragoman_explain.naming import short
-from dragoman_explain.nodes import Trying, at_all
+from dragoman_explain.nodes import NodeTrial, at_all
 from dragoman_explain.parameters import ParameterCheck
 from dragoman_explain.report import NodeReport, Report, State
 from dragoman_explain.store import Key, Unusable
@@ -77,7 +77,7 @@ def _try_nodes(world: World, found: Subject, nearest: int | None) -> list[NodeRe
         if not found.node:
             found.cannot_read("resourceslices")
     elif found.triable and (found.blocked or not found.node):
-        return at_all(Trying(world, found, nearest=nearest), _devices(world))
+        return at_all(NodeTrial(world, found, nearest=nearest), _devices(world))
     return []
 
 

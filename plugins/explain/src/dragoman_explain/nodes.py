@@ -33,7 +33,7 @@ FEWEST_STEPS: Final = 20_000
 """Minimum steps for each node. Nearly all claims need fewer than a hundred."""
 
 
-class Trying:
+class NodeTrial:
     """Tries to allocate a subject's claims on nodes."""
 
     def __init__(self, world: World, subject: Subject, *, nearest: int | None) -> None:
@@ -91,9 +91,9 @@ class Trying:
     def _with_pod(self, pod: Pod, node: Node, wanted: Sequence[ResourceClaim], reasons: NodeReasons) -> NodeReport:
         """Add the pod-level checks: its other claims, and the node's remaining resources (KEP-5517)."""
         attempt = self._cluster.try_pod(pod, node, self._world.running[node.metadata.name])
-        said = [status for status in (attempt.pre_filter, attempt.filter) if status is not None and not status.good]
-        if said and said[0].reasons:
-            return NodeReport(node=node.metadata.name, state=State.STUCK, text="; ".join(said[0].reasons))
+        failed = [status for status in (attempt.pre_filter, attempt.filter) if status is not None and not status.good]
+        if failed and failed[0].reasons:
+            return NodeReport(node=node.metadata.name, state=State.STUCK, text="; ".join(failed[0].reasons))
         return _fitting(node, wanted, reasons, attempt.statuses or ())
 
     def _when_idle(self, wanted: Sequence[ResourceClaim], node: Node, now: NodeReasons) -> NodeReasons | None:
@@ -123,36 +123,36 @@ class Trying:
         )
 
 
-def at_all(trying: Trying, devices: int) -> list[NodeReport]:
+def at_all(trying: NodeTrial, devices: int) -> list[NodeReport]:
     """Try all nodes and sort near misses first. The count ``devices`` decides how many processes are used."""
     nodes = trying.nodes
     processes = min(_processors(), devices // PAYS_FROM, len(nodes))
     if processes > 1 and _can_fork():
         context = multiprocessing.get_context("fork")
-        with ProcessPoolExecutor(processes, context, _take, (trying,)) as pool:
+        with ProcessPoolExecutor(processes, context, _start_worker, (trying,)) as pool:
             found = list(pool.map(_at, nodes, chunksize=max(1, len(nodes) // (4 * processes))))
     else:
         found = [trying.at(node) for node in nodes]
     return sorted(found, key=lambda each: (each.state is not State.FITS, each.permanent, each.distance, each.node))
 
 
-_taken: list[Trying] = []
+_worker_trial: list[NodeTrial] = []
 
 
-def _take(trying: Trying) -> None:
-    _taken[:] = [trying]
+def _start_worker(trial: NodeTrial) -> None:
+    _worker_trial[:] = [trial]
     if (parent := multiprocessing.parent_process()) is not None:
-        threading.Thread(target=_end_with, args=(parent,), daemon=True).start()
+        threading.Thread(target=_exit_with, args=(parent,), daemon=True).start()
 
 
-def _end_with(parent: BaseProcess) -> None:
+def _exit_with(parent: BaseProcess) -> None:
     """Exit if the parent is killed; otherwise the pool's workers would wait forever."""
     parent.join()
     os._exit(1)
 
 
 def _at(node: Node) -> NodeReport:
-    return _taken[0].at(node)
+    return _worker_trial[0].at(node)
 
 
 def _processors() -> int:
@@ -179,3 +179,7 @@ def _fitting(
         reasons=reasons,
         charges=charges,
     )
+
+
+Trying = NodeTrial
+"""The released name."""

@@ -10,6 +10,7 @@ from dragoman_explain.question import Answer
 from dragoman_explain.report import Held, NodeReport, Rejection, Report, State
 from dragoman_explain.scope import allocation_text
 from dragoman_kit.terminal import printable
+from dragoman_kit.timestamps import format_time
 
 _NAMES = 3
 _VALUES = 8
@@ -32,7 +33,7 @@ def _report(report: Report, shown: int) -> Iterator[str]:
     for held in report.held:
         yield from _held(held)
     for eviction in report.evictions:
-        when = "at once" if eviction.at is None else f"at {eviction.at.isoformat()}"
+        when = "at once" if eviction.at is None else f"at {format_time(eviction.at)}"
         yield f"  pod {eviction.namespace}/{eviction.name} is evicted {when}: {_cause(eviction.causes[0])}"
     if fatal := next((node for node in report.nodes if node.fatal), None):
         yield from (f"  on node {fatal.node}, {_rejection(each)}" for each in fatal.rejections if each.error)
@@ -64,7 +65,7 @@ def _held(held: Held) -> Iterator[str]:
     yield f"  claim {held.claim} has {allocation_text(held.allocation)}; on {held.nodes}{users}"
     yield from (f"    waits for {condition}" for condition in held.waits)
     for cause in held.causes:
-        when = "at once" if cause.at is None else f"from {cause.at.isoformat()} on"
+        when = "at once" if cause.at is None else f"from {format_time(cause.at)} on"
         yield f"    its pods are evicted {when}: {_cause(cause)}"
 
 

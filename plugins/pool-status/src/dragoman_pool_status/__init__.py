@@ -54,14 +54,14 @@ class PoolController:
     @hookimpl
     def run_controller(self, request: RunController) -> None:
         """Answer until stopped."""
-        begun: list[Controlling] = []
-        request.ready(lambda: begun[0].unready() if begun else "it is being loaded")
-        from dragoman_pool_status.controller import Controlling  # noqa: PLC0415 - only where a controller runs
+        started: list[PoolStatusController] = []
+        request.ready(lambda: started[0].unready() if started else "it is being loaded")
+        from dragoman_pool_status.controller import PoolStatusController  # noqa: PLC0415 - only where a controller runs
 
-        controlling = Controlling(request.cluster, self._logger, grace=self._grace)
-        begun.append(controlling)
-        request.metrics(controlling.metrics)
-        controlling.run(request.stopped)
+        controller = PoolStatusController(request.cluster, self._logger, grace=self._grace)
+        started.append(controller)
+        request.metrics(controller.metrics)
+        controller.run(request.stopped)
 
 
 plugin = (

@@ -32,7 +32,7 @@ def command(connect: Connect) -> click.Command:
     @click.option("--context", help="A context of the kubeconfig.")
     @click.option(
         "--request-timeout",
-        callback=_length,
+        callback=_duration,
         metavar="TIME",
         help="Timeout of one API request, such as 30s or 2m. [default: 60s]",
     )
@@ -57,7 +57,7 @@ def command(connect: Connect) -> click.Command:
     return pools
 
 
-def _length(_ctx: click.Context, _parameter: click.Parameter, value: str | None) -> float | None:
+def _duration(_ctx: click.Context, _parameter: click.Parameter, value: str | None) -> float | None:
     from dragoman_kit import durations  # noqa: PLC0415 - imported with every start of dragoman
 
     try:

@@ -14,8 +14,8 @@ import msgspec
 
 from dragoman_hookspecs import ApiRefused, Cluster, DragomanError, JsonObject
 from dragoman_pool_status import gauges
-from dragoman_pool_status.answering import Answering, WriteStatus
 from dragoman_pool_status.kinds import BUILT_IN, CLAIMS, OWN, RULES, SLICES, RequestKind
+from dragoman_pool_status.responder import Responder, WriteStatus
 from dragoman_pool_status.world import World
 
 _NOT_SERVED: Final = 404
@@ -34,7 +34,7 @@ class _Event:
     body: JsonObject
 
 
-class Controlling:
+class PoolStatusController:
     """The controller. ``clock`` returns seconds since the epoch."""
 
     def __init__(
@@ -44,7 +44,7 @@ class Controlling:
         self._logger = logger
         self._clock = clock
         self._world = World()
-        self._answering = Answering(self._world.answer, grace)
+        self._responder = Responder(self._world.answer, grace)
         self._inbox: queue.SimpleQueue[_Event | Exception] = queue.SimpleQueue()
         # Wait for the requests too, or the first sweep would miss them and the next is ten minutes later.
         self._unlisted = {SLICES, CLAIMS, RULES[0], *_REQUESTS}
@@ -67,7 +67,7 @@ class Controlling:
 
     def metrics(self) -> str:
         """Return the pool gauges and request counters as Prometheus text. Thread-safe."""
-        processed, errors = dict(self._answering.processed), dict(self._answering.errors)
+        processed, errors = dict(self._responder.processed), dict(self._responder.errors)
         return gauges.exposition(self._world.pools()) + gauges.counters(processed, errors)
 
     def unready(self) -> str:
@@ -77,7 +77,7 @@ class Controlling:
 
     def _turn(self) -> None:
         now = self._clock()
-        wait = min(_LONGEST_WAIT, max(0.0, self._answering.wakes(now) - now)) if not self._unlisted else _LONGEST_WAIT
+        wait = min(_LONGEST_WAIT, max(0.0, self._responder.wakes(now) - now)) if not self._unlisted else _LONGEST_WAIT
         try:
             self._take(self._inbox.get(timeout=wait))
             while True:
@@ -97,7 +97,7 @@ class Controlling:
             elif kind is not None:
                 self._request(kind, event, now)
             elif (driver := self._world.event(event.collection, event.type, event.body)) is not None:
-                self._answering.pools_changed(driver, now)
+                self._responder.pools_changed(driver, now)
         except msgspec.ValidationError as error:
             name = event.body["metadata"].get("name")
             self._logger.warning("%s %s is left out, it cannot be read: %s", event.collection, name, error)
@@ -113,7 +113,7 @@ class Controlling:
         """Forget kinds that are no longer served, and log once if the cluster serves neither."""
         known = event.collection in self._absent
         if event.type == "ABSENT":
-            self._answering.absent(_REQUESTS[event.collection])
+            self._responder.absent(_REQUESTS[event.collection])
         (self._absent.add if event.type == "ABSENT" else self._absent.discard)(event.collection)
         if not known and len(self._absent) == len(_REQUESTS):
             self._logger.warning(
@@ -123,22 +123,22 @@ class Controlling:
 
     def _request(self, kind: RequestKind, event: _Event, now: float) -> None:
         if event.type == "DELETED":
-            self._answering.gone(kind, event.body["metadata"]["name"])
+            self._responder.gone(kind, event.body["metadata"]["name"])
         else:
-            self._answering.seen(kind, event.body, now)
+            self._responder.seen(kind, event.body, now)
 
     def _step(self) -> None:
-        for write in self._answering.step(self._clock()):
+        for write in self._responder.step(self._clock()):
             try:
                 if isinstance(write, WriteStatus):
                     self._cluster.update(f"{write.kind.of(write.name)}/status", write.body)
-                    self._answering.written(write, self._clock())
+                    self._responder.written(write, self._clock())
                 else:
                     self._cluster.delete(write.kind.of(write.name), uid=write.uid)
             except DragomanError as error:
                 self._logger.warning("request %s: %s", write.name, error)
                 if isinstance(write, WriteStatus):
-                    take = self._answering.refused if isinstance(error, ApiRefused) else self._answering.unanswered
+                    take = self._responder.refused if isinstance(error, ApiRefused) else self._responder.unanswered
                     take(write, self._clock())
 
     def _watch(self, paths: Sequence[str], ended: threading.Event) -> None:
@@ -167,3 +167,7 @@ class Controlling:
             else:
                 return
         self._cluster.watch(last, lambda type_, body: self._inbox.put(_Event(paths[0], type_, body)), ended)
+
+
+Controlling = PoolStatusController
+"""The released name."""

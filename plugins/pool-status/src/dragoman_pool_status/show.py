@@ -18,10 +18,10 @@ from dragoman_allocator.pool_status import Holder, Selection, describe, holders
 from dragoman_hookspecs import Connect, DragomanError
 from dragoman_kit.documents import to_yaml
 from dragoman_kit.manifests import or_files
-from dragoman_kit.terminal import printable
+from dragoman_kit.terminal import printable, table
+from dragoman_kit.timestamps import format_time
 from dragoman_pool_status import live, manifests
 from dragoman_pool_status.objects import Objects
-from dragoman_pool_status.table import table
 
 Evictions: TypeAlias = Mapping[tuple[str, str, str, str], Cause]
 """By claim (``namespace/name``), driver, pool and device."""
@@ -72,9 +72,9 @@ class Report:
     def table(self) -> str:
         """Return a table of pools, followed by one of holders."""
         columns = ("driver", "pool", "node", "devices", "allocated", "available", "unavailable", "partitions", "shares")
-        text = table((*columns, "fault"), [_row(pool) for pool in self.pools])
+        lines = table((*columns, "fault"), map(_row, self.pools), omit_empty=True)
         if self.holders is None:
-            return text
+            return "\n".join(lines)
         rows = [
             (
                 pool.driver,
@@ -83,24 +83,24 @@ class Report:
                 held.claim,
                 held.request,
                 *_details(held, self.stale.get(held.claim, {})),
-                self._end(pool, held),
+                self._eviction_cell(pool, held),
             )
             for pool, of in zip(self.pools, self.holders, strict=True)
             for held in of
         ]
-        heads = ("driver", "pool", "device", "claim", "request", "for", "share", "consumed", "admin", "evicted")
-        return f"{text}\n\n{table(heads, rows)}"
+        header = ("driver", "pool", "device", "claim", "request", "for", "share", "consumed", "admin", "evicted")
+        return "\n".join([*lines, "", *table(header, rows, omit_empty=True)])
 
     def _pod_states(self, held: Holder) -> dict[str, Any]:
         return {"podStates": self.stale[held.claim]} if self.stale.get(held.claim) else {}
 
-    def _end(self, pool: PoolStatus, held: Holder) -> str:
+    def _eviction_cell(self, pool: PoolStatus, held: Holder) -> str:
         cause = self.evictions.get((held.claim, pool.driver, pool.pool_name, held.device))
-        return "" if cause is None else f"{_moment(cause)} ({_taint(cause)})"
+        return "" if cause is None else f"{_when(cause)} ({_taint(cause)})"
 
     def _eviction(self, pool: dict[str, Any], held: Holder) -> dict[str, Any]:
         cause = self.evictions.get((held.claim, pool["driver"], pool["poolName"], held.device))
-        return {} if cause is None else {"eviction": {"at": _moment(cause), "taint": _taint(cause)}}
+        return {} if cause is None else {"eviction": {"at": _when(cause), "taint": _taint(cause)}}
 
 
 def report(question: Question, connect: Connect) -> Report:
@@ -142,8 +142,8 @@ def _evictions(objects: Objects) -> Evictions:
     return first
 
 
-def _moment(cause: Cause) -> str:
-    return "at once" if cause.at is None else cause.at.isoformat().replace("+00:00", "Z")
+def _when(cause: Cause) -> str:
+    return "at once" if cause.at is None else format_time(cause.at)
 
 
 def _taint(cause: Cause) -> str:

@@ -1,22 +1,13 @@
-"""Rows in aligned columns."""
+"""The released form of ``dragoman_kit.terminal.table``."""
 
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 from typing import Any
 
-from dragoman_kit.terminal import printable
+from dragoman_kit import terminal
 
 
 def table(columns: Sequence[str], rows: Iterable[Sequence[Any]]) -> str:
-    """Lay out rows under a header. An empty column is omitted, and a missing value is ``-``."""
-    lines = [[name.upper() for name in columns], *([_cell(value) for value in row] for row in rows)]
-    filled = [column for column in zip(*lines, strict=True) if len(lines) == 1 or set(column[1:]) != {"-"}]
-    widths = [max(map(len, column)) for column in filled]
-    return "\n".join("  ".join(map(str.ljust, line, widths)).rstrip() for line in zip(*filled, strict=True))
-
-
-def _cell(value: Any) -> str:
-    if value is None or value == "":
-        return "-"
-    return printable(str(value))
+    """Return a table without its empty columns."""
+    return "\n".join(terminal.table(columns, rows, omit_empty=True))

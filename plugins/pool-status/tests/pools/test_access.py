@@ -9,9 +9,9 @@ from typing import Any
 
 import yaml
 
-from dragoman_pool_status.controller import Controlling
+from dragoman_kit.timestamps import parse_time
+from dragoman_pool_status.controller import PoolStatusController
 from dragoman_pool_status.kinds import BUILT_IN, CLAIMS, OWN, RULES, SLICES
-from dragoman_pool_status.moments import seconds_of
 
 from .memorycluster import MemoryCluster
 from .poolobjects import complete, request
@@ -63,9 +63,9 @@ def test_a_controller_that_answers_and_tidies_up_needs_just_what_its_role_grants
     for kind in (BUILT_IN, OWN):
         cluster.put(kind.path, request("new"))
         cluster.put(kind.path, complete(request("old", created=EARLIER), EARLIER))
-    controlling = Controlling(cluster, logging.getLogger("test"), grace=0, clock=lambda: seconds_of(NOW) or 0.0)
+    controller = PoolStatusController(cluster, logging.getLogger("test"), grace=0, clock=lambda: parse_time(NOW) or 0.0)
     stopped = threading.Event()
-    thread = threading.Thread(target=controlling.run, args=(stopped,), daemon=True)
+    thread = threading.Thread(target=controller.run, args=(stopped,), daemon=True)
     thread.start()
     for kind in (BUILT_IN, OWN):
         cluster.wait_for(kind.of("new"), lambda body: body is not None and "status" in body)

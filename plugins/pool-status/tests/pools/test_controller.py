@@ -21,26 +21,28 @@ from dragoman_hookspecs import (
     RegisterCommands,
     RunController,
 )
+from dragoman_kit.timestamps import format_time, parse_time
 from dragoman_pool_status import PoolStatusSettings
-from dragoman_pool_status.controller import Controlling
+from dragoman_pool_status.controller import PoolStatusController
 from dragoman_pool_status.kinds import BUILT_IN, CLAIMS, OWN, RULES, SLICES
-from dragoman_pool_status.moments import seconds_of, text_of
 
 from .memorycluster import MemoryCluster
 from .poolobjects import claim, request, rule, slice_
 
 
 @contextmanager
-def running(what: Cluster | Controlling, now: str = "2026-03-01T10:00:00Z") -> Iterator[Controlling]:
-    if isinstance(what, Controlling):
-        controlling = what
+def running(what: Cluster | PoolStatusController, now: str = "2026-03-01T10:00:00Z") -> Iterator[PoolStatusController]:
+    if isinstance(what, PoolStatusController):
+        controller = what
     else:
-        controlling = Controlling(what, logging.getLogger("test"), grace=0, clock=lambda: seconds_of(now) or 0.0)
+        controller = PoolStatusController(
+            what, logging.getLogger("test"), grace=0, clock=lambda: parse_time(now) or 0.0
+        )
     stopped = threading.Event()
-    thread = threading.Thread(target=controlling.run, args=(stopped,), daemon=True)
+    thread = threading.Thread(target=controller.run, args=(stopped,), daemon=True)
     thread.start()
     try:
-        yield controlling
+        yield controller
     finally:
         stopped.set()
         thread.join(60)
@@ -116,30 +118,32 @@ class TestAnswers:
 
 def test_until_everything_was_read_it_is_not_ready_and_says_what_is_still_read(cluster: MemoryCluster) -> None:
     cluster.held = CLAIMS
-    with running(cluster) as controlling:
-        until(lambda: controlling.unready() == f"it still reads {CLAIMS}")
+    with running(cluster) as controller:
+        until(lambda: controller.unready() == f"it still reads {CLAIMS}")
         cluster.released.set()
-        until(lambda: not controlling.unready())
+        until(lambda: not controller.unready())
 
 
 def test_what_is_not_served_is_not_waited_for() -> None:
-    with running(MemoryCluster(SLICES, CLAIMS)) as controlling:
-        until(lambda: not controlling.unready())
+    with running(MemoryCluster(SLICES, CLAIMS)) as controller:
+        until(lambda: not controller.unready())
 
 
 def test_requests_of_a_kind_that_is_served_no_longer_are_forgotten(caplog: pytest.LogCaptureFixture) -> None:
     cluster, times = MemoryCluster(SLICES, CLAIMS, OWN.path), ["2026-03-01T10:00:00Z"]
     cluster.put(SLICES, slice_(count=2))
     cluster.put(OWN.path, request(created=times[0]))
-    controlling = Controlling(cluster, logging.getLogger("test"), grace=0, clock=lambda: seconds_of(times[-1]) or 0.0)
-    with running(controlling):
-        until(lambda: not controlling.unready())
+    controller = PoolStatusController(
+        cluster, logging.getLogger("test"), grace=0, clock=lambda: parse_time(times[-1]) or 0.0
+    )
+    with running(controller):
+        until(lambda: not controller.unready())
         cluster.withdraw(OWN.path)
         until(lambda: len(caplog.messages) == 1)
         times.append("2026-03-03T10:00:00Z")
         for pool in ("turns", "turns-again"):
             cluster.put(SLICES, slice_(pool, pool=pool))
-            until(lambda pool=pool: f'pool="{pool}"' in controlling.metrics())  # type: ignore[misc]  # bound here
+            until(lambda pool=pool: f'pool="{pool}"' in controller.metrics())  # type: ignore[misc]  # bound here
     (message,) = caplog.messages
     assert message.startswith("the cluster serves no ResourcePoolStatusRequest")
 
@@ -178,11 +182,11 @@ class TestKeepsTo:
 
     def test_its_own_metrics(self, cluster: MemoryCluster) -> None:
         cluster.put(SLICES, slice_())
-        with running(cluster) as controlling:
+        with running(cluster) as controller:
             cluster.put(OWN.path, request())
             cluster.wait_for(OWN.of("q"), answered)
 
-        text = controlling.metrics()
+        text = controller.metrics()
         assert 'dragoman_pool_devices{driver="gpu.example.com",node="n1",pool="p"} 2.0\n' in text
         assert 'dragoman_pool_status_requests_processed_total{driver="gpu.example.com"} 1.0\n' in text
 
@@ -192,11 +196,11 @@ class TestKeepsTo:
         odd["spec"]["devices"] = [device]
         cluster.put(SLICES, odd)
         cluster.put(SLICES, slice_())
-        with running(cluster) as controlling:
-            until(lambda: not controlling.unready())
-            until(lambda: controlling.metrics().count("dragoman_pool_complete{") == 2)
+        with running(cluster) as controller:
+            until(lambda: not controller.unready())
+            until(lambda: controller.metrics().count("dragoman_pool_complete{") == 2)
 
-        found = [line for line in controlling.metrics().splitlines() if 'pool="odd"' in line]
+        found = [line for line in controller.metrics().splitlines() if 'pool="odd"' in line]
         of = '{driver="gpu.example.com",node="n1",pool="odd"}'
         assert found == [
             f"dragoman_pool_complete{of} 1.0",
@@ -208,7 +212,7 @@ class TestKeepsTo:
             f"dragoman_pool_devices_unavailable{of} 0.0",
         ]
         assert (
-            'dragoman_pool_devices_available{driver="gpu.example.com",node="n1",pool="p"} 2.0' in controlling.metrics()
+            'dragoman_pool_devices_available{driver="gpu.example.com",node="n1",pool="p"} 2.0' in controller.metrics()
         )
 
 
@@ -231,10 +235,10 @@ def test_a_cluster_without_any_kind_of_request_is_told_once(caplog: pytest.LogCa
 
 
 def test_a_cluster_without_slices_ends_the_run_with_the_reason() -> None:
-    controlling = Controlling(MemoryCluster(), logging.getLogger("test"), grace=0)
+    controller = PoolStatusController(MemoryCluster(), logging.getLogger("test"), grace=0)
 
     with pytest.raises(ApiRefused, match="could not find"):
-        controlling.run(threading.Event())
+        controller.run(threading.Event())
 
 
 class TestPlugin:
@@ -258,7 +262,7 @@ class TestPlugin:
         thread = threading.Thread(target=plugin.run_controller, args=(run,), daemon=True)
         thread.start()
         cluster.put(SLICES, slice_())
-        cluster.put(BUILT_IN.path, request(created=text_of(time.time())))
+        cluster.put(BUILT_IN.path, request(created=format_time(time.time())))
 
         assert answered(cluster.wait_for(BUILT_IN.of("q"), answered))
         ready, metrics = offered

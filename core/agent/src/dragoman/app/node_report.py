@@ -22,12 +22,12 @@ from dragoman.config import Settings
 from dragoman.kube.client.access import Access
 from dragoman.kube.client.errors import ApiError
 from dragoman.kube.client.rest import KubeClient
-from dragoman.kube.client.times import timestamp
 from dragoman.kube.events import EventWriter
 from dragoman.kube.node_report import NodeReportClient
 from dragoman.model.problems import Problem
 from dragoman.monitoring.problems import health, node_event, summary
 from dragoman_hookspecs import DragomanError, JsonObject
+from dragoman_kit.timestamps import format_time
 
 _HEARTBEAT_IN_POD, _HEARTBEAT = 300.0, 10.0
 """The kubelet's own intervals: for a Node's status, and for its Lease. In a pod, the kubelet reports an exit."""
@@ -61,7 +61,7 @@ class NodeReportWriter:
         """Report as the active agent."""
         first = not self._conditions
         if report := self._due(problems, at_once=first):
-            conditions = (health(report.problems, old=self._conditions, now=timestamp(self._clock)),)
+            conditions = (health(report.problems, old=self._conditions, now=format_time(self._clock.now())),)
             # Only a new agent removes the candidate: to one that took the node back, it tells why the update failed.
             status = ReportStatus(
                 **msgspec.structs.asdict(report), conditions=conditions, candidate=None if first else msgspec.UNSET

@@ -19,13 +19,13 @@ from dragoman.builtin._shared.api_objects import Config, ConfigStatus, DeviceCou
 from dragoman.builtin._shared.usage import pool_usage
 from dragoman.config.kinds import NODE_CONFIG
 from dragoman.handover.state import State
-from dragoman.kube.client.times import timestamp
 from dragoman.kube.node_report import NodeReportClient
 from dragoman.model.claims.status import Event, Subject
 from dragoman.model.errors import Unavailable
 from dragoman.model.problems import Problem
 from dragoman.monitoring.problems import Persistence, health, new_condition, summary
 from dragoman_hookspecs import DragomanError
+from dragoman_kit.timestamps import format_time
 
 _DEBOUNCE, _POLL = 1.0, 1.0
 """Seconds between two looks at least, so that a burst of pods causes one write; and how many more at rest."""
@@ -118,7 +118,7 @@ class NodeStatusWriter:
         current, metadata = msgspec.convert(client.current, Config), msgspec.convert(live.observed, Config).metadata
         if current.metadata.uid != metadata.uid:
             return
-        shown, old, now = summary(problems, _MAX_PROBLEMS), current.status.conditions, timestamp(self._clock)
+        shown, old, now = summary(problems, _MAX_PROBLEMS), current.status.conditions, format_time(self._clock.now())
         applied = new_condition("Applied", *self._not_applied(), old=old, now=now, generation=metadata.generation)
         status = msgspec.structs.replace(
             self._counted,

@@ -11,9 +11,10 @@ import click
 from dragoman.builtin._shared.views import AllocationView, ReleaseResult, VerifyResult
 from dragoman.cli.agent_client import ask_for
 from dragoman.cli.main import Options
-from dragoman.cli.output import output_option, plain, printable, show
+from dragoman.cli.output import output_option, plain, show
 from dragoman.cli.scope import Listing, listing_options
 from dragoman.monitoring import cluster_devices
+from dragoman_kit.terminal import printable
 
 COLUMNS = (
     "claim",

@@ -9,7 +9,7 @@ import click
 
 from dragoman.cli import descriptors
 from dragoman.cli.config_show import show_config
-from dragoman.cli.output import printable
+from dragoman_kit.terminal import printable
 
 
 @click.group()

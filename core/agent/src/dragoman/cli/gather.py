@@ -24,13 +24,13 @@ import msgspec
 from dragoman.cli import descriptors
 from dragoman.cli.agent_client import ask
 from dragoman.cli.main import Options
-from dragoman.cli.output import printable
 from dragoman.cli.scope import Scope, scope_options
 from dragoman.config.redaction import redact_settings
 from dragoman.monitoring import cluster_objects, cluster_overview
 from dragoman_hookspecs import Cluster, DragomanError, JsonObject, api_path
 from dragoman_kit.netlink import Netlink
 from dragoman_kit.redaction import redact, redact_text
+from dragoman_kit.terminal import printable
 
 _Parts = Mapping[str, Callable[[], Any]]
 """File names, and the functions that collect their content."""

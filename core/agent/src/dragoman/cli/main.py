@@ -15,9 +15,10 @@ import click
 from dragoman import logs
 from dragoman.builtin_registry import Command
 from dragoman.cli.lazy import LazyGroup
-from dragoman.cli.output import FULL, complete, printable, waiting
+from dragoman.cli.output import FULL, complete, waiting
 from dragoman.model.standard_plugins import COMMAND_PACKAGES
 from dragoman_hookspecs import Cluster, DragomanError, JsonObject, ParameterFindings
+from dragoman_kit.terminal import printable
 
 if TYPE_CHECKING:
     from dragoman.config import Loaded, SectionSchemas, Settings, Source  # not imported for every command

@@ -6,12 +6,13 @@ import contextlib
 import errno
 import json
 import os
-import re
 import sys
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from typing import Any
 
 import click
+
+from dragoman_kit.terminal import table
 
 FULL = frozenset({errno.ENOSPC, errno.EDQUOT, errno.EFBIG, errno.EIO})
 """Errors of a full or failing output device."""
@@ -72,31 +73,3 @@ def dump(value: Any, output: str) -> None:
         click.echo(to_yaml(value), nl=False)
     else:
         click.echo(json.dumps(value, indent=2, ensure_ascii=False))
-
-
-def table(columns: Sequence[str], rows: Iterable[Sequence[Any]]) -> list[str]:
-    """Lay out rows in aligned columns under a header."""
-    head = [re.sub(r"(?<=[a-z])(?=[A-Z])", " ", column).upper() for column in columns]
-    lines = [head, *([_cell(value) for value in row] for row in rows)]
-    widths = [max(map(len, column)) for column in zip(*lines, strict=True)]
-    return ["  ".join(map(str.ljust, line, widths)).rstrip() for line in lines]
-
-
-def printable(text: str) -> str:
-    """Escape control characters, so that names from users or devices cannot control the terminal."""
-    return text if text.isprintable() else "".join(c if c.isprintable() else ascii(c)[1:-1] for c in text)
-
-
-def _cell(value: Any) -> str:
-    match value:
-        case None | "":
-            return "-"
-        case dict() if not value:
-            return "-"
-        case bool():
-            return "yes" if value else "no"
-        case str():
-            return printable(value)
-        case list() | tuple() if all(isinstance(item, str) for item in value):
-            return printable(", ".join(value)) or "-"
-    return printable(json.dumps(value, ensure_ascii=False))

@@ -14,11 +14,12 @@ import click
 from dragoman.builtin._shared.views import ClusterOverview, NodeOverview, Overview, ProblemView
 from dragoman.cli.agent_client import ask_for
 from dragoman.cli.main import Options
-from dragoman.cli.output import dump, output_option, plain, printable, table
+from dragoman.cli.output import dump, output_option, plain
 from dragoman.cli.scope import Scope, scope_options
 from dragoman.model.problems import some
 from dragoman.monitoring import cluster_objects, cluster_overview
 from dragoman_hookspecs import Cluster, DragomanError
+from dragoman_kit.terminal import printable, table
 
 PROBLEMS_FOUND = 3
 """Exit code, as that of ``dragoman explain`` for a stuck pod; 1 means that the command itself failed."""

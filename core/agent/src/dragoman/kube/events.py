@@ -13,10 +13,10 @@ from dragoman.aio.clock import Clock
 from dragoman.aio.work_queue import WorkQueue
 from dragoman.kube.client.errors import ApiError
 from dragoman.kube.client.rest import MERGE_PATCH, KubeClient, decode
-from dragoman.kube.client.times import timestamp
 from dragoman.model.claims.status import Event
 from dragoman.model.errors import Unavailable
 from dragoman_hookspecs import DragomanError, JsonObject, api_path
+from dragoman_kit.timestamps import format_time
 
 _QUEUE = 256
 """Distinct events that may wait; further ones are dropped and counted."""
@@ -63,7 +63,7 @@ class EventWriter:
 
     def enqueue(self, event: Event) -> None:
         """Write the event in the background, or count it with an equal one. Never raises, never waits."""
-        now = timestamp(self._clock)
+        now = format_time(self._clock.now())
         if known := self._waiting.get(event):
             known.count, known.last = known.count + 1, now
         elif len(self._waiting) >= _QUEUE:

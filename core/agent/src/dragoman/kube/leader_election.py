@@ -8,7 +8,6 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
-import datetime as dt
 import socket
 import time
 import uuid
@@ -21,6 +20,7 @@ from loguru import logger
 from dragoman.kube.client.errors import ApiError
 from dragoman.kube.client.rest import KubeClient, decode
 from dragoman_hookspecs import DragomanError, JsonObject, api_path
+from dragoman_kit.timestamps import format_time
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -119,7 +119,7 @@ class LeaderElection:
         expires = self._seen_at + last.get("leaseDurationSeconds", self._lease.duration)
         if last.get("holderIdentity") not in {None, "", self._identity} and time.monotonic() < expires:
             return False
-        now = dt.datetime.now(dt.UTC).strftime("%Y-%m-%dT%H:%M:%S.%fZ")
+        now = format_time(time.time(), "microseconds")
         if spec.get("holderIdentity") != self._identity:
             transitions = spec.get("leaseTransitions", -1) + 1
             spec = {"holderIdentity": self._identity, "acquireTime": now, "leaseTransitions": transitions}

@@ -13,7 +13,6 @@ from __future__ import annotations
 import fcntl
 import os
 from contextlib import ExitStack, suppress
-from datetime import UTC, datetime
 from pathlib import Path
 
 import msgspec
@@ -21,6 +20,7 @@ import msgspec
 from dragoman.aio.clock import Clock
 from dragoman.ledger import files
 from dragoman.ledger.errors import LedgerError
+from dragoman_kit.timestamps import format_time
 
 _POLL = 0.05
 """Seconds between attempts. They are cheap, and a short interval keeps handovers fast."""
@@ -106,7 +106,7 @@ class NodeLock:
             raise LedgerError(f"the lock of the node {path} cannot be used: {error}{hint}") from error
 
     def _sign(self, descriptor: int) -> None:
-        since = datetime.fromtimestamp(self._clock.now(), UTC).isoformat(timespec="seconds")
+        since = format_time(self._clock.now())
         # The content is only informational, so a full disk must not prevent locking.
         with suppress(OSError):
             os.ftruncate(descriptor, 0)

@@ -25,6 +25,7 @@ from dragoman_hookspecs import (
     api_path,
     hookimpl,
 )
+from dragoman_kit.timestamps import format_time
 
 _T = TypeVar("_T")
 _INTERVAL = 1.0
@@ -159,4 +160,4 @@ def _event(usage: claims.Usage, message: str) -> JsonObject:
 
 
 def _now() -> str:
-    return time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime())
+    return format_time(time.time())

@@ -14,13 +14,13 @@ from dragoman.kube.claims.status_json import entry_json
 from dragoman.kube.claims.status_protobuf import FallbackClaims, is_allocation_change, put_status
 from dragoman.kube.client.errors import REPLACED, ApiError, ServerUnavailable, replacement
 from dragoman.kube.client.rest import APPLY_PATCH, KubeClient, decode
-from dragoman.kube.client.times import timestamp
 from dragoman.kube.client.versions import Api, Versions
 from dragoman.kube.conditions import TransitionTimes, entry_key
 from dragoman.model.claims.claim import ClaimRef
 from dragoman.model.claims.status import ClaimStatus, DeviceStatus
 from dragoman.model.errors import NotKept, Refused
 from dragoman_hookspecs import JsonObject
+from dragoman_kit.timestamps import format_time
 
 GATE = "DRAResourceClaimDeviceStatus"
 _ENTRY = re.compile(r"status\.devices\[\d+\]")
@@ -116,7 +116,7 @@ class StatusWriter:
         return decode(path, raw, ClaimObject)
 
     def _entry(self, claim: ClaimRef, device: DeviceStatus) -> JsonObject:
-        now = timestamp(self._clock)
+        now = format_time(self._clock.now())
         key = device.driver, device.pool, device.device, device.share_id or ""
         times = {c.type: self._times.time_of(claim.uid, key, c.type, c.status, now) for c in device.conditions}
         return entry_json(device, times)

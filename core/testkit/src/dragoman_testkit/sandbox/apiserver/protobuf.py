@@ -14,6 +14,7 @@ from google.protobuf.unknown_fields import UnknownFieldSet
 
 from dragoman.kube._proto import claim_pb2 as pb
 from dragoman_hookspecs import JsonObject
+from dragoman_kit.timestamps import format_time
 from dragoman_testkit.sandbox.apiserver.errors import ApiFault, bad_request
 
 TYPE = "application/vnd.kubernetes.protobuf"
@@ -91,9 +92,8 @@ def _entry(message: pb.AllocatedDeviceStatus) -> JsonObject:
 
 
 def _condition(message: pb.Condition) -> JsonObject:
-    since = dt.datetime.fromtimestamp(message.lastTransitionTime.seconds, dt.UTC)
     plain = {name: getattr(message, name) for name in ("type", "status", "reason", "message")}
-    return plain | {"lastTransitionTime": since.strftime("%Y-%m-%dT%H:%M:%SZ")}
+    return plain | {"lastTransitionTime": format_time(message.lastTransitionTime.seconds)}
 
 
 _PLAIN = ("driver", "pool", "device", "shareID", "networkData")

@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 import copy
-import datetime as dt
 import secrets
 import uuid
 from collections.abc import Callable, Iterable
 
 from dragoman_hookspecs import JsonObject
+from dragoman_kit.timestamps import format_time
 from dragoman_testkit.sandbox.apiserver import apply
 from dragoman_testkit.sandbox.apiserver.errors import Cause, already_exists, conflict, invalid, not_found
 from dragoman_testkit.sandbox.apiserver.gates import drop_gated
@@ -101,7 +101,7 @@ class Registry:
 
     def timestamp(self) -> str:
         """Return the present time as the API writes it."""
-        return dt.datetime.fromtimestamp(int(self._now()), dt.UTC).strftime("%Y-%m-%dT%H:%M:%SZ")
+        return format_time(self._now())
 
     def _new_metadata(self, resource: Resource, given: JsonObject, namespace: str) -> JsonObject:
         metadata = {k: v for k, v in given.items() if k not in (*_SERVER_METADATA, "resourceVersion")}

@@ -1,15 +1,13 @@
-"""Tables and JSON."""
+"""Tables."""
 
 from __future__ import annotations
 
-import json
-
 import pytest
 
-from dragoman.cli.output import show, table
+from dragoman_kit.terminal import table
 
 
-def test_columns_are_aligned_under_their_heads() -> None:
+def test_columns_are_aligned_under_the_header() -> None:
     assert table(("name", "failedFrees"), [("a", 1), ("long-name", 20)]) == [
         "NAME       FAILED FREES",
         "a          1",
@@ -36,8 +34,8 @@ def test_value_in_a_table(value: object, text: str) -> None:
     assert table(("v",), [(value,)])[1] == text
 
 
-def test_table_without_rows_has_its_head() -> None:
-    assert table(("a", "b"), []) == ["A  B"]
+def test_table_without_rows_has_its_header() -> None:
+    assert table(("a", "b"), [], omit_empty=True) == ["A  B"]
 
 
 def test_row_of_another_length_is_an_internal_error() -> None:
@@ -45,6 +43,5 @@ def test_row_of_another_length_is_an_internal_error() -> None:
         table(("a", "b"), [("x",)])
 
 
-def test_json_keeps_names_and_types(capsys: pytest.CaptureFixture[str]) -> None:
-    show(("name", "failedFrees", "pool"), [("ä", 1, None)], "json")
-    assert json.loads(capsys.readouterr().out) == [{"name": "ä", "failedFrees": 1, "pool": None}]
+def test_a_column_without_values_can_be_omitted() -> None:
+    assert table(("a", "b", "c"), [(1, None, ""), (2, "", "x")], omit_empty=True) == ["A  C", "1  -", "2  x"]

@@ -9,9 +9,9 @@ from dragoman_allocator.errors import InvalidInput
 from dragoman_allocator.objects import PoolStatusRequest
 from dragoman_allocator.objects.requests import PoolStatusRequestStatus
 from dragoman_allocator.pool_status import PoolIncomplete, failed
-from dragoman_pool_status.answering import Answering, Delete, Write, WriteStatus
+from dragoman_kit.timestamps import parse_time
 from dragoman_pool_status.kinds import BUILT_IN, OWN
-from dragoman_pool_status.moments import seconds_of
+from dragoman_pool_status.responder import Delete, Responder, Write, WriteStatus
 
 from .poolobjects import DRIVER, complete, request
 
@@ -19,7 +19,7 @@ GRACE = 30.0
 
 
 def at(text: str) -> float:
-    moment = seconds_of(f"2026-03-{text}Z")
+    moment = parse_time(f"2026-03-{text}Z")
     assert moment is not None
     return moment
 
@@ -28,13 +28,13 @@ START = at("01T10:00:00")
 
 
 class Scene:
-    """An ``Answering`` whose calculation says what ``outcome`` is, and a clock that moves to whatever is due next."""
+    """A ``Responder`` whose calculation says what ``outcome`` is, and a clock that moves to whatever is due next."""
 
     def __init__(self) -> None:
         self.outcome: Exception | None = None
         self.asked: list[float] = []
         self.now = START
-        self.core = Answering(self._calculate, GRACE)
+        self.core = Responder(self._calculate, GRACE)
         assert self.core.step(self.now) == []
 
     def _calculate(self, question: PoolStatusRequest, now: str) -> PoolStatusRequestStatus:
