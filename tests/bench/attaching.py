@@ -13,8 +13,7 @@ from pathlib import Path
 from dragoman.nri._proto import nri_pb2 as pb
 from dragoman_kit import netns
 from dragoman_testkit.sandbox import kernel
-from dragoman_testkit.sandbox.runtime import FakeSandbox
-from dragoman_testkit.sandbox.runtime_netns import PodNetwork
+from dragoman_testkit.sandbox.runtime import FakeSandbox, PodNetwork
 from tests.bench import bare
 from tests.bench.bare import Wanted
 from tests.bench.figures import Figure, middle, percentile

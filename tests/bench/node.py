@@ -16,7 +16,7 @@ from dragoman_hookspecs import DragomanError, JsonObject
 from dragoman_testkit.sandbox import kernel
 from dragoman_testkit.sandbox.kubelet.connection import dra_channel
 from dragoman_testkit.sandbox.node import DRIVER, SandboxNode
-from dragoman_testkit.sandbox.pod_claims import POD_CLAIM_NAME
+from dragoman_testkit.sandbox.pods import POD_CLAIM_NAME
 from tests.bench import process
 from tests.bench.bare import Wanted
 
@@ -169,7 +169,7 @@ class BenchNode:
 
 def furnish() -> str:
     """Make the uplink; give the kind of link that stands for dummy links here."""
-    return kernel.furnish((UPLINK,))
+    return kernel.create_uplinks((UPLINK,))
 
 
 def _named(claims: Sequence[Claim]) -> list[dra.Claim]:

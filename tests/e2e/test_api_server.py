@@ -6,7 +6,7 @@ import signal
 
 import pytest
 
-from dragoman_testkit.sandbox.demo_scene import Hold
+from dragoman_testkit.sandbox.pods import Hold
 from tests.e2e.trial import MakeTrial, Trial, eventually
 
 TIMEOUT = 20.0
@@ -62,7 +62,7 @@ async def test_fields_that_the_server_drops_are_named(trial: Trial) -> None:
 
 
 async def test_pods_work_without_the_api_server_and_status_is_written_later(trial: Trial) -> None:
-    trial.node.pods.leaders.before_sandbox = hold = Hold()
+    trial.node.pods.components.before_sandbox = hold = Hold()
     hold.hold("prepared")
     for name in ("running", "ending", "prepared"):
         trial.start_pod(name)
@@ -70,7 +70,7 @@ async def test_pods_work_without_the_api_server_and_status_is_written_later(tria
     await hold.arrived("prepared")
     await trial.settled()
     await trial.api.stop()
-    hold.let_go("prepared")
+    hold.release("prepared")
     await trial.running("prepared")
     trial.delete_pod("ending")
     await trial.ended("ending")
@@ -90,13 +90,13 @@ async def test_pods_work_without_the_api_server_and_status_is_written_later(tria
 
 async def test_pending_status_is_written_by_the_next_agent(make_trial: MakeTrial) -> None:
     trial = await make_trial()
-    trial.node.pods.leaders.before_sandbox = hold = Hold()
+    trial.node.pods.components.before_sandbox = hold = Hold()
     await trial.start()
     hold.hold("told")
     trial.start_pod("told")
     await hold.arrived("told")
     await trial.api.stop()
-    hold.let_go("told")
+    hold.release("told")
     await trial.running("told")
     await trial.agent.kill()
     await trial.agent.start()

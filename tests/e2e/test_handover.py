@@ -11,7 +11,7 @@ from typing import Any
 import pytest
 
 from dragoman_testkit.sandbox.agent_process import AgentProcess
-from dragoman_testkit.sandbox.demo_scene import Hold
+from dragoman_testkit.sandbox.pods import Hold
 from dragoman_testkit.sandbox.runtime import NriOptions
 from tests.e2e import objects
 from tests.e2e.trial import MakeTrial, Trial, eventually, holds
@@ -96,7 +96,7 @@ async def test_a_pod_that_starts_while_the_new_agent_recovers_has_its_device_bef
     make_trial: MakeTrial,
 ) -> None:
     trial = await make_trial(nri=LONG_TIMEOUT, **names(together=False))
-    trial.node.pods.leaders.before_sandbox = hold = Hold()
+    trial.node.pods.components.before_sandbox = hold = Hold()
     slow = trial.script("slow")
     await trial.start()
     hold.hold("during")
@@ -106,7 +106,7 @@ async def test_a_pod_that_starts_while_the_new_agent_recovers_has_its_device_bef
     new = trial.another_agent("new", **names(together=False))
     taking = asyncio.create_task(new.start())
     await eventually(lambda: slow.calls("recover_devices") == 2, "the newcomer recovers")
-    hold.let_go("during")
+    hold.release("during")
     await eventually(lambda: trial.node.runtime.nri.waits, "the runtime has told the agent of the pod")
     assert trial.events("during") == []
     slow.play()

@@ -18,7 +18,7 @@ import yaml
 from click.testing import CliRunner
 
 from dragoman.cli.main import Options
-from dragoman_testkit.sandbox import demo_objects
+from dragoman_testkit.sandbox import samples
 from dragoman_testkit.sandbox.command import sandbox
 
 pytestmark = pytest.mark.kernel
@@ -109,19 +109,19 @@ def test_an_example_runs_as_shipped(node, example):
     [("missing", {}, "device class missing"), ("lab", {"mut": 1}, "mut"), ("lab", {"podIfName": "eth0"}, "eth0")],
 )
 def test_get_pods_reports_why_scheduling_prepare_or_attach_fails(node, pool, parameters, reason):
-    node.apply(demo_objects.template("nic", pool, parameters), demo_objects.pod("web", "nic"))
+    node.apply(samples.template("nic", pool, parameters), samples.pod("web", "nic"))
     node.until(lambda: reason in node.run("get", "pods"))
     assert node.phases() == ["Pending"]
 
 
 def test_a_deployment_scales_and_the_controller_counts_its_addresses(node):
     pool = {"apiVersion": "dragoman.dev/v1alpha1", "kind": "AddressPool", "metadata": {"name": "web"}}
-    template = demo_objects.template("nic", "shared", {"addressFrom": {"pool": "web"}})
+    template = samples.template("nic", "shared", {"addressFrom": {"pool": "web"}})
     template["apiVersion"] = "resource.k8s.io/v1beta1"
     template["spec"]["spec"]["devices"]["requests"] = [{"name": "net", "deviceClassName": "shared"}]
     node.apply(pool | {"spec": {"ranges": [{"cidr": "203.0.113.0/24"}]}}, template)
     for count in (3, 1):
-        spec = {"replicas": count, "template": {"spec": demo_objects.pod("web", "nic")["spec"]}}
+        spec = {"replicas": count, "template": {"spec": samples.pod("web", "nic")["spec"]}}
         node.apply({"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "web"}, "spec": spec})
         node.until(lambda count=count: node.phases() == ["Running"] * count)
     node.until(lambda: node.run("get", "addresspools").splitlines()[1].split()[2] == "1")

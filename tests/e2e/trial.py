@@ -23,7 +23,7 @@ from dragoman_testkit.sandbox.agent_process import AgentProcess
 from dragoman_testkit.sandbox.kernel import LinkView
 from dragoman_testkit.sandbox.kubelet import Timings
 from dragoman_testkit.sandbox.node import SandboxNode, make_folder, remove_folder
-from dragoman_testkit.sandbox.pod_life import Pauses
+from dragoman_testkit.sandbox.pods import Pauses
 from dragoman_testkit.sandbox.runtime import NriOptions
 from tests.e2e import objects, thirdparty
 from tests.e2e.thirdparty import Script

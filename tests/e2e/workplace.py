@@ -22,7 +22,7 @@ async def private_host() -> AsyncIterator[str]:
             host.set_link(1, up=True)  # lo: the API server listens there
         # Threads stay in the namespace in which they were started.
         loop.set_default_executor(executor := ThreadPoolExecutor())
-        yield kernel.furnish((UPLINK,))
+        yield kernel.create_uplinks((UPLINK,))
         loop.set_default_executor(ThreadPoolExecutor())
         executor.shutdown()
 

@@ -17,7 +17,7 @@ from contextlib import asynccontextmanager
 from pathlib import Path
 
 from dragoman_testkit.sandbox.agent_process import AgentProcess
-from dragoman_testkit.sandbox.runtime_netns import enter_network
+from dragoman_testkit.sandbox.runtime import enter_network
 from tests.lab import forkserver
 
 _NETNS, _MOUNTS = "FAULTS_NETNS", "FAULTS_MOUNTS"

@@ -24,7 +24,7 @@ from dragoman_testkit.sandbox.agent_process import AgentProcess
 from dragoman_testkit.sandbox.cdi import Edits, Unresolvable
 from dragoman_testkit.sandbox.kubelet import Timings
 from dragoman_testkit.sandbox.node import DRIVER, SandboxNode
-from dragoman_testkit.sandbox.pod_life import Pauses
+from dragoman_testkit.sandbox.pods import Pauses
 from dragoman_testkit.sandbox.runtime import NriOptions
 from tests.e2e import objects
 from tests.e2e.trial import Condition, Output, Trial

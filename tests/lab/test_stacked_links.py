@@ -11,10 +11,10 @@ import dragoman_ipvlan
 import dragoman_vlan
 from dragoman_hookspecs import DeviceError, Parameters, Record
 from dragoman_testkit.bench import allocate
-from dragoman_testkit.contract.attaching import Attaching
-from dragoman_testkit.contract.inventory import Inventories
-from dragoman_testkit.contract.preparing import Preparing
-from dragoman_testkit.death import dies
+from dragoman_testkit.contract._attach import AttachTests
+from dragoman_testkit.contract._prepare import PrepareTests
+from dragoman_testkit.contract.inventory import InventoryTests
+from dragoman_testkit.crashes import crash_after
 from tests.e2e import objects
 from tests.lab.hardware import sh
 from tests.lab.network import link_names, network, pings, run
@@ -27,7 +27,7 @@ def net(tmp_path):
 
 
 @pytest.mark.extended
-class TestIpvlan(Inventories, Preparing, Attaching):
+class TestIpvlan(InventoryTests, PrepareTests, AttachTests):
     """The rest of the contract exercises only code shared with macvlan, which runs it outside the slow guest."""
 
     descriptor = dragoman_ipvlan.plugin
@@ -151,7 +151,9 @@ def test_a_vlan_with_unknown_users_is_kept(net):
 def test_a_crash_at_any_step_leaks_no_vlan(net):
     allocation = allocate(net.manager("macvlan", vlans=(7,)).scan().devices[0], Parameters(vlan=7))
     for changes in itertools.count():
-        died = dies(changes, lambda each: each.free(each.prepare(allocation)), net.manager("macvlan", vlans=(7,)))
+        died = crash_after(
+            changes, lambda each: each.free(each.prepare(allocation)), net.manager("macvlan", vlans=(7,))
+        )
         restarted = net.manager("macvlan", vlans=(7,))
         restarted.free(Record(allocation=allocation))
         restarted.recover(complete=True)

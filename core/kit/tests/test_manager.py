@@ -92,7 +92,7 @@ class TestMade(ManagerContract):
     ) -> None:
         first, second = self.two(bench)
         made.ensure("other0", f"{tags.owner('other.example.com', 'made')}/x", ifb)
-        self.life(tmp_path).recover(second, complete=True)
+        self.start_manager(tmp_path).recover(second, complete=True)
         assert first.plan["name"] not in host_links()
         assert {second.plan["name"], "other0"} <= set(host_links())
 

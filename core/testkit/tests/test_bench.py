@@ -10,8 +10,8 @@ import pytest
 
 from dragoman_hookspecs import Attached, AttachPending, Device, InPlace, Netns, Parameters, Prepared, Record
 from dragoman_kit import netns
-from dragoman_testkit.bench import Bench, Blocked, Strayed, allocate, durable, within
-from dragoman_testkit.sandbox.runtime_netns import enter_network
+from dragoman_testkit.bench import Bench, Blocked, WrongNamespace, allocate, durable, within
+from dragoman_testkit.sandbox.runtime import enter_network
 
 
 def test_a_hook_that_does_not_return_is_named() -> None:
@@ -24,7 +24,7 @@ def test_a_hook_that_does_not_return_is_named() -> None:
 @pytest.mark.kernel
 def test_a_hook_that_leaves_its_thread_elsewhere_is_named() -> None:
     handle = netns.fresh()
-    with pytest.raises(Strayed, match="attach_device"):
+    with pytest.raises(WrongNamespace, match="attach_device"):
         # Not the kit's own way in: left behind, it would lead whoever collects it out of its namespace.
         within(60, "attach_device", enter_network, handle)
     os.close(handle)

@@ -112,7 +112,7 @@ class TestUnderVfio(ManagerContract):
                     index = netlink.link("pf0").index
                     netlink.set_link(index, mtu=1400)
                     netlink.add_address(configure.address_entry("192.0.2.1/24") | {"index": index})
-            yield self.life(tmp_path)
+            yield self.start_manager(tmp_path)
 
     def settings(self):
         return SETTINGS

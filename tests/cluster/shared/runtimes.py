@@ -14,9 +14,15 @@ from typing import Any, TypeVar
 
 from dragoman.aio.clock import SystemClock
 from dragoman_hookspecs import JsonObject
-from dragoman_testkit.sandbox.runtime import FakeRuntime, FakeSandbox, NriOptions, SandboxError
-from dragoman_testkit.sandbox.runtime_container import CreateContainerError, FakeContainer
-from dragoman_testkit.sandbox.runtime_netns import unshare_network
+from dragoman_testkit.sandbox.runtime import (
+    CreateContainerError,
+    FakeContainer,
+    FakeRuntime,
+    FakeSandbox,
+    NriOptions,
+    SandboxError,
+    unshare_network,
+)
 from tests.cluster.container_runtime import IS_CRIO, RUNTIME
 from tests.cluster.cri import Refused
 from tests.cluster.node import Node, fresh

@@ -10,7 +10,7 @@ import pytest
 
 from dragoman.nri._proto import nri_pb2 as pb
 from dragoman.nri.ttrpc import CallError, Code
-from dragoman_testkit.sandbox.runtime_adjust import adding
+from dragoman_testkit.sandbox.runtime import env_adjustment
 from tests.cluster.cri import Refused
 from tests.cluster.shared.plugin import Plugin, netns
 from tests.cluster.shared.runtimes import NAMESPACE, Runtime, Sandbox
@@ -197,7 +197,7 @@ def test_a_container_is_asked_for_with_the_mounts_of_its_cdi_devices(
 
 def test_a_container_has_what_the_plugin_adds(nri: Runtime, sandbox: Sandbox, plugin: Plugin) -> None:
     long = "x" * 20_000  # more than a frame may carry
-    plugin.replies[CREATE] = lambda _: adding({"NIC": "net1", "LONG": long})
+    plugin.replies[CREATE] = lambda _: env_adjustment({"NIC": "net1", "LONG": long})
     variables = nri.variables(nri.create(sandbox))
     assert (variables["NIC"], variables["LONG"]) == ("net1", long)
 

@@ -8,7 +8,7 @@ import pytest
 
 from dragoman.nri._proto import nri_pb2 as pb
 from dragoman.nri.ttrpc import CallError, Code
-from dragoman_testkit.sandbox.runtime_adjust import adding
+from dragoman_testkit.sandbox.runtime import env_adjustment
 from tests.cluster.cri import Refused
 from tests.cluster.shared.plugin import Plugin, netns
 from tests.cluster.shared.runtimes import Runtime, Sandbox
@@ -97,7 +97,7 @@ def test_two_plugins_of_one_name_are_both_told(nri: Runtime) -> None:
 def test_a_frame_that_is_too_long_costs_the_connection(nri: Runtime, sandbox: Sandbox) -> None:
     with plugin_of(nri) as plugin:
         plugin.in_one_frame = True
-        plugin.replies[CREATE] = lambda _: adding({"LONG": "x" * 20_000})
+        plugin.replies[CREATE] = lambda _: env_adjustment({"LONG": "x" * 20_000})
         # By chance the runtime makes the container without the change, or not at all.
         with contextlib.suppress(Refused):
             assert "LONG" not in nri.variables(nri.create(sandbox))

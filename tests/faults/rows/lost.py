@@ -3,7 +3,7 @@
 import uuid
 
 from dragoman_kit.vf_settings import VfSettings
-from dragoman_testkit.sandbox.pod_life import at_once
+from dragoman_testkit.sandbox.pods import no_delay
 from dragoman_testkit.sysfs import write_files
 from tests.e2e import objects
 from tests.e2e.trial import eventually
@@ -35,11 +35,11 @@ async def another_operator_changes_a_vf(node):
 
 @fault("StartedWithoutDevice", events=["StartedWithoutDevice"], instead=ALREADY_REPAIRED)
 async def pod_starts_while_the_agent_is_down(node):
-    node.node.pods.leaders.before_sandbox = lambda _: node.agent.kill()
+    node.node.pods.components.before_sandbox = lambda _: node.agent.kill()
     node.apply(objects.template("app", objects.devices([objects.request("net", "dummy")])))
     node.apply(objects.pod("app", templates={"nic": "app"}, containers={"app": []}))
     await node.running("app")
-    node.node.pods.leaders.before_sandbox = at_once
+    node.node.pods.components.before_sandbox = no_delay
     await node.agent.launch()
     yield
     await node.recreate("app", "dummy")

@@ -13,7 +13,7 @@ from dragoman_sriov.settings import Iface
 from dragoman_testkit import netns
 from dragoman_testkit.bench import Bench, allocate
 from dragoman_testkit.contract import ManagerContract
-from dragoman_testkit.death import dies
+from dragoman_testkit.crashes import crash_after
 from dragoman_testkit.sysfs import FakeSysfs
 from tests.lab import hardware
 from tests.lab.hardware import ip, sh
@@ -138,7 +138,10 @@ def test_a_vfio_setup_and_its_undoing_can_be_interrupted_at_every_step(sriov):
     before, allocation = vfs.state(), claim(sriov, vfs.vfio(vlan=100, mac=vfs.MAC))
     record = Record(allocation=allocation, plan=sriov.plan(allocation))
     for changes in itertools.count():
-        interrupted = [dies(changes, sriov.setup, allocation, record.plan), dies(changes, sriov.free, record)]
+        interrupted = [
+            crash_after(changes, sriov.setup, allocation, record.plan),
+            crash_after(changes, sriov.free, record),
+        ]
         sriov.free(record)
         assert vfs.state() == before, f"interrupted after {changes} changes"
         if not any(interrupted):

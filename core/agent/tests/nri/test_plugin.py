@@ -18,7 +18,7 @@ from dragoman.nri.plugin import NriPlugin
 from dragoman.nri.state import NriState
 from dragoman.nri.ttrpc import CallError
 from dragoman_testkit.fakes.clock import VirtualClock
-from dragoman_testkit.sandbox.runtime_nri import NriEnd, NriOptions
+from dragoman_testkit.sandbox.runtime import NriOptions, NriServer
 from dragoman_testkit.sandbox.streams import listening
 
 POD = pb.PodSandbox(id="s1", name="web", uid="u1", namespace="shop", pid=7)
@@ -61,8 +61,8 @@ class Node:
         self.pods: list[pb.PodSandbox] = []
         self.plugin = NriPlugin(self.service, socket=self.socket, name="dragoman", idx="42", clock=self.clock)
 
-    def runtime(self, options: NriOptions | None = None) -> NriEnd:
-        return NriEnd(self.socket, options or NriOptions(), self.clock, lambda: self.pods)
+    def runtime(self, options: NriOptions | None = None) -> NriServer:
+        return NriServer(self.socket, options or NriOptions(), self.clock, lambda: self.pods)
 
     @asynccontextmanager
     async def running(self) -> AsyncIterator[asyncio.Task[None]]:
@@ -110,7 +110,7 @@ async def node(tmp_path: Path) -> AsyncIterator[Node]:
 
 
 @asynccontextmanager
-async def serving(end: NriEnd) -> AsyncIterator[NriEnd]:
+async def serving(end: NriServer) -> AsyncIterator[NriServer]:
     await end.start()
     try:
         yield end

@@ -56,8 +56,12 @@ class Blocked(AssertionError):
     """A hook timed out."""
 
 
-class Strayed(AssertionError):
+class WrongNamespace(AssertionError):
     """A hook left its thread in another network namespace."""
+
+
+Strayed = WrongNamespace
+"""Its earlier name."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -244,7 +248,7 @@ def _routes(netlink: Netlink, link: LinkInfo) -> list[str]:
 
 
 def within(limit: float, what: str, function: Callable[..., T], *arguments: object) -> T:
-    """Run a function on a thread of its own; raise what it raises, or ``Blocked`` or ``Strayed``."""
+    """Run a function on a thread of its own; raise what it raises, or ``Blocked`` or ``WrongNamespace``."""
     results: list[T] = []
     errors: list[BaseException] = []
     namespaces: list[int] = []
@@ -263,7 +267,7 @@ def within(limit: float, what: str, function: Callable[..., T], *arguments: obje
     if thread.is_alive():
         raise Blocked(f"{what} did not return within {limit} seconds")
     if namespaces[0] != namespaces[1]:
-        raise Strayed(f"{what} left its thread in another network namespace")
+        raise WrongNamespace(f"{what} left its thread in another network namespace")
     if errors:
         raise errors[0]
     return results[0]

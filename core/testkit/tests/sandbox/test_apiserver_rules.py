@@ -10,7 +10,7 @@ import aiohttp
 import pytest
 
 from dragoman_hookspecs import JsonObject
-from dragoman_testkit.sandbox.apiserver import ApiFault, ApiServer
+from dragoman_testkit.sandbox.apiserver import ApiServer, StatusError
 
 SLICES = "/apis/resource.k8s.io/v1/resourceslices"
 STATUS = "/apis/resource.k8s.io/v1/namespaces/ns/resourceclaims/c/status"
@@ -98,7 +98,7 @@ async def test_what_the_api_takes_is_taken(server: ApiServer, good: JsonObject) 
     ],
 )
 async def test_what_the_api_refuses_is_refused_with_its_path(server: ApiServer, bad: JsonObject, field: str) -> None:
-    with pytest.raises(ApiFault) as caught:
+    with pytest.raises(StatusError) as caught:
         server.create(bad)
     assert (caught.value.code, [cause.field for cause in caught.value.causes]) == (422, [field])
 
@@ -107,7 +107,7 @@ async def test_what_the_api_refuses_is_refused_with_its_path(server: ApiServer, 
 async def test_driver_and_node_of_a_slice_are_immutable(server: ApiServer, key: str, value: str) -> None:
     made = server.create(slice_of())
     made["spec"][key] = value
-    with pytest.raises(ApiFault, match="immutable"):
+    with pytest.raises(StatusError, match="immutable"):
         server.update(made)
 
 
@@ -121,7 +121,7 @@ async def test_a_gate_that_is_off_drops_its_fields_unless_the_object_uses_them(s
 
 async def test_a_list_attribute_without_its_gate_is_an_attribute_without_value(server: ApiServer) -> None:
     server.faults.off.add("DRAListTypeAttributes")
-    with pytest.raises(ApiFault) as caught:
+    with pytest.raises(StatusError) as caught:
         server.create(slice_of({"name": "a", "attributes": {"x": {"ints": [1]}}}))
     assert [cause.field for cause in caught.value.causes] == ["spec.devices[0].attributes[x]"]
 
@@ -245,7 +245,7 @@ async def test_entries_go_away_with_the_allocation(server: ApiServer) -> None:
 async def test_an_allocation_changes_only_by_being_cleared(server: ApiServer) -> None:
     claim = make_claim(server, "a")
     claim["status"]["allocation"]["devices"]["results"][0]["device"] = "b"
-    with pytest.raises(ApiFault, match="cannot be modified"):
+    with pytest.raises(StatusError, match="cannot be modified"):
         server.update_status(claim)
 
 

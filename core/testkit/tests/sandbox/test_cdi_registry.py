@@ -105,7 +105,7 @@ def test_an_invalid_file_is_skipped_with_its_reason_and_others_are_read(tmp_path
 
 
 @pytest.mark.parametrize(
-    ("content", "fault"),
+    ("content", "message"),
     [
         (spec("a", note="x"), r"\.note is not a known key"),
         (edited("0.3.0", {"mount": []}), r"\.devices\[0\]\.containerEdits\.mount is not"),
@@ -122,8 +122,8 @@ def test_an_invalid_file_is_skipped_with_its_reason_and_others_are_read(tmp_path
         ({"cdiVersion": "0.3.0", "devices": []}, "kind is required"),
     ],
 )
-def test_what_a_runtime_refuses_is_refused(content: dict[str, Any], fault: str) -> None:
-    with pytest.raises(InvalidSpec, match=fault):
+def test_what_a_runtime_refuses_is_refused(content: dict[str, Any], message: str) -> None:
+    with pytest.raises(InvalidSpec, match=message):
         parse(text(content))
 
 

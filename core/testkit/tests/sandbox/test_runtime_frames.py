@@ -8,7 +8,7 @@ import itertools
 import pytest
 
 from dragoman.nri.mux import MuxError, frames
-from dragoman_testkit.sandbox.runtime_frames import RoomyReader
+from dragoman_testkit.sandbox.runtime._frames import BufferLimitReader
 
 
 def message(data: int) -> bytes:
@@ -23,7 +23,7 @@ async def read(data: bytes, size: int = 65536) -> bytes:
     stream = asyncio.StreamReader()
     stream.feed_data(data)
     stream.feed_eof()
-    reader, taken = RoomyReader(stream), b""
+    reader, taken = BufferLimitReader(stream), b""
     while part := await reader.read(size):
         taken += part
     return taken

@@ -15,8 +15,7 @@ from dragoman.nri.mux import PLUGIN_ID, RUNTIME_ID
 from dragoman.nri.plugin import RUNTIME_SERVICE
 from dragoman.nri.ttrpc import Call, CallError, Code
 from dragoman_testkit.fakes.clock import VirtualClock
-from dragoman_testkit.sandbox.runtime_adjust import adding
-from dragoman_testkit.sandbox.runtime_nri import NriEnd, NriOptions
+from dragoman_testkit.sandbox.runtime import NriOptions, NriServer, env_adjustment
 
 POD = pb.PodSandbox(id="s1", name="web", uid="u1", namespace="shop")
 APP = pb.Container(id="c1", pod_sandbox_id="s1", name="app", pid=7)
@@ -30,7 +29,7 @@ class Plugin:
     def __init__(self, folder: Path, options: NriOptions, policy: pb.FailurePolicy | None = None) -> None:
         self.clock = VirtualClock()
         self.socket = folder / "nri.sock"
-        self.end = NriEnd(self.socket, options, self.clock, lambda: [POD, POD, POD], lambda: [APP])
+        self.end = NriServer(self.socket, options, self.clock, lambda: [POD, POD, POD], lambda: [APP])
         self.calls: list[str] = []
         self.answers: dict[str, bytes | CallError] = {
             "Configure": pb.ConfigureResponse(events=0xF, failure_policy=policy).SerializeToString(),
@@ -55,7 +54,7 @@ class Plugin:
         return answer
 
     @asynccontextmanager
-    async def connected(self) -> AsyncIterator[NriEnd]:
+    async def connected(self) -> AsyncIterator[NriServer]:
         await self.end.start()
         reader, writer = await asyncio.open_unix_connection(str(self.socket))
         connection = Connection(reader, writer, self.handle, serves=PLUGIN_ID, calls=RUNTIME_ID, clock=self.clock)
@@ -155,7 +154,7 @@ async def test_a_plugin_with_a_wrong_index_is_refused_and_asked_nothing(tmp_path
 
 async def test_a_container_has_the_variables_that_plugins_add(tmp_path: Path) -> None:
     plugin = Plugin(tmp_path, NriOptions())
-    plugin.answers["CreateContainer"] = adding({"NIC": "net1"})
+    plugin.answers["CreateContainer"] = env_adjustment({"NIC": "net1"})
     async with plugin.connected() as runtime:
         assert await runtime.create_container(POD, APP) == {"NIC": "net1"}
 

@@ -14,10 +14,18 @@ import pytest
 from dragoman.model.claims.sandboxes import Container, Sandbox
 from dragoman.nri.plugin import NriPlugin
 from dragoman_testkit.fakes.clock import VirtualClock
-from dragoman_testkit.sandbox.runtime import FakeRuntime, FakeSandbox, NriOptions
-from dragoman_testkit.sandbox.runtime_container import CreateContainerError, FakeContainer, RunContainerError
-from dragoman_testkit.sandbox.runtime_netns import PodNetwork, enter_network, unshare_network
-from dragoman_testkit.sandbox.runtime_rtnetlink import Rtnetlink
+from dragoman_testkit.sandbox.runtime import (
+    CreateContainerError,
+    FakeContainer,
+    FakeRuntime,
+    FakeSandbox,
+    NriOptions,
+    PodNetwork,
+    RunContainerError,
+    enter_network,
+    unshare_network,
+)
+from dragoman_testkit.sandbox.runtime._rtnetlink import Rtnetlink
 
 pytestmark = pytest.mark.kernel
 

@@ -7,9 +7,9 @@ from collections.abc import Iterator
 
 import pytest
 
-from dragoman_testkit.sandbox import demo_objects, kernel
-from dragoman_testkit.sandbox.runtime_netns import enter_network, unshare_network
-from dragoman_testkit.sandbox.runtime_rtnetlink import Rtnetlink
+from dragoman_testkit.sandbox import kernel, samples
+from dragoman_testkit.sandbox.runtime import enter_network, unshare_network
+from dragoman_testkit.sandbox.runtime._rtnetlink import Rtnetlink
 
 
 @pytest.fixture
@@ -20,7 +20,7 @@ def host() -> Iterator[str]:
     try:
         with Rtnetlink() as netlink:
             netlink.set_up("lo")
-        yield kernel.furnish(demo_objects.UPLINKS)
+        yield kernel.create_uplinks(samples.UPLINKS)
     finally:
         enter_network(before)
         os.close(before)

@@ -16,8 +16,8 @@ from click.testing import CliRunner
 from dragoman.cli.main import Options
 from dragoman_hookspecs import JsonObject
 from dragoman_testkit.sandbox.command import NoSandbox, sandbox
-from dragoman_testkit.sandbox.play import read_settings
-from dragoman_testkit.sandbox.play_view import render
+from dragoman_testkit.sandbox.command._serve import read_settings
+from dragoman_testkit.sandbox.command._view import render
 
 DRAGOMAN = (sys.executable, "-m", "dragoman")
 

@@ -38,7 +38,7 @@ def test_a_step_that_differs_is_shown_with_the_agents_log_and_fails_the_demo() -
 import sys
 from dragoman_testkit.sandbox import private
 private.enter()
-from dragoman_testkit.sandbox.demo_run import run
+from dragoman_testkit.sandbox.demo._run import run
 async def step(scene):
     scene.story.step("What cannot be")
     await scene.node.agent.start()

@@ -11,11 +11,11 @@ import pytest
 
 from dragoman.control.client import AgentUnreachable
 from dragoman_hookspecs import JsonObject
-from dragoman_testkit.sandbox import demo_objects, kernel
+from dragoman_testkit.sandbox import kernel, samples
 from dragoman_testkit.sandbox.kernel import LinkView
 from dragoman_testkit.sandbox.kubelet import Timings
 from dragoman_testkit.sandbox.node import SandboxNode, make_folder, remove_folder
-from dragoman_testkit.sandbox.pod_life import Pauses
+from dragoman_testkit.sandbox.pods import Pauses
 
 pytestmark = pytest.mark.kernel
 
@@ -28,11 +28,11 @@ PATIENT = Timings(wipe=600)
 async def node(host: str) -> AsyncIterator[SandboxNode]:
     folder = make_folder()
     try:
-        async with SandboxNode(folder, settings=demo_objects.settings(host), pauses=QUICK, timings=PATIENT) as node:
+        async with SandboxNode(folder, settings=samples.settings(host), pauses=QUICK, timings=PATIENT) as node:
             for pool, address in (("lab", "192.0.2.1/24"), ("uplink", "192.0.2.2/24")):
-                node.api.create(demo_objects.device_class(pool))
+                node.api.create(samples.device_class(pool))
                 parameters = {"podIfName": "net1", "addresses": [address]}
-                node.api.create(demo_objects.template(pool, pool, parameters))
+                node.api.create(samples.template(pool, pool, parameters))
             yield node
     finally:
         remove_folder(folder)
@@ -102,7 +102,7 @@ async def test_running_pods_keep_their_devices_and_give_them_back_at_their_end(n
     before = host_links()
     await node.agent.start()
     for name, pool in (("web", "lab"), ("api", "uplink")):
-        node.api.create(demo_objects.pod(name, pool))
+        node.api.create(samples.pod(name, pool))
     await running(node, "web", "api")
     await told(node, "Ready", "NetworkReady")
     links = {name: in_pod(node, name) for name in ("web", "api")}
@@ -130,8 +130,8 @@ async def test_an_attachment_that_nobody_was_told_of_is_found_in_the_pod(node: S
     async def hold(_pod: JsonObject) -> None:
         await go.wait()
 
-    node.pods.leaders.before_sandbox = hold
-    node.api.create(demo_objects.pod("web", "lab"))
+    node.pods.components.before_sandbox = hold
+    node.api.create(samples.pod("web", "lab"))
     await node.until(lambda: bool(node.api.list("resourceclaims")), "the claim is made")
     await told(node, "Ready")
     node.api.faults.fail(503, verb="apply", path="/status", count=1000)
@@ -152,14 +152,14 @@ async def test_an_attachment_that_nobody_was_told_of_is_found_in_the_pod(node: S
 async def test_the_agent_serves_degraded_and_says_why_until_the_claims_can_be_read(node: SandboxNode) -> None:
     before = host_links()
     await node.agent.start()
-    node.api.create(demo_objects.pod("web", "lab"))
+    node.api.create(samples.pod("web", "lab"))
     await running(node, "web")
     await told(node, "Ready", "NetworkReady")
     await lose_ledger(node)
     node.api.faults.fail(403, reason="Forbidden", message="no", path="/pods", verb="list", count=1000)
     await node.agent.launch()
     await says(node, "allow list on pods")
-    node.api.create(demo_objects.pod("api", "uplink"))
+    node.api.create(samples.pod("api", "uplink"))
     await running(node, "api")
     assert await attachments(node) == {("api", "ATTACHED", "net1")}
 
@@ -174,7 +174,7 @@ async def test_where_no_status_was_kept_pods_run_on_and_nothing_is_left_of_them(
     before = host_links()
     node.api.faults.off.add("DRAResourceClaimDeviceStatus")
     await node.agent.start()
-    node.api.create(demo_objects.pod("web", "lab"))
+    node.api.create(samples.pod("web", "lab"))
     await running(node, "web")
     link = in_pod(node, "web")
     await lose_ledger(node)

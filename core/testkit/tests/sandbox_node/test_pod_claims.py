@@ -5,15 +5,15 @@ from __future__ import annotations
 import pytest
 
 from dragoman_hookspecs import JsonObject
-from dragoman_testkit.sandbox import demo_objects
+from dragoman_testkit.sandbox import samples
 from dragoman_testkit.sandbox.apiserver import ApiServer
-from dragoman_testkit.sandbox.pod_claims import POD_CLAIM_NAME, ClaimMissing, PodClaims
+from dragoman_testkit.sandbox.pods._claims import POD_CLAIM_NAME, ClaimMissing, PodClaims
 
 
 @pytest.fixture
 def api() -> ApiServer:
     api = ApiServer()
-    api.create(demo_objects.template("nic", "lab", {}))
+    api.create(samples.template("nic", "lab", {}))
     return api
 
 
@@ -32,13 +32,13 @@ def allocate(api: ApiServer, claim: JsonObject, *pods: JsonObject) -> None:
 
 
 def pod_with_claim(api: ApiServer, name: str, claim: str) -> JsonObject:
-    body = demo_objects.pod(name, "")
+    body = samples.pod(name, "")
     body["spec"]["resourceClaims"] = [{"name": "nic", "resourceClaimName": claim}]
     return api.create(body)
 
 
 def test_a_claim_is_made_from_a_template_once_and_named_in_the_status_of_the_pod(api: ApiServer) -> None:
-    pod = api.create(demo_objects.pod("web", "nic"))
+    pod = api.create(samples.pod("web", "nic"))
     claims = PodClaims(api)
     ((name, claim),) = claims.resolve(pod)
     metadata = claim["metadata"]
@@ -53,7 +53,7 @@ def test_a_claim_is_made_from_a_template_once_and_named_in_the_status_of_the_pod
 
 
 def test_a_missing_template_or_claim_is_named_and_makes_nothing_twice(api: ApiServer) -> None:
-    body = demo_objects.pod("web", "nic")
+    body = samples.pod("web", "nic")
     body["spec"]["resourceClaims"].append({"name": "more", "resourceClaimTemplateName": "missing"})
     pod = api.create(body)
     for _ in range(2):
@@ -65,13 +65,13 @@ def test_a_missing_template_or_claim_is_named_and_makes_nothing_twice(api: ApiSe
 
 
 def test_a_claim_that_was_made_for_another_pod_can_be_used_by_name(api: ApiServer) -> None:
-    ((_, claim),) = PodClaims(api).resolve(api.create(demo_objects.pod("web", "nic")))
+    ((_, claim),) = PodClaims(api).resolve(api.create(samples.pod("web", "nic")))
     ((_, shared),) = PodClaims(api).resolve(pod_with_claim(api, "second", claim["metadata"]["name"]))
     assert shared == claim
 
 
 def test_a_claim_from_a_template_ends_with_its_pod(api: ApiServer) -> None:
-    pod = api.create(demo_objects.pod("web", "nic"))
+    pod = api.create(samples.pod("web", "nic"))
     ((_, claim),) = PodClaims(api).resolve(pod)
     allocate(api, claim, pod)
     PodClaims(api).release(pod)

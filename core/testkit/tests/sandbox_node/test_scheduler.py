@@ -265,7 +265,7 @@ def test_constraints_are_met_by_trying_other_devices(api: ApiServer) -> None:
 
 
 @pytest.mark.parametrize(
-    ("request_", "fault"),
+    ("request_", "message"),
     [
         (exactly(class_name="missing"), "could not retrieve device class missing"),
         (exactly(selectors=[{"cel": {"expression": "device.isNice()"}}]), "CEL compile error"),
@@ -273,10 +273,10 @@ def test_constraints_are_met_by_trying_other_devices(api: ApiServer) -> None:
     ],
 )
 def test_a_claim_that_no_node_can_satisfy_is_refused_with_the_schedulers_words(
-    api: ApiServer, request_: JsonObject, fault: str
+    api: ApiServer, request_: JsonObject, message: str
 ) -> None:
     publish(api, nic("a0"))
     make_class(api, "a", "a")
     make_claim(api, "one", request_)
-    with pytest.raises(Unschedulable, match=f"claim default/one.*{fault}"):
+    with pytest.raises(Unschedulable, match=f"claim default/one.*{message}"):
         schedule(api, "one")

@@ -13,7 +13,7 @@ from dragoman_kit.vf_settings import NO_GUID, NO_MAC, VfSettings
 from dragoman_sriov import SriovSettings
 from dragoman_testkit import netns
 from dragoman_testkit.bench import Bench, allocate
-from dragoman_testkit.death import dies, is_exempt
+from dragoman_testkit.crashes import crash_after, is_exempt
 from dragoman_testkit.sriov import BNXT, ICE, IGB, INFINIBAND, INFINIBAND_WITHOUT_IPOIB, MLX5
 
 from .node import MAC, OTHER_MAC, claim
@@ -156,7 +156,10 @@ def test_addresses_are_restored_wherever_setup_and_free_are_interrupted(node, va
     before, allocation = node.state(), allocate(node.bench.scan().devices[0], claim(**values))
     for changes in itertools.count():
         record = Record(allocation=allocation, plan=node.bench.plan(allocation))
-        died = [dies(changes, node.bench.setup, allocation, record.plan), dies(changes, node.bench.free, record)]
+        died = [
+            crash_after(changes, node.bench.setup, allocation, record.plan),
+            crash_after(changes, node.bench.free, record),
+        ]
         node.bench.free(record)
         assert node.state() == before, f"interrupted after {changes} changes"
         if not any(died):

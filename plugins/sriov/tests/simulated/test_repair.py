@@ -10,7 +10,7 @@ from dragoman_hookspecs import DeviceError, Record, Recovery, Verified
 from dragoman_kit.vf_settings import VfSettings
 from dragoman_testkit import netns
 from dragoman_testkit.bench import allocate
-from dragoman_testkit.death import dies
+from dragoman_testkit.crashes import crash_after
 from dragoman_testkit.sriov import ICE, INFINIBAND, MLX5
 
 from .node import MAC, OTHER_MAC, claim
@@ -131,7 +131,7 @@ def test_a_recovery_that_died_does_not_take_the_claims_settings_for_the_vfs_own(
     for changes in range(20):
         record = node.prepare(vlan=100, **values)
         node.card.reload()
-        died = dies(changes, node.bench.recover, record)
+        died = crash_after(changes, node.bench.recover, record)
         node.start().free(node.recover(record))
         assert (node.card.settings(0).vlan, node.card.has_admin_mac(0), node.driver()) == (0, False, "igbvf")
         assert node.link("address") != MAC

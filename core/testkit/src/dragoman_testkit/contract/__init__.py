@@ -11,22 +11,29 @@ Each test runs in a private network namespace that stands for the host, so links
 
 from __future__ import annotations
 
+from pathlib import Path
+
 import pytest
 
+from dragoman_testkit.contract._attach import AttachTests
+from dragoman_testkit.contract._crashes import CrashTests
+from dragoman_testkit.contract._describe import DescribeTests
 from dragoman_testkit.contract._life_cycle import LifeCycle
 from dragoman_testkit.contract._observed import ObservedDevice, reconfigure_link
+from dragoman_testkit.contract._prepare import PrepareTests
+from dragoman_testkit.contract._restart import RestartTests
 from dragoman_testkit.contract.addresses import AddressProviderContract
-from dragoman_testkit.contract.attaching import Attaching
-from dragoman_testkit.contract.describing import Describing
-from dragoman_testkit.contract.dying import Dying
 from dragoman_testkit.contract.in_place import InPlaceDevices
-from dragoman_testkit.contract.inventory import Inventories
-from dragoman_testkit.contract.preparing import Preparing
-from dragoman_testkit.contract.restarting import Restarting
+from dragoman_testkit.contract.inventory import InventoryTests
 
 __all__ = ["AddressProviderContract", "ManagerContract", "ObservedDevice", "reconfigure_link"]
 
+# Modules that have moved can still be imported under their earlier names.
+__path__.append(str(Path(__file__).with_name("_renamed")))
+
 
 @pytest.mark.kernel
-class ManagerContract(Inventories, Preparing, Attaching, InPlaceDevices, Restarting, Dying, Describing, LifeCycle):
+class ManagerContract(
+    InventoryTests, PrepareTests, AttachTests, InPlaceDevices, RestartTests, CrashTests, DescribeTests, LifeCycle
+):
     """The behaviour that the agent needs from every manager. ``limit`` is each hook's timeout in seconds."""

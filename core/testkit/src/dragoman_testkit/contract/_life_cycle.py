@@ -11,7 +11,7 @@ from dragoman_hookspecs import InPlace, Link, Record, Recovery, Verified, hooks
 from dragoman_kit.netlink import Netlink
 from dragoman_testkit.bench import Bench, allocate, host_links
 from dragoman_testkit.contract._observed import assert_described
-from dragoman_testkit.contract.base import Ground, target
+from dragoman_testkit.contract.base import ContractBase, target
 from dragoman_testkit.netns import Pod
 
 _MAC = 2
@@ -19,7 +19,7 @@ _MAC = 2
 
 
 # Subclasses own every name that a release did not define, so the helpers are functions.
-class LifeCycle(Ground):
+class LifeCycle(ContractBase):
     """What is reported is what the hardware has, and the next pod finds a device as the first one did."""
 
     def test_verification_finds_nothing_and_changes_nothing_while_the_device_is_as_claimed(
@@ -31,7 +31,7 @@ class LifeCycle(Ground):
         _assert_clean(self, bench, prepared, pod)
         record = _give(bench, prepared, pod)
         _assert_clean(self, bench, record, pod)
-        later = self.life(tmp_path)
+        later = self.start_manager(tmp_path)
         record = _repair(later, record)
         _assert_clean(self, later, record, pod)
         later.free(_end_pod(later, record, pod))
@@ -47,7 +47,7 @@ class LifeCycle(Ground):
     ) -> None:
         _require(self, "simulate_reboot")
         self.simulate_reboot(prepared)
-        later = self.life(tmp_path)
+        later = self.start_manager(tmp_path)
         stale = _verify(self, later, prepared, pod)
         record = _repair(later, prepared)
         if target(record) is None and record.prepared != prepared.prepared:
@@ -133,7 +133,7 @@ class _Experience:
     changed_mac: bool
 
 
-def _run_pod(suite: Ground, bench: Bench, record: Record) -> tuple[Record, _Experience]:
+def _run_pod(suite: ContractBase, bench: Bench, record: Record) -> tuple[Record, _Experience]:
     with suite.new_pod() as pod:
         record = _give(bench, record, pod)
         found, settings = _link(record, pod), suite.observe_device(record, pod).settings
@@ -148,8 +148,8 @@ def _run_pod(suite: Ground, bench: Bench, record: Record) -> tuple[Record, _Expe
         return _end_pod(bench, record, pod), experience
 
 
-def _require(suite: Ground, method: str) -> None:
-    if getattr(type(suite), method) is getattr(Ground, method):
+def _require(suite: ContractBase, method: str) -> None:
+    if getattr(type(suite), method) is getattr(ContractBase, method):
         pytest.skip(f"override {method}")
 
 
@@ -186,7 +186,7 @@ def _verifies(bench: Bench) -> bool:
     return hasattr(getattr(bench.manager, "verify_devices", None), f"{hooks.PROJECT}_impl")
 
 
-def _verify(suite: Ground, bench: Bench, record: Record, pod: Pod) -> Verified:
+def _verify(suite: ContractBase, bench: Bench, record: Record, pod: Pod) -> Verified:
     if not _verifies(bench):
         return Verified()
     before = _state(suite, pod)
@@ -195,16 +195,16 @@ def _verify(suite: Ground, bench: Bench, record: Record, pod: Pod) -> Verified:
     return found
 
 
-def _assert_clean(suite: Ground, bench: Bench, record: Record, pod: Pod) -> None:
+def _assert_clean(suite: ContractBase, bench: Bench, record: Record, pod: Pod) -> None:
     assert _verify(suite, bench, record, pod) in (Verified(), Verified(attached=record.attached))
 
 
-def _assert_working(suite: Ground, bench: Bench, record: Record, pod: Pod) -> None:
+def _assert_working(suite: ContractBase, bench: Bench, record: Record, pod: Pod) -> None:
     _assert_clean(suite, bench, record, pod)
     assert_described(bench, record, suite.observe_device(record, pod))
 
 
-def _state(suite: Ground, pod: Pod) -> tuple[object, object]:
+def _state(suite: ContractBase, pod: Pod) -> tuple[object, object]:
     return suite.host_state(), _pod_links(pod)
 
 

@@ -19,7 +19,7 @@ from dragoman_testkit.netns import Pod
 FOREIGN_MAC = "02:00:00:00:f0:01"
 
 
-class Ground:
+class ContractBase:
     """Base of the suite. ``limit`` is the timeout of each hook in seconds."""
 
     descriptor: ClassVar[DeviceManager]
@@ -81,21 +81,21 @@ class Ground:
         """A started manager."""
         with self.host_namespace(), Netlink() as netlink:
             self.prepare_host(netlink)
-            yield self.life(tmp_path)
+            yield self.start_manager(tmp_path)
 
     @pytest.fixture
     def pod(self, bench: Bench) -> Iterator[Pod]:
         """A pod's network namespace."""
         del bench
-        with self.new_pod() as made:
-            yield made
+        with self.new_pod() as pod:
+            yield pod
 
     @contextmanager
     def new_pod(self) -> Iterator[Pod]:
         """Create a pod's namespace."""
-        with namespaces.pod() as made:
-            self.prepare_pod(made)
-            yield made
+        with namespaces.pod() as pod:
+            self.prepare_pod(pod)
+            yield pod
 
     def host_state(self) -> tuple[object, object]:
         """Return everything that must be as before once a device is freed. Rebinding a driver renumbers its link."""
@@ -113,8 +113,12 @@ class Ground:
             pytest.skip("no link of this manager is moved into a pod")
         return prepared
 
-    def life(self, folder: Path) -> Bench:
+    def start_manager(self, folder: Path) -> Bench:
         """Create and start the manager again, as after a restart of the agent."""
+        return self.life(folder)
+
+    def life(self, folder: Path) -> Bench:
+        """The earlier name of ``start_manager``, which calls it because a subclass may have overridden it."""
         return Bench.of(self.descriptor, self.settings(), folder, self.limit, host=self.host_paths())
 
     def two(self, bench: Bench) -> tuple[Record, Record]:
@@ -125,6 +129,10 @@ class Ground:
         first = bench.prepare(allocate(devices[0], self.parameters()))
         other = devices[1] if len(devices) > 1 else devices[0]
         return first, bench.prepare(allocate(other, self.parameters(), 1), [first])
+
+
+Ground = ContractBase
+"""Its earlier name."""
 
 
 def target(record: Record) -> object:

@@ -11,11 +11,11 @@ import pytest
 
 from dragoman_hookspecs import DeviceError, InPlace, Record, Recovery
 from dragoman_testkit.bench import Bench, host_links
-from dragoman_testkit.contract.base import Ground, target
+from dragoman_testkit.contract.base import ContractBase, target
 from dragoman_testkit.netns import Pod
 
 
-class InPlaceDevices(Ground):
+class InPlaceDevices(ContractBase):
     """Attach and detach of ``InPlace`` targets. ``prepare_pod`` must create the interface."""
 
     @pytest.fixture
@@ -45,14 +45,14 @@ class InPlaceDevices(Ground):
     ) -> None:
         record = bench.attach(in_place, pod.netns)
         before = self.host_state()
-        assert self.life(tmp_path).recover(record, complete=True)[0].outcome is Recovery.INTACT
+        assert self.start_manager(tmp_path).recover(record, complete=True)[0].outcome is Recovery.INTACT
         assert self.host_state() == before
 
     def test_an_unrecorded_in_place_attach_can_be_repeated(
         self, bench: Bench, in_place: Record, pod: Pod, tmp_path: Path
     ) -> None:
         bench.attach(in_place, pod.netns)
-        before, later = self.host_state(), self.life(tmp_path)
+        before, later = self.host_state(), self.start_manager(tmp_path)
         later.attach(later.detach(in_place, pod.netns), pod.netns)
         assert self.host_state() == before
 

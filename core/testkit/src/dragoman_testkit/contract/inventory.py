@@ -10,13 +10,13 @@ from typing import Any
 from dragoman_hookspecs import LINK_PARAMETERS, Record, hooks
 from dragoman_hookspecs.rules import dns_label
 from dragoman_testkit.bench import Bench, durable, host_links
-from dragoman_testkit.contract.base import Ground
+from dragoman_testkit.contract.base import ContractBase
 
 REQUIRED = ("discover_devices", "setup_device", "free_device", "recover_devices")
 FILTER_FIELDS = frozenset({"ifNames", "pfNames", "parentIfNames", "pciAddrs", "vendorIDs", "deviceIDs", "drivers"})
 
 
-class Inventories(Ground):
+class InventoryTests(ContractBase):
     """The descriptor, the hooks and the devices."""
 
     def test_the_descriptor_can_be_used(self) -> None:
@@ -57,9 +57,13 @@ class Inventories(Ground):
         assert host_links() == before
 
     def test_the_next_life_sees_the_same_devices(self, bench: Bench, tmp_path: Path) -> None:
-        assert self.life(tmp_path).scan() == bench.scan()
+        assert self.start_manager(tmp_path).scan() == bench.scan()
 
     def test_a_device_keeps_its_name_and_identity_while_it_is_prepared(self, bench: Bench, prepared: Record) -> None:
         device = prepared.allocation.device
         later = {other.name: other.identity for other in bench.scan().devices}
         assert later.get(device.name, device.identity) == device.identity
+
+
+Inventories = InventoryTests
+"""Its earlier name."""

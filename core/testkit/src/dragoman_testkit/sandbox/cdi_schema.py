@@ -52,7 +52,7 @@ _REQUIRED = (
 
 
 def check(value: Any, schema: Any, path: str) -> None:
-    """Check a value and what is in it. Raises ``InvalidSpec`` with the path of the first fault."""
+    """Check a value and what is in it. Raises ``InvalidSpec`` with the path of the first error."""
     if isinstance(schema, list):
         _expect(isinstance(value, list), f"{path} must be a list")
         for index, item in enumerate(value):
@@ -79,9 +79,9 @@ def _check_object(value: Any, schema: dict[str, Any], path: str) -> None:
             _expect(item.find("=") > 0, f"{path}.env[{index}] must be NAME=VALUE")
 
 
-def _expect(fits: bool, fault: str) -> None:
+def _expect(fits: bool, error: str) -> None:
     if not fits:
-        raise InvalidSpec(fault)
+        raise InvalidSpec(error)
 
 
 def read_version(text: str) -> tuple[int, ...]:

@@ -48,7 +48,7 @@ def sysctl(path: Path, family: str, interface: str, leaf: str) -> str:
         return Path(f"/proc/sys/net/{family}/conf/{interface}/{leaf}").read_text().strip()
 
 
-def furnish(uplinks: Sequence[str]) -> str:
+def create_uplinks(uplinks: Sequence[str]) -> str:
     """Make veth pairs to be the uplinks of this namespace; give the kind of link that can stand for ``dummy``.
 
     Raises ``OSError`` where the kernel has no veth links, or nothing that can be a dummy link.
@@ -62,6 +62,10 @@ def furnish(uplinks: Sequence[str]) -> str:
                 netlink.set_link(link.index, up=True)
         # Of the kinds that need no parent, few may move to another namespace: a bridge may not.
         return next(kind for kind in ("dummy", "ifb", "veth") if _is_known(netlink, kind))
+
+
+furnish = create_uplinks
+"""Its earlier name."""
 
 
 def _view(netlink: Netlink, link: LinkInfo) -> LinkView | None:

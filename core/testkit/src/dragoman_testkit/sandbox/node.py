@@ -17,18 +17,20 @@ import yaml
 from dragoman.aio.clock import SystemClock
 from dragoman_hookspecs import DragomanError, JsonObject
 from dragoman_testkit.sandbox.agent_process import AgentProcess
-from dragoman_testkit.sandbox.apiserver import ApiFault, ApiServer
+from dragoman_testkit.sandbox.apiserver import ApiServer, StatusError
 from dragoman_testkit.sandbox.kubelet import FakeKubelet, Timings
-from dragoman_testkit.sandbox.pod_life import Leaders, Pauses
-from dragoman_testkit.sandbox.pod_records import PodRecords
-from dragoman_testkit.sandbox.pods import Pods
+from dragoman_testkit.sandbox.pods import Components, Pauses, PodManager, PodStatusWriter
 from dragoman_testkit.sandbox.runtime import FakeRuntime, NriOptions
 
 DRIVER = "net.dragoman.dev"
 
 
-class NotReached(DragomanError):
+class WaitTimeout(DragomanError):
     """A wait timed out."""
+
+
+NotReached = WaitTimeout
+"""Its earlier name."""
 
 
 def make_folder() -> Path:
@@ -75,8 +77,8 @@ class SandboxNode:
         self.agent = AgentProcess(
             settings=self.settings_file, log=folder / "agent.log", control=folder / "run" / "control.sock"
         )
-        self.pods = Pods(
-            Leaders(
+        self.pods = PodManager(
+            Components(
                 api=self.api,
                 node_name=name,
                 kubelet=self.kubelet,
@@ -86,7 +88,7 @@ class SandboxNode:
             )
         )
         self._settings = dict(settings or {})
-        self._leading: asyncio.Task[None] | None = None
+        self._pod_task: asyncio.Task[None] | None = None
 
     async def __aenter__(self) -> Self:
         try:
@@ -102,34 +104,34 @@ class SandboxNode:
         await self._stop()
 
     async def until(self, condition: Callable[[], bool], what: str, limit: float = 60.0) -> None:
-        """Wait until a condition on the API server's objects holds. Raises ``NotReached`` or a fault of the sandbox."""
-        assert self._leading, "the node is not started"
+        """Wait until a condition on the API server's objects holds. Raises ``WaitTimeout`` or a sandbox error."""
+        assert self._pod_task, "the node is not started"
         waiting = asyncio.create_task(self.api.until(condition, limit))
         try:
-            await asyncio.wait({waiting, self._leading}, return_when=asyncio.FIRST_COMPLETED)
-            if self._leading.done():
-                self._leading.result()
+            await asyncio.wait({waiting, self._pod_task}, return_when=asyncio.FIRST_COMPLETED)
+            if self._pod_task.done():
+                self._pod_task.result()
             await waiting
         except TimeoutError as error:
-            raise NotReached(f"{what}: not within {limit:g} s") from error
+            raise WaitTimeout(f"{what}: not within {limit:g} s") from error
         finally:
             waiting.cancel()
             await asyncio.gather(waiting, return_exceptions=True)
 
     async def run(self) -> None:
-        """Wait for a fault of the sandbox itself, and raise it."""
-        assert self._leading, "the node is not started"
-        await asyncio.shield(self._leading)
+        """Wait for a sandbox error itself, and raise it."""
+        assert self._pod_task, "the node is not started"
+        await asyncio.shield(self._pod_task)
 
     def describe_pods(self) -> list[str]:
         """Describe each pod's state and events, for failure messages."""
         pods = self.api.list("pods")
-        told = [(pod["metadata"]["name"], json.dumps(pod.get("status") or {})) for pod in pods]
-        told += [(e["involvedObject"]["name"], f"{e['reason']}: {e['message']}") for e in self.api.list("events")]
-        return [f"{name}: {text}" for name, text in told]
+        entries = [(pod["metadata"]["name"], json.dumps(pod.get("status") or {})) for pod in pods]
+        entries += [(e["involvedObject"]["name"], f"{e['reason']}: {e['message']}") for e in self.api.list("events")]
+        return [f"{name}: {text}" for name, text in entries]
 
     async def drain(self, limit: float = 60.0) -> None:
-        """Delete all pods and wait until they are gone. Raises ``NotReached``."""
+        """Delete all pods and wait until they are gone. Raises ``WaitTimeout``."""
         for pod in self.api.list("pods"):
             self.api.delete("pods", pod["metadata"]["name"], pod["metadata"]["namespace"], grace_seconds=None)
         await self.until(lambda: not self.api.list("pods"), "all pods are gone", limit)
@@ -150,13 +152,13 @@ class SandboxNode:
             shutil.rmtree(folder)
             folder.mkdir()
         for pod in self.api.list("pods"):
-            PodRecords(self.api, self.name).interrupted(pod)
+            PodStatusWriter(self.api, self.name).interrupted(pod)
         try:
             yield
         finally:
             await self.runtime.start()
             await self.kubelet.restart()
-            self._leading = asyncio.create_task(self.pods.run())
+            self._pod_task = asyncio.create_task(self.pods.run())
 
     async def _start(self) -> None:
         for folder in (self.cdi_dir, self.state_dir, self.folder / "run"):
@@ -165,13 +167,13 @@ class SandboxNode:
         self.api.create({"apiVersion": "v1", "kind": "Node", "metadata": {"name": self.name}})
         await self.runtime.start()
         await self.kubelet.start()
-        self._leading = asyncio.create_task(self.pods.run())
+        self._pod_task = asyncio.create_task(self.pods.run())
         self.settings_file.write_text(yaml.safe_dump(self._all_settings(), sort_keys=False))
 
     async def _stop_pods(self) -> None:
-        if self._leading:
-            self._leading.cancel()
-            await asyncio.gather(self._leading, return_exceptions=True)
+        if self._pod_task:
+            self._pod_task.cancel()
+            await asyncio.gather(self._pod_task, return_exceptions=True)
 
     async def _stop(self) -> None:
         await self._stop_pods()
@@ -198,7 +200,7 @@ class SandboxNode:
     async def _read_claim(self, namespace: str, name: str) -> JsonObject | None:
         try:
             return self.api.get("resourceclaims", name, namespace)
-        except ApiFault:
+        except StatusError:
             return None
 
     async def _wipe(self, driver: str | None) -> None:

@@ -8,13 +8,14 @@ from __future__ import annotations
 
 import ctypes
 import os
+import socket
 import subprocess
 import sys
 from collections.abc import Sequence
 from pathlib import Path
 
 from dragoman_hookspecs import DragomanError
-from dragoman_testkit.sandbox.runtime_rtnetlink import Rtnetlink
+from dragoman_kit.netlink import Netlink
 
 _MARK = "SANDBOX_NAMESPACES"
 """Variable that tells the process started again that it is; not one of the agent's settings."""
@@ -30,7 +31,7 @@ def enter() -> None:
     Raises ``NoNamespaces`` where they cannot be had.
     """
     if os.environ.pop(_MARK, "") == str(os.getppid()):
-        _furnish()
+        _set_up()
         return
     command = _command()
     os.environ[_MARK] = str(os.getppid())
@@ -65,9 +66,9 @@ def _try(command: Sequence[str]) -> str:
     return (done.stderr.strip() or f"exit code {done.returncode}") if done.returncode else ""
 
 
-def _furnish() -> None:
-    with Rtnetlink() as host:
-        host.set_up("lo")
+def _set_up() -> None:
+    with Netlink() as host:
+        host.set_link(socket.if_nametoindex("lo"), up=True)
     # What /sys shows of links is fixed when it is mounted. Nothing here needs it, so where it cannot be mounted
     # again it stays.
     libc = ctypes.CDLL(None, use_errno=True)

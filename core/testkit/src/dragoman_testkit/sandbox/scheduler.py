@@ -19,7 +19,7 @@ from dragoman_allocator.objects import (
     Struct,
 )
 from dragoman_hookspecs import DragomanError, JsonObject
-from dragoman_testkit.sandbox.apiserver import ApiFault, ApiServer
+from dragoman_testkit.sandbox.apiserver import ApiServer, StatusError
 
 T = TypeVar("T", bound=Struct)
 
@@ -83,7 +83,7 @@ class Scheduler:
     def _this(self) -> Node:
         try:
             return decode(Node, self._api.get("nodes", self._node))
-        except ApiFault:
+        except StatusError:
             return Node(metadata=Metadata(name=self._node))
 
 

@@ -15,7 +15,7 @@ from typing import Self
 from dragoman_kit import netns
 from dragoman_kit.netlink import Netlink
 from dragoman_kit.vf_settings import NO_MAC, VfSettings
-from dragoman_testkit import death
+from dragoman_testkit import crashes
 from dragoman_testkit.sriov._function import Function, Machine, refuse
 from dragoman_testkit.sriov._profiles import IGB, Profile
 from dragoman_testkit.sysfs import add_symlink, write_files
@@ -73,7 +73,7 @@ class SimulatedCard:
 
     def write(self, path: Path, text: str, /) -> None:
         """Write to a sysfs file, with the effect that it has in the kernel."""
-        death.change()
+        crashes.crash_point()
         with self._operation():
             text = text.strip()
             if not path.parent.exists():
@@ -96,7 +96,7 @@ class SimulatedCard:
 
     def set_vf(self, pf: int, index: int, change: VfSettings) -> None:
         """Change settings of a VF."""
-        death.change()
+        crashes.crash_point()
         with self._operation():
             self._require_pf(pf)
             if index >= len(self._vfs):
@@ -180,7 +180,7 @@ class SimulatedCard:
 
     @contextlib.contextmanager
     def _operation(self) -> Iterator[None]:
-        with self._lock, death.exempt():
+        with self._lock, crashes.exempt():
             functions = (self._pf, *self._vfs)
             # The host gets no event when a link is destroyed with a pod's namespace.
             if self._events.readable(0) or any(function.is_away for function in functions):

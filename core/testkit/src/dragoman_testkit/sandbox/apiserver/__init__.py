@@ -4,9 +4,9 @@ Why not kmock 0.8: it stores objects plainly. Resource versions, watches from a 
 subresource, generations and server-side apply, which these tests are about, are not in it.
 """
 
-from dragoman_testkit.sandbox.apiserver.errors import ApiFault, Cause
+from dragoman_testkit.sandbox.apiserver.errors import ApiFault, Cause, StatusError
 from dragoman_testkit.sandbox.apiserver.faults import Faults
 from dragoman_testkit.sandbox.apiserver.resources import Resource
 from dragoman_testkit.sandbox.apiserver.server import ApiServer
 
-__all__ = ["ApiFault", "ApiServer", "Cause", "Faults", "Resource"]
+__all__ = ["ApiFault", "ApiServer", "Cause", "Faults", "Resource", "StatusError"]

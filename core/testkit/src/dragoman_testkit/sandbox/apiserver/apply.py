@@ -10,7 +10,7 @@ import json
 from typing import Any
 
 from dragoman_hookspecs import JsonObject
-from dragoman_testkit.sandbox.apiserver.errors import ApiFault
+from dragoman_testkit.sandbox.apiserver.errors import StatusError
 from dragoman_testkit.sandbox.apiserver.validate_claims import DeviceKey, device_key
 
 
@@ -56,13 +56,13 @@ def _stays(entry: JsonObject, applied: dict[DeviceKey, JsonObject], earlier: set
 def _check_keys(entries: list[JsonObject], *, needs_share_id: bool) -> None:
     keys = [device_key(entry) for entry in entries]
     if len(set(keys)) != len(keys):
-        raise ApiFault(500, "", "failed to create typed patch object: .status.devices: duplicate entries for key")
+        raise StatusError(500, "", "failed to create typed patch object: .status.devices: duplicate entries for key")
     if needs_share_id and any(key[3] is None for key in keys):
         text = (
             "failed to create typed patch object: .status.devices: element 0: "
             'associative list with keys has an element that omits key field "shareID" (and doesn\'t have default value)'
         )
-        raise ApiFault(500, "", text)
+        raise StatusError(500, "", text)
 
 
 def _owned(obj: JsonObject, manager: str) -> set[DeviceKey]:

@@ -18,7 +18,7 @@ class Cause:
     message: str
 
 
-class ApiFault(Exception):
+class StatusError(Exception):
     """A request that is answered with a failure."""
 
     def __init__(
@@ -58,53 +58,57 @@ class ApiFault(Exception):
         }
 
 
-def bad_request(message: str) -> ApiFault:
+def bad_request(message: str) -> StatusError:
     """A request that makes no sense to the server."""
-    return ApiFault(400, "BadRequest", message)
+    return StatusError(400, "BadRequest", message)
 
 
-def not_served() -> ApiFault:
+def not_served() -> StatusError:
     """A version or a kind that a known group has not: the same word as for a missing object, about nothing."""
-    return ApiFault(404, "NotFound", "the server could not find the requested resource")
+    return StatusError(404, "NotFound", "the server could not find the requested resource")
 
 
-def not_found(resource: Resource, name: str) -> ApiFault:
+def not_found(resource: Resource, name: str) -> StatusError:
     """No object of that name."""
-    return ApiFault(404, "NotFound", f'{resource.full_name} "{name}" not found', details=_details(resource, name))
+    return StatusError(404, "NotFound", f'{resource.full_name} "{name}" not found', details=_details(resource, name))
 
 
-def already_exists(resource: Resource, name: str) -> ApiFault:
+def already_exists(resource: Resource, name: str) -> StatusError:
     """The name is taken."""
     text = f'{resource.full_name} "{name}" already exists'
-    return ApiFault(409, "AlreadyExists", text, details=_details(resource, name))
+    return StatusError(409, "AlreadyExists", text, details=_details(resource, name))
 
 
-def conflict(resource: Resource, name: str, why: str) -> ApiFault:
+def conflict(resource: Resource, name: str, why: str) -> StatusError:
     """A precondition (resource version or UID) does not hold."""
     text = f'Operation cannot be fulfilled on {resource.full_name} "{name}": {why}'
-    return ApiFault(409, "Conflict", text, details=_details(resource, name))
+    return StatusError(409, "Conflict", text, details=_details(resource, name))
 
 
-def expired(version: int, oldest: int) -> ApiFault:
+def expired(version: int, oldest: int) -> StatusError:
     """The changes since that version are gone."""
-    return ApiFault(410, "Expired", f"too old resource version: {version} ({oldest})")
+    return StatusError(410, "Expired", f"too old resource version: {version} ({oldest})")
 
 
-def invalid(resource: Resource, name: str, causes: Iterable[Cause]) -> ApiFault:
+def invalid(resource: Resource, name: str, causes: Iterable[Cause]) -> StatusError:
     """The object breaks rules; every one is listed."""
     listed = tuple(causes)
     text = ", ".join(f"{cause.field}: {cause.message}" for cause in listed)
     kind = f"{resource.kind}.{resource.group}" if resource.group else resource.kind
     details = {**_details(resource, name), "kind": resource.kind}
-    return ApiFault(422, "Invalid", f'{kind} "{name}" is invalid: {text}', causes=listed, details=details)
+    return StatusError(422, "Invalid", f'{kind} "{name}" is invalid: {text}', causes=listed, details=details)
 
 
-def no_manager() -> ApiFault:
+def no_manager() -> StatusError:
     """Server-side apply by nobody."""
     cause = Cause("fieldManager", "FieldValueRequired", "is required for apply patch")
     text = f'PatchOptions.meta.k8s.io "" is invalid: fieldManager: {cause.message}'
-    return ApiFault(422, "Invalid", text, causes=[cause], details={"group": "meta.k8s.io", "kind": "PatchOptions"})
+    return StatusError(422, "Invalid", text, causes=[cause], details={"group": "meta.k8s.io", "kind": "PatchOptions"})
 
 
 def _details(resource: Resource, name: str) -> JsonObject:
     return {"name": name, "group": resource.group, "kind": resource.plural}
+
+
+ApiFault = StatusError
+"""Its earlier name."""

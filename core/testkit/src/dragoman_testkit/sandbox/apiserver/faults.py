@@ -7,7 +7,7 @@ import sys
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 
-from dragoman_testkit.sandbox.apiserver.errors import ApiFault, Cause
+from dragoman_testkit.sandbox.apiserver.errors import Cause, StatusError
 
 
 @dataclass(slots=True)
@@ -15,7 +15,7 @@ class _Rule:
     verb: str | None
     path: str
     left: int
-    act: Callable[[], ApiFault | None]
+    act: Callable[[], StatusError | None]
     kind: str
     caller: str | None = None
 
@@ -62,13 +62,13 @@ class Faults:
         retry_after: int | None = None,
     ) -> None:
         """Answer the next matching requests with a failure; they have no effect."""
-        fault = ApiFault(status, reason, message, causes=causes, retry_after=retry_after)
-        self._rules.append(_Rule(verb, path, count, lambda: fault, "fail"))
+        error = StatusError(status, reason, message, causes=causes, retry_after=retry_after)
+        self._rules.append(_Rule(verb, path, count, lambda: error, "fail"))
 
     def forbid(self, path: str, *, verb: str | None = None, caller: str | None = None) -> None:
         """Deny matching requests until ``clear``. ``caller``: only with this Authorization header; "" means none."""
-        fault = ApiFault(403, "Forbidden", f"access to {path} is forbidden")
-        self._rules.append(_Rule(verb, path, sys.maxsize, lambda: fault, "fail", caller))
+        error = StatusError(403, "Forbidden", f"access to {path} is forbidden")
+        self._rules.append(_Rule(verb, path, sys.maxsize, lambda: error, "fail", caller))
 
     def hang(self, *, verb: str | None = None, path: str = "", count: int = 1) -> None:
         """Leave the next matching requests without an answer, until ``clear`` or the server stops."""
@@ -106,14 +106,14 @@ class Faults:
         return answer
 
     async def meet(self, verb: str, path: str, caller: str = "") -> bool:
-        """Apply what is armed for a request; True asks for the loss of its answer. Raises ``ApiFault``."""
+        """Apply what is armed for a request; True asks for the loss of its answer. Raises ``StatusError``."""
         rule = next((rule for rule in self._rules if rule.takes(verb, path, caller)), None)
         if rule is None:
             return False
         rule.left -= 1
         if rule.kind == "hang":
             await self._released.wait()
-            raise ApiFault(503, "ServiceUnavailable", "the server hung")
-        if fault := rule.act():
-            raise fault
+            raise StatusError(503, "ServiceUnavailable", "the server hung")
+        if error := rule.act():
+            raise error
         return True

@@ -16,7 +16,7 @@ from dragoman.aio.connections import stop_listening
 from dragoman_hookspecs import JsonObject
 from dragoman_testkit.sandbox.apiserver import protobuf, selectors, watching
 from dragoman_testkit.sandbox.apiserver.convert import to_stored, to_version
-from dragoman_testkit.sandbox.apiserver.errors import ApiFault, bad_request, expired, no_manager, not_served
+from dragoman_testkit.sandbox.apiserver.errors import StatusError, bad_request, expired, no_manager, not_served
 from dragoman_testkit.sandbox.apiserver.faults import Faults
 from dragoman_testkit.sandbox.apiserver.registry import Registry
 from dragoman_testkit.sandbox.apiserver.resources import CLAIMS, Catalogue, Target
@@ -59,8 +59,8 @@ class Frontend:
         try:
             lose = await self.faults.meet(verb, request.path, who or "")
             answer = await self._answer(request, target, verb)
-        except ApiFault as fault:
-            answer, lose = _failure(request, fault), False
+        except StatusError as error:
+            answer, lose = _failure(request, error), False
         if isinstance(answer, web.Response) and isinstance(answer.body, bytes):
             answer.body = self.faults.spelled(answer.body)
         if lose and request.transport is not None:
@@ -205,7 +205,7 @@ async def _body(request: web.BaseRequest) -> JsonObject:
     if request.content_type == protobuf.TYPE:
         return protobuf.decode(raw)
     if request.method == "PATCH" and not request.content_type.startswith((APPLY, *MERGE)):
-        raise ApiFault(415, "UnsupportedMediaType", f"unsupported patch {request.content_type}")
+        raise StatusError(415, "UnsupportedMediaType", f"unsupported patch {request.content_type}")
     try:
         decoded = json.loads(raw)
     except ValueError as error:
@@ -239,12 +239,12 @@ def _wants_protobuf(request: web.BaseRequest) -> bool:
     return request.headers.get("Accept") == protobuf.TYPE
 
 
-def _failure(request: web.BaseRequest, fault: ApiFault) -> web.Response:
+def _failure(request: web.BaseRequest, error: StatusError) -> web.Response:
     if _wants_protobuf(request):
-        return web.Response(status=fault.code, body=protobuf.failure(fault), content_type=protobuf.TYPE)
-    answer = _json(fault.status(), fault.code)
-    if fault.retry_after is not None:
-        answer.headers["Retry-After"] = str(fault.retry_after)
+        return web.Response(status=error.code, body=protobuf.failure(error), content_type=protobuf.TYPE)
+    answer = _json(error.status(), error.code)
+    if error.retry_after is not None:
+        answer.headers["Retry-After"] = str(error.retry_after)
     return answer
 
 

@@ -15,7 +15,7 @@ from google.protobuf.unknown_fields import UnknownFieldSet
 from dragoman.kube._proto import claim_pb2 as pb
 from dragoman_hookspecs import JsonObject
 from dragoman_kit.timestamps import format_time
-from dragoman_testkit.sandbox.apiserver.errors import ApiFault, bad_request
+from dragoman_testkit.sandbox.apiserver.errors import StatusError, bad_request
 
 TYPE = "application/vnd.kubernetes.protobuf"
 _MAGIC = b"k8s\x00"
@@ -37,7 +37,7 @@ def encode(claim: JsonObject) -> bytes:
 
 
 def decode(content: bytes) -> JsonObject:
-    """Return the claim that was sent. Raises ``ApiFault`` 400."""
+    """Return the claim that was sent. Raises ``StatusError`` 400."""
     try:
         envelope = pb.Unknown.FromString(content.removeprefix(_MAGIC))
         known = pb.ResourceClaim.FromString(envelope.raw)
@@ -49,7 +49,7 @@ def decode(content: bytes) -> JsonObject:
     return claim | {"metadata": claim["metadata"] | metadata, "status": status}
 
 
-def failure(fault: ApiFault) -> bytes:
+def failure(fault: StatusError) -> bytes:
     """Return a failure; it cannot be read as JSON."""
     return _MAGIC + pb.Unknown(raw=fault.message.encode()).SerializeToString()
 

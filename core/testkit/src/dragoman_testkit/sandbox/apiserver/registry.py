@@ -24,7 +24,7 @@ _GENERATED = 58
 
 
 class Registry:
-    """Objects in the shape of v1. Every method may raise ``ApiFault``."""
+    """Objects in the shape of v1. Every method may raise ``StatusError``."""
 
     def __init__(self, store: Store, now: Callable[[], float], off: Callable[[], Iterable[str]]) -> None:
         self._store = store

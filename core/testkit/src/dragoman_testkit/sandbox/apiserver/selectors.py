@@ -15,7 +15,7 @@ _SET_FORM = re.compile(r"^(?P<key>\S+)\s+(?P<op>in|notin)\s+\((?P<values>[^)]*)\
 
 
 def fields(resource: Resource, text: str) -> Matcher:
-    """Compile a field selector. Raises ``ApiFault`` 400 for a field that the kind does not offer."""
+    """Compile a field selector. Raises ``StatusError`` 400 for a field that the kind does not offer."""
     known = {"metadata.name", "metadata.namespace", *resource.selectors}
     terms = [_term(part) for part in text.split(",") if part]
     for path, _, _ in terms:

@@ -26,7 +26,7 @@ class ApiServer:
 
     ``versions``: of resource.k8s.io, best first; none makes the group unknown. ``bookmarks``: seconds between them.
     ``server_version``: what ``/version`` tells. ``extra``: further kinds to serve.
-    Objects that are given and taken are in the shape of v1 and are copies. Methods raise ``ApiFault`` as HTTP would.
+    Objects that are given and taken are in the shape of v1 and are copies. Methods raise ``StatusError`` as HTTP would.
 
     >>> async with ApiServer() as server:  # doctest: +SKIP
     ...     server.create({"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n1"}})

@@ -62,7 +62,7 @@ class Store:
         return last
 
     def since(self, version: int) -> list[Change]:
-        """Return the changes after a version. Raises ``ApiFault`` 410 when they are compacted."""
+        """Return the changes after a version. Raises ``StatusError`` 410 when they are compacted."""
         if version < self.compacted:
             raise expired(version, self.compacted)
         return [change for change in self._log if change.version > version]

@@ -9,7 +9,7 @@ from collections.abc import AsyncIterator
 from dataclasses import dataclass
 
 from dragoman_hookspecs import JsonObject
-from dragoman_testkit.sandbox.apiserver.errors import ApiFault, expired
+from dragoman_testkit.sandbox.apiserver.errors import StatusError, expired
 from dragoman_testkit.sandbox.apiserver.faults import Faults
 from dragoman_testkit.sandbox.apiserver.resources import Resource
 from dragoman_testkit.sandbox.apiserver.selectors import Matcher
@@ -66,13 +66,13 @@ def _present(store: Store, watch: Watch) -> list[JsonObject]:
 def _news(store: Store, watch: Watch, position: int) -> list[JsonObject]:
     try:
         changes = store.since(position)
-    except ApiFault as fault:
-        return [_error(fault)]
+    except StatusError as error:
+        return [_error(error)]
     return [event for change in changes if (event := _event(change, watch))]
 
 
-def _error(fault: ApiFault) -> JsonObject:
-    return {"type": "ERROR", "object": fault.status()}
+def _error(error: StatusError) -> JsonObject:
+    return {"type": "ERROR", "object": error.status()}
 
 
 def _or_never(seconds: float | None) -> float:

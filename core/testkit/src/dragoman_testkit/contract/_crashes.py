@@ -1,0 +1,88 @@
+"""Contract tests that crash the agent after each change that a hook makes through the kit."""
+
+from __future__ import annotations
+
+import itertools
+from dataclasses import replace
+from pathlib import Path
+
+import pytest
+
+from dragoman_hookspecs import AttachDevice, LinkSource, Record, Recovery
+from dragoman_testkit.bench import Bench, allocate, host_links
+from dragoman_testkit.contract.base import ContractBase, without_index
+from dragoman_testkit.crashes import crash_after
+
+
+class CrashTests(ContractBase):
+    """The next run undoes or finishes interrupted work. Only netlink, sysctl and sysfs changes are crash points."""
+
+    @pytest.mark.parametrize("rest", ["undone", "finished"])
+    def test_a_setup_that_died_leaves_nothing_behind_once_it_is(self, bench: Bench, tmp_path: Path, rest: str) -> None:
+        before = self.host_state()
+        allocation = allocate(bench.scan().devices[0], self.parameters())
+        plan = bench.plan(allocation)
+        for changes in itertools.count():
+            died = crash_after(changes, bench.setup, allocation, plan)
+            later = self.start_manager(tmp_path)
+            if rest == "finished":
+                record = Record(allocation=allocation, plan=plan, prepared=later.setup(allocation, plan))
+                assert later.recover(record, complete=True)[0].outcome is Recovery.INTACT
+            later.free(Record(allocation=allocation, plan=plan))
+            assert self.host_state() == before, f"died after {changes} changes"
+            if not died:
+                return
+
+    def test_a_free_that_died_is_finished_by_the_next_one(self, bench: Bench, tmp_path: Path) -> None:
+        before = self.host_state()
+        allocation = allocate(bench.scan().devices[0], self.parameters())
+        for changes in itertools.count():
+            record = bench.prepare(allocation)
+            died = crash_after(changes, bench.free, record)
+            self.start_manager(tmp_path).free(record)
+            assert self.host_state() == before, f"died after {changes} changes"
+            if not died:
+                return
+
+    def test_a_recovery_that_died_is_finished_by_the_next_one(
+        self, bench: Bench, movable: Record, tmp_path: Path
+    ) -> None:
+        record = movable
+        for changes in itertools.count():
+            self.lose_link(record)
+            died = crash_after(changes, bench.recover, record)
+            later = self.start_manager(tmp_path)
+            (answer,) = later.recover(record, complete=True)
+            if record.allocation.device.effective_link_source is LinkSource.HOST:
+                return
+            assert answer.outcome is not Recovery.LOST, f"died after {changes} changes: {answer.message}"
+            record = replace(record, prepared=answer.prepared or record.prepared)
+            assert later.recover(record)[0].outcome is Recovery.INTACT
+            if not died:
+                return
+
+    def test_an_attach_that_died_is_undone_by_detaching(self, bench: Bench, movable: Record, tmp_path: Path) -> None:
+        before, record = without_index(host_links()), movable
+        for changes in itertools.count():
+            with self.new_pod() as pod:
+                half = bench.remember(record)
+                died = crash_after(changes, bench.call, "attach_device", AttachDevice(record=half, netns=pod.netns))
+                later = self.start_manager(tmp_path)
+                assert later.recover(half, complete=True)[0].outcome is Recovery.INTACT, "it may be inside the pod"
+                record = later.detach(half, pod.netns)
+                assert without_index(host_links()) == before, f"died after {changes} changes"
+            if not died:
+                return
+
+    def test_a_detach_that_died_is_finished_by_the_next_one(
+        self, bench: Bench, movable: Record, tmp_path: Path
+    ) -> None:
+        before, record = without_index(host_links()), movable
+        for changes in itertools.count():
+            with self.new_pod() as pod:
+                attached = bench.attach(record, pod.netns)
+                died = crash_after(changes, bench.detach, attached, pod.netns)
+                record = self.start_manager(tmp_path).detach(attached, pod.netns)
+                assert without_index(host_links()) == before, f"died after {changes} changes"
+            if not died:
+                return

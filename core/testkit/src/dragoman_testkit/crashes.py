@@ -1,0 +1,88 @@
+"""Simulate ``kill -9`` within this process, at a chosen change to the kernel."""
+
+from __future__ import annotations
+
+import contextlib
+import functools
+import os
+import sys
+from collections.abc import Callable, Iterator
+from contextvars import ContextVar
+from dataclasses import dataclass
+
+_MESSAGE_KINDS, _GET = 4, 2
+"""rtnetlink(7): each object has four messages, new, delete, get and set; all but one change something."""
+_SIMULATED_CHANGE = "dragoman_testkit.change"
+_exempt = ContextVar("exempt", default=False)
+
+
+class SimulatedCrash(BaseException):
+    """The simulated crash. Any change attempted during clean-up fails too."""
+
+
+@dataclass(slots=True)
+class _Life:
+    """``left``: how many changes may still be made; None while nobody is to die."""
+
+    left: int | None = None
+
+    def audit(self, event: str, arguments: tuple[object, ...]) -> None:
+        if self.left is None or is_exempt() or not _changes(event, arguments):
+            return
+        if self.left == 0:
+            raise SimulatedCrash
+        self.left -= 1
+
+
+def crash_after(changes: int, function: Callable[..., object], *arguments: object) -> bool:
+    """Run a function, and crash it after a number of changes. Return False if it finished first.
+
+    Changes are the requests of ``dragoman_kit.netlink`` and the sysctls and sysfs files that are opened for writing.
+    Raises what the function raises.
+    """
+    life = _life()
+    life.left = changes
+    try:
+        function(*arguments)
+    except SimulatedCrash:
+        return True
+    finally:
+        life.left = None
+    return False
+
+
+def crash_point() -> None:
+    """Mark a crash point. Simulated hardware calls this before it accepts a change."""
+    sys.audit(_SIMULATED_CHANGE)
+
+
+@contextlib.contextmanager
+def exempt() -> Iterator[None]:
+    """Run the body without crash points: simulated hardware does not die with the agent."""
+    token = _exempt.set(True)
+    try:
+        yield
+    finally:
+        _exempt.reset(token)
+
+
+def is_exempt() -> bool:
+    """Return whether the caller runs inside ``exempt``."""
+    return _exempt.get()
+
+
+@functools.cache
+def _life() -> _Life:
+    life = _Life()
+    sys.addaudithook(life.audit)  # it stays as long as the process
+    return life
+
+
+def _changes(event: str, arguments: tuple[object, ...]) -> bool:
+    if event == _SIMULATED_CHANGE:
+        return True
+    if event == "dragoman_kit.request":
+        return isinstance(arguments[0], int) and arguments[0] % _MESSAGE_KINDS != _GET
+    if event != "open" or not isinstance(arguments[2], int):
+        return False
+    return bool(arguments[2] & os.O_ACCMODE) and str(arguments[0]).startswith(("/proc/sys/", "/sys/"))

@@ -1,0 +1,71 @@
+"""Admission for ``dragoman sandbox apply``: refuses what an API server would, and converts older versions."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+
+from dragoman_allocator import conversion, names
+from dragoman_allocator.decode import decode
+from dragoman_allocator.errors import InvalidInput
+from dragoman_allocator.objects import DeviceClass, Pod, ResourceClaim, ResourceClaimTemplate, ResourceSlice, Struct
+from dragoman_allocator.validation.manifests import header_problem, pod_of, problems
+from dragoman_hookspecs import JsonObject
+from dragoman_testkit.sandbox import deployments
+from dragoman_testkit.sandbox.command import _kinds
+
+_CONVERTIBLE: Sequence[type[Struct]] = (DeviceClass, ResourceClaim, ResourceClaimTemplate, ResourceSlice)
+
+
+def errors(obj: JsonObject) -> Sequence[str]:
+    """Return what is wrong with an object, field by field."""
+    if problem := header_problem(obj):
+        return [str(problem)]
+    resource = _kinds.of_object(obj)
+    if resource is None:
+        known = ", ".join(sorted(each.kind for each in _kinds.KINDS))
+        return [f"the sandbox knows no such kind; it knows {known}"]
+    if obj["apiVersion"] not in (resource.api_version(), *conversion.VERSIONS):
+        return [f"apiVersion: the sandbox takes {resource.api_version()}, not {obj['apiVersion']}"]
+    if not isinstance(obj.get("metadata") or {}, dict):
+        return ["metadata: must be an object"]
+    try:
+        return [str(each) for each in problems(obj)] or list(_other_errors(obj))
+    except InvalidInput as error:
+        return [str(error)]
+
+
+def as_stored(obj: JsonObject) -> JsonObject:
+    """Return a valid object in the version that the API server stores."""
+    for kind in _CONVERTIBLE:
+        if kind.__name__ == obj["kind"]:
+            return {**conversion.from_version(obj["apiVersion"], kind, obj), "apiVersion": f"{conversion.GROUP}/v1"}
+    return obj
+
+
+def describe(obj: JsonObject) -> str:
+    """Name an object of which nothing is known yet."""
+    metadata = obj.get("metadata")
+    name = (metadata.get("name") or metadata.get("generateName")) if isinstance(metadata, dict) else None
+    return f"{obj.get('kind') or 'an object without kind'} {name or 'without name'}"
+
+
+def _other_errors(obj: JsonObject) -> Iterator[str]:
+    """Check what the sandbox reads beyond claims and resources. Raises ``InvalidInput``."""
+    metadata = obj.get("metadata") or {}
+    generated = f"{metadata['generateName']}x" if metadata.get("generateName") else ""
+    yield from (f"metadata.name: {why}" for why in names.subdomain(str(metadata.get("name") or generated)))
+    prefix, pod = pod_of(obj) or ("", None)
+    if obj["kind"] == deployments.RESOURCE.kind:
+        if pod is None:
+            yield "spec.template: Required value"
+        elif type(count := deployments.replicas(obj)) is not int or not 0 <= count <= deployments.MAX_REPLICAS:
+            yield f"spec.replicas: must be between 0 and {deployments.MAX_REPLICAS}"
+    if pod is not None:
+        decode(Pod, pod)
+        for index, container in enumerate(pod["spec"]["containers"]):
+            wrong = [key for key in ("command", "args") if not _is_texts(container.get(key))]
+            yield from (f"{prefix}spec.containers[{index}].{key}: must be a list of strings" for key in wrong)
+
+
+def _is_texts(value: object) -> bool:
+    return value is None or (isinstance(value, list) and all(isinstance(each, str) for each in value))

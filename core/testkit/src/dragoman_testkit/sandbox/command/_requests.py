@@ -1,0 +1,109 @@
+"""What the subcommands of ``dragoman sandbox`` ask of the running node."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Mapping, Sequence
+
+from dragoman.control.server import Call, Handler
+from dragoman_allocator.validation.manifests import header_problem
+from dragoman_hookspecs import JsonObject
+from dragoman_testkit.sandbox.apiserver import StatusError
+from dragoman_testkit.sandbox.command import _admission
+from dragoman_testkit.sandbox.command._apply import Applier
+from dragoman_testkit.sandbox.command._kinds import RequestFailed, by_name, of_object
+from dragoman_testkit.sandbox.node import SandboxNode
+
+
+class Requests:
+    """Answers what the command asks."""
+
+    def __init__(self, node: SandboxNode) -> None:
+        self._node = node
+        self._applier = Applier(node.api)
+
+    def handlers(self) -> Mapping[str, Handler]:
+        """Return the methods by name."""
+        return {
+            "apply": self._apply,
+            "delete": self._delete,
+            "get": self._get,
+            "container": self._container,
+            "host": self._host,
+            "agent": self._agent,
+        }
+
+    async def _apply(self, call: Call) -> list[str]:
+        objects: Sequence[JsonObject] = call.params["objects"]
+        skipped = [obj for obj in objects if call.params.get("skip_unknown") and _is_unrelated(obj)]
+        objects = [obj for obj in objects if obj not in skipped]
+        for obj in objects:
+            if errors := _admission.errors(obj):
+                raise RequestFailed(f"{_admission.describe(obj)} is refused: {'; '.join(errors)}")
+        return [
+            *map(self._put, objects),
+            *(f"{_admission.describe(obj)} skipped: not in the sandbox" for obj in skipped),
+        ]
+
+    async def _delete(self, call: Call) -> str:
+        kind, name = by_name(call.params["kind"]), call.params["name"]
+        plural, namespace = kind.plural, call.params["namespace"] if kind.namespaced else ""
+        try:
+            uid = self._node.api.get(plural, name, namespace)["metadata"]["uid"]
+            self._node.api.delete(plural, name, namespace, grace_seconds=None)
+        except StatusError as error:
+            raise RequestFailed(error.message) from error
+        if plural == "pods":
+            await self._node.until(
+                lambda: all(pod["metadata"]["uid"] != uid for pod in self._objects(plural, name)), f"pod {name} is gone"
+            )
+        return f"{plural}/{name} deleted"
+
+    async def _get(self, call: Call) -> JsonObject:
+        plural, name = by_name(call.params["kind"]).plural, call.params.get("name")
+        found = self._objects(plural, name)
+        if name and not found:
+            raise RequestFailed(f"there is no {plural}/{name}")
+        return {"kind": plural, "objects": found, "events": self._objects("events", None) if plural == "pods" else []}
+
+    async def _container(self, call: Call) -> JsonObject:
+        try:
+            found = self._node.pods.container(call.params["pod"], call.params["container"], call.params["namespace"])
+        except LookupError as error:
+            raise RequestFailed(str(error)) from error
+        return {"pid": found.pid, "env": found.env}
+
+    async def _host(self, call: Call) -> JsonObject:
+        return {"pid": os.getpid()}
+
+    async def _agent(self, call: Call) -> str:
+        agent, what = self._node.agent, call.params["what"]
+        if what == "log":
+            return "\n".join(agent.log_tail(40))
+        if (agent.pid is None) is not (what == "start"):
+            raise RequestFailed(
+                "the agent does not run" if agent.pid is None else f"the agent runs, as process {agent.pid}"
+            )
+        if what == "start":
+            await agent.start()
+            return f"the agent runs, as process {agent.pid}"
+        if what == "kill":
+            await agent.kill()
+            return "the agent is gone"
+        return f"the agent ended with code {await agent.terminate()}"
+
+    def _put(self, obj: JsonObject) -> str:
+        metadata, kind = obj["metadata"], by_name(obj["kind"])
+        namespace = (metadata.get("namespace") or "default") if kind.namespaced else ""
+        what = f"{obj['kind'].lower()}/{metadata.get('name') or metadata['generateName']}"
+        try:
+            return f"{what} {self._applier.write(_admission.as_stored(obj), kind.plural, namespace)}"
+        except StatusError as error:
+            raise RequestFailed(error.message) from error
+
+    def _objects(self, plural: str, name: str | None) -> list[JsonObject]:
+        return [obj for obj in self._node.api.list(plural) if name in (None, obj["metadata"]["name"])]
+
+
+def _is_unrelated(obj: JsonObject) -> bool:
+    return of_object(obj) is None and header_problem(obj) is None

@@ -1,0 +1,32 @@
+"""``python -m dragoman_testkit.sandbox.demo``: a device's life cycle on one node, shown and checked step by step.
+
+Needs root or user namespaces, but no cluster or hardware. Exits with 0 on success, 1 if a check fails, 2 if the demo
+cannot run here, and 130 if it is interrupted.
+"""
+
+from __future__ import annotations
+
+import signal
+import sys
+
+from dragoman.kubelet.environment import prepare_environment
+from dragoman_hookspecs import DragomanError
+from dragoman_testkit.sandbox import private
+
+
+def main() -> int:
+    """Run the demo in namespaces of its own; return the exit code."""
+    try:
+        private.enter()
+    except DragomanError as error:
+        sys.stderr.write(f"The demo cannot run: {error}\n")
+        return 2
+    prepare_environment()
+    signal.signal(signal.SIGTERM, signal.default_int_handler)
+    # gRPC reads the environment when it is imported.
+    from dragoman_testkit.sandbox.demo._run import run  # noqa: PLC0415
+
+    try:
+        return run()
+    except KeyboardInterrupt:
+        return 130

@@ -1,0 +1,80 @@
+"""Runs a worker for each pod of the node."""
+
+from __future__ import annotations
+
+import asyncio
+from pathlib import Path
+
+from dragoman_hookspecs import JsonObject
+from dragoman_testkit.sandbox.pods._worker import Components, PodWorker
+from dragoman_testkit.sandbox.runtime import FakeContainer, FakeSandbox
+
+
+class PodManager:
+    """Runs the pods until ``run`` is cancelled, which leaves them as they are."""
+
+    def __init__(self, components: Components) -> None:
+        self.components = components
+        self._workers: dict[str, tuple[PodWorker, asyncio.Task[None]]] = {}
+
+    @property
+    def leaders(self) -> Components:
+        """The earlier name of ``components``."""
+        return self.components
+
+    async def run(self) -> None:
+        """Start a worker for each new pod. Raises what a worker raises, which is a bug in the sandbox."""
+        api = self.components.api
+        try:
+            while True:
+                self._sync_workers()
+                await api.changed(api.version)
+        finally:
+            tasks = [task for _, task in self._workers.values()]
+            for task in tasks:
+                task.cancel()
+            await asyncio.gather(*tasks, return_exceptions=True)
+            self._workers.clear()
+
+    def sandbox(self, pod: str, namespace: str = "default") -> FakeSandbox:
+        """Find the sandbox of a pod. Raises ``LookupError``."""
+        for worker, _ in self._workers.values():
+            metadata = worker.pod["metadata"]
+            if (metadata["namespace"], metadata["name"]) == (namespace, pod) and worker.sandbox:
+                return worker.sandbox
+        raise LookupError(f"pod {namespace}/{pod} has no sandbox here")
+
+    def container(self, pod: str, container: str = "", namespace: str = "default") -> FakeContainer:
+        """Find a running container of a pod, its first one by default. Raises ``LookupError``."""
+        for found in self.sandbox(pod, namespace).containers:
+            if found.running and found.name == (container or found.name):
+                return found
+        raise LookupError(f"no container{f' {container}' if container else ''} of pod {namespace}/{pod} runs")
+
+    def netns(self, pod: str, namespace: str = "default") -> Path:
+        """Return the handle of a pod's network namespace. Raises ``LookupError``."""
+        path = self.sandbox(pod, namespace).netns_path
+        if path is None:
+            raise LookupError(f"pod {namespace}/{pod} is in the host's network")
+        return path
+
+    def _sync_workers(self) -> None:
+        for uid in [uid for uid, (_, task) in self._workers.items() if task.done()]:
+            self._workers.pop(uid)[1].result()
+        for pod in self.components.api.list("pods"):
+            if pod["metadata"]["uid"] not in self._workers and self._is_ours(pod):
+                worker = PodWorker(pod, self.components)
+                self._workers[pod["metadata"]["uid"]] = worker, asyncio.create_task(worker.run())
+
+    def _is_ours(self, pod: JsonObject) -> bool:
+        node: str = pod["spec"].get("nodeName", self.components.node_name)
+        # A mirror pod only shows a process that something else has started.
+        is_mirror = "kubernetes.io/config.mirror" in (pod["metadata"].get("annotations") or {})
+        return node == self.components.node_name and not is_mirror
+
+
+class Pods(PodManager):
+    """The earlier name of ``PodManager``."""
+
+    def __init__(self, leaders: Components) -> None:
+        super().__init__(leaders)

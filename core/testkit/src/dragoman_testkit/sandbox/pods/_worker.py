@@ -1,0 +1,201 @@
+"""The life of one pod on this node, as controller, scheduler and kubelet lead it.
+
+Claims are made and allocated; the kubelet prepares them; the runtime makes the sandbox, then creates and starts the
+containers. What fails is tried again, told as an event, and counted as a restart only where a kubelet counts one.
+After the pod: containers and sandbox end, claims are unprepared, then given back.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+from collections.abc import Awaitable, Callable
+from dataclasses import dataclass, field
+
+from dragoman.aio.clock import Clock
+from dragoman_hookspecs import DragomanError, JsonObject
+from dragoman_testkit.sandbox.apiserver import ApiServer
+from dragoman_testkit.sandbox.kubelet import FakeKubelet, PodSpec, PrepareFailed, UnprepareFailed
+from dragoman_testkit.sandbox.pods._claims import PodClaims
+from dragoman_testkit.sandbox.pods._status import PodStatusWriter, command, pod_spec
+from dragoman_testkit.sandbox.runtime import (
+    CreateContainerError,
+    FakeRuntime,
+    FakeSandbox,
+    RunContainerError,
+    SandboxError,
+)
+from dragoman_testkit.sandbox.runtime._confinement import user_of
+from dragoman_testkit.sandbox.scheduler import Scheduler
+
+BeforeSandbox = Callable[[JsonObject], Awaitable[None]]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Pauses:
+    """Seconds between attempts. A kubelet takes longer (60 to 90, 10 and more); people who watch need not."""
+
+    prepare: float = 1.0
+    sandbox: float = 1.0
+    container: float = 0.5
+    unprepare: float = 1.0
+
+
+async def no_delay(_pod: JsonObject) -> None:
+    """Go on without waiting."""
+
+
+@dataclass(slots=True, kw_only=True)
+class Components:
+    """Those who lead pods on a node.
+
+    ``before_sandbox`` is awaited between prepare and the sandbox of a pod: a place for those who want to interfere.
+    """
+
+    api: ApiServer
+    node_name: str
+    kubelet: FakeKubelet
+    runtime: FakeRuntime
+    clock: Clock
+    pauses: Pauses = field(default_factory=Pauses)
+    before_sandbox: BeforeSandbox = no_delay
+
+
+class PodWorker:
+    """One pod, from its appearance until its object is gone."""
+
+    def __init__(self, pod: JsonObject, components: Components) -> None:
+        self.pod = pod
+        self.sandbox: FakeSandbox | None = None
+        self._node = components
+        self._status = PodStatusWriter(components.api, components.node_name)
+        self._claims = PodClaims(components.api)
+        self._scheduler = Scheduler(components.api, components.node_name)
+        self._spec: PodSpec | None = None
+        self._creating: asyncio.Task[FakeSandbox] | None = None
+
+    async def run(self) -> None:
+        """Lead the pod. Cancelled, everything stays where it is."""
+        up = asyncio.create_task(self._up())
+        deleted = asyncio.create_task(self._deleted())
+        try:
+            await asyncio.wait({up, deleted}, return_when=asyncio.FIRST_COMPLETED)
+            phase = up.result() if up.done() else ""
+            up.cancel()
+            await asyncio.gather(up, return_exceptions=True)
+            await self._down()
+            if phase:
+                self._status.phase(self.pod, phase)
+                await deleted
+            self._status.gone(self.pod)
+        finally:
+            tasks = [task for task in (up, deleted, self._creating) if task]
+            for task in tasks:
+                task.cancel()
+            await asyncio.gather(*tasks, return_exceptions=True)
+
+    async def _deleted(self) -> None:
+        while self._status.wanted(self.pod):
+            await self._node.api.changed(self._node.api.version)
+
+    async def _up(self) -> str:
+        """Bring the pod up and wait for the end of its containers. Gives ``Succeeded`` or ``Failed``."""
+        spec = await self._schedule()
+        await self._prepare(spec)
+        await self._node.before_sandbox(self.pod)
+        sandbox = await self._run_sandbox()
+        async with asyncio.TaskGroup() as group:
+            bodies = self.pod["spec"]["containers"]
+            tasks = [group.create_task(self._run_container(spec, sandbox, body)) for body in bodies]
+        return "Failed" if any(task.result() for task in tasks) else "Succeeded"
+
+    async def _schedule(self) -> PodSpec:
+        """Have the claims made and allocated; what is missing may come with any change in the API server."""
+        api = self._node.api
+        while True:
+            try:
+                claims = self._claims.resolve(self.pod)
+                self._scheduler.schedule(self.pod, [claim for _, claim in claims])
+            except DragomanError as error:
+                self._status.unschedulable(self.pod, str(error))
+                await api.changed(api.version)
+            else:
+                self._status.scheduled(self.pod)
+                return pod_spec(self.pod, claims)
+
+    async def _prepare(self, spec: PodSpec) -> None:
+        self._spec = spec
+        while True:
+            try:
+                return await self._node.kubelet.prepare_pod(spec)
+            except PrepareFailed as error:
+                text = f"Failed to prepare dynamic resources: {error}"
+                self._status.event(self.pod, "FailedPrepareDynamicResources", text)
+                await self._node.clock.sleep(self._node.pauses.prepare)
+
+    async def _run_sandbox(self) -> FakeSandbox:
+        while True:
+            self._creating = asyncio.create_task(self._create_sandbox())
+            try:
+                # A deletion does not stop the runtime half way: it waits for the sandbox and then stops that.
+                self.sandbox = await asyncio.shield(self._creating)
+            except SandboxError as error:
+                self._status.event(self.pod, "FailedCreatePodSandBox", str(error))
+                await self._node.clock.sleep(self._node.pauses.sandbox)
+            else:
+                return self.sandbox
+
+    async def _create_sandbox(self) -> FakeSandbox:
+        metadata = self.pod["metadata"]
+        return await self._node.runtime.run_sandbox(
+            uid=metadata["uid"],
+            namespace=metadata["namespace"],
+            name=metadata["name"],
+            annotations=metadata.get("annotations") or {},
+            host_network=bool(self.pod["spec"].get("hostNetwork")),
+            # The sandbox has no RuntimeClass objects, so a class stands for the handler of its name.
+            runtime_handler=self.pod["spec"].get("runtimeClassName", ""),
+        )
+
+    async def _run_container(self, spec: PodSpec, sandbox: FakeSandbox, body: JsonObject) -> int:
+        """Create and start one container, however often it takes, and wait for its end. Gives its exit code."""
+        runtime, name, restarts = self._node.runtime, body["name"], 0
+        while True:
+            try:
+                devices = self._node.kubelet.cdi_devices(spec, name)
+                container = await runtime.create_container(
+                    sandbox, name, cdi_devices=devices, argv=command(body), user=user_of(self.pod, body)
+                )
+                await runtime.start_container(container)
+            except CreateContainerError as error:
+                self._status.waiting(self.pod, name, "CreateContainerError", str(error), restarts)
+            except RunContainerError as error:
+                restarts += 1
+                self._status.waiting(self.pod, name, "RunContainerError", str(error), restarts)
+            else:
+                self._status.running(self.pod, name, restarts, sandbox.ips)
+                code = await container.wait()
+                self._status.ended(self.pod, name, code, restarts)
+                return code
+            await self._node.clock.sleep(self._node.pauses.container)
+
+    async def _down(self) -> None:
+        runtime = self._node.runtime
+        if self._creating:
+            with contextlib.suppress(SandboxError):
+                self.sandbox = await self._creating
+        if self.sandbox:
+            await runtime.stop_sandbox(self.sandbox)
+        if self._spec:
+            await self._unprepare(self._spec)
+        if self.sandbox:
+            await runtime.remove_sandbox(self.sandbox)
+        self._claims.release(self.pod)
+
+    async def _unprepare(self, spec: PodSpec) -> None:
+        while True:
+            try:
+                return await self._node.kubelet.unprepare_pod(spec)
+            except UnprepareFailed as error:
+                self._status.event(self.pod, "FailedUnprepareDynamicResources", str(error))
+                await self._node.clock.sleep(self._node.pauses.unprepare)
