@@ -7,7 +7,8 @@ import json
 import yaml
 from settings_schema import HOST_ONLY, schema_of, settings_schema
 
-from dragoman.config.kinds import API_VERSION, CLUSTER_CONFIG, NODE_CONFIG, ClusterConfigSpec
+from dragoman.builtin.check.cluster_config import ClusterConfigSpec
+from dragoman.config.kinds import API_VERSION, CLUSTER_CONFIG, NODE_CONFIG
 from dragoman_hookspecs import JsonObject
 
 _KEEP_UNKNOWN = {"x-kubernetes-preserve-unknown-fields": True}

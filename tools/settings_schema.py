@@ -18,7 +18,7 @@ from dragoman.cli import descriptors
 from dragoman.config import Settings
 from dragoman.config.host_only import host_only_keys
 from dragoman.config.model import LIVE
-from dragoman.config.validation import section_schemas
+from dragoman.model.installed import section_schemas
 from dragoman_hookspecs import Commands, JsonObject, json_key
 from dragoman_kit.schema import field_types, types_at
 

@@ -15,11 +15,11 @@ from dragoman.model.devices.publication import Publishing, publication
 from dragoman_allocator import objects
 from dragoman_allocator.cel import Environment
 from dragoman_allocator.decode import decode
-from dragoman_hookspecs import Device
+from dragoman_hookspecs import Device, DeviceManager
 
 ROOT = Path(__file__).resolve().parents[2]
 DRIVER = "net.dragoman.dev"
-MANAGERS = [kind.type for kind in descriptors.kinds(descriptors.installed())]
+MANAGERS = [each.type for each in descriptors.installed() if isinstance(each, DeviceManager)]
 FILES = sorted(
     path
     for pattern in ("*.md", "docs/**/*", "deploy/**/*", "plugins/*/*.md", "core/*/*.md", "hookspecs/*.md")

@@ -2,7 +2,7 @@
 
 import asyncio
 
-from dragoman.kube.leader_election import Lease
+from dragoman.builtin.controller.leader_election import Lease
 from tests.faults.fault import fault
 from tests.faults.own_pods import run_in_pod
 from tests.faults.signals import AGENT_PORT

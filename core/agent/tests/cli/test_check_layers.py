@@ -5,7 +5,7 @@ from dataclasses import dataclass
 import pytest
 import yaml
 
-from dragoman.cli.check import files
+from dragoman.builtin.check import files
 from dragoman.model.installed import Installed
 from dragoman_hookspecs import DeviceManager
 
@@ -29,7 +29,9 @@ def check(tmp_path, monkeypatch):
         for name, content in contents.items():
             (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
             (tmp_path / name).write_text(content if isinstance(content, str) else yaml.safe_dump(content))
-        return files.check([(tmp_path / name).relative_to(tmp_path) for name in named or contents], INSTALLED, None)
+        return files.check_paths(
+            [(tmp_path / name).relative_to(tmp_path) for name in named or contents], INSTALLED, None
+        )
 
     return run
 

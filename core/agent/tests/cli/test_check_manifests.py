@@ -8,7 +8,7 @@ from click.testing import CliRunner
 
 import dragoman_netdev
 import dragoman_sriov
-from dragoman.cli.check import files
+from dragoman.builtin.check import files
 from dragoman.cli.main import main
 from dragoman.model.installed import Installed
 from dragoman_hookspecs import AddressProvider, DeviceManager, Fault
@@ -66,7 +66,7 @@ def pod(*templates, use=None, **spec):
 
 def faults(folder, objects):
     (folder / "app.yaml").write_text(yaml.safe_dump_all(objects))
-    return [str(each) for each in files.check([folder], Installed(INSTALLED), None).faults]
+    return [str(each) for each in files.check_paths([folder], Installed(INSTALLED), None).faults]
 
 
 NET1 = entry(podIfName="net1")
@@ -139,5 +139,5 @@ def test_a_claim_can_put_a_vf_under_vfio_but_a_whole_nic_only_if_its_class_allow
         template(entry(driver="vfio-pci")),
     ]
     (tmp_path / "app.yaml").write_text(yaml.safe_dump_all(objects))
-    found = files.check([tmp_path], Installed([dragoman_netdev.plugin, dragoman_sriov.plugin]), None).faults
+    found = files.check_paths([tmp_path], Installed([dragoman_netdev.plugin, dragoman_sriov.plugin]), None).faults
     assert ["only if the device class sets it" in str(each) for each in found] == [True] * refused

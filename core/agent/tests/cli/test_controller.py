@@ -15,12 +15,12 @@ from typing import Any
 import pytest
 from click.testing import CliRunner
 
-from dragoman.app.controller import ControllerHost, ListenFailed, NoControllers
-from dragoman.cli.controller import Address
+from dragoman.builtin.controller.command import Address
+from dragoman.builtin.controller.host import ControllerHost, ListenFailed, NoControllers
+from dragoman.builtin.controller.leader_election import Lease
+from dragoman.builtin.controller.metrics import Readiness
 from dragoman.cli.main import main
 from dragoman.kube.client.access import Access
-from dragoman.kube.leader_election import Lease
-from dragoman.monitoring.controllers import Readiness
 from dragoman.plugins import PluginSet, contexts
 from dragoman.plugins.loading import load_descriptors
 from dragoman.plugins.sections import Sections

@@ -4,15 +4,14 @@ from __future__ import annotations
 
 import sys
 from collections.abc import Callable
-from contextlib import AbstractContextManager
 from importlib.metadata import EntryPoint, distributions
 from pathlib import Path
 
 import pytest
 
+from dragoman.builtin._shared import command_plugins
 from dragoman.cli import descriptors
-from dragoman.config.validation import section_schemas
-from dragoman_hookspecs import Cluster
+from dragoman.model.installed import section_schemas
 
 Install = Callable[..., list[EntryPoint]]
 
@@ -23,7 +22,7 @@ from dragoman_hookspecs import DeviceManager
 class Settings:
     count: int = 0
 def create(context, settings):
-    raise RuntimeError("the command line must not make a device manager")
+    raise RuntimeError("the command line must not create a device manager")
 plugin = DeviceManager(type="sr-iov", settings_key="NAME", settings=Settings, create=create)
 """
 COMMANDS = """
@@ -58,30 +57,22 @@ def install(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Install:
     return write
 
 
-def test_schemas_and_kinds_come_from_descriptors_without_making_the_plugins(install: Install) -> None:
+def test_schemas_come_from_descriptors_without_creating_the_plugins(install: Install) -> None:
     found = descriptors.installed(install(sriov=MANAGER, broken="raise SystemExit(3)", odd="plugin = 3"))
     [settings] = [sections["sriov"] for sections in [section_schemas(found)["deviceManagerConfigs"]]]
     assert settings.__name__ == "Settings"
-    [kind] = descriptors.kinds(found)
-    assert kind.type == "sr-iov"
-
-
-def nowhere(
-    kubeconfig: Path | None, context: str | None, /, request_timeout: float | None = None
-) -> AbstractContextManager[Cluster]:
-    raise AssertionError("no command connects while it is registered")
 
 
 def test_command_of_a_plugin_is_found_by_its_name(install: Install) -> None:
     entries = install(greet=COMMANDS.replace("BODY", ADD), sriov=MANAGER)
-    commands, problems = descriptors.commands((), entries, connect=nowhere)
+    commands, problems = command_plugins.commands((), entries)
     assert list(commands) == ["hello"]
     assert problems == []
 
 
 def test_command_name_that_is_taken_is_refused_and_both_are_named(install: Install) -> None:
     source = COMMANDS.replace("BODY", ADD)
-    commands, [problem] = descriptors.commands((), install(aaa=source, bbb=source), connect=nowhere)
+    commands, [problem] = command_plugins.commands((), install(aaa=source, bbb=source))
     assert list(commands) == ["hello"]
     assert "dragoman-aaa" in problem
     assert "dragoman-bbb" in problem
@@ -89,7 +80,7 @@ def test_command_name_that_is_taken_is_refused_and_both_are_named(install: Insta
 
 def test_command_of_the_program_itself_cannot_be_replaced(install: Install) -> None:
     entries = install(greet=COMMANDS.replace("BODY", ADD))
-    commands, [problem] = descriptors.commands(("hello",), entries, connect=nowhere)
+    commands, [problem] = command_plugins.commands(("hello",), entries)
     assert commands == {}
     assert "dragoman itself" in problem
 
@@ -103,13 +94,13 @@ def test_command_of_the_program_itself_cannot_be_replaced(install: Install) -> N
         f"{ADD.replace('hello', 'half')}; raise RuntimeError('broken')",
     ],
 )
-def test_plugin_whose_registration_fails_costs_its_own_commands_only(install: Install, body: str) -> None:
+def test_plugin_whose_registration_fails_loses_only_its_own_commands(install: Install, body: str) -> None:
     entries = install(bad=COMMANDS.replace("BODY", body), greet=COMMANDS.replace("BODY", ADD))
-    commands, [problem] = descriptors.commands((), entries, connect=nowhere)
+    commands, [problem] = command_plugins.commands((), entries)
     assert list(commands) == ["hello"]
     assert "dragoman-bad" in problem
 
 
 def test_plugins_without_commands_are_not_created(install: Install) -> None:
-    assert descriptors.commands((), install(sriov=MANAGER), connect=nowhere) == ({}, [])
+    assert command_plugins.commands((), install(sriov=MANAGER)) == ({}, [])
     assert [name for name in sys.modules if name.startswith("sriov_")] != []

@@ -75,14 +75,16 @@ def test_help_names_every_command_with_a_line_and_imports_none() -> None:
         "import sys\n"
         "from dragoman.cli.main import main\n"
         "main(['--help'], standalone_mode=False)\n"
-        "assert not [name for name in sys.modules if name.startswith(('dragoman.cli.config', 'dynaconf'))]\n"
+        "assert not [name for name in sys.modules if name.startswith(('dragoman.builtin.check.command', 'dynaconf'))]\n"
     )
     done = subprocess.run([sys.executable, "-c", script], capture_output=True, text=True, check=True)
     for command in main.declared(click.Context(main)).values():
         assert any(command.path in printed and command.help in printed for printed in done.stdout.splitlines())
 
 
-@pytest.mark.parametrize("module", ["dragoman.cli.main", "dragoman.cli.config", "dragoman.plugins", "dragoman.config"])
+@pytest.mark.parametrize(
+    "module", ["dragoman.cli.main", "dragoman.builtin.check.command", "dragoman.plugins", "dragoman.config"]
+)
 def test_light_commands_do_not_import_the_heavy_libraries(module: str) -> None:
     script = f"import sys, {module};sys.exit(' '.join({{'grpc', 'kubernetes', 'pyroute2.netlink'}} & set(sys.modules)))"
     done = subprocess.run([sys.executable, "-c", script], capture_output=True, text=True, check=False)

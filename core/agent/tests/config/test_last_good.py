@@ -9,8 +9,9 @@ from loguru import logger
 
 from dragoman.aio.clock import SystemClock
 from dragoman.app.reload import LiveSettings
+from dragoman.builtin._shared import cluster_wide
 from dragoman.cli.main import Options
-from dragoman.config import SettingsError, Source, cluster_wide, last_good
+from dragoman.config import SettingsError, Source, last_good
 from dragoman.model.installed import Installed
 from dragoman_hookspecs import DeviceManager
 

@@ -7,10 +7,10 @@ import sys
 
 import pytest
 
-from dragoman.cli.output import plain
-from dragoman.cli.status import screen
-from dragoman.monitoring.cluster_objects import ClusterObjects
-from dragoman.monitoring.cluster_overview import overview
+from dragoman.builtin._shared.cluster_objects import ClusterObjects
+from dragoman.builtin._shared.cluster_overview import overview
+from dragoman.builtin._shared.output import plain
+from dragoman.builtin.status.command import screen
 from dragoman_testkit.sandbox.apiserver import ApiServer
 
 

@@ -8,7 +8,7 @@ import struct
 import pytest
 
 from dragoman.builtin._shared import server
-from dragoman.monitoring.controllers import ControllerMetrics
+from dragoman.builtin.controller.metrics import ControllerMetrics
 
 
 def has_ipv6():

@@ -5,7 +5,6 @@ from __future__ import annotations
 import functools
 import os
 from collections.abc import Mapping, Sequence
-from contextlib import AbstractContextManager
 from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
@@ -13,41 +12,19 @@ from typing import TYPE_CHECKING, Any
 import click
 
 from dragoman import logs
-from dragoman.builtin_registry import Command
+from dragoman.builtin_registry import Builtins, Command
+from dragoman.cli import hookspecs
 from dragoman.cli.lazy import LazyGroup
-from dragoman.cli.output import FULL, complete, waiting
+from dragoman.cli.output import FULL, complete
+from dragoman.model.installed import section_schemas
 from dragoman.model.standard_plugins import COMMAND_PACKAGES
-from dragoman_hookspecs import Cluster, DragomanError, JsonObject, ParameterFindings
+from dragoman_hookspecs import DragomanError, JsonObject
 from dragoman_kit.terminal import printable
 
 if TYPE_CHECKING:
-    from dragoman.config import Loaded, SectionSchemas, Settings, Source  # not imported for every command
+    from dragoman.config import Loaded, SectionSchemas, Source  # not imported for every command
 
-COMMANDS = (
-    Command(path="agent", target="dragoman.cli.agent:agent", help="Run the node agent."),
-    Command(
-        path="allocations",
-        target="dragoman.cli.allocations:allocations",
-        help="Show what is prepared and attached, and release it.",
-    ),
-    Command(path="config", target="dragoman.cli.config:config", help="Show and check settings and parameters."),
-    Command(
-        path="controller",
-        target="dragoman.cli.controller:controller",
-        help="Run the cluster controllers of the installed plugins.",
-    ),
-    Command(path="devices", target="dragoman.cli.devices:devices", help="Show the devices of this node."),
-    Command(path="gather", target="dragoman.cli.gather:gather", help="Write a support bundle without secrets."),
-    Command(path="plugins", target="dragoman.cli.plugins:plugins", help="Show the installed plugins and their state."),
-    Command(
-        path="status", target="dragoman.cli.status:status", help="Show what is wrong on this node or in the cluster."
-    ),
-    Command(
-        path="uninstall",
-        target="dragoman.cli.uninstall:uninstall",
-        help="Remove what agents leave behind, on a node or in the cluster.",
-    ),
-)
+COMMANDS = (Command(path="agent", target="dragoman.cli.agent:agent", help="Run the node agent."),)
 """The commands of the core. Built-ins and plugins add theirs."""
 
 
@@ -93,15 +70,6 @@ class Options:
             click.echo(f"Warning: using the last good settings: {printable(error)}", err=True)
         return loaded
 
-    def load_for_cluster(self) -> Settings:
-        """Like ``load``, for a command that needs only the driver name and the API server."""
-        from dragoman.config import cluster_wide  # noqa: PLC0415 - as above
-
-        try:
-            return self.load().settings
-        except DragomanError:
-            return cluster_wide.load(self.source)
-
     def load_applied(self) -> Loaded:
         """Like ``load``, with the NodeConfig that this node's agent applied last. It may set the driver name."""
         from dragoman.config import last_applied  # noqa: PLC0415 - as above
@@ -111,7 +79,6 @@ class Options:
     @staticmethod
     def _schemas() -> SectionSchemas:
         from dragoman.cli import descriptors  # noqa: PLC0415 - imports all plugins
-        from dragoman.config.validation import section_schemas  # noqa: PLC0415 - as above
 
         return section_schemas(descriptors.installed())
 
@@ -160,48 +127,16 @@ class Program(LazyGroup):
             raise Failure(f"unexpected {what} (dragoman --debug … shows where)") from error
 
     def _of_plugins(self, ctx: click.Context) -> Mapping[str, click.Command]:
-        from dragoman.cli import descriptors  # noqa: PLC0415 - imports all plugins
-
-        def connect(
-            kubeconfig: Path | None, context: str | None, request_timeout: float | None = None
-        ) -> AbstractContextManager[Cluster]:
-            return open_cluster(ctx, kubeconfig, context, request_timeout)
-
         # click resolves commands before the group's callback runs.
         _configure_logs(debug=bool(ctx.params.get("debug")))
-        taken = self.declared(ctx)
-        found, problems = descriptors.commands(taken=taken, connect=connect, check_parameters=_check_parameters)
-        for problem in problems:
-            click.echo(f"Warning: {problem}", err=True)
-        return found
-
-
-def _check_parameters(*arguments: Any, **keywords: Any) -> ParameterFindings:
-    from dragoman.cli.check.for_plugins import check  # noqa: PLC0415 - keeps CEL out of the agent's memory
-
-    return check(*arguments, **keywords)
+        builtins = Builtins(hookspecs)
+        builtins.load("program")
+        found = builtins.call(hookspecs.discover_commands, ctx=ctx, taken=self.declared(ctx))
+        return {name: command for commands in found for name, command in commands.items()}
 
 
 def _configure_logs(*, debug: bool) -> None:
     logs.configure("debug" if debug else "warning")
-
-
-def open_cluster(
-    ctx: click.Context, kubeconfig: Path | None, context: str | None, request_timeout: float | None
-) -> AbstractContextManager[Cluster]:
-    """Connect to the API server that the arguments name, or else to that of the settings."""
-    from dragoman.aio.timeouts import DEFAULT_WAIT, WaitPolicy  # noqa: PLC0415 - with the others
-    from dragoman.kube.client.access import Access  # noqa: PLC0415 - only for commands that ask for it
-    from dragoman.kube.client.connecting import connected  # noqa: PLC0415 - imports the official client
-
-    timeout = request_timeout or DEFAULT_WAIT.timeout
-    wait_policy = WaitPolicy(timeout=timeout, notify=waiting(timeout))
-    if kubeconfig is not None or context is not None:
-        return connected(Access(kubeconfig=kubeconfig, context=context, wait_policy=wait_policy), manager="dragoman")
-    found = ctx.find_object(Options) or Options()
-    settings = found.load_for_cluster().kubernetes
-    access = Access(server=settings.server, kubeconfig=settings.kubeconfig, wait_policy=wait_policy)
-    return connected(access, manager="dragoman")
 
 
 @click.group("dragoman", cls=Program, context_settings={"help_option_names": ["-h", "--help"]})

@@ -1,4 +1,4 @@
-"""Command output: tables for people, JSON and YAML for programs."""
+"""Output of commands: JSON and YAML, progress, and a full disk."""
 
 from __future__ import annotations
 
@@ -7,21 +7,13 @@ import errno
 import json
 import os
 import sys
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterator
 from typing import Any
 
 import click
 
-from dragoman_kit.terminal import table
-
 FULL = frozenset({errno.ENOSPC, errno.EDQUOT, errno.EFBIG, errno.EIO})
 """Errors of a full or failing output device."""
-
-
-def output_option(*more: str) -> Callable[[Callable[..., Any]], Callable[..., Any]]:
-    """Return the option ``-o`` with ``table``, ``json``, ``yaml`` and any further formats."""
-    formats = click.Choice(["table", "json", "yaml", *more])
-    return click.option("-o", "--output", type=formats, default="table", show_default=True, help="Output format.")
 
 
 @contextlib.contextmanager
@@ -47,22 +39,6 @@ def complete() -> Iterator[None]:
 def waiting(timeout: float) -> Callable[[str], None]:
     """Return a callback that reports a slow operation and its timeout in seconds."""
     return lambda what: click.echo(f"Waiting for {what}, {timeout:g} s at most", err=True)
-
-
-def show(columns: Sequence[str], rows: Iterable[Sequence[Any]], output: str = "table") -> None:
-    """Print rows of JSON values. ``columns`` are the keys in JSON; ``failedFrees`` heads a table as FAILED FREES."""
-    if output in {"json", "yaml"}:
-        dump([dict(zip(columns, row, strict=True)) for row in rows], output)
-    else:
-        for line in table(columns, rows):
-            click.echo(line)
-
-
-def plain(record: object) -> Any:
-    """Return a record as JSON data."""
-    import msgspec  # noqa: PLC0415 - not needed for --help
-
-    return msgspec.json.decode(msgspec.json.encode(record))
 
 
 def dump(value: Any, output: str) -> None:

@@ -6,7 +6,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from dragoman.config.host_only import host_only_paths
-from dragoman.config.validation import section_schemas
+from dragoman.model.installed import section_schemas
 from dragoman_hookspecs import Descriptor, JsonObject
 from dragoman_kit.redaction import REDACTED, redact
 

@@ -13,7 +13,7 @@ from dragoman.model.installed import MANAGER_PART, PLUGIN_PART, Installed, secti
 from dragoman.model.spelling import letters, near_miss
 from dragoman.model.standard_plugins import MANAGER_TYPES, PLUGIN_KEYS
 from dragoman_hookspecs import DeviceManager, Fault
-from dragoman_kit.schema import dotted
+from dragoman_kit.schema import close_keys, dotted
 
 
 def section_keys(installed: Installed) -> dict[str, set[str]]:
@@ -66,3 +66,9 @@ def _may_be_unimported(name: str, known: Sequence[str], installed: Installed) ->
     """The key and type of a blocked or broken plugin are not known. Most are named like their entry point."""
     unimported = {letters(each) for each, descriptors in installed.by_name.items() if not descriptors}
     return letters(name) in unimported - set(map(letters, known))
+
+
+def suggestion(word: str, known: Sequence[str]) -> str:
+    """Return ``; did you mean x?`` for a word that is close to a known one, else ""."""
+    close = close_keys(word, known)
+    return f"; did you mean {close[0]}?" if close else ""

@@ -9,6 +9,7 @@ from typing import Final
 from packaging.utils import canonicalize_name
 
 from dragoman_hookspecs import Descriptor, DeviceManager
+from dragoman_hookspecs.descriptors import Schema
 
 MANAGER_PART: Final = "deviceManagerConfigs"
 PLUGIN_PART: Final = "pluginConfigs"
@@ -37,3 +38,11 @@ def section_part(descriptor: Descriptor) -> str:
 def is_unconfigured(section: object) -> bool:
     """Return whether a section is absent or only turns its plugin off. Both are valid whatever the plugin requires."""
     return section is None or (isinstance(section, Mapping) and len(section) == 1 and section.get("enabled") is False)
+
+
+def section_schemas(installed: Sequence[Descriptor]) -> dict[str, dict[str, Schema]]:
+    """Return the plugins' settings classes, by ``deviceManagerConfigs`` or ``pluginConfigs`` and settings key."""
+    schemas: dict[str, dict[str, Schema]] = {MANAGER_PART: {}, PLUGIN_PART: {}}
+    for each in installed:
+        schemas[section_part(each)].setdefault(each.settings_key, each.settings)
+    return schemas

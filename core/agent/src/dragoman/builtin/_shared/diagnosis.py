@@ -9,7 +9,7 @@ from dataclasses import fields
 
 from dragoman.builtin._shared.views import DeviceView
 from dragoman.config import Settings
-from dragoman.config.validation import suggestion
+from dragoman.config.spelling import suggestion
 from dragoman.model.claims.claim import ClaimRef
 from dragoman.model.devices.pools import PoolConfig, PoolFilter, matches
 from dragoman.model.devices.publication import DRAINING

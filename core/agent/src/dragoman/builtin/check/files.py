@@ -8,14 +8,14 @@ from collections.abc import Iterable, Sequence
 from pathlib import Path
 from typing import Final
 
-from dragoman.cli.check.objects import Objects
-from dragoman.cli.check.parameters import Plugins
-from dragoman.cli.check.results import Results, title
-from dragoman.cli.check.settings import SettingsInputs, is_drop_in
+from dragoman.builtin.check.documents import is_cluster_object
+from dragoman.builtin.check.objects import Objects
+from dragoman.builtin.check.parameters import Plugins
+from dragoman.builtin.check.results import Results, title
+from dragoman.builtin.check.settings import SettingsInputs, is_drop_in
 from dragoman.config import DEFAULT_FILE, Settings, SettingsError
 from dragoman.config.files import check_single
 from dragoman.config.kinds import API_VERSION, CLUSTER_CONFIG, NODE_CONFIG
-from dragoman.config.validation import is_cluster_object
 from dragoman.model.installed import Installed
 from dragoman_allocator.validation.manifests import DRA_KINDS, POD_TEMPLATES
 from dragoman_allocator.validation.unknown_fields import closest
@@ -27,7 +27,7 @@ _KINDS: Final = frozenset({*DRA_KINDS, *POD_TEMPLATES, "Pod", *_CONFIG_KINDS})
 _SETTINGS_KEY: Final = re.compile(rb"^(?:deviceManagerConfigs|pluginConfigs):", re.MULTILINE)
 
 
-def check(paths: Iterable[Path], installed: Installed, driver: str | None) -> Results:
+def check_paths(paths: Iterable[Path], installed: Installed, driver: str | None) -> Results:
     """Check files and folders. Parameters are checked for ``driver``, or for those that the settings name.
 
     Raises ``Unreadable`` if a file cannot be opened.

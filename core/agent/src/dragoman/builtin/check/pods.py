@@ -7,8 +7,8 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Final, TypeAlias
 
-from dragoman.cli.check.requests import Request
-from dragoman.cli.check.results import Results
+from dragoman.builtin.check.requests import Request
+from dragoman.builtin.check.results import Results
 from dragoman.model.claims.parameters import COMMON_KEYS
 from dragoman_allocator.decode import decode
 from dragoman_allocator.objects import Pod

@@ -8,11 +8,12 @@ import signal
 import click
 
 from dragoman.aio.clock import SystemClock
+from dragoman.builtin._shared.connection import cluster_settings
+from dragoman.builtin.uninstall.cluster import Uninstaller
+from dragoman.builtin.uninstall.node import remove_files
 from dragoman.cli.main import Options
 from dragoman.kube.client.access import Access
 from dragoman.kube.client.rest import KubeClient
-from dragoman.uninstall.cluster import Uninstaller
-from dragoman.uninstall.node import remove_files
 
 
 @click.group("uninstall")
@@ -36,7 +37,7 @@ def node(options: Options, timeout: float) -> None:
 @click.pass_obj
 def cluster(options: Options, namespace: str, daemonset: str, timeout: float) -> None:
     """Stop all agents, clean their nodes and delete the slices. `helm uninstall` runs this first."""
-    settings = options.load_for_cluster()
+    settings = cluster_settings(options)
     access = Access(server=settings.kubernetes.server, kubeconfig=settings.kubernetes.kubeconfig)
 
     async def run() -> list[str]:

@@ -2,22 +2,22 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
+from dragoman.builtin.check.cluster_config import ClusterConfigSpec
 from dragoman.config import spelling
 from dragoman.config.errors import LayeredFault
 from dragoman.config.files import DEFAULT_FILE
-from dragoman.config.kinds import API_VERSION, CLUSTER_CONFIG, NODE_CONFIG, ClusterConfigSpec
+from dragoman.config.kinds import API_VERSION, CLUSTER_CONFIG, NODE_CONFIG
 from dragoman.config.layers import Layer
 from dragoman.config.loading import Files, Source, layer_name
 from dragoman.config.verdict import Verdict, judge, only, sections_of
-from dragoman.model.installed import MANAGER_PART, PLUGIN_PART, Installed, section_part
-from dragoman_hookspecs import Descriptor, Fault, InvalidConfig, JsonObject
-from dragoman_hookspecs.descriptors import Schema
+from dragoman.model.installed import MANAGER_PART, Installed, section_schemas
+from dragoman_hookspecs import Fault, InvalidConfig, JsonObject
 from dragoman_kit import schema
-from dragoman_kit.schema import below, close_keys, unknown_key
+from dragoman_kit.schema import below, unknown_key
 
 _OBJECT_KEYS = ("apiVersion", "kind", "metadata", "spec", "status")
 _NO_ENVIRONMENT = Source(DEFAULT_FILE, environ={})
@@ -31,14 +31,6 @@ class Report:
     other_layers: list[LayeredFault] = field(default_factory=list)
     notes: list[str] = field(default_factory=list)
     verdict: Verdict = field(default_factory=Verdict)
-
-
-def section_schemas(installed: Sequence[Descriptor]) -> dict[str, dict[str, Schema]]:
-    """Return the plugins' settings classes, by ``deviceManagerConfigs`` or ``pluginConfigs`` and settings key."""
-    schemas: dict[str, dict[str, Schema]] = {MANAGER_PART: {}, PLUGIN_PART: {}}
-    for each in installed:
-        schemas[section_part(each)].setdefault(each.settings_key, each.settings)
-    return schemas
 
 
 def check_files(source: Source, files: Files, installed: Installed) -> Report:
@@ -83,12 +75,6 @@ def check_document(document: Any, installed: Installed, on: tuple[Source, Files]
     return report
 
 
-def suggestion(word: str, known: Sequence[str]) -> str:
-    """Return ``; did you mean x?`` for a word that is close to a known one, else ""."""
-    close = close_keys(word, known)
-    return f"; did you mean {close[0]}?" if close else ""
-
-
 def _check_spec(spec: Any, installed: Installed, on: tuple[Source, Files] | None, *, for_many_nodes: bool) -> Report:
     node_config = {"kind": NODE_CONFIG, "spec": spec}
     source, files = on or (_NO_ENVIRONMENT, Files(()))
@@ -118,7 +104,7 @@ def _left_to_files(fault: Fault) -> bool:
 def _unread_sections(raw: JsonObject, installed: Installed) -> list[str]:
     return [
         f"{part}.{key} is not checked: no plugin with this settings key is installed here"
-        + suggestion(key, list(known))
+        + spelling.suggestion(key, list(known))
         for part, known in section_schemas(installed.descriptors).items()
         for key in sections_of(raw, part)
         if key not in known and not spelling.misspelt_section(part, key, installed)
@@ -129,7 +115,7 @@ def _unknown_managers(raw: JsonObject, installed: Installed) -> list[Fault]:
     known = spelling.manager_types(installed)
     advice = f"; known are {', '.join(known)}"
     return [
-        Fault(path, f"{name!r} is not a known device manager{suggestion(name, known) or advice}")
+        Fault(path, f"{name!r} is not a known device manager{spelling.suggestion(name, known) or advice}")
         for path, name in spelling.filtered_managers(only(raw, "pools").pools)
         if name not in known and not spelling.misspelt_manager(name, installed)
     ]

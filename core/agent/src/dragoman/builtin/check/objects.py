@@ -6,9 +6,9 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Final
 
-from dragoman.cli.check import names, pods, requests
-from dragoman.cli.check.parameters import Plugins, entry_errors
-from dragoman.cli.check.results import Results
+from dragoman.builtin.check import names, pods, requests
+from dragoman.builtin.check.parameters import Plugins, entry_errors
+from dragoman.builtin.check.results import Results
 from dragoman.model.claims.claim import OpaqueConfig
 from dragoman_allocator.decode import decode
 from dragoman_allocator.errors import InvalidMember

@@ -6,10 +6,10 @@ import functools
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 
+from dragoman.builtin.check import requests
+from dragoman.builtin.check.objects import opaque_configs
+from dragoman.builtin.check.parameters import ANY_DEVICE, Plugins, entry_errors
 from dragoman.cli import descriptors
-from dragoman.cli.check import requests
-from dragoman.cli.check.objects import opaque_configs
-from dragoman.cli.check.parameters import ANY_DEVICE, Plugins, entry_errors
 from dragoman.model.claims import policy
 from dragoman.model.claims.claim import OpaqueConfig
 from dragoman.model.claims.parameters import COMMON_KEYS, covers

@@ -7,7 +7,6 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Final
 
-from dragoman.cli import descriptors
 from dragoman.model.claims import policy
 from dragoman.model.claims.claim import OpaqueConfig
 from dragoman.model.claims.parameters import COMMON_KEYS, Kind, effective, merge
@@ -32,7 +31,8 @@ class Plugins:
         """Collect them from descriptors and from the ``pools`` of valid settings."""
         managers = {each.type: each for each in installed if isinstance(each, DeviceManager)}
         providers = sorted(each.type for each in installed if isinstance(each, AddressProvider))
-        return cls(managers, descriptors.kinds(installed) or [ANY_DEVICE], providers, pools)
+        kinds = [Kind(type=each.type, applies=each.applies, own=each.parameters) for each in managers.values()]
+        return cls(managers, kinds or [ANY_DEVICE], providers, pools)
 
     def selected(self, required: Mapping[str, str]) -> Sequence[Kind]:
         """Return the kinds of devices that can have these attribute values; all kinds if that is open."""

@@ -21,12 +21,12 @@ from typing import Any
 import click
 import msgspec
 
+from dragoman.builtin._shared import cluster_objects, cluster_overview
+from dragoman.builtin._shared.scope import Scope, scope_options
 from dragoman.cli import descriptors
 from dragoman.cli.agent_client import ask
 from dragoman.cli.main import Options
-from dragoman.cli.scope import Scope, scope_options
 from dragoman.config.redaction import redact_settings
-from dragoman.monitoring import cluster_objects, cluster_overview
 from dragoman_hookspecs import Cluster, DragomanError, JsonObject, api_path
 from dragoman_kit.netlink import Netlink
 from dragoman_kit.redaction import redact, redact_text

@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterator, Sequence
 from typing import Final
 
-from dragoman.cli.check.parameters import Plugins
+from dragoman.builtin.check.parameters import Plugins
 from dragoman.config.spelling import misspelt_manager
 from dragoman.model.installed import Installed
 from dragoman.model.spelling import near_miss

@@ -9,12 +9,13 @@ from pathlib import Path
 import click
 
 from dragoman import logs
-from dragoman.app.controller import ControllerHost
+from dragoman.builtin._shared import cluster_wide
+from dragoman.builtin.controller.host import ControllerHost
+from dragoman.builtin.controller.leader_election import Lease
 from dragoman.cli.main import Options
-from dragoman.config import Settings, cluster_wide
+from dragoman.config import Settings
 from dragoman.config.checks import dns_label, listen_address
 from dragoman.kube.client.access import Access
-from dragoman.kube.leader_election import Lease
 from dragoman.plugins import Sections, contexts, load
 from dragoman_hookspecs import Context, Controller
 

@@ -9,9 +9,10 @@ from typing import Any, NamedTuple
 
 import click
 
+from dragoman.builtin._shared.output import output_option, show
 from dragoman.cli.agent_client import ask
+from dragoman.cli.lazy import LazyGroup
 from dragoman.cli.main import Options
-from dragoman.cli.output import output_option, show
 from dragoman.config import SettingsError
 from dragoman.config.layers import Path, walk
 from dragoman.config.loading import DEFAULTS
@@ -29,6 +30,11 @@ class _Setting(NamedTuple):
 
 
 _Leaves = Mapping[Path, _Setting]
+
+
+@click.group(cls=LazyGroup)
+def config() -> None:
+    """Show and check settings and parameters."""
 
 
 @click.command("show")

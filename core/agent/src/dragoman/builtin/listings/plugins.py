@@ -3,21 +3,19 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Sequence
-from contextlib import AbstractContextManager
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
 import click
 
-from dragoman.cli import descriptors
+from dragoman.builtin._shared import command_plugins
+from dragoman.builtin._shared.output import output_option, plain, show
 from dragoman.cli.agent_client import ask_for
 from dragoman.cli.main import Options, main
-from dragoman.cli.output import output_option, plain, show
 from dragoman.config import Settings
 from dragoman.control.client import AgentUnreachable
-from dragoman.model.errors import Unavailable
 from dragoman.plugins import PluginStatus, Sections, StartupRefused, contexts, load
-from dragoman_hookspecs import Cluster, Context, json_key
+from dragoman_hookspecs import Context, json_key
 
 FIELDS = ("name", "distribution", "version", "api", "kind", "type", "settings_key", "hooks", "state", "reason")
 TABLE = ("name", "version", "api", "kind", "state", "reason", "hooks")
@@ -71,11 +69,5 @@ def loaded_here(settings: Settings) -> tuple[Sequence[PluginStatus], str]:
 
 def _without_commands(shown: Collection[str]) -> Sequence[str]:
     """Return warnings about missing commands that the table does not explain already."""
-    _, problems = descriptors.commands(taken=main.declared(click.Context(main)), connect=_no_cluster)
+    _, problems = command_plugins.commands(taken=main.declared(click.Context(main)))
     return [problem for problem in problems if not any(reason and reason in problem for reason in shown)]
-
-
-def _no_cluster(
-    kubeconfig: Path | None, context: str | None, /, request_timeout: float | None = None
-) -> AbstractContextManager[Cluster]:
-    raise Unavailable("the cluster is available only while a command runs")

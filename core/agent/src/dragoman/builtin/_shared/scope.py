@@ -10,11 +10,12 @@ from typing import Any
 
 import click
 
+from dragoman.builtin._shared import cluster_devices, cluster_objects
 from dragoman.builtin._shared.api_objects import Claim, Slice
+from dragoman.builtin._shared.connection import cluster_settings, open_cluster
 from dragoman.builtin._shared.views import DeviceView
-from dragoman.cli.main import Options, open_cluster
+from dragoman.cli.main import Options
 from dragoman.config import checks
-from dragoman.monitoring import cluster_devices, cluster_objects
 from dragoman_hookspecs import Cluster, DragomanError
 
 _Command = Callable[..., Any]
@@ -66,7 +67,7 @@ class Scope:
         """Return the driver to look for."""
         if self.driver and (error := checks.driver_name(self.driver)):
             raise click.BadParameter(error, param_hint="--driver")
-        return self.driver or self.options.load_for_cluster().driver_name
+        return self.driver or cluster_settings(self.options).driver_name
 
     def connect(self) -> AbstractContextManager[Cluster]:
         """Open the API server. Raises ``DragomanError``."""

@@ -11,6 +11,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Final
 
+from dragoman.builtin._shared import cluster_devices
 from dragoman.builtin._shared.api_objects import (
     AgentReport,
     Claim,
@@ -22,11 +23,10 @@ from dragoman.builtin._shared.api_objects import (
     Slice,
     condition,
 )
+from dragoman.builtin._shared.cluster_objects import ClusterObjects, decode
 from dragoman.builtin._shared.usage import pool_usage
 from dragoman.builtin._shared.views import ClusterOverview, DeviceView, ProblemView
 from dragoman.model.problems import some
-from dragoman.monitoring import cluster_devices
-from dragoman.monitoring.cluster_objects import ClusterObjects, decode
 from dragoman_hookspecs import Health
 
 _CONFIG_ADVICE: Final = {

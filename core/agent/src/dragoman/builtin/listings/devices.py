@@ -7,11 +7,11 @@ from typing import Any
 
 import click
 
+from dragoman.builtin._shared.output import output_option, plain, show
+from dragoman.builtin._shared.scope import Listing, listing_options
 from dragoman.builtin._shared.views import DeviceView
 from dragoman.cli.agent_client import ask_for
 from dragoman.cli.main import Options
-from dragoman.cli.output import output_option, plain, show
-from dragoman.cli.scope import Listing, listing_options
 
 COLUMNS = (
     "device",

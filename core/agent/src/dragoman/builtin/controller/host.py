@@ -13,17 +13,17 @@ from dragoman.aio.clock import SystemClock
 from dragoman.aio.tasks import Background, run_until
 from dragoman.builtin._shared import server
 from dragoman.builtin._shared.diagnosis import broken_plugins
-from dragoman.config.validation import check_document
+from dragoman.builtin.check.documents import check_document
+from dragoman.builtin.controller.leader_election import LeaderElection, Lease
+from dragoman.builtin.controller.metrics import ControllerMetrics, Readiness
 from dragoman.hooks import Hooks
 from dragoman.kube.client.access import Access
 from dragoman.kube.client.cluster import KubeCluster
 from dragoman.kube.client.rest import KubeClient
 from dragoman.kube.events import EventWriter
-from dragoman.kube.leader_election import LeaderElection, Lease
 from dragoman.model.claims.status import Event, Subject
 from dragoman.model.installed import Installed
 from dragoman.model.problems import Problem
-from dragoman.monitoring.controllers import ControllerMetrics, Readiness
 from dragoman.plugins import PluginSet, PluginState
 from dragoman_hookspecs import DragomanError, RunController
 

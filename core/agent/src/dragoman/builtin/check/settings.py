@@ -8,12 +8,12 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
-from dragoman.cli.check.results import Results, title
+from dragoman.builtin.check.documents import Report, check_document, check_files
+from dragoman.builtin.check.results import Results, title
 from dragoman.config import DEFAULT_FILE, SettingsError, Source, files
 from dragoman.config.layers import Layer
 from dragoman.config.loading import Files
-from dragoman.config.validation import Report, check_document, check_files, section_schemas
-from dragoman.model.installed import Installed
+from dragoman.model.installed import Installed, section_schemas
 from dragoman_hookspecs import JsonObject
 from dragoman_kit import manifests
 

@@ -1,4 +1,4 @@
-"""``dragoman config``: show settings with their origins, and check files offline."""
+"""The options and output of ``dragoman config check``."""
 
 from __future__ import annotations
 
@@ -7,28 +7,19 @@ from pathlib import Path
 
 import click
 
+from dragoman.builtin.check.files import check_paths
 from dragoman.cli import descriptors
-from dragoman.cli.config_show import show_config
 from dragoman_kit.terminal import printable
-
-
-@click.group()
-def config() -> None:
-    """Show and check settings and parameters."""
-
-
-config.add_command(show_config)
-
 
 _INPUT = click.Path(exists=True, allow_dash=True, path_type=Path)
 
 
-@config.command("check")
+@click.command("check")
 @click.argument("files", nargs=-1, type=_INPUT)
 @click.option("-f", "--filename", "more", multiple=True, type=_INPUT, help="A file or folder, like an argument.")
 @click.option("--driver", metavar="NAME", help="Driver whose parameters are checked. [default: from the settings]")
 @click.pass_context
-def check_config(ctx: click.Context, files: Sequence[Path], more: Sequence[Path], driver: str | None) -> None:
+def check(ctx: click.Context, files: Sequence[Path], more: Sequence[Path], driver: str | None) -> None:
     """Check settings, NodeConfigs, ClusterConfigs, claims, templates, classes and pods, without a cluster.
 
     FILES are files, folders or - for standard input. Claims are checked against the classes and pods among them.
@@ -38,9 +29,7 @@ def check_config(ctx: click.Context, files: Sequence[Path], more: Sequence[Path]
     """
     if not files and not more:
         raise click.UsageError("specify a file, a folder or - for standard input")
-    from dragoman.cli.check.files import check  # noqa: PLC0415 - keeps CEL out of the agent's memory
-
-    results = check([*files, *more], descriptors.find(), driver)
+    results = check_paths([*files, *more], descriptors.find(), driver)
     for label, lines in (("Note", results.notes), ("Warning", results.warnings)):
         for line in dict.fromkeys(lines):
             click.echo(f"{label}: {printable(line)}", err=True)

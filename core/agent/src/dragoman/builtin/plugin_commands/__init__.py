@@ -1,0 +1,1 @@
+"""Adds the commands of installed plugins, such as ``dragoman explain``, to the program."""

@@ -1,0 +1,34 @@
+"""Registers the plugins' commands, with the services that they may use."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping
+from functools import partial
+from typing import Any
+
+import click
+
+from dragoman.builtin._shared import command_plugins
+from dragoman.builtin_registry import hookimpl
+from dragoman_hookspecs import ParameterFindings
+
+
+@hookimpl
+def discover_commands(ctx: click.Context, taken: Collection[str]) -> Mapping[str, click.Command]:
+    """Return the commands, and warn about those that are left out."""
+    found, problems = command_plugins.commands(taken, connect=partial(_connect, ctx), check_parameters=_check)
+    for problem in problems:
+        click.echo(f"Warning: {problem}", err=True)
+    return found
+
+
+def _connect(*arguments: Any, **keywords: Any) -> Any:
+    from dragoman.builtin._shared.connection import open_cluster  # noqa: PLC0415 - too slow for --help
+
+    return open_cluster(*arguments, **keywords)
+
+
+def _check(*arguments: Any, **keywords: Any) -> ParameterFindings:
+    from dragoman.builtin.check.for_plugins import check  # noqa: PLC0415 - too slow for --help
+
+    return check(*arguments, **keywords)
