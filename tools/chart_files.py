@@ -13,8 +13,8 @@ from pathlib import Path
 
 import yaml
 from settings_schema import settings_schema
+from workspace_files import manager_types
 
-from dragoman.model.standard_plugins import MANAGER_TYPES
 from dragoman_hookspecs import JsonObject, rules
 
 WORKSPACE = Path(__file__).resolve().parents[1]
@@ -148,5 +148,5 @@ def _is_collection(schema: JsonObject) -> bool:
 def _names() -> str:
     sections = {part: sorted(settings_schema()["properties"][part]["properties"]) for part in _SECTIONS}
     plugins = sorted(path.parent.name for path in WORKSPACE.glob("plugins/*/pyproject.toml"))
-    names = sections | {"managerTypes": sorted(MANAGER_TYPES.values()), "plugins": plugins}
+    names = sections | {"managerTypes": sorted(manager_types().values()), "plugins": plugins}
     return f"# {_NOTE}\n" + yaml.safe_dump(names, default_flow_style=None, width=120)

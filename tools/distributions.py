@@ -1,4 +1,4 @@
-"""Lists the distributions that go into the image, so that no build file keeps a list of plugins.
+"""Lists the distributions of this checkout, so that no other file keeps a list of plugins.
 
 python tools/distributions.py folders [PLUGIN...]        the agent, its libraries and the plugins (default: all)
 python tools/distributions.py requirements [PLUGIN...]   their third-party dependencies
@@ -9,28 +9,84 @@ from __future__ import annotations
 import sys
 import tomllib
 from collections.abc import Sequence
+from dataclasses import dataclass
 from pathlib import Path
+from typing import Any
 
 WORKSPACE = Path(__file__).resolve().parents[1]
-CORE = ("hookspecs", "core/kit", "core/allocator", "core/agent")
 
 
-def folders(plugins: Sequence[str]) -> list[Path]:
-    """Return the folders to install. Exits if a plugin is unknown."""
-    known = {path.parent.name: path.parent for path in sorted(WORKSPACE.glob("plugins/*/pyproject.toml"))}
-    if unknown := [name for name in plugins if name not in known]:
+@dataclass(frozen=True)
+class Distribution:
+    """A member of the workspace. ``folder`` is relative to the workspace."""
+
+    folder: Path
+    name: str
+    description: str
+    dependencies: Sequence[str]
+    extras: Sequence[str]
+
+    @property
+    def package(self) -> str:
+        """The name under which it is imported."""
+        return self.name.replace("-", "_")
+
+    @property
+    def all_extras(self) -> str:
+        """The suffix of a requirement that selects every extra, such as ``[sandbox]``."""
+        return f"[{','.join(self.extras)}]" if self.extras else ""
+
+
+def version() -> str:
+    """Return the version that all distributions share."""
+    return str(_pyproject(WORKSPACE)["project"]["version"])
+
+
+def members() -> list[Distribution]:
+    """Return all distributions but the root project."""
+    patterns = _pyproject(WORKSPACE)["tool"]["uv"]["workspace"]["members"]
+    return [_read(path.parent) for each in patterns for path in sorted(WORKSPACE.glob(f"{each}/pyproject.toml"))]
+
+
+def plugins() -> dict[str, Distribution]:
+    """Return the standard plugins by the name of their folder."""
+    return {each.folder.name: each for each in members() if each.folder.parent.name == "plugins"}
+
+
+def in_image(names: Sequence[str] = ()) -> list[Distribution]:
+    """Return the agent, its libraries and the named plugins, by default all. Exits if a plugin is unknown."""
+    known = plugins()
+    if unknown := [name for name in names if name not in known]:
         sys.exit(f"no such plugin: {', '.join(unknown)}; choose from {', '.join(known)}")
-    return [*(WORKSPACE / name for name in CORE), *(known[name] for name in plugins or known)]
+    core = [each for each in members() if each not in known.values() and each.name != "dragoman-testkit"]
+    return [*core, *(known[name] for name in names or known)]
 
 
-def requirements(plugins: Sequence[str]) -> list[str]:
-    """Return what those folders need from a package index."""
-    projects = [tomllib.loads((folder / "pyproject.toml").read_text("utf-8"))["project"] for folder in folders(plugins)]
-    return sorted({text for each in projects for text in each["dependencies"] if not text.startswith("dragoman")})
+def requirements(names: Sequence[str] = ()) -> list[str]:
+    """Return what an image with these plugins needs from a package index."""
+    return sorted({text for each in in_image(names) for text in each.dependencies if not text.startswith("dragoman")})
+
+
+def _read(folder: Path) -> Distribution:
+    project = _pyproject(folder)["project"]
+    return Distribution(
+        folder=folder.relative_to(WORKSPACE),
+        name=project["name"],
+        description=project["description"],
+        dependencies=project["dependencies"],
+        extras=list(project.get("optional-dependencies", ())),
+    )
+
+
+def _pyproject(folder: Path) -> dict[str, Any]:
+    return tomllib.loads((folder / "pyproject.toml").read_text("utf-8"))
 
 
 if __name__ == "__main__":
-    what, *names = " ".join(sys.argv[1:]).replace(",", " ").split() or [""]
-    if what not in {"folders", "requirements"}:
-        sys.exit(__doc__)
-    sys.stdout.writelines(f"{line}\n" for line in (folders(names) if what == "folders" else requirements(names)))
+    match " ".join(sys.argv[1:]).replace(",", " ").split():
+        case ["folders", *selected]:
+            sys.stdout.writelines(f"{WORKSPACE / each.folder}\n" for each in in_image(selected))
+        case ["requirements", *selected]:
+            sys.stdout.writelines(f"{text}\n" for text in requirements(selected))
+        case _:
+            sys.exit(__doc__)

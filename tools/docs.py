@@ -23,6 +23,7 @@ from typing import Any
 import chart_files
 import config_crds
 import settings_schema
+import workspace_files
 
 import dragoman_hookspecs
 from dragoman.model.allocations import states
@@ -45,6 +46,7 @@ def main(arguments: Sequence[str] | None = None) -> int:
     wanted = {WORKSPACE / name: make() for name, make in FILES.items()}
     wanted |= chart_files.files(wanted)
     wanted |= {page: renewed(page.read_text("utf-8")) for page in sorted(FOLDER.rglob("*.md"))}
+    wanted |= workspace_files.files(wanted)
     stale = [path for path, text in wanted.items() if not path.exists() or path.read_text("utf-8") != text]
     for path in stale:
         sys.stdout.write(f"{'differs' if options.check else 'written'}: {path.relative_to(WORKSPACE)}\n")
@@ -193,6 +195,7 @@ FILES: Mapping[str, Callable[[], str]] = {
 }
 PARTS: Mapping[str, Callable[[], str]] = {
     "settings": settings_schema.reference,
+    "distributions": workspace_files.table,
     "metrics": agent_metrics,
     "hooks": hook_chapters,
     "values": values,

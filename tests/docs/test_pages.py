@@ -7,7 +7,6 @@ import shlex
 import subprocess
 import sys
 import textwrap
-import tomllib
 from pathlib import Path
 
 import click
@@ -175,15 +174,3 @@ def test_contributing_shows_the_layers_that_are_enforced():
     layers = contracts["importlinter:contract:layers"]["layers"].removeprefix("\n__main__")
 
     assert textwrap.indent(layers, "    ") in TEXT["CONTRIBUTING.md"]
-
-
-def test_every_distribution_is_in_the_table():
-    rows = re.findall(r"^\| `([a-z-]+)` \| \[`(.*?)`\]", TEXT["docs/development/architecture.md"], re.MULTILINE)
-    members = tomllib.loads((WORKSPACE / "pyproject.toml").read_text())["tool"]["uv"]["workspace"]["members"]
-    found = {
-        tomllib.loads(path.read_text())["project"]["name"]: str(path.parent.relative_to(WORKSPACE))
-        for member in members
-        for path in WORKSPACE.glob(f"{member}/pyproject.toml")
-    }
-
-    assert dict(rows) == found

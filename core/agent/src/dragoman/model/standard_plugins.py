@@ -1,4 +1,7 @@
-"""Names of the plugins that ship with Dragoman, for misspellings and advice where one is not installed."""
+"""Names of the plugins that ship with Dragoman, for misspellings and advice where one is not installed.
+
+Written by tools/docs.py. Do not edit.
+"""
 
 from collections.abc import Mapping
 
@@ -14,8 +17,15 @@ MANAGER_TYPES: Mapping[str, str] = {
 """Settings key to manager type."""
 
 PLUGIN_KEYS = (
-    *("addressController", "addressPools", "clusterConfig", "cniIpam"),
-    *("explain", "metadata", "poolStatus", "pools", "sandbox"),
+    "addressController",
+    "addressPools",
+    "clusterConfig",
+    "cniIpam",
+    "explain",
+    "metadata",
+    "poolStatus",
+    "pools",
+    "sandbox",
 )
 """Settings keys of the other plugins."""
 

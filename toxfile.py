@@ -1,0 +1,37 @@
+"""Derives from the checkout what tox.ini would have to list: the distributions, and an environment for each plugin."""
+
+from __future__ import annotations
+
+import sys
+
+from tox.config.loader.memory import MemoryLoader
+from tox.config.sets import ConfigSet, EnvConfigSet
+from tox.plugin import impl
+from tox.session.state import State
+
+from tools import distributions
+
+_PLUGIN_FOLDERS = {f"isolated-{name}": each.folder for name, each in distributions.plugins().items()}
+_EDITABLE = "\n".join(f"-e ./{each.folder}{each.all_extras}" for each in distributions.members())
+
+
+@impl(optionalhook=True)  # an older tox lacks the hook, and must get as far as installing the required version
+def tox_extend_envs() -> list[str]:
+    """Declare ``isolated-<plugin>``."""
+    return list(_PLUGIN_FOLDERS)
+
+
+@impl
+def tox_add_core_config(core_conf: ConfigSet, state: State) -> None:
+    """Base the plugins' environments on the section ``[plugin]``, and define ``{[tox]python}``."""
+    for name in _PLUGIN_FOLDERS:
+        state.conf.memory_seed_loaders[name].append(MemoryLoader(base=["plugin", "testenv"]))
+    core_conf.add_constant("python", "the interpreter that runs tox", sys.executable)
+
+
+@impl
+def tox_add_env_config(env_conf: EnvConfigSet) -> None:
+    """Install all distributions where ``deps`` is not set, and define ``{plugin_folder}``."""
+    env_conf.loaders.append(MemoryLoader(deps=_EDITABLE))
+    if folder := _PLUGIN_FOLDERS.get(env_conf.name):
+        env_conf.add_constant("plugin_folder", "the folder of the plugin under test", str(folder))
