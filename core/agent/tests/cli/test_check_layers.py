@@ -49,6 +49,20 @@ def config(kind, spec):
     return {"apiVersion": "dragoman.dev/v1alpha1", "kind": kind, "metadata": {"name": "n"}, "spec": spec}
 
 
+@pytest.mark.parametrize("named", [".", "settings.toml", "conf.d/port.json"])
+def test_toml_and_json_are_merged_and_those_of_other_programs_are_skipped(check, named):
+    contents = {
+        "settings.toml": '[deviceManagerConfigs.acme]\nsite = "a"',
+        "conf.d/port.json": '{"deviceManagerConfigs": {"acme": {"port": "x"}}}',
+        "conf.d/cni.json": '{"cniVersion": "1.0.0"}',
+        ".vscode/settings.json": "{ // comment",
+        "other/settings.toml": "debug = true",
+        "pyproject.toml": "[project]",
+    }
+    ((layer, path),) = places(check(contents, named))
+    assert (layer.endswith("conf.d/port.json"), path) == (True, "deviceManagerConfigs.acme.port")
+
+
 def device_class(selector, driver="net.dragoman.dev", **parameters):
     spec = {
         "selectors": [{"cel": {"expression": selector}}],

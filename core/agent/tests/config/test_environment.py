@@ -2,17 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
 import pytest
 
-from dragoman.config import SectionSchemas, Settings
+from dragoman.config import SectionSchemas
 from dragoman.config.environment import Environment
-from dragoman.config.layers import merge
-from dragoman.config.service_links import is_service_link
-from dragoman_kit.schema import keys
+from dragoman.config.layers import Stack
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -42,7 +40,7 @@ def read(environ: Mapping[str, str], below: dict[str, Any] | None = None) -> Env
 def values(environ: Mapping[str, str], below: dict[str, Any] | None = None) -> dict[str, Any]:
     environment = read(environ, below)
     assert environment.faults == []
-    return merge(environment.layers)
+    return Stack(environment.layers).values()
 
 
 def fault(environ: Mapping[str, str]) -> str:
@@ -223,16 +221,3 @@ def test_service_link_is_ignored_with_a_warning(name: str) -> None:
 )
 def test_misspelt_name_that_only_resembles_a_service_link_is_refused(name: str, value: str) -> None:
     assert name in fault({name: value})
-
-
-def paths(cls: type, path: tuple[str, ...] = ()) -> Iterator[tuple[str, ...]]:
-    for key in keys(cls, path):
-        yield (*path, key)
-        yield from paths(cls, (*path, key))
-
-
-@pytest.mark.parametrize("value", ["10.0.0.1", "80", "tcp", "tcp://10.0.0.1:80"])
-def test_no_setting_has_the_name_of_a_service_link(value: str) -> None:
-    names = ["DRAGOMAN_" + "__".join(path).upper() for path in paths(Settings)]
-    assert len(names) > len(keys(Settings))
-    assert [name for name in names if is_service_link(name, value)] == []

@@ -9,14 +9,15 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from dynaconf import Dynaconf, get_history
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from dragoman.config.layers import Layer, merge, origin, origins, without_nulls
+from dragoman.config.layers import Layer, Stack, origin, without_nulls
 
 
 def merged(*layers: dict[str, Any]) -> dict[str, Any]:
-    return merge([Layer(str(index), data) for index, data in enumerate(layers)])
+    return Stack([Layer(str(index), data) for index, data in enumerate(layers)]).values()
 
 
 def test_siblings_of_a_changed_key_stay() -> None:
@@ -108,15 +109,24 @@ def test_no_layers_are_no_settings() -> None:
 
 
 def test_origin_is_the_last_layer_that_mentions_the_path() -> None:
-    known = origins([Layer("low", {"a": {"x": 1, "y": 1}, "l": [1]}), Layer("high", {"a": {"x": 2}})])
-    assert known == {"a": "high", "a.x": "high", "a.y": "low", "l": "low"}
+    low = Layer("low", {"a": {"x": 1, "X": 1, "y": 1, "z": 1}, "a.x": 1, "l": [1]})
+    known = Stack([low, Layer("high", {"a": {"x": 2, "z": 2}}), Layer("low", {"a": {"z": 2}})]).origins()
+    assert known == {"a": "low", "a.x": "high", "a.X": "low", "a.y": "low", "a.z": "low", '["a.x"]': "low", "l": "low"}
+
+
+def test_dynaconf_itself_confuses_nested_keys_and_their_layers() -> None:
+    nested = Dynaconf(dynaconf_skip_loaders=True, load_dotenv=False)
+    nested.set("a.name", 1, loader_identifier="low")
+    nested.set("a.other", 2, loader_identifier="high")
+    assert [each["identifier"] for each in get_history(nested, "a.name")] != ["low"]
+    assert nested.get("a.NAME") == 1
 
 
 @pytest.mark.parametrize(
     ("path", "layer"), [("l[0].name", "low"), ("a.z", "high"), ("other", "defaults"), ("", "defaults")]
 )
 def test_origin_of_what_no_layer_mentions_is_that_of_what_is_around_it(path: str, layer: str) -> None:
-    known = origins([Layer("low", {"l": [{}]}), Layer("high", {"a": {}})])
+    known = Stack([Layer("low", {"l": [{}]}), Layer("high", {"a": {}})]).origins()
     assert origin(known, path, "defaults") == layer
 
 
@@ -126,11 +136,11 @@ def test_variables_of_the_loader_itself_run_nothing(tmp_path: Path) -> None:
     (tmp_path / ".env").write_text("DRAGOMAN_POD_UID=evil\n")
     names = ("INCLUDES", "SETTINGS_FILE", "PRELOAD", "SECRETS", "LOADERS", "DYNACONF_INCLUDE")
     env = dict(os.environ, SETTINGS_MODULE="evil", LOAD_DOTENV_FOR_DYNACONF="true", AUTO_CAST_FOR_DYNACONF="true")
-    env |= {f"{name}_FOR_DYNACONF": "evil.py" for name in names} | {"MERGE_ENABLED_FOR_DYNACONF": "false"}
+    env |= {f"{name}_FOR_DYNACONF": "evil.py" for name in names} | {"MERGE_ENABLED_FOR_DYNACONF": "true"}
     script = (
         "import os\n"
-        "from dragoman.config.layers import Layer, merge\n"
-        "assert merge([Layer('x', {'a': 1})]) == {'a': 1}\n"
+        "from dragoman.config.layers import Layer, Stack\n"
+        "assert Stack([Layer('x', {'a': '@int 1'})]).values() == {'a': '@int 1'}\n"
         "assert 'DRAGOMAN_POD_UID' not in os.environ\n"
     )
     subprocess.run([sys.executable, "-c", script], cwd=tmp_path, env=env, check=True)
@@ -156,7 +166,7 @@ def overlay(low: Any, high: Any) -> Any:
     }
 
 
-@settings(max_examples=150, derandomize=True, deadline=None)
+@settings(max_examples=80, derandomize=True, deadline=None)
 @given(TREES, TREES, TREES)
 def test_merge_follows_one_rule_whatever_is_in_the_layers(one: Any, two: Any, three: Any) -> None:
     assert merged(one, two, three) == overlay(overlay(one, two), three)

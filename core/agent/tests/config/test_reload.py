@@ -87,7 +87,7 @@ async def test_a_config_map_swap_and_a_new_drop_in_are_noticed(tmp_path):
     (tmp_path / "..error").rename(tmp_path / "..data")
     await asyncio.wait_for(watcher.changed(), 60)
     (tmp_path / "conf.d").mkdir()
-    (tmp_path / "conf.d" / "a.yml").write_text("logging: {format: json}")
+    (tmp_path / "conf.d" / "a.toml").write_text('logging.format = "json"')
     await asyncio.wait_for(watcher.changed(), 60)
     assert Source(main, environ={}).load().raw == {"logging": {"level": "error", "format": "json"}}
     with pytest.raises(TimeoutError):

@@ -62,13 +62,13 @@ class File:
         return parse(self.content, self.name)
 
 
-def files(given: Iterable[Path]) -> Iterator[File]:
+def files(given: Iterable[Path], suffixes: Collection[str] = SUFFIXES) -> Iterator[File]:
     """Yield files, the files below folders in name order, and standard input for ``-``. Raises ``Unreadable``."""
     for path in given:
         if path == STDIN or not path.is_dir():
             yield File(path, _content(path), in_folder=False)
             continue
-        for file in sorted(each for each in path.rglob("*") if each.suffix.lower() in SUFFIXES and each.is_file()):
+        for file in sorted(each for each in path.rglob("*") if each.suffix.lower() in suffixes and each.is_file()):
             yield File(file, _content(file), in_folder=True)
 
 

@@ -12,13 +12,13 @@ import contextlib
 import dataclasses
 import functools
 import json
+import re
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Any
 
 from dragoman.config.errors import LayeredFault
 from dragoman.config.layers import Layer, Path
 from dragoman.config.model import Settings
-from dragoman.config.service_links import is_service_link
 from dragoman.model.installed import MANAGER_PART, PLUGIN_PART
 from dragoman.model.standard_plugins import MANAGER_TYPES, PLUGIN_KEYS
 from dragoman_hookspecs import Fault, InvalidConfig, JsonObject, json_key
@@ -36,6 +36,15 @@ SECTIONS = {MANAGER_PART: tuple(MANAGER_TYPES), PLUGIN_PART: PLUGIN_KEYS}
 """The parts with plugins' sections, each with the keys of the standard plugins, which need not be installed."""
 SectionSchemas = Mapping[str, Mapping[str, Schema]]
 """For each of ``SECTIONS`` the schemas of the plugins that are installed, by settings key."""
+
+_ADDRESS = r"(?:[0-9]+(?:\.[0-9]+){3} | [0-9a-f]*:[0-9a-f:.]+)"
+_SERVICE_LINK = re.compile(
+    rf"""\w+ (?: _SERVICE_HOST = {_ADDRESS} | _SERVICE_PORT (?:_\w+)? = [0-9]+
+      | _PORT (?:_[0-9]+_(?:TCP|UDP|SCTP))? = (?:tcp|udp|sctp):// \[? {_ADDRESS} \]? :[0-9]+
+      | _PORT_[0-9]+_(?:TCP|UDP|SCTP) (?: _PROTO = (?:tcp|udp|sctp) | _PORT = [0-9]+ | _ADDR = {_ADDRESS} ) )""",
+    re.VERBOSE,
+)
+"""What Kubernetes sets for a Service named ``dragoman…``. By its value, ``DRAGOMAN_HEALTH_PORT=80`` is a typo."""
 
 
 class Environment:
@@ -64,7 +73,7 @@ class Environment:
             self.layers.append(Layer(_layer(name), _nested(path, value)))
 
     def _refuse(self, name: str, value: str, error: InvalidConfig) -> None:
-        if is_service_link(name, value):
+        if _SERVICE_LINK.fullmatch(f"{name}={value}"):
             self.warnings.append(f"{_layer(name)} is ignored: Kubernetes sets it for a Service; see enableServiceLinks")
         else:
             self.faults += [LayeredFault(fault.path, fault.message, _layer(name)) for fault in error.faults]

@@ -1,50 +1,55 @@
-"""The settings files: the main one, and ``conf.d`` beside it."""
+"""The settings files, in YAML, TOML or JSON: the main one, and ``conf.d`` beside it."""
 
 from __future__ import annotations
 
 import contextlib
+import os
 import re
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
-from dragoman.config.errors import SettingsError
+from dragoman.config.errors import LayeredFault, SettingsError
 from dragoman.config.kinds import NODE_CONFIG
+from dragoman.config.model import Settings
+from dragoman.model.spelling import near_miss
 from dragoman_hookspecs import JsonObject
-from dragoman_kit.documents import DocumentError, parse
+from dragoman_kit import schema
+from dragoman_kit.documents import DocumentError, parse_settings
 
 DEFAULT_FILE = Path("/etc/dragoman/settings.yaml")
+SUFFIXES = (".yaml", ".yml", ".toml", ".json")
 
-
-def documents(path: Path, *, required: bool = True) -> list[Any]:
-    """Read the non-empty documents of a YAML file. A missing file has none, unless it is ``required``.
-
-    Raises ``SettingsError`` that names file and line.
-    """
-    try:
-        return [document for document in parse(path.read_bytes(), json_scalars=True) if document is not None]
-    except OSError as error:
-        if isinstance(error, FileNotFoundError) and not required:
-            return []
-        raise SettingsError.of_layer(str(path), f"cannot be read: {error.strerror}") from None
-    except DocumentError as error:
-        raise SettingsError.of_layer(str(path), str(error)) from None
+_MAX_BYTES = 2 << 20
+_TOO_LARGE = f"is larger than the limit of {_MAX_BYTES >> 20} MiB"
+_TYPES = {str: "text", int: "a number", float: "a number", bool: "true or false", list: "a list"}
 
 
 def settings(path: Path, *, required: bool = True) -> JsonObject:
-    """Read a settings file: the ``spec`` of a NodeConfig, or the whole object. An empty file sets nothing.
+    """Read a settings file: the ``spec`` of a NodeConfig, or the whole object.
 
-    Raises ``SettingsError`` that names file and line.
+    An empty file sets nothing, nor does a missing one that is not ``required``. Raises ``SettingsError``.
     """
-    found = documents(path, required=required)
-    check_single(found, str(path))
-    return spec(found[0], str(path)) if found else {}
+    try:
+        content = _content(path)
+    except OSError as error:
+        if isinstance(error, FileNotFoundError) and not required:
+            return {}
+        raise SettingsError.of_layer(str(path), f"cannot be read: {error.strerror}") from None
+    return spec(parse(content, str(path)), str(path))
 
 
-def check_single(found: Sequence[Any], layer: str) -> None:
-    """Raise ``SettingsError`` where a settings file holds several documents."""
+def parse(content: bytes, name: str) -> Any:
+    """Return the only document of the settings file with this name. Raises ``SettingsError`` with file and line."""
+    if len(content) > _MAX_BYTES:
+        raise SettingsError.of_layer(name, _TOO_LARGE)
+    try:
+        found = parse_settings(content, toml=name.endswith(".toml"))
+    except DocumentError as error:
+        raise SettingsError.of_layer(name, str(error)) from None
     if len(found) > 1:
-        raise SettingsError.of_layer(layer, f"must hold one document, holds {len(found)}")
+        raise SettingsError.of_layer(name, f"must hold one document, holds {len(found)}")
+    return found[0] if found else {}
 
 
 def spec(document: Any, layer: str) -> JsonObject:
@@ -56,35 +61,106 @@ def spec(document: Any, layer: str) -> JsonObject:
         document = {} if document is None else document
     if not isinstance(document, Mapping):
         raise SettingsError.of_layer(layer, f"must hold an object with settings, holds {_TYPES[type(document)]}")
-    return dict(document)
+    # Editors find the JSON schema of a file under this key.
+    found = {key: value for key, value in document.items() if key != "$schema"}
+    if _expands_too_much(found):
+        raise SettingsError.of_layer(layer, f"{_TOO_LARGE} once its aliases and the paths of its keys are written out")
+    if faults := schema.json_errors(found):
+        raise SettingsError(LayeredFault(fault.path, fault.message, layer) for fault in faults)
+    return found
+
+
+def main_file(default: Path) -> tuple[Path, list[str]]:
+    """Return the default file, or else one with another suffix, and warnings about those that are not read."""
+    found = [path for path in _alternatives(default) if os.path.lexists(path)] or [default]
+    return found[0], [f"{path} is not read: {found[0].name} is the main file" for path in found[1:]]
 
 
 def drop_ins(main: Path) -> tuple[list[Path], list[str]]:
-    """List ``conf.d/*.yaml`` and ``*.yml`` beside the main file in name order, and warnings about other files.
+    """List the settings files in ``conf.d`` in name order, and warnings about others. Raises ``SettingsError``."""
+    reasons = {path: _why_ignored(path) for path in _conf_d(main)}
+    warnings = [f"{path} is not read: {reason}" for path, reason in reasons.items() if reason]
+    return [path for path, reason in reasons.items() if not reason], warnings
 
-    Hidden files are skipped: a mounted ConfigMap keeps its data in ``..data``. Raises ``SettingsError``.
-    """
-    folder = main.parent / "conf.d"
-    try:
-        visible = sorted(path for path in folder.iterdir() if not path.name.startswith("."))
-    except (FileNotFoundError, NotADirectoryError):
-        visible = []
-    except OSError as error:
-        raise SettingsError.of_layer(str(folder), f"cannot be read: {error.strerror}") from None
-    read = [path for path in visible if path.suffix in {".yaml", ".yml"}]
-    return read, [f"{path} is not read: its name does not end in .yaml or .yml" for path in visible if path not in read]
+
+def is_drop_in(path: Path) -> bool:
+    """Return whether an agent would read the file as a drop-in."""
+    return path.absolute().parent.name == "conf.d" and not _why_ignored(path)
+
+
+def is_main(path: Path) -> bool:
+    """Return whether the file is named like a main file, and is not another program's, as ``.vscode/settings.json``."""
+    if path.name == DEFAULT_FILE.name:
+        return True
+    is_named = path.stem == DEFAULT_FILE.stem and path.suffix in SUFFIXES
+    return is_named and not path.absolute().parent.name.startswith(".") and not _is_foreign(path)
+
+
+def candidates(main: Path) -> Sequence[Path]:
+    """List the files that may hold settings, lowest layer first, without reading them. Some need not exist."""
+    paths = _alternatives(main)[::-1]
+    with contextlib.suppress(SettingsError):
+        paths += (path for path in _conf_d(main) if path.suffix in SUFFIXES)
+    return paths
 
 
 def find_paths(main: Path, key: str) -> list[str]:
-    """Search the text of the files, which need not be valid YAML, for the values of a key of ``paths``, last first."""
-    pattern = re.compile(rf"""^[^#\n]*?{key}["']?:\s*["']?(/[^\n"',}}#\0]*)""", re.MULTILINE)
-    paths, found = [main], list[str]()
-    with contextlib.suppress(SettingsError):
-        paths += drop_ins(main)[0]
-    for path in paths:
+    """Search the text of the files, which need not be valid, for the values of a key of ``paths``, last first."""
+    pattern = re.compile(rf"""^[^#\n]*?{key}["']?\s*[:=]\s*["']?(/[^\n"',}}#\0]*)""", re.MULTILINE)
+    found: list[str] = []
+    for path in candidates(main):
         with contextlib.suppress(OSError):
-            found += pattern.findall(path.read_text("utf-8", errors="replace"))
+            found += pattern.findall(_content(path).decode(errors="replace"))
     return [each.rstrip() for each in reversed(found)]
 
 
-_TYPES = {str: "text", int: "a number", float: "a number", bool: "true or false", list: "a list"}
+def _alternatives(main: Path) -> list[Path]:
+    return list(map(main.with_suffix, SUFFIXES)) if main.name == DEFAULT_FILE.name else [main]
+
+
+def _conf_d(main: Path) -> list[Path]:
+    folder = main.parent / "conf.d"
+    try:
+        # A mounted ConfigMap keeps its data in the hidden folder ..data.
+        return sorted(path for path in folder.iterdir() if not path.name.startswith("."))
+    except (FileNotFoundError, NotADirectoryError):
+        return []
+    except OSError as error:
+        raise SettingsError.of_layer(str(folder), f"cannot be read: {error.strerror}") from None
+
+
+def _content(path: Path) -> bytes:
+    with path.open("rb") as file:
+        return file.read(_MAX_BYTES + 1)
+
+
+def _why_ignored(drop_in: Path) -> str | None:
+    if drop_in.suffix not in SUFFIXES:
+        return f"its name does not end in {', '.join(SUFFIXES[:-1])} or {SUFFIXES[-1]}"
+    # Earlier releases ignored these formats, so another program's file may be there. It must not stop an upgrade.
+    return "none of its keys is a setting" if drop_in.suffix in {".toml", ".json"} and _is_foreign(drop_in) else None
+
+
+def _is_foreign(path: Path) -> bool:
+    try:
+        document = parse(_content(path), path.name)
+    except (OSError, SettingsError):
+        return False  # ignoring a damaged file of ours would withdraw its devices
+    if not isinstance(document, Mapping):
+        return True
+    known = schema.keys(Settings)
+    is_ours = document.get("kind") == NODE_CONFIG or any(key in known or near_miss(key, known) for key in document)
+    return bool(document) and not is_ours
+
+
+def _expands_too_much(data: JsonObject) -> bool:
+    """Merging keeps a copy of each value under its whole path, which for a small file can exhaust memory."""
+    size, pending = 0, list[tuple[int, Any]]([(0, data)])
+    while pending and size <= _MAX_BYTES:
+        path_size, value = pending.pop()
+        size += path_size + (len(value) if isinstance(value, str) else 1)
+        if isinstance(value, dict):
+            pending += ((path_size + len(key) + 1, item) for key, item in value.items())
+        elif isinstance(value, list):
+            pending += ((1, item) for item in value)
+    return size > _MAX_BYTES

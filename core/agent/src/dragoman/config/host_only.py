@@ -24,6 +24,8 @@ def host_only_keys(hint: Any) -> set[str]:
 
 def host_only_paths(hint: Any, data: object, base: tuple[Segment, ...] = ()) -> Iterator[tuple[Segment, ...]]:
     """Yield the path of each host-only field that ``data`` sets, or resets by making an enclosing object null."""
+    if hint is Any:
+        return
     if data is None:
         yield from _reset_paths(hint, base, ())
         return

@@ -1,21 +1,20 @@
 """Merges layers of settings: later wins key by key, lists are replaced, null resets a key to its default.
 
-dynaconf only merges. Its loaders are unused: they evaluate tokens (``@format``, ``@read_file``), run Python files,
-change the case of keys and parse text as TOML. Keys and values are wrapped so that it finds no string to interpret.
+A ``Dynaconf`` object holds the values and their history. Each path is one flat key there, because dynaconf's nested
+keys ignore case and split at dots, and their history does not name the layer that set them.
 """
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
-from functools import reduce
 from typing import Any
 
-from dragoman_hookspecs import JsonObject
-from dragoman_kit import packages
-from dragoman_kit.schema import dotted
+from dynaconf import Dynaconf, get_history
 
-packages.spare("dynaconf")  # its loaders and their bundled parsers take 4 MB
+from dragoman_hookspecs import JsonObject
+from dragoman_kit.schema import dotted
 
 Path = tuple[str, ...]
 """Keys from the top to a value."""
@@ -29,26 +28,59 @@ class Layer:
     data: Mapping[str, Any]
 
 
-@dataclass(frozen=True, slots=True)
-class _Opaque:
-    """A value that is replaced as a whole."""
+class Stack:
+    """Layers on top of each other.
 
-    value: Any
+    ``warnings`` has one for each null that drops an object or list. In YAML, a key whose body is commented out is null.
+    """
 
+    def __init__(self, layers: Sequence[Layer]) -> None:
+        # The loaders would run Python files that the environment names, and auto_cast tokens such as @read_file.
+        self._settings = Dynaconf(dynaconf_skip_loaders=True, load_dotenv=False, auto_cast=False, dynaboxify=False)
+        self._paths: dict[str, Path] = {}
+        self._names: dict[str, str] = {}
+        self.warnings: list[str] = []
+        for layer in layers:
+            self._add(layer)
 
-@dataclass(frozen=True, slots=True)
-class _Key:
-    """A key that is compared exactly. dynaconf ignores the case of strings and reserves some of them."""
+    def values(self) -> JsonObject:
+        """Return the merged values. Nulls are kept, for ``without_nulls``."""
+        nested: dict[Path, Any] = {(): {}}
+        for path, value in self._items():
+            nested[path] = nested[path[:-1]][path[-1]] = value
+        return dict(nested[()])
 
-    name: str
+    def origins(self) -> dict[str, str]:
+        """Return the last layer that mentions each path. A list has one origin, that of the whole."""
+        history = get_history(self._settings, filter_callable=lambda source: source.identifier in self._names)
+        return {dotted(self._paths[key]): self._names[each["identifier"]] for each in history for key in each["value"]}
 
+    def _add(self, layer: Layer) -> None:
+        # The history would join layers that have the same name.
+        identifier = f"{len(self._names)} {layer.name}"
+        self._names[identifier] = layer.name
+        for path, value in walk(layer.data):
+            key, is_object = _flat_key(path), isinstance(value, Mapping)
+            self._paths[key] = path
+            lower = self._settings.get(key)
+            if isinstance(lower, dict | list) and not is_object:
+                dropped = [each for each, _ in self._items() if each[: len(path)] == path]
+                if value is None and (shown := [path] if lower else [each for each in dropped if each[:-1] == path]):
+                    self._warn(layer, path, shown)
+                # A list too: dynaconf would append to it if the new one has the item "dynaconf_merge".
+                for each in dropped:
+                    self._settings.unset(_flat_key(each))
+            self._settings.set(key, {} if is_object else value, loader_identifier=identifier)
 
-def merge(layers: Sequence[Layer]) -> JsonObject:
-    """Merge the layers. Nulls are kept, for ``without_nulls``."""
-    from dynaconf.utils import object_merge  # noqa: PLC0415 - after packages.spare
+    def _items(self) -> list[tuple[Path, Any]]:
+        """Return all paths, parents first, with their values. That of an object is empty."""
+        return [(self._paths[key], value) for key, value in self._settings.as_dict().items() if key in self._paths]
 
-    merged: JsonObject = _unwrap(reduce(object_merge, (_wrap(layer.data) for layer in layers), {}))
-    return merged
+    def _warn(self, layer: Layer, null: Path, dropped: Sequence[Path]) -> None:
+        origins = self.origins()
+        names = ", ".join(f"{each} of {origins[each]}" for each in map(dotted, dropped))
+        warning = f"{layer.name}: {dotted(null)} is empty (null), which resets {names}; remove the key to keep that"
+        self.warnings.append(warning)
 
 
 def without_nulls(data: Mapping[str, Any], known: Callable[[Path], object], base: Path = ()) -> JsonObject:
@@ -58,27 +90,6 @@ def without_nulls(data: Mapping[str, Any], known: Callable[[Path], object], base
         for key, value in data.items()
         if value is not None or not known((*base, key))
     }
-
-
-def resets(layers: Sequence[Layer]) -> Iterator[str]:
-    """Yield a warning for each null that drops an object or list of the layers below it.
-
-    In YAML, a key whose body is commented out is such a null.
-    """
-    for index, layer in enumerate(layers):
-        nulls = [path for path, value in walk(layer.data) if value is None]
-        lower = dict(walk(merge(layers[:index]))) if nulls else {}
-        for path in nulls:
-            if lower.get(path) and isinstance(lower[path], Mapping | list):
-                dropped = [(*path, key) for key in lower[path]] if isinstance(lower[path], Mapping) else [path]
-                known = origins(layers[:index])
-                names = ", ".join(f"{dotted(each)} of {known[dotted(each)]}" for each in dropped)
-                yield f"{layer.name}: {dotted(path)} is empty (null), which resets {names}; remove the key to keep that"
-
-
-def origins(layers: Sequence[Layer]) -> dict[str, str]:
-    """Return for each path the name of the last layer that mentions it. A list has one origin, that of the whole."""
-    return {dotted(path): layer.name for layer in layers for path, _ in walk(layer.data)}
 
 
 def origin(known: Mapping[str, str], path: str, default: str) -> str:
@@ -99,9 +110,6 @@ def walk(data: Mapping[str, Any], base: Path = ()) -> Iterator[tuple[Path, Any]]
             yield from walk(value, path)
 
 
-def _wrap(value: Any) -> Any:
-    return {_Key(key): _wrap(item) for key, item in value.items()} if isinstance(value, Mapping) else _Opaque(value)
-
-
-def _unwrap(value: Any) -> Any:
-    return {key.name: _unwrap(value[key]) for key in value} if isinstance(value, Mapping) else value.value
+def _flat_key(path: Path) -> str:
+    """Return ``/DRIVER%78;AME`` for ``driverName``: dynaconf's keys are in upper case, so capitals are escaped too."""
+    return "".join("/" + re.sub("[^a-z0-9]", lambda found: f"%{ord(found[0])};", key) for key in path).upper()

@@ -12,7 +12,7 @@ from dragoman.config import files
 from dragoman.config.environment import Environment, SectionSchemas
 from dragoman.config.errors import LayeredFault, SettingsError
 from dragoman.config.kinds import NODE_CONFIG
-from dragoman.config.layers import Layer, merge, origin, origins, resets, walk, without_nulls
+from dragoman.config.layers import Layer, Stack, origin, walk, without_nulls
 from dragoman.config.model import Paths, Settings
 from dragoman_hookspecs import InvalidConfig, JsonObject, json_key
 from dragoman_kit import schema
@@ -70,7 +70,8 @@ class Files:
 class Source:
     """Where a process finds its settings. Every method raises ``SettingsError`` with all errors that it found.
 
-    ``main``: the main file, with ``conf.d`` beside it; it may be absent unless ``required``.
+    ``main``: the main file, with ``conf.d`` beside it; unless it is ``required``, it may be absent, and
+    a ``settings.yaml`` may have another suffix.
     ``sections``: returns the plugins' settings classes; called only if the environment sets a plugin's key.
     """
 
@@ -89,31 +90,33 @@ class Source:
 
     def with_environment_errors(self, error: SettingsError) -> SettingsError:
         """Add the errors of the environment to those of files that cannot be read."""
-        return SettingsError([*error.faults, *self._environment([]).faults])
+        return SettingsError([*error.faults, *self._environment({}).faults])
 
     def read_files(self) -> Files:
         """Read the files without checking their keys."""
-        drop_ins, warnings = files.drop_ins(self.main)
+        main, unread = (self.main, []) if self.required else files.main_file(self.main)
+        drop_ins, warnings = files.drop_ins(main)
         layers: list[Layer] = []
         faults: list[LayeredFault] = []
-        for path in (self.main, *drop_ins):
+        for path in (main, *drop_ins):
             try:
-                layers.append(Layer(str(path), files.settings(path, required=self.required or path != self.main)))
+                layers.append(Layer(str(path), files.settings(path, required=self.required or path != main)))
             except SettingsError as error:
                 faults += error.faults
         if faults:
             raise SettingsError(faults)
-        return Files(tuple(layers), tuple(warnings))
+        return Files(tuple(layers), (*unread, *warnings))
 
     def stack(self, found: Files, node_config: Mapping[str, Any] | None = None) -> Files:
         """Return all layers in order: the files, the NodeConfig (or its spec) and the environment."""
         layers = list(found.layers)
         if node_config is not None:
             layers.append(Layer(layer_name(node_config), files.spec(node_config, layer_name(node_config))))
-        environment = self._environment(layers)
+        below = Stack(layers)
+        environment = self._environment(below.values())
         if environment.faults:
             raise SettingsError(environment.faults)
-        return Files((*layers, *environment.layers), (*found.warnings, *resets(layers), *environment.warnings))
+        return Files((*layers, *environment.layers), (*found.warnings, *below.warnings, *environment.warnings))
 
     def combine(self, found: Files, node_config: Mapping[str, Any] | None = None) -> Loaded:
         """Merge all layers and check the agent's own keys."""
@@ -130,21 +133,21 @@ class Source:
             named = (self.environ.get("DRAGOMAN_PATHS__RUN_DIR"), *files.find_paths(self.main, "runDir"))
             return Path(next(filter(None, named), Paths().run_dir))
 
-    def _environment(self, below: list[Layer]) -> Environment:
-        environment = Environment(self.sections, merge(below))
+    def _environment(self, below: JsonObject) -> Environment:
+        environment = Environment(self.sections, below)
         environment.read(self.environ)
         return environment
 
 
 def merged(layers: Sequence[Layer]) -> JsonObject:
     """Merge layers without checking them."""
-    return without_nulls(merge(layers), lambda path: types_at(Settings, path))
+    return _without_resets(Stack(layers))
 
 
 def check(layers: Sequence[Layer], warnings: tuple[str, ...] = ()) -> Loaded:
     """Merge layers and validate the result. Raises ``SettingsError`` with the path and layer of every error."""
-    known = origins(layers)
-    raw = merged(layers)
+    stack = Stack(layers)
+    known, raw = stack.origins(), _without_resets(stack)
     try:
         settings = schema.decode(Settings, raw)
     except InvalidConfig as error:
@@ -165,6 +168,10 @@ def layer_name(node_config: Mapping[str, Any]) -> str:
     metadata = node_config.get("metadata")
     name = metadata.get("name") if isinstance(metadata, Mapping) else None
     return f"{NODE_CONFIG} {name}" if name else NODE_CONFIG
+
+
+def _without_resets(stack: Stack) -> JsonObject:
+    return without_nulls(stack.values(), lambda path: types_at(Settings, path))
 
 
 def _complete(instance: Any) -> JsonObject:

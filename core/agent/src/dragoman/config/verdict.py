@@ -9,7 +9,7 @@ from typing import Any
 from dragoman.config import spelling
 from dragoman.config.errors import LayeredFault, SettingsError
 from dragoman.config.host_only import host_only_paths
-from dragoman.config.layers import Layer, origin, origins
+from dragoman.config.layers import Layer, Stack, origin
 from dragoman.config.loading import DEFAULTS, Files, Loaded, Source, check, layer_name, merged
 from dragoman.config.model import Settings
 from dragoman.model.installed import MANAGER_PART, PLUGIN_PART, Installed, is_unconfigured, section_part
@@ -58,7 +58,7 @@ def judge(
         stack = source.stack(files, node_config)
         verdict.raw, verdict.warnings = merged(stack.layers), stack.warnings
         found = [*misspellings(verdict.raw, installed, in_force), *_section_errors(verdict.raw, installed, in_force)]
-        faults += _layered(found, origins(stack.layers))
+        faults += _layered(found, Stack(stack.layers).origins())
         verdict.loaded = check(stack.layers, stack.warnings)
     except SettingsError as error:
         faults += error.faults

@@ -10,8 +10,7 @@ import contextlib
 from pathlib import Path
 
 from dragoman.aio.clock import Clock
-from dragoman.config.errors import SettingsError
-from dragoman.config.files import drop_ins
+from dragoman.config.files import candidates
 
 INTERVAL = 2.0
 SETTLE = 0.25
@@ -36,9 +35,7 @@ class FileWatcher:
             current = self._fingerprint()
 
     def _fingerprint(self) -> dict[Path, tuple[int, ...]]:
-        found: dict[Path, tuple[int, ...]] = {self._main: ()}
-        with contextlib.suppress(SettingsError):
-            found |= dict.fromkeys(drop_ins(self._main)[0], ())
+        found: dict[Path, tuple[int, ...]] = dict.fromkeys(candidates(self._main), ())
         for path in found:
             with contextlib.suppress(OSError):
                 stat = path.stat()

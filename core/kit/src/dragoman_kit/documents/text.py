@@ -67,6 +67,14 @@ def _json_or_yaml(text: str, schema: scalars.Schema) -> list[Any]:
             return list(_yaml(text, schema, None))
         except DocumentError:
             raise error from None
+    except DocumentError as error:
+        try:
+            list(_yaml(text, schema, None))
+        except DocumentError as with_line:
+            # Only YAML's parser knows the line of a duplicate key.
+            if str(error) in str(with_line):
+                raise with_line from None
+        raise
 
 
 class _Dumper(getattr(yaml, "CSafeDumper", yaml.SafeDumper)):  # type: ignore[misc]  # libyaml is optional

@@ -12,19 +12,18 @@ from dragoman.builtin.check.documents import is_cluster_object
 from dragoman.builtin.check.objects import Objects
 from dragoman.builtin.check.parameters import Plugins
 from dragoman.builtin.check.results import Results, title
-from dragoman.builtin.check.settings import SettingsInputs, is_drop_in
-from dragoman.config import DEFAULT_FILE, Settings, SettingsError
-from dragoman.config.files import check_single
+from dragoman.builtin.check.settings import SettingsInputs
+from dragoman.config import Settings, SettingsError, files
 from dragoman.config.kinds import API_VERSION, CLUSTER_CONFIG, NODE_CONFIG
 from dragoman.model.installed import Installed
 from dragoman_allocator.validation.manifests import DRA_KINDS, POD_TEMPLATES
 from dragoman_allocator.validation.unknown_fields import closest
 from dragoman_hookspecs import Fault, JsonObject
-from dragoman_kit import documents, manifests
+from dragoman_kit import manifests
 
 _CONFIG_KINDS: Final = (NODE_CONFIG, CLUSTER_CONFIG)
 _KINDS: Final = frozenset({*DRA_KINDS, *POD_TEMPLATES, "Pod", *_CONFIG_KINDS})
-_SETTINGS_KEY: Final = re.compile(rb"^(?:deviceManagerConfigs|pluginConfigs):", re.MULTILINE)
+_SETTINGS_KEY: Final = re.compile(rb"^\[{0,2}(?:deviceManagerConfigs|pluginConfigs)[:.\]]", re.MULTILINE)
 
 
 def check_paths(paths: Iterable[Path], installed: Installed, driver: str | None) -> Results:
@@ -33,7 +32,7 @@ def check_paths(paths: Iterable[Path], installed: Installed, driver: str | None)
     Raises ``Unreadable`` if a file cannot be opened.
     """
     checker = _Checker(installed)
-    for file in manifests.files(paths):
+    for file in manifests.files(paths, {*manifests.SUFFIXES, *files.SUFFIXES}):
         checker.read(file)
     found = checker.settings.check()
     drivers = sorted({driver} if driver else found.drivers or {Settings().driver_name})
@@ -51,28 +50,34 @@ class _Checker:
     def read(self, file: manifests.File) -> None:
         # In a folder, settings cannot be told from unrelated YAML by their lack of a kind.
         filtered = file.in_folder and not _is_settings_path(file.path) and not _SETTINGS_KEY.search(file.content)
+        if file.path.suffix.lower() == ".toml":
+            if not filtered:
+                self._settings_file(file)
+            return
         try:
             found = list(file.objects(_KINDS if filtered else None))
             if not filtered and _holds_settings(found) and (found or b"items" not in file.content):
                 self._settings_file(file)
             else:
                 self._manifests(file.name, [each.body for each in found])
-        except (manifests.Unreadable, documents.DocumentError) as error:
+        except manifests.Unreadable as error:
+            if _is_settings_path(file.path):
+                self._settings_file(file)  # for the error that an agent would report
+                return
             text = str(error.__cause__ or error).removeprefix(f"{file.name}, ")
             self.results.add(file.name, [Fault("", text)])
 
     def _settings_file(self, file: manifests.File) -> None:
         """Read the file again as the agent does, for which ``0x8086`` and ``on`` are strings."""
-        found = [each for each in documents.parse(file.content, json_scalars=True) if each is not None] or [{}]
         try:
-            check_single(found, file.name)
+            document = files.parse(file.content, file.name)
         except SettingsError as error:
             self.results.faults += error.faults
             return
-        if is_cluster_object(found[0]) and not _is_settings_path(file.path):
-            self.settings.add_object(file.name, found[0])
+        if is_cluster_object(document) and not _is_settings_path(file.path):
+            self.settings.add_object(file.name, document)
         else:
-            self.settings.add_file(file, found[0])
+            self.settings.add_file(file, document)
 
     def _manifests(self, name: str, bodies: Iterable[JsonObject]) -> None:
         skipped: Counter[str] = Counter()
@@ -92,7 +97,7 @@ class _Checker:
 
 
 def _is_settings_path(path: Path) -> bool:
-    return path.name == DEFAULT_FILE.name or is_drop_in(path)
+    return files.is_main(path) or files.is_drop_in(path)
 
 
 def _may_be_ours(body: JsonObject) -> bool:

@@ -68,22 +68,22 @@ class SettingsInputs:
             self._found.pools += loaded.raw.get("pools", ())
 
     def _stacks(self) -> list[list[Path]]:
-        """Group the files by node. Named ones are merged in order, but a node has only one ``settings.yaml``."""
+        """Group the files by node. Named ones are merged in order, but a node has only one main file."""
         named: list[list[Path]] = []
         found: list[list[Path]] = []
         for file, _ in self._given.values():
-            if is_drop_in(file.path):
+            if files.is_drop_in(file.path):
                 continue
             if file.in_folder:
-                beside_main = file.path.name != DEFAULT_FILE.name and file.path.with_name(DEFAULT_FILE.name).exists()
+                beside_main = (main := _main_in(file.path.parent)) != file.path and main.exists()
                 found.append([file.path] if beside_main else self._with_drop_ins(file.path))
-            elif named and not (file.path.name == DEFAULT_FILE.name and any(map(_is_main, named[-1]))):
+            elif named and not (files.is_main(file.path) and any(map(files.is_main, named[-1]))):
                 named[-1] += [each for each in self._with_drop_ins(file.path) if not _contains(named[-1], each)]
             else:
                 named.append(self._with_drop_ins(file.path))
         for file, _ in self._given.values():
             if not any(_contains(stack, file.path) for stack in (*named, *found)):
-                main = file.path.absolute().parent.with_name(DEFAULT_FILE.name)
+                main = _main_in(file.path.absolute().parent.parent)
                 if named and not file.in_folder and not main.exists():
                     named[-1].append(file.path)
                 else:
@@ -117,17 +117,12 @@ class SettingsInputs:
                 self._results.faults += error.faults
 
 
-def is_drop_in(path: Path) -> bool:
-    """Return whether an agent would read the file as a drop-in."""
-    return path.absolute().parent.name == "conf.d" and path.suffix in {".yaml", ".yml"}
-
-
 def _place(name: str, document: Any) -> str:
     return f"{name}: {title(document)}" if isinstance(document, dict) and "apiVersion" in document else name
 
 
-def _is_main(path: Path) -> bool:
-    return path.name == DEFAULT_FILE.name
+def _main_in(folder: Path) -> Path:
+    return files.main_file(folder / DEFAULT_FILE.name)[0]
 
 
 def _contains(stack: list[Path], path: Path) -> bool:

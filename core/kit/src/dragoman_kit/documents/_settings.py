@@ -1,0 +1,64 @@
+"""Reads settings files, which people type and paste: YAML, JSON or TOML."""
+
+from __future__ import annotations
+
+import re
+import tomllib
+import unicodedata
+from typing import Any, Final
+
+from dragoman_kit.documents.errors import DocumentError
+from dragoman_kit.documents.text import decode, parse
+from dragoman_kit.documents.yaml_events import MAX_DEPTH
+
+_SPACE: Final = r"[\xa0\u2000-\u200a\u202f\u205f\u3000]"
+_INVISIBLE: Final = r"[\xad\u200b\u200e\u200f\u2060]|(?<=[^\n])\ufeff"
+_STRING: Final = r""" "(?:[^"\\\n]|\\.)*+" | '[^'\n]*+' """
+# Between two words such a space is text. Elsewhere YAML would silently make it part of a key or value.
+_MISPLACED: Final = re.compile(
+    rf"{_STRING} | \#.* | (?P<character> {_INVISIBLE} | (?<!\w){_SPACE} | {_SPACE}(?!\w) )", re.VERBOSE
+)
+_DEEP_KEY: Final = re.compile(
+    rf"^[ \t[]*+ (?: (?:[\w-]++ | {_STRING}) [ \t]*+ \. [ \t]*+ ){{{MAX_DEPTH}}}", re.VERBOSE | re.MULTILINE
+)
+"""tomllib needs memory for the square of the number of parts in a dotted key."""
+_TOML_ERROR: Final = re.compile(r"(?P<problem>.*) \(at line (?P<line>\d+), (?P<column>column \d+)\)", re.DOTALL)
+
+
+def parse_settings(data: bytes, *, toml: bool = False) -> list[Any]:
+    """Return the non-empty documents of a YAML or JSON file, read with ``json_scalars``, or that of a TOML file.
+
+    Unlike ``parse``, it refuses no-break spaces and invisible characters outside quotes and comments. TOML's dates and
+    ``inf`` are returned although JSON lacks them. Raises ``DocumentError``.
+    """
+    text = decode(data)
+    if not text.isascii():
+        _refuse_misplaced_characters(text)
+    return [_toml(text)] if toml else [each for each in parse(text, json_scalars=True) if each is not None]
+
+
+def _refuse_misplaced_characters(text: str) -> None:
+    for found in _MISPLACED.finditer(text):
+        if character := found["character"]:
+            column = found.start() - text.rfind("\n", 0, found.start())
+            name = f"{unicodedata.name(character).lower()} (U+{ord(character):04X})"
+            advice = "replace it with an ordinary space" if character.isspace() else "delete it"
+            raise DocumentError(f"{name} in column {column}; {advice}", _line(text, found.start()))
+
+
+def _toml(text: str) -> dict[str, Any]:
+    if deep := _DEEP_KEY.search(text):
+        raise DocumentError("it is nested too deeply", _line(text, deep.start()))
+    try:
+        return tomllib.loads(text)
+    except RecursionError:
+        raise DocumentError("it is nested too deeply") from None
+    except ValueError as error:
+        if found := _TOML_ERROR.fullmatch(str(error)):
+            raise DocumentError(f"invalid TOML: {found['problem']} ({found['column']})", int(found["line"])) from None
+        last = _line(text, len(text.rstrip())) if isinstance(error, tomllib.TOMLDecodeError) else None
+        raise DocumentError(f"invalid TOML: {error}", last) from None
+
+
+def _line(text: str, position: int) -> int:
+    return text.count("\n", 0, position) + 1
