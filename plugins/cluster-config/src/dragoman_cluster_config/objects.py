@@ -6,7 +6,9 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Final
 
-from dragoman_hookspecs import Fault, JsonObject
+from dragoman_hookspecs import Fault, InvalidConfig, JsonObject
+from dragoman_kit import schema
+from dragoman_kit.labels import LabelSelector
 
 API_VERSION: Final = "dragoman.dev/v1alpha1"
 NODES: Final = "/api/v1/nodes"
@@ -27,6 +29,14 @@ class ClusterConfig:
     raw: JsonObject
     faults: Sequence[Fault] = ()
     matched: set[str] = field(default_factory=set)
+    _selector: LabelSelector = field(default_factory=LabelSelector, init=False)
+
+    def __post_init__(self) -> None:
+        if not self.faults and (selector := self.raw["spec"].get("nodeSelector")):
+            try:
+                self._selector = schema.decode(LabelSelector, selector, "spec.nodeSelector")
+            except InvalidConfig as error:
+                self.faults = error.faults
 
     @property
     def name(self) -> str:
@@ -46,18 +56,7 @@ class ClusterConfig:
 
     def selects(self, labels: Mapping[str, str]) -> bool:
         """Evaluate the label selector; a config with errors selects nothing."""
-        if self.faults:
-            return False
-        selector = self.raw["spec"].get("nodeSelector") or {}
-        return (selector.get("matchLabels") or {}).items() <= labels.items() and all(
-            _holds(each, labels) for each in selector.get("matchExpressions") or ()
-        )
-
-
-def _holds(requirement: JsonObject, labels: Mapping[str, str]) -> bool:
-    key, operator = requirement["key"], requirement["operator"]
-    found = labels.get(key) in requirement["values"] if operator in {"In", "NotIn"} else key in labels
-    return found == (operator in {"In", "Exists"})
+        return not self.faults and self._selector.matches(labels)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
