@@ -65,9 +65,65 @@ def test_next_step(claim, device, action):
     assert (step and step.action) == action
 
 
+def due_despite_failures(claim):
+    """The actions that a pass tries if every step fails."""
+    failed = set()
+    while step := next_step(claim, failed):
+        failed.add(step)
+    return {step.action for step in failed}
+
+
+TROUBLED = {"suspect": True, "drifted": True}
+WAITING = HALF_MOVED | {"pending": True}
+NEVER = {
+    "prepare that nobody asked for": ({"allocated": frozenset({A})}, None, {"prepare"}),
+    "new consumers of a claim being freed": (ASKED | {"consumers_changed": True}, FREEING, {"update consumers"}),
+    "new consumers of other devices": (REALLOCATED | {"consumers_changed": True}, IN_POD, {"update consumers"}),
+    "a namespace that ended is no user": (
+        {"goal": Goal.FREE_IF_UNUSED},
+        IN_POD | {"presence": Presence.NAMESPACE_GONE},
+        {"refuse"},
+    ),
+    "use of a missing device": (RUNNING, TROUBLED | {"missing": True}, {"check", "repair", "attach"}),
+    "repair of a half moved device": (RUNNING, HALF_MOVED | TROUBLED, {"check", "repair"}),
+    "restore of a device that may be in its pod": (RUNNING, HIDDEN | {"missing": True}, {"restore"}),
+    "repair of a device being freed": (RUNNING, FREEING | TROUBLED, {"check", "repair"}),
+    "restore of a device being freed": (RUNNING, FREEING | {"missing": True}, {"restore"}),
+    "pending attach without a sandbox": ({}, WAITING, {"attach"}),
+    "pending attach in a replaced sandbox": (RUNNING, WAITING | {"misplaced": True}, {"attach"}),
+    "pending attach of a device being freed": (RUNNING, WAITING | FREEING, {"attach"}),
+    "files of a claim being freed": ({"files_written": False}, FREEING, {"write files"}),
+    "guard for a link in the wrong pod": (RUNNING, IN_POD | {"guard_open": False, "misplaced": True}, {"open guard"}),
+    "guard of a device being freed": (RUNNING, IN_POD | FREEING | {"guard_open": False}, {"open guard"}),
+}
+
+
+@pytest.mark.parametrize(("claim", "device", "actions"), NEVER.values(), ids=NEVER)
+def test_a_step_is_not_due_even_if_the_steps_before_it_fail(claim, device, actions):
+    state = ClaimState(devices=() if device is None else (DeviceState(key=A, **device),), **claim)
+    assert not due_despite_failures(state) & {Action(each) for each in actions}
+
+
 def test_a_failed_device_does_not_hold_up_the_next():
     claim = ClaimState(has_sandbox=True, devices=(DeviceState(key=A), DeviceState(key=B)))
     assert next_step(claim, {Step(Action.ATTACH, A)}) == Step(Action.ATTACH, B)
+
+
+def test_devices_are_attached_in_order_and_detached_in_reverse():
+    on_host = tuple(DeviceState(key=key) for key in (A, B))
+    assert next_step(ClaimState(has_sandbox=True, devices=on_host)) == Step(Action.ATTACH, A)
+    leaving = tuple(DeviceState(key=key, **IN_POD | FREEING) for key in (A, B))
+    assert next_step(ClaimState(devices=leaving)) == Step(Action.DETACH, B)
+
+
+def test_one_device_in_use_is_enough_to_refuse_a_release():
+    devices = (DeviceState(key=A), DeviceState(key=B, **IN_POD))
+    assert next_step(ClaimState(goal=Goal.FREE_IF_UNUSED, devices=devices)) == Step(Action.REFUSE)
+
+
+def test_a_device_that_cannot_be_detached_does_not_keep_the_others_from_being_freed():
+    devices = (DeviceState(key=A, **IN_POD | FREEING), DeviceState(key=B, **FREEING))
+    assert next_step(ClaimState(devices=devices), {Step(Action.DETACH, A)}) == Step(Action.FREE)
 
 
 def test_no_failure_makes_an_unsafe_step_due():
@@ -79,10 +135,7 @@ def test_no_failure_makes_an_unsafe_step_due():
         claim = ClaimState(
             goal=goal, allocated=frozenset({A}), has_sandbox=True, devices=(device,), files_written=files
         )
-        failed = set()
-        while step := next_step(claim, failed):
-            failed.add(step)
-        due = {step.action for step in failed}
+        due = due_despite_failures(claim)
         assert Action.PREPARE not in due
         assert not {Action.REFUSE, Action.MARK_FREEING} <= due
         assert Action.FREE not in due or (allocation, attachment) == (AllocationState.FREEING, None)

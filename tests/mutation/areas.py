@@ -1,0 +1,53 @@
+"""The code to mutate, and the tests that have to notice."""
+
+from dataclasses import dataclass
+
+
+@dataclass(frozen=True, kw_only=True)
+class Area:
+    """``sources`` are patterns below the distributions' ``src`` folders, and ``tests`` are pytest's arguments.
+
+    ``survivors`` is the number of mutants that were read and found harmless. More than that fail the run.
+    """
+
+    sources: tuple[str, ...]
+    tests: tuple[str, ...]
+    survivors: int
+
+
+AREAS = {
+    "decide": Area(
+        sources=("dragoman/reconcile/decide.py",),
+        tests=("core/agent/tests/reconcile/test_decide.py",),
+        survivors=0,
+    ),
+    "tenant-rules": Area(
+        sources=("dragoman/model/claims/policy.py", "dragoman/model/claims/parameters.py"),
+        tests=(
+            "core/agent/tests/model/test_parameters.py",
+            "core/agent/tests/model/test_policy_rules.py",
+            "core/agent/tests/model/test_tenant_policy.py",
+        ),
+        survivors=0,
+    ),
+    "host-links": Area(
+        sources=("dragoman/model/devices/host_links.py", "dragoman_kit/uplinks.py"),
+        tests=(
+            "core/agent/tests/model/test_host_links.py",
+            "core/kit/tests/test_host_use.py",
+            "core/kit/tests/test_nexthops.py",
+            "core/kit/tests/test_uplinks.py",
+        ),
+        survivors=0,
+    ),
+    "addresses": Area(
+        sources=("dragoman_addresses/ipset.py", "dragoman_addresses/pool/*"),
+        tests=("plugins/addresses/tests", "tests/addresses/test_blocks.py", "tests/addresses/test_provider.py"),
+        survivors=0,
+    ),
+    "sriov": Area(
+        sources=tuple(f"dragoman_sriov/{name}.py" for name in ("manager", "plan", "configure", "holdings", "verify")),
+        tests=("plugins/sriov/tests",),
+        survivors=0,
+    ),
+}
