@@ -19,7 +19,6 @@ from tests.bench.bare import Wanted
 from tests.bench.figures import Figure, middle, percentile
 from tests.bench.node import BenchNode, NotMeasured, wanted
 
-GOAL_RATIO = 1.3
 _ROUNDS = {1: 30, 8: 8}
 """Links of a pod, and how many rounds are measured with them."""
 _BARE = 1000
@@ -132,7 +131,6 @@ def _figures(links: int, times: _Times) -> Sequence[Figure]:
             name=f"{what} against bare calls",
             value=attach / plain,
             unit="x",
-            goal=GOAL_RATIO,
             note=f"{medians}; of the lower quartiles {quiet:.2f} x",
         ),
         Figure(

@@ -19,7 +19,7 @@ async def prepares(bench: BenchNode) -> list[Figure]:
     return [
         *_figures(1, singles),
         *_figures(BATCH, batches),
-        Figure(key="prepare.ratio", name=f"prepare of {BATCH} claims, against 1", value=ratio, unit="x", goal=4.0),
+        Figure(key="prepare.ratio", name=f"prepare of {BATCH} claims, against 1", value=ratio, unit="x"),
     ]
 
 

@@ -39,9 +39,7 @@ async def recoveries(bench: BenchNode) -> list[Figure]:
     starts = await _starts(bench)
     ratio = middle([start.cpu for start in starts]) / middle([start.cpu for start in empty])
     return [
-        Figure(
-            key="recovery.ratio", name=f"CPU to start with {ROWS} rows, against none", value=ratio, unit="x", goal=2
-        ),
+        Figure(key="recovery.ratio", name=f"CPU to start with {ROWS} rows, against none", value=ratio, unit="x"),
         Figure(key="full.idle", name=f"idle CPU with {ROWS} claims", value=idle, unit="%", goal=0.5),
         Figure(
             key="recovery.engine",

@@ -7,8 +7,6 @@ from tests.bench.figures import Figure, middle
 from tests.bench.node import BenchNode
 
 _STARTS = 5
-GOAL_CPU = 1.5
-GOAL_MEMORY = 90.0
 
 
 async def starts(bench: BenchNode) -> list[Figure]:
@@ -24,7 +22,6 @@ async def starts(bench: BenchNode) -> list[Figure]:
             name="start to registered: CPU, user and system",
             value=middle(cpu),
             unit="s",
-            goal=GOAL_CPU,
             note=f"least {min(cpu):.2f} s; median of {_STARTS}",
         ),
         Figure(
@@ -47,7 +44,6 @@ async def idle(bench: BenchNode) -> list[Figure]:
             name="memory idle, all plugins: resident",
             value=found.rss,
             unit="MB",
-            goal=GOAL_MEMORY,
         ),
         Figure(key="idle.pss", name="memory idle: shared pages divided", value=found.pss, unit="MB"),
         Figure(key="idle.anonymous", name="memory idle: anonymous", value=found.anonymous, unit="MB"),

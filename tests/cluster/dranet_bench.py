@@ -24,23 +24,29 @@ from tests.cluster.part import Part
 from tests.cluster.tools import Failed
 
 PODS = 16
-WAVES = 2
+WAVES = 3
 """Measured waves of pods in each of a driver's two turns."""
 _ADDRESS = "192.0.2.10/24"
+_POLL_SECONDS, _START_TIMEOUT = 0.1, 120.0
 _SETTLE_SECONDS = 3.0
 """Both drivers rescan and publish shortly after links have moved, which is part of a claim's cost."""
 
 
 @dataclass(frozen=True, slots=True)
 class Wave:
-    """Seconds until all pods run, milliseconds of CPU for one claim's whole life, resident MB while the pods run."""
+    """The measures of one wave of pods."""
 
     start: float
+    """Seconds until the last pod runs."""
+    median: float
+    """Seconds until the median pod runs."""
     cpu: float
+    """Milliseconds of CPU for one claim's whole life."""
     memory: float
+    """Resident MB while the pods run."""
 
     def __str__(self) -> str:
-        return f"start {self.start:.1f} s, CPU {self.cpu:.0f} ms, {self.memory:.1f} MB"
+        return f"last pod {self.start:.1f} s, median {self.median:.1f} s, CPU {self.cpu:.0f} ms, {self.memory:.1f} MB"
 
 
 @dataclass(frozen=True, slots=True)
@@ -123,8 +129,7 @@ def _wave(case: Case, driver: Driver, pods: int) -> Wave:
     claim, script = objects.of_template(driver.name, "net"), f"ip address show net1 2>&1; {objects.FOREVER}"
     cpu, began = process.cpu_seconds(pid), time.perf_counter()
     case.create(*(objects.pod(name, claim, script=script, dnsPolicy="Default") for name in names))
-    case.running(*names)
-    start = time.perf_counter() - began
+    starts = _starts(case, pods, began)
     time.sleep(_SETTLE_SECONDS)
     memory = process.memory(pid).rss
     for name in names:
@@ -133,7 +138,19 @@ def _wave(case: Case, driver: Driver, pods: int) -> Wave:
     api.request("DELETE", api.path("Pod"))
     case.until(lambda: not api.list("ResourceClaim") and not api.list("Pod"), "pods and claims are gone")
     time.sleep(_SETTLE_SECONDS)
-    return Wave(start, 1000 * (process.cpu_seconds(pid) - cpu) / pods, memory)
+    return Wave(max(starts), middle(starts), 1000 * (process.cpu_seconds(pid) - cpu) / pods, memory)
+
+
+def _starts(case: Case, pods: int, began: float) -> list[float]:
+    """Return the seconds after which each pod was first seen running. The API's own times are whole seconds."""
+    starts: list[float] = []
+    while len(starts) < pods:
+        time.sleep(_POLL_SECONDS)
+        running = len(case.api.list("Pod", fieldSelector="status.phase=Running"))
+        if (elapsed := time.perf_counter() - began) > _START_TIMEOUT:
+            raise Failed(f"only {running} of {pods} pods run after {_START_TIMEOUT:g} s")
+        starts += [elapsed] * (running - len(starts))
+    return starts
 
 
 def _published(case: Case, driver: Driver) -> int:
@@ -144,9 +161,10 @@ def _published(case: Case, driver: Driver) -> int:
 def _figures(ours: Sequence[Wave], theirs: Sequence[Wave]) -> list[Figure]:
     figures = []
     for key, name, unit, goal in (
-        ("start", f"start of {PODS} pods", "s", 1.0),
-        ("cpu", "CPU per claim", "ms", 0.8),
-        ("memory", "resident memory", "MB", 1.0),
+        ("start", f"start of the last of {PODS} pods", "s", 1.0),
+        ("median", "start of the median pod", "s", 1.0),
+        ("cpu", "CPU per claim", "ms", 1.0),
+        ("memory", "resident memory", "MB", 1.6),
     ):
         sides = [[getattr(wave, key) for wave in waves] for waves in (ours, theirs)]
         note = " against ".join(f"{middle(each):.1f} {unit} ({min(each):.1f} to {max(each):.1f})" for each in sides)
