@@ -47,12 +47,14 @@ def test_json_and_toml_are_read(tmp_path: Path, name: str, text: str, encoding: 
 
 ALIASES = "a0: &a0 {x: 1}\n" + "".join(f"a{n + 1}: &a{n + 1} {{x: *a{n}, y: *a{n}}}\n" for n in range(17))
 BROKEN = {
-    "syntax.toml": ("a = 1\nb = two", "line 2: invalid TOML"),
+    "syntax.TOML": ("a = 1\nb = two", "line 2: invalid TOML"),
     "cut-off.toml": ("a = 1\nb = [1,\n", "line 2: invalid TOML"),
     "duplicate.toml": ("a = 1\na = 2\n", "line 2: invalid TOML"),
     "time.toml": ("a = 07:30:00", "a: is a Python time, which JSON does not have; put it in quotes"),
     "syntax.json": ('{"a": 1,\n"b": "c" "d"}', "line 2: "),
     "duplicate.json": ('{"a": 1,\n"a": 2}', "line 2: duplicate key 'a'"),
+    "comment.json": ('// mine\n{\n"a": 1\n}', "line 1: remove this comment"),
+    "fence.toml": ("```toml\na = 1\n```", "line 1: remove the Markdown code fence"),
     "indented.yaml": ("a:\n\xa0\xa0b: 1", "line 2: no-break space (U+00A0) in column 1; replace it with an ordinary"),
     "after-colon.yaml": ("a:\u202f1", "line 1: narrow no-break space (U+202F) in column 3"),
     "trailing.yaml": ("a: 1\nb: eth1\xa0", "line 2: no-break space (U+00A0) in column 8"),

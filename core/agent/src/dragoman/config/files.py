@@ -44,7 +44,7 @@ def parse(content: bytes, name: str) -> Any:
     if len(content) > _MAX_BYTES:
         raise SettingsError.of_layer(name, _TOO_LARGE)
     try:
-        found = parse_settings(content, toml=name.endswith(".toml"))
+        found = parse_settings(content, toml=name.lower().endswith(".toml"))
     except DocumentError as error:
         raise SettingsError.of_layer(name, str(error)) from None
     if len(found) > 1:

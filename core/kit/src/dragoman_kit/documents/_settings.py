@@ -22,6 +22,10 @@ _DEEP_KEY: Final = re.compile(
     rf"^[ \t[]*+ (?: (?:[\w-]++ | {_STRING}) [ \t]*+ \. [ \t]*+ ){{{MAX_DEPTH}}}", re.VERBOSE | re.MULTILINE
 )
 """tomllib needs memory for the square of the number of parts in a dotted key."""
+_FOREIGN_LINES: Final = {
+    r"^```": "remove the Markdown code fence",
+    r"^[ \t]*+/[/*]": "remove this comment: JSON has none, and those of YAML and TOML start with #",
+}
 _TOML_ERROR: Final = re.compile(r"(?P<problem>.*) \(at line (?P<line>\d+), (?P<column>column \d+)\)", re.DOTALL)
 
 
@@ -34,7 +38,14 @@ def parse_settings(data: bytes, *, toml: bool = False) -> list[Any]:
     text = decode(data)
     if not text.isascii():
         _refuse_misplaced_characters(text)
-    return [_toml(text)] if toml else [each for each in parse(text, json_scalars=True) if each is not None]
+    try:
+        return [_toml(text)] if toml else [each for each in parse(text, json_scalars=True) if each is not None]
+    except DocumentError:
+        # The parser often stops at a later line, for a reason that does not help.
+        for pattern, advice in _FOREIGN_LINES.items():
+            if found := re.search(pattern, text, re.MULTILINE):
+                raise DocumentError(advice, _line(text, found.start())) from None
+        raise
 
 
 def _refuse_misplaced_characters(text: str) -> None:
