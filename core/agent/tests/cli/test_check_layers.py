@@ -63,6 +63,11 @@ def test_toml_and_json_are_merged_and_those_of_other_programs_are_skipped(check,
     assert (layer.endswith("conf.d/port.json"), path) == (True, "deviceManagerConfigs.acme.port")
 
 
+def test_a_named_settings_file_gets_the_syntax_error_of_an_agent(check):
+    (fault,) = check({"mine.json": '// mine\n{"logging": {}}\n- a: b: c'}).faults
+    assert str(fault).startswith("mine.json: line 1: remove this comment")
+
+
 def device_class(selector, driver="net.dragoman.dev", **parameters):
     spec = {
         "selectors": [{"cel": {"expression": selector}}],

@@ -13,7 +13,7 @@ from dragoman.builtin.check.objects import Objects
 from dragoman.builtin.check.parameters import Plugins
 from dragoman.builtin.check.results import Results, title
 from dragoman.builtin.check.settings import SettingsInputs
-from dragoman.config import Settings, SettingsError, files
+from dragoman.config import LayeredFault, Settings, SettingsError, files
 from dragoman.config.kinds import API_VERSION, CLUSTER_CONFIG, NODE_CONFIG
 from dragoman.model.installed import Installed
 from dragoman_allocator.validation.manifests import DRA_KINDS, POD_TEMPLATES
@@ -61,8 +61,10 @@ class _Checker:
             else:
                 self._manifests(file.name, [each.body for each in found])
         except manifests.Unreadable as error:
-            if _is_settings_path(file.path):
-                self._settings_file(file)  # for the error that an agent would report
+            # Without its zero bytes, UTF-16 can be searched too.
+            is_settings = _is_settings_path(file.path) or b"kind" not in file.content.replace(b"\0", b"")
+            if is_settings and (faults := _syntax_errors(file)):
+                self.results.faults += faults
                 return
             text = str(error.__cause__ or error).removeprefix(f"{file.name}, ")
             self.results.add(file.name, [Fault("", text)])
@@ -94,6 +96,15 @@ class _Checker:
                 skipped[kind] += 1
         if skipped:
             self.results.note(name, "not checked: " + ", ".join(f"{count} {kind}" for kind, count in skipped.items()))
+
+
+def _syntax_errors(file: manifests.File) -> Sequence[LayeredFault]:
+    """Return what an agent would report, which names more causes than the reader of manifests."""
+    try:
+        files.parse(file.content, file.name)
+    except SettingsError as error:
+        return error.faults
+    return ()
 
 
 def _is_settings_path(path: Path) -> bool:
