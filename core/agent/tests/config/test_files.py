@@ -5,6 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
+from dynaconf import Dynaconf
 
 from dragoman.config import SettingsError, Source
 from dragoman.config.files import drop_ins, settings
@@ -43,6 +44,14 @@ def test_empty_file_sets_nothing(tmp_path: Path, text: str) -> None:
 def test_json_and_toml_are_read(tmp_path: Path, name: str, text: str, encoding: str) -> None:
     (tmp_path / name).write_bytes(text.encode(encoding))
     assert settings(tmp_path / name) == {"pools": [{"name": "a"}]}
+
+
+def test_dynaconfs_own_loader_misreads_values_and_reads_other_files(tmp_path: Path) -> None:
+    (tmp_path / "s.yaml").write_text("vendor: 0x8086\nname: a")
+    (tmp_path / "s.local.yaml").write_text("name: b")
+    loaded = Dynaconf(settings_files=[tmp_path / "s.yaml"])
+    assert (loaded.vendor, loaded.name) == (0x8086, "b")
+    assert settings(tmp_path / "s.yaml") == {"vendor": "0x8086", "name": "a"}
 
 
 ALIASES = "a0: &a0 {x: 1}\n" + "".join(f"a{n + 1}: &a{n + 1} {{x: *a{n}, y: *a{n}}}\n" for n in range(17))

@@ -34,7 +34,7 @@ def decode(cls: type[_T], data: object, path: str = "") -> _T:
     """
     faults = json_errors(data)
     if not faults:
-        adapter = _adapter(cls, instances=False)
+        adapter = _adapter(cls, instances=False)  # type: ignore[arg-type]  # a class is hashable
         try:
             # Only in JSON mode does strict validation create dataclasses, tuples and paths.
             instance: _T = adapter.validate_json(json.dumps([data]))[0]
