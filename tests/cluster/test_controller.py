@@ -137,7 +137,6 @@ def test_answers_are_deleted_after_an_hour(case: Case, controller: Controller, r
     for request, minutes in ((old, 61), (new, 50)):
         path = f"{requests.path}/{request['metadata']['name']}/status"
         case.api.request("PATCH", path, {"status": _answered(minutes)}, content="application/merge-patch+json")
-    # It looks for them when it starts, and every ten minutes.
     controller.start()
     names = {each["metadata"]["name"] for each in (old, new)}
     case.until(lambda: requests.names() & names == {new["metadata"]["name"]}, "the old answer is deleted")

@@ -50,9 +50,9 @@ async def test_a_restarted_controller_writes_nothing_even_while_nodes_cannot_be_
 async def test_a_node_config_that_the_api_refuses_is_reported_and_the_others_are_written(tmp_path):
     async with ApiServer() as api:
         populate(api)
-        api.faults.fail(422, verb="create", path="nodeconfigs")
+        api.create({"apiVersion": "dragoman.dev/v1alpha1", "kind": "NodeConfig", "metadata": {"name": "a"}})
+        api.faults.fail(422, verb="update", path="nodeconfigs/a", count=100)
         async with controller(api, tmp_path):
-            await api.until(lambda: api.list("events"))
+            await api.until(lambda: api.list("events") and len(api.list("nodeconfigs")) == 3)
         (event,) = api.list("events")
         assert (event["reason"], "422" in event["message"]) == ("Rejected", True)
-        assert len(api.list("nodeconfigs")) >= 2

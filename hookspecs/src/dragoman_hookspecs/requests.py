@@ -195,8 +195,8 @@ class Cluster(Protocol):
         """Watch a collection, calling ``changed(type, object)`` for each event until ``stopped`` is set.
 
         The first events are ``ADDED`` for every existing object, then one ``SYNCED`` with an empty object. ``ADDED``,
-        ``MODIFIED`` and ``DELETED`` follow. The watch reconnects by itself, and reports objects that disappeared
-        meanwhile as ``DELETED``.
+        ``MODIFIED`` and ``DELETED`` follow. The watch resumes by itself after an interruption, and reports objects that
+        disappeared meanwhile as ``DELETED``. ``dragoman_kit.controllers`` builds a cache on it.
         """
 
     def apply(self, path: str, body: JsonObject) -> JsonObject:

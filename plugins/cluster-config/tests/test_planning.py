@@ -2,7 +2,7 @@
 
 import pytest
 
-from dragoman_cluster_config.objects import CLUSTER_CONFIGS, NODE_CONFIGS, NODES, SOURCE
+from dragoman_cluster_config.objects import SOURCE, NodeConfig
 from dragoman_cluster_config.planning import ClusterState
 from dragoman_cluster_config.status import CONFLICT, problem_counts, status_of
 from dragoman_hookspecs import Fault
@@ -14,22 +14,30 @@ RACK_1 = {"matchLabels": {"rack": "1"}}
 class Cluster(ClusterState):
     def __init__(self):
         super().__init__(lambda raw: [Fault("spec.spec.typo", "is unknown")] if "typo" in raw["spec"]["spec"] else [])
+        self.objects = {"labels": {}, "configs": {}, "node_configs": {}}
         self.node("a", rack="1", fast="")
         self.node("b", rack="2")
         self.node("c")
 
+    def put(self, kind, name, value):
+        """Set an object, or delete it with None."""
+        self.objects[kind] = {
+            key: each for key, each in (self.objects[kind] | {name: value}).items() if each is not None
+        }
+        self.update(**self.objects)
+
     def node(self, name, **labels):
-        return self.update(NODES, name, {"metadata": {"labels": labels}})
+        self.put("labels", name, labels)
 
     def config(self, name, selector=None, *, year=2020, spec=SPEC):
         metadata = {"name": name, "generation": 1, "creationTimestamp": f"{year}-01-01T00:00:00Z"}
-        self.update(CLUSTER_CONFIGS, name, {"metadata": metadata, "spec": {"nodeSelector": selector, "spec": spec}})
+        self.put("configs", name, {"metadata": metadata, "spec": {"nodeSelector": selector, "spec": spec}})
 
     def node_config(self, name, source=None, *, spec=SPEC, observed=2, **failing):
         metadata = {"generation": 2, "annotations": {SOURCE: source} if source else {}}
         conditions = [{"type": type_, "status": "False", "message": text} for type_, text in failing.items()]
         status = {"observedGeneration": observed, "conditions": conditions}
-        self.update(NODE_CONFIGS, name, {"metadata": metadata, "spec": spec, "status": status})
+        self.put("node_configs", name, NodeConfig.of({"metadata": metadata, "spec": spec, "status": status}))
 
     def writes(self):
         return {node: config.name if config else "delete" for node, config in self.changes(self.plan())}
@@ -89,7 +97,7 @@ def test_a_conflict_names_the_winner_and_ends_without_a_deletion(cluster):
     cluster.node_config("a", "1st")
     reason, message = cluster.conditions("2nd")[CONFLICT]
     assert (reason, "1st governs a" in message) == ("configurationConflict", True)
-    cluster.update(CLUSTER_CONFIGS, "1st", None)
+    cluster.put("configs", "1st", None)
     assert CONFLICT not in cluster.conditions("2nd")
     assert cluster.writes() == dict.fromkeys("abc", "2nd")
 
@@ -107,10 +115,10 @@ def test_a_hand_written_config_is_taken_over_only_on_a_selected_node(cluster):
         (lambda cluster: cluster.node("a", rack="1", more="x"), {}),
         (lambda cluster: cluster.node("d", rack="1"), {"d": "x"}),
         (lambda cluster: cluster.node_config("a", "x", spec={**SPEC, "added": 1}), {"a": "x"}),
-        (lambda cluster: cluster.update(NODE_CONFIGS, "a", None), {"a": "x"}),
+        (lambda cluster: cluster.put("node_configs", "a", None), {"a": "x"}),
         (lambda cluster: cluster.node("a", rack="9"), {"a": "delete"}),
-        (lambda cluster: cluster.update(NODES, "a", None), {"a": "delete"}),
-        (lambda cluster: cluster.update(CLUSTER_CONFIGS, "x", None), {"a": "delete"}),
+        (lambda cluster: cluster.put("labels", "a", None), {"a": "delete"}),
+        (lambda cluster: cluster.put("configs", "x", None), {"a": "delete"}),
         (lambda cluster: cluster.config("x", spec={"typo": 1}), {}),
     ],
     ids=["at rest", "new node", "drift", "removed", "relabelled", "node gone", "config gone", "typo"],
@@ -128,10 +136,6 @@ def test_a_typo_does_not_hand_the_nodes_to_a_younger_config(cluster):
     cluster.config("2nd")
     assert cluster.writes() == {}
     assert cluster.conditions("1st") == {"Applied": ("Invalid", "spec.spec.typo: is unknown")}
-
-
-def test_a_heartbeat_causes_no_pass(cluster):
-    assert (cluster.node("b", rack="2"), cluster.node("b", rack="3")) == (False, True)
 
 
 def test_the_status_quotes_only_agents_that_have_seen_the_current_spec(cluster):

@@ -9,6 +9,7 @@ from typing import Any
 
 import pytest
 
+from dragoman.aio.tasks import cancel_and_wait
 from dragoman.kube.client.access import Access
 from dragoman.kube.client.cluster import KubeCluster
 from dragoman.kube.client.collection import PAGE, SYNCED, follow, read_all
@@ -164,6 +165,81 @@ async def test_what_happened_while_the_connection_was_lost_is_reported_once(
     server.create(device_class("replaced"))
     server.compact()
     await watch.hears(("MODIFIED", "changed"), ("DELETED", "replaced"), ("ADDED", "replaced"), ("DELETED", "gone"))
+
+
+@pytest.mark.parametrize(
+    ("status", "retry_after", "lists"),
+    [(None, None, 1), (429, None, 1), (429, 90, 1), (503, 90, 1), (410, None, 2), (500, None, 2), (504, 1, 2)],
+)
+async def test_a_watch_resumes_after_its_last_event_unless_the_server_rejects_that(
+    server: ApiServer, watcher: Callable[..., Watcher], clock: VirtualClock, status: int, retry_after: int, lists: int
+) -> None:
+    watch = watcher()
+    await watch.hears((SYNCED, ""))
+    server.create(device_class("a"))
+    await watch.hears(("ADDED", "a"))
+    server.compact()  # The list's own version is too old now.
+    if status:
+        server.faults.fail(status, verb="watch", retry_after=retry_after)
+    server.faults.cut_watches()
+    while not clock.pending():
+        await clock.settle()
+    began = clock.monotonic()
+    server.create(device_class("b"))
+    await watch.hears(("ADDED", "b"))
+    assert server.requests.count(("list", CLASSES)) == lists
+    assert clock.monotonic() - began >= (retry_after or 0)
+
+
+async def test_a_watch_that_ends_at_once_without_an_event_lists_again(
+    server: ApiServer, watcher: Callable[..., Watcher], finish: Callable[..., Any]
+) -> None:
+    watcher()
+    await server.until(lambda: ("watch", CLASSES) in server.requests)
+    server.faults.cut_watches()
+    await finish(server.until(lambda: len(server.requests) > 2))
+    assert [verb for verb, _ in server.requests[:3]] == ["list", "watch", "list"]
+
+
+async def test_a_quiet_watch_resumes_from_a_bookmark_even_after_an_outage(
+    clock: VirtualClock, finish: Callable[..., Any]
+) -> None:
+    async with ApiServer(bookmarks=0.01) as server, KubeClient(Access(server=server.url)) as client:
+        watch = Watcher(client, clock)
+        await watch.hears((SYNCED, ""))
+        await server.until(lambda: ("watch", CLASSES) in server.requests)
+        server.create({"apiVersion": "v1", "kind": "Node", "metadata": {"name": "of-another-kind"}})
+        query = {"watch": "true", "allowWatchBookmarks": "true"}
+        async with client.watch(CLASSES, query, idle_timeout=60) as events:
+            bookmarks = aiter(events)
+            for _ in range(3):  # The watch under test gets one for each of these.
+                await anext(bookmarks)
+        server.compact()
+        await server.stop(for_now=True)
+        sent = client.requests
+        while client.requests < sent + 3:
+            await finish(clock.sleep(1))
+        server.create(device_class("a"))
+        await server.start()
+        await watch.hears(("ADDED", "a"))
+        await cancel_and_wait(watch.task)
+    assert server.requests.count(("list", CLASSES)) == 1
+
+
+async def test_the_next_page_is_read_only_when_the_last_one_is_consumed(server: ApiServer, cluster: Cluster) -> None:
+    for number in range(PAGE + 1):
+        server.create(device_class(f"c{number}"))
+    lists, stopped = [], threading.Event()
+
+    def changed(type_: str, _item: JsonObject) -> None:
+        if not lists:
+            cluster.get("/version")  # time enough for the next page, if nothing held it back
+        lists.append(server.requests.count(("list", CLASSES)))
+        if type_ == SYNCED:
+            stopped.set()
+
+    await asyncio.to_thread(cluster.watch, CLASSES, changed, stopped)
+    assert lists == [1] * PAGE + [2, 2]
 
 
 @pytest.mark.parametrize("status", [403, 404])

@@ -1,34 +1,58 @@
-"""The reconcile loop: watches fill a cache, and each pass writes the difference between the cache and the plan."""
+"""The controller: each change leads to a new plan, and what differs from the plan is queued for writing."""
 
 from __future__ import annotations
 
-import datetime as dt
-import itertools
 import logging
-import queue
-import threading
 import time
 from collections import Counter
-from concurrent.futures import ThreadPoolExecutor
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass
 from http import HTTPStatus
-from typing import Final
+from typing import Final, TypeVar
 
 from prometheus_client import CollectorRegistry, Gauge, generate_latest
 
-from dragoman_cluster_config.objects import API_VERSION, CLUSTER_CONFIGS, NODE_CONFIGS, NODES, SOURCE, ClusterConfig
-from dragoman_cluster_config.planning import ClusterState, Plan
+from dragoman_cluster_config.objects import (
+    API_VERSION,
+    CLUSTER_CONFIGS,
+    NODE_CONFIGS,
+    NODES,
+    SOURCE,
+    ClusterConfig,
+    NodeConfig,
+    labels_of,
+    without_managed_fields,
+)
+from dragoman_cluster_config.planning import ClusterState
 from dragoman_cluster_config.status import STATES, problem_counts, status_of
-from dragoman_hookspecs import ApiRefused, DragomanError, JsonObject, RunController, api_path
+from dragoman_hookspecs import ApiRefused, JsonObject, RunController, api_path
+from dragoman_kit import controllers
+from dragoman_kit.controllers import Informer, WorkQueue
 from dragoman_kit.timestamps import format_time
 
-_WATCHED: Final = (CLUSTER_CONFIGS, NODE_CONFIGS, NODES)
-_WRITERS: Final = 8
-_PASS: Final = 2.0
-"""Seconds after which a pass stops writing, so that an edit during a large rollout is seen soon."""
-_TICK: Final = 0.5
-"""Seconds over which events are gathered into one pass."""
-_RETRY: Final = 10.0
-"""Seconds before an object is written again, unless its watch shows a change first."""
+_T = TypeVar("_T")
+_BATCH_SECONDS: Final = 0.5
+"""Over which changes are gathered into one plan."""
+_RECHECK_SECONDS: Final = 10.0
+"""After which a write is repeated if the plan still needs it, as when the object was deleted again at once."""
+
+
+@dataclass(frozen=True, slots=True)
+class _Key:
+    kind: str
+    name: str
+
+    def __str__(self) -> str:
+        return f"{self.kind} {self.name}"
+
+
+@dataclass(frozen=True, slots=True)
+class _Write:
+    """Turns ``current`` into a NodeConfig with this source and spec, or deletes it if ``source`` is None."""
+
+    current: NodeConfig | None
+    source: str | None = None
+    spec: JsonObject | None = None
 
 
 class Reconciler:
@@ -39,11 +63,15 @@ class Reconciler:
         self._stopped = request.stopped
         self._logger = logger
         self._state = ClusterState(request.check_settings)
-        self._events: queue.SimpleQueue[tuple[str, str, JsonObject]] = queue.SimpleQueue()
-        self._unsynced = set(_WATCHED)
-        self._idle = False
-        self._written: dict[tuple[str, str], float] = {}
-        """When each object was written. Until its event arrives the cache is stale, and a failure needs a pause."""
+        self._configs = self._custom_resource(CLUSTER_CONFIGS, without_managed_fields)
+        self._node_configs = self._custom_resource(NODE_CONFIGS, NodeConfig.of)
+        self._nodes = Informer(self._cluster, NODES, transform=labels_of, on_change=self._replan)
+        # Separate queues, so that an edit and its status do not wait behind the writes of a large rollout.
+        self._plan_queue = WorkQueue(self._plan, logger)
+        self._status_queue = WorkQueue(self._write_status, logger, workers=2)
+        self._node_queue = WorkQueue(self._write_node_config, logger, workers=8)
+        self._writes: dict[str, _Write] = {}
+        self._statuses: dict[str, tuple[ClusterConfig, JsonObject]] = {}
         self._refused: dict[str, str] = {}
         self._reasons: set[str] = set()
         registry = CollectorRegistry()
@@ -55,117 +83,60 @@ class Reconciler:
             registry=registry,
         )
         request.metrics(lambda: generate_latest(registry).decode())
-        request.ready(lambda: "nodes and configs are being listed" if self._unsynced and not self._idle else "")
+        request.ready(self._unready)
 
     def run(self) -> None:
         """Reconcile until stopped."""
-        if not self._wait_for_crds():
+        self._replan()
+        queues = (self._plan_queue, self._status_queue, self._node_queue)
+        controllers.run(self._stopped, (self._configs, self._node_configs, self._nodes), queues)
+
+    def _custom_resource(self, path: str, transform: Callable[[JsonObject], _T]) -> Informer[_T]:
+        return Informer(
+            self._cluster,
+            path,
+            transform=transform,
+            on_change=self._replan,
+            tolerate={HTTPStatus.UNAUTHORIZED, HTTPStatus.FORBIDDEN, HTTPStatus.NOT_FOUND},
+            on_refusal=lambda error: self._logger.warning(
+                "ClusterConfigs are ignored until the CRDs and RBAC rules exist: %s", error
+            ),
+        )
+
+    def _unready(self) -> str:
+        # A cluster that does not use ClusterConfigs must not keep the other controllers from being ready.
+        return "" if self._nodes.synced or self._is_idle() else "nodes and configs are being listed"
+
+    def _is_idle(self) -> bool:
+        return bool(self._configs.refusal or self._node_configs.refusal)
+
+    def _replan(self, *_: object) -> None:
+        self._plan_queue.add("the plan", after=_BATCH_SECONDS)
+
+    def _plan(self, key: str) -> None:
+        if self._is_idle():
+            self._writes, self._statuses = {}, {}
+            self._plan_queue.add(key, after=_RECHECK_SECONDS)
             return
-        ended = threading.Event()
-        with ThreadPoolExecutor(len(_WATCHED) + _WRITERS, "cluster-config") as threads:
-            watches = [threads.submit(self._watch, path, ended) for path in _WATCHED]
-            try:
-                more = False
-                while not self._stopped.wait(0 if more else _TICK):
-                    for watch in watches:
-                        if watch.done():
-                            watch.result()
-                    due = any([self._take_events(), self._expire_writes(), more])
-                    more = due and not self._unsynced and self._reconcile(threads)
-            finally:
-                ended.set()
+        state, now = self._state, format_time(time.time())
+        state.update(self._nodes.snapshot(), self._configs.snapshot(), self._node_configs.snapshot())
+        plan, previous = state.plan(), self._writes
+        self._writes = {
+            node: _Write(state.node_configs.get(node), *((config.name, config.settings) if config else ()))
+            for node, config in state.changes(plan)
+        }
+        # Until its event arrives, an object that was written looks as before. It must not be written twice.
+        for node in [node for node, write in self._writes.items() if write != previous.get(node)]:
+            self._node_queue.add(_Key("NodeConfig", node))
+        if self._writes and not previous:
+            self._logger.info("updating %d NodeConfigs", len(self._writes))
+        for node in self._refused.copy().keys() - self._writes.keys():
+            del self._refused[node]
+        statuses = [status_of(each, plan, state.node_configs, self._refused, now) for each in state.configs.values()]
+        self._count(statuses)
+        self._queue_statuses(statuses)
 
-    def _wait_for_crds(self) -> bool:
-        """A cluster that does not use ClusterConfigs must not keep the other controllers from being ready."""
-        while not self._stopped.is_set():
-            try:
-                for path in (CLUSTER_CONFIGS, NODE_CONFIGS):
-                    self._cluster.get(f"{path}?limit=1")
-            except ApiRefused as error:
-                if not self._idle:
-                    self._logger.warning("ClusterConfigs are ignored until the CRDs and RBAC rules exist: %s", error)
-                self._idle = True
-                self._stopped.wait(_RETRY)
-            else:
-                self._idle = False
-                return True
-        return False
-
-    def _watch(self, path: str, ended: threading.Event) -> None:
-        self._cluster.watch(path, lambda type_, raw: self._events.put((path, type_, raw)), ended)
-
-    def _take_events(self) -> bool:
-        changed = False
-        for _ in range(self._events.qsize()):
-            path, type_, raw = self._events.get()
-            if type_ == "SYNCED":
-                self._unsynced.discard(path)
-                changed = True
-            else:
-                name = raw["metadata"]["name"]
-                self._written.pop((path, name), None)
-                changed |= self._state.update(path, name, None if type_ == "DELETED" else raw)
-        return changed
-
-    def _expire_writes(self) -> bool:
-        before, oldest = len(self._written), time.monotonic() - _RETRY
-        self._written = {key: at for key, at in self._written.items() if at > oldest}
-        return len(self._written) < before
-
-    def _reconcile(self, threads: ThreadPoolExecutor) -> bool:
-        """Run one pass; return whether another is due at once."""
-        plan = self._state.plan()
-        changes = dict(self._state.changes(plan))
-        self._refused = {node: reason for node, reason in self._refused.items() if node in changes}
-        self._write_statuses(plan, threads)
-        # Nodes that were refused go last, or they could fill every pass.
-        due = (node for node in sorted(changes, key=self._refused.__contains__) if self._is_due(NODE_CONFIGS, node))
-        results: list[DragomanError | None] = []
-        deadline = time.monotonic() + _PASS
-        while (batch := list(itertools.islice(due, 4 * _WRITERS))) and time.monotonic() < deadline:
-            results += threads.map(lambda node: self._write_node_config(node, changes[node]), batch)
-        errors = list(filter(None, results))
-        if errors:
-            self._logger.warning(
-                "cannot write %d of %d NodeConfigs, retrying: %s", len(errors), len(results), errors[0]
-            )
-            self._stopped.wait(_TICK)
-        elif results:
-            self._logger.info("wrote %d NodeConfigs", len(results))
-        return bool(errors or batch)
-
-    def _is_due(self, path: str, name: str) -> bool:
-        return (path, name) not in self._written
-
-    def _write_node_config(self, node: str, config: ClusterConfig | None) -> DragomanError | None:
-        if self._stopped.is_set():
-            return None  # another replica may be the leader by now
-        current = self._state.node_configs.get(node)
-        metadata: JsonObject = current.metadata if current else {"name": node}
-        try:
-            if config is None:
-                self._cluster.delete(api_path(NODE_CONFIGS, node), uid=metadata["uid"])
-                return None
-            metadata = {**metadata, "annotations": {**metadata.get("annotations", {}), SOURCE: config.name}}
-            body = {"apiVersion": API_VERSION, "kind": "NodeConfig", "metadata": metadata, "spec": config.settings}
-            # Replaced, not applied: a server-side apply would keep the fields that someone else has added.
-            if current:
-                self._cluster.update(api_path(NODE_CONFIGS, node), body)
-            else:
-                self._cluster.create(NODE_CONFIGS, body)
-        except ApiRefused as error:
-            if error.status not in {HTTPStatus.CONFLICT, HTTPStatus.NOT_FOUND}:
-                self._refused[node] = str(error)
-                return error
-        except DragomanError as error:
-            return error
-        finally:
-            self._written[NODE_CONFIGS, node] = time.monotonic()
-        return None
-
-    def _write_statuses(self, plan: Plan, threads: ThreadPoolExecutor) -> None:
-        now, configs = format_time(dt.datetime.now(dt.UTC)), self._state.configs.values()
-        statuses = [status_of(config, plan, self._state.node_configs, self._refused, now) for config in configs]
+    def _count(self, statuses: Sequence[JsonObject]) -> None:
         counts = Counter(status["conditions"][0]["reason"] for status in statuses)
         for state in STATES:
             self._gauge.labels(state.lower()).set(counts[state])
@@ -175,25 +146,56 @@ class Reconciler:
         for reason, count in problems.items():
             self._problems.labels(reason).set(count)
         self._reasons = set(problems)
-        list(threads.map(self._write_status, configs, statuses, itertools.repeat(now)))
 
-    def _write_status(self, config: ClusterConfig, status: JsonObject, now: str) -> None:
-        old = config.raw.get("status") or {}
-        if status == old or not self._is_due(CLUSTER_CONFIGS, config.name) or self._stopped.is_set():
+    def _queue_statuses(self, statuses: Sequence[JsonObject]) -> None:
+        previous, pairs = self._statuses, zip(self._state.configs.values(), statuses, strict=True)
+        self._statuses = {each.name: (each, status) for each, status in pairs if status != each.raw.get("status")}
+        for name, (config, _) in self._statuses.items():
+            # An unchanged object was queued before. Its write, or the retry, sends the newest status.
+            if name not in previous or previous[name][0].raw != config.raw:
+                self._status_queue.add(_Key("ClusterConfig", name))
+
+    def _write_node_config(self, key: _Key) -> None:
+        if (write := self._writes.get(key.name)) is None:
             return
-        self._written[CLUSTER_CONFIGS, config.name] = time.monotonic()
-        kind, applied = {"apiVersion": API_VERSION, "kind": "ClusterConfig"}, status["conditions"][0]
-        announced = {(each["reason"], each.get("observedGeneration")) for each in old.get("conditions", ())}
-        is_new = (applied["reason"], applied["observedGeneration"]) not in announced
         try:
-            body = {**kind, "metadata": {"name": config.name}, "status": status}
-            self._cluster.apply(api_path(CLUSTER_CONFIGS, config.name, "status"), body)
-            if is_new and applied["reason"] not in {"Applied", "Progressing"}:
-                self._logger.warning("ClusterConfig %s: %s", config.name, applied["message"])
-                subject = {**kind, "name": config.name, "uid": config.raw["metadata"]["uid"]}
-                self._cluster.create("/api/v1/namespaces/default/events", _event(subject, applied, now))
-        except DragomanError as error:
-            self._logger.warning("cannot report the status of ClusterConfig %s: %s", config.name, error)
+            self._send(key.name, write)
+        except ApiRefused as error:
+            if error.status not in {HTTPStatus.CONFLICT, HTTPStatus.NOT_FOUND}:  # else the watch brings the change
+                self._refused[key.name] = str(error)
+                self._replan()
+                raise
+        self._node_queue.add(key, after=_RECHECK_SECONDS)
+
+    def _send(self, node: str, write: _Write) -> None:
+        metadata: JsonObject = write.current.metadata if write.current else {"name": node}
+        if write.source is None:
+            self._cluster.delete(api_path(NODE_CONFIGS, node), uid=metadata["uid"])
+            return
+        metadata = {**metadata, "annotations": {**metadata.get("annotations", {}), SOURCE: write.source}}
+        body = {"apiVersion": API_VERSION, "kind": "NodeConfig", "metadata": metadata, "spec": write.spec}
+        # Replaced, not applied: a server-side apply would keep the fields that someone else has added.
+        if write.current:
+            self._cluster.update(api_path(NODE_CONFIGS, node), body)
+        else:
+            self._cluster.create(NODE_CONFIGS, body)
+
+    def _write_status(self, key: _Key) -> None:
+        if (pending := self._statuses.get(key.name)) is None:
+            return
+        config, status = pending
+        kind, applied = {"apiVersion": API_VERSION, "kind": "ClusterConfig"}, status["conditions"][0]
+        old = (config.raw.get("status") or {}).get("conditions", ())
+        announced = {(each["reason"], each.get("observedGeneration")) for each in old}
+        is_new = (applied["reason"], applied["observedGeneration"]) not in announced
+        body = {**kind, "metadata": {"name": config.name}, "status": status}
+        self._cluster.apply(api_path(CLUSTER_CONFIGS, config.name, "status"), body)
+        self._status_queue.add(key, after=_RECHECK_SECONDS)
+        if is_new and applied["reason"] not in {"Applied", "Progressing"}:
+            self._logger.warning("ClusterConfig %s: %s", config.name, applied["message"])
+            subject = {**kind, "name": config.name, "uid": config.raw["metadata"]["uid"]}
+            event = _event(subject, applied, format_time(time.time()))
+            self._cluster.create("/api/v1/namespaces/default/events", event)
 
 
 def _event(subject: JsonObject, condition: JsonObject, now: str) -> JsonObject:

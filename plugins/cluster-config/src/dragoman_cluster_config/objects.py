@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import sys
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Final
@@ -77,7 +78,7 @@ class NodeConfig:
     @classmethod
     def of(cls, raw: JsonObject) -> NodeConfig:
         """Extract it from the API's object."""
-        metadata = {key: value for key, value in raw["metadata"].items() if key != "managedFields"}
+        metadata = without_managed_fields(raw)["metadata"]
         status = raw.get("status") or {}
         failing = {
             each["type"]: each.get("message", "") for each in status.get("conditions", ()) if each["status"] == "False"
@@ -94,3 +95,13 @@ class NodeConfig:
     def mirrors(self, config: ClusterConfig) -> bool:
         """Whether it is what this valid config asks for."""
         return self.source == config.name and self.spec == config.settings
+
+
+def without_managed_fields(raw: JsonObject) -> JsonObject:
+    """Return an object without ``managedFields``, which can be half of it. An update without them leaves them as is."""
+    return {**raw, "metadata": {key: value for key, value in raw["metadata"].items() if key != "managedFields"}}
+
+
+def labels_of(node: JsonObject) -> dict[str, str]:
+    """Return a Node's labels. Most are the same on all nodes, so their text is shared."""
+    return {sys.intern(key): sys.intern(value) for key, value in (node["metadata"].get("labels") or {}).items()}

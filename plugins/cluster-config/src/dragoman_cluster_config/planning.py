@@ -6,7 +6,7 @@ from collections import defaultdict
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 
-from dragoman_cluster_config.objects import CLUSTER_CONFIGS, NODES, ClusterConfig, NodeConfig
+from dragoman_cluster_config.objects import ClusterConfig, NodeConfig
 from dragoman_hookspecs import Fault, JsonObject
 
 
@@ -20,42 +20,36 @@ class Plan:
 
 
 class ClusterState:
-    """The cluster as the watches have shown it. Selectors are evaluated only when labels or a spec change."""
+    """The cluster as the informers have it. Selectors are evaluated only when labels or a spec change."""
 
     def __init__(self, check: Callable[[JsonObject], Sequence[Fault]]) -> None:
         self._check = check
-        self._labels: dict[str, Mapping[str, str]] = {}
+        self._labels: Mapping[str, Mapping[str, str]] = {}
         self.configs: dict[str, ClusterConfig] = {}
-        self.node_configs: dict[str, NodeConfig] = {}
+        self.node_configs: Mapping[str, NodeConfig] = {}
 
-    def update(self, path: str, name: str, raw: JsonObject | None) -> bool:
-        """Record an object of a collection, None if it was deleted. Return False if it cannot affect the plan."""
-        if path == NODES:
-            return self._update_node(name, None if raw is None else raw["metadata"].get("labels") or {})
-        if raw is None:
-            (self.configs if path == CLUSTER_CONFIGS else self.node_configs).pop(name, None)
-        elif path != CLUSTER_CONFIGS:
-            self.node_configs[name] = NodeConfig.of(raw)
-        elif name in self.configs and self.configs[name].raw.get("spec") == raw.get("spec"):
-            self.configs[name].raw = raw
-        else:
-            config = self.configs[name] = ClusterConfig(raw, self._check(raw))
-            config.matched = {node for node, labels in self._labels.items() if config.selects(labels)}
-        return True
-
-    def _update_node(self, name: str, labels: Mapping[str, str] | None) -> bool:
-        if self._labels.get(name) == labels:
-            return False
-        if labels is None:
-            del self._labels[name]
-        else:
-            self._labels[name] = labels
-        for config in self.configs.values():
-            if labels is not None and config.selects(labels):
-                config.matched.add(name)
+    def update(
+        self,
+        labels: Mapping[str, Mapping[str, str]],
+        configs: Mapping[str, JsonObject],
+        node_configs: Mapping[str, NodeConfig],
+    ) -> None:
+        """Replace the state with the nodes' labels, the ClusterConfigs and the NodeConfigs, each by name."""
+        relabelled = {
+            node for node in labels.keys() | self._labels.keys() if labels.get(node) != self._labels.get(node)
+        }
+        previous, self.configs = self.configs, {}
+        self._labels, self.node_configs = labels, node_configs
+        for name, raw in configs.items():
+            if (old := previous.get(name)) and old.raw.get("spec") == raw.get("spec"):
+                config, candidates = (
+                    ClusterConfig(raw, old.faults, old.matched - relabelled),
+                    relabelled & labels.keys(),
+                )
             else:
-                config.matched.discard(name)
-        return True
+                config, candidates = ClusterConfig(raw, self._check(raw)), set(labels)
+            config.matched |= {node for node in candidates if config.selects(labels[node])}
+            self.configs[name] = config
 
     def plan(self) -> Plan:
         """Assign nodes in order of priority. A config that matches an occupied node gets no nodes at all.

@@ -1,172 +1,169 @@
-"""Run the state machine against a cluster. Each watch has a thread; the rest runs in the caller's."""
+"""Answers and deletes ResourcePoolStatusRequests."""
 
 from __future__ import annotations
 
 import logging
-import queue
 import threading
 import time
+from collections import Counter
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
-from typing import Final
+from functools import partial
+from http import HTTPStatus
+from typing import Final, TypeVar
 
 import msgspec
 
-from dragoman_hookspecs import ApiRefused, Cluster, DragomanError, JsonObject
+from dragoman_allocator.objects import DeviceTaintRule
+from dragoman_allocator.pool_status import LeanClaim, LeanSlice, PoolIncomplete
+from dragoman_hookspecs import ApiRefused, Cluster, JsonObject
+from dragoman_kit import controllers
+from dragoman_kit.controllers import Informer, WorkQueue
 from dragoman_pool_status import gauges
 from dragoman_pool_status.kinds import BUILT_IN, CLAIMS, OWN, RULES, SLICES, RequestKind
-from dragoman_pool_status.responder import Responder, WriteStatus
-from dragoman_pool_status.world import World
+from dragoman_pool_status.reading import read
+from dragoman_pool_status.responder import Snapshot, expiry
 
-_NOT_SERVED: Final = 404
-_LOOK_AGAIN: Final = 60.0
-"""Seconds between checks for a kind that is not served; its CRD or feature gate may appear later."""
-_LONGEST_WAIT: Final = 0.25
-_REQUESTS: Final = {kind.path: kind for kind in (BUILT_IN, OWN)}
+_T = TypeVar("_T")
+_DISCOVERY_SECONDS: Final = 60.0
+"""Between checks for a kind that is not served; its CRD or feature gate may appear later."""
+_BATCH_SECONDS: Final = 1.0
+"""Over which changes of slices are gathered before a request about an incomplete pool is tried again."""
 
 
 @dataclass(frozen=True, slots=True)
-class _Event:
-    """A watch event. ``collection`` is the path of the kind's newest version; ABSENT means not served."""
+class _Key:
+    kind: RequestKind
+    name: str
 
-    collection: str
-    type: str
-    body: JsonObject
+    def __str__(self) -> str:
+        return f"ResourcePoolStatusRequest {self.name}"
 
 
 class PoolStatusController:
-    """The controller. ``clock`` returns seconds since the epoch."""
+    """One run of the controller. ``clock`` returns seconds since the epoch.
+
+    ``grace``: seconds that the cluster's own controller has to answer a request of the built-in kind.
+    """
 
     def __init__(
         self, cluster: Cluster, logger: logging.Logger, *, grace: float, clock: Callable[[], float] = time.time
     ) -> None:
         self._cluster = cluster
         self._logger = logger
+        self._grace = grace
         self._clock = clock
-        self._world = World()
-        self._responder = Responder(self._world.answer, grace)
-        self._inbox: queue.SimpleQueue[_Event | Exception] = queue.SimpleQueue()
-        # Wait for the requests too, or the first sweep would miss them and the next is ten minutes later.
-        self._unlisted = {SLICES, CLAIMS, RULES[0], *_REQUESTS}
-        self._absent: set[str] = set()
+        self._queue = WorkQueue(self._reconcile, logger, workers=2)
+        self._slices = Informer(
+            cluster, SLICES, transform=partial(self._read, LeanSlice), on_change=self._slice_changed
+        )
+        self._claims = Informer(cluster, CLAIMS, transform=partial(self._read, LeanClaim))
+        self._rules = self._optional(RULES, partial(self._read, DeviceTaintRule), None)
+        self._requests = {kind: self._optional([kind.path], lambda body: body, kind) for kind in (BUILT_IN, OWN)}
+        self._informers = (self._rules, *self._requests.values(), self._slices, self._claims)
+        self._first_seen: dict[_Key, tuple[str, float]] = {}
+        """UID and time."""
+        self._waiting: dict[_Key, str] = {}
+        """The driver of each request that may be waiting for a complete pool."""
+        self._counting = threading.Lock()
+        self._processed: Counter[str] = Counter()
+        self._errors: Counter[str] = Counter()
 
     def run(self, stopped: threading.Event) -> None:
-        """Answer requests until stopped. Raises what the watch of slices, claims or rules raised."""
-        ended = threading.Event()
-        watches = [
-            threading.Thread(target=self._watch, args=(paths, ended), daemon=True, name=f"watch {paths[0]}")
-            for paths in ((SLICES,), (CLAIMS,), RULES, (BUILT_IN.path,), (OWN.path,))
-        ]
-        for watch in watches:
-            watch.start()
-        try:
-            while not stopped.is_set():
-                self._turn()
-        finally:
-            ended.set()
+        """Answer requests until stopped. Raises the error that ends a watch."""
+        controllers.run(stopped, self._informers, [self._queue])
 
     def metrics(self) -> str:
         """Return the pool gauges and request counters as Prometheus text. Thread-safe."""
-        processed, errors = dict(self._responder.processed), dict(self._responder.errors)
-        return gauges.exposition(self._world.pools()) + gauges.counters(processed, errors)
+        pools = () if self.unready() else self._snapshot().pools()
+        return gauges.exposition(pools) + gauges.counters(dict(self._processed), dict(self._errors))
 
     def unready(self) -> str:
         """Return which collections are not listed yet, or "" once all are. Thread-safe."""
-        unread = sorted(self._unlisted.copy())
+        unread = [each.paths[0] for each in self._informers if not (each.synced or each.refusal)]
         return f"it still reads {', '.join(unread)}" if unread else ""
 
-    def _turn(self) -> None:
-        now = self._clock()
-        wait = min(_LONGEST_WAIT, max(0.0, self._responder.wakes(now) - now)) if not self._unlisted else _LONGEST_WAIT
-        try:
-            self._take(self._inbox.get(timeout=wait))
-            while True:
-                self._take(self._inbox.get_nowait())
-        except queue.Empty:
-            pass
-        if not self._unlisted:
-            self._step()
+    def _optional(
+        self, paths: Sequence[str], transform: Callable[[JsonObject], _T | None], kind: RequestKind | None
+    ) -> Informer[_T]:
+        return Informer(
+            self._cluster,
+            *paths,
+            transform=transform,
+            on_change=lambda name, *_: kind and self._queue.add(_Key(kind, name)),
+            tolerate={HTTPStatus.NOT_FOUND},
+            on_refusal=lambda _: kind and self._warn_without_requests(),
+            retry_seconds=_DISCOVERY_SECONDS,
+            optional=True,
+        )
 
-    def _take(self, event: _Event | Exception) -> None:
-        if isinstance(event, Exception):
-            raise event
-        kind, now = _REQUESTS.get(event.collection), self._clock()
-        try:
-            if event.type in ("SYNCED", "ABSENT"):
-                self._listed(event)
-            elif kind is not None:
-                self._request(kind, event, now)
-            elif (driver := self._world.event(event.collection, event.type, event.body)) is not None:
-                self._responder.pools_changed(driver, now)
-        except msgspec.ValidationError as error:
-            name = event.body["metadata"].get("name")
-            self._logger.warning("%s %s is left out, it cannot be read: %s", event.collection, name, error)
-
-    def _listed(self, event: _Event) -> None:
-        if event.type == "ABSENT" and event.collection == RULES[0]:
-            self._world.forget_rules()
-        self._unlisted.discard(event.collection)
-        if event.collection in _REQUESTS:
-            self._listed_requests(event)
-
-    def _listed_requests(self, event: _Event) -> None:
-        """Forget kinds that are no longer served, and log once if the cluster serves neither."""
-        known = event.collection in self._absent
-        if event.type == "ABSENT":
-            self._responder.absent(_REQUESTS[event.collection])
-        (self._absent.add if event.type == "ABSENT" else self._absent.discard)(event.collection)
-        if not known and len(self._absent) == len(_REQUESTS):
+    def _warn_without_requests(self) -> None:
+        if all(each.refusal for each in self._requests.values()):
             self._logger.warning(
                 "the cluster serves no ResourcePoolStatusRequest, so there are only metrics: "
                 "apply the CRD of resource.dragoman.dev (deploy/crds), it is looked for every minute"
             )
 
-    def _request(self, kind: RequestKind, event: _Event, now: float) -> None:
-        if event.type == "DELETED":
-            self._responder.gone(kind, event.body["metadata"]["name"])
+    def _read(self, kind: type[_T], body: JsonObject) -> _T | None:
+        try:
+            return read(body, kind)
+        except msgspec.ValidationError as error:
+            what = kind.__name__.replace("Lean", "Resource")
+            self._logger.warning("%s %s is left out, it cannot be read: %s", what, body["metadata"]["name"], error)
+            return None
+
+    def _slice_changed(self, _name: str, old: LeanSlice | None, new: LeanSlice | None) -> None:
+        drivers = {each.spec.driver for each in (old, new) if each is not None}
+        for key, driver in self._waiting.copy().items():
+            if driver in drivers:
+                self._queue.add(key, after=_BATCH_SECONDS)
+
+    def _snapshot(self) -> Snapshot:
+        rules = [] if self._rules.refusal else list(self._rules.snapshot().values())
+        return Snapshot(list(self._slices.snapshot().values()), list(self._claims.snapshot().values()), rules)
+
+    def _reconcile(self, key: _Key) -> None:
+        requests, now = self._requests[key.kind], self._clock()
+        self._waiting.pop(key, None)
+        if (body := requests.get(key.name)) is None or requests.refusal:
+            self._first_seen.pop(key, None)
+            return
+        uid, expires = body["metadata"].get("uid", ""), expiry(key.kind, body, self._grace)
+        if now >= expires:
+            self._cluster.delete(key.kind.of(key.name), uid=uid)
+            return
+        self._queue.add(key, after=expires - now)
+        if body.get("status") is not None:
+            return
+        if key not in self._first_seen or self._first_seen[key][0] != uid:
+            self._first_seen[key] = uid, now
+        if not key.kind.own and (remaining := self._first_seen[key][1] + self._grace - now) > 0:
+            self._queue.add(key, after=remaining)
         else:
-            self._responder.seen(kind, event.body, now)
+            self._answer(key, body, now)
 
-    def _step(self) -> None:
-        for write in self._responder.step(self._clock()):
-            try:
-                if isinstance(write, WriteStatus):
-                    self._cluster.update(f"{write.kind.of(write.name)}/status", write.body)
-                    self._responder.written(write, self._clock())
-                else:
-                    self._cluster.delete(write.kind.of(write.name), uid=write.uid)
-            except DragomanError as error:
-                self._logger.warning("request %s: %s", write.name, error)
-                if isinstance(write, WriteStatus):
-                    take = self._responder.refused if isinstance(error, ApiRefused) else self._responder.unanswered
-                    take(write, self._clock())
+    def _answer(self, key: _Key, body: JsonObject, now: float) -> None:
+        # Noted before the snapshot is taken, or the slice that completes the pool could arrive unnoticed.
+        driver = self._waiting[key] = str((body.get("spec") or {}).get("driver", ""))
+        try:
+            status = self._snapshot().answer(body, now)
+        except PoolIncomplete:
+            return
+        del self._waiting[key]
+        try:
+            # The resourceVersion in the body keeps another answer from being overwritten.
+            self._cluster.update(f"{key.kind.of(key.name)}/status", {**body, "status": status})
+        except ApiRefused as error:
+            self._count(driver, self._processed, self._errors)
+            if error.status not in (HTTPStatus.CONFLICT, HTTPStatus.NOT_FOUND):  # else the watch brings the change
+                raise
+        else:
+            self._count(driver, self._processed)
 
-    def _watch(self, paths: Sequence[str], ended: threading.Event) -> None:
-        """Watch the first path that is served. Only slices and claims are required."""
-        while not ended.is_set():
-            try:
-                self._follow(paths, ended)
-            except ApiRefused as refused:
-                if refused.status != _NOT_SERVED or paths[0] in (SLICES, CLAIMS):
-                    self._inbox.put(refused)
-                    return
-                self._inbox.put(_Event(paths[0], "ABSENT", {}))
-                ended.wait(_LOOK_AGAIN)
-            except Exception as error:  # noqa: BLE001 - it ends the run, in the caller's thread
-                self._inbox.put(error)
-                return
-
-    def _follow(self, paths: Sequence[str], ended: threading.Event) -> None:
-        *others, last = paths
-        for path in others:
-            try:
-                self._cluster.watch(path, lambda type_, body: self._inbox.put(_Event(paths[0], type_, body)), ended)
-            except ApiRefused as refused:
-                if refused.status != _NOT_SERVED:
-                    raise
-            else:
-                return
-        self._cluster.watch(last, lambda type_, body: self._inbox.put(_Event(paths[0], type_, body)), ended)
+    def _count(self, driver: str, *counters: Counter[str]) -> None:
+        with self._counting:
+            for counter in counters:
+                counter[driver] += 1
 
 
 Controlling = PoolStatusController

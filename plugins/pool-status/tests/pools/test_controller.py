@@ -90,6 +90,18 @@ class TestAnswers:
 
             assert devices(cluster) == (5, 1, 4, 0)
 
+    def test_a_request_about_an_incomplete_pool_waits_for_its_last_slice(self, cluster: MemoryCluster) -> None:
+        cluster.put(SLICES, slice_("first", count=2))
+        cluster.put(OWN.path, request())
+        with running(cluster):
+            for name in ("later", "still-later"):  # more than the workers, so that "q" has had its turn
+                cluster.put(OWN.path, request(name, driver="other.example.com"))
+                cluster.wait_for(OWN.of(name), answered)
+            assert not answered(cluster.get(OWN.of("q")))
+            cluster.put(SLICES, slice_("last", count=2, devices=0))
+
+            assert devices(cluster) == (2, 0, 2, 0)
+
     def test_in_a_cluster_without_rules_and_without_the_built_in_kind(self) -> None:
         bare = MemoryCluster(SLICES, CLAIMS, OWN.path)
         bare.put(SLICES, slice_())
@@ -167,6 +179,20 @@ def until(condition: Callable[[], bool]) -> None:
 
 
 class TestKeepsTo:
+    def test_the_grace_period_of_the_built_in_kind(self, cluster: MemoryCluster) -> None:
+        now = [parse_time("2026-03-01T10:00:00Z") or 0.0]
+        cluster.put(SLICES, slice_())
+        cluster.put(BUILT_IN.path, request())
+        with running(PoolStatusController(cluster, logging.getLogger("test"), grace=300, clock=lambda: now[0])):
+            for name in ("own", "own-too"):
+                cluster.put(OWN.path, request(name))
+                cluster.wait_for(OWN.of(name), answered)
+            assert not answered(cluster.get(BUILT_IN.of("q")))
+            now[0] += 300
+            cluster.put(BUILT_IN.path, request())  # A change does not restart the period.
+
+            assert devices(cluster, BUILT_IN) == (2, 0, 2, 0)
+
     def test_an_answer_that_came_first(self, cluster: MemoryCluster) -> None:
         cluster.put(BUILT_IN.path, request() | {"status": {"poolCount": 7}})
         with running(cluster):
@@ -184,7 +210,7 @@ class TestKeepsTo:
         cluster.put(SLICES, slice_())
         with running(cluster) as controller:
             cluster.put(OWN.path, request())
-            cluster.wait_for(OWN.of("q"), answered)
+            until(lambda: "processed_total" in controller.metrics())
 
         text = controller.metrics()
         assert 'dragoman_pool_devices{driver="gpu.example.com",node="n1",pool="p"} 2.0\n' in text

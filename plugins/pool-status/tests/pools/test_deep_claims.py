@@ -7,10 +7,11 @@ from typing import Any
 import pytest
 
 from dragoman_allocator.objects import ResourceClaim
-from dragoman_allocator.pool_status import LeanClaim
+from dragoman_allocator.pool_status import LeanClaim, LeanSlice
 from dragoman_pool_status import live
-from dragoman_pool_status.kinds import CLAIMS, SLICES
-from dragoman_pool_status.world import World
+from dragoman_pool_status.kinds import CLAIMS
+from dragoman_pool_status.reading import read
+from dragoman_pool_status.responder import Snapshot
 
 from .memorycluster import MemoryCluster
 from .poolobjects import claim, slice_
@@ -47,8 +48,5 @@ def test_a_deep_claim_is_read_with_the_others_of_its_page(kind: type[LeanClaim |
 
 
 def test_the_device_of_a_deep_claim_is_allocated_to_a_controller() -> None:
-    world = World()
-    world.event(SLICES, "ADDED", slice_())
-    world.event(CLAIMS, "ADDED", deep("b", "d2"))
-    (pool,) = world.pools()
+    (pool,) = Snapshot([read(slice_(), LeanSlice)], [read(deep("b", "d2"), LeanClaim)], []).pools()
     assert pool.allocated_devices == 1

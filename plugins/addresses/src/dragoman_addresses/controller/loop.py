@@ -1,36 +1,28 @@
-"""The controller's loop: watch pools, blocks and claims, and write at most once a second what has changed."""
+"""The controller: counts addresses at most once a second, and queues the statuses and events that follow."""
 
 from __future__ import annotations
 
 import hashlib
+import logging
 import threading
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Callable
 from http import HTTPStatus
-from typing import Generic, TypeVar
+from typing import TypeVar
 
 from dragoman_addresses.controller import claims
 from dragoman_addresses.controller.status import pool_status
 from dragoman_addresses.ipset import IpSet
 from dragoman_addresses.pool.blocks import network_of
 from dragoman_addresses.spec import API_VERSION, BLOCKS, POOLS, read_pools
-from dragoman_addresses.watch import BackgroundWatch
-from dragoman_hookspecs import (
-    ApiRefused,
-    Cluster,
-    Context,
-    DragomanError,
-    JsonObject,
-    RunController,
-    api_path,
-    hookimpl,
-)
+from dragoman_hookspecs import ApiRefused, Cluster, Context, JsonObject, RunController, api_path, hookimpl
+from dragoman_kit import controllers
+from dragoman_kit.controllers import Informer, WorkQueue
 from dragoman_kit.timestamps import format_time
 
 _T = TypeVar("_T")
-_INTERVAL = 1.0
-_RETRY = 15.0
-"""Seconds between two looks at a cluster that lacks the CRDs, or this controller's rights."""
+_BATCH_SECONDS = 1.0
+_CLAIMS = tuple(f"/apis/resource.k8s.io/{version}/resourceclaims" for version in ("v1", "v1beta2", "v1beta1"))
 
 
 class AddressController:
@@ -38,108 +30,76 @@ class AddressController:
 
     def __init__(self, context: Context, settings: object) -> None:
         self._logger = context.logger
-        self._warned: set[claims.Usage] = set()
 
     @hookimpl
     def run_controller(self, request: RunController) -> None:
         """Run until stopped. In a cluster that is not set up for pools it waits, and does not affect readiness."""
-        reported = None
-        while not request.stopped.is_set():
-            try:
-                request.cluster.get(f"{POOLS}?limit=1")
-                self._run(request.cluster, request.stopped)
-            except ApiRefused as error:
-                if error.status not in (HTTPStatus.NOT_FOUND, HTTPStatus.FORBIDDEN):
-                    raise
-                if error.status != reported:
-                    self._logger.info("waiting for the AddressPool CRDs and the right to read them: %s", error)
-                reported = error.status
-                request.stopped.wait(_RETRY)
+        _Reconciler(request.cluster, self._logger).run(request.stopped)
 
-    def _run(self, cluster: Cluster, stopped: threading.Event) -> None:
-        dra = cluster.get("/apis/resource.k8s.io")["preferredVersion"]["groupVersion"]
-        dirty, ended = threading.Event(), threading.Event()
-        pools = _Mirror(cluster, POOLS, lambda body: body, dirty, ended)
-        blocks = _Mirror(cluster, BLOCKS, network_of, dirty, ended)
-        used = _Mirror(cluster, f"/apis/{dra}/resourceclaims", claims.usages, dirty, ended)
+
+class _Reconciler:
+    def __init__(self, cluster: Cluster, logger: logging.Logger) -> None:
+        self._cluster = cluster
+        self._logger = logger
+        self._pools = self._informer(lambda body: body, POOLS)
+        self._blocks = self._informer(network_of, BLOCKS)
+        self._usages = self._informer(lambda claim: claims.usages(claim) or None, *_CLAIMS)
+        self._count_queue = WorkQueue(self._count, logger)
+        self._status_queue = WorkQueue(self._write_status, logger, workers=2)
+        self._event_queue = WorkQueue(self._write_event, logger)
+        self._outdated: dict[str, JsonObject] = {}
+        """Pools with the status that they should have."""
+        self._duplicates: dict[claims.Usage, str] = {}
+
+    def run(self, stopped: threading.Event) -> None:
+        queues = (self._count_queue, self._status_queue, self._event_queue)
+        controllers.run(stopped, (self._pools, self._blocks, self._usages), queues)
+
+    def _informer(self, transform: Callable[[JsonObject], _T | None], *paths: str) -> Informer[_T]:
+        return Informer(
+            self._cluster,
+            *paths,
+            transform=transform,
+            on_change=lambda *_: self._count_queue.add("address usage", after=_BATCH_SECONDS),
+            tolerate={HTTPStatus.NOT_FOUND, HTTPStatus.FORBIDDEN},
+            on_refusal=lambda error: self._logger.info(
+                "waiting for the AddressPool CRDs and the right to read them: %s", error
+            ),
+        )
+
+    def _count(self, _key: str) -> None:
+        bodies, blocks = self._pools.snapshot(), IpSet(self._blocks.snapshot().values())
+        usages = [usage for claim in self._usages.snapshot().values() for usage in claim]
+        pools, used = read_pools(bodies.values()), {usage.address for usage in usages if usage.pooled}
+        statuses = {name: pool_status(body, pools[name], used, blocks, _now()) for name, body in bodies.items()}
+        self._outdated = {
+            name: bodies[name] | {"apiVersion": API_VERSION, "kind": "AddressPool", "status": status}
+            for name, status in statuses.items()
+            if status != bodies[name].get("status")
+        }
+        for name in self._outdated:
+            self._status_queue.add(name)
+        known, self._duplicates = self._duplicates, dict(claims.duplicates(usages))
+        for usage in self._duplicates.keys() - known.keys():
+            self._event_queue.add(usage)
+
+    def _write_status(self, name: str) -> None:
+        if (body := self._outdated.get(name)) is None:
+            return
         try:
-            while not stopped.wait(_INTERVAL):
-                if all(each.synced(0) for each in (pools.watch, blocks.watch, used.watch)) and dirty.is_set():
-                    dirty.clear()
-                    usages = [usage for claim in used.values() for usage in claim]
-                    errors = [
-                        *_write_statuses(cluster, pools.values(), IpSet(blocks.values()), usages),
-                        *self._warn(cluster, usages),
-                    ]
-                    if errors:
-                        self._logger.warning("cannot report address usage, will retry: %s", errors[0])
-                        dirty.set()
-        finally:
-            ended.set()
+            self._cluster.update(api_path(POOLS, name, "status"), body)
+        except ApiRefused as error:
+            if error.status not in (HTTPStatus.CONFLICT, HTTPStatus.NOT_FOUND):  # else the watch brings the change
+                raise
 
-    def _warn(self, cluster: Cluster, usages: list[claims.Usage]) -> Iterator[DragomanError]:
-        """Write an event for each new duplicate, and yield the errors that are worth a retry."""
-        found = dict(claims.duplicates(usages))
-        self._warned &= found.keys()
-        for usage in found.keys() - self._warned:
-            try:
-                cluster.create(api_path("/api/v1/namespaces", usage.namespace, "events"), _event(usage, found[usage]))
-            except ApiRefused as error:
-                if error.status != HTTPStatus.CONFLICT:  # an earlier run wrote it
-                    self._logger.warning("%s (no event could be written: %s)", found[usage], error)
-            except DragomanError as error:
-                yield error
-                continue
-            self._warned.add(usage)
-
-
-class _Mirror(Generic[_T]):
-    """Keeps of each object of a collection only what ``extract`` returns, and sets ``dirty`` when that changes."""
-
-    def __init__(
-        self,
-        cluster: Cluster,
-        path: str,
-        extract: Callable[[JsonObject], _T],
-        dirty: threading.Event,
-        stopped: threading.Event,
-    ) -> None:
-        self._items: dict[str, _T] = {}
-        self._extract = extract
-        self._dirty = dirty
-        self.watch = BackgroundWatch(cluster, path, self._changed, stopped)
-
-    def values(self) -> list[_T]:
-        return list(self._items.copy().values())
-
-    def _changed(self, type_: str, body: JsonObject) -> None:
-        uid = body["metadata"]["uid"]
-        item = None if type_ == "DELETED" else self._extract(body) or None
-        if item != self._items.get(uid):
-            if item is None:
-                del self._items[uid]
-            else:
-                self._items[uid] = item
-            self._dirty.set()
-
-
-def _write_statuses(
-    cluster: Cluster, bodies: list[JsonObject], blocks: IpSet, usages: list[claims.Usage]
-) -> Iterator[DragomanError]:
-    """Write what has changed, and yield the errors: one pool that cannot be written must not hold up the others."""
-    pools, used = read_pools(bodies), {usage.address for usage in usages if usage.pooled}
-    for body in bodies:
-        name = body["metadata"]["name"]
-        status = pool_status(body, pools[name], used, blocks, _now())
-        if status == body.get("status"):
-            continue
+    def _write_event(self, usage: claims.Usage) -> None:
+        if (message := self._duplicates.get(usage)) is None:
+            return
         try:
-            changed = body | {"apiVersion": API_VERSION, "kind": "AddressPool", "status": status}
-            cluster.update(api_path(POOLS, name, "status"), changed)
-        except DragomanError as error:
-            outdated = isinstance(error, ApiRefused) and error.status in (HTTPStatus.CONFLICT, HTTPStatus.NOT_FOUND)
-            if not outdated:  # otherwise the watch brings the newer state
-                yield error
+            self._cluster.create(api_path("/api/v1/namespaces", usage.namespace, "events"), _event(usage, message))
+        except ApiRefused as error:
+            if error.status != HTTPStatus.CONFLICT:  # an earlier run wrote it
+                self._logger.warning("%s (no event could be written: %s)", message, error)
 
 
 def _event(usage: claims.Usage, message: str) -> JsonObject:

@@ -1,17 +1,16 @@
-"""A node's view of the pools and of its own blocks, kept current by two watches."""
+"""A node's view of the pools and of its own blocks, kept current by two informers."""
 
 from __future__ import annotations
 
 import queue
-import threading
 from collections.abc import Callable
 from http import HTTPStatus
 
 from dragoman_addresses.ipset import IpSet
 from dragoman_addresses.pool.blocks import NodeBlocks
 from dragoman_addresses.spec import POOLS, Pool, RefusedPool, read_pools
-from dragoman_addresses.watch import BackgroundWatch
 from dragoman_hookspecs import ApiRefused, Cluster, DeviceError, JsonObject
+from dragoman_kit.controllers import Informer
 
 _SYNC_TIMEOUT = 10.0
 _ADVICE: dict[int, str] = {
@@ -21,32 +20,33 @@ _ADVICE: dict[int, str] = {
 
 
 class PoolCache:
-    """Watch threads only queue events and call ``changed``; ``refresh`` applies them under the caller's lock."""
+    """Informers only queue events and call ``changed``; ``refresh`` applies them under the caller's lock."""
 
     def __init__(self, cluster: Cluster, blocks: NodeBlocks, changed: Callable[[], None]) -> None:
         self._cluster = cluster
         self._blocks = blocks
         self._changed = changed
-        self._stopped = threading.Event()
-        self._watches: list[BackgroundWatch] = []
-        self._events: queue.SimpleQueue[tuple[str, str, JsonObject]] = queue.SimpleQueue()
+        self._informers: list[Informer[JsonObject]] = []
+        self._block_events: queue.SimpleQueue[tuple[str, JsonObject]] = queue.SimpleQueue()
         self._objects: dict[str, JsonObject] = {}
         self._pools: dict[str, Pool | RefusedPool] = {}
         self.scarce = IpSet()
         """The addresses of all pools that are running low."""
 
     def refresh(self) -> None:
-        """Start the watches if necessary, and apply their events. Raises ``DragomanError``."""
-        if not self._watches or any(watch.error for watch in self._watches):
+        """Start the informers if necessary, and apply their changes. Raises ``DragomanError``."""
+        if not self._informers or any(each.error for each in self._informers):
             self._restart()
         try:
-            if not all(watch.synced(_SYNC_TIMEOUT) for watch in self._watches):
+            if not all(each.wait(_SYNC_TIMEOUT) for each in self._informers):
                 raise DeviceError(f"the API server did not list the address pools within {_SYNC_TIMEOUT:g} s")
         except ApiRefused as error:
             advice = _ADVICE.get(error.status, "check the agent's credentials")
             raise DeviceError(f"cannot read the address pools ({error}); {advice}") from error
-        if self._apply_events():
-            self._pools = read_pools(self._objects.values())
+        while not self._block_events.empty():
+            self._blocks.observe(*self._block_events.get())
+        if (objects := self._informers[0].snapshot()) != self._objects:
+            self._objects, self._pools = objects, read_pools(objects.values())
             low = [pool for pool in self._pools.values() if isinstance(pool, Pool) and pool.low]
             self.scarce = IpSet(each for pool in low for usable in pool.usable.values() for each in usable.intervals)
 
@@ -66,35 +66,25 @@ class PoolCache:
         return pool
 
     def close(self) -> None:
-        """Stop the watches."""
-        self._stopped.set()
+        """Stop the informers."""
+        for each in self._informers:
+            each.stop()
 
     def _restart(self) -> None:
         self.close()
-        self._stopped, self._events = threading.Event(), queue.SimpleQueue()
-        self._objects, self._pools = {}, {}
-        self._blocks.blocks.clear()  # a new watch does not report what was deleted before it
-        self._watches = [self._watch(POOLS), self._watch(self._blocks.path)]
+        self._blocks.blocks.clear()  # a new informer does not report what was deleted before it
+        events = self._block_events = queue.SimpleQueue()
 
-    def _watch(self, path: str) -> BackgroundWatch:
-        events = self._events
-
-        def changed(type_: str, body: JsonObject) -> None:
-            events.put((path, type_, body))
+        def block_changed(_name: str, old: JsonObject | None, new: JsonObject | None) -> None:
+            if old is not None and (new is None or new["metadata"]["uid"] != old["metadata"]["uid"]):
+                events.put(("DELETED", old))
+            if new is not None:
+                events.put(("ADDED", new))
             self._changed()
 
-        return BackgroundWatch(self._cluster, path, changed, self._stopped)
-
-    def _apply_events(self) -> bool:
-        """Return whether a pool changed."""
-        changed = False
-        while not self._events.empty():
-            path, type_, body = self._events.get()
-            changed |= path == POOLS
-            if path != POOLS:
-                self._blocks.observe(type_, body)
-            elif type_ == "DELETED":
-                self._objects.pop(body["metadata"]["name"], None)
-            else:
-                self._objects[body["metadata"]["name"]] = body
-        return changed
+        self._informers = [
+            Informer(self._cluster, POOLS, transform=lambda body: body, on_change=lambda *_: self._changed()),
+            Informer(self._cluster, self._blocks.path, transform=lambda body: body, on_change=block_changed),
+        ]
+        for each in self._informers:
+            each.start()

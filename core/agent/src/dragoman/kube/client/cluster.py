@@ -7,6 +7,7 @@ import queue
 import threading
 from collections.abc import Callable, Coroutine, Sequence
 from concurrent.futures import Future
+from functools import partial
 from typing import Any, Final, TypeVar
 
 from dragoman.aio.clock import Clock
@@ -53,18 +54,26 @@ class KubeCluster:
 
     def watch(self, path: str, changed: Callable[[str, JsonObject], None], stopped: threading.Event) -> None:
         """Follow a collection until ``stopped``; ``changed`` is called in the caller's thread."""
-        events: queue.SimpleQueue[tuple[str, JsonObject]] = queue.SimpleQueue()
-        work = follow(self._client, self._clock, path, lambda type_, item: events.put((type_, item)))
-        watching = self._submit(work)
+        calls: queue.SimpleQueue[Callable[[], object]] = queue.SimpleQueue()
+
+        def emit(type_: str, item: JsonObject) -> None:
+            calls.put(partial(changed, type_, item))
+
+        async def drain() -> None:
+            reached: Future[None] = Future()
+            reached.set_running_or_notify_cancel()  # so that cancelling the watch does not cancel it
+            calls.put(partial(reached.set_result, None))
+            await asyncio.wrap_future(reached)
+
+        watching = self._submit(follow(self._client, self._clock, path, emit, drain))
+        watching.add_done_callback(lambda _: calls.put(watching.result))
         try:
             while not stopped.is_set():
                 try:
-                    event = events.get(timeout=_POLL_SECONDS)
+                    call = calls.get(timeout=_POLL_SECONDS)
                 except queue.Empty:
-                    if watching.done():
-                        watching.result()
                     continue
-                changed(*event)
+                call()
         finally:
             watching.cancel()
 

@@ -1,10 +1,10 @@
-"""Lists and watches any collection, like client-go's informer."""
+"""Lists any collection page by page, and turns lists and watches into one stream of changes."""
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import AsyncIterator, Awaitable, Callable
 from http import HTTPStatus
-from typing import Any, Final
+from typing import Any, Final, NamedTuple
 from urllib.parse import parse_qsl
 
 import msgspec
@@ -18,8 +18,8 @@ from dragoman.kube.client.watch import WatchEvent, watch_query
 from dragoman_hookspecs import JsonObject
 
 SYNCED: Final = "SYNCED"
-PAGE: Final = 500
-"""Objects per page of a list."""
+PAGE: Final = 250
+"""Objects per page of a list. A page of Nodes takes 3 MB as text, and five times that once decoded."""
 
 _FINAL: Final = frozenset({401, 403, 404, 405})
 """Statuses that end a watch: access is denied or the kind is not served."""
@@ -33,10 +33,24 @@ class Page(msgspec.Struct):
     metadata: dict[str, Any] = {}
     items: list[JsonObject] | None = None
 
+    @property
+    def version(self) -> str:
+        """The list's resourceVersion."""
+        return str(self.metadata.get("resourceVersion", ""))
+
 
 async def read_all(client: KubeClient, path: str) -> tuple[list[JsonObject], str]:
     """Return all objects of a collection and the list's resourceVersion. Raises like ``KubeClient.get``."""
     items: list[JsonObject] = []
+    async for is_first, page in _pages(client, path):
+        if is_first:
+            items.clear()
+        items += page.items or ()
+    return items, page.version
+
+
+async def _pages(client: KubeClient, path: str) -> AsyncIterator[tuple[bool, Page]]:
+    """Yield each page, and whether it is a first one: a list starts over if it expires."""
     path, selectors = _split_query(path)
     query = {"limit": str(PAGE)}
     while True:
@@ -45,66 +59,86 @@ async def read_all(client: KubeClient, path: str) -> tuple[list[JsonObject], str
         except ApiError as error:
             if error.status != HTTPStatus.GONE or "continue" not in query:
                 raise
-            # The continue token expired. An unpaginated list cannot expire.
-            items, query = [], {}
+            query = {}  # An unpaginated list cannot expire.
             continue
-        items += page.items or ()
+        yield "continue" not in query, page
         if not (token := page.metadata.get("continue")):
-            return items, str(page.metadata.get("resourceVersion", ""))
+            return
+        page.items = None  # Or two pages would be in memory.
         query = {"limit": str(PAGE), "continue": str(token)}
 
 
-async def follow(client: KubeClient, clock: Clock, path: str, emit: Emit) -> None:
+async def follow(
+    client: KubeClient, clock: Clock, path: str, emit: Emit, drain: Callable[[], Awaitable[object]] | None = None
+) -> None:
     """Call ``emit(type, object)`` with ADDED for each existing object, then SYNCED, then each change, until cancelled.
 
-    After a reconnect only differences are emitted; an object deleted meanwhile has only its metadata. Raises
-    ``ApiError`` if access is denied or the kind is not served.
+    ``drain`` is awaited after each page, so that a slow consumer does not pile them up. After a new list only
+    differences are emitted; an object deleted meanwhile has only its metadata. Raises ``ApiError`` if access is denied
+    or the kind is not served.
     """
-    changes = _Changes(client, path, emit)
-    await Reflector(client, clock, path, position=changes.position, on_event=changes.on_event, final=_FINAL).run()
+    changes = _Changes(client, path, emit, drain)
+    await Reflector(
+        client, clock, path, position=changes.position, on_event=changes.on_event, resume=True, final=_FINAL
+    ).run()
+
+
+class _Version(NamedTuple):
+    uid: str
+    resource_version: str
 
 
 class _Changes:
     """Remembers what was emitted, to turn a new list into events."""
 
-    def __init__(self, client: KubeClient, path: str, emit: Emit) -> None:
+    def __init__(
+        self, client: KubeClient, path: str, emit: Emit, drain: Callable[[], Awaitable[object]] | None
+    ) -> None:
         self._client = client
         self._path = path
         self._emit = emit
-        self._known: dict[tuple[str, str], dict[str, str]] = {}
+        self._drain = drain
+        self._known: dict[tuple[str, str], _Version] = {}
         self._synced = False
 
     async def position(self) -> Position:
-        items, version = await read_all(self._client, self._path)
-        gone = dict(self._known)
-        for item in items:
-            gone.pop(_key(item), None)
-            self._observe("MODIFIED" if _key(item) in self._known else "ADDED", item)
-        for metadata in gone.values():
-            self._observe("DELETED", {"metadata": metadata})
+        gone: set[tuple[str, str]] = set()
+        async for is_first, page in _pages(self._client, self._path):
+            if is_first:
+                gone = set(self._known)
+            for item in page.items or ():
+                gone.discard(_key(item))
+                self._update(item)
+            if self._drain:
+                await self._drain()
+        for key in sorted(gone):
+            self._forget(key)
         if not self._synced:
             self._synced = True
             self._emit(SYNCED, {})
         path, selectors = _split_query(self._path)
-        return path, {**selectors, **watch_query(version)}
+        return path, {**selectors, **watch_query(page.version)}
 
     def on_event(self, event: WatchEvent) -> None:
-        self._observe(event.type, read(event.object, dict[str, Any]))
+        item = read(event.object, dict[str, Any])
+        if event.type != "DELETED":
+            self._update(item)
+        elif self._known.pop(_key(item), None):
+            self._emit("DELETED", item)
 
-    def _observe(self, type_: str, item: JsonObject) -> None:
+    def _update(self, item: JsonObject) -> None:
         key, metadata = _key(item), item["metadata"]
-        if type_ == "DELETED":
-            if self._known.pop(key, None) is not None:
-                self._emit(type_, item)
-            return
-        known = self._known.get(key)
-        stub = {name: str(metadata.get(name, "")) for name in ("name", "namespace", "uid", "resourceVersion")}
-        if known is not None and known["uid"] != stub["uid"]:
-            self._emit("DELETED", {"metadata": known})
-            known = None
-        if known is None or known["resourceVersion"] != stub["resourceVersion"]:
-            self._known[key] = stub
-            self._emit("ADDED" if known is None else "MODIFIED", item)
+        version = _Version(str(metadata.get("uid", "")), str(metadata.get("resourceVersion", "")))
+        if key in self._known and self._known[key].uid != version.uid:
+            self._forget(key)
+        if (known := self._known.get(key)) != version:
+            self._known[key] = version
+            self._emit("MODIFIED" if known else "ADDED", item)
+
+    def _forget(self, key: tuple[str, str]) -> None:
+        (namespace, name), (uid, version) = key, self._known.pop(key)
+        metadata = {"name": name, "namespace": namespace, "uid": uid, "resourceVersion": version}
+        self._emit("DELETED", {"metadata": metadata})
 
 
 def _split_query(path: str) -> tuple[str, dict[str, str]]:

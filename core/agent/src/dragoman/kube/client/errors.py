@@ -53,8 +53,9 @@ class Cause(msgspec.Struct, frozen=True, kw_only=True):
         return f"{self.field}: {self.message}" if self.field else self.message
 
 
-class _Details(msgspec.Struct):
+class _Details(msgspec.Struct, rename="camel"):
     kind: str | None = None
+    retry_after_seconds: int | None = None
     causes: list[Cause] | None = None
 
 
@@ -113,14 +114,15 @@ def failure(what: str, status: int, headers: Mapping[str, Any], body: bytes) -> 
     """Convert an error response into an exception. ``what`` names the request."""
     parsed = _parse(body)
     message = parsed.message or body[:200].decode(errors="replace").strip()
+    details = parsed.details or _Details()
     if status == 429 or status >= 500:
         from_gateway = status in _GATEWAY and parsed.kind != "Status"
         who = "a proxy in front of the API server" if from_gateway else "the API server"
         text = ": ".join(filter(None, [what, f"{who} answered {status}", message]))
-        return ServerUnavailable(text, status=None if from_gateway else status, retry_after=_retry_after(headers))
+        retry_after = _retry_after(headers) or details.retry_after_seconds  # A watch's error has no headers.
+        return ServerUnavailable(text, status=None if from_gateway else status, retry_after=retry_after)
     if status == HTTPStatus.UNAUTHORIZED:
         message = f"{message} ({_UNAUTHORIZED})".lstrip()
-    details = parsed.details or _Details()
     kind = details.kind or ""
     # The server's message names its subject only if it has a kind.
     asked = "" if kind else what

@@ -7,6 +7,7 @@ import contextlib
 import random
 import threading
 from collections.abc import AsyncIterator, Callable, Iterator
+from http import HTTPStatus
 from types import TracebackType
 from typing import Any, Self
 
@@ -18,7 +19,7 @@ from dragoman.kube.client.errors import ServerUnavailable, event_failure
 from dragoman_hookspecs import DragomanError
 
 PERIOD = (300, 600)
-"""Range of seconds after which the server ends a watch. The list that follows repairs anything missed."""
+"""Range of seconds after which the server ends a watch."""
 IDLE_TIMEOUT = PERIOD[1] + 60.0
 """Seconds without data before a watch counts as dead. It exceeds the period because bookmarks are optional; TCP
 keepalive finds a dead peer much sooner."""
@@ -93,8 +94,11 @@ class WatchStream:
             end = None
         except DragomanError as error:
             end = error
-        except (HTTPError, OSError, msgspec.DecodeError) as error:
+        except (HTTPError, OSError) as error:
             end = ServerUnavailable(f"{self._what}: the stream broke: {error}")
+        except msgspec.DecodeError as error:
+            # With a status, so that the watch is not resumed before the same event.
+            end = ServerUnavailable(f"{self._what}: the stream broke: {error}", status=HTTPStatus.OK)
         finally:
             self._deliver(end)
 

@@ -1,0 +1,40 @@
+"""Runs the informers and work queues of one controller."""
+
+from __future__ import annotations
+
+import threading
+from collections.abc import Sequence
+from contextlib import ExitStack
+from typing import Any, Final
+
+from dragoman_kit.controllers._informer import Informer
+from dragoman_kit.controllers._work_queue import WorkQueue
+
+_POLL_SECONDS: Final = 0.25
+
+
+def run(stopped: threading.Event, informers: Sequence[Informer[Any]], queues: Sequence[WorkQueue[Any]] = ()) -> None:
+    """Start the informers, each once the one before has its list, then the queues. Return when ``stopped`` is set.
+
+    The order bounds memory, and a missing CRD holds back the watches behind it. Raises the error that stops an
+    informer or a queue; ``dragoman controller`` then reports it and calls the hook again.
+    """
+
+    def raise_errors() -> None:
+        for error in (*(each.error for each in informers), *(each.error for each in queues)):
+            if error:
+                raise error
+
+    with ExitStack() as running:
+        for informer in informers:
+            running.callback(informer.stop)
+            informer.start()
+            while not informer.wait(_POLL_SECONDS):
+                if stopped.is_set():
+                    return
+                raise_errors()
+        for queue in queues:
+            running.callback(queue.stop)
+            queue.start(stopped)
+        while not stopped.wait(_POLL_SECONDS):
+            raise_errors()

@@ -1,0 +1,127 @@
+"""Decides which key of a work queue runs next. It has no clock and does not wait, so threads and asyncio share it."""
+
+from __future__ import annotations
+
+import heapq
+import itertools
+import math
+from collections.abc import Hashable
+from typing import Final, Generic, TypeVar
+
+K = TypeVar("K", bound=Hashable)
+
+RETRY_PAUSE: Final = 1.0
+"""Seconds after a failed retry before any key is retried, which limits the load on a server that is in trouble."""
+_MAX_DOUBLINGS: Final = 32
+
+
+class Schedule(Generic[K]):
+    """Up to ``workers`` first attempts run at once, and one retry beside them. Attempts for one key never overlap.
+
+    A key's backoff doubles from one second up to ``max_backoff``. Times are seconds on any one clock. Not thread-safe.
+    """
+
+    def __init__(self, workers: int, max_backoff: float) -> None:
+        self._workers = workers
+        self._max_backoff = max_backoff
+        self._due: dict[K, float] = {}
+        self._heap: list[tuple[float, int, K]] = []
+        """First attempts by due time. An entry that no longer matches ``_due`` is dropped when it reaches the top."""
+        self._order = itertools.count()
+        self._failures: dict[K, int] = {}
+        self._running: set[K] = set()
+        self._discarded: set[K] = set()
+        """Running keys whose outcome is ignored."""
+        self._retrying: set[K] = set()
+        self._next_retry = -math.inf
+
+    def __bool__(self) -> bool:
+        return bool(self._due or self._running)
+
+    def add(self, key: K, due: float) -> None:
+        """Set the time of the key's next attempt."""
+        self._due[key] = due
+        heapq.heappush(self._heap, (due, next(self._order), key))
+
+    def discard(self, key: K) -> None:
+        """Start no further attempt for the key, and reset its backoff."""
+        self._due.pop(key, None)
+        self._failures.pop(key, None)
+        self._discarded |= self._running & {key}
+
+    def due(self, key: K) -> float:
+        """Return the time of the key's next attempt, or infinity."""
+        return self._due.get(key, math.inf)
+
+    def failures(self, key: K) -> int:
+        """Return how often the key has failed in a row."""
+        return self._failures.get(key, 0)
+
+    def retry_all(self, now: float) -> None:
+        """Treat the keys that have failed as new."""
+        for key in list(self._failures):
+            self.discard(key)
+            self.add(key, now)
+
+    def start_due(self, now: float) -> list[K]:
+        """Return the keys to attempt now. Report each outcome with ``finish`` or ``interrupt``."""
+        keys = []
+        while self._next_first_attempt() <= now:
+            keys.append(self._start(heapq.heappop(self._heap)[2]))
+        if (
+            not self._retrying
+            and self._next_retry <= now
+            and (due := [k for k in self._failures if self.due(k) <= now])
+        ):
+            # Fewest failures first: a key that failed by chance must not queue behind those that always do.
+            key = min(due, key=lambda each: (self._failures[each], self._due[each]))
+            self._retrying.add(key)
+            keys.append(self._start(key))
+        return keys
+
+    def delay(self, now: float) -> float | None:
+        """Return the seconds after which to call ``start_due`` again, or None if only another call can change that."""
+        due = self._next_first_attempt()
+        if self._failures and not self._retrying:
+            due = min(due, self._next_retry if self._next_retry > now else min(map(self.due, self._failures)))
+        return None if due == math.inf else due - now
+
+    def finish(self, key: K, now: float, *, succeeded: bool) -> None:
+        """Record the outcome of an attempt."""
+        if key in self._retrying and not succeeded:
+            self._next_retry = now + RETRY_PAUSE
+        if not self._release(key):
+            return
+        if succeeded:
+            self._failures.pop(key, None)
+        else:
+            self._due[key] = now + min(2.0 ** min(self.failures(key), _MAX_DOUBLINGS), self._max_backoff)
+            self._failures[key] = self.failures(key) + 1
+
+    def interrupt(self, now: float) -> None:
+        """Record that all running attempts were cancelled. They are due again at once."""
+        for key in list(self._running):
+            if self._release(key) and key not in self._due:
+                self.add(key, now)
+
+    def _next_first_attempt(self) -> float:
+        while self._heap and len(self._running - self._retrying) < self._workers:
+            due, _, key = self._heap[0]
+            if self.due(key) == due and key not in self._running and key not in self._failures:
+                return due
+            heapq.heappop(self._heap)
+        return math.inf
+
+    def _start(self, key: K) -> K:
+        del self._due[key]
+        self._running.add(key)
+        return key
+
+    def _release(self, key: K) -> bool:
+        """Free the key's worker. Return whether the outcome counts."""
+        counts = key not in self._discarded
+        for each in (self._running, self._retrying, self._discarded):
+            each.discard(key)
+        if key in self._due:  # It was added during the attempt.
+            self.add(key, self._due[key])
+        return counts
