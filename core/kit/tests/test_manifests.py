@@ -62,7 +62,7 @@ BOMB = "a0: &a0 [x, x, x, x, x, x, x, x, x, x]\n" + "".join(
 @pytest.mark.parametrize(
     ("text", "why"),
     [
-        (BOMB, "more than 5000000 values"),
+        (BOMB, "more than 100000 values"),
         ("a: &a [*a]", "a value that contains it"),
         ("a: !!float inf", "is not a finite number"),
         ("a: !!binary aGk=", "has no JSON form"),

@@ -58,7 +58,8 @@ class File:
     def objects(self, kinds: Collection[str] | None = None) -> Iterable[Manifest]:
         """Return its objects; see ``read`` for ``kinds``. Raises ``Unreadable``."""
         if self.in_folder and kinds is not None:
-            return _related(self.content, self.name, kinds)
+            with within_limits(self.name):
+                return _related(self.content, self.name, kinds)
         return parse(self.content, self.name)
 
 
@@ -85,8 +86,9 @@ def read(given: Iterable[Path], kinds: Collection[str] | None = None) -> Iterato
 
 def parse(text: bytes, source: str) -> Iterator[Manifest]:
     """Yield the objects in the content of one file; ``source`` names it in errors. Raises ``Unreadable``."""
-    for place, document in _documents(text, source):
-        yield from _flatten(place, document)
+    with within_limits(source):
+        for place, document in _documents(text, source):
+            yield from _flatten(place, document)
 
 
 def unique(found: Iterable[Manifest], namespace: str = "default") -> list[Manifest]:
@@ -112,6 +114,25 @@ def unique(found: Iterable[Manifest], namespace: str = "default") -> list[Manife
 def source_name(path: Path) -> str:
     """Return what messages call an input."""
     return "standard input" if path == STDIN else str(path)
+
+
+def title(body: JsonObject) -> str:
+    """Name an object, however malformed: ``ResourceClaim net/a``."""
+    metadata = body["metadata"] if isinstance(body.get("metadata"), dict) else {}
+    kind = body["kind"] if isinstance(body.get("kind"), str) else "object"
+    parts = [metadata.get("namespace"), metadata.get("name") or metadata.get("generateName")]
+    return f"{kind} {'/'.join(str(part) for part in parts if part and not isinstance(part, dict | list))}".rstrip()
+
+
+@contextmanager
+def within_limits(source: str) -> Iterator[None]:
+    """Raise ``Unreadable``, which names ``source``, if the block runs out of stack or memory."""
+    try:
+        yield
+    except RecursionError:
+        raise Unreadable(f"{source} is nested too deeply") from None
+    except MemoryError:
+        raise Unreadable(f"{source} does not fit into memory: leave out objects, or allow more memory") from None
 
 
 @contextmanager
@@ -155,11 +176,12 @@ def _content(path: Path) -> bytes:
 
 def _read_limited(stream: BinaryIO, path: Path) -> bytes:
     chunks, size = [], 0
-    while chunk := stream.read(1 << 24):
-        chunks.append(chunk)
-        size += len(chunk)
-        _check_size(size, path)
-    return b"".join(chunks)
+    with within_limits(source_name(path)):
+        while chunk := stream.read(1 << 24):
+            chunks.append(chunk)
+            size += len(chunk)
+            _check_size(size, path)
+        return b"".join(chunks)
 
 
 def _check_size(size: int, path: Path) -> None:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import asdict
+from dataclasses import asdict, replace
 from typing import Any
 
 import msgspec
@@ -10,6 +10,7 @@ import msgspec
 from dragoman_allocator import reasons
 from dragoman_allocator.decode import encode, to_json
 from dragoman_allocator.eviction import Cause, Eviction
+from dragoman_explain.naming import short
 from dragoman_explain.question import Answer
 from dragoman_explain.report import Held, NodeReport, Report
 from dragoman_explain.store import Unusable
@@ -20,13 +21,27 @@ from dragoman_kit.documents import to_yaml
 def render(answer: Answer, output: str = "json") -> str:
     """Return ``{"release": …, "subjects": […]}``; the README describes the fields. Raises ``Unusable``."""
     try:
-        body = {"release": answer.release, "subjects": [_report(report) for report in answer.reports]}
-        body |= _filled({"unreadable": list(answer.unreadable)})
-        if output == "yaml":
-            return to_yaml(msgspec.json.decode(encode(body)))
-        return msgspec.json.format(encode(body)).decode()
+        return _serialize(answer, output)
     except RecursionError:
-        raise Unusable("parameters of the answer are nested too deeply to be written as JSON: ask for text") from None
+        raise Unusable(f"{_too_deep(answer, output)} are nested too deeply for {output}: use -o text") from None
+
+
+def _serialize(answer: Answer, output: str) -> str:
+    body = {"release": answer.release, "subjects": [_report(report) for report in answer.reports]}
+    body |= _filled({"unreadable": list(answer.unreadable)})
+    if output == "yaml":
+        return to_yaml(msgspec.json.decode(encode(body)))
+    return msgspec.json.format(encode(body)).decode()
+
+
+def _too_deep(answer: Answer, output: str) -> str:
+    """Name the parameters that cannot be serialized; nothing else nests without bound."""
+    for report in answer.reports:
+        try:
+            _serialize(replace(answer, reports=[report]), output)
+        except RecursionError:
+            return f"the parameters of {short(report.key)}"
+    return "parameters"
 
 
 def _report(report: Report) -> JsonObject:

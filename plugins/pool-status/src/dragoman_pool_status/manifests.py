@@ -32,7 +32,7 @@ def read(files: Sequence[Path], *, holders: bool = False) -> Objects:
             if holders and (each.body.get("apiVersion"), each.body.get("kind")) == ("v1", "Pod"):
                 objects.add_pod(decode(Pod, each.body))
         except InvalidInput as error:
-            raise Unreadable(f"{each.source}: {_title(each.body)}: {error}") from error
+            raise Unreadable(f"{each.source}: {manifests.title(each.body)}: {error}") from error
     if not (objects.slices or objects.claims or objects.rules):
         raise manifests.none_of(files, KINDS, seen)
     objects.pod_namespaces = {namespace for namespace, _ in objects.pods}
@@ -57,9 +57,3 @@ def _slice(body: Any) -> LeanSlice:
     """Read as much of a slice as pools need, in the shape of v1. Raises ``InvalidMember``."""
     conversion.check_device_shape(body)
     return reading(partial(read_one, kind=LeanSlice), conversion.from_version(body["apiVersion"], ResourceSlice, body))
-
-
-def _title(body: JsonObject) -> str:
-    metadata = body.get("metadata")
-    names = [metadata.get(key) for key in ("namespace", "name")] if isinstance(metadata, dict) else []
-    return f"{body['kind']} {'/'.join(str(name) for name in names if name)}".rstrip()

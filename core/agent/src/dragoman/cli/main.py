@@ -123,6 +123,10 @@ class Program(LazyGroup):
         except Exception as error:
             if ctx.params["debug"] or (isinstance(error, OSError) and error.errno in FULL and not error.filename):
                 raise
+            if isinstance(error, MemoryError):
+                raise Failure("out of memory: use a smaller input, or allow more memory") from None
+            if isinstance(error, RecursionError):
+                raise Failure("the input is nested too deeply (dragoman --debug … shows where)") from None
             what = f"{type(error).__name__}: {error}".rstrip(": ")
             raise Failure(f"unexpected {what} (dragoman --debug … shows where)") from error
 

@@ -22,6 +22,8 @@ MAX_DEPTH: Final = 256
 """Levels of nesting in YAML, with aliases expanded."""
 MAX_ALIASED_VALUES: Final = 5_000_000
 """Values that aliases may add to one input; a string counts once more for every 16 characters."""
+_ALIASED_PER_BYTE, _ALWAYS_ALIASED = 100, 100_000
+"""A small input has a lower limit, so that a few lines cannot keep a command busy for minutes."""
 
 _COLLECTION_TAGS: Final = frozenset({None, "!", f"{scalars.TAG}map", f"{scalars.TAG}seq"})
 _TOO_DEEP: Final = f"it is nested too deeply: the limit is {MAX_DEPTH} levels"
@@ -34,7 +36,8 @@ def documents(data: bytes, schema: scalars.Schema, progress: Callable[[float], N
     """Yield the documents of UTF-8 YAML. Raises ``DocumentError``."""
     try:
         parser: Any = getattr(yaml, "CBaseLoader", yaml.BaseLoader)(_Input(data, progress))
-        builder = _Builder(parser.get_event, schema)
+        max_aliased = min(MAX_ALIASED_VALUES, max(_ALWAYS_ALIASED, _ALIASED_PER_BYTE * len(data)))
+        builder = _Builder(parser.get_event, schema, max_aliased)
         for event in iter(parser.get_event, None):
             if isinstance(event, yaml.DocumentStartEvent):
                 yield builder.document()
@@ -80,13 +83,13 @@ class _Input(BytesIO):
 
 
 class _Builder:
-    def __init__(self, next_event: Callable[[], Any], schema: scalars.Schema) -> None:
+    def __init__(self, next_event: Callable[[], Any], schema: scalars.Schema, max_aliased: int) -> None:
         self._next = next_event
         # The cache also makes equal strings share memory; a dump repeats most of them.
         self._resolve = lru_cache(maxsize=1 << 16)(schema.resolve)
         self._anchors: dict[str, Any] = {}
         self._measured: dict[int, tuple[int, int, object]] = {}
-        self._aliased = 0
+        self._aliased, self._max_aliased = 0, max_aliased
 
     def document(self) -> Any:
         self._anchors.clear()
@@ -154,8 +157,8 @@ class _Builder:
             raise ValueError("an alias refers to a value that contains it")
         count, height = self._measure(value)
         self._aliased += count
-        if self._aliased > MAX_ALIASED_VALUES:
-            raise ValueError(f"aliases expand to more than {MAX_ALIASED_VALUES} values")
+        if self._aliased > self._max_aliased:
+            raise ValueError(f"aliases expand to more than {self._max_aliased} values")
         if depth + height > MAX_DEPTH:
             raise ValueError(_TOO_DEEP)
         return value
