@@ -11,9 +11,10 @@ from pathlib import Path
 import distributions
 from distributions import WORKSPACE
 
+from dragoman.builtin._shared import command_plugins
 from dragoman.cli import descriptors
 from dragoman.model import standard_plugins
-from dragoman_hookspecs import Commands, Descriptor, DeviceManager
+from dragoman_hookspecs import Descriptor, DeviceManager
 
 _WITH_IMAGE_TAG = ("README.md", "docs/**/*.md", "docs/**/Dockerfile", "deploy/Dockerfile", "deploy/manifests/**/*.yaml")
 _STANDARD_PLUGINS = '''\
@@ -82,7 +83,8 @@ def _import_rules() -> Iterator[tuple[Path, str, str]]:
 def _standard_plugins() -> str:
     others = {each.settings_key for each, _ in _descriptors() if not isinstance(each, DeviceManager)}
     # A standard plugin's command has the name of its settings key.
-    commands = {each.settings_key: owner for each, owner in _descriptors() if isinstance(each, Commands)}
+    registered, _ = command_plugins.commands(taken=())
+    commands = {each.settings_key: owner for each, owner in _descriptors() if each.settings_key in registered}
     return _STANDARD_PLUGINS.format(
         types=_items(manager_types()), keys=_lines(map(json.dumps, others)), commands=_items(commands)
     )

@@ -14,7 +14,7 @@ from typing import Any
 import pytest
 from click.testing import CliRunner
 
-from dragoman_hookspecs import JsonObject, NoSettings, RegisterCommands, RunController
+from dragoman_hookspecs import JsonObject, NoSettings, RegisterChecks, RegisterCommands, RunController
 
 DOCS = Path(__file__).resolve().parents[2] / "docs"
 PAGE = (DOCS / "writing-a-manager.md").read_text("utf-8")
@@ -108,3 +108,13 @@ def test_the_command_of_the_page_counts_the_claims() -> None:
     (command,) = added
     assert command.name == "count-claims"
     assert CliRunner().invoke(command).output == "1\n"
+
+
+def test_the_check_of_the_page_finds_a_port_that_is_used_twice() -> None:
+    names: dict[str, Any] = {}
+    exec(compile(blocks(7)[0], "writing-a-manager.md", "exec"), names)
+    added: list[Any] = []
+    names["plugin"].create(None, NoSettings()).register_checks(RegisterChecks(add=lambda *each: added.append(each)))
+    [(_, _, check)] = added
+
+    assert list(map(len, check([{"spec": {"port": port}} for port in (1, 2, 1)]))) == [1, 0, 1]

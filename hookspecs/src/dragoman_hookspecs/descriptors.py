@@ -141,7 +141,7 @@ class Controller(Descriptor):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Commands(Descriptor):
-    """Descriptor of a plugin that only adds commands to the CLI."""
+    """Descriptor of a plugin that adds commands to the CLI, or checks to ``dragoman config check``."""
 
 
 Plugin = DeviceManager | AddressProvider | Writer | Controller | Commands

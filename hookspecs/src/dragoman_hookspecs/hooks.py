@@ -357,3 +357,15 @@ def register_commands(request: req.RegisterCommands) -> None:
     Never: do slow work during registration.
     Raises: any error leaves the command out and is shown by ``dragoman plugins``.
     """
+
+
+@hookspec
+def register_checks(request: req.RegisterChecks) -> None:
+    """Add checks of the plugin's own kinds to ``dragoman config check``. A hook of ``Commands`` plugins.
+
+    When: ``dragoman config check`` starts, on any machine that has the plugin.
+    How often: once.
+    May already be true: another plugin checks the same kind. Both checks run.
+    Never: let a check change the objects, or read a cluster or a node.
+    Raises: any error leaves the plugin's checks out, with a warning. An error in a check fails the command.
+    """

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import threading
-from collections.abc import Callable, Collection, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from contextlib import AbstractContextManager
 from dataclasses import dataclass
 from pathlib import Path
@@ -319,3 +319,18 @@ class RegisterCommands:
     add: Callable[[Any], None]
     connect: Connect = _nowhere
     check_parameters: CheckParameters = lambda *_, **__: ParameterFindings()
+
+
+CheckObjects = Callable[[Sequence[JsonObject]], Iterable[Iterable[Fault]]]
+"""Takes all objects of one kind, and returns the errors of each in the same order."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RegisterChecks:
+    """``add(api_version, kind, check)`` registers a check; call it once for each version of the kind.
+
+    ``check(objects)`` gets all such objects in the given files, unvalidated, and returns a list of ``Fault`` for each,
+    in the same order. Objects that differ may share a name, as in overlays. The command itself reports other versions.
+    """
+
+    add: Callable[[str, str, CheckObjects], None]

@@ -10,8 +10,9 @@ from pathlib import Path
 import pytest
 
 from dragoman.builtin._shared import command_plugins
+from dragoman.builtin.check.files import check_paths
 from dragoman.cli import descriptors
-from dragoman.model.installed import section_schemas
+from dragoman.model.installed import Installed, section_schemas
 
 Install = Callable[..., list[EntryPoint]]
 
@@ -104,3 +105,45 @@ def test_plugin_whose_registration_fails_loses_only_its_own_commands(install: In
 def test_plugins_without_commands_are_not_created(install: Install) -> None:
     assert command_plugins.commands((), install(sriov=MANAGER)) == ({}, [])
     assert [name for name in sys.modules if name.startswith("sriov_")] != []
+
+
+def check(entries: list[EntryPoint], folder: Path, *headers: str) -> tuple[list[str], list[str]]:
+    """Return the errors and the other lines of checking objects with these headers, named o0, o1 and so on."""
+    file = folder / "objects.yaml"
+    file.write_text("\n---\n".join(f"{{{each}, metadata: {{name: o{n}}}}}" for n, each in enumerate(headers)))
+    checks, problems = command_plugins.checks(entries)
+    results = check_paths([file], Installed(), None, checks)
+    faults, notes = ([str(line).removeprefix(f"{file}: ") for line in each] for each in (results.faults, results.notes))
+    return faults, problems + notes
+
+
+CHECKS = "from dragoman_hookspecs import Fault" + COMMANDS.replace("register_commands", "register_checks")
+ADD_CHECK = "request.add('example.com/v1', 'Uplink', lambda objects: RESULT)"
+UPLINK = "apiVersion: example.com/v1, kind: Uplink"
+
+
+def test_a_check_gets_all_objects_of_its_kind_and_version_and_no_others(install: Install, tmp_path: Path) -> None:
+    body = ADD_CHECK.replace("RESULT", "[[], [Fault('spec', f'is one of {len(objects)}')]]")
+    entries = install(uplinks=CHECKS.replace("BODY", body), greet=COMMANDS.replace("BODY", ADD))
+    others = UPLINK.replace("example", "other"), UPLINK.replace("v1", "v2"), UPLINK.lower().replace("iv", "iV")
+    assert check(entries, tmp_path, UPLINK, *others, UPLINK) == (
+        [
+            "Uplink o2: apiVersion: must be example.com/v1",
+            "uplink o3: kind: must be Uplink",
+            "Uplink o4: spec: is one of 2",
+        ],
+        ["not checked: 1 Uplink"],
+    )
+
+
+@pytest.mark.parametrize("result", ["1 / 0", "[]", "None", "[['text']]"])
+def test_a_check_that_fails_is_an_error_that_names_its_plugin(install: Install, tmp_path: Path, result: str) -> None:
+    [fault], _ = check(install(bad=CHECKS.replace("BODY", ADD_CHECK.replace("RESULT", result))), tmp_path, UPLINK)
+    assert "dragoman-bad 1.0: its check of Uplink failed" in fault
+
+
+@pytest.mark.parametrize("body", [f"{ADD_CHECK}; 1 / 0", "request.add('example.com/v1', 'Uplink', None)"])
+def test_a_check_whose_registration_fails_is_left_out_with_a_warning(install: Install, tmp_path: Path, body) -> None:
+    faults, [warning, note] = check(install(bad=CHECKS.replace("BODY", body)), tmp_path, UPLINK)
+    assert (faults, note) == ([], "not checked: 1 Uplink")
+    assert "dragoman-bad" in warning

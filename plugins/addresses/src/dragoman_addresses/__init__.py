@@ -9,7 +9,7 @@ from collections.abc import Callable
 from pkgutil import resolve_name
 
 from dragoman_addresses.settings import CniSettings, PoolSettings
-from dragoman_hookspecs import AddressProvider, Context, Controller
+from dragoman_hookspecs import AddressProvider, Commands, Context, Controller
 
 
 def _lazy(name: str) -> Callable[[Context, object], object]:
@@ -29,4 +29,6 @@ plugin = (
     pool_provider,
     cni_provider,
     Controller(settings_key="addressController", create=_lazy("controller.loop:AddressController")),
+    # It shares the section, so that no key is added to the settings.
+    Commands(settings_key="addressController", create=_lazy("_checks:AddressChecks")),
 )

@@ -25,6 +25,7 @@ _WRITER_OPTIONAL = frozenset({"prune_metadata"})
 _PROVIDER = frozenset({"recover_addresses", "assign_addresses", "release_addresses"})
 _PROVIDER_OPTIONAL = frozenset({"attach_addresses", "detach_addresses"})
 _CONTROLLER = frozenset({"run_controller"})
+_CHECKS = frozenset({"register_checks"})
 
 KINDS: Mapping[type[Descriptor], str] = {
     DeviceManager: "manager",
@@ -34,11 +35,11 @@ KINDS: Mapping[type[Descriptor], str] = {
     Commands: "commands",
 }
 ALLOWED: Mapping[str, frozenset[str]] = {
-    "manager": frozenset(SPECS) - _WRITER - _WRITER_OPTIONAL - _CONTROLLER - _PROVIDER - _PROVIDER_OPTIONAL,
+    "manager": frozenset(SPECS) - _WRITER - _WRITER_OPTIONAL - _CONTROLLER - _PROVIDER - _PROVIDER_OPTIONAL - _CHECKS,
     "provider": _COMMON | _PROVIDER | _PROVIDER_OPTIONAL,
     "writer": _COMMON | _WRITER | _WRITER_OPTIONAL,
     "controller": _COMMON | _CONTROLLER,
-    "commands": _COMMON,
+    "commands": _COMMON | _CHECKS,
 }
 REQUIRED: Mapping[str, frozenset[str]] = {
     "manager": frozenset({"discover_devices", "setup_device", "free_device", "recover_devices"}),
@@ -60,7 +61,8 @@ def hook_errors(plugin: object, kind: str) -> Sequence[str]:
         for name in sorted(specs.RESERVED_NAMES)
         if name not in marked and inspect.isroutine(inspect.getattr_static(plugin, name, None))
     ]
-    if missing := sorted(REQUIRED[kind] - hooks):
+    only_checks = kind == "commands" and hooks >= _CHECKS
+    if not only_checks and (missing := sorted(REQUIRED[kind] - hooks)):
         errors.append(f"lacks {', '.join(missing)}, which a {kind} must have")
     if hooks & _TOGETHER and not hooks >= _TOGETHER:
         errors.append(f"has {', '.join(hooks & _TOGETHER)} without {', '.join(_TOGETHER - hooks)}")

@@ -1,8 +1,12 @@
-"""Creates the installed ``Commands`` plugins and collects what they register."""
+"""Creates the installed ``Commands`` plugins and collects what they register.
+
+No other kind of plugin is created: the command line must not start a device manager.
+"""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Iterable, Mapping
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
+from dataclasses import dataclass
 from functools import partial
 from importlib.metadata import EntryPoint
 from pathlib import Path
@@ -13,11 +17,17 @@ import click
 from dragoman.cli.descriptors import TIMEOUT, installed
 from dragoman.plugins import entrypoints, loading
 from dragoman.plugins.importing import Rejected, run_with_timeout
-from dragoman_hookspecs import (
-    Commands,
-    Context,
-    RegisterCommands,
-)
+from dragoman_hookspecs import CheckObjects, Commands, Context, RegisterChecks, RegisterCommands
+
+
+@dataclass(frozen=True, slots=True)
+class KindCheck:
+    """A plugin's check of one kind. ``owner`` names the plugin in messages."""
+
+    owner: str
+    api_version: str
+    kind: str
+    check: CheckObjects
 
 
 def commands(
@@ -25,54 +35,62 @@ def commands(
 ) -> tuple[Mapping[str, click.Command], list[str]]:
     """Return the plugins' commands by name, and a warning for each that is left out.
 
-    Only ``Commands`` plugins are created: the command line must not start a device manager. ``services`` are
-    fields of ``RegisterCommands``.
+    ``services`` are fields of ``RegisterCommands``.
     """
-    registry = _Registry(taken, partial(RegisterCommands, **services))
-    for entry in _entries(entries):
-        with_commands = [(entry.name, each) for each in installed([entry]) if isinstance(each, Commands)]
-        loaded = loading.load_descriptors(with_commands, context=_context, log_level="DEBUG")
-        owner = str(entrypoints.inspect(entry))
-        registry.problems += [f"{owner}: {status.reason}" for status in loaded.statuses if status.reason]
-        for plugin in loaded:
-            registry.register(owner, plugin)
-    return registry.commands, registry.problems
-
-
-class _Registry:
-    """Commands of plugins by name, with the plugin that each came from."""
-
-    def __init__(self, taken: Collection[str], request: Callable[..., RegisterCommands]) -> None:
-        self._request = request
-        self.commands: dict[str, click.Command] = {}
-        self.problems: list[str] = []
-        self._owners = dict.fromkeys(taken, "dragoman itself")
-
-    def register(self, owner: str, plugin: loading.LoadedPlugin) -> None:
-        """Register one plugin's commands. If it raises, none of them is added."""
-        offered: list[object] = []
-        request = self._request(add=offered.append)
-        try:
-            run_with_timeout("register_commands", lambda: plugin.call("register_commands", request) or True, TIMEOUT)
-        except Rejected as error:
-            self.problems.append(f"{owner}: {error}")
-            return
-        for command in offered:
-            self._add(owner, command)
-
-    def _add(self, owner: str, command: object) -> None:
+    found: dict[str, click.Command] = {}
+    problems: list[str] = []
+    owners = dict.fromkeys(taken, "dragoman itself")
+    for owner, command in _registered(
+        "register_commands", lambda add: RegisterCommands(add=add, **services), entries, problems
+    ):
         if not isinstance(command, click.Command) or not command.name:
-            self.problems.append(f"{owner} registered {command!r}, which is not a named click command")
-        elif (other := self._owners.setdefault(command.name, owner)) != owner:
-            self.problems.append(f"command {command.name} of {owner} is left out: {other} has one of that name")
+            problems.append(f"{owner} registered {command!r}, which is not a named click command")
+        elif (other := owners.setdefault(command.name, owner)) != owner:
+            problems.append(f"command {command.name} of {owner} is left out: {other} has one of that name")
         else:
-            self.commands[command.name] = command
+            found[command.name] = command
+    return found, problems
+
+
+def checks(entries: Iterable[EntryPoint] | None = None) -> tuple[list[KindCheck], list[str]]:
+    """Return the plugins' checks, and a warning for each that is left out."""
+    found: list[KindCheck] = []
+    problems: list[str] = []
+    for owner, arguments in _registered("register_checks", _checks_request, entries, problems):
+        match arguments:
+            case str(api_version), str(kind), check if callable(check):
+                found.append(KindCheck(owner, api_version, kind, check))
+            case _:
+                problems.append(f"{owner} registered {arguments!r}, which is not an API version, a kind and a function")
+    return found, problems
+
+
+def _checks_request(collect: Callable[[object], None]) -> RegisterChecks:
+    return RegisterChecks(add=lambda api_version, kind, check: collect((api_version, kind, check)))
+
+
+def _registered(
+    hook: str,
+    request: Callable[[Callable[[object], None]], object],
+    entries: Iterable[EntryPoint] | None,
+    problems: list[str],
+) -> Iterator[tuple[str, object]]:
+    """Yield what each plugin adds in a hook. If the plugin fails, append that to ``problems`` and yield nothing."""
+    for entry in entrypoints.in_name_order(entrypoints.installed() if entries is None else entries):
+        descriptors = [(entry.name, each) for each in installed([entry]) if isinstance(each, Commands)]
+        loaded = loading.load_descriptors(descriptors, context=_context, log_level="DEBUG")
+        owner = str(entrypoints.inspect(entry))
+        problems += [f"{owner}: {status.reason}" for status in loaded.statuses if status.reason]
+        for plugin in loaded:
+            added: list[object] = []
+            try:
+                run_with_timeout(hook, partial(plugin.call, hook, request(added.append)), TIMEOUT)
+            except Rejected as error:
+                problems.append(f"{owner}: {error}")
+            else:
+                yield from ((owner, each) for each in added)
 
 
 def _context(name: str) -> Context:
-    # Registering commands needs no state, so no folder is created for it.
+    # Registering needs no state, so no folder is created for it.
     return Context(node_name="", driver_name="", state_dir=Path("/var/lib/dragoman/plugins") / name, cdi_dir=Path("/"))
-
-
-def _entries(entries: Iterable[EntryPoint] | None) -> list[EntryPoint]:
-    return entrypoints.in_name_order(entrypoints.installed() if entries is None else entries)

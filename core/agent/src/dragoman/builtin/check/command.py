@@ -7,6 +7,7 @@ from pathlib import Path
 
 import click
 
+from dragoman.builtin._shared import command_plugins
 from dragoman.builtin.check.files import check_paths
 from dragoman.cli import descriptors
 from dragoman_kit.terminal import printable
@@ -24,13 +25,14 @@ def check(ctx: click.Context, files: Sequence[Path], more: Sequence[Path], drive
 
     FILES are files, folders or - for standard input. Claims are checked against the classes and pods among them.
     Settings files are merged in order, with their conf.d and the environment, and each NodeConfig or ClusterConfig is
-    checked on top. Plugins' sections and parameters are checked if the plugins are installed here. Exit code 1 if
-    there is an error.
+    checked on top. Plugins' sections, parameters and kinds, such as AddressPool, are checked if the plugins are
+    installed here. Exit code 1 if there is an error.
     """
     if not files and not more:
         raise click.UsageError("specify a file, a folder or - for standard input")
-    results = check_paths([*files, *more], descriptors.find(), driver)
-    for label, lines in (("Note", results.notes), ("Warning", results.warnings)):
+    checks, problems = command_plugins.checks()
+    results = check_paths([*files, *more], descriptors.find(), driver, checks)
+    for label, lines in (("Note", results.notes), ("Warning", [*problems, *results.warnings])):
         for line in dict.fromkeys(lines):
             click.echo(f"{label}: {printable(line)}", err=True)
     for fault in results.faults:

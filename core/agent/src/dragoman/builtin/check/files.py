@@ -8,10 +8,12 @@ from collections.abc import Iterable, Sequence
 from pathlib import Path
 from typing import Final
 
+from dragoman.builtin._shared.command_plugins import KindCheck
 from dragoman.builtin.check.documents import is_cluster_object
 from dragoman.builtin.check.objects import Objects
 from dragoman.builtin.check.parameters import Plugins
-from dragoman.builtin.check.results import Results, title
+from dragoman.builtin.check.plugin_kinds import PluginKinds
+from dragoman.builtin.check.results import Results
 from dragoman.builtin.check.settings import SettingsInputs
 from dragoman.config import LayeredFault, Settings, SettingsError, files
 from dragoman.config.kinds import API_VERSION, CLUSTER_CONFIG, NODE_CONFIG
@@ -20,31 +22,39 @@ from dragoman_allocator.validation.manifests import DRA_KINDS, POD_TEMPLATES
 from dragoman_allocator.validation.unknown_fields import closest
 from dragoman_hookspecs import Fault, JsonObject
 from dragoman_kit import manifests
+from dragoman_kit.manifests import title
+from dragoman_kit.schema import json_errors
 
 _CONFIG_KINDS: Final = (NODE_CONFIG, CLUSTER_CONFIG)
 _KINDS: Final = frozenset({*DRA_KINDS, *POD_TEMPLATES, "Pod", *_CONFIG_KINDS})
 _SETTINGS_KEY: Final = re.compile(rb"^\[{0,2}(?:deviceManagerConfigs|pluginConfigs)[:.\]]", re.MULTILINE)
 
 
-def check_paths(paths: Iterable[Path], installed: Installed, driver: str | None) -> Results:
+def check_paths(
+    paths: Iterable[Path], installed: Installed, driver: str | None, checks: Sequence[KindCheck] = ()
+) -> Results:
     """Check files and folders. Parameters are checked for ``driver``, or for those that the settings name.
 
     Raises ``Unreadable`` if a file cannot be opened.
     """
-    checker = _Checker(installed)
+    checker = _Checker(installed, checks)
     for file in manifests.files(paths, {*manifests.SUFFIXES, *files.SUFFIXES}):
-        checker.read(file)
+        with manifests.within_limits(file.name):
+            checker.read(file)
     found = checker.settings.check()
     drivers = sorted({driver} if driver else found.drivers or {Settings().driver_name})
     checker.objects.check_parameters(drivers, Plugins.of(installed.descriptors, found.pools))
+    checker.plugin_kinds.check()
     return checker.results
 
 
 class _Checker:
-    def __init__(self, installed: Installed) -> None:
+    def __init__(self, installed: Installed, checks: Sequence[KindCheck]) -> None:
         self.results = Results()
         self.objects = Objects(self.results)
         self.settings = SettingsInputs(self.results, installed)
+        self.plugin_kinds = PluginKinds(self.results, checks)
+        self._kinds = _KINDS | {each.kind for each in checks}
         self._seen: dict[str, list[JsonObject]] = {}
 
     def read(self, file: manifests.File) -> None:
@@ -55,7 +65,7 @@ class _Checker:
                 self._settings_file(file)
             return
         try:
-            found = list(file.objects(_KINDS if filtered else None))
+            found = list(file.objects(self._kinds if filtered else None))
             if not filtered and _holds_settings(found) and (found or b"items" not in file.content):
                 self._settings_file(file)
             else:
@@ -89,10 +99,14 @@ class _Checker:
             if any(manifests.same(body, each) for each in copies):
                 continue
             copies.append(body)
-            kind = str(body.get("kind"))
+            kind, place = str(body.get("kind")), f"{name}: {title(body)}"
             if closest(kind, _CONFIG_KINDS, 0.9) and _may_be_ours(body):
-                self.settings.add_object(name, body)
-            elif not self.objects.add(f"{name}: {title(body)}", body):
+                if too_deep := json_errors(body):
+                    self.results.checked += 1
+                    self.results.add(place, too_deep)
+                else:
+                    self.settings.add_object(name, body)
+            elif not (self.objects.add(place, body) or self.plugin_kinds.add(place, body)):
                 skipped[kind] += 1
         if skipped:
             self.results.note(name, "not checked: " + ", ".join(f"{count} {kind}" for kind, count in skipped.items()))

@@ -6,7 +6,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass, field
 
 from dragoman.config import LayeredFault
-from dragoman_hookspecs import Fault, JsonObject
+from dragoman_hookspecs import Fault
 from dragoman_kit.schema import below
 
 
@@ -26,11 +26,3 @@ class Results:
     def note(self, place: str, text: str) -> None:
         """Add a note on one file or object."""
         self.notes.append(f"{place}: {text}")
-
-
-def title(body: JsonObject) -> str:
-    """Name an object, however malformed: ``ResourceClaim net/a``."""
-    metadata = body.get("metadata")
-    metadata = metadata if isinstance(metadata, dict) else {}
-    parts = [metadata.get("namespace"), metadata.get("name") or metadata.get("generateName")]
-    return f"{body.get('kind', 'object')} {'/'.join(str(part) for part in parts if part)}".rstrip()

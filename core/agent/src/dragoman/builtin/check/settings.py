@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import Any
 
 from dragoman.builtin.check.documents import Report, check_document, check_files
-from dragoman.builtin.check.results import Results, title
+from dragoman.builtin.check.results import Results
 from dragoman.config import DEFAULT_FILE, SettingsError, Source, files
 from dragoman.config.layers import Layer
 from dragoman.config.loading import Files
@@ -118,7 +118,7 @@ class SettingsInputs:
 
 
 def _place(name: str, document: Any) -> str:
-    return f"{name}: {title(document)}" if isinstance(document, dict) and "apiVersion" in document else name
+    return f"{name}: {manifests.title(document)}" if isinstance(document, dict) and "apiVersion" in document else name
 
 
 def _main_in(folder: Path) -> Path:

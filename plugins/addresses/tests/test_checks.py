@@ -1,0 +1,25 @@
+import pytest
+
+from dragoman_addresses._checks import check_pools
+
+
+def pool(name, cidr="192.0.2.0/24", created=None, **fields):
+    return {"metadata": {"name": name, "creationTimestamp": created}, "spec": {"ranges": [{"cidr": cidr, **fields}]}}
+
+
+LAN = pool("lan")
+CASES = {
+    "separate": ([LAN, pool("wan", "198.51.100.0/24")], [[], []]),
+    "gateway elsewhere": ([pool("lan", gateway="192.0.3.1")], [["spec.ranges[0].gateway"]]),
+    "overlap": ([LAN, pool("wan", "192.0.2.128/25")], [[], ["spec.ranges"]]),
+    "overlap with a dump": ([LAN, pool("wan", created="2026-01-01T00:00:00Z")], [["spec.ranges"], []]),
+    "overlap excluded": ([pool("lan", exclude=["192.0.2.128/25"]), pool("wan", "192.0.2.128/25")], [[], []]),
+    "versions of one pool": ([LAN, pool("lan", "192.0.2.0/25")], [[], []]),
+    "no name": ([LAN | {"metadata": []}], [["metadata.name"]]),
+    "misplaced key": ([LAN | {"routes": [], "status": 1}], [["routes"]]),
+}
+
+
+@pytest.mark.parametrize(("pools", "paths"), CASES.values(), ids=CASES)
+def test_errors_are_reported_for_the_pool_that_would_be_refused(pools, paths):
+    assert [[each.path for each in faults] for faults in check_pools(pools)] == paths
