@@ -1,22 +1,20 @@
-"""Links as the kernel shows them, read as pyroute2 reads them."""
+"""Links as the kernel shows them."""
 
 from __future__ import annotations
 
 import socket
+from struct import pack
 
 import pytest
 
-from dragoman_kit import netns, wire
+from dragoman_kit import netns, nlattr
 from dragoman_kit.linkinfo import parse_link
 from dragoman_kit.netlink import Netlink
 from dragoman_testkit.netns import Pod
 
-pytestmark = pytest.mark.kernel
 
-RTM_GETLINK = 18
-
-
-def test_links_are_read_as_pyroute2_reads_them(host: Netlink) -> None:
+@pytest.mark.kernel
+def test_links_are_read_as_they_were_configured(host: Netlink) -> None:
     host.add_link("br0", "bridge")
     bridge = socket.if_nametoindex("br0")
     host.add_link("port0", "veth", peer="port1", address="02:00:00:00:00:05", mtu=1400)
@@ -26,21 +24,39 @@ def test_links_are_read_as_pyroute2_reads_them(host: Netlink) -> None:
     host.add_altname(bridge, "backbone")
     host.add_altname(bridge, "uplink")
 
-    for message in host.dump(wire.LINK, RTM_GETLINK, {"family": 0}):
-        read = parse_link(message)
-        decoded = wire.decode(wire.LINK, message)
-        assert read.index == decoded["index"]
-        assert read.up == bool(decoded["flags"] & 1)
-        assert [read.name, read.alias or None, read.mtu, read.mac, read.lower, read.master] == [
-            decoded.get(key) for key in ("ifname", "ifalias", "mtu", "address", "link", "master")
-        ]
-        assert read.kind == decoded.get(("linkinfo", "kind"))
     links = {link.name: link for link in host.links()}
     assert links["br0"].altnames == ("backbone", "uplink")
-    assert links["port0"].alias == "dragoman:x/y"
-    assert links["mv0"].lower == bridge
+    read = links["port0"]
+    assert (read.index, read.kind, read.alias, read.up, read.mtu) == (port, "veth", "dragoman:x/y", True, 1400)
+    assert (read.mac, read.lower, read.master) == ("02:00:00:00:00:05", links["port1"].index, bridge)
+    assert (links["mv0"].lower, links["mv0"].up) == (bridge, False)
 
 
+@pytest.mark.kernel
+def test_a_name_that_is_not_utf8_is_read_and_found(host: Netlink) -> None:
+    name = b"caf\xe9".decode(errors="surrogateescape")
+    host.add_link(name, "ifb")
+    assert host.link(name).name == name
+
+
+@pytest.mark.parametrize(
+    ("kind", "options", "field", "expected"),
+    [
+        ("vlan", {1: pack("=H", 7), 5: b"\x81\x00"}, "vlan_id", 7),
+        ("vlan", {1: pack("=H", 7), 5: b"\x88\xa8"}, "vlan_id", None),
+        ("vrf", {1: pack("=I", 70000)}, "vrf_table", 70000),
+        ("vxlan", {3: pack("=I", 4)}, "lower", 4),
+        ("macvtap", {1: pack("=I", 8)}, "passthru", True),
+        ("macvtap", {1: pack("=I", 4)}, "passthru", False),
+    ],
+)
+def test_the_options_of_a_kind_are_read(kind, options, field, expected):
+    data = nlattr.pack(2, *(nlattr.pack(*option) for option in options.items()))
+    link = parse_link(bytes(32) + nlattr.pack(18, nlattr.pack(1, kind.encode() + b"\0"), data))
+    assert (link.kind, getattr(link, field)) == (kind, expected)
+
+
+@pytest.mark.kernel
 def test_a_link_whose_other_end_is_in_another_namespace_stands_on_nothing_here(host: Netlink, pod: Pod) -> None:
     host.add_link("v0", "veth", peer="v1")
     with netns.opened(pod.netns) as handle:

@@ -120,13 +120,13 @@ def test_a_pods_program_no_longer_drops_packets(host, pod, loader, hook: str, he
 def test_the_hosts_programs_stay(host: Netlink, nic, pod: Pod, loader: Loader, held: bool) -> None:
     for hook in ("ingress", "native"):
         loader.attach("eth1", hook, held=held)
-    before, former = ebpf.programs(host, nic.index), lend(pod)
+    before, former = ebpf.programs(host.link_at(nic.index)), lend(pod)
     assert len(before) == 2
     with pod.entered():
         loader.attach("net1", "ingress")
         loader.attach("net1", "ingress", held=True)
     move_back(former, pod.netns)
-    assert ebpf.programs(host, nic.index) == before
+    assert ebpf.programs(host.link_at(nic.index)) == before
 
 
 def test_a_program_that_the_host_upgraded_meanwhile_stays(pod: Pod, loader: Loader) -> None:
@@ -139,11 +139,11 @@ def test_a_program_that_the_host_upgraded_meanwhile_stays(pod: Pod, loader: Load
 
 def test_a_program_that_the_pod_replaced_is_attached_again(host: Netlink, nic, pod: Pod, loader: Loader) -> None:
     loader.attach("eth1", "native")
-    before, former = ebpf.programs(host, nic.index), lend(pod)
+    before, former = ebpf.programs(host.link_at(nic.index)), lend(pod)
     with pod.entered():
         loader.attach("net1", "native")
     move_back(former, pod.netns)
-    assert ebpf.programs(host, nic.index) == before
+    assert ebpf.programs(host.link_at(nic.index)) == before
 
 
 def test_a_created_link_is_clean_for_its_next_sandbox(host: Netlink, nic, pod: Pod, loader: Loader) -> None:

@@ -7,7 +7,7 @@ import socket
 from collections.abc import Iterable, Sequence
 
 from dragoman_hookspecs import JsonObject
-from dragoman_kit import _nexthop_objects, _route_order, configure, identity, multipath
+from dragoman_kit import _nexthop_objects, _prefilters, _route_order, configure, identity, multipath
 from dragoman_kit.configure import noting
 from dragoman_kit.netlink import LinkInfo, Netlink
 from dragoman_kit.wire import Entry
@@ -27,7 +27,7 @@ def record(netlink: Netlink, link: LinkInfo, master: LinkInfo | None, addresses:
     if not link.up and identity.tag_of(link) is not None:
         return {"routes": [], "rules": []}
     table = (master and master.vrf_table) or _MAIN_TABLE
-    listed = netlink.routes(link.index)
+    listed = netlink.routes(link.index, where=_prefilters.is_not_local_route)
     routes = [
         multipath.with_weights(configure.as_request(entry)) | ({"nexthop": entry["nh_id"]} if "nh_id" in entry else {})
         for entry in listed
@@ -66,10 +66,11 @@ def _rules(netlink: Netlink, link: LinkInfo, routes: Iterable[Entry], addresses:
     """Rules that name the link, send its addresses to one of its tables, or lead to a table that only it uses."""
     tables = {entry["table"] for entry in routes} - _STANDING_TABLES
     own = {number for number in tables if not any(_over_another(entry, link) for entry in netlink.table(number))}
+    names = {link.name, *link.altnames}
     return [
         entry
-        for entry in netlink.rules()
-        if {link.name, *link.altnames} & {entry.get("iifname"), entry.get("oifname")}
+        for entry in netlink.rules(where=bool if tables else _prefilters.mentioning(*names))
+        if names & {entry.get("iifname"), entry.get("oifname")}
         or entry["table"] in own
         or (entry["table"] in tables and _is_from(entry, addresses))
     ]

@@ -14,7 +14,7 @@ import threading
 import time
 from collections.abc import Iterable, Sequence
 
-from dragoman_kit import layouts, rtnl, wire
+from dragoman_kit import _prefilters, rtnl, wire
 from dragoman_kit.netlink import Netlink
 from dragoman_kit.wire import Entry
 
@@ -34,8 +34,7 @@ _lock = threading.Lock()
 def record(netlink: Netlink, index: int) -> list[Entry]:
     """Return the link's nexthops, followed by the groups that contain one."""
     try:
-        # Most hosts have none, and this request does not load pyroute2.
-        if not netlink.dump(layouts.NEXTHOP_FILTER, _RTM_GETNEXTHOP, {"oif": index}):
+        if not netlink.dump(wire.NEXTHOP, _RTM_GETNEXTHOP, {"oif": index}):
             return []
     except OSError as error:
         if error.errno == errno.EOPNOTSUPP:  # Before Linux 5.3.
@@ -99,10 +98,10 @@ def add_route(netlink: Netlink, entry: Entry) -> None:
 
 def is_routed(netlink: Netlink, entry: Entry) -> bool:
     """Return whether a route that was recorded with a nexthop object still exists, or again, with any such object."""
-    return "nexthop" in entry and any(
-        "nh_id" in other and all(other.get(key) == entry.get(key) for key in _ROUTE_KEY)
-        for other in netlink.table(entry["table"])
-    )
+    if "nexthop" not in entry:
+        return False
+    likely = netlink.table(entry["table"], family=entry["family"], where=_prefilters.may_share_destination(entry))
+    return any("nh_id" in other and all(other.get(key) == entry.get(key) for key in _ROUTE_KEY) for other in likely)
 
 
 def _objects(netlink: Netlink) -> dict[int, Entry]:

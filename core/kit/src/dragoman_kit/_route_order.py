@@ -11,14 +11,13 @@ import socket
 from collections.abc import Iterable, Sequence
 
 from dragoman_hookspecs import JsonObject
-from dragoman_kit import configure, layouts, rtnl, wire
+from dragoman_kit import _prefilters, configure, rtnl, wire
 from dragoman_kit.netlink import Netlink
 from dragoman_kit.wire import Entry
 
 _RTM_NEWROUTE, _RTM_GETROUTE = 24, 26
 _TYPE_UNICAST, _PROTO_KERNEL = 1, 2
 _ONLINK = 0x4
-_DST_LEN_OFFSET = 17
 _KEY = ("table", "dst", "dst_len", "tos", "priority")
 
 
@@ -59,16 +58,14 @@ def _is_plain(route: Entry) -> bool:
 def _with_same_key(netlink: Netlink, routes: Sequence[Entry]) -> list[list[Entry]]:
     """Return for each route all that compete with it, in the kernel's order."""
     request = {"family": socket.AF_INET, "type": _TYPE_UNICAST}
-    messages = list(netlink.dump(layouts.ROUTE, _RTM_GETROUTE, request)) if routes else []
+    messages = list(netlink.dump(wire.ROUTE, _RTM_GETROUTE, request)) if routes else []
     found = []
     for route in routes:
-        # A node may have a hundred thousand routes, so only likely messages are parsed.
-        packed = socket.inet_aton(route["dst"]) if "dst" in route else b""
-        likely = (each for each in messages if each[_DST_LEN_OFFSET] == route["dst_len"] and packed in each)
-        entries = (wire.entry_of(layouts.ROUTE, message) for message in likely)
+        likely = filter(_prefilters.may_share_destination(route), messages)
+        entries = (wire.entry_of(wire.ROUTE, message) for message in likely)
         found.append([entry for entry in entries if all(entry.get(key) == route.get(key) for key in _KEY)])
     return found
 
 
 def _prepend(netlink: Netlink, route: Entry) -> None:
-    netlink.request(layouts.ROUTE, _RTM_NEWROUTE, route, rtnl.NLM_F_CREATE)
+    netlink.request(wire.ROUTE, _RTM_NEWROUTE, route, rtnl.NLM_F_CREATE)

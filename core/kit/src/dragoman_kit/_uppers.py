@@ -63,7 +63,7 @@ def _inside(path: str, host: int) -> list[Upper]:
     with netns.opened(path) as handle, Netlink.inside(handle) as netlink:
         stacked = [
             (link.lower_elsewhere, link)
-            for link in netlink.links()
+            for link in netlink.links(mentioning=tuple(_STACKED))
             if link.lower_elsewhere and link.kind in _STACKED and _is_foreign(link)
         ]
         if not stacked:

@@ -16,8 +16,8 @@ import struct
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
-from dragoman_kit import layouts, nlattr
-from dragoman_kit.netlink import Netlink
+from dragoman_kit.genl import nested
+from dragoman_kit.netlink import LinkInfo, Netlink
 
 _SYSCALLS = {"x86_64": 321, "aarch64": 280, "riscv64": 280, "loongarch64": 280, "ppc64le": 361, "s390x": 351}
 # bpf.h
@@ -26,10 +26,8 @@ _LINK_GET_FD_BY_ID, _LINK_GET_NEXT_ID, _LINK_DETACH = 30, 31, 34
 _LINK_TYPE_XDP = 6
 _TCX_HOOKS = {"tcx/ingress": 46, "tcx/egress": 47}
 _MAX_PROGRAMS = 64
-# if_link.h: the attribute that holds a mode's program id, and the flag that selects the mode.
-_XDP_HOOKS = {5: "xdpdrv", 6: "xdpgeneric", 7: "xdpoffload"}
+# if_link.h: the flag that selects a mode.
 _XDP_MODES = {"xdpdrv": 0x4, "xdpgeneric": 0x2, "xdpoffload": 0x8}
-_RTM_GETLINK, _IFLA_XDP, _XDP_FD, _XDP_FLAGS, _SKIP_STATS = 18, 43, 1, 3, 0x8
 _NO_ACCESS = (errno.EPERM, errno.EACCES, errno.ENOSYS)
 
 _libc = ctypes.CDLL(None, use_errno=True)
@@ -48,26 +46,28 @@ class Program(NamedTuple):
         return any(self == other or (self.link and self.link == other.link) for other in others)
 
 
-def programs(netlink: Netlink, index: int) -> list[Program]:
+def programs(link: LinkInfo) -> list[Program]:
     """List the programs of a link; only those of XDP if the caller may not use bpf(2). Raises ``OSError``."""
-    found = _xdp_programs(netlink, index)
+    found = _xdp_programs(link)
     with _ignoring(*_NO_ACCESS):
-        found += _tcx_programs(index)
+        found += _tcx_programs(link.index)
     return found
 
 
 def detach_programs(netlink: Netlink, index: int) -> None:
     """Detach all programs of a link. Raises ``OSError``."""
-    for program in (*_tcx_programs(index), *_xdp_programs(netlink, index)):
+    if (link := netlink.link_at(index)) is None:
+        raise OSError(errno.ENODEV, os.strerror(errno.ENODEV))
+    for program in (*_tcx_programs(index), *_xdp_programs(link)):
         _detach(netlink, index, program)
 
 
-def restore_programs(netlink: Netlink, index: int, wanted: Iterable[Program], *, reattach: bool) -> None:
+def restore_programs(netlink: Netlink, link: LinkInfo, wanted: Iterable[Program], *, reattach: bool) -> None:
     """Detach the programs that are not ``wanted``. Raises ``OSError``.
 
     ``reattach`` also attaches missing ones that are still loaded. Only its owner can recreate a BPF link.
     """
-    present, wanted = programs(netlink, index), list(wanted)
+    index, present, wanted = link.index, programs(link), list(wanted)
     for program in present:
         if not program.is_among(wanted):
             _detach(netlink, index, program)
@@ -116,15 +116,11 @@ def _attach(netlink: Netlink, index: int, program: Program) -> bool:
 
 
 def _set_xdp(netlink: Netlink, index: int, hook: str, handle: int) -> None:
-    mode = nlattr.pack(_XDP_FLAGS, struct.pack("=I", _XDP_MODES[hook]))
-    netlink.set_link(index, xdp=nlattr.pack(_XDP_FD, struct.pack("=i", handle)) + mode)
+    netlink.set_link(index, xdp=nested(IFLA_XDP_FD=handle, IFLA_XDP_FLAGS=_XDP_MODES[hook]))
 
 
-def _xdp_programs(netlink: Netlink, index: int) -> list[Program]:
-    (message,) = netlink.request(layouts.LINK, _RTM_GETLINK, {"index": index, "ext_mask": _SKIP_STATS})
-    attributes = nlattr.split(dict(nlattr.split(message, 32)).get(_IFLA_XDP, b""))
-    ids = {_XDP_HOOKS[number]: struct.unpack("=I", value)[0] for number, value in attributes if number in _XDP_HOOKS}
-    return [Program(hook, id_, _xdp_link(index, id_)) for hook, id_ in ids.items()]
+def _xdp_programs(link: LinkInfo) -> list[Program]:
+    return [Program(hook, id_, _xdp_link(link.index, id_)) for hook, id_ in link.xdp]
 
 
 def _xdp_link(index: int, program: int) -> int:

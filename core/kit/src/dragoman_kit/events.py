@@ -7,6 +7,7 @@ import threading
 import time
 from collections.abc import Callable
 
+from dragoman_kit._prefilters import is_default_route
 from dragoman_kit.rtnl import Rtnl
 
 # rtnetlink.h
@@ -14,7 +15,6 @@ _RTMGRP_LINK = 0x1
 DEFAULT_ROUTE_GROUPS = 0x10 | 0x40 | 0x400
 """The multicast groups of IPv4 addresses and of IPv4 and IPv6 routes, for ``may_move_default_route``."""
 _RTM_NEWADDR, _RTM_NEWROUTE, _RTM_DELROUTE = 20, 24, 25
-_DST_LEN_OFFSET = 17
 _WAKE_SECONDS = 0.5
 """Polling interval for ``stopped``; a watch hook must return within a second."""
 _POLL_SECONDS = 2.0
@@ -59,4 +59,4 @@ def may_move_default_route(event: bytes) -> bool:
     An IPv4 route disappears with its link or address, without an event of its own.
     """
     type_ = int.from_bytes(event[4:6], sys.byteorder)
-    return event[_DST_LEN_OFFSET] == 0 if type_ in (_RTM_NEWROUTE, _RTM_DELROUTE) else type_ != _RTM_NEWADDR
+    return is_default_route(event) if type_ in (_RTM_NEWROUTE, _RTM_DELROUTE) else type_ != _RTM_NEWADDR

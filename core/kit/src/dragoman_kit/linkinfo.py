@@ -1,29 +1,32 @@
-"""``LinkInfo``, parsed directly from the kernel's message because hundreds of links are listed at a time."""
+"""``LinkInfo``, and how it is read from the kernel's message.
+
+Hundreds of links are listed at a time, and pyroute2 takes half a millisecond for a whole message. So it gets only the
+attributes in use, and each distinct value once: links have most of theirs in common.
+"""
 
 from __future__ import annotations
 
+import functools
 import struct
-import sys
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
+from typing import Any
 
-from dragoman_kit import nlattr
+from dragoman_kit import nlattr, wire
 
 _IFF_UP, _IFF_LOWER_UP = 0x1, 0x10000
 
 # if_link.h
-_ADDRESS, _IFNAME, _MTU, _LINK, _MASTER, _TXQLEN, _LINKINFO, _IFALIAS, _GROUP = 1, 3, 4, 5, 10, 13, 18, 20, 27
-_LINK_NETNSID, _PROP_LIST, _ALT_IFNAME, _PERM_ADDRESS, _PARENT_NAME, _PARENT_BUS = 37, 52, 53, 54, 56, 57
-_GSO_MAX_SIZE, _GRO_MAX_SIZE, _GSO_IPV4_MAX_SIZE, _GRO_IPV4_MAX_SIZE = 41, 58, 63, 64
-_BROADCAST, _LINKMODE, _PROTO_DOWN, _GSO_MAX_SEGS = 2, 17, 39, 40
-_AF_SPEC, _CARRIER_DOWN_COUNT = 26, 48
+_LINKINFO, _AF_SPEC, _XDP, _PROP_LIST = 18, 26, 43, 52
+_FIELDS = {
+    1: "mac", 2: "broadcast", 3: "name", 4: "mtu", 5: "lower", 10: "master", 13: "queue_length", 17: "linkmode",
+    20: "alias", 27: "group", 37: "lower_namespace", 39: "proto_down", 40: "gso_max_segs", 41: "gso_max_size",
+    48: "carrier_losses", 54: "permanent_mac", 56: "parent_device", 57: "parent_bus", 58: "gro_max_size",
+    63: "gso_ipv4_max_size", 64: "gro_ipv4_max_size",
+}  # fmt: skip
+_XDP_HOOKS = {"xdpdrv": "xdp_drv_prog_id", "xdpgeneric": "xdp_skb_prog_id", "xdpoffload": "xdp_hw_prog_id"}
 _CONF = {2: 1, 10: 2}  # By address family.
-_INFO_KIND, _INFO_DATA = 1, 2
-_MACVLAN_MODE = _VLAN_ID = _VRF_TABLE = 1
-_VLAN_PROTOCOL, _VXLAN_LINK = 5, 3
-_KINDS_WITH_DATA = ("macvlan", "macvtap", "vlan", "vrf", "vxlan")
-_MODE_PASSTHRU = 8
-_DOT1Q = b"\x81\x00"
+_DOT1Q = 0x8100
 
 SETTABLE_FLAGS = 0x80 | 0x100 | 0x200 | 0x1000 | 0x8000
 """Flags of a link that an administrator sets (netdevice(7)): NOARP, PROMISC, ALLMULTI, MULTICAST, DYNAMIC."""
@@ -36,15 +39,8 @@ _WORTH_KEEPING = 12
 _INFO_OFFSET = 16
 _ATTRIBUTES_OFFSET = 32
 _INFO = struct.Struct("=4xiI")
-_WANTED = nlattr.Selector(
-    {
-        *(_ADDRESS, _IFNAME, _MTU, _LINK, _MASTER, _TXQLEN, _LINKINFO, _IFALIAS, _GROUP, _LINK_NETNSID, _PROP_LIST),
-        *(_PERM_ADDRESS, _PARENT_NAME, _PARENT_BUS, _CARRIER_DOWN_COUNT),
-        *(_BROADCAST, _LINKMODE, _PROTO_DOWN, _GSO_MAX_SEGS),
-        *(_GSO_MAX_SIZE, _GRO_MAX_SIZE, _GSO_IPV4_MAX_SIZE, _GRO_IPV4_MAX_SIZE),
-    },
-    _ATTRIBUTES_OFFSET,
-)
+_WANTED = nlattr.Selector({*_FIELDS, _LINKINFO, _XDP, _PROP_LIST}, _ATTRIBUTES_OFFSET)
+_CACHED_ATTRIBUTES = 1024
 _Fields = tuple[int, int, tuple[int, ...], tuple[bytes, ...]]
 """Index, flags, and the types and values of the wanted attributes. Statistics, which always change, are left out."""
 
@@ -61,7 +57,8 @@ class LinkInfo:
     a VRF. The GSO and GRO sizes are in bytes, and None on a kernel that lacks them. ``lower_elsewhere`` replaces
     ``lower`` if that link is in another namespace: the id of the namespace as seen from this one, and the index there.
     ``carrier_losses`` counts how often the link has lost its carrier; comparisons ignore it. ``linkmode``
-    (1 is dormant) and ``proto_down`` are the kernel's numbers.
+    (1 is dormant) and ``proto_down`` are the kernel's numbers. ``xdp`` has the mode and id of each XDP program;
+    comparisons ignore it too.
     """
 
     index: int
@@ -94,6 +91,7 @@ class LinkInfo:
     proto_down: int = 0
     lower_elsewhere: tuple[int, int] | None = None
     carrier_losses: int = field(default=0, compare=False)
+    xdp: tuple[tuple[str, int], ...] = field(default=(), compare=False)
 
 
 class ListingParser:
@@ -121,61 +119,62 @@ def _fields(message: bytes) -> _Fields:
 
 
 def _parse(index: int, flags: int, types: tuple[int, ...], values: tuple[bytes, ...]) -> LinkInfo:
-    found = dict(zip(types, values, strict=True))
-    info = dict(nlattr.split(found.get(_LINKINFO, b"")))
-    kind = _text(info.get(_INFO_KIND))
-    data = dict(nlattr.split(info.get(_INFO_DATA, b""))) if kind in _KINDS_WITH_DATA else {}
-    lower = _number(data.get(_VXLAN_LINK) if kind == "vxlan" else found.get(_LINK))
-    namespace = _number(found.get(_LINK_NETNSID))
+    found: dict[str, Any] = {"name": ""}
+    for fields in map(_decode, types, values):
+        found |= fields
+    lower, namespace = found.pop("lower", None), found.pop("lower_namespace", None)
+    lower = found.pop("vxlan_lower", lower)
     return LinkInfo(
         index=index,
-        name=_text(found.get(_IFNAME)) or "",
-        kind=kind,
-        alias=_text(found.get(_IFALIAS)) or "",
         up=bool(flags & _IFF_UP),
-        mtu=_number(found.get(_MTU)) or 0,
-        mac=_mac(found.get(_ADDRESS)),
-        permanent_mac=_mac(found.get(_PERM_ADDRESS)),
-        parent_device=_text(found.get(_PARENT_NAME)),
-        parent_bus=_text(found.get(_PARENT_BUS)),
-        lower=lower if namespace is None else None,
-        master=_number(found.get(_MASTER)),
-        altnames=tuple(
-            _text(name) or "" for type_, name in nlattr.split(found.get(_PROP_LIST, b"")) if type_ == _ALT_IFNAME
-        ),
         flags=flags & SETTABLE_FLAGS,
-        group=_number(found.get(_GROUP)) or 0,
-        queue_length=_number(found.get(_TXQLEN)) or 0,
         carrier=bool(flags & _IFF_LOWER_UP),
-        passthru=kind in ("macvlan", "macvtap") and _number(data.get(_MACVLAN_MODE)) == _MODE_PASSTHRU,
-        vlan_id=_number(data.get(_VLAN_ID)) if kind == "vlan" and data.get(_VLAN_PROTOCOL) == _DOT1Q else None,
-        vrf_table=_number(data.get(_VRF_TABLE)) if kind == "vrf" else None,
-        gso_max_size=_number(found.get(_GSO_MAX_SIZE)),
-        gro_max_size=_number(found.get(_GRO_MAX_SIZE)),
-        gso_ipv4_max_size=_number(found.get(_GSO_IPV4_MAX_SIZE)),
-        gro_ipv4_max_size=_number(found.get(_GRO_IPV4_MAX_SIZE)),
-        gso_max_segs=_number(found.get(_GSO_MAX_SEGS)),
-        broadcast=_mac(found.get(_BROADCAST)),
-        linkmode=_number(found.get(_LINKMODE)) or 0,
-        proto_down=_number(found.get(_PROTO_DOWN)) or 0,
+        lower=lower if namespace is None else None,
         lower_elsewhere=(namespace, lower) if lower and namespace is not None else None,
-        carrier_losses=_number(found.get(_CARRIER_DOWN_COUNT)) or 0,
+        **found,
     )
 
 
+@functools.lru_cache(maxsize=_CACHED_ATTRIBUTES)
+def _decode(type_: int, data: bytes) -> Mapping[str, Any]:
+    """Return the fields that one attribute holds."""
+    if not data:
+        return {}
+    value = wire.decode_attribute(wire.LINK, type_, data)
+    if type_ == _LINKINFO:
+        return _of_kind(value)
+    if type_ == _PROP_LIST:
+        return {"altnames": tuple(map(_text, value.altnames()))}
+    if type_ == _XDP:
+        return {"xdp": tuple((hook, id_) for hook, name in _XDP_HOOKS.items() if (id_ := value.get(name)))}
+    return {_FIELDS[type_]: _text(value)}
+
+
+def _of_kind(info: Any) -> Mapping[str, Any]:
+    def option(name: str) -> Any:
+        return info.get(("data", name))
+
+    match kind := info.get("kind"):
+        case "macvlan" | "macvtap":
+            return {"kind": kind, "passthru": option(f"{kind}_mode") == "passthru"}
+        case "vlan" if option("vlan_protocol") == _DOT1Q:
+            return {"kind": kind, "vlan_id": option("vlan_id")}
+        case "vrf":
+            return {"kind": kind, "vrf_table": option("vrf_table")}
+        case "vxlan":
+            return {"kind": kind, "vxlan_lower": option("vxlan_link")}
+    return {"kind": kind}
+
+
 def parse_sysctls(message: bytes) -> bytes:
-    """Return ``IFLA_INET_CONF`` and ``IFLA_INET6_CONF`` of an ``RTM_NEWLINK`` message, concatenated."""
+    """Return ``IFLA_INET_CONF`` and ``IFLA_INET6_CONF`` of an ``RTM_NEWLINK`` message, concatenated.
+
+    pyroute2 knows only the first half of IPv6's values.
+    """
     families = nlattr.split(dict(nlattr.split(message, _ATTRIBUTES_OFFSET)).get(_AF_SPEC, b""))
     return b"".join(dict(nlattr.split(data)).get(_CONF[family], b"") for family, data in families if family in _CONF)
 
 
-def _text(value: bytes | None) -> str | None:
-    return None if value is None else value.rstrip(b"\0").decode(errors="surrogateescape")
-
-
-def _number(value: bytes | None) -> int | None:
-    return None if value is None else int.from_bytes(value, sys.byteorder)
-
-
-def _mac(value: bytes | None) -> str | None:
-    return value.hex(":") if value else None
+def _text(value: Any) -> Any:
+    """pyroute2 leaves text that is not UTF-8 as bytes."""
+    return value.decode(errors="surrogateescape") if isinstance(value, bytes) else value

@@ -17,7 +17,7 @@ import socket
 import threading
 from collections.abc import Collection, Iterable, Sequence
 
-from dragoman_kit import configure
+from dragoman_kit import _prefilters, configure
 from dragoman_kit.netlink import Netlink
 from dragoman_kit.wire import Entry
 
@@ -39,10 +39,9 @@ def withdraw(netlink: Netlink, index: int) -> None:
     Idempotent. Raises ``OSError``.
     """
     with _lock:
+        routes = netlink.routes(index, where=_prefilters.has_hops_or_metrics)
         # The kernel itself updates the nexthop groups of routes that name one.
-        shared = [
-            route for route in netlink.routes(index) if "nh_id" not in route and "multipath" in with_weights(route)
-        ]
+        shared = [route for route in routes if "nh_id" not in route and "multipath" in with_weights(route)]
         if not shared:
             return
         leaving = _addresses(netlink, index)
@@ -172,7 +171,8 @@ def _in_order(hops: Sequence[Entry], known: Sequence[Entry]) -> list[Entry]:
 
 def _with_key(netlink: Netlink, route: Entry) -> list[Entry]:
     """Return the routes with that destination, table and metric. IPv4 allows several, and uses the first."""
-    return [other for other in netlink.table(route["table"]) if all(other.get(key) == route.get(key) for key in _KEY)]
+    likely = netlink.table(route["table"], family=route["family"], where=_prefilters.may_share_destination(route))
+    return [other for other in likely if all(other.get(key) == route.get(key) for key in _KEY)]
 
 
 def _find(netlink: Netlink, recorded: Entry, known: Sequence[Entry]) -> Entry | None:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import contextlib
 import logging
 import time
+from collections.abc import Iterable
 from dataclasses import replace
 from typing import Any
 
@@ -82,9 +83,10 @@ def _fetch(outside: Netlink, former: JsonObject, target: Netns, parameters: Para
         if netns.cookie(home) == netns.cookie(handle):
             return
         inside = stack.enter_context(Netlink.inside(handle))
-        if link := _find(inside, former):
+        links = inside.links()
+        if link := _among(links, former):
             with step(f"move link {link.name} back to the host as {former['name']}"):
-                _delete_stacked(inside, link)
+                _delete_stacked(inside, link, links)
                 _driver_settings.restore_link_modes(inside, link, former)
                 _send_home(outside, inside, link, home, former)
         if parameters:
@@ -92,9 +94,9 @@ def _fetch(outside: Netlink, former: JsonObject, target: Netns, parameters: Para
             routing.remove_rules(inside, _inherited.rules(former, parameters))
 
 
-def _delete_stacked(inside: Netlink, link: LinkInfo) -> None:
+def _delete_stacked(inside: Netlink, link: LinkInfo, links: Iterable[LinkInfo]) -> None:
     """Delete the links that the pod created on top. They would stay connected while the next pod has the link."""
-    for other in inside.links():
+    for other in links:
         if other.lower == link.index and other.kind in _STACKED_KINDS and identity.tag_of(other) is None:
             with contextlib.suppress(OSError):
                 inside.delete_link(other.index)
@@ -144,9 +146,12 @@ def _is_away(former: JsonObject, host: HostPaths) -> bool | None:
 
 
 def _find(netlink: Netlink, former: JsonObject) -> LinkInfo | None:
+    return _among(identity.candidates(netlink, former["identity"]), former)
+
+
+def _among(links: Iterable[LinkInfo], former: JsonObject) -> LinkInfo | None:
     # A VLAN or ipvlan link has its parent's MAC, and must not be mistaken for the parent while that is away.
-    links = [link for link in identity.candidates(netlink, former["identity"]) if link.kind == former["kind"]]
-    return identity.find(links, former["identity"], former["mac"])
+    return identity.find((link for link in links if link.kind == former["kind"]), former["identity"], former["mac"])
 
 
 def _restore(
@@ -160,7 +165,7 @@ def _restore(
     if "programs" in former:
         with noting(failures, "detach the pod's eBPF programs"):
             programs = (ebpf.Program(*program) for program in former["programs"])
-            ebpf.restore_programs(outside, link.index, programs, reattach=not (parameters and parameters.detach_ebpf))
+            ebpf.restore_programs(outside, link, programs, reattach=not (parameters and parameters.detach_ebpf))
     _restore_attributes(outside, link, former, failures)
     _restore_altnames(outside, link, former, failures)
     with noting(failures, f"make it a port of {former['master']}"):

@@ -9,11 +9,11 @@ from __future__ import annotations
 import contextlib
 import errno
 import socket
-import struct
 
 from dragoman_hookspecs import Netns
-from dragoman_kit import layouts, netns, nlattr, rtnl, tags
+from dragoman_kit import netns, rtnl, tags, wire
 from dragoman_kit.configure import step
+from dragoman_kit.genl import nested
 from dragoman_kit.netlink import LinkInfo, Netlink
 
 _BURST_SECONDS, _QUEUE_SECONDS = 0.01, 0.05
@@ -23,9 +23,7 @@ _U32 = 0xFFFFFFFF
 # rtnetlink.h, pkt_sched.h, pkt_cls.h and tc_mirred.h
 _RTM_NEWQDISC, _RTM_NEWTFILTER = 36, 44
 _ROOT, _INGRESS, _INGRESS_HANDLE = 0xFFFFFFFF, 0xFFFFFFF1, 0xFFFF0000
-_TBF_PARMS, _TBF_RATE64, _TBF_BURST, _LINKLAYER_ETHERNET = 1, 4, 6, 1
-_U32_SEL, _U32_ACT, _U32_TERMINAL = 5, 7, 1
-_ACT_KIND, _ACT_OPTIONS, _MIRRED_PARMS, _ACT_STOLEN, _EGRESS_REDIRECT = 1, 2, 2, 4, 1
+_LINKLAYER_ETHERNET, _ACT_STOLEN, _EGRESS_REDIRECT = 1, 4, 1
 _ETH_P_ALL = 3
 
 
@@ -69,22 +67,20 @@ def _require(netlink: Netlink, name: str) -> LinkInfo:
 
 
 def _add(netlink: Netlink, type_: int, **entry: object) -> None:
-    netlink.request(layouts.TRAFFIC_CONTROL, type_, entry, rtnl.NLM_F_CREATE | rtnl.NLM_F_REPLACE)
+    netlink.request(wire.TRAFFIC_CONTROL, type_, entry, rtnl.NLM_F_CREATE | rtnl.NLM_F_REPLACE)
 
 
-def _token_bucket(rate: int, mtu: int) -> bytes:
+def _token_bucket(rate: int, mtu: int) -> wire.Entry:
     """Return the options of tbf for a rate in bytes per second."""
     burst = min(max(int(rate * _BURST_SECONDS), 2 * mtu), _U32)
     queue = min(burst + max(int(rate * _QUEUE_SECONDS), _MIN_QUEUE_BYTES), _U32)
-    return (
-        nlattr.pack(_TBF_PARMS, struct.pack("=xB6xI12xI8x", _LINKLAYER_ETHERNET, min(rate, _U32), queue))
-        + nlattr.pack(_TBF_RATE64, struct.pack("=Q", rate))
-        + nlattr.pack(_TBF_BURST, struct.pack("=I", burst))
-    )
+    # pyroute2 calls the link layer reserved. Without one, the kernel expects a table of transmission times.
+    parameters = {"rate": min(rate, _U32), "rate___reserved": _LINKLAYER_ETHERNET, "limit": queue}
+    return nested(TCA_TBF_PARMS=parameters, TCA_TBF_RATE64=rate, TCA_TBF_BURST=burst)
 
 
-def _redirect_all(index: int) -> bytes:
+def _redirect_all(index: int) -> wire.Entry:
     """Return the options of a u32 filter whose one key has an empty mask."""
-    redirect = nlattr.pack(_MIRRED_PARMS, struct.pack("=8xi8xiI", _ACT_STOLEN, _EGRESS_REDIRECT, index))
-    action = nlattr.pack(1, nlattr.pack(_ACT_KIND, b"mirred\0"), nlattr.pack(_ACT_OPTIONS | nlattr.NESTED, redirect))
-    return nlattr.pack(_U32_SEL, struct.pack("=BxB29x", _U32_TERMINAL, 1)) + nlattr.pack(_U32_ACT, action)
+    redirect = nested(TCA_MIRRED_PARMS={"action": _ACT_STOLEN, "eaction": _EGRESS_REDIRECT, "ifindex": index})
+    action = nested(TCA_ACT_KIND="mirred", TCA_ACT_OPTIONS=redirect)
+    return nested(TCA_U32_SEL={"keys": ["0x0/0x0+0"]}, TCA_U32_ACT=nested(TCA_ACT_PRIO_1=action))

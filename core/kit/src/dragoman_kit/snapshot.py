@@ -3,7 +3,18 @@
 from __future__ import annotations
 
 from dragoman_hookspecs import HostPaths, JsonObject, Link
-from dragoman_kit import _driver_settings, _host_routes, _lifetimes, ebpf, ethtool, hardware, identity, netns, sysctl
+from dragoman_kit import (
+    _driver_settings,
+    _host_routes,
+    _lifetimes,
+    _prefilters,
+    ebpf,
+    ethtool,
+    hardware,
+    identity,
+    netns,
+    sysctl,
+)
 from dragoman_kit.configure import step
 from dragoman_kit.linkinfo import OFFLOAD_SIZES
 from dragoman_kit.netlink import LinkInfo, Netlink
@@ -14,7 +25,6 @@ _SNAPSHOT_VERSION = 1
 # if_addr.h: IFA_PROTO of addresses that the kernel makes itself (loopback, router advertisement, link-local).
 _ADDRESS_OF_KERNEL = frozenset({1, 2, 3})
 _IFA_F_TEMPORARY = 0x01
-_NUD_PERMANENT = 0x80
 _AF_INET6 = 10
 
 
@@ -38,7 +48,7 @@ def snapshot(link: Link, *, host: HostPaths | None = None) -> JsonObject:
             **_host_settings(netlink, found, host or HostPaths()),
             **_host_routes.record(netlink, found, master, addresses),
             "addresses": [entry for entry in addresses if _is_own_address(entry)],
-            "neighbours": [entry for entry in netlink.neighbours(found.index) if entry["state"] & _NUD_PERMANENT],
+            "neighbours": netlink.neighbours(found.index, where=_prefilters.is_permanent_neighbour),
         }
         if found.up and (proxies := netlink.proxy_neighbours(found.index)):
             former["proxies"] = proxies
@@ -99,7 +109,7 @@ def remnant(link: Link, found: LinkInfo) -> JsonObject:
 
 def _host_settings(netlink: Netlink, link: LinkInfo, host: HostPaths) -> JsonObject:
     driver = ethtool.Driver(netlink, link.name)
-    programs = [list(program) for program in ebpf.programs(netlink, link.index)]
+    programs = [list(program) for program in ebpf.programs(link)]
     if identity.tag_of(link) is not None:
         # Nobody on the host has tuned a link that Dragoman created, but it can serve a second sandbox.
         return {"programs": programs, "ethtool": driver.features()}

@@ -12,7 +12,7 @@ import socket
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
-from dragoman_kit import _uppers, layouts, nexthops, wire
+from dragoman_kit import _uppers, nexthops, wire
 from dragoman_kit.netlink import LinkInfo, Netlink
 from dragoman_kit.wire import Entry
 
@@ -164,9 +164,9 @@ def _family(address: str) -> int:
 
 def _holders(netlink: Netlink, address: str) -> list[int]:
     wanted = ipaddress.ip_address(address)
-    messages = netlink.dump(layouts.ADDRESS, _RTM_GETADDR, {"family": _family(address)})
+    messages = netlink.dump(wire.ADDRESS, _RTM_GETADDR, {"family": _family(address)})
     # kube-proxy's IPVS mode adds an address for every Service, so only likely messages are parsed.
-    entries = (wire.entry_of(layouts.ADDRESS, message) for message in messages if wanted.packed in message)
+    entries = (wire.entry_of(wire.ADDRESS, message) for message in messages if wanted.packed in message)
     return [each["index"] for each in entries if ipaddress.ip_address(each.get("local") or each["address"]) == wanted]
 
 
@@ -188,12 +188,12 @@ def _look_up(netlink: Netlink, destination: str, port: int, source: str = "", *,
     request |= {"ip_proto": socket.IPPROTO_TCP, "dport": port}
     request |= {"src": source, "src_len": length} if source else {}
     try:
-        replies = netlink.request(layouts.ROUTE, _RTM_GETROUTE, request | {"flags": _RTM_F_FIB_MATCH * all_hops})
+        replies = netlink.request(wire.ROUTE, _RTM_GETROUTE, request | {"flags": _RTM_F_FIB_MATCH * all_hops})
     except OSError as error:
         if error.errno not in _NO_ROUTE:
             raise
         return []
-    return [wire.entry_of(layouts.ROUTE, reply) for reply in replies]
+    return [wire.entry_of(wire.ROUTE, reply) for reply in replies]
 
 
 def _described(link: LinkInfo) -> str:

@@ -1,20 +1,17 @@
-"""The settings that a PF enforces on each of its VFs: what ``ip link set PF vf N …`` changes (ip-link(8)).
-
-pyroute2's codec omits the padding of ``ifla_vf_vlan_info``, which 802.1ad needs, so the structures are packed here.
-"""
+"""The settings that a PF enforces on each of its VFs: what ``ip link set PF vf N …`` changes (ip-link(8))."""
 
 from __future__ import annotations
 
 import errno
-import struct
 import time
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import asdict, dataclass, replace
-from functools import partial
-from typing import Literal, TypeVar
+from functools import lru_cache, partial
+from typing import Any, Literal, TypeVar
 
-from dragoman_kit import layouts, nlattr, wire
+from dragoman_kit import nlattr, wire
 from dragoman_kit.configure import step
+from dragoman_kit.genl import nested
 from dragoman_kit.rtnl import Rtnl
 
 VlanProtocol = Literal["802.1Q", "802.1ad"]
@@ -27,13 +24,9 @@ NO_GUID = "00:00:00:00:00:00:00:00"
 _RTM_GETLINK, _RTM_SETLINK = 18, 19
 _WITH_VFS_WITHOUT_STATS = 0x1 | 0x8
 _ATTRIBUTES_OFFSET = 32
-# if_link.h. Every value starts with the number of its VF.
-_VFINFO_LIST, _ITEM = 22, 1
-_MAC, _VLAN, _SPOOF_CHECK, _LINK_STATE, _RATE, _TRUST, _VLAN_LIST = 1, 2, 4, 5, 6, 9, 12
-_NODE_GUID, _PORT_GUID = 10, 11
-_GUID = struct.Struct("@IQ")
-_VLAN_INFO = struct.Struct("=3I2s2x")
-_ETH_P_8021AD = b"\x88\xa8"
+_VFINFO_LIST, _VF_INFO = 22, 1
+_ETH_P_8021AD = 0x88A8
+_CACHED_VFS = 2048
 _LINK_STATES: dict[int, LinkState] = {0: "auto", 1: "enable", 2: "disable"}
 _FLAGS = {0: False, 1: True}
 """A driver without the setting reports -1."""
@@ -90,11 +83,10 @@ def list_vfs(netlink: Rtnl, pf: str | int) -> dict[int, VfSettings] | None:
 
     ``pf`` is a link's name or index. The kernel leaves out a VF that is resetting, without an error.
     """
-    [reply] = netlink.request(layouts.LINK, _RTM_GETLINK, _link(pf) | {"ext_mask": _WITH_VFS_WITHOUT_STATS})
+    [reply] = netlink.request(wire.LINK, _RTM_GETLINK, _link(pf) | {"ext_mask": _WITH_VFS_WITHOUT_STATS})
     if (listing := dict(nlattr.split(reply, _ATTRIBUTES_OFFSET)).get(_VFINFO_LIST)) is None:
         return None
-    infos = (dict(nlattr.split(item)) for _, item in nlattr.split(listing))
-    return {_numbers(info[_VLAN])[0]: _decode(info) for info in infos}
+    return dict(_decode(item) for _, item in nlattr.split(listing))
 
 
 def of_vf(listed: Mapping[int, VfSettings] | None, index: int) -> VfSettings:
@@ -112,8 +104,9 @@ def changes(current: VfSettings, wanted: VfSettings) -> list[tuple[str, VfSettin
 
 def set_vf(netlink: Rtnl, pf: str | int, index: int, change: VfSettings) -> None:
     """Write the settings that are not None, in one request, whatever the VF has. Raises ``OSError``."""
-    entry = _link(pf) | {"vfinfo_list": nlattr.pack(_ITEM, *_encode(index, change))}
-    netlink.request(layouts.LINK, _RTM_SETLINK, entry)
+    attributes = dict(_encode(index, change))
+    entry = _link(pf) | {"vfinfo_list": nested(IFLA_VF_INFO=nested(**attributes))}
+    netlink.request(wire.LINK, _RTM_SETLINK, entry)
 
 
 def when_ready(request: Callable[[], _T]) -> _T:
@@ -132,23 +125,25 @@ def _link(pf: str | int) -> wire.Entry:
     return {"index" if isinstance(pf, int) else "ifname": pf}
 
 
-def _decode(info: Mapping[int, bytes]) -> VfSettings:
-    link_state = _LINK_STATES.get(_numbers(info[_LINK_STATE])[1])
-    if _NODE_GUID in info:
+@lru_cache(maxsize=_CACHED_VFS)
+def _decode(item: bytes) -> tuple[int, VfSettings]:
+    """Return the number and settings of a VF. The kernel lists all VFs of a PF, of which hardly any has changed."""
+    info = wire.decode_attribute(wire.LINK, _VFINFO_LIST, nlattr.pack(_VF_INFO, item)).get_attr("IFLA_VF_INFO")
+    index, link_state = info.get(("link_state", "vf")), _LINK_STATES.get(info.get(("link_state", "link_state")))
+    if info.get("ib_node_guid") is not None:
         # The other attributes hold zeros, and the MAC is the start of the PF's own address.
-        node, port = (_GUID.unpack(info[key])[1].to_bytes(8).hex(":") for key in (_NODE_GUID, _PORT_GUID))
-        return VfSettings(link_state=link_state, node_guid=node, port_guid=port)
-    _, vlan, qos, protocol = _VLAN_INFO.unpack(dict(nlattr.split(info[_VLAN_LIST]))[_ITEM])
-    _, low, high = _numbers(info[_RATE])
-    return VfSettings(
-        mac=info[_MAC][4:10].hex(":"),
-        vlan=vlan,
-        vlan_qos=qos,
-        vlan_protocol="802.1ad" if protocol == _ETH_P_8021AD else "802.1Q",
-        spoof_check=_FLAGS.get(_numbers(info[_SPOOF_CHECK])[1]),
-        trust=_FLAGS.get(_numbers(info[_TRUST])[1]),
-        min_tx_rate=low,
-        max_tx_rate=high,
+        node, port = (info.get(key)["guid"].to_bytes(8).hex(":") for key in ("ib_node_guid", "ib_port_guid"))
+        return index, VfSettings(link_state=link_state, node_guid=node, port_guid=port)
+    vlan, rate = info.get("vlan_list").get_attr("IFLA_VF_VLAN_INFO"), info.get("rate")
+    return index, VfSettings(
+        mac=info.get("mac")["mac"],
+        vlan=vlan["vlan"],
+        vlan_qos=vlan["qos"],
+        vlan_protocol="802.1ad" if vlan["proto"] == _ETH_P_8021AD else "802.1Q",
+        spoof_check=_FLAGS.get(info.get("spoofchk")["spoofchk"]),
+        trust=_FLAGS.get(info.get("trust")["trust"]),
+        min_tx_rate=rate["min_tx_rate"],
+        max_tx_rate=rate["max_tx_rate"],
         link_state=link_state,
     )
 
@@ -175,31 +170,24 @@ def _groups(settings: VfSettings) -> Iterator[tuple[str, VfSettings]]:
         yield f"port GUID {settings.port_guid}", VfSettings(port_guid=settings.port_guid)
 
 
-def _encode(index: int, settings: VfSettings) -> Iterator[bytes]:
+def _encode(index: int, settings: VfSettings) -> Iterator[tuple[str, Any]]:
+    vf = {"vf": index}
     if settings.vlan is not None:
-        vlan = (index, settings.vlan, settings.vlan_qos or 0)
+        vlan = vf | {"vlan": settings.vlan, "qos": settings.vlan_qos or 0}
         if settings.vlan_protocol == "802.1ad":
-            yield nlattr.pack(_VLAN_LIST, nlattr.pack(_ITEM, _VLAN_INFO.pack(*vlan, _ETH_P_8021AD)))
+            yield "IFLA_VF_VLAN_LIST", nested(IFLA_VF_VLAN_INFO=vlan | {"proto": _ETH_P_8021AD})
         else:
-            yield _attribute(_VLAN, *vlan)
-    for type_, on in ((_SPOOF_CHECK, settings.spoof_check), (_TRUST, settings.trust)):
-        if on is not None:
-            yield _attribute(type_, index, on)
+            yield "IFLA_VF_VLAN", vlan
+    if settings.spoof_check is not None:
+        yield "IFLA_VF_SPOOFCHK", vf | {"spoofchk": settings.spoof_check}
+    if settings.trust is not None:
+        yield "IFLA_VF_TRUST", vf | {"trust": settings.trust}
     if settings.min_tx_rate is not None or settings.max_tx_rate is not None:
-        yield _attribute(_RATE, index, settings.min_tx_rate or 0, settings.max_tx_rate or 0)
-    yield from (
-        _attribute(_LINK_STATE, index, key) for key, state in _LINK_STATES.items() if state == settings.link_state
-    )
+        yield "IFLA_VF_RATE", vf | {"min_tx_rate": settings.min_tx_rate or 0, "max_tx_rate": settings.max_tx_rate or 0}
+    if settings.link_state is not None:
+        yield "IFLA_VF_LINK_STATE", vf | {"link_state": list(_LINK_STATES.values()).index(settings.link_state)}
     if settings.mac is not None:
-        yield nlattr.pack(_MAC, struct.pack("=I32s", index, bytes.fromhex(settings.mac.replace(":", ""))))
-    for type_, guid in ((_NODE_GUID, settings.node_guid), (_PORT_GUID, settings.port_guid)):
+        yield "IFLA_VF_MAC", vf | {"mac": settings.mac}
+    for name, guid in (("IFLA_VF_IB_NODE_GUID", settings.node_guid), ("IFLA_VF_IB_PORT_GUID", settings.port_guid)):
         if guid is not None:
-            yield nlattr.pack(type_, _GUID.pack(index, int(guid.replace(":", ""), 16)))
-
-
-def _attribute(type_: int, *numbers: int) -> bytes:
-    return nlattr.pack(type_, struct.pack(f"={len(numbers)}I", *numbers))
-
-
-def _numbers(value: bytes) -> tuple[int, ...]:
-    return struct.unpack(f"={len(value) // 4}I", value)
+            yield name, vf | {"guid": int(guid.replace(":", ""), 16)}

@@ -12,7 +12,7 @@ from dragoman.host.link_events import Removed, watch_removed_links
 from dragoman.host.topology import read_topology
 from dragoman.model.devices.host_links import Topology
 from dragoman_hookspecs import Attached, DeviceError, HostPaths, JsonObject, Link, Netns
-from dragoman_kit import links, netns
+from dragoman_kit import links, netns, wire
 from dragoman_kit.configure import step
 from dragoman_kit.netlink import Netlink
 
@@ -33,6 +33,7 @@ class HostLinks:
         self._host = host or HostPaths()
         self._threads = DaemonThreads("links", threads)
         self.held = HeldNamespaces()
+        wire.load()
 
     def close(self) -> None:
         """Let the threads exit after their current calls."""
