@@ -18,6 +18,7 @@ import yaml
 from click.testing import CliRunner
 
 from dragoman.cli.main import Options
+from dragoman_hookspecs import DragomanError
 from dragoman_testkit.sandbox import samples
 from dragoman_testkit.sandbox.command import sandbox
 
@@ -89,7 +90,8 @@ def node(running):
     """The shared node, from which a test's objects are removed again, so that no example depends on another."""
     classes = {each["metadata"]["name"] for each in running.items("classes")}
     yield running
-    for kind in ("deployments", "pods", "claims", "templates", "classes", "addresspools", "clusterconfigs"):
+    kinds = ("deployments", "pods", "claims", "templates", "classes", "addresspools", "clusterconfigs", "poolstatus")
+    for kind in kinds:
         for metadata in (each["metadata"] for each in running.items(kind)):
             if "deletionTimestamp" not in metadata and (kind != "classes" or metadata["name"] not in classes):
                 running.run("delete", kind, metadata["name"], "-n", metadata.get("namespace", "default"))
@@ -126,6 +128,18 @@ def test_a_deployment_scales_and_the_controller_counts_its_addresses(node):
         node.until(lambda count=count: node.phases() == ["Running"] * count)
     node.until(lambda: node.run("get", "addresspools").splitlines()[1].split()[2] == "1")
     assert [pod["metadata"]["name"] for pod in node.items("pods")] == ["web-0"]
+
+
+@pytest.mark.parametrize("version", ["resource.k8s.io/v1alpha3", "resource.dragoman.dev/v1alpha1"])
+def test_the_controller_answers_a_pool_status_request_whose_spec_is_immutable(node, version):
+    node.until(lambda: node.items("slices"))
+    request = {"apiVersion": version, "kind": "ResourcePoolStatusRequest", "metadata": {"name": "free"}}
+    node.apply(request | {"spec": {"driver": "net.dragoman.dev"}})
+    node.until(lambda: "Complete=True" in node.run("get", "poolstatus"))
+    (pool,) = node.items("poolstatus")[0]["status"]["pools"]
+    assert pool["totalDevices"] == sum(len(each["spec"]["devices"]) for each in node.items("slices"))
+    with pytest.raises(DragomanError, match="immutable"):
+        node.apply(request | {"spec": {"driver": "other.example.com"}})
 
 
 def test_closing_the_terminal_during_the_start_leaves_nothing():

@@ -1,35 +1,36 @@
-"""``dragoman sandbox`` as a person uses it, in two terminals."""
+"""``dragoman sandbox`` as a user runs it, in two terminals."""
 
 from __future__ import annotations
 
+import json
 import os
 import signal
 import socket
 import subprocess
 import sys
-from collections.abc import Iterator
+import time
+from collections.abc import Callable, Iterator
 from pathlib import Path
 
 import pytest
 from click.testing import CliRunner
 
 from dragoman.cli.main import Options
-from dragoman_hookspecs import JsonObject
-from dragoman_testkit.sandbox.command import NoSandbox, sandbox
-from dragoman_testkit.sandbox.command._serve import read_settings
+from dragoman_hookspecs import DragomanError, JsonObject
+from dragoman_testkit.sandbox.command import NoSandbox, _settings, sandbox
 from dragoman_testkit.sandbox.command._view import render
 
 DRAGOMAN = (sys.executable, "-m", "dragoman")
 
 
 class Terminal:
-    """The second terminal: commands with the variable that the first one has named."""
+    """The second terminal, with the settings file that the first one has named."""
 
     def __init__(self, config: str) -> None:
         self.config = config
 
     def run(self, *arguments: str, given: str = "", code: int = 0) -> str:
-        """Run a command, which must end with that code, and give what it writes."""
+        """Run ``dragoman`` as a process, check its exit code and return its output."""
         done = subprocess.run(
             [*DRAGOMAN, *arguments],
             input=given,
@@ -42,10 +43,21 @@ class Terminal:
         assert done.returncode == code, done.stdout + done.stderr
         return done.stdout + done.stderr
 
+    def sandbox(self, *arguments: str, given: str = "") -> str:
+        """Run a subcommand of ``dragoman sandbox`` in this process, which is faster. Raises its error."""
+        options = Options(config=Path(self.config))
+        result = CliRunner().invoke(sandbox, arguments, input=given, obj=options, catch_exceptions=False)
+        return result.output.strip()
+
 
 @pytest.fixture
-def terminal() -> Iterator[Terminal]:
-    node = subprocess.Popen([*DRAGOMAN, "sandbox"], stdout=subprocess.PIPE, text=True)
+def terminal(tmp_path: Path) -> Iterator[Terminal]:
+    """A sandbox whose only pool is defined in a drop-in."""
+    (tmp_path / "conf.d").mkdir()
+    (tmp_path / "conf.d" / "pools.toml").write_text('pools = [{name = "lab", filter = {}}]')
+    (tmp_path / "node.yaml").write_text("deviceManagerConfigs: {macvlan: {ifaces: [{parentIfName: eth1, count: 1}]}}")
+    command = [*DRAGOMAN, "sandbox", "--with", str(tmp_path / "node.yaml")]
+    node = subprocess.Popen(command, stdout=subprocess.PIPE, text=True)
     assert node.stdout
     config = ""
     for line in node.stdout:
@@ -63,35 +75,42 @@ def terminal() -> Iterator[Terminal]:
 
 
 @pytest.mark.kernel
-def test_a_pod_is_applied_looked_into_and_deleted_and_ctrl_c_removes_everything(terminal: Terminal) -> None:
-    example = Path(terminal.config).with_name("example.yaml")
-    applied = terminal.run("sandbox", "apply", "-f", str(example)).splitlines()
-    assert applied == ["resourceclaimtemplate/example created", "pod/example created"]
-    assert terminal.run("sandbox", "apply", "-f", "-", given=example.read_text()).splitlines() == [
-        "resourceclaimtemplate/example unchanged",
-        "pod/example unchanged",
-    ]
-    while "Running" not in (shown := terminal.run("sandbox", "get", "pods")):
-        assert "Pending" in shown
-    assert terminal.run("sandbox", "exec", "example", "--", *READ).strip() == "net1"
-    assert "unchanged" in terminal.run("sandbox", "apply", "-f", str(example))
-    assert "nodeName: sandbox" in terminal.run("sandbox", "get", "pod", "example", "-o", "yaml")
-    assert "dummy0" in terminal.run("sandbox", "get", "claims")
-    assert "default/example-nic-" in terminal.run("allocations")
-    assert "uplink0" in terminal.run("sandbox", "host", "--", "ip", "-br", "link")
-    assert '"name": "example"' in terminal.run("sandbox", "host", "--", sys.executable, "-c", PODS)
-    assert terminal.run("sandbox", "agent", "kill").strip() == "the agent is gone"
-    assert "the agent does not run" in terminal.run("sandbox", "agent", "stop", code=1)
-    assert terminal.run("sandbox", "agent", "start").startswith("the agent runs")
-    assert terminal.run("sandbox", "delete", "pod", "example").strip() == "pods/example deleted"
-    assert terminal.run("sandbox", "get", "claims").strip() == "there are no resourceclaims"
-    terminal.run("sandbox", "apply", "-f", "-", given=example.read_text())
+def test_a_pod_is_applied_inspected_and_deleted_and_ctrl_c_removes_everything(terminal: Terminal) -> None:
+    example, run = str(Path(terminal.config).with_name("example.yaml")), terminal.sandbox
+    assert run("apply", "-f", example).splitlines() == ["resourceclaimtemplate/example created", "pod/example created"]
+    until(lambda: "Running" in run("get", "pods"))
+    assert run("apply", "-f", example).split()[1::2] == ["unchanged", "unchanged"]
+    assert "nodeName: sandbox" in run("get", "pod", "example", "-o", "yaml")
+    assert "eth1-mv0" in run("get", "claims")
+
+    shown = terminal.run("sandbox", "exec", "example", "--", "sh", "-c", READ_AND_WRITE, sys.executable, code=1)
+    assert shown.startswith("net1\n")
+    assert "Read-only file system" in shown
+
+    terminal.run("sandbox", "host", "--", "ip", "link", "set", "eth1-wire", "down")
+    until(lambda: "claim:nic is unhealthy: host link eth1 has no carrier" in run("get", "pods"))
+    (container,) = json.loads(run("get", "pod", "example", "-o", "json"))["status"]["containerStatuses"]
+    assert [each["health"] for each in container["allocatedResourcesStatus"][0]["resources"]] == ["Unhealthy"]
+
+    assert run("agent", "kill") == "the agent is gone"
+    with pytest.raises(DragomanError, match="the agent does not run"):
+        run("agent", "stop")
+    assert run("agent", "start").startswith("the agent runs")
+    assert run("delete", "pod", "example") == "pods/example deleted"
+    assert run("get", "claims") == "there are no resourceclaims"
+
+    assert run("apply", "-f", "-", given=LAB) == "deviceclass/lab changed"
+    with pytest.raises(DragomanError, match=r"x is refused: spec\.containers: Required"):
+        run("apply", "-f", "-", given=BAD)
+    assert run("get", "namespaces") == "there are no namespaces"
     assert terminal.run("sandbox", "get", "widgets", code=1).startswith("Error: the sandbox knows no kind widgets")
-    assert "no such kind" in terminal.run("sandbox", "apply", "-f", "-", given="kind: A\napiVersion: b", code=1)
-    assert terminal.run("sandbox", "apply", "-f", "-", given=LAB).splitlines() == ["deviceclass/lab changed"]
-    assert "x is refused: spec.containers: Required" in terminal.run("sandbox", "apply", "-f", "-", given=BAD, code=1)
-    assert "x" not in terminal.run("sandbox", "get", "pods").split()
-    assert "a value that contains it" in terminal.run("sandbox", "apply", "-f", "-", given="a: &a [*a]", code=1)
+
+
+def until(condition: Callable[[], bool]) -> None:
+    deadline = time.monotonic() + 120
+    while not condition():
+        assert time.monotonic() < deadline
+        time.sleep(0.1)
 
 
 LAB = """
@@ -109,13 +128,10 @@ apiVersion: v1
 kind: Pod
 metadata: {name: x}
 """
-PODS = """
-import os, urllib.request, yaml
-with open(os.environ["DRAGOMAN_CONFIG"]) as settings:
-    server = yaml.safe_load(settings)["kubernetes"]["server"]
-print(urllib.request.urlopen(f"{server}/api/v1/pods").read().decode())
+READ_AND_WRITE = """
+"$0" -m dragoman_metadata.cli show --pod-claim nic --get interface
+touch /var/run/kubernetes.io/dra-device-attributes/resourceclaimtemplates/nic/net/*-metadata.json
 """
-READ = (sys.executable, "-m", "dragoman_metadata.cli", "show", "--pod-claim", "nic", "--get", "interface")
 
 
 @pytest.mark.parametrize(
@@ -140,8 +156,8 @@ def test_exec_takes_its_own_options_and_leaves_those_that_it_does_not_know(words
 
 
 def test_the_help_of_the_program_has_the_whole_line_of_a_plugins_command(tmp_path: Path) -> None:
-    said = " ".join(Terminal(str(tmp_path / "settings.yaml")).run("--help").split())
-    assert "sandbox Run a local node in private namespaces until Ctrl-C." in said
+    shown = " ".join(Terminal(str(tmp_path / "settings.yaml")).run("--help").split())
+    assert "sandbox Run a local node in private namespaces until Ctrl-C." in shown
 
 
 @pytest.mark.parametrize("was_there", [False, True])
@@ -149,11 +165,10 @@ def test_without_a_sandbox_the_commands_say_how_to_get_one(was_there: bool, tmp_
     if was_there:
         with socket.socket(socket.AF_UNIX) as left_behind:
             left_behind.bind(str(tmp_path / "sandbox.sock"))
-    said = Terminal(str(tmp_path / "settings.yaml")).run("sandbox", "get", "pods", code=1)
-    assert said == "Error: no sandbox is found: run dragoman sandbox, and set DRAGOMAN_CONFIG as it says\n"
+    with pytest.raises(NoSandbox, match="run dragoman sandbox, and set DRAGOMAN_CONFIG"):
+        Terminal(str(tmp_path / "settings.yaml")).sandbox("get", "pods")
 
 
-@pytest.mark.kernel
 @pytest.mark.parametrize(
     ("text", "why"),
     [
@@ -163,25 +178,27 @@ def test_without_a_sandbox_the_commands_say_how_to_get_one(was_there: bool, tmp_
         ("a: &a [*a]", "an alias refers to a value that contains it"),
     ],
 )
-def test_settings_that_are_none_are_refused_before_a_node_is_made(text: str, why: str, tmp_path: Path) -> None:
-    file = tmp_path / "given.yaml"
-    file.write_text(text)
-    words = [*DRAGOMAN, "sandbox", "--with", str(file)]
-    done = subprocess.run(words, capture_output=True, text=True, timeout=300, check=False)
-    assert done.returncode == 1
-    assert done.stderr.startswith(f"Error: {file}: ")
-    assert why in done.stderr
+def test_an_invalid_drop_in_is_refused_by_name(text: str, why: str, tmp_path: Path) -> None:
+    with pytest.raises(DragomanError, match=f"extra.yaml: .*{why}"):
+        read_settings(tmp_path, "{}", text)
 
 
-def test_settings_of_a_node_do_not_lead_out_of_the_sandbox(tmp_path: Path) -> None:
-    file = tmp_path / "settings.yaml"
-    file.write_text("{nodeName: n, kubernetes: {kubeconfig: /k}, paths: {stateDir: /s}, health: {interval: 5}}")
-    assert read_settings(file) == ({"health": {"interval": 5}}, ["kubernetes", "nodeName", "paths"])
+def test_neither_the_main_file_nor_a_drop_in_leads_out_of_the_sandbox(tmp_path: Path) -> None:
+    settings = read_settings(tmp_path, "kubernetes: {kubeconfig: /k}", "{paths: {stateDir: /s}, health: {interval: 5}}")
+    assert "kubernetes" not in settings.main
+    assert settings.drop_ins == {"extra.yaml": {"health": {"interval": 5}}}
+    assert [note.split(": ")[1] for note in settings.notes] == ["kubernetes", "paths"]
 
 
-def test_a_file_without_objects_is_told(tmp_path: Path) -> None:
-    said = Terminal(str(tmp_path / "settings.yaml")).run("sandbox", "apply", "-f", "-", code=1)
-    assert said == "Error: no object in standard input\n"
+def read_settings(folder: Path, main: str, drop_in: str) -> _settings.SandboxSettings:
+    (folder / "conf.d").mkdir()
+    (folder / "conf.d" / "extra.yaml").write_text(drop_in)
+    (folder / "node.yaml").write_text(main)
+    return _settings.read(folder / "node.yaml")
+
+
+def test_a_file_without_objects_is_refused(tmp_path: Path) -> None:
+    assert Terminal(str(tmp_path / "settings.yaml")).sandbox("apply", "-f", "-") == "Error: no object in standard input"
 
 
 def test_a_class_without_a_body_is_shown() -> None:

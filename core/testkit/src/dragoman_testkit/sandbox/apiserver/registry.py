@@ -10,6 +10,7 @@ from collections.abc import Callable, Iterable
 from dragoman_hookspecs import JsonObject
 from dragoman_kit.timestamps import format_time
 from dragoman_testkit.sandbox.apiserver import apply
+from dragoman_testkit.sandbox.apiserver._pool_status import POOL_STATUS_REQUESTS, check_request
 from dragoman_testkit.sandbox.apiserver.errors import Cause, already_exists, conflict, invalid, not_found
 from dragoman_testkit.sandbox.apiserver.gates import drop_gated
 from dragoman_testkit.sandbox.apiserver.resources import CLAIMS, SLICES, Resource
@@ -18,7 +19,11 @@ from dragoman_testkit.sandbox.apiserver.validate_claims import ALLOCATION_CHANGE
 from dragoman_testkit.sandbox.apiserver.validate_slices import check_slice
 
 _SERVER_METADATA = ("uid", "creationTimestamp", "deletionTimestamp", "deletionGracePeriodSeconds", "generation")
-_CHECKS = {SLICES.full_name: check_slice, CLAIMS.full_name: check_claim}
+_CHECKS = {
+    SLICES.full_name: check_slice,
+    CLAIMS.full_name: check_claim,
+    **{kind.full_name: check_request for kind in POOL_STATUS_REQUESTS},
+}
 _GENERATED = 58
 """``generateName`` is cut to so many characters before five random ones are added."""
 

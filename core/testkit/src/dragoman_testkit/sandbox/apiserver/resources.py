@@ -16,7 +16,8 @@ OWN_GROUP, OWN_VERSION = "dragoman.dev", "v1alpha1"
 class Resource:
     """One kind. Objects are stored in the shape of ``v1``; ``selectors`` are field selectors beside ``metadata.*``.
 
-    ``graceful``: deletion waits for the node's agent, as for pods.
+    ``graceful``: deletion waits for the node's agent, as for pods. ``version``: its only API version, if that differs
+    from its group's.
     """
 
     group: str
@@ -26,6 +27,7 @@ class Resource:
     status: bool = False
     selectors: tuple[str, ...] = ()
     graceful: bool = False
+    version: str = ""
 
     @property
     def full_name(self) -> str:
@@ -34,7 +36,7 @@ class Resource:
 
     def api_version(self, version: str = "v1") -> str:
         """Return the ``apiVersion`` of its objects."""
-        version = OWN_VERSION if self.group == OWN_GROUP else version
+        version = self.version or (OWN_VERSION if self.group == OWN_GROUP else version)
         return f"{self.group}/{version}" if self.group else version
 
 
@@ -111,7 +113,12 @@ class Catalogue:
 
     def served(self, group: str) -> tuple[str, ...]:
         """Return the versions of a group, best first."""
-        return self.versions.get(group, (OWN_VERSION if group == OWN_GROUP else "v1",))
+        return tuple(dict.fromkeys(v for r in self.resources if r.group == group for v in self._versions_of(r)))
+
+    def _versions_of(self, resource: Resource) -> tuple[str, ...]:
+        if resource.version:
+            return (resource.version,)
+        return self.versions.get(resource.group, (OWN_VERSION if resource.group == OWN_GROUP else "v1",))
 
     def groups(self) -> Iterable[str]:
         """Return the named groups that are served."""
@@ -136,7 +143,7 @@ class Catalogue:
             namespace, rest = rest[1], rest[2:]
         for resource in self.resources:
             fits = resource.group == group and rest[:1] == [resource.plural] and len(rest) <= 3
-            if fits and (namespace is None or resource.namespaced):
+            if fits and version in self._versions_of(resource) and (namespace is None or resource.namespaced):
                 name, subresource = [*rest[1:], None, None][:2]
                 return Target(
                     resource=resource, version=version, namespace=namespace, name=name, subresource=subresource
@@ -181,7 +188,7 @@ class Catalogue:
         }
 
     def _resource_list(self, group: str, version: str) -> JsonObject:
-        here = [r for r in self.resources if r.group == group]
+        here = [r for r in self.resources if r.group == group and version in self._versions_of(r)]
         statuses = [{**_describe(r), "name": f"{r.plural}/status"} for r in here if r.status]
         return {
             "kind": "APIResourceList",

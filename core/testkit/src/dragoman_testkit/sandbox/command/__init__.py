@@ -23,14 +23,14 @@ class NoSandbox(DragomanError):
 @click.group("sandbox", invoke_without_command=True)
 @click.option(
     "--with",
-    "given",
+    "settings_file",
     type=click.Path(path_type=Path, exists=True, dir_okay=False),
     metavar="FILE",
-    help="Settings of managers, plugins and pools for this node, in YAML; each pool gets a class of its name. "
-    "[default: dummy and macvlan links]",
+    help="Settings of managers, plugins and pools for this node; conf.d beside it is read too. "
+    "Each pool gets a class of its name. [default: dummy and macvlan links]",
 )
 @click.pass_context
-def sandbox(ctx: click.Context, given: Path | None) -> None:
+def sandbox(ctx: click.Context, settings_file: Path | None) -> None:
     """Run a local node in private namespaces until Ctrl-C. Subcommands talk to the running node."""
     if ctx.invoked_subcommand is None:
         from dragoman_testkit.sandbox import private  # noqa: PLC0415
@@ -39,7 +39,7 @@ def sandbox(ctx: click.Context, given: Path | None) -> None:
         click.echo("creating the node's links …")
         from dragoman_testkit.sandbox.command import _serve  # noqa: PLC0415
 
-        _serve.keep(given)
+        _serve.serve(settings_file)
 
 
 @sandbox.command("apply")

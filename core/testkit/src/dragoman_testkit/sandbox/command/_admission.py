@@ -7,7 +7,15 @@ from collections.abc import Iterator, Sequence
 from dragoman_allocator import conversion, names
 from dragoman_allocator.decode import decode
 from dragoman_allocator.errors import InvalidInput
-from dragoman_allocator.objects import DeviceClass, Pod, ResourceClaim, ResourceClaimTemplate, ResourceSlice, Struct
+from dragoman_allocator.objects import (
+    DeviceClass,
+    Pod,
+    PoolStatusRequest,
+    ResourceClaim,
+    ResourceClaimTemplate,
+    ResourceSlice,
+    Struct,
+)
 from dragoman_allocator.validation.manifests import header_problem, pod_of, problems
 from dragoman_hookspecs import JsonObject
 from dragoman_testkit.sandbox import deployments
@@ -22,9 +30,9 @@ def errors(obj: JsonObject) -> Sequence[str]:
         return [str(problem)]
     resource = _kinds.of_object(obj)
     if resource is None:
-        known = ", ".join(sorted(each.kind for each in _kinds.KINDS))
+        known = ", ".join(sorted({each.kind for each in _kinds.KINDS}))
         return [f"the sandbox knows no such kind; it knows {known}"]
-    if obj["apiVersion"] not in (resource.api_version(), *conversion.VERSIONS):
+    if obj["apiVersion"] not in (resource.api_version(), *(() if resource.version else conversion.VERSIONS)):
         return [f"apiVersion: the sandbox takes {resource.api_version()}, not {obj['apiVersion']}"]
     if not isinstance(obj.get("metadata") or {}, dict):
         return ["metadata: must be an object"]
@@ -60,6 +68,8 @@ def _other_errors(obj: JsonObject) -> Iterator[str]:
             yield "spec.template: Required value"
         elif type(count := deployments.replicas(obj)) is not int or not 0 <= count <= deployments.MAX_REPLICAS:
             yield f"spec.replicas: must be between 0 and {deployments.MAX_REPLICAS}"
+    if obj["kind"] == "ResourcePoolStatusRequest":
+        decode(PoolStatusRequest, obj)
     if pod is not None:
         decode(Pod, pod)
         for index, container in enumerate(pod["spec"]["containers"]):

@@ -6,9 +6,12 @@ from typing import Final
 
 from dragoman_hookspecs import DragomanError, JsonObject
 from dragoman_testkit.sandbox import deployments
+from dragoman_testkit.sandbox.apiserver._pool_status import POOL_STATUS_REQUESTS
 from dragoman_testkit.sandbox.apiserver.resources import RESOURCES, Resource
 
-KINDS: Final = (*RESOURCES, deployments.RESOURCE)
+EXTRA_KINDS: Final = (deployments.RESOURCE, *POOL_STATUS_REQUESTS)
+"""Those that the fake API server does not serve by default."""
+KINDS: Final = (*RESOURCES, *EXTRA_KINDS)
 _SHORT_NAMES: Final = {
     "pods": ("po",),
     "resourceclaims": ("claims", "claim"),
@@ -17,6 +20,7 @@ _SHORT_NAMES: Final = {
     "resourceslices": ("slices", "slice"),
     "namespaces": ("ns",),
     "deployments": ("deploy",),
+    "resourcepoolstatusrequests": ("poolstatus",),
 }
 
 
@@ -25,13 +29,17 @@ class RequestFailed(DragomanError):
 
 
 def by_name(word: str) -> Resource:
-    """Return the kind that a word on the command line means. Raises ``RequestFailed``."""
+    """Return the kind that a word on the command line means, in its first group. Raises ``RequestFailed``."""
     for each in KINDS:
         if word.lower() in (each.plural, each.kind.lower(), *_SHORT_NAMES.get(each.plural, ())):
             return each
-    raise RequestFailed(
-        f"the sandbox knows no kind {word}; it knows {', '.join(sorted(each.plural for each in KINDS))}"
-    )
+    known = ", ".join(sorted({each.plural for each in KINDS}))
+    raise RequestFailed(f"the sandbox knows no kind {word}; it knows {known}")
+
+
+def full_names(plural: str) -> list[str]:
+    """Return ``plural.group`` for each group that has the kind."""
+    return [each.full_name for each in KINDS if each.plural == plural]
 
 
 def of_object(obj: JsonObject) -> Resource | None:

@@ -11,7 +11,7 @@ from dragoman_hookspecs import JsonObject
 from dragoman_testkit.sandbox.apiserver import StatusError
 from dragoman_testkit.sandbox.command import _admission
 from dragoman_testkit.sandbox.command._apply import Applier
-from dragoman_testkit.sandbox.command._kinds import RequestFailed, by_name, of_object
+from dragoman_testkit.sandbox.command._kinds import RequestFailed, by_name, full_names, of_object
 from dragoman_testkit.sandbox.node import SandboxNode
 
 
@@ -48,9 +48,10 @@ class Requests:
     async def _delete(self, call: Call) -> str:
         kind, name = by_name(call.params["kind"]), call.params["name"]
         plural, namespace = kind.plural, call.params["namespace"] if kind.namespaced else ""
+        full_name = next((each for each in full_names(plural) if self._objects(each, name)), plural)
         try:
-            uid = self._node.api.get(plural, name, namespace)["metadata"]["uid"]
-            self._node.api.delete(plural, name, namespace, grace_seconds=None)
+            uid = self._node.api.get(full_name, name, namespace)["metadata"]["uid"]
+            self._node.api.delete(full_name, name, namespace, grace_seconds=None)
         except StatusError as error:
             raise RequestFailed(error.message) from error
         if plural == "pods":
@@ -61,7 +62,7 @@ class Requests:
 
     async def _get(self, call: Call) -> JsonObject:
         plural, name = by_name(call.params["kind"]).plural, call.params.get("name")
-        found = self._objects(plural, name)
+        found = [obj for each in full_names(plural) for obj in self._objects(each, name)]
         if name and not found:
             raise RequestFailed(f"there is no {plural}/{name}")
         return {"kind": plural, "objects": found, "events": self._objects("events", None) if plural == "pods" else []}
@@ -93,11 +94,12 @@ class Requests:
         return f"the agent ended with code {await agent.terminate()}"
 
     def _put(self, obj: JsonObject) -> str:
-        metadata, kind = obj["metadata"], by_name(obj["kind"])
+        metadata, kind = obj["metadata"], of_object(obj)
+        assert kind is not None, "admission refuses unknown kinds"
         namespace = (metadata.get("namespace") or "default") if kind.namespaced else ""
         what = f"{obj['kind'].lower()}/{metadata.get('name') or metadata['generateName']}"
         try:
-            return f"{what} {self._applier.write(_admission.as_stored(obj), kind.plural, namespace)}"
+            return f"{what} {self._applier.write(_admission.as_stored(obj), kind.full_name, namespace)}"
         except StatusError as error:
             raise RequestFailed(error.message) from error
 

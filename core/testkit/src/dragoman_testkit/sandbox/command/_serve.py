@@ -7,30 +7,25 @@ import contextlib
 import os
 import signal
 import sys
-from collections.abc import Callable, Sequence
+from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
 import click
 import yaml
 
-from dragoman.config.loading import check_file
 from dragoman.control.server import ControlServer
 from dragoman.kubelet.environment import prepare_environment
-from dragoman_hookspecs import JsonObject
+from dragoman_kit.documents import to_yaml
 from dragoman_testkit.sandbox import deployments, kernel, samples
 from dragoman_testkit.sandbox.agent_process import spawn
 from dragoman_testkit.sandbox.apiserver import ApiServer
+from dragoman_testkit.sandbox.command import _settings
+from dragoman_testkit.sandbox.command._kinds import EXTRA_KINDS
 from dragoman_testkit.sandbox.command._requests import Requests
 from dragoman_testkit.sandbox.node import SandboxNode, make_folder, remove_folder
 
-_EXAMPLE_UPLINKS = ("eth1", "eth2")
-"""The links that ``deploy/settings.yaml`` and ``deploy/examples`` expect."""
-
-_OF_THE_SANDBOX = frozenset({"driverName", "nodeName", "podUid", "kubernetes", "paths"})
-"""Settings of a node that would lead the agent out of the sandbox, to the node's own ledger or cluster."""
-
-_WELL = frozenset({"loaded", "disabled", "blocked"})
+_NORMAL_STATES = frozenset({"loaded", "disabled", "blocked"})
 
 _WELCOME = """
 A node is running; its files are in {folder}. In another terminal:
@@ -50,54 +45,36 @@ A node is running; its files are in {folder}. In another terminal:
 Ctrl-C stops the pods and the agent, and removes everything."""
 
 
-def keep(given: Path | None) -> None:
+def serve(settings_file: Path | None) -> None:
     """Run a node until SIGINT, SIGTERM or SIGHUP. Raises ``DragomanError``."""
     prepare_environment()
-    settings = _default_settings(kernel.create_uplinks([*samples.UPLINKS, *_EXAMPLE_UPLINKS]))
-    if given is not None:
-        taken, passed_over = read_settings(given)
-        if passed_over:
-            click.echo(f"Note: {given}: {', '.join(passed_over)}: ignored, the sandbox has its own", err=True)
-        settings = {"logging": settings["logging"], **taken}
-    asyncio.run(_keep(settings))
+    link_kind = kernel.create_uplinks([*samples.UPLINKS, *_settings.EXAMPLE_UPLINKS])
+    settings = _settings.read(settings_file) if settings_file else _settings.default(link_kind)
+    for note in settings.notes:
+        click.echo(f"Note: {note}", err=True)
+    asyncio.run(_run_node(settings))
 
 
-def _default_settings(link_kind: str) -> JsonObject:
-    """Return the demo's pools, and the pool ``storage`` of the examples."""
-    settings, (exclusive, shared) = samples.settings(link_kind), _EXAMPLE_UPLINKS
-    settings["deviceManagerConfigs"]["macvlan"]["ifaces"] += [
-        {"parentIfName": exclusive, "count": 2},
-        {"parentIfName": shared, "count": 16, "shared": True},
-    ]
-    settings["pools"].append({"name": "storage", "filter": {"parentIfNames": [exclusive, shared]}})
-    return settings
-
-
-def read_settings(file: Path) -> tuple[JsonObject, Sequence[str]]:
-    """Read settings for a sandbox, and name those of the node itself that are passed over. Raises ``DragomanError``."""
-    raw = check_file(file).raw
-    return {key: raw[key] for key in raw if key not in _OF_THE_SANDBOX}, sorted(_OF_THE_SANDBOX.intersection(raw))
-
-
-async def _keep(settings: JsonObject) -> None:
-    # The agent has no pod here, so only its heartbeat shows that it is alive.
-    settings = {**settings, "monitoring": {"heartbeat": 3, **(settings.get("monitoring") or {})}}
+async def _run_node(settings: _settings.SandboxSettings) -> None:
     stopped = asyncio.Event()
     _on_signals(stopped.set)
     async with contextlib.AsyncExitStack() as stack:
         folder = make_folder()
         stack.callback(remove_folder, folder)
         click.echo("starting the API server, the kubelet and the runtime …")
-        node = SandboxNode(folder, settings=settings, api=ApiServer(extra=[deployments.RESOURCE]))
+        node = SandboxNode(folder, settings=settings.main, api=ApiServer(extra=EXTRA_KINDS))
+        (folder / "conf.d").mkdir()
+        for name, drop_in in settings.drop_ins.items():
+            (folder / "conf.d" / name).write_text(to_yaml(drop_in), "utf-8")
         await stack.enter_async_context(node)
-        classes = [*(pool["name"] for pool in settings.get("pools") or ()), samples.ANY]
+        classes = [*settings.pools, samples.ANY]
         for name in dict.fromkeys(classes):
             node.api.create(samples.device_class(name))
         (folder / "example.yaml").write_text(_example(classes[0]))
         server = ControlServer(folder / "sandbox.sock", Requests(node).handlers())
         await server.publish()
         stack.push_async_callback(server.close)
-        await _either(stopped.wait(), node.run(), _serve(node))
+        await _first_completed(stopped.wait(), node.run(), _run_processes(node))
         click.echo("\nstopping the pods and the agent …")
         if node.agent.pid is None and node.api.list("pods"):
             await node.agent.start()
@@ -119,7 +96,7 @@ def _on_signals(stop: Callable[[], None]) -> None:
         loop.add_signal_handler(signal.SIGHUP, hang_up)
 
 
-async def _serve(node: SandboxNode) -> None:
+async def _run_processes(node: SandboxNode) -> None:
     click.echo(f"starting the agent (log: {node.agent.log}) …")
     await node.agent.start()
     # Without a controller plugin it exits at once, which does no harm.
@@ -128,7 +105,7 @@ async def _serve(node: SandboxNode) -> None:
     try:
         click.echo(_WELCOME.format(folder=node.folder))
         for status in await node.agent.ask("plugins"):
-            if status["state"] not in _WELL:
+            if status["state"] not in _NORMAL_STATES:
                 click.echo(f"\nPlugin {status['name']} is {status['state']}: {status['reason']}")
         await deployments.run(node.api)
     finally:
@@ -137,7 +114,7 @@ async def _serve(node: SandboxNode) -> None:
         await controller.wait()
 
 
-async def _either(*awaitables: Any) -> None:
+async def _first_completed(*awaitables: Any) -> None:
     tasks = [asyncio.ensure_future(each) for each in awaitables]
     try:
         done, _ = await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED)

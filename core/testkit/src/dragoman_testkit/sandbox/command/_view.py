@@ -49,6 +49,17 @@ def _why_waiting(pod: JsonObject, events: Sequence[JsonObject]) -> list[str]:
     return notes or ["waiting for the kubelet"]
 
 
+def _unhealthy(containers: Sequence[JsonObject]) -> list[str]:
+    notes = (
+        f"{claim['name']} is unhealthy: {device.get('message', 'no reason given')}"
+        for container in containers
+        for claim in container.get("allocatedResourcesStatus") or ()
+        for device in claim["resources"]
+        if device["health"] == "Unhealthy"
+    )
+    return list(dict.fromkeys(notes))
+
+
 def _fields(*paths: str) -> View:
     """Return a view of the name and of fields such as ``spec.cidr``."""
     steps = [path.split(".") for path in ("metadata.name", *paths)]
@@ -66,7 +77,8 @@ def _conditions(obj: JsonObject) -> list[str]:
 
 def _pod(pod: JsonObject, events: Sequence[JsonObject]) -> Row:
     status = pod.get("status") or {}
-    containers, notes = status.get("containerStatuses") or (), _why_waiting(pod, events)
+    containers = status.get("containerStatuses") or ()
+    notes = [*_why_waiting(pod, events), *_unhealthy(containers)]
     phase = "Terminating" if "deletionTimestamp" in pod["metadata"] else status.get("phase") or "Pending"
     return pod["metadata"]["name"], phase, sum(c["restartCount"] for c in containers), "; ".join(notes)
 
@@ -107,6 +119,7 @@ _VIEWS: Mapping[str, View] = {
     "nodeconfigs": _with_conditions(),
     "nodereports": _with_conditions(),
     "clusterconfigs": _with_conditions(),
+    "resourcepoolstatusrequests": _with_conditions("spec.driver", "status.poolCount"),
     "resourceclaims": (("name", "devices", "pods", "conditions"), _claim),
     "resourceslices": (("name", "pool", "generation", "devices"), _slice),
     "deviceclasses": (("name", "selectors"), _class),

@@ -42,17 +42,21 @@ class PodStatusWriter:
     def waiting(self, pod: JsonObject, container: str, reason: str, message: str, restarts: int) -> None:
         """Report that a container could not be made or started; also as an event, as kubelets do."""
         state = {"waiting": {"reason": reason, "message": message}}
-        self._container(pod, container, state, restarts)
+        self._state(pod, container, state, restarts)
         self.event(pod, "Failed", f"{reason}: {message}")
 
     def running(self, pod: JsonObject, container: str, restarts: int, ips: Sequence[str]) -> None:
         """Report that a container runs; the pod does once none of its containers waits."""
-        self._container(pod, container, {"running": {}}, restarts)
+        self._state(pod, container, {"running": {}}, restarts)
         self._change(pod, podIP=ips[0], podIPs=[{"ip": ip} for ip in ips])
+
+    def health(self, pod: JsonObject, container: str, resources: Sequence[JsonObject]) -> None:
+        """Report the health of a running container's devices."""
+        self._container(pod, container, allocatedResourcesStatus=list(resources))
 
     def ended(self, pod: JsonObject, container: str, code: int, restarts: int) -> None:
         """Report that a container's process has ended."""
-        self._container(pod, container, {"terminated": {"exitCode": code}}, restarts)
+        self._state(pod, container, {"terminated": {"exitCode": code}}, restarts)
 
     def phase(self, pod: JsonObject, phase: str) -> None:
         """Report the phase."""
@@ -90,13 +94,15 @@ class PodStatusWriter:
         )
         self._events[metadata["uid"], reason, message] = event["metadata"]["name"]
 
-    def _container(self, pod: JsonObject, name: str, state: JsonObject, restarts: int) -> None:
+    def _state(self, pod: JsonObject, name: str, state: JsonObject, restarts: int) -> None:
+        self._container(pod, name, restartCount=restarts, ready="running" in state, state=state)
+
+    def _container(self, pod: JsonObject, name: str, **fields: object) -> None:
         current = self._read(pod) or {}
-        entry = {"name": name, "restartCount": restarts, "ready": "running" in state, "state": state}
         known = {entry["name"]: entry for entry in (current.get("status") or {}).get("containerStatuses") or ()}
-        statuses = list({**known, name: entry}.values())
-        all_told = len(statuses) == len(pod["spec"]["containers"])
-        running = all_told and not any("waiting" in status["state"] for status in statuses)
+        statuses = list({**known, name: {**known.get(name, {}), "name": name, **fields}}.values())
+        complete = len(statuses) == len(pod["spec"]["containers"])
+        running = complete and not any("waiting" in status["state"] for status in statuses)
         self._change(pod, phase="Running" if running else "Pending", containerStatuses=statuses)
 
     def _change(self, pod: JsonObject, **status: object) -> None:

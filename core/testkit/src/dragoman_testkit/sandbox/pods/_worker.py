@@ -12,7 +12,7 @@ import contextlib
 from collections.abc import Awaitable, Callable
 from dataclasses import dataclass, field
 
-from dragoman.aio.clock import Clock
+from dragoman.aio.clock import Clock, finished
 from dragoman_hookspecs import DragomanError, JsonObject
 from dragoman_testkit.sandbox.apiserver import ApiServer
 from dragoman_testkit.sandbox.kubelet import FakeKubelet, PodSpec, PrepareFailed, UnprepareFailed
@@ -20,6 +20,7 @@ from dragoman_testkit.sandbox.pods._claims import PodClaims
 from dragoman_testkit.sandbox.pods._status import PodStatusWriter, command, pod_spec
 from dragoman_testkit.sandbox.runtime import (
     CreateContainerError,
+    FakeContainer,
     FakeRuntime,
     FakeSandbox,
     RunContainerError,
@@ -29,6 +30,7 @@ from dragoman_testkit.sandbox.runtime._confinement import user_of
 from dragoman_testkit.sandbox.scheduler import Scheduler
 
 BeforeSandbox = Callable[[JsonObject], Awaitable[None]]
+_HEALTH_SECONDS = 1.0
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -174,10 +176,25 @@ class PodWorker:
                 self._status.waiting(self.pod, name, "RunContainerError", str(error), restarts)
             else:
                 self._status.running(self.pod, name, restarts, sandbox.ips)
-                code = await container.wait()
+                code = await self._wait_reporting_health(spec, container)
                 self._status.ended(self.pod, name, code, restarts)
                 return code
             await self._node.clock.sleep(self._node.pauses.container)
+
+    async def _wait_reporting_health(self, spec: PodSpec, container: FakeContainer) -> int:
+        """Return the container's exit code. Until then, poll its devices' health, because reports also expire."""
+        exited = asyncio.create_task(container.wait())
+        reported: list[JsonObject] = []
+        try:
+            while not exited.done():
+                health = self._node.kubelet.pod_status(spec)[container.name]
+                if health != reported:
+                    self._status.health(self.pod, container.name, health)
+                    reported = health
+                await finished(self._node.clock, _HEALTH_SECONDS, exited)
+            return exited.result()
+        finally:
+            exited.cancel()
 
     async def _down(self) -> None:
         runtime = self._node.runtime

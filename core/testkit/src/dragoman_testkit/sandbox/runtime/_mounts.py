@@ -1,7 +1,7 @@
-"""The mounts of a container as its processes see them: real bind mounts in a mount namespace of their own.
+"""A container's mounts: real bind mounts in its own mount namespace.
 
-Only mounts below ``/run`` and ``/var/run`` are made, in a fresh folder there: anywhere else the place would have to be
-made on this machine's disk. What a driver gives to containers (metadata, guards) is all below them.
+Only mounts below ``/run`` and ``/var/run`` are created, on a fresh tmpfs, because any other mount point would have to
+be created on this machine's disk. Metadata files and guards are all below them.
 """
 
 from __future__ import annotations
@@ -10,14 +10,16 @@ from collections.abc import Sequence
 
 from dragoman_testkit.sandbox.cdi import CdiMount
 
-_PLACES = ("/run/", "/var/run/")
+_ROOTS = ("/run/", "/var/run/")
+# A separate remount keeps flags such as nosuid, which a user namespace may not clear.
 _SCRIPT = """
 mount -t tmpfs -o mode=755 container /run
 [ -L /var/run ] || [ ! -d /var/run ] || mount -t tmpfs -o mode=755 container /var/run
 while [ "$1" != -- ]; do
     if [ -d "$1" ]; then mkdir -p "$2"; else mkdir -p "${2%/*}"; : > "$2"; fi
     mount --bind "$1" "$2"
-    shift 2
+    [ "$3" = rw ] || mount -o remount,bind,ro "$2"
+    shift 3
 done
 shift
 exec "$@"
@@ -25,8 +27,13 @@ exec "$@"
 
 
 def inside(mounts: Sequence[CdiMount], argv: Sequence[str]) -> list[str]:
-    """Return the command that runs ``argv`` where the mounts, outer paths first, can be seen."""
-    pairs = [path for m in mounts if m.container_path.startswith(_PLACES) for path in (m.host_path, m.container_path)]
-    if not pairs:
+    """Return the command that runs ``argv`` with the mounts, which are sorted outer paths first."""
+    words = [
+        word
+        for mount in mounts
+        if mount.container_path.startswith(_ROOTS)
+        for word in (mount.host_path, mount.container_path, "ro" if "ro" in mount.options else "rw")
+    ]
+    if not words:
         return list(argv)
-    return ["unshare", "--mount", "--propagation", "private", "--", "sh", "-euc", _SCRIPT, "sh", *pairs, "--", *argv]
+    return ["unshare", "--mount", "--propagation", "private", "--", "sh", "-euc", _SCRIPT, "sh", *words, "--", *argv]

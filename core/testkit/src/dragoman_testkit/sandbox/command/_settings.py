@@ -1,0 +1,75 @@
+"""The settings of ``dragoman sandbox``: its own pools, or those of ``--with`` and the ``conf.d`` beside it."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from importlib.util import find_spec
+from pathlib import Path
+
+from dragoman.config.layers import Layer
+from dragoman.config.loading import Source, check, merged
+from dragoman_hookspecs import JsonObject
+from dragoman_testkit.sandbox import samples
+
+EXAMPLE_UPLINKS = ("eth1", "eth2")
+"""The links that ``deploy/settings.yaml`` and ``deploy/examples`` expect."""
+
+_RESERVED = frozenset({"driverName", "nodeName", "podUid", "kubernetes", "paths"})
+"""Settings that would lead the agent out of the sandbox, to a real node's ledger or cluster."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SandboxSettings:
+    """The content of the main file and of the drop-ins by file name, the names of the pools, and notes for the user."""
+
+    main: JsonObject
+    pools: Sequence[str]
+    drop_ins: Mapping[str, JsonObject] = field(default_factory=dict)
+    notes: Sequence[str] = ()
+
+
+def default(link_kind: str) -> SandboxSettings:
+    """Return the demo's pools, and the pool ``storage`` of the examples."""
+    settings, (exclusive, shared) = samples.settings(link_kind), EXAMPLE_UPLINKS
+    settings["deviceManagerConfigs"]["macvlan"]["ifaces"] += [
+        {"parentIfName": exclusive, "count": 2},
+        {"parentIfName": shared, "count": 16, "shared": True},
+    ]
+    settings["pools"].append({"name": "storage", "filter": {"parentIfNames": [exclusive, shared]}})
+    return SandboxSettings(main=_with_defaults(settings), pools=[pool["name"] for pool in settings["pools"]])
+
+
+def read(file: Path) -> SandboxSettings:
+    """Read a settings file and its ``conf.d``, without the keys that the sandbox sets. Raises ``DragomanError``."""
+    files = Source(file, environ={}, required=True).read_files()
+    main, *drop_ins = layers = [Layer(layer.name, without_reserved(layer.data)[0]) for layer in files.layers]
+    ignored = [
+        f"{layer.name}: {', '.join(keys)}: ignored, the sandbox has its own"
+        for layer in files.layers
+        if (keys := without_reserved(layer.data)[1])
+    ]
+    return SandboxSettings(
+        pools=[pool.name for pool in check(layers).settings.pools or ()],
+        main=_with_defaults(main.data),
+        drop_ins={_yaml_name(Path(layer.name)): dict(layer.data) for layer in drop_ins},
+        notes=[*files.warnings, *ignored],
+    )
+
+
+def without_reserved(settings: Mapping[str, object]) -> tuple[JsonObject, Sequence[str]]:
+    """Return the settings without the keys that the sandbox sets, and those keys."""
+    return {key: settings[key] for key in settings if key not in _RESERVED}, sorted(_RESERVED.intersection(settings))
+
+
+def _yaml_name(path: Path) -> str:
+    return path.name if path.suffix in {".yaml", ".yml"} else f"{path.name}.yaml"
+
+
+def _with_defaults(settings: Mapping[str, object]) -> JsonObject:
+    # The agent has no pod here, so only its heartbeat shows that it is alive.
+    defaults: JsonObject = {"logging": {"level": "debug"}, "monitoring": {"heartbeat": 3}}
+    if find_spec("dragoman_pool_status"):
+        # There is no kube-controller-manager whose answer it should wait for.
+        defaults["pluginConfigs"] = {"poolStatus": {"graceSeconds": 0}}
+    return merged([Layer("sandbox", defaults), Layer("main", dict(settings))])
