@@ -6,23 +6,24 @@
 ARG BASE=docker.io/library/python:3.11-slim
 
 FROM ${BASE} AS wheels
-RUN pip install --no-cache-dir --target /build hatchling
+COPY requirements-build.lock /
+RUN pip install --no-cache-dir --require-hashes --only-binary :all: --target /build --requirement /requirements-build.lock
 COPY . /src
 # Folder names under plugins/, such as "sriov metadata". Empty selects all.
 ARG PLUGINS=""
-RUN python3 /src/tools/distributions.py requirements ${PLUGINS} > /requirements.txt \
- && for folder in $(python3 /src/tools/distributions.py folders ${PLUGINS}); do \
+RUN folders=$(python3 /src/tools/distributions.py folders ${PLUGINS}) \
+ && for folder in $folders; do \
       (cd "$folder" && PYTHONPATH=/build python3 -m hatchling build --target wheel --directory /dist) || exit 1; \
     done
 
 FROM ${BASE}
 # PIP_PYTHON points pip at Dragoman's environment, also in an image that adds a plugin to this one.
 ENV PATH=/opt/dragoman/bin:${PATH} PIP_PYTHON=/opt/dragoman/bin/python PIP_NO_CACHE_DIR=1 PYTHONUNBUFFERED=1
-COPY --from=wheels /requirements.txt /opt/dragoman/
+COPY requirements.lock /opt/dragoman/
 # On a read-only root, what has no bytecode is compiled at every start, and the official images ship none for the standard
 # library. The Kubernetes client's asyncio copy and its models are two thirds of all dependencies and are never imported.
 RUN python3 -m venv --without-pip /opt/dragoman \
- && pip install --no-compile --only-binary :all: --requirement /opt/dragoman/requirements.txt \
+ && pip install --no-compile --require-hashes --only-binary :all: --requirement /opt/dragoman/requirements.lock \
  && rm -rf /opt/dragoman/lib/*/site-packages/kubernetes/aio \
  && python3 -m compileall -q -x '/(kubernetes/client/(api|models)|pip|tests?|idlelib|lib2to3|tkinter)/' \
       /opt/dragoman/lib "$(python3 -c 'import sysconfig; print(sysconfig.get_path("stdlib"))')"

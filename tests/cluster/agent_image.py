@@ -22,6 +22,7 @@ RELEASED = _RELEASE_COMMIT[:7]
 WORKSPACE = Path(__file__).parents[2]
 _KEEP_SECONDS = 1800
 _EXAMPLE = WORKSPACE / "docs" / "examples" / "dragoman-example"
+_LOCKS = (WORKSPACE / "requirements.lock", WORKSPACE / "requirements-build.lock")
 _SUITE, _PYTHON = "bookworm", "3.11"
 _PACKAGES = "python3,python3-pip,libstdc++6"
 _BASE_TAG = f"{_SUITE}-{cache.digest(_PACKAGES)}"
@@ -36,6 +37,13 @@ def archives() -> Path:
     return folder
 
 
+def build(name: str, archive: Path, *options: str, base: str | None = None) -> str:
+    """Build the checkout's image into an archive, and return its id. ``base`` is pulled and replaces Debian's."""
+    if base:
+        again(lambda: _buildah("pull", base))
+    return _build_workspace(WORKSPACE, name, archive, _locked_wheels(), *options, base=base)
+
+
 def released_archive() -> Path:
     """Return the archive of the last release's image, whose tag is ``RELEASED``."""
     return _release() / f"{RELEASED}.tar"
@@ -47,16 +55,18 @@ def released_chart() -> Path:
 
 
 def _release() -> Path:
-    def build(folder: Path, _: Path) -> None:
+    def fill(folder: Path, _: Path) -> None:
         with tempfile.TemporaryDirectory() as scratch:
             source = Path(scratch)
             # Fails in a shallow clone, which lacks the commit.
             run(["git", "-C", WORKSPACE, "archive", f"--output={source / '.tar'}", _RELEASE_COMMIT])
             run(["tar", "--extract", f"--file={source / '.tar'}", f"--directory={source}"])
-            _build_workspace(source, RELEASED, folder)
+            # That release has no lock file.
+            wheels = _wheels(run([sys.executable, source / "tools" / "distributions.py", "requirements"]) + "hatchling")
+            _build_workspace(source, f"{REPOSITORY}:{RELEASED}", folder / f"{RELEASED}.tar", wheels)
             shutil.copytree(source / "deploy", folder / "deploy")
 
-    return cache.kept(f"released-image-{RELEASED}-{_BASE_TAG}", build)
+    return cache.kept(f"released-image-{RELEASED}-{_BASE_TAG}", fill)
 
 
 def _sources() -> list[Path]:
@@ -64,12 +74,15 @@ def _sources() -> list[Path]:
     folders.remove(WORKSPACE / "core" / "testkit")
     found = [path for folder in folders for name in ("*.toml", "Dockerfile", "src/**/*") for path in folder.glob(name)]
     found += [Path(__file__), WORKSPACE / "deploy" / "Dockerfile", WORKSPACE / "tools" / "distributions.py"]
+    found += [WORKSPACE / "pyproject.toml", *_LOCKS]
     return sorted(path for path in found if path.is_file() and path.suffix != ".pyc")
 
 
 def _build(folder: Path, _: Path) -> None:
-    standard = _build_workspace(WORKSPACE, STANDARD, folder)
-    _build_image(_EXAMPLE, EXTENDED, folder, _wheels(WORKSPACE), f"--from={standard}")
+    standard = build(f"{REPOSITORY}:{STANDARD}", folder / f"{STANDARD}.tar")
+    _build_image(
+        _EXAMPLE, f"{REPOSITORY}:{EXTENDED}", folder / f"{EXTENDED}.tar", _locked_wheels(), f"--from={standard}"
+    )
     # Each edit of a source file leads to new archives of several hundred megabytes. Another checkout may be using a
     # recent one.
     for path in cache.home().glob("image-*"):
@@ -77,20 +90,24 @@ def _build(folder: Path, _: Path) -> None:
             shutil.rmtree(path, ignore_errors=True)
 
 
-def _build_workspace(source: Path, tag: str, folder: Path) -> str:
-    cache.kept(f"base-{_BASE_TAG}", _bootstrap)
-    options = [f"--build-arg=BASE={_BASE}", f"--file={source / 'deploy' / 'Dockerfile'}"]
-    return _build_image(source, tag, folder, _wheels(source), *options)
+def _build_workspace(
+    source: Path, name: str, archive: Path, wheels: Path, *options: str, base: str | None = None
+) -> str:
+    if not base:
+        cache.kept(f"base-{_BASE_TAG}", _bootstrap)
+    own = [f"--build-arg=BASE={base or _BASE}", f"--file={source / 'deploy' / 'Dockerfile'}"]
+    return _build_image(source, name, archive, wheels, *own, *options)
 
 
-def _build_image(context: Path, tag: str, folder: Path, wheels: Path, *options: str) -> str:
-    """Write ``<tag>.tar`` into the folder. Returns the image's id: another checkout may move the tag meanwhile."""
-    name, id_file = f"{REPOSITORY}:{tag}", folder / f"{tag}.id"
-    build = ["bud", "--isolation=chroot", "--layers", "--pull-never", f"--tag={name}", f"--iidfile={id_file}"]
-    build += [f"--volume={wheels}:/wheels:ro", f"--volume={wheels / 'pip.conf'}:/etc/pip.conf:ro"]
-    _buildah(*build, *options, context)
-    image = id_file.read_text().removeprefix("sha256:")
-    _buildah("push", "--disable-compression", image, f"docker-archive:{folder / tag}.tar:{name}")
+def _build_image(context: Path, name: str, archive: Path, wheels: Path, *options: str) -> str:
+    """Write the archive. Returns the image's id: another checkout may move the tag meanwhile."""
+    with tempfile.TemporaryDirectory() as scratch:
+        id_file = Path(scratch, "id")
+        command = ["bud", "--isolation=chroot", "--layers", "--pull-never", f"--tag={name}", f"--iidfile={id_file}"]
+        command += [f"--volume={wheels}:/wheels:ro", f"--volume={wheels / 'pip.conf'}:/etc/pip.conf:ro"]
+        _buildah(*command, *options, context)
+        image = id_file.read_text().removeprefix("sha256:")
+    _buildah("push", "--disable-compression", image, f"docker-archive:{archive}:{name}")
     return image
 
 
@@ -106,23 +123,26 @@ def _bootstrap(folder: Path, _: Path) -> None:
     root.unlink()
 
 
-def _wheels(source: Path) -> Path:
+def _locked_wheels() -> Path:
+    return _wheels("".join(path.read_text() for path in _LOCKS))
+
+
+def _wheels(requirements: str) -> Path:
     """Download the dependencies outside the build, where pip has this machine's index and certificates."""
-    wanted = [
-        *run([sys.executable, source / "tools" / "distributions.py", "requirements"]).splitlines(),
-        "hatchling",
-    ]
 
     def download(folder: Path, _: Path) -> None:
-        options = ["--only-binary=:all:", f"--python-version={_PYTHON}", f"--dest={folder}"]
-        again(lambda: run([sys.executable, "-m", "pip", "download", *options, *wanted]))
+        file = folder / "requirements.txt"
+        file.write_text(requirements)
+        options = ["--only-binary=:all:", f"--python-version={_PYTHON}", f"--dest={folder}", f"--requirement={file}"]
+        again(lambda: run([sys.executable, "-m", "pip", "download", *options]))
         (folder / "pip.conf").write_text("[global]\nno-index = true\nfind-links = /wheels\n")
 
-    return cache.kept(f"wheels-{cache.digest(*wanted)}", download)
+    return cache.kept(f"wheels-{cache.digest(requirements)}", download)
 
 
 def _buildah(*arguments: str | Path) -> str:
     store = cache.home() / "buildah"
+    store.mkdir(parents=True, exist_ok=True)
     # overlayfs cannot be stacked on itself, as in a container. vfs works everywhere and copies every layer.
     driver = "vfs" if run(["stat", "--file-system", "--format=%T", cache.home()]).strip() == "overlayfs" else "overlay"
     return run(["buildah", f"--root={store}/root", f"--runroot={store}/run", f"--storage-driver={driver}", *arguments])
