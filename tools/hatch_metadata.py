@@ -1,7 +1,8 @@
-"""Build hook of the root project: it depends on every distribution of this checkout, which are in no index."""
+"""Build hook of the root project: it depends on every distribution of the workspace."""
 
 from __future__ import annotations
 
+import os
 import subprocess
 import tomllib
 from pathlib import Path
@@ -14,14 +15,20 @@ class WorkspaceDependencies(MetadataHookInterface):
     """Fills in ``dependencies`` from the members of the workspace."""
 
     def update(self, metadata: dict[str, Any]) -> None:
-        """Refer to each member, with all its extras, by URL."""
+        """Refer to each member with all its extras: by URL, or in a release by version, since an index takes no URL."""
         root = Path(self.root).resolve()
-        prefix = _pinned_url(root) or f"{root.as_uri()}/"
-        metadata["dependencies"] = [
-            f"{_name(_read(path)['project'])} @ {prefix}{path.parent.relative_to(root).as_posix()}"
+        members = {
+            _name(_read(path)["project"]): path.parent.relative_to(root).as_posix()
             for member in _read(root / "pyproject.toml")["tool"]["uv"]["workspace"]["members"]
             for path in sorted(root.glob(f"{member}/pyproject.toml"))
-        ]
+        }
+        if not members:  # an sdist, whose PKG-INFO has the dependencies
+            return
+        if os.environ.get("DRAGOMAN_RELEASE"):
+            metadata["dependencies"] = [f"{name}=={metadata['version']}" for name in members]
+        else:
+            prefix = _pinned_url(root) or f"{root.as_uri()}/"
+            metadata["dependencies"] = [f"{name} @ {prefix}{folder}" for name, folder in members.items()]
 
 
 def _pinned_url(root: Path) -> str | None:

@@ -1,0 +1,82 @@
+# docs/development/releasing.md describes what to set up once, and how to start a release.
+name: Publish
+
+on:
+  push:
+    tags: ["v*"]
+
+permissions:
+  contents: read
+
+jobs:
+  ci:
+    uses: ./.github/workflows/ci.yml
+
+  build:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v5
+        with: {persist-credentials: false}
+      - uses: actions/setup-python@v6
+        with: {python-version: "3.11"}
+      - run: pip install tox
+      - name: Build the release, if the tag names its version
+        run: >-
+          sudo env PATH="$PATH" tox run -e release --
+          --tag "$GITHUB_REF_NAME" --repository "ghcr.io/${GITHUB_REPOSITORY,,}" --base docker.io/library/python:3.11-slim
+      - uses: actions/upload-artifact@v5
+        with: {name: dist, path: dist, if-no-files-found: error}
+
+  # The jobs that may publish run no code of this repository.
+  packages:
+    needs: [ci, build]
+    runs-on: ubuntu-24.04
+    environment: release
+    permissions:
+      id-token: write  # PyPI's trusted publishing
+    steps:
+      - uses: actions/download-artifact@v6
+        with: {name: dist, path: dist}
+      - uses: pypa/gh-action-pypi-publish@release/v1
+        with:
+          packages-dir: dist/packages
+          skip-existing: true  # so that a run which stopped halfway can be repeated
+
+  image-and-chart:
+    needs: [ci, build]
+    runs-on: ubuntu-24.04
+    environment: release
+    permissions:
+      packages: write
+    env:
+      TOKEN: ${{ github.token }}
+    steps:
+      - uses: actions/download-artifact@v6
+        with: {name: dist, path: dist}
+      - name: Push the image
+        run: |
+          version=${GITHUB_REF_NAME#v}
+          skopeo login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<<"$TOKEN"
+          skopeo copy "docker-archive:dist/dragoman-$version-image.tar" "docker://ghcr.io/${GITHUB_REPOSITORY,,}:$version"
+      - name: Push the chart
+        run: |
+          helm registry login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<<"$TOKEN"
+          helm push dist/dragoman-*.tgz "oci://ghcr.io/${GITHUB_REPOSITORY_OWNER,,}/charts"
+
+  announce:
+    needs: [packages, image-and-chart]
+    runs-on: ubuntu-24.04
+    permissions:
+      contents: write
+    env:
+      GH_TOKEN: ${{ github.token }}
+      GH_REPO: ${{ github.repository }}
+    steps:
+      - uses: actions/download-artifact@v6
+        with: {name: dist, path: dist}
+      - name: Create the GitHub release with all files
+        run: >-
+          gh release create "$GITHUB_REF_NAME" --verify-tag
+          --notes "See the [changelog]($GITHUB_SERVER_URL/$GH_REPO/blob/$GITHUB_REF_NAME/CHANGELOG.md)."
+          dist/SHA256SUMS dist/dragoman-* dist/packages/*

@@ -1,0 +1,124 @@
+"""Builds a release into dist/, and runs the demo from its wheels. docs/development/releasing.md lists the files."""
+
+from __future__ import annotations
+
+import argparse
+import hashlib
+import json
+import os
+import re
+import shutil
+import subprocess
+import sys
+import tempfile
+from pathlib import Path
+
+import distributions
+import lock
+from distributions import WORKSPACE
+
+from tests.cluster import agent_image, helm
+from tests.cluster.tools import Failed
+
+VERSION = distributions.version()
+DIST = WORKSPACE / "dist"
+PACKAGES = DIST / "packages"
+_UV = (sys.executable, "-m", "uv", "--quiet", "--no-config")
+
+
+def main() -> None:
+    """Run the command."""
+    parser = argparse.ArgumentParser(prog="tox run -e release --", description=__doc__)
+    parser.add_argument("--repository", default="dragoman", help="the image's name, and the chart's default for it")
+    parser.add_argument("--base", help="the image to build on, with Python 3.11 (default: a minimal Debian 12)")
+    parser.add_argument("--no-image", action="store_true", help="leave out the image, which needs root and buildah")
+    parser.add_argument("--tag", help="fail unless this git tag names the version")
+    options = parser.parse_args()
+    if options.tag not in (None, f"v{VERSION}"):
+        parser.error(f"the tag is {options.tag}, but pyproject.toml has version {VERSION}")
+    if not re.fullmatch(r"([\w.-]+(:\d+)?/)?[a-z0-9][a-z0-9._/-]*", options.repository):
+        parser.error(f"--repository {options.repository}: expected an image name in lower case, without a tag")
+
+    shutil.rmtree(DIST, ignore_errors=True)
+    with tempfile.TemporaryDirectory() as scratch:
+        build_packages()
+        run_demo(Path(scratch, "demo"))
+        write_sbom(Path(scratch, "sbom"), options.repository)
+        package_chart(Path(scratch, "chart"), options.repository)
+    if not options.no_image:
+        _log("Building the image")
+        name, label = f"{options.repository}:{VERSION}", f"--label=org.opencontainers.image.version={VERSION}"
+        agent_image.build(name, DIST / f"dragoman-{VERSION}-image.tar", label, base=options.base)
+    write_checksums()
+    _log(f"Release {VERSION} is in {DIST}")
+
+
+def build_packages() -> None:
+    """Build each sdist, and its wheel from that sdist."""
+    _log("Building sdists and wheels")
+    locked = (f"--build-constraints={lock.BUILD}", "--require-hashes")
+    output = (f"--out-dir={PACKAGES}", "--no-create-gitignore")
+    _run(*_UV, "build", "--all-packages", "--no-sources", *locked, *output, DRAGOMAN_RELEASE="1")
+    _run(sys.executable, "-m", "twine", "check", "--strict", *sorted(PACKAGES.iterdir()))
+
+
+def run_demo(folder: Path) -> None:
+    """Install the wheels as a user would, and run the demo where it cannot import from the checkout."""
+    _log("Running the demo from the wheels")
+    python = _create_environment(folder)
+    _run(*_UV, "pip", "install", f"--python={python}", *PACKAGES.glob("*.whl"), cwd=folder)
+    _run(python, "-m", "dragoman_testkit.sandbox.demo", cwd=folder, PYTHONPATH="")
+
+
+def write_sbom(folder: Path, repository: str) -> None:
+    """Describe the image's Python packages, with licenses and dependencies, in CycloneDX."""
+    _log("Writing the SBOM")
+    python, path = _create_environment(folder), DIST / f"dragoman-{VERSION}.cdx.json"
+    install = (*_UV, "pip", "install", f"--python={python}")
+    _run(*install, "--require-hashes", f"--requirements={lock.RUNTIME}")
+    # By name, because the SBOM would record the path of a wheel.
+    _run(*install, "--no-index", f"--find-links={PACKAGES}", *(each.name for each in distributions.in_image()))
+    describe = (sys.executable, "-m", "cyclonedx_py", "environment", "--output-reproducible")
+    _run(*describe, f"--output-file={path}", python, PYTHONPATH="")
+    sbom = json.loads(path.read_text("utf-8"))
+    sbom["metadata"]["component"] = {"type": "container", "name": repository, "version": VERSION}
+    path.write_text(json.dumps(sbom, indent=2) + "\n", "utf-8")
+
+
+def package_chart(folder: Path, repository: str) -> None:
+    """Package a copy of the chart that uses this release's image by default."""
+    _log("Packaging the chart")
+    values = shutil.copytree(helm.CHART, folder) / "values.yaml"
+    values.write_text(values.read_text("utf-8").replace(" repository: dragoman\n", f" repository: {repository}\n"))
+    _run(helm.program(), "package", folder, f"--destination={DIST}")
+    if f'"{repository}:{VERSION}"' not in helm.template({}, chart=DIST / f"dragoman-{VERSION}.tgz"):
+        raise Failed(f"the packaged chart does not use the image {repository}:{VERSION}")
+
+
+def write_checksums() -> None:
+    """Write SHA256SUMS. It has names without folders, as a page of downloads does."""
+    lines = []
+    for path in sorted(path for path in DIST.rglob("*") if path.is_file()):
+        with path.open("rb") as file:
+            lines.append(f"{hashlib.file_digest(file, 'sha256').hexdigest()}  {path.name}\n")
+    (DIST / "SHA256SUMS").write_text("".join(lines))
+
+
+def _create_environment(folder: Path) -> Path:
+    _run(*_UV, "venv", f"--python={sys.executable}", folder)
+    return folder / "bin" / "python"
+
+
+def _run(*command: str | Path, cwd: Path = WORKSPACE, **variables: str) -> None:
+    subprocess.run(command, cwd=cwd, env=os.environ | variables, check=True)  # noqa: S603 - the tools of the release
+
+
+def _log(text: str) -> None:
+    sys.stderr.write(f"== {text}\n")
+
+
+if __name__ == "__main__":
+    try:
+        main()
+    except (Failed, subprocess.CalledProcessError) as error:
+        sys.exit(f"The release failed: {error}")
