@@ -26,8 +26,8 @@ import settings_schema
 import workspace_files
 
 import dragoman_hookspecs
+from dragoman.builtin.monitoring import metrics
 from dragoman.model.allocations import states
-from dragoman.monitoring import metrics
 from dragoman.reconcile import decide
 from dragoman_hookspecs import allocations, descriptors, devices, hooks, requests, results
 

@@ -8,6 +8,7 @@ from pathlib import Path
 
 from dragoman.aio.clock import SystemClock
 from dragoman.app import wiring
+from dragoman.builtin.events.writer import EventWriter
 from dragoman.config import Settings, Source
 from dragoman.hooks import Hooks
 from dragoman.ledger.ledger import Ledger
@@ -97,7 +98,9 @@ async def _recover(bench: BenchNode) -> float:
     try:
         if len(ledger.allocations()) != ROWS:
             raise NotMeasured(f"the ledger has {len(ledger.allocations())} rows instead of {ROWS}")
-        engine = Engine(outside.engine_context(ledger, hooks, bench.node.name, lambda _: None), orphan_grace=300)
+        events = EventWriter(outside.kube.client, outside.clock, driver=settings.driver_name, node=bench.node.name)
+        context = outside.engine_context(ledger, hooks, bench.node.name, lambda _: None, events)
+        engine = Engine(context, orphan_grace=300)
         began = time.perf_counter()
         await engine.recovery.recover()
         return time.perf_counter() - began

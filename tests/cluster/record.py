@@ -13,9 +13,9 @@ from collections.abc import AsyncIterator, Coroutine, Iterator, Mapping, Sequenc
 from pathlib import Path
 from typing import Any, TypeVar
 
+from dragoman.builtin.health.streams import health_services
 from dragoman.kubelet.calls import Calls
 from dragoman.kubelet.dra import dra_services
-from dragoman.kubelet.health import health_services
 from dragoman.kubelet.listener import Listener
 from dragoman.kubelet.registration import PluginInfo, Registrar, Retry
 from dragoman.model.claims.claim import ClaimRef, PrepareAnswer, PreparedDevice
@@ -200,7 +200,7 @@ class Driver:
         clock = Clock()
         offered = [
             *dra_services(self.services, Calls(clock)),
-            *health_services(self.services, files.NODE, clock, self.ending),
+            *health_services(self.services, files.NODE, clock, self.ending).values(),
         ]
         self.listener = Listener(folder / "dra" / "dra.sock", offered, own_folder=True)
         endpoint = Path("/var/lib/kubelet/plugins", DRIVER, "dra.sock")

@@ -9,8 +9,8 @@ from pathlib import Path
 import click
 import yaml
 
+from dragoman.builtin.monitoring.metrics import FAMILIES
 from dragoman.cli.main import main
-from dragoman.monitoring.metrics import FAMILIES
 
 ROOT = Path(__file__).parents[2]
 
@@ -48,7 +48,7 @@ def _metrics():
     for name, (labels, _) in FAMILIES.items():
         yield from (name, *(f"{name} {label}" for label in labels))
     # The controllers build their metrics while they run.
-    for source in (*ROOT.glob("plugins/*/src/**/*.py"), *ROOT.glob("core/agent/src/dragoman/monitoring/*.py")):
+    for source in (*ROOT.glob("plugins/*/src/**/*.py"), *ROOT.glob("core/agent/src/dragoman/builtin/*/metrics.py")):
         yield from re.findall(r'"(dragoman_[a-z]+_[a-z_]+)"[,:]', source.read_text())
 
 

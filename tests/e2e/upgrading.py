@@ -5,7 +5,7 @@ import shlex
 import sys
 import uuid
 
-from dragoman.monitoring import probe
+from dragoman.builtin.monitoring import probe
 from tests.e2e.trial import eventually
 
 

@@ -10,7 +10,7 @@ import importlib
 import importlib.util
 import pkgutil
 import sys
-from collections.abc import Awaitable, Callable, Collection, Iterator, Sequence
+from collections.abc import Awaitable, Callable, Collection, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
 from types import ModuleType
@@ -63,6 +63,18 @@ class Builtins:
             with self._contained(name, spec.__name__):
                 results.append(call())
         return [each for each in results if each is not None]
+
+    def notify(self, spec: Callable[P, None], *args: P.args, **kwargs: P.kwargs) -> None:
+        """Call a hook that returns nothing."""
+        self.call(spec, *args, **kwargs)
+
+    def first(self, spec: Callable[P, T | None], *args: P.args, **kwargs: P.kwargs) -> T | None:
+        """Call a hook, and return its first result."""
+        return next(iter(self.call(spec, *args, **kwargs)), None)
+
+    def merged(self, spec: Callable[P, Mapping[str, T]], *args: P.args, **kwargs: P.kwargs) -> dict[str, T]:
+        """Call a hook that returns mappings, and merge them."""
+        return {key: value for each in self.call(spec, *args, **kwargs) for key, value in each.items()}
 
     async def call_async(self, spec: Callable[P, Awaitable[T | None]], *args: P.args, **kwargs: P.kwargs) -> list[T]:
         """Like ``call``, and await one implementation after the other."""

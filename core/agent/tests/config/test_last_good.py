@@ -8,8 +8,9 @@ import pytest
 from loguru import logger
 
 from dragoman.aio.clock import SystemClock
-from dragoman.app.reload import LiveSettings
+from dragoman.app.live_settings import LiveSettings
 from dragoman.builtin._shared import cluster_wide
+from dragoman.builtin.reload.reloader import Reloader
 from dragoman.cli.main import Options
 from dragoman.config import SettingsError, Source, last_good
 from dragoman.model.installed import Installed
@@ -51,7 +52,7 @@ async def reload(live):
     live.on_change.append(done.set)
     live.request_reload()
     async with asyncio.TaskGroup() as tasks:
-        running = tasks.create_task(live.run(lambda: INSTALLED, lambda _: asyncio.sleep(0)))
+        running = tasks.create_task(Reloader(live, SystemClock(), lambda: INSTALLED, lambda _: asyncio.sleep(0)).run())
         await done.wait()
         running.cancel()
 

@@ -5,7 +5,8 @@ import asyncio
 import pytest
 
 from dragoman.aio.clock import SystemClock
-from dragoman.app.reload import LiveSettings
+from dragoman.app.live_settings import LiveSettings
+from dragoman.builtin.reload.reloader import Reloader
 from dragoman.config import Source, last_applied
 from dragoman.config.watching import FileWatcher
 from dragoman.model.installed import Installed
@@ -33,7 +34,7 @@ async def reload(live, spec):
     live.offer(node_config(spec))
     live.request_reload()
     async with asyncio.TaskGroup() as tasks:
-        running = tasks.create_task(live.run(Installed, lambda _: asyncio.sleep(0)))
+        running = tasks.create_task(Reloader(live, SystemClock(), Installed, lambda _: asyncio.sleep(0)).run())
         await done.wait()
         running.cancel()
 

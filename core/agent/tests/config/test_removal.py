@@ -8,8 +8,9 @@ import pytest
 
 from dragoman.aio.clock import SystemClock
 from dragoman.app import wiring
-from dragoman.app.apply import apply_sections
-from dragoman.app.reload import LiveSettings
+from dragoman.app.live_settings import LiveSettings
+from dragoman.builtin.reload.apply import apply_sections
+from dragoman.builtin.reload.reloader import Reloader
 from dragoman.config import Source
 from dragoman.hooks import Hooks
 from dragoman.plugins import PluginSet, PluginState, PluginStatus
@@ -106,7 +107,8 @@ class Node:
 
     async def __aenter__(self):
         await self.hooks.start()
-        self.running = asyncio.create_task(self.live.run(lambda: self.plugins.installed, self.apply))
+        reloader = Reloader(self.live, SystemClock(), lambda: self.plugins.installed, self.apply)
+        self.running = asyncio.create_task(reloader.run())
         return self
 
     async def __aexit__(self, *_):

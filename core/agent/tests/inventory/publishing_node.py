@@ -8,11 +8,13 @@ from contextlib import asynccontextmanager
 from dataclasses import replace
 from typing import Any
 
+from dragoman.builtin._shared.rows import device_views
+from dragoman.builtin._shared.views import DeviceView
+from dragoman.builtin.health.board import HealthBoard
+from dragoman.builtin.health.store import LastHealth
 from dragoman.inventory.advertised import Advertised
-from dragoman.inventory.health import HealthBoard
 from dragoman.inventory.publisher import Publisher
 from dragoman.inventory.scanner import NodeInventory, ScanTimes
-from dragoman.ledger.last_health import LastHealth
 from dragoman.model.allocations.records import AllocationKey, AllocationRow
 from dragoman.model.allocations.states import AllocationState
 from dragoman.model.claims.claim import ClaimRef
@@ -72,7 +74,7 @@ class Node:
         self.advertised = Advertised(
             hooks=self.hooks,
             inventory=self.inventory,
-            health=self.health,
+            taints=self.health.taints,
             rows=lambda: self.rows,
             rules=lambda: self.rules,
         )
@@ -108,6 +110,10 @@ class Node:
         self.rows = rows
         self.publisher.schedule()
         await self.clock.advance(1)
+
+    def views(self) -> list[DeviceView]:
+        decisions = self.advertised.publication().decisions
+        return device_views(decisions, self.inventory.degraded(), self.health.reports(), lambda _: ())
 
     def pool_of(self, name: str) -> object:
         return self.sink.devices()[name].attributes.get("pool")

@@ -8,7 +8,7 @@ from contextlib import asynccontextmanager
 
 import pytest
 
-from dragoman.inventory.health import HealthBoard, HealthTimes
+from dragoman.builtin.health.board import HealthBoard, HealthTimes
 from dragoman.inventory.scanner import NodeInventory, ScanTimes
 from dragoman.model.allocations.records import AllocationKey, AllocationRow
 from dragoman.model.allocations.states import AllocationState

@@ -66,8 +66,8 @@ async def test_an_uplink_of_a_default_route_is_not_published_and_the_views_show_
     node.uplinks = frozenset({"eth0"})
     async with node.running():
         assert list(node.sink.devices()) == ["eth1"]
-        reasons = {view.device.name: view.refusal for view in node.advertised.views()}
-        assert reasons["eth1"] == ""
+        reasons = {view.device: view.note for view in node.views() if not view.published}
+        assert list(reasons) == ["eth0"]
         assert "default route" in reasons["eth0"]
 
 
@@ -79,10 +79,10 @@ async def test_the_views_show_manager_pool_health_and_degradation_of_every_devic
         node.hooks.fail("discover_devices", DeviceError("no netlink"))
         node.hooks.hint("dummy")
         await node.clock.advance(0.6)
-        bad, good = node.advertised.views()
-        assert (good.manager, good.pool, good.refusal) == ("dummy", "a", "")
-        assert (good.health, good.message, good.degraded) == (Health.UNHEALTHY, "no carrier", "no netlink")
-        assert "DNS label" in bad.refusal
+        bad, good = node.views()
+        assert (good.manager, good.pool, good.published) == ("dummy", "a", True)
+        assert (good.health, good.note) == (Health.UNHEALTHY, "no netlink")
+        assert "DNS label" in bad.note
 
 
 async def test_a_device_is_found_for_prepare_as_it_is_published_without_what_core_adds() -> None:
@@ -119,7 +119,7 @@ async def test_a_scan_taints_a_device_at_once_and_lifts_the_taint_after_ten_heal
     node = Node(device("dummy0", unhealthy="no firmware"))
     node.manager.health = False
     async with node.running():
-        assert node.advertised.views()[0].message == "no firmware"
+        assert node.views()[0].note == "no firmware"
         await node.discover(device("dummy0"))
         await node.clock.advance(8)
         assert node.sink.devices()["dummy0"].taints

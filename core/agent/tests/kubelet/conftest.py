@@ -6,6 +6,7 @@ import tempfile
 import time
 from collections.abc import AsyncIterator, Awaitable, Callable, Iterator, Mapping, Sequence
 from contextlib import asynccontextmanager
+from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -14,6 +15,7 @@ import pytest
 import pytest_asyncio
 from loguru import logger
 
+from dragoman.builtin.health.streams import health_services
 from dragoman.kubelet.plugin import KubeletOptions, KubeletPlugin
 from dragoman.kubelet.registration import Retry
 from dragoman.kubelet.rpc import call
@@ -106,7 +108,8 @@ class Rig:
         options = KubeletOptions(
             driver="nic.example.com", node="node-7", root=self.root, pod_uid=pod_uid, retry=retry or LONG_TIMEOUT
         )
-        return KubeletPlugin(options, self.claims, self.healths, clock or RealClock())
+        clock = clock or RealClock()
+        return KubeletPlugin(options, self.claims, partial(health_services, self.healths, options.node, clock), clock)
 
     @property
     def registration(self) -> Path:

@@ -12,9 +12,9 @@ from typing import Any
 
 import pytest
 
+from dragoman.builtin.health.streams import health_services
 from dragoman.kubelet.calls import Calls
 from dragoman.kubelet.dra import dra_services
-from dragoman.kubelet.health import health_services
 from dragoman.kubelet.listener import Listener
 from dragoman.kubelet.registration import PluginInfo, Registrar, RegistrationState, Retry
 from dragoman.model.claims.claim import ClaimRef, PrepareAnswer, PreparedDevice
@@ -182,7 +182,7 @@ def test_every_frame_is_whole_and_every_message_too(name: str) -> None:
 @pytest.mark.parametrize("version", ["v1", "v1beta1"])
 async def test_calls_for_claims_and_health_are_answered_to_the_byte(root: Path, version: str, piece: int) -> None:
     services, clock, ending = Services(), Clock(), asyncio.Event()
-    offered = [*dra_services(services, Calls(clock)), *health_services(services, NODE, clock, ending)]
+    offered = [*dra_services(services, Calls(clock)), *health_services(services, NODE, clock, ending).values()]
     listener = Listener(root / "dra" / "dra.sock", offered, own_folder=True)
     await listener.open()
     (recorded,) = connections(f"{version}.txt")

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dragoman.ledger.last_health import LastHealth
+from dragoman.builtin.health.store import LastHealth
 from dragoman_hookspecs import Health, HealthReport
 
 

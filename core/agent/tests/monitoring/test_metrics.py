@@ -2,7 +2,7 @@
 
 from dragoman.builtin._shared.usage import amount
 from dragoman.builtin._shared.views import DeviceView
-from dragoman.monitoring.metrics import AgentMetrics, Snapshot
+from dragoman.builtin.monitoring.metrics import AgentMetrics, Snapshot
 from dragoman_hookspecs import Health
 
 

@@ -2,13 +2,13 @@
 
 import pytest
 
-from dragoman.app.node_report import NodeReportWriter
+from dragoman.builtin.node_status.client import NodeReportClient
+from dragoman.builtin.node_status.problems import Persistence, ProblemEvents, summary
+from dragoman.builtin.node_status.report import NodeReportWriter
 from dragoman.config import Settings
 from dragoman.kube.client.access import Access
 from dragoman.kube.client.rest import KubeClient
-from dragoman.kube.node_report import NodeReportClient
 from dragoman.model.problems import Problem
-from dragoman.monitoring.problems import Persistence, ReportedProblems, summary
 from dragoman_testkit.fakes.clock import VirtualClock
 from dragoman_testkit.sandbox.apiserver import ApiServer
 
@@ -90,7 +90,7 @@ async def test_a_missing_right_is_a_problem_only_for_an_agent_that_had_it(api, c
 
 async def test_events_are_few_and_only_for_what_lasts(clock):
     events = []
-    problems = ReportedProblems("n", events.append, clock)
+    problems = ProblemEvents("n", events.append, clock)
     problems.announce([problem("Brief")])
     for second in range(20):
         problems.announce([problem(message=f"try {second}"), problem("ClaimFailing", claim="uid")])

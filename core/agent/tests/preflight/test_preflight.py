@@ -6,11 +6,11 @@ from pathlib import Path
 import pytest
 
 from dragoman.aio.clock import SystemClock
+from dragoman.builtin.preflight import mounts, runtime
+from dragoman.builtin.preflight.checks import Preflight
 from dragoman.config.model import Paths
 from dragoman.model.claims.sandboxes import Sandbox
 from dragoman.nri.state import NriState
-from dragoman.preflight import mounts, runtime
-from dragoman.preflight.checks import Preflight
 
 VISIBLE = "/proc/self/ns/net"
 

@@ -7,9 +7,8 @@ from dataclasses import replace
 
 import msgspec
 
-from dragoman.app.views import allocation_views, device_views, plugin_views
+from dragoman.builtin._shared.rows import allocation_views, device_views, plugin_views
 from dragoman.inventory.advertised import Advertised
-from dragoman.inventory.health import HealthBoard
 from dragoman.inventory.scanner import Degraded, NodeInventory
 from dragoman.model.devices.publication import Publishing
 from dragoman.plugins import PluginState, PluginStatus
@@ -45,11 +44,12 @@ async def capacities(node: FakeNode, *found: Device) -> dict[str, JsonObject]:
     advertised = Advertised(
         hooks=node.hooks,
         inventory=inventory,
-        health=HealthBoard(hooks=node.hooks, inventory=inventory, clock=node.clock, driver=DRIVER),
+        taints=dict,
         rows=node.ledger.allocations,
         rules=lambda: Publishing(node=POOL, driver=DRIVER),
     )
-    return {view.device: msgspec.to_builtins(view.capacity) for view in device_views(advertised, node.ledger)}
+    views = device_views(advertised.publication().decisions, {}, (), node.ledger.of_device)
+    return {view.device: msgspec.to_builtins(view.capacity) for view in views}
 
 
 async def test_a_capacity_that_is_no_amount_does_not_hide_the_other_devices(node: FakeNode) -> None:

@@ -13,23 +13,21 @@ from loguru import logger
 from dragoman import logs
 from dragoman.aio.clock import SystemClock
 from dragoman.aio.tasks import run_until
-from dragoman.app import wiring
-from dragoman.app.agent import Agent, DriverChanged
+from dragoman.app import hookspecs, wiring
+from dragoman.app.agent import Agent
+from dragoman.app.components import load_builtins
+from dragoman.app.current_ledger import DriverChanged
 from dragoman.app.kept_sections import KeptSections
-from dragoman.app.reload import LiveSettings
-from dragoman.config import Settings, last_applied
+from dragoman.app.live_settings import LiveSettings
+from dragoman.config import Settings
 from dragoman.config.kinds import NODE_CONFIG
 from dragoman.config.loading import Source
 from dragoman.config.redaction import redact_settings
 from dragoman.kube.client.access import Access
 from dragoman.kube.client.rest import KubeClient
-from dragoman.kube.node_config import NodeConfigClient
 from dragoman.plugins import PluginSet, Sections
 from dragoman.plugins.sections import section_path
-from dragoman_hookspecs import DragomanError, Fault, InvalidConfig, JsonObject
-
-FETCH_TIMEOUT = 3.0
-"""Seconds to wait for the NodeConfig before starting with the last applied one."""
+from dragoman_hookspecs import DragomanError, Fault, InvalidConfig
 
 
 async def run_agent(source: Source, *, debug: bool) -> None:
@@ -54,14 +52,14 @@ async def run_agent(source: Source, *, debug: bool) -> None:
     async with contextlib.aclosing(KubeClient(access, threads=2)) as client:
         if not await run_until(stopped, client.connect()):
             return
-        node_config = NodeConfigClient(client, clock, live.now.node)
-        live.start_with(await _node_configs(live, node_config), loader.plugins.installed, loader.accept)
+        found = await load_builtins(live.now).call_async(hookspecs.node_configs, settings=live.now, client=client)
+        live.start_with(found[0] if found else [None], loader.plugins.installed, loader.accept)
         live.save()
         plugins = loader.finish()
         configure_logs()
         logger.info("effective settings: {}", json.dumps(redact_settings(live.loaded.effective(), plugins.descriptors)))
         try:
-            await Agent(live, plugins, node_config).run(stopped)
+            await Agent(live, plugins, client).run(stopped)
         except DriverChanged as error:
             in_node_config = "driverName" in (live.node_config or {}).get("spec", ())
             if not in_node_config and not error.origin.startswith(NODE_CONFIG):
@@ -71,20 +69,12 @@ async def run_agent(source: Source, *, debug: bool) -> None:
             live.on_change[:] = [configure_logs]
             live.keep_driver(error.previous)
             loader.accept(live.now)
-            await Agent(live, loader.finish(), node_config).run(stopped)
+            await Agent(live, loader.finish(), client).run(stopped)
 
 
-async def _node_configs(live: LiveSettings, client: NodeConfigClient) -> list[JsonObject | None]:
-    """Return the node's NodeConfig, if the API server answers, and then the last applied one."""
-    candidates = [last_applied.read(live.now.paths.state_dir)]
-    try:
-        async with asyncio.timeout(FETCH_TIMEOUT):
-            await client.fetch()
-        candidates.insert(0, client.current)
-    except (DragomanError, TimeoutError) as error:
-        if candidates[0]:
-            logger.warning("starting with the last applied NodeConfig: {}", str(error) or "the API server is slow")
-    return candidates
+async def report_failed_start(settings: Settings, error: DragomanError) -> None:
+    """Let the built-ins report the error that ``run_agent`` raised."""
+    await load_builtins(settings).call_async(hookspecs.start_failed, settings=settings, error=error)
 
 
 class _PluginLoader:

@@ -23,6 +23,7 @@ from dragoman.model.allocations.plan import Known
 from dragoman.plugins import PluginSet, contexts, load
 from dragoman.plugins.sections import Sections
 from dragoman.reconcile.context import EngineContext
+from dragoman.reconcile.ports import EventSink
 from dragoman.reconcile.status_queue import StatusQueue
 from dragoman_hookspecs import Context, HostPaths
 
@@ -52,7 +53,7 @@ class Clients:
         )
 
     def engine_context(
-        self, ledger: Ledger, hooks: Hooks, node: str, find: Callable[[str], Known | None]
+        self, ledger: Ledger, hooks: Hooks, node: str, find: Callable[[str], Known | None], events: EventSink
     ) -> EngineContext:
         """Return the dependencies of an engine over this ledger, without listeners."""
         return EngineContext(
@@ -63,7 +64,7 @@ class Clients:
             links=self.links,
             cdi=self.cdi,
             clock=self.clock,
-            events=self.kube.events,
+            events=events,
             status=StatusQueue(self.kube.status, self.clock),
             claims=self.kube.claims,
             node_claims=self.kube.node_claims,

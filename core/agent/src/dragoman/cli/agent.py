@@ -24,16 +24,13 @@ def agent(ctx: click.Context) -> None:
     """Run the node agent until SIGTERM. SIGHUP reloads the settings, SIGUSR1 logs all thread stacks."""
     if ctx.invoked_subcommand is None:
         prepare_environment()
-        from dragoman.app.agent import DriverChanged  # noqa: PLC0415 - with the last
-        from dragoman.app.node_report import report_exit  # noqa: PLC0415 - with the last
-        from dragoman.app.startup import run_agent  # noqa: PLC0415 - gRPC reads that environment at import
+        from dragoman.app import startup  # noqa: PLC0415 - gRPC reads that environment at import
 
         try:
-            asyncio.run(run_agent(ctx.obj.source, debug=ctx.obj.debug))
+            asyncio.run(startup.run_agent(ctx.obj.source, debug=ctx.obj.debug))
         except DragomanError as error:
-            driver = error.previous if isinstance(error, DriverChanged) else ""
             with contextlib.suppress(DragomanError):  # without settings there is no way to the API server
-                asyncio.run(report_exit(ctx.obj.load_applied().settings, error, driver))
+                asyncio.run(startup.report_failed_start(ctx.obj.load_applied().settings, error))
             raise
 
 

@@ -1,37 +1,18 @@
-"""Combines inventory, ledger, settings and health into what this node advertises."""
+"""Combines inventory, ledger, settings and taints into what this node advertises."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
-from dataclasses import dataclass, replace
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import replace
 
 from dragoman.hooks import Hooks, PluginMissing
-from dragoman.inventory.health import HealthBoard
 from dragoman.inventory.scanner import NodeInventory
 from dragoman.model.allocations.plan import Known
 from dragoman.model.allocations.records import AllocationRow
 from dragoman.model.devices.pools import pins
 from dragoman.model.devices.publication import Decision, DecisionCache, Publication, Publishing, publication
 from dragoman.model.slices.attributes import without_core_attributes
-from dragoman_hookspecs import Device, Health
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class DeviceView:
-    """A row of ``dragoman devices``. ``refusal``: why it is not published. ``degraded``: why it may be stale."""
-
-    device: Device
-    manager: str
-    pool: str | None
-    refusal: str
-    degraded: str
-    health: Health
-    message: str
-
-    @property
-    def pool_attributes(self) -> Sequence[str]:
-        """The names of the attributes that the device is published with because of its pool."""
-        return () if self.refusal else self.device.pool_attributes
+from dragoman_hookspecs import Taint
 
 
 class Advertised:
@@ -42,20 +23,20 @@ class Advertised:
         *,
         hooks: Hooks,
         inventory: NodeInventory,
-        health: HealthBoard,
+        taints: Callable[[], Mapping[str, Taint]],
         rows: Callable[[], Sequence[AllocationRow]],
         rules: Callable[[], Publishing],
     ) -> None:
         self._hooks = hooks
         self._inventory = inventory
-        self._health = health
+        self._taints = taints
         self._rows = rows
         self._rules = rules
         self._decisions: DecisionCache = {}
 
     def publication(self) -> Publication:
         """Decide for every device whether and how it is published."""
-        merged, taints = self._inventory.merged(), self._health.taints()
+        merged, taints = self._inventory.merged(), self._taints()
         return publication(self._rules(), merged, pinned=pins(self._rows()), taints=taints, cache=self._decisions)
 
     def find(self, name: str) -> Known | None:
@@ -72,26 +53,6 @@ class Advertised:
                 if not decision.refusal:
                     return self._known(decision, rules.driver)
         return None
-
-    def views(self) -> Sequence[DeviceView]:
-        """List every device that is known, published or not, by name."""
-        degraded = self._inventory.degraded()
-        health = {report.device: report for report in self._health.reports()}
-        views = []
-        for decision in self.publication().decisions:
-            report = health.get(decision.device.name)
-            views.append(
-                DeviceView(
-                    device=decision.device,
-                    manager=decision.manager,
-                    pool=decision.pool,
-                    refusal=decision.refusal,
-                    degraded=degraded[decision.manager].reason if decision.manager in degraded else "",
-                    health=report.health if report else Health.UNKNOWN,
-                    message=report.message if report else "",
-                )
-            )
-        return views
 
     def _known(self, decision: Decision, driver: str) -> Known | None:
         try:

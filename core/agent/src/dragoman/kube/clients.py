@@ -12,7 +12,6 @@ from dragoman.kube.client.access import Access
 from dragoman.kube.client.rest import KubeClient
 from dragoman.kube.client.versions import Versions
 from dragoman.kube.conditions import TransitionTimes
-from dragoman.kube.events import EventWriter
 from dragoman.kube.slices.controller import SlicePublisher
 
 
@@ -26,7 +25,6 @@ class KubeClients:
     node_claims: NodeClaimReader
     status: StatusWriter
     slices: SlicePublisher
-    events: EventWriter
 
     @classmethod
     def build(cls, access: Access, *, driver: str, node: str, clock: Clock) -> KubeClients:
@@ -42,11 +40,9 @@ class KubeClients:
             node_claims=NodeClaimReader(client, claims, clock, node=node),
             status=StatusWriter(client, versions, clock, times, driver=driver),
             slices=SlicePublisher(client, versions, clock, driver=driver, node=node),
-            events=EventWriter(client, clock, driver=driver, node=node),
         )
 
     async def close(self) -> None:
         """Close everything. Pending writes are dropped; published slices stay."""
         await self.slices.aclose()
-        await self.events.aclose()
         await self.client.aclose()

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Coroutine
+from collections.abc import Callable, Coroutine, Mapping
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any, Final
@@ -14,10 +14,9 @@ from dragoman.aio.clock import Clock
 from dragoman.aio.observed import Observed
 from dragoman.kubelet.calls import Calls
 from dragoman.kubelet.dra import DRA_VERSIONS, dra_services
-from dragoman.kubelet.health import HEALTH_VERSIONS, health_services
 from dragoman.kubelet.listener import Listener
-from dragoman.kubelet.ports import HealthSource
 from dragoman.kubelet.registration import PluginInfo, Registrar, RegistrationState, Retry
+from dragoman.kubelet.rpc import Handler
 from dragoman.kubelet.sockets import dra_socket, registration_socket, remove_dead_sockets
 from dragoman.model.services import Claims
 
@@ -25,6 +24,9 @@ KUBELET_ROOT: Final = Path("/var/lib/kubelet")
 DRAIN_SECONDS: Final = 10.0
 REPLY_SECONDS: Final = 1.0
 """Grace period for responses in flight when the DRA server stops."""
+
+MoreServices = Callable[[asyncio.Event], Mapping[str, Handler]]
+"""Creates further services for the DRA socket, by name. Their streams must end when the event is set."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -44,17 +46,17 @@ class KubeletPlugin:
     Raises ``SocketPathTooLong`` when it is built with a root that leaves no room for the socket names.
     """
 
-    def __init__(self, options: KubeletOptions, claims: Claims, health: HealthSource, clock: Clock) -> None:
+    def __init__(self, options: KubeletOptions, claims: Claims, more: MoreServices, clock: Clock) -> None:
+        self._stopping = asyncio.Event()
+        others = more(self._stopping)
         endpoint = dra_socket(options.root / "plugins", options.driver, options.pod_uid)
-        info = PluginInfo(driver=options.driver, endpoint=endpoint, versions=(*DRA_VERSIONS, *HEALTH_VERSIONS))
+        info = PluginInfo(driver=options.driver, endpoint=endpoint, versions=(*DRA_VERSIONS, *others))
         path = registration_socket(options.root / "plugins_registry", options.driver, options.pod_uid)
         self._options = options
         self._sockets = endpoint, path
         self._clock = clock
         self._calls = Calls(clock)
-        self._stopping = asyncio.Event()
-        streams = health_services(health, options.node, clock, self._stopping)
-        services = [*dra_services(claims, self._calls), *streams]
+        services = [*dra_services(claims, self._calls), *others.values()]
         self._dra = Listener(endpoint, services, own_folder=True)
         self._registrar = Registrar(path, info, options.retry, clock)
         self._tasks: list[asyncio.Task[None]] = []

@@ -16,11 +16,11 @@ from dragoman.builtin._shared.diagnosis import broken_plugins
 from dragoman.builtin.check.documents import check_document
 from dragoman.builtin.controller.leader_election import LeaderElection, Lease
 from dragoman.builtin.controller.metrics import ControllerMetrics, Readiness
+from dragoman.builtin.events.writer import EventWriter
 from dragoman.hooks import Hooks
 from dragoman.kube.client.access import Access
 from dragoman.kube.client.cluster import KubeCluster
 from dragoman.kube.client.rest import KubeClient
-from dragoman.kube.events import EventWriter
 from dragoman.model.claims.status import Event, Subject
 from dragoman.model.installed import Installed
 from dragoman.model.problems import Problem

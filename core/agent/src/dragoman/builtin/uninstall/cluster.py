@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from http import HTTPStatus
 
 from dragoman.aio.clock import Clock
-from dragoman.kube import node_config
+from dragoman.builtin.node_config import client as node_config
 from dragoman.kube.client.errors import ApiError
 from dragoman.kube.client.rest import KubeClient
 from dragoman.kube.client.versions import Versions

@@ -1,0 +1,157 @@
+"""Builds and connects the parts of an agent, and lets the built-ins extend them. Nothing is started here."""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+from collections.abc import Sequence
+from dataclasses import replace
+from importlib.metadata import version
+
+from dragoman.aio.clock import SystemClock
+from dragoman.app import hookspecs, wiring
+from dragoman.app.current_ledger import CurrentLedger
+from dragoman.app.devices import NodeDevices
+from dragoman.app.live_settings import LiveSettings
+from dragoman.app.problems import ReportedProblems
+from dragoman.builtin_registry import Builtins
+from dragoman.config import Settings
+from dragoman.control import forwarding, namespace_check
+from dragoman.control import handover as control_handover
+from dragoman.control.server import ControlServer
+from dragoman.handover.coordinator import Handover, Node
+from dragoman.handover.gate import Gate
+from dragoman.handover.services import GatedClaims, GatedSandboxes, LocalServices
+from dragoman.hooks import Hooks
+from dragoman.kube.client.cluster import KubeCluster
+from dragoman.kube.client.rest import KubeClient
+from dragoman.kubelet.plugin import KubeletPlugin
+from dragoman.kubelet.sockets import has_live_agent, is_listening
+from dragoman.ledger.ledger import Ledger
+from dragoman.ledger.lock import NodeLock
+from dragoman.model.allocations.records import AttachmentRow
+from dragoman.model.claims.status import Event
+from dragoman.model.errors import Unavailable
+from dragoman.nri.plugin import NriPlugin
+from dragoman.plugins import PluginSet
+from dragoman.reconcile.engine import CurrentEngine, Engine
+
+
+def load_builtins(settings: Settings) -> Builtins:
+    """Import the agent's side of the built-ins that are not blocked."""
+    builtins = Builtins(hookspecs)
+    builtins.load("agent", blocked=settings.blocked_plugins)
+    return builtins
+
+
+class Components:
+    """``side_client`` is for requests that the life cycle must never wait behind. ``node`` is called by handovers."""
+
+    def __init__(self, live: LiveSettings, plugins: PluginSet, side_client: KubeClient, node: Node) -> None:
+        self.live = live
+        self.plugins = plugins
+        self.side_client = side_client
+        self.builtins = builtins = load_builtins(live.now)
+        self.clock = SystemClock()
+        self.clients = wiring.Clients.build(live.now, live.now.node, self.clock)
+        self.hooks = Hooks(plugins, wiring.limits(live.now), cluster=self._plugin_cluster)
+        self.ledger = CurrentLedger()
+        self.current = CurrentEngine()
+        self.gate = Gate()
+        self.problems = ReportedProblems(lambda new: builtins.call(hookspecs.problems_reported, problems=new))
+        self.devices = NodeDevices(
+            live, self.clients, self.hooks, self.ledger, lambda: builtins.merged(hookspecs.device_taints)
+        )
+        self.devices.inventory.on_change(self.devices_changed)
+        self.devices.inventory.on_change(self.current.retry_now)
+        self.clients.kube.versions.on_server_change(lambda _: self._retry_status())
+        builtins.instantiate(hookspecs.extend_agent, agent=self)
+        self._build_adapters()
+        self._build_handover(node)
+
+    def _build_adapters(self) -> None:
+        settings, clock, builtins = self.live.now, self.clock, self.builtins
+        active = forwarding.ActiveAgent(wiring.control_socket(settings))
+        claims = GatedClaims(self.gate, self.current, active, clock)
+        self.sandboxes = GatedSandboxes(self.gate, self.current, active, clock)
+        self.kubelet = KubeletPlugin(
+            wiring.kubelet(settings, settings.node),
+            builtins.first(hookspecs.wrap_claims, claims=claims) or claims,
+            lambda stopping: builtins.merged(hookspecs.kubelet_services, stopping=stopping),
+            clock,
+        )
+        self.nri = NriPlugin(
+            builtins.first(hookspecs.wrap_sandboxes, sandboxes=self.sandboxes) or self.sandboxes,
+            socket=settings.paths.nri_socket,
+            name=settings.nri.name,
+            idx=settings.nri.index,
+            clock=clock,
+        )
+
+    def _build_handover(self, node: Node) -> None:
+        settings, socket = self.live.now, wiring.control_socket(self.live.now)
+        self.lock_request = control_handover.LockRequest(socket, version("dragoman"), self.clients.links)
+        self.takeover = self.builtins.first(hookspecs.takeover)
+        self.handover = Handover(
+            node=node,
+            gate=self.gate,
+            lock=NodeLock(settings.paths.state_dir, self.clock, also=wiring.driver_lock(settings)),
+            asker=self.takeover or self.lock_request,
+            clock=self.clock,
+            unfinished=self.hooks.unfinished,
+            # An agent with other folders would not keep this one from taking its lock.
+            other_agent=lambda: (
+                is_listening(socket) or has_live_agent(settings.paths.kubelet_root, settings.driver_name)
+            ),
+        )
+        local = LocalServices(self.gate, self.current, self.current, self.devices.inventory.wait_first)
+        self.control = ControlServer(
+            socket,
+            {
+                **self.builtins.merged(hookspecs.control_methods),
+                **forwarding.handlers(local),
+                **control_handover.handlers(self.handover),
+                **namespace_check.handlers(self.clients.links, self._attachments),
+            },
+        )
+
+    def build_engine(self, ledger: Ledger) -> Engine:
+        """Return a reconcile loop over the ledger that was just opened."""
+        settings, builtins, devices = self.live.now, self.builtins, self.devices
+        context = replace(
+            self.clients.engine_context(ledger, self.hooks, settings.node, devices.advertised.find, events=self),
+            on_rows_changed=self.devices_changed,
+            on_freed=devices.inventory.returned,
+            on_late_attach=lambda names: builtins.notify(hookspecs.devices_attached_late, devices=names),
+            on_lost=lambda lost: builtins.notify(hookspecs.devices_lost, lost=lost),
+            resync_runtime=self.nri.resync,
+        )
+        self.hooks.set_records(context.records)
+        return Engine(context, orphan_grace=settings.orphans.grace_time)
+
+    def enqueue(self, event: Event) -> None:
+        """Emit a Kubernetes event."""
+        self.builtins.notify(hookspecs.emit_event, event=event)
+
+    def devices_changed(self) -> None:
+        """Publish again, and notify the built-ins."""
+        self.devices.publisher.schedule()
+        self.builtins.notify(hookspecs.devices_changed)
+
+    async def recover_manager(self, type_: str) -> None:
+        """Recover the devices of a manager that was recreated or started late."""
+        with contextlib.suppress(Unavailable):  # a passive agent recovers everything when it becomes active
+            async with self.gate.operation(f"recover the devices of {type_}"):
+                await self.current.engine.recovery.recover_manager(type_)
+
+    def _retry_status(self) -> None:
+        with contextlib.suppress(Unavailable):
+            self.current.engine.context.status.retry_now()
+
+    def _plugin_cluster(self) -> KubeCluster:
+        return KubeCluster(self.clients.kube.client, self.clock, asyncio.get_running_loop(), manager="dragoman-agent")
+
+    def _attachments(self) -> Sequence[AttachmentRow]:
+        if self.ledger.opened is None:
+            raise Unavailable(f"this agent is {self.handover.state} ({self.handover.reason}); ask again")
+        return self.ledger.opened.attachments()

@@ -1,0 +1,75 @@
+"""The ledger for components that outlive a handover, during which it is closed."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from dragoman.app import wiring
+from dragoman.app.live_settings import KEPT_LAYER
+from dragoman.config import Loaded
+from dragoman.host.cdi import CdiFolder
+from dragoman.ledger.ledger import Ledger
+from dragoman.model.allocations.records import AllocationRow
+from dragoman_hookspecs import DragomanError
+
+DRIVER_KEY = "driver name"
+"""Key in the ledger for the driver name under which its rows were prepared."""
+DRIVER_ORIGIN_KEY = "driver name origin"
+"""Key in the ledger for the settings layer that set that name."""
+
+
+class DriverChanged(DragomanError):
+    """The driver name changed while claims are prepared under the old one, which the layer ``origin`` had set."""
+
+    def __init__(self, name: str, previous: str, origin: str) -> None:
+        super().__init__(
+            f"driverName is {name}, but claims are still prepared as {previous}: set it back, or drain the node first"
+        )
+        self.previous = previous
+        self.origin = origin
+
+
+class CurrentLedger:
+    """While ``opened`` is None, it has no rows and stores nothing."""
+
+    def __init__(self) -> None:
+        self.opened: Ledger | None = None
+
+    async def open(self, loaded: Loaded, cdi: CdiFolder) -> Ledger:
+        """Open the ledger for the driver of these settings. Raises ``DriverChanged`` or ``LedgerTooNew``."""
+        settings, expected = loaded.settings, await _has_specs(cdi)
+        ledger = self.opened = Ledger.open(settings.paths.state_dir, wiring.boot_id(settings), expected=expected)
+        previous = ledger.meta(DRIVER_KEY)
+        if previous not in {None, settings.driver_name} and ledger.allocations():
+            raise DriverChanged(settings.driver_name, str(previous), ledger.meta(DRIVER_ORIGIN_KEY) or "")
+        ledger.set_meta(DRIVER_KEY, settings.driver_name)
+        if (origin := loaded.origin("driverName")) not in {KEPT_LAYER, ledger.meta(DRIVER_ORIGIN_KEY)}:
+            ledger.set_meta(DRIVER_ORIGIN_KEY, origin)
+        return ledger
+
+    def close(self) -> None:
+        """Close the ledger if it is open."""
+        ledger, self.opened = self.opened, None
+        if ledger is not None:
+            ledger.close()
+
+    def rows(self) -> Sequence[AllocationRow]:
+        """Return all allocations."""
+        return self.opened.allocations() if self.opened else ()
+
+    def meta(self, key: str) -> str | None:
+        """Read a stored text."""
+        return self.opened.meta(key) if self.opened else None
+
+    def set_meta(self, key: str, value: str) -> None:
+        """Store a text. Raises ``DragomanError``."""
+        if self.opened:
+            self.opened.set_meta(key, value)
+
+
+async def _has_specs(cdi: CdiFolder) -> bool:
+    """Return whether devices may be prepared: each has a CDI spec until it is freed or the host reboots."""
+    try:
+        return bool(await cdi.present())
+    except DragomanError:
+        return True  # an unreadable folder is no proof that the node is fresh

@@ -1,0 +1,81 @@
+"""Connects the managers' scans, the Node and the settings to the node's ResourceSlices."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+
+from dragoman.app import wiring
+from dragoman.app.current_ledger import CurrentLedger
+from dragoman.app.live_settings import LiveSettings
+from dragoman.app.node_facts import NodeFactsTracker
+from dragoman.hooks import Hooks
+from dragoman.inventory.advertised import Advertised
+from dragoman.inventory.publisher import Publisher
+from dragoman.inventory.scanner import NodeInventory
+from dragoman.kube.client.versions import Api
+from dragoman.kube.node import NodeReader
+from dragoman.ledger.last_inventory import LastInventory
+from dragoman.model.devices.publication import Publishing
+from dragoman.model.errors import Unavailable
+from dragoman.model.slices.limits import Server
+from dragoman_hookspecs import Taint
+
+
+class NodeDevices:
+    """The ``inventory``, what is ``advertised`` of it, and its ``publisher``. They survive a handover."""
+
+    def __init__(
+        self,
+        live: LiveSettings,
+        clients: wiring.Clients,
+        hooks: Hooks,
+        ledger: CurrentLedger,
+        taints: Callable[[], Mapping[str, Taint]],
+    ) -> None:
+        clock, kube = clients.clock, clients.kube
+        self._live = live
+        self._clients = clients
+        self._server = Server()
+        self.inventory = NodeInventory(
+            hooks=hooks,
+            topology=clients.links.topology,
+            rows=ledger.rows,
+            clock=clock,
+            times=wiring.scan_times(live.now),
+            last=LastInventory(ledger.meta, ledger.set_meta),
+        )
+        self.advertised = Advertised(
+            hooks=hooks, inventory=self.inventory, taints=taints, rows=ledger.rows, rules=self._rules
+        )
+        self.facts = NodeFactsTracker(NodeReader(kube.client, clock, live.now.node), self.inventory, clock)
+        self.publisher = Publisher(
+            source=self.advertised.publication, sink=kube.slices, first=self.facts.wait_first, clock=clock
+        )
+        kube.slices.on_change(self.publisher.republish)
+        kube.versions.on_server_change(self._server_changed)
+        self.facts.on_change(self.publisher.schedule)
+
+    async def publish(self) -> None:
+        """Keep the slices up to date until cancelled."""
+        await self._discover_server()
+        await self.publisher.run()
+
+    async def _discover_server(self) -> None:
+        """Wait for the API server's version, which decides the fields that slices may have."""
+        while True:
+            try:
+                api = await self._clients.kube.versions.renew()
+            except Unavailable as error:
+                self.publisher.fail(str(error))
+                await self._clients.clock.sleep(1.0)
+            else:
+                self._server = Server(minor=api.server[1])
+                return
+
+    def _server_changed(self, api: Api) -> None:
+        self._server = Server(minor=api.server[1])
+        self.publisher.republish()
+
+    def _rules(self) -> Publishing:
+        now, labels = self._live.now, self.facts.labels
+        return Publishing(node=now.node, driver=now.driver_name, pools=now.pools, server=self._server, labels=labels)

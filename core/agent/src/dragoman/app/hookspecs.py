@@ -1,0 +1,171 @@
+"""The hooks through which built-ins extend the running agent. All are called on the event loop.
+
+A built-in's ``agent`` module implements the first three. The object that its ``extend_agent`` returns has the others.
+"""
+
+# mypy: disable-error-code="empty-body"
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Iterable, Mapping, Sequence
+from typing import TYPE_CHECKING, Protocol
+
+from dragoman.aio.tasks import Background
+from dragoman.builtin_registry import hookspec
+from dragoman.config import Settings
+from dragoman.control.server import Handler
+from dragoman.handover.coordinator import LockRequester
+from dragoman.kube.client.rest import KubeClient
+from dragoman.kubelet import rpc
+from dragoman.model.claims.status import Event
+from dragoman.model.problems import Problem
+from dragoman.model.services import Claims, Sandboxes
+from dragoman_hookspecs import DragomanError, HealthReport, JsonObject, Taint
+
+if TYPE_CHECKING:
+    from dragoman.app.components import Components
+
+
+class Takeover(LockRequester, Protocol):
+    """Decides when a new agent asks for the node, and supervises its start."""
+
+    async def run(self) -> None:
+        """Await ``Handover.take``. An error ends this agent, and the old one serves on."""
+
+
+@hookspec
+async def node_configs(settings: Settings, client: KubeClient) -> list[JsonObject | None]:
+    """Return the NodeConfigs to try at start: the newest first, and last the one that the previous run applied."""
+
+
+@hookspec
+def extend_agent(agent: Components) -> object:
+    """Return an object with hooks. ``kubelet``, ``nri``, ``handover`` and ``control`` are built afterwards."""
+
+
+@hookspec
+async def start_failed(settings: Settings, error: DragomanError) -> None:
+    """The process is about to exit with this error."""
+
+
+# --- while the components are built; the first answer wins where only one can ----------------------------------------
+
+
+@hookspec
+def control_methods() -> Mapping[str, Handler]:
+    """Return methods for the control socket."""
+
+
+@hookspec
+def kubelet_services(stopping: asyncio.Event) -> Mapping[str, rpc.Handler]:
+    """Return gRPC services for the DRA socket, by the name that the registration lists. Streams end at ``stopping``."""
+
+
+@hookspec
+def wrap_claims(claims: Claims) -> Claims:
+    """Wrap the service that the kubelet calls."""
+
+
+@hookspec
+def wrap_sandboxes(sandboxes: Sandboxes) -> Sandboxes:
+    """Wrap the service that the runtime calls."""
+
+
+@hookspec
+def takeover() -> Takeover:
+    """Replace the default, which asks the old agent for the node at once."""
+
+
+# --- the life cycle, in order ----------------------------------------------------------------------------------------
+
+
+@hookspec
+def starting(tasks: Background) -> None:
+    """The API client is connected. ``tasks`` run until shutdown begins, whether the agent is active or not."""
+
+
+@hookspec
+def activating(tasks: Background) -> None:
+    """The devices are recovered. ``tasks`` run until the agent turns passive."""
+
+
+@hookspec
+async def before_serving(tasks: Background) -> None:
+    """The devices are scanned and the runtime is connected, if it answers. The kubelet waits for this hook."""
+
+
+@hookspec
+def serving() -> None:
+    """The agent serves the kubelet."""
+
+
+@hookspec
+def deactivating() -> None:
+    """The agent turns passive, for a handover or at shutdown."""
+
+
+@hookspec
+async def closing() -> None:
+    """The node lock is released, and the API client is about to close."""
+
+
+# --- notifications ---------------------------------------------------------------------------------------------------
+
+
+@hookspec
+def settings_changed() -> None:
+    """A reload has ended, whether it was accepted or not."""
+
+
+@hookspec
+def node_config_seen(node_config: JsonObject | None) -> None:
+    """The node's NodeConfig was read, with its status; None if there is none."""
+
+
+@hookspec
+def devices_changed() -> None:
+    """The inventory, the ledger's rows or a device's health has changed."""
+
+
+@hookspec
+def devices_lost(lost: Mapping[str, str]) -> None:
+    """These are all devices that are missing from their running pods, each with the reason."""
+
+
+@hookspec
+def devices_attached_late(devices: Iterable[str]) -> None:
+    """Containers that were refused for lack of these devices can start now."""
+
+
+@hookspec
+def emit_event(event: Event) -> None:
+    """Write a Kubernetes event in the background."""
+
+
+@hookspec
+def problems_reported(problems: Sequence[Problem]) -> None:
+    """These problems are new in ``Components.problems``."""
+
+
+# --- queries, answered from memory -----------------------------------------------------------------------------------
+
+
+@hookspec
+def device_taints() -> Mapping[str, Taint]:
+    """Return the taints to publish, by device."""
+
+
+@hookspec
+def device_health() -> Sequence[HealthReport]:
+    """Return the health of the devices."""
+
+
+@hookspec
+def own_problem() -> Problem | None:
+    """Return what is wrong with the built-in itself."""
+
+
+@hookspec
+def monitoring_port() -> int | None:
+    """Return the port at which metrics are served."""

@@ -1,0 +1,175 @@
+"""The settings in force, and how those to start with are chosen."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Sequence
+
+from loguru import logger
+
+from dragoman.aio.clock import Clock
+from dragoman.aio.wakeup import LogOnce, Wakeup
+from dragoman.app.kept_sections import KeptSections
+from dragoman.config import Settings, SettingsError, last_applied, last_good
+from dragoman.config.environment import PREFIX
+from dragoman.config.kinds import NODE_CONFIG
+from dragoman.config.last_good import LastGood, LocalLayers
+from dragoman.config.layers import Layer
+from dragoman.config.loading import Source, check, merged
+from dragoman.config.model import LIVE
+from dragoman.config.verdict import judge, misspellings, sections_of
+from dragoman.config.watching import FileWatcher
+from dragoman.model.installed import Installed, is_unconfigured
+from dragoman_hookspecs import DragomanError, InvalidConfig, JsonObject, json_key
+from dragoman_kit.schema import below
+
+KEPT_LAYER = "prepared claims"
+"""The origin of a driver name that ``keep_driver`` has put in force."""
+
+
+class LiveSettings:
+    """Loads the files on creation, or the last good ones (raises ``SettingsError``).
+
+    ``node_config`` is the NodeConfig in force and ``observed`` the last one that was tried. ``file_error`` and
+    ``node_config_error`` say why the newest version of each was rejected. ``need_restart`` lists the keys whose new
+    value is accepted but not in force. A reload is up to whoever waits for ``requested``.
+    """
+
+    def __init__(self, source: Source, clock: Clock) -> None:
+        self.watcher = FileWatcher(source.main, clock)
+        self.requested = Wakeup()
+        self._warnings = LogOnce(logger.warning)
+        self.local = LocalLayers(source)
+        self.loaded = self.local.load()
+        good = self.local.last_good
+        self.kept = KeptSections(good.working, good.removed) if good else KeptSections()
+        self.without_node_config = self._previous_run(None)
+        self._started_with = self.local.files
+        self.wanted: JsonObject | None = None
+        self.node_config: JsonObject | None = None
+        self.observed: JsonObject | None = None
+        self.file_error = self.node_config_error = ""
+        self.need_restart: tuple[str, ...] = ()
+        self.on_change: list[Callable[[], None]] = []
+
+    @property
+    def now(self) -> Settings:
+        """The settings in force."""
+        return self.loaded.settings
+
+    def request_reload(self) -> None:
+        """Read the files again, and retry a rejected NodeConfig."""
+        self.requested.set()
+
+    def offer(self, node_config: JsonObject | None) -> None:
+        """Record the node's NodeConfig as read from the API server; None if there is none."""
+        if (wanted := _essentials(node_config)) != self.wanted:
+            self.wanted = wanted
+            self.request_reload()
+
+    def start_locally(self, accept: Callable[[Settings], None]) -> None:
+        """Fall back to the last good settings if ``accept`` raises for those without a NodeConfig."""
+        self.local.retry(lambda: accept(self.local.load().settings))
+        self.loaded = self.local.load()
+
+    def start_with(
+        self, candidates: Sequence[JsonObject | None], installed: Installed, accept: Callable[[Settings], None]
+    ) -> None:
+        """Before the agent is built, put in force all keys of the first NodeConfig for which ``accept`` succeeds.
+
+        The last candidate is the one that the previous run applied. If all fail, the files are to blame.
+        """
+        essentials = [_essentials(each) for each in candidates]
+        self.wanted = self.observed = essentials[0]
+        before, local = self._previous_run(essentials[-1]), self.local
+
+        def start(node_configs: Sequence[JsonObject | None]) -> list[DragomanError]:
+            errors: list[DragomanError] = []
+            for each in node_configs:
+                try:
+                    loaded = judge(local.source, local.files, each, installed, (before, self.without_node_config))
+                    accept(loaded.accepted().settings)
+                except DragomanError as error:
+                    errors.append(error)
+                else:
+                    self.loaded, self.node_config = loaded.accepted(), each
+                    return errors
+            raise errors[-1]
+
+        try:
+            errors = local.retry(lambda: start(essentials if self.wanted else [None]))
+        except DragomanError as error:
+            local.retry(lambda: start([None]))
+            errors = [error]
+        self._started_with, self.without_node_config = local.files, local.load().raw
+        self.report(installed, None, errors[0] if errors else None)
+
+    def is_removal(self, path: str, section: object) -> bool:
+        """Return whether a plugin's new section only takes back settings, which must always be possible."""
+        part, _, key = path.partition(".")
+        return is_unconfigured(section) or section == sections_of(self.without_node_config, part).get(key)
+
+    def keep_driver(self, name: str) -> None:
+        """Continue under the driver name of the prepared claims; the configured one waits for a later restart."""
+        self.loaded = self.loaded.keeping(check([Layer(KEPT_LAYER, {"driverName": name})]), ["driver_name"])
+        self.need_restart = ("driverName",)
+
+    def save(self) -> None:
+        """Keep the NodeConfig in force for the next start."""
+        last_applied.save(self.now.paths.state_dir, self.node_config)
+
+    def save_as_good(self, in_use: Collection[str]) -> None:
+        """Keep the files and the environment for a start with errors. ``in_use``: paths of plugins' sections."""
+        # A value that waits for a restart has not been shown to work.
+        live = set(map(json_key, LIVE))
+        files = {key: value for key, value in merged(self._started_with.layers).items() if key not in live}
+        files |= {key: value for key, value in merged(self.local.files.layers).items() if key in live}
+        source, kept = self.local.source, self.kept.without_unused(in_use)
+        environ = {name: value for name, value in source.environ.items() if name.startswith(PREFIX)}
+        main = str(source.main.absolute())
+        good = LastGood(main=main, files=files, environ=environ, working=kept.working, removed=kept.removed)
+        last_good.save(self.now.paths.state_dir, good)
+
+    def report(self, installed: Installed, refusal: DragomanError | None, rejection: DragomanError | None) -> None:
+        """Record and log why the files were refused, and why the NodeConfig was rejected."""
+        local, errors = self.local, list[str]()
+        if local.files_error:
+            errors.append(f"running on the last good settings: {refusal or local.files_error}")
+        elif refusal:
+            errors.append(f"the new settings are refused, the old ones stay: {refusal}")
+        else:
+            # A first start has no older settings to prefer.
+            misspelt = misspellings(self.without_node_config, installed)
+            errors += (f"{self.loaded.origin(fault.path)}: {fault}" for fault in misspelt)
+        if local.environment_error:
+            errors.append(f"running on the last good environment until a restart: {local.environment_error}")
+        self.file_error = "; ".join(errors)
+        self.node_config_error = _in_spec(rejection) if rejection else ""
+        self._warnings.update(self.loaded.warnings)
+        if self.file_error:
+            logger.error("{}", self.file_error)
+        if self.node_config_error:
+            logger.error("the NodeConfig is rejected: {}", self.node_config_error)
+
+    def _previous_run(self, node_config: JsonObject | None) -> JsonObject:
+        """Return the raw settings of the previous run; those of the present files if it left no copy."""
+        source, files = self.local.source, self.local.files
+        if good := self.local.last_good:
+            source, files = good.as_source(source), good.as_files()
+        try:
+            return merged(source.stack(files, node_config).layers)
+        except SettingsError:
+            return self.loaded.raw
+
+
+def _essentials(node_config: JsonObject | None) -> JsonObject | None:
+    """Drop the status and other parts whose change is no reason to reload."""
+    if node_config is None:
+        return None
+    metadata = {key: node_config["metadata"].get(key) for key in ("name", "uid", "generation")}
+    return {"kind": NODE_CONFIG, "metadata": metadata, "spec": node_config.get("spec") or {}}
+
+
+def _in_spec(error: DragomanError) -> str:
+    if isinstance(error, InvalidConfig):
+        return "; ".join(f"{below('spec', fault.path)}: {fault.message}" for fault in error.faults)
+    return str(error)

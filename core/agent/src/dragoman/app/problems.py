@@ -1,0 +1,30 @@
+"""The problems that checks have found on this node."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Sequence
+
+from loguru import logger
+
+from dragoman.model.problems import Problem
+
+
+class ReportedProblems:
+    """The current problems by source. New ones are logged and passed to ``on_new``."""
+
+    def __init__(self, on_new: Callable[[Sequence[Problem]], object]) -> None:
+        self._on_new = on_new
+        self._by_source: dict[str, tuple[Problem, ...]] = {}
+
+    def report(self, source: str, problems: Iterable[Problem]) -> None:
+        """Replace the problems of one source; an empty list clears them."""
+        known = self._by_source.get(source, ())
+        self._by_source[source] = tuple(problems)
+        if new := [problem for problem in self._by_source[source] if problem not in known]:
+            for problem in new:
+                logger.log("ERROR" if problem.blocks_readiness else "WARNING", "{}", problem)
+            self._on_new(new)
+
+    def current(self) -> list[Problem]:
+        """Return the problems of all sources."""
+        return [problem for problems in self._by_source.values() for problem in problems]

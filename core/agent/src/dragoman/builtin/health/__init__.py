@@ -1,0 +1,1 @@
+"""Device health: the kubelet's health stream, and taints on unhealthy devices."""

@@ -1,0 +1,58 @@
+"""Connects the health board to the agent."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Iterable, Mapping, Sequence
+
+from dragoman.aio.tasks import Background
+from dragoman.app.components import Components
+from dragoman.builtin.health.board import HealthBoard, HealthTimes
+from dragoman.builtin.health.store import LastHealth
+from dragoman.builtin.health.streams import health_services
+from dragoman.builtin_registry import hookimpl
+from dragoman.kubelet.rpc import Handler
+from dragoman_hookspecs import HealthReport, Taint
+
+
+@hookimpl
+def extend_agent(agent: Components) -> object:
+    return _Health(agent)
+
+
+class _Health:
+    def __init__(self, agent: Components) -> None:
+        self._agent = agent
+        self._board = HealthBoard(
+            hooks=agent.hooks,
+            inventory=agent.devices.inventory,
+            clock=agent.clock,
+            driver=agent.live.now.driver_name,
+            times=HealthTimes(resend=agent.live.now.health.interval),
+            last=LastHealth(agent.ledger.meta, agent.ledger.set_meta),
+        )
+        self._board.on_change(agent.devices_changed)
+
+    @hookimpl
+    def kubelet_services(self, stopping: asyncio.Event) -> Mapping[str, Handler]:
+        return health_services(self._board, self._agent.live.now.node, self._agent.clock, stopping)
+
+    @hookimpl
+    def activating(self, tasks: Background) -> None:
+        tasks.start(self._board.run)
+
+    @hookimpl
+    def devices_lost(self, lost: Mapping[str, str]) -> None:
+        self._board.set_lost(lost)
+
+    @hookimpl
+    def devices_attached_late(self, devices: Iterable[str]) -> None:
+        self._board.touch(devices)
+
+    @hookimpl
+    def device_taints(self) -> Mapping[str, Taint]:
+        return self._board.taints()
+
+    @hookimpl
+    def device_health(self) -> Sequence[HealthReport]:
+        return self._board.reports()

@@ -1,0 +1,239 @@
+"""Device health, for the kubelet's health stream and for taints.
+
+A device is unhealthy if its pod lost it or its scan says so. Otherwise its manager's ``watch_health`` decides, until
+the report times out. Without that hook, a device is healthy while scans list it and the links it depends on work.
+Only unhealthy devices are tainted. Recovery is reported after a delay, which ``debounce`` chooses.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import AsyncIterator, Callable, Iterable, Mapping, Sequence
+from dataclasses import dataclass, replace
+from typing import NamedTuple, Protocol
+
+from loguru import logger
+
+from dragoman.aio.clock import Clock
+from dragoman.aio.wakeup import Wakeup
+from dragoman.builtin.health.debounce import Debouncer, Observation
+from dragoman.hooks import Hooks, PluginMissing
+from dragoman.inventory.scanner import Degraded, NodeInventory
+from dragoman.model.devices.inventory import MergedInventory, NodeDevice
+from dragoman_hookspecs import DragomanError, Health, HealthReport, Taint
+
+DEFAULT_TIMEOUT = 30.0
+"""Seconds for which a report without a timeout is valid (the kubelet's default)."""
+_FLAPPING = ""
+"""Stands for the manager in a saved report that means: the device flaps, and must be stable for ``timeout``."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class HealthTimes:
+    """Seconds until a recovery is reported, between unchanged reports, and for which a scan's verdict is valid."""
+
+    settle: float = 10.0
+    resend: float = 10.0
+    lease: float = 120.0
+
+
+class ReportStore(Protocol):
+    """Persists the reports of unhealthy devices, so that a restart does not lift their taints."""
+
+    def load(self) -> Sequence[tuple[str, HealthReport]]:
+        """Return the saved reports, each with its manager."""
+
+    def save(self, reports: Sequence[tuple[str, HealthReport]]) -> None:
+        """Save them. Raises ``DragomanError``."""
+
+
+class _Entry(NamedTuple):
+    report: HealthReport
+    expires: float
+
+
+class HealthBoard:
+    """Collects health and satisfies the kubelet plugin's ``HealthSource``."""
+
+    def __init__(
+        self,
+        *,
+        hooks: Hooks,
+        inventory: NodeInventory,
+        clock: Clock,
+        driver: str,
+        times: HealthTimes | None = None,
+        last: ReportStore | None = None,
+    ) -> None:
+        self._hooks = hooks
+        self._inventory = inventory
+        self._clock = clock
+        self._times = times or HealthTimes()
+        self._store = last
+        self._saved: Mapping[tuple[str, str], float] = {}
+        self._taint = Taint(key=f"{driver}/unhealthy", value="true", effect="NoSchedule")
+        self._entries: dict[tuple[str, str], _Entry] = {}
+        self._failed: set[str] = set()
+        self._lost: Mapping[str, str] = {}
+        self._debouncer = Debouncer(self._times.settle)
+        self._shown: dict[str, Health] = {}
+        self._latest: tuple[MergedInventory | None, tuple[HealthReport, ...]] = (None, ())
+        self._touched: frozenset[str] = frozenset()
+        self._changed = Wakeup()
+        self._watchers: set[Wakeup] = set()
+        self._listeners: list[Callable[[], None]] = []
+        hooks.on_health(self.receive)
+        inventory.on_change(self._changed.set)
+
+    def on_change(self, callback: Callable[[], None]) -> None:
+        """Call back on the event loop when the health of a device changes."""
+        self._listeners.append(callback)
+
+    async def run(self) -> None:
+        """Notify watchers of changes, expired reports and recoveries, until cancelled."""
+        self._load()
+        while True:
+            self._update()
+            now = self._clock.monotonic()
+            deadlines = (*self._debouncer.deadlines(), *(entry.expires for entry in self._entries.values()))
+            await self._changed.wait(
+                self._clock, min((at - now for at in deadlines if now < at < math.inf), default=None)
+            )
+
+    def receive(self, manager: str, reports: Sequence[HealthReport] | None) -> None:
+        """Record a manager's reports. None means that its watch failed, which voids the earlier ones."""
+        self._failed.discard(manager)
+        if reports is None:
+            self._failed.add(manager)
+            self._entries = {key: entry for key, entry in self._entries.items() if key[0] != manager}
+        for given in reports or ():
+            report = given if given.timeout > 0 else replace(given, timeout=DEFAULT_TIMEOUT)
+            self._entries[manager, report.device] = _Entry(report, self._clock.monotonic() + report.timeout)
+        self._changed.set()
+
+    def set_lost(self, lost: Mapping[str, str]) -> None:
+        """Set the devices that are missing from their running pods, each with the reason."""
+        if lost != self._lost:
+            self._lost = dict(lost)
+            self._changed.set()
+
+    def reports(self) -> tuple[HealthReport, ...]:
+        """Return the current health of every device that is not withheld, sorted by name."""
+        degraded, merged = self._inventory.degraded(), self._inventory.merged()
+        observed = [self._observe(item, degraded.get(item.manager)) for item in merged.devices if not item.withheld]
+        debounced = self._debouncer.update(merged, observed, self._clock.monotonic())
+        reports = tuple(
+            self._unhealthy(each.item, self._lost[report.device]) if report.device in self._lost else report
+            for each, report in zip(observed, debounced, strict=True)
+        )
+        self._latest = merged, reports
+        return reports
+
+    def taints(self) -> Mapping[str, Taint]:
+        """Return the taint of each unhealthy device, by name."""
+        return {report.device: self._taint for report in self.reports() if report.health is Health.UNHEALTHY}
+
+    def touch(self, devices: Iterable[str]) -> None:
+        """Make the kubelet sync the pods of devices that were attached late, instead of retrying in 10 to 15 s.
+
+        Since 1.36 it does so when a report changes. Toggling the timeout by a second is a change that nobody else sees.
+        """
+        self._touched ^= frozenset(devices)
+        self._wake_watchers()
+
+    async def watch(self) -> AsyncIterator[Sequence[HealthReport]]:
+        """Yield a complete list at once, on each change, and again within a third of the shortest timeout."""
+        changed = Wakeup()
+        self._watchers.add(changed)
+        try:
+            reports = self.reports()
+            while True:
+                self._touched &= {report.device for report in reports}
+                yield [replace(r, timeout=max(r.timeout, 1) + 1) if r.device in self._touched else r for r in reports]
+                shortest = min((report.timeout for report in reports), default=DEFAULT_TIMEOUT)
+                await changed.wait(self._clock, min(shortest / 3, self._times.resend))
+                # ``run`` recomputes after every change, except those of the ledger.
+                merged, reports = self._latest
+                if merged is not self._inventory.merged():
+                    reports = self.reports()
+        finally:
+            self._watchers.discard(changed)
+
+    def _wake_watchers(self) -> None:
+        for watcher in self._watchers:
+            watcher.set()
+
+    def _observe(self, item: NodeDevice, degraded: Degraded | None) -> Observation:
+        try:
+            watched = self._hooks.has_health(item.manager)
+        except PluginMissing as error:
+            return Observation(item, _unknown(item.device.name, str(error)), by_links=False)
+        return Observation(item, self._report(item, degraded, watched=watched), by_links=not watched)
+
+    def _report(self, item: NodeDevice, degraded: Degraded | None, *, watched: bool) -> HealthReport:
+        name, manager = item.device.name, item.manager
+        if reason := item.device.unhealthy or ("" if watched else item.link_problem):
+            return self._unhealthy(item, reason)
+        if watched:
+            return self._last_report(manager, name)
+        if degraded:
+            return _unknown(name, f"manager {manager} cannot be scanned: {degraded.reason}")
+        if not item.seen:
+            return _unknown(name, f"it is inside a pod, where manager {manager} does not see it")
+        return HealthReport(device=name, health=Health.HEALTHY, timeout=self._times.lease)
+
+    def _unhealthy(self, item: NodeDevice, reason: str) -> HealthReport:
+        return HealthReport(device=item.device.name, health=Health.UNHEALTHY, message=reason, timeout=self._times.lease)
+
+    def _last_report(self, manager: str, name: str) -> HealthReport:
+        entry = self._entries.get((manager, name))
+        if entry is None:
+            state = "has failed" if manager in self._failed else "has not reported it yet"
+            return _unknown(name, f"the health watch of manager {manager} {state}")
+        if self._clock.monotonic() >= entry.expires:
+            return _unknown(name, f"manager {manager} has not reported its health for {entry.report.timeout:g} s")
+        return entry.report
+
+    def _update(self) -> None:
+        """Notify if a device's health changed. A new message alone waits for the next resend."""
+        reports, now = self.reports(), self._clock.monotonic()
+        shown = {report.device: report.health for report in reports}
+        self._entries = {key: entry for key, entry in self._entries.items() if key[1] in shown or now < entry.expires}
+        self._save(now)
+        if shown == self._shown:
+            return
+        for report in reports:
+            if report.health is Health.UNHEALTHY and self._shown.get(report.device) is not Health.UNHEALTHY:
+                logger.bind(device=report.device).warning("device {} is unhealthy: {}", report.device, report.message)
+        self._shown = shown
+        self._wake_watchers()
+        for callback in self._listeners:
+            callback()
+
+    def _load(self) -> None:
+        now = self._clock.monotonic()
+        for manager, report in self._store.load() if self._store else ():
+            if manager == _FLAPPING:
+                self._debouncer.restore(report.device, report.timeout, now)
+            else:
+                self._entries.setdefault((manager, report.device), _Entry(report, now + report.timeout))
+
+    def _save(self, now: float) -> None:
+        bad = {
+            key: report
+            for key, (report, expires) in self._entries.items()
+            if now < expires and (report.health is Health.UNHEALTHY or self._debouncer.is_unhealthy(report.device))
+        }
+        for name, hold in self._debouncer.flapping(now).items():
+            bad[_FLAPPING, name] = HealthReport(device=name, health=Health.UNHEALTHY, timeout=hold)
+        timeouts = {key: report.timeout for key, report in bad.items()}
+        if self._store and timeouts != self._saved:
+            try:
+                self._store.save([(key[0], bad[key]) for key in sorted(bad)])
+                self._saved = timeouts
+            except DragomanError as error:
+                logger.warning("cannot save which devices are unhealthy: {}", error)
+
+
+def _unknown(device: str, message: str) -> HealthReport:
+    return HealthReport(device=device, health=Health.UNKNOWN, message=message, timeout=DEFAULT_TIMEOUT)

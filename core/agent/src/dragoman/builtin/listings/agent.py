@@ -1,0 +1,39 @@
+"""The control methods that list what the agent has."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+from dragoman.app.components import Components
+from dragoman.builtin._shared.inspector import Inspector, query
+from dragoman.builtin_registry import hookimpl
+from dragoman.config.redaction import redact_settings
+from dragoman.control.server import Call, Handler
+from dragoman_hookspecs import JsonObject
+
+
+@hookimpl
+def extend_agent(agent: Components) -> object:
+    return _Listings(agent)
+
+
+class _Listings:
+    def __init__(self, agent: Components) -> None:
+        self._agent = agent
+
+    @hookimpl
+    def control_methods(self) -> Mapping[str, Handler]:
+        inspector = Inspector(self._agent)
+        return {
+            "plugins": query(inspector.plugins),
+            "devices": query(inspector.devices),
+            "allocations": query(inspector.allocations),
+            "settings": self._settings,
+        }
+
+    async def _settings(self, call: Call) -> JsonObject:
+        loaded = self._agent.live.loaded
+        values = loaded.effective()
+        if call.params.get("redact"):
+            values = redact_settings(values, self._agent.plugins.descriptors)
+        return {"values": values, "origins": loaded.origins}

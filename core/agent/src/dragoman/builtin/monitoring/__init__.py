@@ -1,0 +1,1 @@
+"""Prometheus metrics, and the probes of the agent's pod."""

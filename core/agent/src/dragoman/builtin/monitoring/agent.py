@@ -1,0 +1,95 @@
+"""Measures the agent's calls, and serves its metrics and probes."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Mapping
+
+from dragoman.aio.tasks import Background
+from dragoman.app.components import Components
+from dragoman.builtin._shared.inspector import Inspector
+from dragoman.builtin.monitoring.listeners import Listeners
+from dragoman.builtin.monitoring.measured import MeasuredClaims, MeasuredSandboxes
+from dragoman.builtin.monitoring.metrics import AgentMetrics, Snapshot
+from dragoman.builtin.monitoring.traffic import pod_links
+from dragoman.builtin_registry import hookimpl
+from dragoman.control.server import Call, Handler
+from dragoman.model.errors import Unavailable
+from dragoman.model.problems import Problem
+from dragoman.model.services import Claims, Sandboxes
+
+
+@hookimpl
+def extend_agent(agent: Components) -> object:
+    return _Monitoring(agent)
+
+
+class _Monitoring:
+    def __init__(self, agent: Components) -> None:
+        self._agent = agent
+        self._inspector = Inspector(agent)
+        self._metrics = AgentMetrics()
+        self._listeners = Listeners(
+            self._metrics,
+            agent.clock,
+            address=lambda: agent.live.now.monitoring.listen,
+            snapshot=self._snapshot,
+            unready=self._inspector.unready,
+        )
+
+    @hookimpl
+    def control_methods(self) -> Mapping[str, Handler]:
+        return {"metrics": self._text}
+
+    @hookimpl
+    def wrap_claims(self, claims: Claims) -> Claims:
+        return MeasuredClaims(claims, self._metrics)
+
+    @hookimpl
+    def wrap_sandboxes(self, sandboxes: Sandboxes) -> Sandboxes:
+        return MeasuredSandboxes(sandboxes, self._agent.current, self._metrics)
+
+    @hookimpl
+    def starting(self, tasks: Background) -> None:
+        tasks.start(self._listeners.serve_port, lambda: self._listeners.serve_probes(self._agent.live.now.pod_uid))
+
+    @hookimpl
+    def serving(self) -> None:
+        self._listeners.set_passive(False)
+
+    @hookimpl
+    def deactivating(self) -> None:
+        self._listeners.set_passive(True)
+
+    @hookimpl
+    def settings_changed(self) -> None:
+        self._listeners.refresh()
+
+    @hookimpl
+    def own_problem(self) -> Problem | None:
+        return self._listeners.problem
+
+    @hookimpl
+    def monitoring_port(self) -> int | None:
+        return self._listeners.port
+
+    async def _text(self, _: Call) -> str:
+        return await asyncio.to_thread(self._metrics.text, self._snapshot())
+
+    def _snapshot(self) -> Snapshot:
+        agent, live, state = self._agent, self._agent.live, self._inspector.state()
+        try:
+            waiting = agent.current.engine.pods_waiting()
+        except Unavailable:
+            waiting = 0
+        ledger = agent.ledger.opened
+        return Snapshot(
+            problems=state.problems,
+            plugins=self._inspector.plugins(),
+            devices=state.devices,
+            allocations=agent.ledger.rows(),
+            config_valid=not (live.file_error or live.node_config_error),
+            pods_waiting=waiting,
+            api_requests=agent.clients.kube.client.requests,
+            links=list(pod_links(ledger)) if ledger and live.now.monitoring.traffic_counters else (),
+        )

@@ -1,0 +1,71 @@
+"""Reads the traffic counters of links inside pods."""
+
+from __future__ import annotations
+
+import functools
+from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Final
+
+from dragoman.ledger.ledger import Ledger
+from dragoman_hookspecs import Netns
+from dragoman_kit import netns
+
+LABELS: Final = ("namespace", "pod", "claim", "interface")
+COUNTERS: Final[Mapping[str, int]] = {
+    "receive_bytes": 0,
+    "receive_packets": 1,
+    "receive_errors": 2,
+    "receive_drops": 3,
+    "transmit_bytes": 8,
+    "transmit_packets": 9,
+    "transmit_errors": 10,
+    "transmit_drops": 11,
+}
+"""The column of each counter in ``/proc/net/dev``; see proc_net(5)."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PodLink:
+    """An attached link."""
+
+    namespace: str
+    pod: str
+    claim: str
+    interface: str
+    netns: Netns
+
+
+def pod_links(ledger: Ledger) -> Iterator[PodLink]:
+    """Yield the links that are in pods."""
+    for row in ledger.attachments():
+        allocation = ledger.allocation(row.key.allocation)
+        if allocation and row.attached and row.attached.interface:
+            yield PodLink(
+                namespace=row.pod_namespace,
+                pod=row.pod_name,
+                claim=allocation.claim.name,
+                interface=row.attached.interface,
+                netns=row.netns,
+            )
+
+
+def read(links: Iterable[PodLink]) -> dict[str, dict[tuple[str, ...], int]]:
+    """Return each counter by the values of ``LABELS``. Links that are gone or were renamed are left out."""
+    samples: dict[str, dict[tuple[str, ...], int]] = {}
+    table = functools.cache(_table)
+    for link in links:
+        if row := table(link.netns).get(link.interface):
+            for counter, column in COUNTERS.items():
+                samples.setdefault(counter, {})[link.namespace, link.pod, link.claim, link.interface] = int(row[column])
+    return samples
+
+
+def _table(namespace: Netns) -> dict[str, list[str]]:
+    try:
+        with netns.opened(namespace) as handle, netns.entered(handle):
+            lines = Path("/proc/thread-self/net/dev").read_text("utf-8", errors="replace").split("\n")[2:]
+    except OSError:
+        return {}
+    return {name.strip(" "): numbers.split() for name, _, numbers in (line.partition(":") for line in lines)}

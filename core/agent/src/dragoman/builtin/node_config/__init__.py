@@ -1,0 +1,1 @@
+"""The settings layer from the node's NodeConfig."""

@@ -1,0 +1,61 @@
+"""Reads the NodeConfig at start, and offers each later version to the settings."""
+
+from __future__ import annotations
+
+import asyncio
+
+from loguru import logger
+
+from dragoman.aio.clock import SystemClock
+from dragoman.aio.tasks import Background
+from dragoman.app import hookspecs
+from dragoman.app.components import Components
+from dragoman.builtin.node_config.client import NodeConfigClient
+from dragoman.builtin_registry import hookimpl
+from dragoman.config import Settings, last_applied
+from dragoman.kube.client.rest import KubeClient
+from dragoman.model.problems import Problem
+from dragoman_hookspecs import DragomanError, JsonObject
+
+FETCH_TIMEOUT = 3.0
+"""Seconds to wait for the NodeConfig before starting with the last applied one."""
+
+
+@hookimpl
+async def node_configs(settings: Settings, client: KubeClient) -> list[JsonObject | None]:
+    reader = NodeConfigClient(client, SystemClock(), settings.node)
+    candidates = [last_applied.read(settings.paths.state_dir)]
+    try:
+        async with asyncio.timeout(FETCH_TIMEOUT):
+            await reader.fetch()
+        candidates.insert(0, reader.current)
+    except (DragomanError, TimeoutError) as error:
+        if candidates[0]:
+            logger.warning("starting with the last applied NodeConfig: {}", str(error) or "the API server is slow")
+    return candidates
+
+
+@hookimpl
+def extend_agent(agent: Components) -> object:
+    return _NodeConfig(agent)
+
+
+class _NodeConfig:
+    def __init__(self, agent: Components) -> None:
+        self._agent = agent
+        self._client = NodeConfigClient(agent.side_client, agent.clock, agent.live.now.node)
+
+    @hookimpl
+    def starting(self, tasks: Background) -> None:
+        tasks.start(lambda: self._client.watch(self._seen))
+
+    @hookimpl
+    def own_problem(self) -> Problem | None:
+        if not (self._agent.live.node_config and self._client.forbidden):
+            return None
+        message = "the NodeConfig cannot be read, so the last applied one stays in force"
+        return Problem(reason="NodeConfigForbidden", message=message, advice="allow list and watch on nodeconfigs")
+
+    def _seen(self) -> None:
+        self._agent.live.offer(self._client.current)
+        self._agent.builtins.notify(hookspecs.node_config_seen, node_config=self._client.current)

@@ -1,0 +1,82 @@
+"""Reads and watches this node's NodeConfig."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from http import HTTPStatus
+from typing import Any, Final
+
+from loguru import logger
+
+from dragoman.aio.backoff import Backoff
+from dragoman.aio.clock import Clock
+from dragoman.kube.client.collection import Page
+from dragoman.kube.client.decoding import read
+from dragoman.kube.client.errors import ApiError
+from dragoman.kube.client.reflector import Position, Reflector
+from dragoman.kube.client.rest import KubeClient, decode
+from dragoman.kube.client.watch import WatchEvent, watch_query
+from dragoman_hookspecs import JsonObject, field_selector
+
+PATH: Final = "/apis/dragoman.dev/v1alpha1/nodeconfigs"
+_FIRST_RETRY, _MAX_RETRY = 2.0, 60.0
+"""Seconds between attempts while the CRD or the permission is missing."""
+
+
+class NodeConfigClient:
+    """``current`` is the object as last seen, None if there is none. ``forbidden``: the last read was denied."""
+
+    def __init__(self, client: KubeClient, clock: Clock, node: str) -> None:
+        self._client = client
+        self._clock = clock
+        self._selector = {"fieldSelector": field_selector({"metadata.name": node})}
+        self.current: JsonObject | None = None
+        self.forbidden = False
+
+    async def fetch(self) -> str | None:
+        """Update ``current``; return the list's version, or None without the CRD. Raises as ``KubeClient.get``."""
+        try:
+            page = decode("NodeConfig", await self._client.get(PATH, self._selector), Page)
+        except ApiError as error:
+            self.forbidden = error.status == HTTPStatus.FORBIDDEN
+            if error.status != HTTPStatus.NOT_FOUND:
+                raise
+            self.current = None
+            return None
+        self.current, self.forbidden = next(iter(page.items or ()), None), False
+        return str(page.metadata.get("resourceVersion", ""))
+
+    async def watch(self, changed: Callable[[], None]) -> None:
+        """Keep ``current`` up to date until cancelled, and call ``changed`` whenever it was read.
+
+        A denied read is not a change: an API server that is starting denies everything for a moment.
+        """
+        backoff = Backoff(_FIRST_RETRY, _MAX_RETRY)
+
+        async def position() -> Position:
+            version = await self.fetch()
+            changed()
+            if version is None:
+                raise ApiError(HTTPStatus.NOT_FOUND, "NotFound", "the CRD is not installed")
+            return PATH, watch_query(version) | self._selector
+
+        def on_event(event: WatchEvent) -> None:
+            backoff.reset()
+            self.current = None if event.type == "DELETED" else read(event.object, dict[str, Any])
+            changed()
+
+        reflector = Reflector(
+            self._client,
+            self._clock,
+            "the NodeConfig",
+            position=position,
+            on_event=on_event,
+            final={403, 404},
+        )
+        while True:
+            try:
+                await reflector.run()
+            except ApiError as error:
+                delay = backoff.next()
+                logger.log("INFO" if delay == _FIRST_RETRY else "TRACE", "cannot read the NodeConfig: {}", error)
+                await self._clock.sleep(delay)

@@ -1,0 +1,55 @@
+"""Runs the writer of the node's status, and reports a start that fails."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from dragoman.aio.tasks import Background
+from dragoman.app.components import Components
+from dragoman.app.current_ledger import DriverChanged
+from dragoman.builtin.node_status.report import report_exit
+from dragoman.builtin.node_status.writer import NodeStatusWriter
+from dragoman.builtin_registry import hookimpl
+from dragoman.config import Settings
+from dragoman.model.problems import Problem
+from dragoman_hookspecs import DragomanError, JsonObject
+
+
+@hookimpl
+def extend_agent(agent: Components) -> object:
+    return _NodeStatus(agent)
+
+
+@hookimpl
+async def start_failed(settings: Settings, error: DragomanError) -> None:
+    await report_exit(settings, error, error.previous if isinstance(error, DriverChanged) else "")
+
+
+class _NodeStatus:
+    def __init__(self, agent: Components) -> None:
+        self._writer = NodeStatusWriter(agent)
+
+    @hookimpl
+    def starting(self, tasks: Background) -> None:
+        tasks.start(self._writer.run)
+
+    @hookimpl
+    def settings_changed(self) -> None:
+        self._writer.refresh()
+
+    @hookimpl
+    def devices_changed(self) -> None:
+        self._writer.refresh()
+
+    @hookimpl
+    def node_config_seen(self, node_config: JsonObject | None) -> None:
+        self._writer.node_config = node_config
+        self._writer.refresh()
+
+    @hookimpl
+    def problems_reported(self, problems: Sequence[Problem]) -> None:
+        self._writer.events.warn(problems)
+
+    @hookimpl
+    def own_problem(self) -> Problem | None:
+        return self._writer.report.problem

@@ -1,0 +1,134 @@
+"""Decides when the node's NodeReport is written, and with what."""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import datetime as dt
+import math
+from collections.abc import Callable, Sequence
+from http import HTTPStatus
+from typing import Final
+
+import msgspec
+from loguru import logger
+
+from dragoman.aio.backoff import Backoff
+from dragoman.aio.clock import Clock, SystemClock
+from dragoman.aio.wakeup import LogOnce
+from dragoman.builtin._shared.api_objects import AgentReport, Condition, ReportStatus
+from dragoman.builtin._shared.views import ProblemView
+from dragoman.builtin.events.writer import EventWriter
+from dragoman.builtin.node_status.client import NodeReportClient
+from dragoman.builtin.node_status.problems import health, node_event, summary
+from dragoman.config import Settings
+from dragoman.kube.client.access import Access
+from dragoman.kube.client.errors import ApiError
+from dragoman.kube.client.rest import KubeClient
+from dragoman.model.problems import Problem
+from dragoman_hookspecs import DragomanError, JsonObject
+from dragoman_kit.timestamps import format_time
+
+_HEARTBEAT_IN_POD, _HEARTBEAT = 300.0, 10.0
+"""The kubelet's own intervals: for a Node's status, and for its Lease. In a pod, the kubelet reports an exit."""
+_REWORD: Final = 10.0
+"""Seconds between writes that change messages but no reason."""
+_RETRY = 4.0
+"""Seconds between attempts while the API server is away. Refusals back off, since all nodes get them at once."""
+_MAX_PROBLEMS: Final = 20
+_EXIT_TIMEOUT: Final = 3.0
+
+
+class NodeReportWriter:
+    """Call it as often as you like. ``problem`` is set while writes fail, unless the CRD or the right is missing."""
+
+    def __init__(self, client: NodeReportClient, clock: Clock, settings: Callable[[], Settings]) -> None:
+        self._client = client
+        self._clock = clock
+        self._settings = settings
+        self._written: tuple[ProblemView, ...] | None = None
+        self._written_at = self._retry_at = -math.inf
+        self._conditions: tuple[Condition, ...] = ()
+        self._refusals = Backoff(_RETRY, _HEARTBEAT_IN_POD)
+        self._log = LogOnce(logger.info)
+        self.problem: Problem | None = None
+
+    def forget(self) -> None:
+        """Note that another agent writes the report now."""
+        self._written = self.problem = None
+
+    async def write(self, problems: Sequence[Problem]) -> None:
+        """Report as the active agent."""
+        first = not self._conditions
+        if report := self._due(problems, at_once=first):
+            conditions = (health(report.problems, old=self._conditions, now=format_time(self._clock.now())),)
+            # Only a new agent removes the candidate: to one that took the node back, it tells why the update failed.
+            status = ReportStatus(
+                **msgspec.structs.asdict(report), conditions=conditions, candidate=None if first else msgspec.UNSET
+            )
+            if await self._send(msgspec.to_builtins(status), report):
+                self._conditions = conditions
+
+    async def write_candidate(self, problems: Sequence[Problem]) -> None:
+        """Report as an agent that is not active, beside the report of the one that is."""
+        if report := self._due(problems):
+            await self._send({"candidate": msgspec.to_builtins(report)}, report)
+
+    def _due(self, problems: Sequence[Problem], *, at_once: bool = False) -> AgentReport | None:
+        settings, now, shown = self._settings(), self._clock.monotonic(), summary(problems, _MAX_PROBLEMS)
+        heartbeat = settings.monitoring.heartbeat or (_HEARTBEAT_IN_POD if settings.pod_uid else _HEARTBEAT)
+        if at_once or self._written is None or _reasons(shown) != _reasons(self._written):
+            interval = 0.0
+        else:
+            interval = heartbeat if shown == self._written else min(heartbeat, _REWORD)
+        if now < max(self._retry_at, self._written_at + interval):
+            return None
+        return AgentReport(
+            pod_uid=settings.pod_uid,
+            renew_time=dt.datetime.fromtimestamp(round(self._clock.now()), dt.UTC),
+            valid_seconds=math.ceil(heartbeat + min(max(3 * heartbeat, 9), 60)),
+            problems=shown,
+        )
+
+    async def _send(self, status: JsonObject, report: AgentReport) -> bool:
+        try:
+            await self._client.write(status)
+        except DragomanError as error:
+            # The manifests of earlier releases have neither the CRD nor the right, and must keep working.
+            absent = isinstance(error, ApiError) and error.status in {HTTPStatus.FORBIDDEN, HTTPStatus.NOT_FOUND}
+            absent = absent and not self._conditions
+            message = f"cannot write the NodeReport, so dragoman status --cluster may miss problems: {error}"
+            advice = "check the API server and the agent's permissions"
+            self.problem = None if absent else Problem(reason="ReportFailed", message=message, advice=advice)
+            self._log.update([message])
+            self._written = None
+            self._retry_at = self._clock.monotonic() + (
+                self._refusals.next() if isinstance(error, ApiError) else _RETRY
+            )
+            return False
+        self._written, self._written_at, self.problem = report.problems, self._clock.monotonic(), None
+        self._log.update([])
+        self._refusals.reset()
+        return True
+
+
+async def report_exit(settings: Settings, error: DragomanError, driver: str = "") -> None:
+    """Tell the cluster why the agent does not start. Best effort, for a few seconds at most.
+
+    ``driver`` is the name under which the cluster knows this node's devices, if it is not that of the settings.
+    """
+    problem = Problem(reason="StartFailed", message=f"the agent does not start: {error}", advice="see its log")
+    access, clock = Access(server=settings.kubernetes.server, kubeconfig=settings.kubernetes.kubeconfig), SystemClock()
+    node, driver = settings.node, driver or settings.driver_name
+    with contextlib.suppress(DragomanError, TimeoutError):
+        async with asyncio.timeout(_EXIT_TIMEOUT), KubeClient(access, threads=2) as client:
+            events = EventWriter(client, clock, driver=driver, node=node)
+            events.enqueue(node_event(node, problem.reason, problem.message))
+            writer = NodeReportWriter(NodeReportClient(client, node=node, driver=driver), clock, lambda: settings)
+            await writer.write_candidate([problem])
+            if writer.problem is None:
+                await events.flush()
+
+
+def _reasons(problems: Sequence[ProblemView]) -> set[str]:
+    return {problem.reason for problem in problems}

@@ -1,0 +1,155 @@
+"""Takes the node's problems to the API server: as events, in its NodeReport, and in the status of its NodeConfig.
+
+Problems are polled, so that a check needs no notification of its own. Only changes and the heartbeat cause a write.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Final
+
+import msgspec
+from loguru import logger
+
+from dragoman.aio.wakeup import LogOnce, Wakeup
+from dragoman.app.components import Components
+from dragoman.builtin._shared.api_objects import Config, ConfigStatus, DeviceCounts
+from dragoman.builtin._shared.inspector import Inspector
+from dragoman.builtin._shared.usage import pool_usage
+from dragoman.builtin.node_config.client import PATH
+from dragoman.builtin.node_status.client import NodeReportClient
+from dragoman.builtin.node_status.problems import Persistence, ProblemEvents, health, new_condition, summary
+from dragoman.builtin.node_status.report import NodeReportWriter
+from dragoman.config.kinds import NODE_CONFIG
+from dragoman.handover.state import State
+from dragoman.kube.client.rest import MERGE_PATCH
+from dragoman.model.claims.status import Event, Subject
+from dragoman.model.errors import Unavailable
+from dragoman.model.problems import Problem
+from dragoman_hookspecs import DragomanError, JsonObject, api_path
+from dragoman_kit.timestamps import format_time
+
+_DEBOUNCE, _POLL = 1.0, 1.0
+"""Seconds between two looks at least, so that a burst of pods causes one write; and how many more at rest."""
+_RETRY, _REFRESH = 4.0, 60.0
+"""Seconds until a write is retried while the API server is away; and until devices are looked at without a change."""
+_SETTLE, _SETTLE_HANDOVER = 2.5, 7.0
+"""Seconds that a problem which is normal for a moment must last: in an active agent, and during a start or handover."""
+_OF_EVERY_START: Final = frozenset({"NotRegistered", "RuntimeDisconnected", "PortUnavailable"})
+"""True of any agent that is not active yet."""
+_MAX_PROBLEMS: Final = 10
+
+
+class NodeStatusWriter:
+    """Runs for the agent's whole lifetime. An agent that has handed the node over writes nothing."""
+
+    def __init__(self, agent: Components) -> None:
+        self._agent = agent
+        self._inspector = Inspector(agent)
+        self._clock = clock = agent.clock
+        settings = agent.live.now
+        client = NodeReportClient(agent.side_client, node=settings.node, driver=settings.driver_name)
+        self.report = NodeReportWriter(client, clock, lambda: agent.live.now)
+        self.events = ProblemEvents(settings.node, agent.enqueue, clock)
+        self.node_config: JsonObject | None = None
+        """As last read, with its status."""
+        self._persistence = Persistence(clock)
+        self._changed = Wakeup()
+        self._devices_due = self._config_due = 0.0
+        self._published = agent.devices.publisher.state
+        self._of_devices: Sequence[Problem] = ()
+        self._counted = ConfigStatus()
+        self._warn = LogOnce(logger.warning)
+
+    def refresh(self) -> None:
+        """Note that the devices, their holders or the settings may have changed."""
+        self._devices_due = self._config_due = 0.0
+        self._changed.set()
+
+    async def run(self) -> None:
+        """Write until cancelled."""
+        while True:
+            await self._clock.sleep(_DEBOUNCE)
+            self._changed.clear()
+            match self._agent.handover.state:
+                case State.ACTIVE | State.DRAINING as state:
+                    await self._write_as_active(_SETTLE if state is State.ACTIVE else _SETTLE_HANDOVER)
+                case State.PASSIVE:
+                    self.report.forget()
+                    self._devices_due = 0.0
+                case _:
+                    await self._write_as_candidate()
+            await self._changed.wait(self._clock, _POLL)
+
+    async def _write_as_candidate(self) -> None:
+        found = [each for each in self._inspector.agent_problems() if each.reason not in _OF_EVERY_START]
+        problems = self._persistence.filter(found, _SETTLE_HANDOVER)
+        if any(problem.blocks_readiness for problem in problems):
+            self.events.announce(problems, self._agent.problems.current())
+            await self.report.write_candidate(problems)
+
+    async def _write_as_active(self, settle: float) -> None:
+        self._look_at_devices()
+        problems = self._persistence.filter(
+            [*self._inspector.agent_problems(), *self._of_devices, *self._inspector.claim_problems()], settle
+        )
+        self.events.announce(problems, self._agent.problems.current())
+        # Once the write succeeds, this is no longer true.
+        problems = [problem for problem in problems if problem.reason != "ReportFailed"]
+        await self._write_node_config(problems)
+        await self.report.write(problems)
+
+    def _look_at_devices(self) -> None:
+        """This is the part whose cost grows with the node."""
+        # Whatever changes a device makes the publisher run, and replace its state.
+        published = self._agent.devices.publisher.state
+        if self._clock.monotonic() < self._devices_due and published is self._published:
+            return
+        self._devices_due, self._published = self._clock.monotonic() + _REFRESH, published
+        devices = self._inspector.devices()
+        self._of_devices = self._inspector.device_problems(devices)
+        pools = pool_usage((pool.name for pool in self._agent.live.now.pools), devices)
+        counts = DeviceCounts(
+            discovered=len(devices),
+            published=sum(pool.devices for pool in pools),
+            in_use=sum(pool.in_use for pool in pools),
+            unhealthy=sum(pool.unhealthy for pool in pools),
+        )
+        self._counted = ConfigStatus(devices=counts, pools=pools)
+
+    async def _write_node_config(self, problems: Sequence[Problem]) -> None:
+        live = self._agent.live
+        if not self.node_config or not live.observed or self._clock.monotonic() < self._config_due:
+            return
+        current, metadata = msgspec.convert(self.node_config, Config), msgspec.convert(live.observed, Config).metadata
+        if current.metadata.uid != metadata.uid:
+            return
+        shown, old, now = summary(problems, _MAX_PROBLEMS), current.status.conditions, format_time(self._clock.now())
+        applied = new_condition("Applied", *self._not_applied(), old=old, now=now, generation=metadata.generation)
+        status = msgspec.structs.replace(
+            self._counted,
+            observed_generation=metadata.generation,
+            conditions=(applied, health(shown, old=old, now=now, generation=metadata.generation)),
+            problems=shown,
+        )
+        if status == current.status:
+            return
+        path = api_path(PATH, live.now.node, "status")
+        body = {"metadata": {"uid": metadata.uid}, "status": msgspec.to_builtins(status)}
+        try:
+            await self._agent.side_client.request("PATCH", path, body=body, content_type=MERGE_PATCH)
+        except DragomanError as error:
+            self._warn.update([f"cannot write the status of the NodeConfig: {error}"])
+            self._config_due = self._clock.monotonic() + (_RETRY if isinstance(error, Unavailable) else _REFRESH)
+            return
+        if applied.status == "False" and applied not in old:
+            subject = Subject(kind=NODE_CONFIG, namespace="", name=metadata.name, uid=metadata.uid)
+            self._agent.enqueue(Event(subject=subject, reason=applied.reason, message=applied.message))
+
+    def _not_applied(self) -> tuple[str, str]:
+        live = self._agent.live
+        if live.node_config_error:
+            return "InvalidSpec", live.node_config_error
+        spec = (live.node_config or {}).get("spec", ())
+        waiting = ", ".join(f"spec.{key}" for key in live.need_restart if key in spec)
+        return "RestartRequired", waiting and f"restart the agent to apply {waiting}; the rest is in force"

@@ -1,0 +1,31 @@
+"""Runs the checks before the agent serves, and while it is active."""
+
+from __future__ import annotations
+
+from dragoman.aio.tasks import Background
+from dragoman.app.components import Components
+from dragoman.builtin.preflight.checks import Preflight
+from dragoman.builtin_registry import hookimpl
+
+
+@hookimpl
+def extend_agent(agent: Components) -> object:
+    return _Checks(agent)
+
+
+class _Checks:
+    def __init__(self, agent: Components) -> None:
+        self._preflight = Preflight(
+            agent.live.now.paths,
+            sandboxes=lambda: agent.current.engine.sandboxes.running(),  # noqa: PLW0108 - the engine changes
+            nri=lambda: agent.nri.state,
+            report=lambda found: agent.problems.report("preflight", found),
+            clock=agent.clock,
+        )
+
+    @hookimpl
+    async def before_serving(self, tasks: Background) -> None:
+        try:
+            await self._preflight.check()
+        finally:
+            tasks.start(self._preflight.run)

@@ -1,0 +1,85 @@
+"""Runs the checks at start, and again as pods start and the runtime restarts."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Sequence
+
+from dragoman.aio.clock import Clock
+from dragoman.builtin.preflight import mounts, runtime
+from dragoman.config.model import Paths
+from dragoman.kubelet.sockets import is_listening
+from dragoman.model.claims.sandboxes import Sandbox
+from dragoman.model.problems import Problem
+from dragoman.nri.state import NriState
+
+INTERVAL = 5.0
+"""Seconds between runs. A run looks only at namespaces and runtime connections that have not been checked yet."""
+_SETTLE = 1.0
+"""Seconds for the runtime to report that a sandbox whose namespace is gone has stopped."""
+
+
+class Preflight:
+    """``sandboxes`` lists the running sandboxes, and ``report`` receives the problems of each run."""
+
+    def __init__(
+        self,
+        paths: Paths,
+        *,
+        sandboxes: Callable[[], Iterable[Sandbox]],
+        nri: Callable[[], NriState],
+        report: Callable[[Sequence[Problem]], None],
+        clock: Clock,
+    ) -> None:
+        self._paths = paths
+        self._sandboxes = sandboxes
+        self._nri = nri
+        self._report = report
+        self._clock = clock
+        self._visible: set[str] = set()
+        self._checked_connection: float | None = None
+        self._runtime: list[Problem] = []
+        self._kubelet_seen = False
+
+    async def run(self) -> None:
+        """Check until cancelled."""
+        while True:
+            await self._clock.sleep(INTERVAL)
+            await self.check()
+
+    async def check(self) -> None:
+        """Check once and report the result."""
+        await self._check_runtime()
+        found = [*await self._namespaces(), *self._runtime, *mounts.sysctl_problems(self._paths.proc)]
+        self._report([*found, *self._kubelet()])
+
+    def _kubelet(self) -> list[Problem]:
+        """A kubelet that stops does not deregister its plugins. One that never ran shows as ``NotRegistered``."""
+        socket = self._paths.kubelet_root / "pod-resources" / "kubelet.sock"
+        if is_listening(socket):
+            self._kubelet_seen = True
+        elif self._kubelet_seen:
+            message = f"the kubelet has stopped: nothing listens at {socket}"
+            return [Problem(reason="KubeletDown", message=message, advice="start it; running pods keep their devices")]
+        return []
+
+    async def _check_runtime(self) -> None:
+        nri, paths = self._nri(), self._paths
+        if nri.connected and nri.since != self._checked_connection:
+            found = await runtime.check(paths.runtime_socket, paths.cdi_dir, nri.runtime_name, nri.runtime_version)
+            self._runtime = found
+            if not any(problem.reason == runtime.UNVERIFIED for problem in found):
+                self._checked_connection = nri.since
+
+    async def _namespaces(self) -> list[Problem]:
+        pods = self._pods()
+        self._visible = {path for path in pods if path in self._visible or mounts.is_visible(path)}
+        if not (hidden := pods.keys() - self._visible):
+            return []
+        await self._clock.sleep(_SETTLE)
+        pods = {path: pod for path, pod in self._pods().items() if path in pods}
+        return mounts.namespace_problems(hidden & pods.keys(), pods)
+
+    def _pods(self) -> dict[str, str]:
+        # Without the runtime, the list may hold sandboxes that have stopped since.
+        running = self._sandboxes() if self._nri().connected else ()
+        return {sandbox.netns_path: sandbox.label for sandbox in running if sandbox.netns_path}

@@ -1,0 +1,32 @@
+"""The control method ``release``."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+from dragoman.app.components import Components
+from dragoman.builtin._shared.views import ReleaseResult, TakenDevice
+from dragoman.builtin_registry import hookimpl
+from dragoman.control.server import Call, Handler
+
+
+@hookimpl
+def extend_agent(agent: Components) -> object:
+    return _Release(agent)
+
+
+class _Release:
+    def __init__(self, agent: Components) -> None:
+        self._agent = agent
+
+    @hookimpl
+    def control_methods(self) -> Mapping[str, Handler]:
+        return {"release": self._release}
+
+    async def _release(self, call: Call) -> ReleaseResult:
+        """Release claim ``uid``, a UID or ``namespace/name``; from a running pod only with ``force``."""
+        named, force = str(call.params.get("uid", "")), call.params.get("force") is True
+        async with self._agent.gate.operation(f"release {named}"):
+            released = await self._agent.current.engine.claims.release(named, from_pods=force)
+        taken = tuple(TakenDevice(pod=each.pod, device=each.device) for each in released.taken)
+        return ReleaseResult(claim=released.claim, released=tuple(released.devices), taken=taken)

@@ -1,0 +1,1 @@
+"""Applies changed settings while the agent runs."""

@@ -1,0 +1,71 @@
+"""Passes changed settings to all running plugins or, if one refuses its section, to none."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable
+from dataclasses import replace
+
+from dragoman.app.kept_sections import KeptSections
+from dragoman.app.live_settings import LiveSettings
+from dragoman.config import Settings
+from dragoman.config.verdict import host_only_errors
+from dragoman.hooks import Hooks
+from dragoman.model.installed import Installed
+from dragoman.plugins import LoadedPlugin, PluginSet, Sections
+from dragoman.plugins.sections import section_path
+from dragoman_hookspecs import Fault, InvalidConfig
+
+
+async def apply_sections(
+    hooks: Hooks, plugins: PluginSet, live: LiveSettings, new: Settings, recover: Callable[[str], None]
+) -> None:
+    """Apply the sections of ``new``, and call ``recover`` for each recreated manager. Raises ``InvalidConfig``."""
+    recreated: set[str] = set()
+
+    async def apply(sections: Sections) -> tuple[dict[str, str], list[str]]:
+        """Return by path why plugins refused, and the paths of those that then failed to start."""
+        applied = await hooks.apply_settings(sections)
+        recreated.update(applied.recreated)
+        # The plugins of one entry point share its name.
+        failed = [each for each in plugins if each.status.name in applied.failures and not _runs_with(each, sections)]
+        down = [each for each in plugins if each.status.name in applied.down and each.status.name in applied.changed]
+        names = {section_path(each.descriptor): each.status.name for each in failed}
+        reasons = {path: f"plugin {name} keeps its settings: {applied.failures[name]}" for path, name in names.items()}
+        return reasons, [section_path(each.descriptor) for each in down]
+
+    sections = live.kept.sections(new)
+    refused, down = await apply(sections)
+    required = set(map(section_path, plugins.installed.named(new.required_plugins)))
+    removed = {path for path in (*refused, *down) if live.is_removal(path, sections.configured(path))} - required
+    if removed:
+        sections = live.kept.sections(new, removed)
+        refused, _ = await apply(sections)
+    if refused:
+        tried = sections
+        sections = _disabling(live.kept.sections(live.now), _never_checked(plugins, live), tried)
+        if stuck := (await apply(sections))[0]:
+            # These plugins were created for the refused settings, and cannot run with the old ones.
+            sections = _disabling(sections, stuck, tried)
+            await apply(sections)
+    live.kept = KeptSections.of(plugins, sections)
+    for manager in sorted(recreated):
+        recover(manager)
+    if refused:
+        raise InvalidConfig(Fault(path, why) for path, why in refused.items())
+
+
+def _never_checked(plugins: PluginSet, live: LiveSettings) -> list[str]:
+    """Return the sections in force with host-only values: their plugins were installed after they were accepted."""
+    spec = live.node_config["spec"] if live.node_config else {}
+    return [section_path(each) for each in plugins.descriptors if host_only_errors(spec, Installed([each]))]
+
+
+def _disabling(sections: Sections, paths: Iterable[str], tried: Sections) -> Sections:
+    return replace(sections, kept={**sections.kept, **{path: tried.configured(path) for path in paths}})
+
+
+def _runs_with(plugin: LoadedPlugin, sections: Sections) -> bool:
+    try:
+        return sections.open(plugin.descriptor) == (plugin.enabled, plugin.settings)
+    except InvalidConfig:
+        return False

@@ -1,0 +1,92 @@
+"""Replaces the settings in force by changed files or a changed NodeConfig.
+
+The files and the NodeConfig are accepted or rejected separately, so an error in one does not hold up the other.
+"""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Awaitable, Callable
+from dataclasses import fields
+
+from loguru import logger
+
+from dragoman.aio.clock import Clock
+from dragoman.app.live_settings import LiveSettings
+from dragoman.config import Loaded, Settings
+from dragoman.config.loading import Files
+from dragoman.config.model import LIVE
+from dragoman.config.verdict import judge
+from dragoman.model.installed import Installed
+from dragoman_hookspecs import DragomanError, JsonObject, json_key
+
+Apply = Callable[[Settings], Awaitable[None]]
+"""Passes settings to the plugins, or raises ``DragomanError`` and leaves the old ones in place."""
+
+
+class Reloader:
+    """``find_plugins`` looks for plugins that were installed meanwhile, and may block."""
+
+    def __init__(self, live: LiveSettings, clock: Clock, find_plugins: Callable[[], Installed], apply: Apply) -> None:
+        self._live = live
+        self._clock = clock
+        self._find_plugins = find_plugins
+        self._apply = apply
+
+    async def watch_files(self) -> None:
+        """Request a reload whenever the files change, until cancelled."""
+        while True:
+            await self._live.watcher.changed()
+            self._live.request_reload()
+
+    async def run(self) -> None:
+        """Serve reload requests, one at a time, until cancelled."""
+        live = self._live
+        while True:
+            await live.requested.wait(self._clock)
+            await self._reload(await asyncio.to_thread(self._find_plugins))
+            for callback in live.on_change:
+                callback()
+            if not live.file_error and not live.node_config_error:
+                waiting = ", ".join(live.need_restart)
+                logger.info("settings are reloaded{}", f"; a restart is needed for {waiting}" if waiting else "")
+
+    async def _reload(self, installed: Installed) -> None:
+        live, local = self._live, self._live.local
+
+        async def attempt(files: Files, node_config: JsonObject | None) -> DragomanError | None:
+            in_force = live.loaded.raw, live.without_node_config
+            try:
+                # In a thread: resolving environment variables may import plugins.
+                new = (await asyncio.to_thread(judge, local.source, files, node_config, installed, in_force)).accepted()
+                await self._apply(new.settings)
+            except DragomanError as error:
+                return error
+            if files != local.files:
+                local.files, local.files_error = files, ""
+                live.without_node_config = (await asyncio.to_thread(local.source.combine, files)).raw
+            live.node_config = node_config
+            self._adopt(new)
+            await asyncio.to_thread(live.save)
+            return None
+
+        wanted, files, file_error = live.wanted, local.files, None
+        try:
+            files = await asyncio.to_thread(local.source.read_files)
+        except DragomanError as unreadable:
+            file_error = unreadable
+        error = await attempt(files, wanted)
+        # If nothing has changed, a plugin that was installed since then refuses the NodeConfig.
+        if error and wanted == live.node_config and (files != local.files or not wanted):
+            file_error, error = file_error or error, None
+        elif error and files != local.files and (file_error := await attempt(files, live.node_config)):
+            error = await attempt(local.files, wanted)
+        live.observed = wanted
+        live.report(installed, file_error, error)
+
+    def _adopt(self, new: Loaded) -> None:
+        live = self._live
+        names = (field.name for field in fields(Settings) if field.name not in LIVE)
+        waiting = [name for name in names if getattr(new.settings, name) != getattr(live.now, name)]
+        live.loaded = new.keeping(live.loaded, waiting)
+        live.need_restart = tuple(map(json_key, waiting))

@@ -1,0 +1,83 @@
+"""The control methods ``status`` and ``overview``."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Mapping
+from dataclasses import asdict
+
+from dragoman.app import hookspecs
+from dragoman.app.components import Components
+from dragoman.builtin._shared.inspector import Inspector, query
+from dragoman.builtin._shared.views import (
+    AgentStatus,
+    NodeOverview,
+    ProblemView,
+    SettingsState,
+)
+from dragoman.builtin_registry import hookimpl
+from dragoman.control.server import Handler
+from dragoman.inventory.publisher import PublishState
+from dragoman.model.problems import Problem
+from dragoman.nri.state import NriState
+from dragoman_hookspecs import JsonObject, json_key
+
+
+@hookimpl
+def extend_agent(agent: Components) -> object:
+    return _Status(agent)
+
+
+class _Status:
+    def __init__(self, agent: Components) -> None:
+        self._agent = agent
+        self._inspector = Inspector(agent)
+
+    @hookimpl
+    def control_methods(self) -> Mapping[str, Handler]:
+        return {"status": query(self._status), "overview": query(self._overview)}
+
+    @hookimpl
+    def devices_changed(self) -> None:
+        advice = "check the node's links with ip link, or correct deviceManagerConfigs"
+        warnings = self._agent.devices.inventory.warnings()
+        problems = (Problem(reason="DevicesNotOffered", message=warning, advice=advice) for warning in warnings)
+        self._agent.problems.report("inventory", problems)
+
+    def _status(self) -> AgentStatus:
+        agent, live, engine = self._agent, self._agent.live, self._agent.current.engine
+        reason = self._inspector.unready()
+        return AgentStatus(
+            node=live.now.node,
+            driver=live.now.driver_name,
+            pid=os.getpid(),
+            state=agent.handover.state.value,
+            ready=not reason,
+            reason=reason,
+            registered=agent.kubelet.registration.value.registered,
+            nri=_json(agent.nri.state),
+            published=_json(agent.devices.publisher.state),
+            settings=SettingsState(error=live.file_error or live.node_config_error, need_restart=live.need_restart),
+            problems=tuple(map(ProblemView.of, agent.problems.current())),
+            monitoring_port=agent.builtins.first(hookspecs.monitoring_port),
+            waiting_sandboxes=engine.sandboxes.waiting(),
+            pending_status=engine.context.status.pending,
+            api_requests=agent.clients.kube.client.requests,
+        )
+
+    def _overview(self) -> NodeOverview:
+        state, live = self._inspector.state(), self._agent.live
+        return NodeOverview(
+            node=live.now.node,
+            driver=live.now.driver_name,
+            ready=not self._inspector.unready(),
+            claims=len({row.claim.uid for row in self._agent.ledger.rows()}),
+            node_config_generation=live.node_config["metadata"]["generation"] if live.node_config else None,
+            pools=state.pools,
+            problems=tuple(map(ProblemView.of, state.problems)),
+        )
+
+
+def _json(state: NriState | PublishState) -> JsonObject:
+    """Return the fields of a state, which are plain values, under their JSON names."""
+    return {json_key(name): value for name, value in asdict(state).items()}

@@ -1,0 +1,159 @@
+"""The checks that a new agent runs beside the old one. They change nothing on the node."""
+
+from __future__ import annotations
+
+import contextlib
+import os
+from collections.abc import Iterator, Mapping, Sequence
+from pathlib import Path
+from typing import Any
+
+from dragoman.aio.clock import Clock, wait_for
+from dragoman.aio.tasks import Background
+from dragoman.builtin.preflight import mounts, runtime
+from dragoman.builtin.preflight.checks import Preflight
+from dragoman.builtin.upgrade import access
+from dragoman.builtin.upgrade.baseline import Baseline
+from dragoman.config import Settings
+from dragoman.config.model import Paths
+from dragoman.host.cdi import CdiFolder
+from dragoman.kube.client.rest import KubeClient
+from dragoman.ledger.lock import NodeLock
+from dragoman.model.claims.sandboxes import Container, Sandbox
+from dragoman.model.problems import Problem
+from dragoman.nri.plugin import NriPlugin
+from dragoman_hookspecs import DragomanError, json_key
+
+_CONNECT_TIMEOUT = 10.0
+_SYNC_TIMEOUT = 3.0
+"""Seconds for the list of sandboxes. The runtime sends it only between two requests, which may be slow."""
+_COMPARED = ("kubelet_root", "cdi_dir", "nri_socket", "runtime_socket", "state_dir")
+_FORCE = "or delete the old agent's pod if the change is intended"
+
+
+class _Observer:
+    """Satisfies ``Sandboxes``: follows the running sandboxes, and holds nothing back."""
+
+    def __init__(self) -> None:
+        self.running: dict[str, Sandbox] = {}
+
+    async def synchronize(self, sandboxes: Sequence[Sandbox]) -> None:
+        self.running = {sandbox.id: sandbox for sandbox in sandboxes}
+
+    async def run_sandbox(self, sandbox: Sandbox, _budget: float, /) -> None:
+        self.running[sandbox.id] = sandbox
+
+    async def stop_sandbox(self, sandbox: Sandbox, _budget: float, /) -> None:
+        self.running.pop(sandbox.id, None)
+
+    remove_sandbox = stop_sandbox
+
+    async def create_container(self, _sandbox: Sandbox, _container: Container, /) -> str | None:
+        return None
+
+
+class CandidateChecks:
+    """Registers with the runtime as a plugin of another name at the first ``problems``, and stays until ``close``."""
+
+    def __init__(self, settings: Settings, client: KubeClient, clock: Clock) -> None:
+        self._settings = settings
+        self._client = client
+        self._clock = clock
+        self._observer = _Observer()
+        self._connection = Background(clock)
+        self._nri: NriPlugin | None = None
+
+    async def problems(self, old: Baseline) -> list[Problem]:
+        """Return what would keep this agent from serving, including problems that the old one shares."""
+        settings = self._settings
+        config = await runtime.reported_config(settings.paths.runtime_socket)
+        # On the host, the folder appears with the first pod.
+        netns = runtime.netns_folder(config) if "KUBERNETES_SERVICE_HOST" in os.environ else None
+        return [
+            *self._identity(old),
+            *access.capability_problems(Path("/proc/self/status").read_text(errors="replace")),  # noqa: ASYNC240 - no disk
+            *access.host_problems(settings),
+            *await self._runtime(),
+            *mounts.folder_problems(netns),
+            *await self._cdi(old, config),
+            *await access.api_problems(self._client, settings.node),
+        ]
+
+    async def close(self) -> None:
+        """Disconnect from the runtime."""
+        self._nri = None
+        await self._connection.stop()
+
+    def _identity(self, old: Baseline) -> Iterator[Problem]:
+        driver, state = self._settings.driver_name, self._settings.paths.state_dir
+        # An old agent that has the new name too waits for a restart. The ledger then decides, as at any restart.
+        if old.driver not in {"", driver} and "driverName" not in old.need_restart:
+            message = f"driverName is {driver}, but the node is served as {old.driver}"
+            advice = "set it back, or drain the node and delete the old agent's pod"
+            yield Problem(reason="DriverChanged", message=message, advice=advice)
+        if "stateDir" in moved_paths(self._settings.paths, old) or (old.paths is None and self._is_unlocked(state)):
+            message = f"the old agent does not keep its ledger in {state}"
+            advice = f"set paths.stateDir (chart: host.stateDir) back, {_FORCE}"
+            yield Problem(reason="StateDirChanged", message=message, advice=advice)
+
+    def _is_unlocked(self, folder: Path) -> bool:
+        lock = NodeLock(folder, self._clock)
+        try:
+            return lock.try_acquire()
+        finally:
+            lock.release()
+
+    async def _runtime(self) -> list[Problem]:
+        nri, paths = self._nri or await self._connect(), self._settings.paths
+        if not nri.state.runtime_name:
+            message = f"not connected to the runtime: {nri.state.reason}"
+            advice = "set paths.nriSocket (chart: host.nriSocket) to the runtime's NRI socket"
+            return [Problem(reason="RuntimeDisconnected", message=message, advice=advice)]
+        found: list[Problem] = []
+        await Preflight(
+            paths,
+            sandboxes=lambda: self._observer.running.values(),  # noqa: PLW0108 - the dict is replaced
+            nri=lambda: nri.state,
+            report=found.extend,
+            clock=self._clock,
+        ).check()
+        # Without a socket, the operator has turned that check off.
+        return [each for each in found if each.reason != runtime.UNVERIFIED or paths.runtime_socket]
+
+    async def _connect(self) -> NriPlugin:
+        settings, clock = self._settings, self._clock
+        name, index = f"{settings.nri.name}-check", settings.nri.index
+        nri = self._nri = NriPlugin(self._observer, socket=settings.paths.nri_socket, name=name, idx=index, clock=clock)
+        initial = nri.state
+        self._connection.start(nri.run)
+        with contextlib.suppress(TimeoutError):
+            if (await wait_for(clock, _CONNECT_TIMEOUT, nri.wait_for(lambda state: state != initial))).runtime_name:
+                await wait_for(clock, _SYNC_TIMEOUT, nri.wait_for(lambda state: state.synchronized))
+        return nri
+
+    async def _cdi(self, old: Baseline, config: Mapping[str, Any]) -> list[Problem]:
+        """Accept another CDI folder than the old agent's only if the runtime confirms it."""
+        paths = self._settings.paths
+        moved = "cdiDir" in moved_paths(paths, old)
+        if old.paths is None and old.holding:
+            with contextlib.suppress(DragomanError):
+                moved = not await CdiFolder(paths.cdi_dir, old.driver).present()
+        if not moved or runtime.reads(config, paths.cdi_dir):
+            return []
+        message = (
+            f"{paths.cdi_dir} is not the old agent's CDI folder, and the runtime does not confirm that it reads it"
+        )
+        advice = f"set paths.cdiDir (chart: host.cdiDir) back, {_FORCE}"
+        return [Problem(reason="CdiDirChanged", message=message, advice=advice)]
+
+
+def moved_paths(paths: Paths, old: Baseline) -> frozenset[str]:
+    """Return the keys of the paths that are known to differ from the old agent's."""
+    if old.paths is None:
+        return frozenset()
+    ours = {json_key(name): getattr(paths, name) for name in _COMPARED}
+    return frozenset(key for key, path in ours.items() if _real(path) != _real(old.paths.get(key)))
+
+
+def _real(path: Path | str | None) -> Path | None:
+    return None if path is None else Path(path).resolve()

@@ -1,0 +1,140 @@
+"""What a new agent asks the old one before a handover, and what it reports to it until one of them exits.
+
+The questions are the command line's, which every release answers. ``successor`` (``problems``) says why the new agent
+does not take over. The first two releases lack it, and they also turn unready while they are passive.
+"""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass
+from pathlib import Path
+from typing import TypeVar
+
+import msgspec
+
+from dragoman.builtin.upgrade.baseline import BLOCKED, Baseline, KnownPlugin
+from dragoman.control.client import Connection
+from dragoman.control.messages import RemoteError
+from dragoman.control.server import Call, Handler, Peer
+from dragoman.model.errors import Unavailable
+from dragoman.model.problems import Problem
+
+T = TypeVar("T")
+
+_TIMEOUT = 20.0
+
+
+class _Nri(msgspec.Struct, frozen=True):
+    connected: bool = True
+
+
+class _Outcome(msgspec.Struct, frozen=True, rename="camel"):
+    error: str | None = None
+    need_restart: tuple[str, ...] = ()
+
+
+class _Problem(msgspec.Struct, frozen=True):
+    reason: str
+
+
+class _Status(msgspec.Struct, frozen=True):
+    """The defaults describe an agent that is too broken to report its status."""
+
+    state: str = "active"
+    driver: str = ""
+    ready: bool = False
+    registered: bool = True
+    nri: _Nri = _Nri()
+    published: _Outcome = _Outcome()
+    settings: _Outcome = _Outcome()
+    problems: tuple[_Problem, ...] = ()
+
+
+class _Values(msgspec.Struct, frozen=True):
+    paths: dict[str, str | None] | None = None
+
+
+class _Settings(msgspec.Struct, frozen=True):
+    values: _Values = _Values()
+
+
+class _Device(msgspec.Struct, frozen=True):
+    manager: str
+    published: bool = True
+
+
+@dataclass(frozen=True, slots=True)
+class Predecessor:
+    """A connection to the old agent, which outlasts the handover. Every method raises ``Unavailable``."""
+
+    connection: Connection
+
+    @classmethod
+    async def connect(cls, path: Path) -> Predecessor:
+        """Connect to the agent that owns the control socket now."""
+        return cls(await Connection.open(path))
+
+    async def baseline(self) -> Baseline:
+        """Return how the old agent serves the node. One that is not active yet does not know."""
+        status = await self._ask("status", _Status, _Status())
+        if status.state != "active":
+            raise Unavailable(f"the other agent is {status.state}")
+        allocated = await self._ask("allocations", tuple[_Device, ...], ())
+        devices = await self._ask("devices", tuple[_Device, ...], ())
+        implied = {
+            "NotRegistered": not status.registered,
+            "RuntimeDisconnected": not status.nri.connected,
+            "PublishFailed": status.published.error,
+            "InvalidSpec": status.settings.error,
+            "Recovering": not status.ready,
+        }
+        return Baseline(
+            driver=status.driver,
+            ready=status.ready,
+            reasons=frozenset([*(each.reason for each in status.problems), *filter(implied.get, implied)]),
+            need_restart=status.settings.need_restart,
+            paths=(await self._ask("settings", _Settings, _Settings())).values.paths,
+            plugins=await self._ask("plugins", tuple[KnownPlugin, ...], ()),
+            offering=frozenset(device.manager for device in devices if device.published),
+            holding=frozenset(device.manager for device in allocated),
+        )
+
+    async def report(self, problems: Sequence[str]) -> bool:
+        """Report why this agent does not serve. Returns whether the old agent stays ready while it is passive."""
+        try:
+            await self.connection.call("successor", {"problems": list(problems)}, seconds=_TIMEOUT)
+        except RemoteError:
+            return False
+        return True
+
+    async def _ask(self, method: str, answer: type[T], default: T) -> T:
+        """Return the default if the agent lacks the method or fails in it: a broken agent must be replaceable."""
+        try:
+            return msgspec.convert(await self.connection.call(method, seconds=_TIMEOUT), answer)
+        except RemoteError as error:
+            if error.kind == Unavailable.__name__:
+                raise Unavailable(f"the other agent is not active: {error}") from error
+        except msgspec.ValidationError:
+            pass
+        return default
+
+
+def handlers(report: Callable[[Sequence[Problem]], None]) -> Mapping[str, Handler]:
+    """Return the old agent's method. ``report`` gets the new agent's problems, and none once that has disconnected."""
+    watches: dict[Peer, asyncio.Future[None]] = {}
+
+    async def clear_when_lost(peer: Peer) -> None:
+        await peer.wait_lost()
+        del watches[peer]
+        report(())
+
+    async def successor(call: Call) -> object:
+        texts = msgspec.convert(call.params.get("problems"), list[str])
+        report([Problem(reason=BLOCKED, message=text) for text in texts])
+        if call.peer not in watches:
+            watches[call.peer] = asyncio.ensure_future(clear_when_lost(call.peer))
+        return {}
+
+    return {"successor": successor}

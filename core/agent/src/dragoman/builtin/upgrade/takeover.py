@@ -1,0 +1,249 @@
+"""A new agent's side of an upgrade: prove that it can serve, take over, and give the node back if it then fails.
+
+The DaemonSet controller deletes an old pod that is not ready, and then moves on to the next node. So the old agent must
+stay ready for as long as the new one is in doubt. Giving the node back means exiting, which frees the lock whatever
+state the plugins are in; the restarted agent waits before it tries again.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import faulthandler
+import hashlib
+import json
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass
+from typing import Any
+
+import msgspec
+from loguru import logger
+
+from dragoman.aio.backoff import Backoff
+from dragoman.aio.tasks import cancel_and_wait
+from dragoman.app import wiring
+from dragoman.app.components import Components
+from dragoman.builtin._shared.inspector import Inspector
+from dragoman.builtin.upgrade import baseline
+from dragoman.builtin.upgrade.attempts import Attempts, Failure
+from dragoman.builtin.upgrade.baseline import BLOCKED, Baseline, KnownPlugin
+from dragoman.builtin.upgrade.candidate import CandidateChecks, moved_paths
+from dragoman.builtin.upgrade.succession import Predecessor
+from dragoman.handover.coordinator import OldAgent
+from dragoman.kubelet.sockets import is_listening
+from dragoman.model.errors import NamespaceMismatch, Refused, Unavailable
+from dragoman.model.problems import Problem
+from dragoman_hookspecs import DragomanError
+
+START_TIMEOUT = 120.0
+"""Seconds from the handover until the new agent has to serve."""
+SHORT_START_TIMEOUT = 14.0
+"""The same beside an old agent that is unready while passive. Its probe runs every 10 s, and the third failure counts:
+it has to be active again within 20 s."""
+FAILURE_TIMEOUT = 10.0
+"""Seconds for which a started agent may have a problem that the old one did not have."""
+EXIT_TIMEOUT = 2.0
+"""Seconds for an orderly stop, after which the process logs its stacks and exits."""
+QUIET_PERIOD = 5.0
+"""Seconds before it is reported that the old agent does not answer or hand over, which is normal for a moment."""
+_POLL = 0.25
+_NAMESPACES = "NamespaceMismatch"
+
+
+class GaveBack(DragomanError):
+    """The new agent failed after the handover, and exits so that the old one serves again."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class _Attempt:
+    old: Baseline
+    predecessor: Predecessor
+    timeout: float
+    agent: str
+    count: int
+
+
+class Takeover:
+    """Satisfies ``LockRequester``: asks for the lock only if this agent is at least as fit as the old one."""
+
+    def __init__(self, agent: Components) -> None:
+        self._agent = agent
+        self._inspector = Inspector(agent)
+        self._live = live = agent.live
+        self._clock = clock = agent.clock
+        self._checks = CandidateChecks(live.now, agent.clients.kube.client, clock)
+        self._socket = wiring.control_socket(live.now)
+        self._attempts = Attempts(live.now.paths.run_dir)
+        self._started = self._last_contact = self._next_check = clock.monotonic()
+        self._backoff = Backoff(1.0, 15.0)
+        self._predecessor: Predecessor | None = None
+        self._shown: dict[tuple[str, str], Problem] = {}
+        self._handed_over: asyncio.Future[_Attempt] = asyncio.get_running_loop().create_future()
+
+    async def run(self) -> None:
+        """Become the active agent, and return when no old one is left. Raises as ``Handover.take``, or ``GaveBack``."""
+        taking = asyncio.ensure_future(self._agent.handover.take())
+        try:
+            while not taking.done() or self._handed_over.done():
+                events: set[asyncio.Future[Any]] = {taking, self._handed_over}
+                await asyncio.wait(events, return_when=asyncio.FIRST_COMPLETED)
+                if self._handed_over.done():
+                    await self._supervise(self._handed_over.result(), taking)
+                    self._handed_over = asyncio.get_running_loop().create_future()
+            taking.result()
+            self._attempts.clear()
+            self._show(())
+        finally:
+            await cancel_and_wait(taking)
+            await self._checks.close()
+            self._disconnect()
+
+    # --- before the handover -----------------------------------------------------------------------------------------
+
+    async def ask(self) -> OldAgent:
+        """Check this agent, then ask for the lock. Raises ``Unavailable`` or ``Refused``."""
+        if self._clock.monotonic() >= self._next_check and not self._handed_over.done():
+            try:
+                if old_agent := await self._try():
+                    return old_agent
+            except DragomanError as error:
+                if not isinstance(error, Refused):
+                    self._disconnect()
+                if self._clock.monotonic() - self._last_contact >= QUIET_PERIOD:
+                    shown = self._show([self._no_handover(error)])
+                    if self._predecessor:  # dragoman status and Prometheus reach only the old agent
+                        await self._predecessor.report(shown)
+                raise
+            self._last_contact = self._clock.monotonic()
+            self._next_check = self._last_contact + self._backoff.next()
+        raise Refused("this agent waits until it can replace that one")
+
+    async def _try(self) -> OldAgent | None:
+        predecessor = self._predecessor = self._predecessor or await Predecessor.connect(self._socket)
+        old, agent = await predecessor.baseline(), self._identity()
+        failure = self._attempts.last(agent)
+        found = [*self._pause(failure), *self._settings_problems(), *baseline.lost_plugins(old, self._plugins())]
+        if not (found := self._not_shared(old, [*found, *await self._checks.problems(old)])):
+            stays_ready = await predecessor.report(list(map(str, self._shown.values())))
+            try:
+                old_agent = await self._agent.lock_request.ask()
+            except NamespaceMismatch as error:
+                found = [Problem(reason=_NAMESPACES, message=str(error))]
+            else:
+                # If the old agent is unready or has a failing plugin, the start may be slow for the same reason.
+                hurry = not stays_ready and old.ready and all(each.state != "degraded" for each in old.plugins)
+                timeout = SHORT_START_TIMEOUT if hurry else START_TIMEOUT
+                count = failure.count + 1 if failure else 1
+                self._begin(_Attempt(old=old, predecessor=predecessor, timeout=timeout, agent=agent, count=count))
+                await self._checks.close()
+                return old_agent
+        await predecessor.report(self._show(found))
+        return None
+
+    def _begin(self, attempt: _Attempt) -> None:
+        self._show(())
+        self._attempts.record(Failure(attempt.agent, attempt.count, "it exited; see the log of its previous run"))
+        self._handed_over.set_result(attempt)
+
+    def _identity(self) -> str:
+        """The settings include the pod's UID, so a new pod or corrected settings start without a record."""
+        return hashlib.sha256(json.dumps(self._live.loaded.effective(), sort_keys=True).encode()).hexdigest()
+
+    def _pause(self, failure: Failure | None) -> Iterator[Problem]:
+        if failure and self._clock.monotonic() - self._started < failure.pause:
+            message = f"it gave the node back after takeover {failure.count}, because {failure.cause}"
+            yield Problem(reason="GaveBack", message=message, advice=f"it tries again after {failure.pause:g} s")
+
+    def _settings_problems(self) -> Iterator[Problem]:
+        # Never shared: an old agent that has refused the same files still has the settings that were in force.
+        if error := self._live.file_error:
+            yield Problem(reason="SettingsRefused", message=error, advice="correct the settings")
+        if error := self._live.node_config_error:
+            yield Problem(reason="InvalidSpec", message=f"the NodeConfig is rejected: {error}")
+
+    def _no_handover(self, error: DragomanError) -> Problem:
+        advice = "" if is_listening(self._socket) else "set paths.runDir (chart: host.runDir) to that agent's"
+        return Problem(reason="NoHandover", message=f"another agent runs on this node: {error}", advice=advice)
+
+    # --- after the handover ------------------------------------------------------------------------------------------
+
+    async def _supervise(self, attempt: _Attempt, taking: asyncio.Future[None]) -> None:
+        old_agent = asyncio.ensure_future(self._wait_gone(attempt.predecessor))
+        try:
+            cause = await self._failure(attempt, taking, old_agent)
+        except asyncio.CancelledError:
+            self._attempts.clear()
+            raise
+        except Exception as error:
+            self._attempts.record(Failure(attempt.agent, attempt.count, f"it could not start: {error}"))
+            raise
+        finally:
+            faulthandler.cancel_dump_traceback_later()
+            await cancel_and_wait(old_agent)
+        if cause:
+            self._attempts.record(Failure(attempt.agent, attempt.count, cause))
+            logger.error("giving the node back to the old agent, because {}", cause)
+            faulthandler.dump_traceback_later(EXIT_TIMEOUT, exit=True)
+            raise GaveBack(f"this agent gave the node back to the old one, because {cause}")
+
+    async def _failure(self, attempt: _Attempt, taking: asyncio.Future[None], gone: asyncio.Future[None]) -> str:
+        """Return why the node must be given back, or "" once the old agent is gone."""
+        clock = self._clock
+        deadline = clock.monotonic() + attempt.timeout
+        while not gone.done():
+            cause = f"it did not start serving within {attempt.timeout:g} s"
+            if taking.done():
+                taking.result()
+                cause = "; ".join(map(str, self._regressions(attempt.old)))
+                latest = clock.monotonic() + FAILURE_TIMEOUT
+                deadline = min(deadline, latest) if cause else latest
+            if (left := deadline - clock.monotonic()) <= 0:
+                return cause
+            # This watchdog needs neither the event loop nor the interpreter's lock, which a plugin may be holding.
+            faulthandler.dump_traceback_later(left + EXIT_TIMEOUT, exit=True)
+            await clock.sleep(_POLL)
+        return ""
+
+    def _regressions(self, old: Baseline) -> list[Problem]:
+        own = [
+            problem
+            for problem in self._inspector.agent_problems()
+            if problem.reason == "PublishFailed" or (problem.blocks_readiness and problem.reason != BLOCKED)
+        ]
+        found = self._not_shared(old, [*own, *baseline.failing_plugins(old, self._plugins())])
+        # Elsewhere these are warnings. Here they must keep the pod unready, or the old one would be deleted.
+        self._show([problem for problem in found if not problem.blocks_readiness])
+        return found
+
+    async def _wait_gone(self, predecessor: Predecessor) -> None:
+        with contextlib.suppress(Unavailable):
+            while True:
+                await predecessor.report(())
+                await self._clock.sleep(2 * _POLL)
+
+    # --- both --------------------------------------------------------------------------------------------------------
+
+    def _plugins(self) -> list[KnownPlugin]:
+        return msgspec.convert(msgspec.to_builtins(self._inspector.plugins()), list[KnownPlugin])
+
+    def _not_shared(self, old: Baseline, problems: Iterable[Problem]) -> list[Problem]:
+        moved = moved_paths(self._live.now.paths, old)
+        return [problem for problem in problems if not old.shares(problem, moved)]
+
+    def _show(self, problems: Iterable[Problem]) -> list[str]:
+        """Report the problems, and return their texts. One that names changing pods keeps its first text."""
+        shown = {}
+        for problem in problems:
+            key = problem.reason, "" if problem.reason in {"NetnsNotVisible", _NAMESPACES} else problem.message
+            message = f"the new agent cannot replace the old one: {problem.message}"
+            blocking = Problem(reason=BLOCKED, message=message, advice=problem.advice, blocks_readiness=True)
+            shown[key] = self._shown.get(key, blocking)
+        if shown != self._shown:
+            self._shown = shown
+            self._agent.problems.report("takeover", shown.values())
+        return list(map(str, shown.values()))
+
+    def _disconnect(self) -> None:
+        if self._predecessor is not None:
+            self._predecessor.connection.close()
+            self._predecessor = None
