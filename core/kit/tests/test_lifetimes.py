@@ -108,9 +108,12 @@ def test_the_host_gets_back_the_remaining_lifetimes(host, nic, pod, age):
     assert 2900 < routes(host)["2001:db8:2::"]["cacheinfo"]["rta_expires"] / 100 <= 3000
 
 
-@pytest.mark.parametrize("age", [earlier, earlier_without_time, before_a_reboot])
-def test_what_has_expired_does_not_return_nor_what_depends_on_it(host, nic, pod, age):
-    add_address(host, "192.0.2.50/24", 600, flags=NO_PREFIX_ROUTE)
+# NetworkManager's flag costs the wait for that daemon, so only one case has it.
+@pytest.mark.parametrize(
+    ("age", "flags"), [(earlier, NO_PREFIX_ROUTE), (earlier_without_time, 0), (before_a_reboot, 0)]
+)
+def test_what_has_expired_does_not_return_nor_what_depends_on_it(host, nic, pod, age, flags):
+    add_address(host, "192.0.2.50/24", 600, flags=flags)
     add_address(host, "198.51.100.5/24")
     add_address(host, "2001:db8::5/64", 600)
     add_route(host, "192.0.2.0/24", proto=KERNEL, source="192.0.2.50")

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 import socket
 from collections.abc import Iterator
 
@@ -55,6 +56,16 @@ async def test_a_namespace_is_named_compared_and_missed(links: HostLinks, pod: P
     pod.end()
     with pytest.raises(DeviceError, match="list the interfaces"):
         await links.interfaces(pod.netns)
+
+
+async def test_callers_during_a_reading_of_the_topology_share_a_newer_one(links: HostLinks, host: Netlink) -> None:
+    running = asyncio.create_task(links.topology(other_namespaces=False))
+    await asyncio.sleep(0)
+    host.add_link("late", "ifb")
+    one, other = await asyncio.gather(*(links.topology(other_namespaces=False) for _ in range(2)))
+    assert one is other
+    assert one is not await running
+    assert "late" in one.links
 
 
 async def test_a_link_is_read_and_brought_back_as_it_was(links: HostLinks, pod: Pod) -> None:

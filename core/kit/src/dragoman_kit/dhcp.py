@@ -214,6 +214,6 @@ def _classless_routes(data: bytes) -> Iterator[tuple[str, str]]:
 
 
 def _encode(content: dict[str, Any]) -> bytes:
-    from pyroute2.dhcp.dhcp4msg import dhcp4msg  # noqa: PLC0415 - only nodes that use DHCP pay for the import
+    from pyroute2.dhcp.dhcp4msg import dhcp4msg  # noqa: PLC0415 - commands that load plugins must not import pyroute2
 
     return bytes(dhcp4msg(content).encode().buf)

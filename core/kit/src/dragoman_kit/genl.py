@@ -75,7 +75,7 @@ def _prefixed(kind: wire.MessageClass) -> wire.MessageClass:
 
 
 def messages() -> Any:
-    """Return the module ``extra_messages``. An agent that never needs it does not pay for pyroute2's memory."""
+    """Return the module ``extra_messages``, which imports pyroute2."""
     return importlib.import_module("dragoman_kit.extra_messages")
 
 

@@ -9,7 +9,7 @@ from typing import ParamSpec, TypeVar
 from dragoman.aio.threads import DaemonThreads
 from dragoman.host.held_namespaces import HeldNamespaces
 from dragoman.host.link_events import Removed, watch_removed_links
-from dragoman.host.topology import read_topology
+from dragoman.host.topology import SharedReader, read_topology
 from dragoman.model.devices.host_links import Topology
 from dragoman_hookspecs import Attached, DeviceError, HostPaths, JsonObject, Link, Netns
 from dragoman_kit import links, netns, wire
@@ -33,7 +33,11 @@ class HostLinks:
         self._host = host or HostPaths()
         self._threads = DaemonThreads("links", threads)
         self.held = HeldNamespaces()
-        wire.load()
+        self._topology = {
+            each: SharedReader(partial(self._run, read_topology, self._host.sys, other_namespaces=each))
+            for each in (False, True)
+        }
+        wire.load()  # now, and not during the first claim
 
     def close(self) -> None:
         """Let the threads exit after their current calls."""
@@ -96,7 +100,7 @@ class HostLinks:
 
         ``other_namespaces`` includes the links that are stacked on them from there, at the cost of entering each.
         """
-        return await self._run(read_topology, self._host.sys, other_namespaces=other_namespaces)
+        return await self._topology[other_namespaces].read()
 
     async def _run(self, function: Callable[P, T], *args: P.args, **kwargs: P.kwargs) -> T:
         return await self._threads.run(partial(function, *args, **kwargs))
