@@ -8,23 +8,25 @@ from pathlib import Path
 
 import pytest
 
-from dragoman.kube.client.access import Access, open_transport
+from dragoman.kube.client.access import Access
+from dragoman.kube.client.configuration import open_transport
 from dragoman.model.errors import Refused
 
 SECRET = "s3cr3t-value"
 PROGRAM = """
 import asyncio, sys
-from dragoman.kube.client.access import Access, open_transport
+from dragoman.kube.client.access import Access
+from dragoman.kube.client.configuration import open_transport
 asyncio.run(open_transport(Access(kubeconfig=sys.argv[1]), connections=1)).close()
 print(*sys.modules)
 """
 
 
-def test_only_the_connection_pool_of_the_official_client_is_imported(tmp_path):
+def test_the_typed_models_of_the_official_client_are_not_imported(tmp_path):
     (tmp_path / "config").write_text(kubeconfig())
     imported = set(subprocess.check_output([sys.executable, "-c", PROGRAM, tmp_path / "config"], text=True).split())
     assert "kubernetes.client.rest" in imported
-    assert imported.isdisjoint({"kubernetes.client.api_client", "pydantic", "websocket", "oauthlib", "requests"})
+    assert not [name for name in imported if name.startswith(("kubernetes.client.models.", "kubernetes.client.api."))]
 
 
 def kubeconfig(user: str = "{token: t}", server: str = '"http://127.0.0.1:1"') -> str:
@@ -59,8 +61,11 @@ async def refusal(folder: Path, text: str | bytes) -> str:
         "[1]",
         b"\x8c\xff",
         kubeconfig(server="5"),
+        kubeconfig(server='"https://127.0.0.1:1", insecure-skip-tls-verify: "false"'),
+        kubeconfig(user="[t]"),
+        kubeconfig(user="{exec: sh}"),
     ],
-    ids=["cut off", "list", "binary", "server is a number"],
+    ids=["cut off", "list", "binary", "server is a number", "quoted boolean", "user is a list", "exec is text"],
 )
 async def test_a_kubeconfig_of_the_wrong_shape_is_refused_as_such(text: str | bytes, tmp_path: Path) -> None:
     assert "the kubeconfig cannot be read: " in await refusal(tmp_path, text)
@@ -106,8 +111,9 @@ async def test_a_missing_file_in_the_environment_is_named(tmp_path, monkeypatch)
         (kubeconfig(f"{{token: [{SECRET}]}}"), "Expected `str`"),
         (kubeconfig(f"{{token: *{SECRET}}}"), "not valid YAML"),
         (kubeconfig(f'{{token: "{SECRET}}}'), "not valid YAML"),
+        (kubeconfig("{tokenFile: /dev/null}"), "token file /dev/null is empty"),
         (kubeconfig(f"{{tokenFile: {SECRET * 8}}}"), "token file cannot be read"),
-        (kubeconfig(f"{{client-certificate-data: {SECRET}}}"), "not base64"),
+        (kubeconfig(f"{{client-certificate-data: {SECRET}}}", '"https://127.0.0.1:1"'), "not base64"),
         (kubeconfig(f"{{auth-provider: {{name: oidc, config: {{client-secret: {SECRET}}}}}}}"), "auth-provider"),
         (kubeconfig(exec_plugin(f"echo {SECRET}")), "printed no ExecCredential"),
         (kubeconfig(exec_plugin(f"echo bad token {SECRET * 3} >&2; exit 1")), "bad token [redacted]"),

@@ -4,8 +4,10 @@ import asyncio
 import base64
 import contextlib
 import json
+import os
 import ssl
 import subprocess
+import sys
 import threading
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
@@ -22,7 +24,8 @@ class Handler(BaseHTTPRequestHandler):
     def do_GET(self):
         self.server.seen.append(self.headers)
         authorization = self.headers["Authorization"]
-        self.send_response(401 if authorization in self.server.revoked else 200)
+        self.send_response(302 if self.path == "/moved" else 401 if authorization in self.server.revoked else 200)
+        self.send_header("Location", "/")
         self.end_headers()
         self.wfile.write(f"{authorization}".encode())
 
@@ -122,6 +125,26 @@ async def test_a_401_is_explained_without_the_token_that_the_server_echoed(echo,
     assert len(echo.seen) == 1
 
 
+async def test_a_redirect_is_not_followed(echo, tmp_path):
+    async with connect(tmp_path, echo, {"token": "t"}) as client:
+        with pytest.raises(ApiError, match="answered 302"):
+            await client.get("/moved")
+    assert len(echo.seen) == 1
+
+
+def test_an_exec_plugin_may_prompt_on_a_terminal_while_the_output_is_piped(echo, tmp_path):
+    config = write_config(tmp_path, echo, plugin(tmp_path, token="t"))
+    program = "import sys\nfrom dragoman.kube.client import access, connecting\n"
+    program += "with connecting.connected(access.Access(kubeconfig=sys.argv[1]), manager=''): print('connected')"
+    controller, terminal = os.openpty()
+    try:
+        output = subprocess.check_output([sys.executable, "-c", program, config], stdin=terminal, stderr=terminal)
+    finally:
+        os.close(controller)
+        os.close(terminal)
+    assert (output, json.loads((tmp_path / "runs").read_text())["spec"]["interactive"]) == (b"connected\n", True)
+
+
 async def test_impersonation_becomes_headers(echo, tmp_path):
     user = {"as": "žofie", "as-uid": "7", "as-groups": ["a", "b"], "as-user-extra": {"example.com/team": ["net"]}}
     async with connect(tmp_path, echo, user) as client:
@@ -132,12 +155,22 @@ async def test_impersonation_becomes_headers(echo, tmp_path):
     assert (headers["Impersonate-Uid"], headers["Impersonate-Extra-example.com%2Fteam"]) == ("7", "net")
 
 
-async def test_the_first_file_chooses_the_context_and_missing_files_are_skipped(echo, tmp_path, monkeypatch):
-    files = [tmp_path / "absent", *(write_config(tmp_path, echo, {"token": name}, name=name) for name in "ab")]
+async def test_the_first_file_with_content_chooses_the_context(echo, tmp_path, monkeypatch):
+    files = [
+        tmp_path / "absent",
+        os.devnull,
+        *(write_config(tmp_path, echo, {"token": name}, name=name) for name in "ab"),
+    ]
     monkeypatch.delenv("KUBERNETES_SERVICE_HOST", raising=False)
     monkeypatch.setenv("KUBECONFIG", ":".join(map(str, files)))
     async with KubeClient(Access()) as first, KubeClient(Access(context="b")) as second:
         assert (await first.get("/"), await second.get("/")) == (b"Bearer a", b"Bearer b")
+
+
+async def test_a_kubeconfig_may_be_a_pipe(echo, tmp_path):
+    with subprocess.Popen(["cat", write_config(tmp_path, echo, {"token": "t"})], stdout=subprocess.PIPE) as cat:
+        async with KubeClient(Access(kubeconfig=f"/dev/fd/{cat.stdout.fileno()}")) as client:
+            assert await client.get("/") == b"Bearer t"
 
 
 async def test_a_legacy_oidc_provider_supplies_its_id_token(echo, tmp_path):

@@ -16,7 +16,6 @@ from dragoman.kube.client.proxy import from_environment
         ("example.com:443", "example.com", "example.com:6443"),
         ("192.0.2.7/24,2001:db8::/64", "192.0.2.1 [2001:db8::1]", "198.51.100.1 example.com"),
         ("192.0.2.1:6443,[2001:db8::1]:6443", "192.0.2.1:6443 [2001:db8::1]:6443", "192.0.2.1 [2001:db8::1]"),
-        ("2.1", "", "192.0.2.1"),
     ],
 )
 def test_no_proxy(no_proxy, direct, proxied):

@@ -12,7 +12,8 @@ from pathlib import Path
 import pytest
 
 from dragoman.aio.timeouts import WaitPolicy
-from dragoman.kube.client.access import Access, open_transport
+from dragoman.kube.client.access import Access
+from dragoman.kube.client.configuration import open_transport
 from dragoman.kube.client.connecting import connected
 from dragoman.kube.client.errors import ServerUnavailable
 from dragoman.model.errors import Refused

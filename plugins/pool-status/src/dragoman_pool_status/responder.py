@@ -30,7 +30,7 @@ _FEATURES: Final = Features()
 
 @dataclass(frozen=True, slots=True)
 class Snapshot:
-    """The objects that pool status is computed from. Taint rules apply if they are served, whatever the feature gates."""
+    """What pool status is computed from. Taint rules apply if they are served, whatever the feature gates."""
 
     slices: Sequence[LeanSlice]
     claims: Sequence[LeanClaim]

@@ -80,7 +80,7 @@ class Uninstaller:
         return api_path("/apis/apps/v1/namespaces", self.namespace, "daemonsets", self.name)
 
     async def _replace_spec(self, spec: JsonObject) -> None:
-        body = json.dumps([{"op": "replace", "path": "/spec", "value": spec}]).encode()
+        body = [{"op": "replace", "path": "/spec", "value": spec}]
         await self.client.request("PATCH", self._path, body=body, content_type="application/json-patch+json")
 
     async def _require_no_claims(self, dra: str, drivers: list[str]) -> None:

@@ -1,56 +1,78 @@
-"""Turns a kubeconfig user into the credentials for a request, with client-go's order of precedence."""
+"""Has the official client load a context's TLS settings and credentials, with client-go's order of precedence."""
 
 from __future__ import annotations
 
 import base64
-import math
-import os
+import binascii
 import re
 import time
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 from urllib.parse import quote
 
+import msgspec
+from kubernetes.client import Configuration
+from kubernetes.config.kube_config import FileOrData, KubeConfigLoader
+
 from dragoman.kube.client import exec_plugin
 from dragoman.kube.client.errors import AccessError
-from dragoman.kube.client.kubeconfig import Context, User
+from dragoman.kube.client.kubeconfig import PATH_KEYS, Context, convert
+from dragoman_hookspecs import JsonObject
 
 RELOAD_SECONDS = 60.0
 """How long a file's content is used. The kubelet replaces a token at least two minutes before it expires."""
 
+_STATIC = {"token", "tokenFile", "username", "client-certificate", "client-certificate-data", "auth-provider"}
+_TOKEN_SOURCES = {"tokenFile": "the token file", "token": "the token", "auth-provider": "the auth-provider's token"}
+_LOG_IN = "log in again or use an exec plugin"
+
 
 @dataclass(frozen=True, slots=True, kw_only=True, repr=False)
 class Credentials:
-    """``authorization``: the header's value. ``certificate``: PEM with the key. ``expires``: seconds since 1970."""
+    """``authorization``: the header's value. ``certificate``: PEM, to notice a new one. ``expires``: epoch seconds."""
 
-    authorization: str = ""
-    certificate: bytes = b""
-    expires: float = math.inf
+    configuration: Any
+    authorization: str
+    certificate: bytes
+    expires: float
+
+
+class _User(msgspec.Struct, rename="kebab"):
+    token: str = ""
+    as_user: str = msgspec.field(default="", name="as")
+    as_uid: str = ""
+    as_groups: list[str] = []
+    as_user_extra: dict[str, list[str]] = {}
 
 
 def load(context: Context) -> Credentials:
     """Read the user's files or run its plugin, which may block for long. Raises ``AccessError``."""
-    user = context.user
-    authorization, certificate = _authorization(context), _certificate(user)
-    if authorization or certificate or user.exec is None:
-        return Credentials(authorization=authorization, certificate=certificate, expires=time.time() + RELOAD_SECONDS)
-    status = exec_plugin.run(user.exec, context.cluster, certificate_authority(context))
-    found = Credentials(
-        authorization=_bearer(status.token, "the exec plugin's token") if status.token else "",
-        certificate=f"{status.client_certificate_data}\n{status.client_key_data}".strip().encode(),
+    convert(context.user, _User, "the user")
+    cluster, user, expires = dict(context.cluster), dict(context.user), time.time() + RELOAD_SECONDS
+    if "token" in user and "tokenFile" in user:  # The official client would prefer the one that is never rotated.
+        del user["token" if Path(user["tokenFile"]).is_file() else "tokenFile"]
+    for entry in (cluster, user):
+        for key in PATH_KEYS:
+            if key in entry and f"{key}-data" not in entry:
+                _check_readable(key.replace("tokenFile", "token file"), entry[key])
+    authority: Any = FileOrData(cluster, "certificate-authority").as_data()
+    cluster.pop("certificate-authority", None)
+    if (plugin := user.pop("exec", None)) and not _STATIC & user.keys():
+        user, expires = exec_plugin.run(plugin, cluster | {"certificate-authority-data": authority})
+    # The official client would copy it to a temporary file, and the root file system may be read-only.
+    cluster.pop("certificate-authority-data", None)
+    configuration = _configure(Context(cluster, user, context.save), authority)
+    certificate = Path(configuration.cert_file).read_bytes() if configuration.cert_file else b""
+    authorization = _authorization(configuration.api_key.get("BearerToken", ""), user)
+    return Credentials(
+        configuration=configuration, authorization=authorization, certificate=certificate, expires=expires
     )
-    return replace(found, expires=status.expiration_timestamp.timestamp()) if status.expiration_timestamp else found
 
 
-def certificate_authority(context: Context) -> bytes:
-    """Return the PEM that verifies the server; empty for the system's. Raises ``AccessError``."""
-    cluster = context.cluster
-    return _pem("certificate-authority", cluster.certificate_authority_data, cluster.certificate_authority)
-
-
-def impersonation_headers(user: User) -> list[tuple[str, str]]:
-    """Return the headers for ``as``, ``as-uid``, ``as-groups`` and ``as-user-extra``. Raises ``AccessError``."""
+def impersonation_headers(entry: JsonObject) -> list[tuple[str, str]]:
+    """Return the headers for ``as`` and its relatives, which the official client ignores. Raises ``AccessError``."""
+    user = convert(entry, _User, "the user")
     headers = [("Impersonate-Uid", user.as_uid)] if user.as_uid else []
     headers += [("Impersonate-Group", group) for group in user.as_groups]
     for key, values in user.as_user_extra.items():
@@ -65,66 +87,44 @@ def impersonation_headers(user: User) -> list[tuple[str, str]]:
     return [(name, value.encode().decode("latin-1")) for name, value in headers]
 
 
-def _authorization(context: Context) -> str:
-    user = context.user
-    if user.token_file:
-        try:
-            token = _read("token file", user.token_file).decode("utf-8-sig", errors="replace")
-            return _bearer(token, f"token file {user.token_file}")
-        except AccessError:
-            if not user.token:
-                raise
-    if user.token:
-        return _bearer(user.token, "the token")
-    if user.username or user.password:
-        return "Basic " + base64.b64encode(f"{user.username}:{user.password}".encode()).decode()
-    return _from_auth_provider(context) if user.auth_provider else ""
+def _configure(context: Context, authority: str | None) -> Any:
+    entries = {"context": {"cluster": "-", "user": "-"}, "cluster": context.cluster, "user": context.user}
+    config = {f"{section}s": [{"name": "-", section: entry}] for section, entry in entries.items()}
+    configuration = Configuration(proxy="", no_proxy="")
+    try:
+        configuration.ca_cert_data = base64.b64decode(authority or "").decode("ascii", errors="ignore") or None
+        KubeConfigLoader(config, "-", config_persister=context.save).load_and_set(configuration)
+    except Exception as error:  # noqa: BLE001 - it raises any type, with messages that quote credentials
+        if "auth-provider" in context.user:
+            why = f"the auth-provider returned no token ({type(error).__name__}); {_LOG_IN}"
+        elif isinstance(error, binascii.Error):
+            why = "certificate-authority-data, client-certificate-data or client-key-data is not base64"
+        elif isinstance(error, OSError):
+            why = f"a client certificate needs a writable TMPDIR: {error.strerror}"
+        else:
+            why = f"the kubeconfig cannot be read: credentials must be text ({type(error).__name__})"
+        raise AccessError(why) from None
+    return configuration
 
 
-def _bearer(token: str, source: str) -> str:
-    token = token.strip()
-    if not token:
-        raise AccessError(f"{source} is empty")
+def _authorization(header: str, user: JsonObject) -> str:
+    """Trim the token, which the official client sends with the file's line break. Never fall back to anonymous."""
+    key = next((key for key in _TOKEN_SOURCES if key in user), None)
+    if key is None:
+        return header
+    source = f"token file {user[key]}" if key == "tokenFile" else _TOKEN_SOURCES[key]
+    if not (token := header.removeprefix("Bearer ").removeprefix("\ufeff").strip()):
+        raise AccessError(f"{source} is empty" + (f"; {_LOG_IN}" if key == "auth-provider" else ""))
     # Checked here because http.client would quote the whole header in its error.
     if not re.fullmatch(r"[ -~]+", token):
         raise AccessError(f"{source} must be one line of ASCII text")
     return f"Bearer {token}"
 
 
-def _from_auth_provider(context: Context) -> str:
-    """Leave the legacy ``oidc`` and ``gcp`` providers, which rewrite the kubeconfig, to the official client."""
-    from kubernetes.client import Configuration  # noqa: PLC0415 - see below
-    from kubernetes.config import kube_config  # noqa: PLC0415 - costs 12 MB
-
-    configuration: Any = Configuration()
-    load_config: Any = kube_config.load_kube_config
+def _check_readable(what: str, path: str) -> None:
     try:
-        load_config(os.pathsep.join(map(str, context.files)), context.name, configuration)
-        token = configuration.api_key["BearerToken"]
-    except Exception as error:  # noqa: BLE001 - it raises any type, with messages that quote credentials
-        why = f"the auth-provider returned no token ({type(error).__name__}); log in again or use an exec plugin"
-        raise AccessError(why) from None
-    return _bearer(token.removeprefix("Bearer "), "the auth-provider's token")
-
-
-def _certificate(user: User) -> bytes:
-    certificate = _pem("client-certificate", user.client_certificate_data, user.client_certificate)
-    return certificate and certificate + b"\n" + _pem("client-key", user.client_key_data, user.client_key)
-
-
-def _pem(key: str, data: str, path: str) -> bytes:
-    if not data:
-        return _read(key, path) if path else b""
-    try:
-        return base64.b64decode(data)
-    except ValueError:
-        raise AccessError(f"{key}-data is not base64") from None
-
-
-def _read(what: str, path: str) -> bytes:
-    try:
-        return Path(path).read_bytes()
-    except OSError as error:
+        Path(path).read_text(encoding="utf-8")
+    except (OSError, ValueError) as error:
         # A key or token pasted where its path belongs must not be printed.
         shown = "" if re.search(r"[\w+=-]{64}", path) else f" {path}"
-        raise AccessError(f"{what}{shown} cannot be read: {error.strerror}") from None
+        raise AccessError(f"{what}{shown} cannot be read: {getattr(error, 'strerror', 'it is not text')}") from None

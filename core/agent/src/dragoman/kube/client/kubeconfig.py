@@ -1,152 +1,89 @@
-"""Reads kubeconfig files by client-go's rules.
+"""Selects a context from kubeconfig files, which the official client reads and merges.
 
-The official Python loader is not used: it merges files in another order, ignores impersonation, quotes whole user
-entries in its errors, and imports 12 MB of modules. No error raised here contains a value from a user entry.
+That client's errors quote whole user entries, so their text is never passed on.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+import os
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any, TypeVar
 
 import msgspec
+import yaml
+from kubernetes.config import ConfigException
+from kubernetes.config.kube_config import KubeConfigMerger
 
 from dragoman.kube.client.errors import AccessError
-from dragoman_kit import documents
+from dragoman_hookspecs import JsonObject
 
 T = TypeVar("T")
 
-_PATH_KEYS = ("certificate-authority", "client-certificate", "client-key", "tokenFile")
+PATH_KEYS = ("certificate-authority", "client-certificate", "client-key", "tokenFile")
 
 
-class Cluster(msgspec.Struct, rename="kebab", omit_defaults=True):
-    """``clusters[].cluster``."""
+@dataclass(frozen=True, slots=True, repr=False)
+class Context:
+    """The entries of a cluster and a user, with absolute paths. ``save`` stores a renewed auth-provider token."""
+
+    cluster: JsonObject
+    user: JsonObject = field(default_factory=dict)
+    save: Callable[[], None] | None = None
+
+
+class _Cluster(msgspec.Struct, rename="kebab"):
+    """The official client checks no types: ``insecure-skip-tls-verify: "false"`` would turn verification off."""
 
     server: str
-    certificate_authority: str = ""
-    certificate_authority_data: str = ""
-    insecure_skip_tls_verify: bool = False
-    tls_server_name: str = ""
     proxy_url: str = ""
-    extensions: list[dict[str, Any]] = []
+    insecure_skip_tls_verify: bool = False
 
 
-class Variable(msgspec.Struct):
-    """An environment variable of an exec plugin."""
-
-    name: str
-    value: str = ""
-
-
-class ExecPlugin(msgspec.Struct, rename="camel"):
-    """``users[].user.exec``."""
-
-    api_version: str
-    command: str
-    args: list[str] = []
-    env: list[Variable] = []
-    install_hint: str = ""
-    provide_cluster_info: bool = False
-    interactive_mode: str = "IfAvailable"
-
-
-class User(msgspec.Struct, rename="kebab"):
-    """``users[].user``."""
-
-    token: str = ""
-    token_file: str = msgspec.field(default="", name="tokenFile")
-    username: str = ""
-    password: str = ""
-    client_certificate: str = ""
-    client_certificate_data: str = ""
-    client_key: str = ""
-    client_key_data: str = ""
-    exec: ExecPlugin | None = None
-    auth_provider: dict[str, Any] | None = None
-    as_user: str = msgspec.field(default="", name="as")
-    as_uid: str = ""
-    as_groups: list[str] = []
-    as_user_extra: dict[str, list[str]] = {}
-
-    def __repr__(self) -> str:
-        return "User(...)"
-
-
-class Context(msgspec.Struct):
-    """A cluster and the user to be there, with absolute paths. ``name`` and ``files`` say where they came from."""
-
-    cluster: Cluster
-    user: User = msgspec.field(default_factory=User)
-    name: str = ""
-    files: Sequence[Path] = ()
-
-
-class _ContextEntry(msgspec.Struct):
-    cluster: str
-    user: str = ""
-
-
-class _File(msgspec.Struct, rename="kebab"):
-    current_context: str = ""
-    clusters: list[dict[str, Any]] = []
-    contexts: list[dict[str, Any]] = []
-    users: list[dict[str, Any]] = []
-
-
-def load(files: Sequence[Path], context: str | None) -> Context:
-    """Return the named or the current context. The first file to define a name wins. Raises ``AccessError``."""
-    parsed = {path: _read(path) for path in files}
-    name = context or next((file.current_context for file in parsed.values() if file.current_context), "")
-    if not name:
-        raise AccessError("the kubeconfig has no current-context")
-    entry = next(_find(parsed, "context", name, _ContextEntry), None)
-    if entry is None:
-        raise AccessError(f"the kubeconfig has no context {name!r}")
-    cluster = next(_find(parsed, "cluster", entry.cluster, Cluster), None)
-    if cluster is None:
-        raise AccessError(f"the kubeconfig has no cluster {entry.cluster!r}")
-    return Context(cluster, next(_find(parsed, "user", entry.user, User), User()), name, files)
-
-
-def _read(path: Path) -> _File:
+def load(files: Sequence[Path], name: str | None) -> Context:
+    """Return the named or the current context. The first file to define something wins. Raises ``AccessError``."""
     try:
-        document = next(iter(documents.parse(path.read_bytes())), None)
+        # The official client refuses empty files, and takes the current context from the last file.
+        merger: Any = KubeConfigMerger(os.pathsep.join(map(str, filter(_has_content, files))))
+        name = name or next(filter(None, (each.get("current-context") for each in merger.config_files.values())), "")
+        if not name:
+            raise AccessError("the kubeconfig has no current-context")
+        if not (context := _entry(merger, "context", name)):
+            raise AccessError(f"the kubeconfig has no context {name!r}")
+        if not (cluster := _entry(merger, "cluster", context["cluster"])):
+            raise AccessError(f"the kubeconfig has no cluster {context['cluster']!r}")
+        convert(cluster, _Cluster, f"cluster {context['cluster']!r}")
+        return Context(cluster, _entry(merger, "user", context.get("user", "")), merger.save_changes)
     except OSError as error:
-        raise AccessError(f"{path} cannot be read: {error.strerror}") from None
-    except documents.DocumentError as error:
-        # The rest of the parser's message may quote a token.
-        position = str(error).partition(":")[0]
-        where = f" at {position}" if position.startswith("line ") else ""
-        raise AccessError(f"the kubeconfig cannot be read: {path} is not valid YAML{where}") from None
-    return _convert(_without_nulls(document or {}), _File, str(path))
+        raise AccessError(f"{error.filename} cannot be read: {error.strerror}") from None
+    except yaml.MarkedYAMLError as error:
+        mark = error.problem_mark
+        why = f"{mark.name} is not valid YAML at line {mark.line + 1}" if mark else "it is not valid YAML"
+    except (ConfigException, yaml.YAMLError, AttributeError, KeyError, RecursionError, TypeError, ValueError):
+        why = "it must be a YAML mapping whose contexts, clusters and users are lists of named entries"
+    raise AccessError(f"the kubeconfig cannot be read: {why}")
 
 
-def _find(parsed: dict[Path, _File], section: str, name: str, kind: type[T]) -> Iterator[T]:
-    for path, file in parsed.items():
-        for entry in getattr(file, f"{section}s"):
-            if entry.get("name") == name:
-                what = f"{section} {name!r}"
-                values = _convert(entry.get(section, {}), dict[str, Any], what)
-                yield _convert(_with_absolute_paths(values, path.absolute().parent), kind, what)
-
-
-def _with_absolute_paths(values: dict[str, Any], folder: Path) -> dict[str, Any]:
-    resolved = values | {key: str(folder / str(values[key])) for key in _PATH_KEYS if values.get(key)}
-    match values:
-        case {"exec": {"command": str(command)}} if "/" in command:
-            resolved["exec"] = values["exec"] | {"command": str(folder / command)}
-    return resolved
-
-
-def _convert(value: Any, kind: type[T], what: str) -> T:
+def convert(entry: JsonObject, kind: type[T], what: str) -> T:
+    """Check the types of an entry. Raises ``AccessError``, which names types and paths but no values."""
     try:
-        return msgspec.convert(value, kind)
-    except msgspec.ValidationError as error:  # It names types and paths, never values.
+        return msgspec.convert(entry, kind)
+    except msgspec.ValidationError as error:
         raise AccessError(f"the kubeconfig cannot be read: {what}: {error}") from None
 
 
-def _without_nulls(value: Any) -> Any:
-    if isinstance(value, dict):
-        return {key: _without_nulls(member) for key, member in value.items() if member is not None}
-    return [_without_nulls(member) for member in value] if isinstance(value, list) else value
+def _has_content(file: Path) -> bool:
+    return file.is_fifo() or bool(file.read_bytes().strip())  # A pipe, as from <(command), can be read only once.
+
+
+def _entry(merger: Any, section: str, name: str) -> JsonObject:
+    node = merger.config and merger.config[f"{section}s"].get_with_name(name, safe=True)
+    if not node:
+        return {}
+    entry = {key: value for key, value in (node.value.get(section) or {}).items() if value}
+    folder = Path(node.path).absolute().parent
+    match entry:
+        case {"exec": {"command": str(command)} as plugin} if "/" in command:
+            entry["exec"] = {**plugin, "command": str(folder / command)}
+    return entry | {key: str(folder / entry[key]) for key in PATH_KEYS if key in entry}

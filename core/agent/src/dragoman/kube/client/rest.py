@@ -3,26 +3,26 @@
 from __future__ import annotations
 
 import asyncio
-import json
 import re
 import threading
 from collections.abc import Mapping
 from functools import partial
 from types import TracebackType
-from typing import Any, Self, TypeVar
+from typing import TYPE_CHECKING, Any, Self, TypeVar
 from urllib.parse import unquote, urlencode
 
 import msgspec
-from urllib3 import Timeout
 from urllib3.exceptions import HTTPError, ProtocolError
 
 from dragoman.aio.threads import DaemonThreads
-from dragoman.kube.client.access import Access, open_transport
+from dragoman.kube.client.access import Access
 from dragoman.kube.client.decoding import read
 from dragoman.kube.client.errors import AccessError, ServerUnavailable
-from dragoman.kube.client.transport import Transport
 from dragoman.kube.client.watch import WatchStream
 from dragoman_hookspecs import ApiRefused
+
+if TYPE_CHECKING:
+    from dragoman.kube.client.transport import Timeouts, Transport
 
 JSON = "application/json"
 MERGE_PATCH = "application/merge-patch+json"
@@ -55,6 +55,8 @@ class KubeClient:
 
     async def connect(self) -> None:
         """Find the API server and load the credentials. Raises ``Refused`` without a usable configuration."""
+        from dragoman.kube.client.configuration import open_transport  # noqa: PLC0415 - takes 0.3 s
+
         self._transport = await open_transport(self._access, connections=self._connections)
 
     @property
@@ -91,20 +93,20 @@ class KubeClient:
         path: str,
         *,
         query: Mapping[str, str] | None = None,
-        body: Mapping[str, Any] | bytes | None = None,
+        body: Mapping[str, Any] | list[Any] | bytes | None = None,
         content_type: str = JSON,
         accept: str = JSON,
     ) -> bytes:
-        """Send one request and return the response body."""
+        """Send one request and return the response body. ``body`` is bytes only if it is not JSON."""
         if self._closed:
             raise ServerUnavailable(f"{method} {path}: the connection to the API server was closed")
-        timeout = Timeout(connect=min(_CONNECT_SECONDS, self._timeout), read=self._timeout)
+        timeout = min(_CONNECT_SECONDS, self._timeout), self._timeout
         what = f"{method} {path}"
         headers = {"Accept": accept} | ({} if body is None else {"Content-Type": content_type})
 
         def call() -> bytes:
-            encoded = json.dumps(body, default=dict).encode() if isinstance(body, Mapping) else body
-            return _read(what, self._send(method, path, query, headers, encoded, timeout))
+            plain = body if isinstance(body, bytes) else msgspec.to_builtins(body, enc_hook=dict)
+            return _read(what, self._send(method, path, query, headers, plain, timeout))
 
         try:
             async with asyncio.timeout(self._timeout + _CONNECT_SECONDS):
@@ -114,8 +116,7 @@ class KubeClient:
 
     def watch(self, path: str, query: Mapping[str, str], *, idle_timeout: float) -> WatchStream:
         """Return a watch to iterate over within ``async with``. It fails after ``idle_timeout`` idle seconds."""
-        timeout = Timeout(connect=_CONNECT_SECONDS, read=idle_timeout)
-        connect = partial(self._send, "GET", path, query, {"Accept": JSON}, None, timeout)
+        connect = partial(self._send, "GET", path, query, {"Accept": JSON}, None, (_CONNECT_SECONDS, idle_timeout))
         return WatchStream(f"watch {path}", connect, self._streams)
 
     def _send(
@@ -124,8 +125,8 @@ class KubeClient:
         path: str,
         query: Mapping[str, str] | None,
         headers: Mapping[str, str],
-        body: bytes | None,
-        timeout: Timeout,
+        body: object,
+        timeout: Timeouts,
     ) -> Any:
         """Block until the response headers arrive, and return the urllib3 response with its body unread."""
         assert self._transport is not None, "connect() comes first"

@@ -1,36 +1,40 @@
-"""Blocking HTTP to the API server: TLS, proxy and authentication headers over the official client's connection pool."""
+"""Blocking requests through the official client, which by itself renews no credentials after a 401."""
 
 from __future__ import annotations
 
 import base64
 import os
 import socket
-import tempfile
 import threading
 import time
 import warnings
 from collections.abc import Callable, Mapping
 from dataclasses import replace
 from http import HTTPStatus
-from typing import IO, Any
+from typing import Any, TypeAlias
 from urllib.parse import SplitResult, unquote_to_bytes, urlsplit
 
+from kubernetes.client import ApiClient, ApiException
 from loguru import logger
-from urllib3 import HTTPHeaderDict, Timeout
+from urllib3 import HTTPHeaderDict
 from urllib3.connection import HTTPConnection
-from urllib3.exceptions import InsecureRequestWarning
+from urllib3.exceptions import InsecureRequestWarning, SSLError
 
 from dragoman.kube.client import proxy
-from dragoman.kube.client.credentials import RELOAD_SECONDS, Credentials, certificate_authority, impersonation_headers
+from dragoman.kube.client.credentials import RELOAD_SECONDS, Credentials, impersonation_headers
 from dragoman.kube.client.errors import AccessError, failure, redact
 from dragoman.kube.client.kubeconfig import Context
-from dragoman_kit import packages
+
+Timeouts: TypeAlias = tuple[float, float]
+"""Seconds to connect, and to wait for data."""
 
 _TCP = {"TCP_KEEPIDLE": 30, "TCP_KEEPINTVL": 10, "TCP_KEEPCNT": 3, "TCP_USER_TIMEOUT": 60_000}
-"""Detects a dead peer within 60 s (tcp(7)), also on a watch that may be idle for minutes."""
-
-packages.spare("kubernetes")
-packages.spare("kubernetes.config")
+_SOCKET_OPTIONS = [
+    *HTTPConnection.default_socket_options,
+    (socket.SOL_SOCKET, socket.SO_KEEPALIVE, 1),
+    *((socket.IPPROTO_TCP, getattr(socket, name), value) for name, value in _TCP.items() if hasattr(socket, name)),
+]
+"""Detect a dead peer within 60 s (tcp(7)), also on an idle watch. The official client's ``keep_alive`` takes longer."""
 
 
 class Transport:
@@ -43,24 +47,24 @@ class Transport:
     def __init__(
         self, context: Context, credentials: Credentials, reload: Callable[[], Credentials], *, connections: int
     ) -> None:
-        self._server = _without_userinfo(_parse(context.cluster.server, "the server's address", ("https", "http")))
-        self._configuration = _configuration(context, self._server, connections)
-        peer = urlsplit(self._configuration.proxy or self._server)
+        self._server = _without_userinfo(_parse(context.cluster["server"], "the server's address", ("https", "http")))
+        chosen = context.cluster.get("proxy-url") or proxy.from_environment(self._server, os.environ)
+        self._proxy, self._proxy_headers = _proxy(chosen) if chosen else ("", {})
+        peer = urlsplit(self._proxy or self._server)
         self.peer = peer.hostname or "", peer.port or {"https": 443, "http": 80}.get(peer.scheme, 1080)
         self._headers = [("User-Agent", "dragoman"), *impersonation_headers(context.user)]
+        self._connections = connections
         self._reload = reload
         self._lock = threading.Lock()
         self._credentials = credentials
-        self._certificate_file: IO[bytes] | None = None
-        self._pool = self._open_pool(credentials.certificate)
+        self._client = self._open(credentials.configuration)
+        warnings.filterwarnings("once", category=InsecureRequestWarning)
 
     def close(self) -> None:
-        """Close idle connections and delete the copy of the client certificate."""
-        self._pool.clear()
-        if self._certificate_file is not None:
-            self._certificate_file.close()
+        """Close idle connections."""
+        self._client.close()
 
-    def send(self, method: str, target: str, headers: Mapping[str, str], body: bytes | None, timeout: Timeout) -> Any:
+    def send(self, method: str, target: str, headers: Mapping[str, str], body: object, timeout: Timeouts) -> Any:
         """Return the urllib3 response of a successful request, unread. ``target`` is the path with its query.
 
         Raises ``ApiError`` or ``ServerUnavailable`` for other statuses, ``AccessError``, and urllib3's errors.
@@ -70,8 +74,10 @@ class Transport:
             sent = HTTPHeaderDict([*self._headers, *headers.items()])
             if credentials.authorization:
                 sent["Authorization"] = credentials.authorization
-            options = {"body": body, "headers": sent, "timeout": timeout, "preload_content": False}
-            return self._pool.urlopen(method, self._server + target, redirect=False, **options)
+            try:
+                return self._client.call_api(method, self._server + target, sent, body, None, timeout).response
+            except ApiException as error:  # It wraps TLS errors, and no others.
+                raise SSLError(str(error.reason).partition("\n")[2]) from error
 
         used = self._credentials
         if used.expires <= time.time():
@@ -85,7 +91,7 @@ class Transport:
         if 200 <= response.status < 300:
             return response
         # The error page of a proxy may echo the request's headers.
-        secrets = [used.authorization, *(self._configuration.proxy_headers or {}).values()]
+        secrets = [used.authorization, *self._proxy_headers.values()]
         text = redact(response.data or b"", (secret.partition(" ")[2] for secret in secrets))
         raise failure(f"{method} {target.partition('?')[0]}", response.status, response.headers, text)
 
@@ -107,57 +113,30 @@ class Transport:
                 new = self._reload()
                 if new.certificate != old.certificate:
                     self.close()
-                    self._pool = self._open_pool(new.certificate)
+                    self._client = self._open(new.configuration)
                 self._credentials = new
             return self._credentials
 
-    def _open_pool(self, certificate: bytes) -> Any:
-        from kubernetes.client import rest  # noqa: PLC0415 - after packages.spare
-
-        self._configuration.cert_file = None
+    def _open(self, configuration: Any) -> Any:
+        configuration.host = self._server
+        configuration.proxy, configuration.proxy_headers = self._proxy, self._proxy_headers
+        # Callers retry. urllib3 would follow redirects, and sleep in a worker thread for as long as the server asks.
+        configuration.retries = False
+        configuration.connection_pool_maxsize = self._connections
+        configuration.socket_options = _SOCKET_OPTIONS
         try:
-            if certificate:
-                # OpenSSL loads a client certificate only from a file.
-                self._certificate_file = tempfile.NamedTemporaryFile(buffering=0)  # noqa: SIM115 - see close
-                self._certificate_file.write(certificate)
-                self._configuration.cert_file = self._certificate_file.name
-            return rest.RESTClientObject(self._configuration).pool_manager
-        except OSError as error:
-            raise AccessError(f"a client certificate needs a writable TMPDIR: {error.strerror}") from None
+            return ApiClient(configuration)
         except ImportError:
             raise AccessError("a SOCKS proxy needs the package PySocks; install it") from None
 
 
-def _configuration(context: Context, server: str, connections: int) -> Any:
-    from kubernetes.client import Configuration  # noqa: PLC0415 - after packages.spare
-
-    cluster = context.cluster
-    configuration: Any = Configuration(host=server, proxy="", no_proxy="")
-    if chosen := cluster.proxy_url or proxy.from_environment(server, os.environ):
-        _set_proxy(configuration, _parse(chosen, "the proxy's address", ("http", "https", "socks5", "socks5h")))
-    configuration.ca_cert_data = certificate_authority(context).decode("ascii", errors="ignore") or None
-    configuration.tls_server_name = cluster.tls_server_name
-    configuration.verify_ssl = not cluster.insecure_skip_tls_verify
-    warnings.filterwarnings("once", category=InsecureRequestWarning)
-    # Callers retry. urllib3 would sleep in a worker thread for as long as the server asks.
-    configuration.retries = False
-    configuration.connection_pool_maxsize = connections
-    configuration.socket_options = [
-        *HTTPConnection.default_socket_options,
-        (socket.SOL_SOCKET, socket.SO_KEEPALIVE, 1),
-        *((socket.IPPROTO_TCP, getattr(socket, name), value) for name, value in _TCP.items() if hasattr(socket, name)),
-    ]
-    return configuration
-
-
-def _set_proxy(configuration: Any, url: SplitResult) -> None:
+def _proxy(address: str) -> tuple[str, dict[str, str]]:
+    """Return the proxy's URL and headers. The official client ignores a user and password in the URL."""
+    url = _parse(address, "the proxy's address", ("http", "https", "socks5", "socks5h"))
     if url.scheme.startswith("socks"):
-        configuration.proxy = url._replace(scheme="socks5h").geturl()  # Go always lets the proxy resolve names.
-        return
-    configuration.proxy = _without_userinfo(url)
-    if url.username:
-        encoded = base64.b64encode(unquote_to_bytes(f"{url.username}:{url.password or ''}")).decode()
-        configuration.proxy_headers = {"Proxy-Authorization": f"Basic {encoded}"}
+        return url._replace(scheme="socks5h").geturl(), {}  # Go always lets the proxy resolve names.
+    encoded = base64.b64encode(unquote_to_bytes(f"{url.username}:{url.password or ''}")).decode()
+    return _without_userinfo(url), {"Proxy-Authorization": f"Basic {encoded}"} if url.username else {}
 
 
 def _parse(text: str, what: str, schemes: tuple[str, ...]) -> SplitResult:
