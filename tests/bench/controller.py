@@ -14,6 +14,7 @@ from pathlib import Path
 
 from dragoman_hookspecs import JsonObject
 from dragoman_testkit.sandbox.apiserver import ApiServer
+from dragoman_testkit.sandbox.apiserver._pool_status import POOL_STATUS_REQUESTS
 from tests.bench.figures import Figure, write_table
 from tests.bench.process import cpu_seconds, memory
 
@@ -81,12 +82,12 @@ async def start(api: ApiServer, folder: Path) -> asyncio.subprocess.Process:
 
 async def measure(nodes: int, folder: Path) -> list[Figure]:
     """Let it list the Nodes, give each a NodeConfig, lose its watches, and list everything again."""
-    async with ApiServer() as api:
+    async with ApiServer(extra=POOL_STATUS_REQUESTS) as api:
         populate(api, nodes)
         process, figures = await start(api, folder), []
 
-        def count(verb: str, plural: str) -> int:
-            return sum(each == verb and path.endswith(f"/{plural}") for each, path in api.requests)
+        def count(verb: str, suffix: str) -> int:
+            return sum(each == verb and path.endswith(f"/{suffix}") for each, path in api.requests)
 
         async def phase(key: str, name: str, done: Callable[[], object]) -> None:
             began, cpu = time.monotonic(), cpu_seconds(process.pid)
@@ -97,10 +98,7 @@ async def measure(nodes: int, folder: Path) -> list[Figure]:
             figures.append(Figure(key=key, name=name, value=memory(process.pid).rss, unit="MB", note=note))
 
         def is_working() -> bool:
-            answered = all(
-                api.list(plural)[0].get("status") for plural in ("addresspools", "resourcepoolstatusrequests")
-            )
-            return answered and count("watch", "nodes") > 0
+            return all((count("update", "pool/status"), count("update", "request/status"), count("watch", "nodes")))
 
         try:
             await phase("listed", f"RSS with {nodes} Nodes", is_working)
@@ -127,7 +125,7 @@ def peak(pid: int) -> float:
 def main() -> None:
     """Print the figures."""
     parser = argparse.ArgumentParser(prog="python -m tests.bench.controller", description=__doc__)
-    parser.add_argument("--nodes", type=int, default=5000)
+    parser.add_argument("--nodes", type=int, default=5000, help="at most 9,000: the server logs only 10,000 requests")
     with tempfile.TemporaryDirectory() as folder:
         write_table(sys.stdout, asyncio.run(measure(parser.parse_args().nodes, Path(folder))))
 

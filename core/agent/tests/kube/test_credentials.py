@@ -168,9 +168,12 @@ async def test_the_first_file_with_content_chooses_the_context(echo, tmp_path, m
 
 
 async def test_a_kubeconfig_may_be_a_pipe(echo, tmp_path):
-    with subprocess.Popen(["cat", write_config(tmp_path, echo, {"token": "t"})], stdout=subprocess.PIPE) as cat:
-        async with KubeClient(Access(kubeconfig=f"/dev/fd/{cat.stdout.fileno()}")) as client:
-            assert await client.get("/") == b"Bearer t"
+    reader, writer = os.pipe()
+    os.write(writer, write_config(tmp_path, echo, {"token": "t"}).read_bytes())
+    os.close(writer)
+    async with KubeClient(Access(kubeconfig=f"/dev/fd/{reader}")) as client:
+        os.close(reader)
+        assert await client.get("/") == b"Bearer t"
 
 
 async def test_a_legacy_oidc_provider_supplies_its_id_token(echo, tmp_path):

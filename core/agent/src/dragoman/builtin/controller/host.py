@@ -28,7 +28,7 @@ from dragoman.plugins import PluginSet, PluginState
 from dragoman_hookspecs import DragomanError, RunController
 
 FIELD_MANAGER = "dragoman-controller"
-_CONNECTIONS = 16
+_CONNECTIONS = 32
 """More than the controllers use at once, so that renewing the lease does not queue behind their writes."""
 _NO_ELECTION = Problem(
     reason="NoLeaderElection",

@@ -29,6 +29,8 @@ MERGE_PATCH = "application/merge-patch+json"
 APPLY_PATCH = "application/apply-patch+yaml"
 
 _CONNECT_SECONDS = 5.0
+_WATCHES = 32
+"""Room in the connection pool for watches. Beyond it, urllib3 warns about each connection that it discards."""
 _DISCOVERY = re.compile(r"/(?:version/|api/(?:[^/.]+/)?|apis/(?:\w[^/]*/){0,2})?")
 """Paths that may end in a slash. Any other has lost its name, and would address the whole collection."""
 
@@ -46,7 +48,7 @@ class KubeClient:
         self._access = access
         self._transport: Transport | None = None
         self._timeout = timeout
-        self._connections = threads
+        self._connections = threads + _WATCHES
         self._threads = DaemonThreads("kube", threads)
         self._streams: set[WatchStream] = set()
         self._lock = threading.Lock()
