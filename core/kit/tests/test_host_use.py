@@ -59,6 +59,8 @@ def reason(host, name):
         (["route add default nexthop via 10.0.0.1 nexthop via 10.0.1.1"], "eth0 eth1", ""),
         (["route add ::/0 nexthop via fd00:0::1 nexthop via fd00:1::1"], "eth0 eth1", ""),
         (["route add default via 10.0.0.1 metric 9", "route add default tos 0x10 via 10.0.1.1"], "eth0", "eth1"),
+        (["route add default via 10.0.0.1", "route add default via 10.0.1.1 metric 1"], "eth0", "eth1"),
+        (["route add ::/0 via fd00:0::1", "route add ::/0 from fd00:1::/64 via fd00:1::1 metric 1"], "eth0", "eth1"),
         (["route add default via 10.0.0.1 metric 9", "route add blackhole default metric 1"], "eth0", ""),
         (["route add default via 10.0.1.1 table 70000"], "", "eth1"),
     ],
@@ -75,6 +77,23 @@ def test_the_backup_route_is_essential_too_while_the_best_has_no_carrier(host, n
     host.link("eth0")  # makes the kernel handle the pending carrier event
     assert uses(host) == ({"eth0", "eth1"}, {"eth2"})
     assert default_link(host, host.links()).name == "eth0"
+
+
+@pytest.mark.parametrize(("down", "essential"), [([0], {"eth0", "eth1"}), ([0, 1], {"eth0", "eth1", "eth2"})])
+def test_a_multipath_route_has_carrier_while_one_of_its_hops_has(host, nics, down, essential):
+    ip("route add default nexthop via 10.0.0.1 nexthop via 10.0.1.1", "route add default via 10.0.2.1 metric 5")
+    with nics.entered():
+        ip(*(f"link set port{n} down" for n in down))
+    for n in down:
+        host.link(f"eth{n}")  # as above
+    assert uses(host)[0] == essential
+
+
+def test_the_reason_names_the_metric_or_the_table_of_another_default_route(host):
+    ip("route add default via 10.0.0.1", "route add default via 10.0.1.1 metric 5")
+    ip("route add default via 10.0.2.1 table 100")
+    assert reason(host, "eth1").endswith("default route with metric 5")
+    assert reason(host, "eth2").endswith("default route in table 100")
 
 
 def test_the_default_link_is_that_of_ipv4_before_that_of_ipv6(host):

@@ -1,5 +1,7 @@
 """The host-link rule as a table."""
 
+from dataclasses import replace
+
 import pytest
 
 from dragoman.model.devices.host_links import (
@@ -7,10 +9,13 @@ from dragoman.model.devices.host_links import (
     Topology,
     as_prepared,
     conflict,
+    dependencies,
     dependency_problem,
+    missed_outages,
     needs_topology,
+    taken,
 )
-from dragoman_hookspecs import Device, Link
+from dragoman_hookspecs import Device, Link, LinkSource
 
 LINKS = [
     HostLink(name="eth0"),
@@ -72,3 +77,77 @@ def test_a_link_in_a_pod_does_not_block_the_link_that_now_has_its_name():
 )
 def test_a_broken_dependency_is_named(link, problem):
     assert dependency_problem(device(depends_on=("enp0", link)), HOST) == f"host link {link} {problem}"
+
+
+def test_a_link_that_the_host_can_do_without_goes_only_to_a_device_selected_by_name():
+    host = replace(HOST, host_use={"eth0": "link eth0 has the node's address", "eth3": "link eth3 is in a VRF"})
+    assert conflict(device(link="eth3"), [], host).startswith("link eth3 is in a VRF; it is offered only if")
+    assert conflict(device(link="eth3", selected_by_name=True), [], host) == ""
+    assert conflict(device(link="eth0", selected_by_name=True), [], host) == "link eth0 has the node's address"
+
+
+def test_a_link_that_is_in_a_pod_is_still_taken():
+    assert "taken by device b" in reason(device("a", depends_on=("eth9",)), device("c"), device("b", link="eth9"))
+
+
+def test_the_topology_is_not_read_where_nothing_can_conflict():
+    child = device(depends_on=("eth1",))
+    assert not needs_topology(child, [child])
+    assert not needs_topology(device(), [device(link="eth1")])
+
+
+@pytest.mark.parametrize(
+    ("fields", "links"),
+    [
+        ({}, ()),
+        ({"link": "eth1", "takes_over": ("eth2",)}, ("eth1", "eth2")),
+        ({"link": "vf0", "link_source": LinkSource.CREATED}, ()),
+        (RELEASED_PASSTHRU, ("eth0",)),
+        (RELEASED_PASSTHRU | {"pool_attributes": ("mode",)}, ()),
+    ],
+)
+def test_the_links_that_a_device_takes(fields, links):
+    assert taken(device(**fields)) == links
+
+
+def test_a_link_that_moves_does_not_need_what_it_is_built_on_or_itself():
+    assert dependencies(device(link="eth1", filter_values={"pfNames": "eth1"})) == ()
+    assert reason(device("a", link="vlan7"), device("b", takes_over=("eth1",))) == ""
+
+
+CHOICE = {"takes_over": ("eth1", "eth2")}
+SHARED_CHOICE = CHOICE | {"allow_multiple_allocations": True}
+
+
+@pytest.mark.parametrize(
+    ("fields", "target", "links"),
+    [
+        ({}, None, ()),
+        ({}, Link(name="new0", identity="tag:1"), ()),
+        ({"link": "eth1"}, Link(name="eth2", identity="tag:1"), ("eth2",)),
+        (SHARED_CHOICE, Link(name="eth2", identity="pci:2"), ("eth2",)),
+        (SHARED_CHOICE, Link(name="eth3", identity="pci:3"), ("eth3", "eth1", "eth2")),
+        (CHOICE, Link(name="eth2", identity="pci:2"), ("eth2", "eth1", "eth2")),
+    ],
+)
+def test_the_links_that_a_prepared_device_takes(fields, target, links):
+    assert taken(as_prepared(device(**fields), target)) == links
+
+
+@pytest.mark.parametrize(
+    ("before", "after", "missed"),
+    [
+        ({}, {"carrier_losses": 5}, 0),
+        ({}, {"carrier_losses": 6}, 1),
+        ({}, {"carrier_losses": 6, "carrier": False}, 0),
+        ({}, {"carrier_losses": 8, "carrier": False}, 2),
+        ({"carrier": False}, {"carrier_losses": 6, "carrier": False}, 1),
+        ({}, {"carrier_losses": 6, "identity": "pci:2"}, 0),
+        ({"up": False}, {"carrier_losses": 6}, 0),
+        ({}, {"carrier_losses": 6, "up": False}, 0),
+    ],
+)
+def test_an_outage_between_two_readings_is_counted_unless_one_of_them_shows_it(before, after, missed):
+    link = HostLink(name="eth1", identity="pci:1", carrier_losses=5)
+    now = {"eth1": link._replace(**after), "new0": HostLink(name="new0", carrier_losses=1)}
+    assert missed_outages({"eth1": link._replace(**before)}, now) == ({"eth1": missed} if missed else {})
