@@ -1,25 +1,25 @@
 """Writes deploy/chart/files/parameters.yaml: the CEL checks of the chart's admission policy, by parameter.
 
-Keys and types come from ``Parameters`` and from the managers under plugins/, which must be installed. Value checks are
-restated below; tests/cluster/daemonset/test_admission.py compares their verdicts with those of ``config check``.
+Keys and types come from ``Parameters`` and from the managers under plugins/, which must be installed. Spellings come
+from ``dragoman_hookspecs.values``. Other checks are restated below;
+tests/cluster/daemonset/test_admission.py compares their verdicts with those of ``config check``.
 """
 
 from __future__ import annotations
 
 import dataclasses
-import enum
 import json
 from collections.abc import Iterator, Mapping
 from importlib.metadata import entry_points
 from pathlib import Path
-from typing import Any, Literal, get_args, get_origin
+from typing import Any, get_args, get_origin
 
 import yaml
 
 from dragoman.model.claims.policy import Policy
-from dragoman_hookspecs import DeviceManager, Parameters, json_key, rules
+from dragoman_hookspecs import DeviceManager, Parameters, json_key, rules, values
 from dragoman_hookspecs.parameter_rules import MAX_ADDRESSES
-from dragoman_kit.schema import field_types, types_at
+from dragoman_kit.schema import annotations_at, field_types, format_of, types_at
 
 WORKSPACE = Path(__file__).resolve().parents[1]
 TARGET = WORKSPACE / "deploy" / "chart" / "files" / "parameters.yaml"
@@ -29,46 +29,43 @@ Check = tuple[str, str]
 
 
 def _between(low: int, high: int) -> Check:
-    return f"@ >= {low} && @ <= {high}", f"an integer from {low} to {high}"
-
-
-def _one_of(*choices: object) -> Check:
-    return f"@ in {json.dumps(choices)}", " or ".join(map(str, choices))
+    return f"int(@) >= {low} && int(@) <= {high}", f"an integer from {low} to {high}"
 
 
 _U32 = 2**32 - 1
-_IP = ("isIP(@)", "an IP address")
-_PREFIX = ("isCIDR(@) && cidr(@) == cidr(@).masked()", "a prefix without host bits")
+_NETWORK = "(isCIDR(@) ? cidr(@) == cidr(@).masked() : isIP(@) && !ip(@).isUnspecified())"
+_ADDRESSES: Mapping[values.Format[Any], Check] = {
+    values.IP_ADDRESS: ("isIP(@)", values.IP_ADDRESS.expected),
+    values.INTERFACE_ADDRESS: ("isCIDR(@)", values.INTERFACE_ADDRESS.expected),
+    values.NETWORK: (_NETWORK, "a prefix without host bits, or an IP address"),
+    values.ROUTE_DESTINATION: (
+        f'(@.lowerAscii() == "default" || {_NETWORK})',
+        "default, a prefix without host bits, or an IP address",
+    ),
+}
+"""The formats whose pattern alone does not decide."""
+_MAC = '@.findAll("[0-9a-fA-F]{2}").join(":")'
+_UNICAST = f'{_MAC}.matches("(?i)^[0-9a-f][02468ace](:[0-9a-f]{{2}}){{5}}$") && !{_MAC}.matches("^[0:]+$")'
 _NAME = (
     f'@.matches("^[!-~]{{1,{rules.INTERFACE_NAME_BYTES}}}$") && !@.matches("[/:%]|^(lo|all|default|[.][.]?)$")',
     f"an interface name of at most {rules.INTERFACE_NAME_BYTES} characters, without /, : and %, and not lo",
 )
-_SYSCTLS = ('@.all(k, k.matches("^[a-z0-9_]+$") && @[k] != "")', "a map from names such as arp_filter to quoted values")
+_SYSCTLS = ('@.all(k, k.matches("^[a-z0-9_]+$") && @[k] != "")', "a map from names such as arp_filter to numbers")
 _VALUES: Mapping[str, Check] = {
     "podIfName": _NAME,
     "vlan": _between(0, 4094),
     "mtu": _between(rules.MTU_MIN, rules.MTU_MAX),
-    "mac": ('@.matches("(?i)^[0-9a-f][02468ace](:[0-9a-f]{2}){5}$") && !@.matches("^[0:]+$")', "a unicast MAC address"),
+    "mac": (_UNICAST, "a unicast MAC address such as 02:00:00:00:00:01"),
     "addresses": (f"size(@) <= {MAX_ADDRESSES}", f"a list of at most {MAX_ADDRESSES} addresses such as 192.0.2.1/24"),
-    "addresses[]": ("isCIDR(@)", "an address with a prefix length"),
     "addressFrom": ("size(@) <= 1", "a map with one entry, such as {pool: storage}"),
-    "routes[].destination": (f'(@ == "default" || {_PREFIX[0]})', f"default or {_PREFIX[1]}"),
-    "routes[].scope": _one_of("global", "link", "host"),
-    "inherit[]": _one_of("addresses", "neighbours", "routes"),
     "vrf.name": _NAME,
     "txQueueLength": _between(0, 1_000_000),
-    **dict.fromkeys(["routes[].gateway", "routes[].source", "neighbours[].address"], _IP),
-    **dict.fromkeys(["rules[].source", "rules[].destination", "allowed.*.within[]"], _PREFIX),
     **dict.fromkeys(["routes[].metric", "routes[].table", "rules[].priority"], _between(0, _U32)),
     **dict.fromkeys(["rules[].table", "vrf.table"], _between(1, _U32)),
     **dict.fromkeys(["gsoMaxSize", "groMaxSize", "gsoIPv4MaxSize", "groIPv4MaxSize"], _between(1, 8 * 65535)),
     **dict.fromkeys(["interfaceSysctlIPv4", "interfaceSysctlIPv6"], _SYSCTLS),
 }
-_SCALARS: Mapping[Any, Check] = {
-    bool: ("type(@) == bool", "true or false"),
-    int: ("type(@) == int", "an integer"),
-    str: ("type(@) == string", "a string"),
-}
+_CEL_TYPES = {"boolean": ["bool"], "integer": ["int"], "number": ["int", "double"]}
 
 
 def render() -> str:
@@ -76,7 +73,7 @@ def render() -> str:
     hints: dict[str, list[Any]] = {}
     for schema in (Parameters, *_own_schemas(), Policy):
         for key, hint in field_types(schema).items():
-            hints.setdefault(key, []).extend(types_at(hint))
+            hints.setdefault(key, []).extend(annotations_at(hint))
     del hints["own"]
     checks = {key: _check(found, key, f'p["{key}"]') for key, found in hints.items()}
     content = {key: {"condition": cel, "expected": text} for key, (cel, text) in checks.items()}
@@ -94,7 +91,7 @@ def _own_schemas() -> Iterator[type]:
 
 def _check(hints: list[Any], path: str, value: str) -> Check:
     """Return the check of the CEL expression ``value``, which may have any of these types."""
-    choices = list(dict.fromkeys(member for hint in hints for member in types_at(hint)))
+    choices = list(dict.fromkeys(member for hint in hints for member in annotations_at(hint)))
     shapes = [_shape(hint, path, value) for hint in choices if hint is not type(None)]
     condition, text = " || ".join(cel for cel, _ in shapes), " or ".join(text for _, text in shapes)
     if path in _VALUES:
@@ -104,22 +101,38 @@ def _check(hints: list[Any], path: str, value: str) -> Check:
     return condition.replace("@", value), text
 
 
-def _shape(hint: Any, path: str, value: str) -> Check:
+def _shape(annotation: Any, path: str, value: str) -> Check:
+    (hint,) = types_at(annotation)
+    if path in {"allowed.*.min", "allowed.*.max"}:  # they are read like their parameter, which may be a rate
+        return _spelling(values.MEGABITS, int)[0], "an integer or a rate"
+    if format_ := format_of(annotation):
+        return _spelling(format_, hint)
     origin, arguments = get_origin(hint), get_args(hint)
     variable = f"v{path.count('[') + path.count('*')}"
-    if origin is Literal:
-        return _one_of(*arguments)
     if origin in {tuple, list, frozenset}:
         condition, text = _check([arguments[0]], f"{path}[]", variable)
         return f"type(@) == list && @.all({variable}, {condition})", f"a list, each item {text}"
     if origin in {Mapping, dict}:
         condition, text = _check([arguments[1]], f"{path}.*", f"{value}[{variable}]")
         return f"type(@) == map && @.all({variable}, {condition})", f"a map, each value {text}"
-    if isinstance(hint, type) and issubclass(hint, enum.Enum):
-        return _one_of(*(member.value for member in hint))
     if isinstance(hint, type) and dataclasses.is_dataclass(hint):
         return _object(hint, path, value)
-    return _SCALARS.get(hint, ("true", "any value"))
+    return ("type(@) == string", "a string") if hint is str else ("true", "any value")
+
+
+def _spelling(format_: values.Format[Any], base: Any) -> Check:
+    """Return the check for the spellings of a format. It must not fail, because an error admits the object."""
+    if format_.choices:
+        condition = f"{json.dumps(format_.choices)}.exists(c, c.lowerAscii() == @.lowerAscii())"
+        return f"type(@) == string && {condition}", " or ".join(format_.choices)
+    if format_ in _ADDRESSES:
+        return f"type(@) == string && {_ADDRESSES[format_][0]}", _ADDRESSES[format_][1]
+    as_text = ["string", *(name for each in format_.types for name in _CEL_TYPES[each])]
+    as_text += ["double"] if base is int else []  # JSON may have 1500.0
+    native = base.__name__ if base in (int, bool) else None
+    types = " || ".join(f"type(@) == {name}" for name in as_text if name != native)
+    condition = f"({types}) && string(@).matches({json.dumps(f'^({format_.pattern})$')})"
+    return f"(type(@) == {native} || {condition})" if native else condition, format_.expected
 
 
 def _object(cls: type, path: str, value: str) -> Check:

@@ -12,10 +12,11 @@ from fnmatch import fnmatchcase
 from pathlib import Path
 
 import yaml
-from settings_schema import settings_schema
+from settings_schema import settings_schema, spellings
 from workspace_files import manager_types
 
 from dragoman_hookspecs import JsonObject, rules
+from dragoman_hookspecs.values import any_case
 
 WORKSPACE = Path(__file__).resolve().parents[1]
 CHART = WORKSPACE / "deploy" / "chart"
@@ -39,7 +40,14 @@ _DNS_LABEL = {"pattern": "^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$"}
 _INTERFACE = {"pattern": "^[^/:% ]*$", "maxLength": rules.INTERFACE_NAME_BYTES}
 _PATH = {"pattern": "^/"}
 _PARENTS = ("*.macvlan.ifaces[]", "*.ipvlan.ifaces[]", "*.vlan.ifaces[]")
-_NEEDS_SHARED = {"if": _is_set("bandwidth", type="string"), "then": _is_set("shared", const=True)}
+_RATE = ["number", "string"]
+_TRUE = [{"enum": [True, 1]}, {"type": "string", "pattern": f"^({any_case('true', 'yes', 'on', '1')})$"}]
+_NEEDS_SHARED = {
+    "allOf": [
+        {"if": _is_set("bandwidth", type=_RATE), "then": _is_set("shared", anyOf=_TRUE)},
+        {"if": _is_set("defaultBandwidth", type=_RATE), "then": _is_set("bandwidth", type=_RATE)},
+    ]
+}
 _RULES: Mapping[str, JsonObject] = {
     "draRegistrationRetryInterval": _between(0.01, 600),
     "draRegistrationTimeout": _between(0.01, 600),
@@ -49,13 +57,11 @@ _RULES: Mapping[str, JsonObject] = {
     "limits.*": _between(0.01, 3600),
     "health.interval": _between(1, 3600),
     "orphans.graceTime": _between(0, 604_800),
-    "logging.level": {"enum": ["trace", "debug", "info", "warning", "error"]},
-    "logging.format": {"enum": ["text", "json"]},
     "monitoring.listen": {
         "pattern": "^(off|.*:([0-5]?[0-9]{1,4}|6[0-4][0-9]{3}|65[0-4][0-9]{2}|655[0-2][0-9]|6553[0-5]))$"
     },
     "monitoring.heartbeat": _between(1, 3600),
-    "nri.index": {"pattern": "^[0-9]{2}$"},
+    "nri.index": _between(10, 99),
     "nri.name": _DNS_LABEL,
     "kubernetes.kubeconfig": _PATH,
     "kubernetes.server": {"pattern": "^[Hh][Tt][Tt][Pp][Ss]?://."},
@@ -68,12 +74,14 @@ _RULES: Mapping[str, JsonObject] = {
     **dict.fromkeys(("*.sriov.ifaces[]", "*.rxQueue.ifaces[]"), _name_or_selectors("ifName")),
     **dict.fromkeys(("*.ifaces[].ifName", "*.ifaces[].parentIfName"), _INTERFACE),
     "*.selectors[]": {"minProperties": 1},
+    "*.netdev.selectors[].defaultRoute": {"not": {"anyOf": _TRUE}},
     "*.count": {"minimum": 0},
     "*.rxQueue.ifaces[].count": {"minimum": 1},
     "*.vlan.ifaces[]": {"required": ["vlans"]} | _name_or_selectors("parentIfName") | _NEEDS_SHARED,
     "*.vlan.ifaces[].vlans": {"minItems": 1},
     "*.ifaces[].vlans[]": _between(1, 4094) | {"pattern": "^[0-9]{1,4}( ?- ?[0-9]{1,4})?$"},
-    "*.ifaces[].*andwidth": {"pattern": "^[+]?[0-9.]+([eE][-+]?[0-9]+)?([numkMGTPE]|[KMGTPE]i)?$"},
+    "*.ifaces[].*andwidth": _between(10**6, 10**13),
+    "*.sriov.ifaces[].bandwidth": _between(2 * 10**6, 10**14),
     "*.sriov.ifaces[].mtu": _between(68, 65535),
     "*.sriov.ifaces[].vfCount": _between(0, 65535),
     "*.addressPools.idleSeconds": _between(1, 86_400),
@@ -118,9 +126,7 @@ def _closed(schema: JsonObject) -> JsonObject:
 
 def _settings(schema: JsonObject, path: str, *, nullable: bool = False) -> JsonObject:
     """Return the schema without its descriptions, with ``_RULES``, and accepting null where the agent does."""
-    result: JsonObject = {
-        key: schema[key] for key in ("type", "enum", "required", "additionalProperties") if key in schema
-    }
+    result = spellings(schema) | {key: schema[key] for key in ("required", "additionalProperties") if key in schema}
     if "anyOf" in schema:
         result["type"] = [each["type"] for each in schema["anyOf"]]
     if "items" in schema:
@@ -136,7 +142,7 @@ def _settings(schema: JsonObject, path: str, *, nullable: bool = False) -> JsonO
         if fnmatchcase(path, pattern.replace("[]", "[[]]")):
             result |= keywords
     if nullable and "type" in result:
-        result["type"] = [*(result["type"] if "anyOf" in schema else [result["type"]]), "null"]
+        result["type"] = [*(result["type"] if isinstance(result["type"], list) else [result["type"]]), "null"]
         result |= {"enum": [*result["enum"], None]} if "enum" in result else {}
     return result
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 
 import yaml
-from settings_schema import HOST_ONLY, schema_of, settings_schema
+from settings_schema import HOST_ONLY, schema_of, settings_schema, spellings
 
 from dragoman.builtin.check.cluster_config import ClusterConfigSpec
 from dragoman.config.kinds import API_VERSION, CLUSTER_CONFIG, NODE_CONFIG
@@ -45,7 +45,7 @@ def _structural(schema: JsonObject) -> JsonObject:
     lose them silently, and a misspelt nodeSelector would select every node. There are no defaults, because they would
     override the node's settings files.
     """
-    result = {key: schema[key] for key in ("type", "description", "enum") if key in schema}
+    result = _scalar(schema) | ({"description": schema["description"]} if "description" in schema else {})
     if "items" in schema:
         return result | {"items": _structural(schema["items"])}
     if "properties" in schema:
@@ -55,6 +55,18 @@ def _structural(schema: JsonObject) -> JsonObject:
     if schema.get("additionalProperties"):
         return result | {"additionalProperties": _structural(schema["additionalProperties"])}
     return result | (_KEEP_UNKNOWN if schema.get("type", "object") == "object" else {})
+
+
+def _scalar(schema: JsonObject) -> JsonObject:
+    """Return the keywords for an entry's spellings. They refuse nothing that an earlier release has stored."""
+    keywords = spellings(schema)
+    if schema.get("type") == "string" and "enum" not in schema:
+        keywords = {"type": keywords["type"]}
+    if not isinstance(types := keywords.get("type"), list):
+        return keywords
+    # A structural schema has one type, or integer and string, or none.
+    del keywords["type"]
+    return keywords | ({"x-kubernetes-int-or-string": True} if types == ["integer", "string"] else _KEEP_UNKNOWN)
 
 
 def _crd(

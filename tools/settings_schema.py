@@ -19,12 +19,26 @@ from dragoman.config import Settings
 from dragoman.config.host_only import host_only_keys
 from dragoman.config.model import LIVE
 from dragoman.model.installed import section_schemas
-from dragoman_hookspecs import Commands, JsonObject, json_key
-from dragoman_kit.schema import field_types, types_at
+from dragoman_hookspecs import Commands, JsonObject, json_key, values
+from dragoman_kit.schema import annotations_at, field_types, format_of, types_at
 
 HOST_ONLY = "x-host-only"
+FORMAT = "x-format"
+"""The ``values.Format`` of an entry, whose other keywords describe only the normal form. See ``spellings``."""
 _SCALARS = {bool: "boolean", int: "integer", float: "number", str: "string", PurePath: "string"}
-_ENABLED = {"type": "boolean", "default": True, "description": "`false` turns it off. Devices in use keep working."}
+_ENABLED = {
+    "type": "boolean",
+    "default": True,
+    "description": "`false` turns it off. Devices in use keep working.",
+    FORMAT: values.BOOLEAN,
+}
+_FORMAT_NAMES: Mapping[object, str] = {
+    values.DURATION: "duration",
+    values.RATE: "rate",
+    values.QUANTITY: "quantity",
+    values.PCI_ADDRESS: "PCI address",
+    values.PCI_ID: "PCI ID",
+}
 
 
 @functools.cache
@@ -46,8 +60,23 @@ def settings_schema() -> JsonObject:
 
 def schema_of(hint: Any) -> JsonObject:
     """Return the schema of a type annotation."""
-    choices = [_single(member) for member in types_at(hint) if member is not type(None)]
-    return choices[0] if len(choices) == 1 else {"anyOf": choices}
+    members = [member for member in annotations_at(hint) if member is not type(None)]
+    choices = [_single(*types_at(member)) for member in members]
+    if len(choices) > 1:
+        return {"anyOf": choices}
+    return choices[0] | ({FORMAT: format_} if (format_ := format_of(members[0])) else {})
+
+
+def spellings(entry: JsonObject) -> JsonObject:
+    """Return the keywords that accept the spellings of an entry, in place of its ``type`` and ``enum``."""
+    if (format_ := entry.get(FORMAT)) is None:
+        return {key: entry[key] for key in ("type", "enum") if key in entry}
+    if format_.choices:
+        # Not a pattern, because the error for an enum lists what to write.
+        cases = (case(name) for case in (str, str.lower, str.upper, str.capitalize) for name in format_.choices)
+        return {"type": "string", "enum": list(dict.fromkeys(cases))}
+    found = {"type": [*format_.types, "string"] if format_.types else "string", "pattern": f"^({format_.pattern})$"}
+    return found | ({"minimum": 0, "maximum": 1} if format_ is values.BOOLEAN else {})
 
 
 def _single(hint: Any) -> JsonObject:
@@ -55,8 +84,8 @@ def _single(hint: Any) -> JsonObject:
     if hint is Any:
         return {}
     if origin is Literal or isinstance(hint, enum.EnumType):
-        values = list(arguments) or [each.value for each in hint]
-        return {"type": _SCALARS[type(values[0])], "enum": values}
+        choices = list(arguments) or [each.value for each in hint]
+        return {"type": _SCALARS[type(choices[0])], "enum": choices}
     if origin is None:
         return _object(hint) if dataclasses.is_dataclass(hint) else {"type": _scalar(hint)}
     if issubclass(origin, Mapping):
@@ -105,7 +134,17 @@ def _one_line(text: str) -> str:
 def editor_schema() -> str:
     """Return ``deploy/settings.schema.json``."""
     head = {"$schema": "http://json-schema.org/draft-07/schema#", "title": "Dragoman settings"}
-    return json.dumps(head | settings_schema(), indent=2, ensure_ascii=False) + "\n"
+    return json.dumps(head | _with_spellings(settings_schema()), indent=2, ensure_ascii=False) + "\n"
+
+
+def _with_spellings(entry: JsonObject) -> JsonObject:
+    result = {key: each for key, each in entry.items() if key != FORMAT} | spellings(entry)
+    for key in ("items", "additionalProperties"):
+        if isinstance(entry.get(key), dict):
+            result[key] = _with_spellings(entry[key])
+    if "properties" in entry:
+        result["properties"] = {key: _with_spellings(each) for key, each in entry["properties"].items()}
+    return result
 
 
 def reference() -> str:
@@ -142,6 +181,8 @@ def _rows(path: str, entry: JsonObject, notes: tuple[str, ...], *, required: boo
 def _type_name(entry: JsonObject) -> str:
     if "enum" in entry:
         return ", ".join(f"`{value}`" for value in entry["enum"])
+    if entry.get(FORMAT) in _FORMAT_NAMES:
+        return _FORMAT_NAMES[entry[FORMAT]]
     if "anyOf" in entry:
         return " or ".join(map(_type_name, entry["anyOf"]))
     return f"list of {_type_name(entry['items'])}" if "items" in entry else str(entry.get("type", "any"))

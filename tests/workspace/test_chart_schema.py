@@ -71,8 +71,14 @@ def test_formats_and_combinations_get_the_same_verdict():
         *({"pools": [{"name": "a", "attributes": {"rack": each}}]} for each in attributes),
         {"pools": [{"name": "a", "filter": {"ifNames": [""]}}]},
         *ifaces("macvlan", {}, selectors, selectors | eth1, {"selectors": [{}]}, {"parentIfName": "a" * 16}),
-        *ifaces("macvlan", *(eth1 | {"bandwidth": each, "shared": True} for each in ("2.5G", "1e9", "1Gi", "1Gbit"))),
-        *ifaces("macvlan", eth1 | {"bandwidth": "1G"}),
+        *ifaces(
+            "macvlan", *(eth1 | {"bandwidth": each, "shared": True} for each in ("2.5G", "1e9", "1Gi", "1Gbit", "1GB"))
+        ),
+        *ifaces("macvlan", *(eth1 | {"bandwidth": 10**9, "shared": each} for each in (False, "no", "Yes", 1, "maybe"))),
+        *ifaces("macvlan", eth1 | {"bandwidth": "1G"}, *(eth1 | {"count": each} for each in ("4", "04", "four"))),
+        *({"inventory": {"interval": each}} for each in ("60", "60s", "1m30s", "1M", "soon")),
+        *({"pools": [{"name": "a", "filter": {"pciAddrs": [each]}}]} for each in ("3B:00.1", "nonsense")),
+        *({"pools": [{"name": "a", "filter": {"vendorIDs": [each]}}]} for each in ("8086", "0x15B3", 8086, "intel")),
         *ifaces("vlan", eth1, *(eth1 | {"vlans": each} for each in ([], ["1-9", "20 - 30", "40"], ["1..9"]))),
         *ifaces("sriov", {}, selectors, {"ifName": "a/b"}, {"ifName": "eth1", "bandwidth": "25G"}),
     ]

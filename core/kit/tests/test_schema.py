@@ -14,8 +14,8 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from dragoman_hookspecs import Fault, InvalidConfig
-from dragoman_kit.schema import UnusableSchema, check_schema, decode, encode, json_errors, keys
+from dragoman_hookspecs import Fault, InvalidConfig, values
+from dragoman_kit.schema import UnusableSchema, check_schema, decode, encode, json_errors, keys, normalise
 
 
 class Mode(enum.Enum):
@@ -62,6 +62,30 @@ def faults(cls: type, data: object, path: str = "") -> list[str]:
     return [str(fault) for fault in caught.value.faults]
 
 
+def test_other_spellings_are_read_by_the_type_of_their_field() -> None:
+    typed = {"weight": "3", "share": "0.5", "active": "No", "mode": "PRIVATE", "effect": "Drop"}
+    text = {"name": "3", "port": "3", "note": "no", "anything": {"weight": "3"}}
+    expected = Pool(weight=3, share=0.5, active=False, mode=Mode.PRIVATE, effect="drop", **text)
+    assert decode(Root, {"pools": [typed | text]}) == Root(pools=(expected,))
+
+
+@pytest.mark.parametrize(
+    ("hint", "data", "normal"),
+    [
+        (int | Literal["auto"], "AUTO", "auto"),
+        (int | Literal["auto"], "4", 4),
+        (int | bool, "1", "1"),
+        (Literal["m", "M"], "M", "M"),
+        (Literal[1, 2], "2", 2),
+        (Annotated[str | None, values.MAC], "0200.0000.00AB", "02:00:00:00:00:ab"),
+        (Annotated[int, pydantic.Field(ge=1)], "4", 4),
+        (Annotated[bool, pydantic.BeforeValidator(lambda text: text == "on")], "on", "on"),
+    ],
+)
+def test_a_value_is_rewritten_only_if_it_has_one_reading(hint: Any, data: object, normal: object) -> None:
+    assert repr(normalise(hint, data)) == repr(normal)
+
+
 def test_every_kind_of_field_is_read_from_its_json_form() -> None:
     data = {
         "name": "a",
@@ -94,20 +118,22 @@ def test_every_kind_of_field_is_read_from_its_json_form() -> None:
 
 
 REFUSED: dict[str, tuple[dict[str, Any], str]] = {
-    "text for a number": ({"weight": "3"}, 'weight: must be a whole number, not "3"'),
+    "text for a number": ({"weight": "x"}, 'weight: must be a whole number, not "x"'),
+    "perhaps octal": (
+        {"weight": "010"},
+        'weight: must be a whole number, not "010"; write it without leading zeros, which some tools read as octal',
+    ),
     "a fraction for a whole number": ({"weight": 1.5}, "weight: must be a whole number, not 1.5"),
-    "a float for a whole number": ({"weight": 1.0}, "weight: must be a whole number, not 1.0"),
     "a boolean for a number": ({"weight": True}, "weight: must be a whole number, not true"),
-    "yes for a boolean": ({"active": "yes"}, 'active: must be true or false, not "yes"'),
-    "a number for a boolean": ({"active": 1}, "active: must be true or false, not 1"),
-    "a number for text": ({"note": 7}, "note: must be text, not 7"),
+    "a number for a boolean": ({"active": 2}, "active: must be true or false, not 2"),
+    "a number for text": ({"note": 7}, "note: must be text, not 7; put it in quotes"),
     "null for text": ({"name": None}, "name: must be text, not null"),
     "text for a list": ({"filter": {"drivers": "a"}}, 'filter.drivers: must be a list, not "a"'),
     "an object for a list": ({"filter": {"drivers": {}}}, "filter.drivers: must be a list, not an object"),
     "a list for an object": ({"filter": []}, "filter: must be an object, not a list"),
-    "an element": ({"filter": {"vendorIDs": ["a", 2]}}, "filter.vendorIDs[1]: must be text, not 2"),
-    "a value of a map": ({"sysctlIPv4": {"rp_filter": 1}}, "sysctlIPv4.rp_filter: must be text, not 1"),
-    "a key of a map that is no word": ({"sysctlIPv4": {"a/b": 1}}, 'sysctlIPv4["a/b"]: must be text, not 1'),
+    "an element": ({"filter": {"vendorIDs": ["a", []]}}, "filter.vendorIDs[1]: must be text, not a list"),
+    "a value of a map": ({"sysctlIPv4": {"rp_filter": None}}, "sysctlIPv4.rp_filter: must be text, not null"),
+    "a key of a map that is no word": ({"sysctlIPv4": {"a/b": None}}, 'sysctlIPv4["a/b"]: must be text, not null'),
     "an unknown choice": ({"mode": "vepa"}, "mode: must be 'bridge' or 'private', not \"vepa\""),
     "an unknown literal": ({"effect": "x"}, "effect: must be 'keep' or 'drop', not \"x\""),
     "no alternative": ({"port": 1.5}, "port: must be a whole number or text, not 1.5"),
@@ -126,7 +152,7 @@ REFUSED: dict[str, tuple[dict[str, Any], str]] = {
 
 
 @pytest.mark.parametrize("what", REFUSED)
-def test_what_is_not_exactly_right_is_refused_with_its_path(what: str) -> None:
+def test_an_invalid_value_is_refused_with_its_path(what: str) -> None:
     data, message = REFUSED[what]
     assert faults(Pool, {"name": "a", **data}) == [message]
 

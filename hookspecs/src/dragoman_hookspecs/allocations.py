@@ -6,13 +6,17 @@ import hashlib
 import ipaddress
 from collections.abc import Mapping
 from dataclasses import dataclass, field
-from typing import Any
+from typing import Annotated, Any
 
 from dragoman_hookspecs.devices import AttributeValue, Device
 from dragoman_hookspecs.interface import Ethtool, Neighbour, Rule, Vrf
+from dragoman_hookspecs.values import InterfaceAddress, IpAddress, MacAddress, RouteDestination, SysctlValue, one_of
 
 JsonObject = dict[str, Any]
 """A JSON object of plain dicts, lists, strings, numbers, booleans and None, which the ledger can store."""
+
+SCOPES = one_of("global", "link", "host")
+INHERITED = one_of("addresses", "neighbours", "routes")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -23,12 +27,12 @@ class Route:
     ``host``; by default ``link`` without a gateway and ``global`` with one.
     """
 
-    destination: str
-    gateway: str | None = None
-    source: str | None = None
+    destination: RouteDestination
+    gateway: IpAddress | None = None
+    source: IpAddress | None = None
     metric: int | None = None
     table: int | None = None
-    scope: str | None = None
+    scope: Annotated[str, SCOPES] | None = None
 
     @property
     def network(self) -> ipaddress.IPv4Network | ipaddress.IPv6Network:
@@ -43,18 +47,18 @@ class Parameters:
     """The validated parameters of one device, merged key by key from its class and then its claim.
 
     JSON names are camelCase (``podIfName``, ``interfaceSysctlIPv4``). ``own`` is an instance of the descriptor's
-    ``parameters`` class, or None if it has none.
+    ``parameters`` class, or None if it has none. Values have their normal form (see ``values``).
     """
 
     pod_if_name: str | None = None
     vlan: int | None = None
     mtu: int | None = None
-    mac: str | None = None
-    addresses: tuple[str, ...] = ()
+    mac: MacAddress | None = None
+    addresses: tuple[InterfaceAddress, ...] = ()
     routes: tuple[Route, ...] = ()
-    interface_sysctl_ipv4: Mapping[str, str] = field(default_factory=dict)
-    interface_sysctl_ipv6: Mapping[str, str] = field(default_factory=dict)
-    inherit: tuple[str, ...] = ()
+    interface_sysctl_ipv4: Mapping[str, SysctlValue] = field(default_factory=dict)
+    interface_sysctl_ipv6: Mapping[str, SysctlValue] = field(default_factory=dict)
+    inherit: tuple[Annotated[str, INHERITED], ...] = ()
     address_from: Mapping[str, str] = field(default_factory=dict)
     rules: tuple[Rule, ...] = ()
     vrf: Vrf | None = None

@@ -11,6 +11,8 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
+from dragoman_hookspecs.values import Quantity
+
 
 @dataclass(frozen=True, slots=True)
 class Version:
@@ -89,9 +91,9 @@ class NodeAllocatableMapping:
 
     capacity_key: str | None = None
     """Name of the device capacity that is counted, such as ``rxQueues``."""
-    capacity_multiplier: str | None = None
+    capacity_multiplier: Quantity | None = None
     """Quantity for each consumed unit of that capacity."""
-    device_multiplier: str | None = None
+    device_multiplier: Quantity | None = None
     """Quantity for each allocated device."""
 
 
@@ -99,9 +101,9 @@ class NodeAllocatableMapping:
 class NodeAllocatableOverhead:
     """The node resources that using the device consumes. At least one field is set; quantities are strings."""
 
-    per_pod: str | None = None
+    per_pod: Quantity | None = None
     """Quantity for each pod that uses the claim."""
-    per_container: str | None = None
+    per_container: Quantity | None = None
     """Quantity for each container that references the claim."""
 
 

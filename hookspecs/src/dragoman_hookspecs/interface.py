@@ -5,6 +5,8 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 
+from dragoman_hookspecs.values import IpAddress, LinkAddress, Network
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Rule:
@@ -14,8 +16,8 @@ class Rule:
     """
 
     table: int
-    source: str | None = None
-    destination: str | None = None
+    source: Network | None = None
+    destination: Network | None = None
     priority: int = 32765
 
 
@@ -31,8 +33,8 @@ class Vrf:
 class Neighbour:
     """A permanent ARP or NDP entry on the link."""
 
-    address: str
-    mac: str
+    address: IpAddress
+    mac: LinkAddress
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -8,8 +8,8 @@ from collections.abc import Callable, Iterable, Iterator
 from ipaddress import ip_address, ip_interface, ip_network
 from typing import TypeVar
 
-from dragoman_hookspecs import rules
-from dragoman_hookspecs.allocations import Parameters, Route
+from dragoman_hookspecs import rules, values
+from dragoman_hookspecs.allocations import INHERITED, SCOPES, Parameters, Route
 from dragoman_hookspecs.errors import Fault
 from dragoman_hookspecs.interface import Ethtool
 from dragoman_hookspecs.naming import json_key
@@ -28,8 +28,6 @@ _U32 = 0xFFFFFFFF
 _MAX_OFFLOAD_BYTES = 8 * 65535  # GSO_MAX_SIZE and GRO_MAX_SIZE in netdevice.h
 _MAIN_TABLE = 254
 _ETHTOOL_NAME = re.compile(r"[ -~]{1,32}")
-# Ethernet or InfiniBand. A neighbour may have a multicast MAC, as some load balancers do.
-_LINK_ADDRESS = re.compile(r"[0-9a-f]{2}((:[0-9a-f]{2}){5}|(:[0-9a-f]{2}){19})", re.ASCII | re.IGNORECASE)
 
 
 def check_parameters(parameters: Parameters, *, complete: bool = False) -> list[Fault]:
@@ -37,11 +35,15 @@ def check_parameters(parameters: Parameters, *, complete: bool = False) -> list[
 
     ``complete``: no other config and no manager will add addresses, so a gateway without any is an error.
     """
-    return (
-        _faults(_lengths(parameters))
-        or _faults(_values(parameters))
-        or _faults(_combinations(parameters)) + _faults(_route_conflicts(parameters, complete=complete))
-    )
+    return check_values(parameters) or [
+        *_faults(_combinations(parameters)),
+        *_faults(_route_conflicts(parameters, complete=complete)),
+    ]
+
+
+def check_values(parameters: Parameters) -> list[Fault]:
+    """Return the errors that each value has by itself."""
+    return _faults(_lengths(parameters)) or _faults(_values(parameters))
 
 
 def _faults(findings: _Findings) -> list[Fault]:
@@ -56,8 +58,12 @@ def _between(value: int | None, low: int, high: int) -> str | None:
     return None if value is None or low <= value <= high else f"must be {low}–{high}, not {value}"
 
 
-def _one_of(value: str | None, *choices: str) -> str | None:
-    return None if value is None or value in choices else f"must be one of {', '.join(choices)}"
+def _normal(value: str | None, format_: values.Format[str]) -> str | None:
+    """Decoded parameters have the normal form, but a program may have built these."""
+    if value is None:
+        return None
+    normal = format_.normalise(value)
+    return format_.error(value) if normal == value else f"{value!r} must be written {normal}"
 
 
 def _lengths(parameters: Parameters) -> _Findings:
@@ -80,7 +86,7 @@ def _values(parameters: Parameters) -> _Findings:
         for name, value in sysctls.items():
             yield f"interfaceSysctl{family}.{name}", check_sysctl(family, name, value)
     for index, what in enumerate(parameters.inherit):
-        yield f"inherit[{index}]", _one_of(what, "addresses", "neighbours", "routes")
+        yield f"inherit[{index}]", _normal(what, INHERITED)
     for name in ("gso_max_size", "gro_max_size", "gso_ipv4_max_size", "gro_ipv4_max_size"):
         yield json_key(name), _between(getattr(parameters, name), 1, _MAX_OFFLOAD_BYTES)
     yield "txQueueLength", _between(parameters.tx_queue_length, 0, 1_000_000)
@@ -95,7 +101,7 @@ def _routing_values(parameters: Parameters) -> _Findings:
         yield f"routes[{index}].source", _optional(route.source, rules.ip_address)
         yield f"routes[{index}].metric", _between(route.metric, 0, _U32)
         yield f"routes[{index}].table", _between(route.table, 0, _U32)
-        yield f"routes[{index}].scope", _one_of(route.scope, "global", "link", "host")
+        yield f"routes[{index}].scope", _normal(route.scope, SCOPES)
     for index, rule in enumerate(parameters.rules):
         yield f"rules[{index}].source", _optional(rule.source, _network)
         yield f"rules[{index}].destination", _optional(rule.destination, _network)
@@ -103,8 +109,8 @@ def _routing_values(parameters: Parameters) -> _Findings:
         yield f"rules[{index}].priority", _between(rule.priority, 0, _U32)
     for index, neighbour in enumerate(parameters.neighbours):
         yield f"neighbours[{index}].address", _unicast(neighbour.address)
-        if not _LINK_ADDRESS.fullmatch(neighbour.mac):
-            yield f"neighbours[{index}].mac", rules.mac_address(neighbour.mac)
+        # A neighbour may have a multicast MAC, as some load balancers do.
+        yield f"neighbours[{index}].mac", _normal(neighbour.mac.lower(), values.LINK_ADDRESS)
     if vrf := parameters.vrf:
         yield "vrf.name", rules.interface_name(vrf.name)
         yield "vrf.table", _between(vrf.table, 1, _U32)
@@ -125,7 +131,7 @@ def _ethtool_values(ethtool: Ethtool) -> _Findings:
 
 
 def _network(text: str) -> str | None:
-    return rules.interface_address(text) or rules.route_destination(text)
+    return values.NETWORK.error(text) or rules.route_destination(text)
 
 
 def _unicast(text: str) -> str | None:

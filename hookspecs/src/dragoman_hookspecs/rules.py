@@ -1,12 +1,14 @@
 """Pure checks of single names and values, by the rules of the kernel and the Kubernetes API.
 
-Each function returns None for a valid value, otherwise a short message to print after the field's path.
+Each function returns None for a valid value, otherwise a short message to print after the field's path. They take
+the normal form, which can go to the kernel as it is; ``values`` reads the other spellings.
 """
 
 from __future__ import annotations
 
-import ipaddress
 import re
+
+from dragoman_hookspecs import values
 
 INTERFACE_NAME_BYTES = 15
 """IFNAMSIZ of the kernel, without the closing zero byte."""
@@ -23,7 +25,6 @@ _RESERVED_INTERFACE_NAMES = frozenset({"lo", "all", "default"})
 # '/' and '..' would leave the sysctl folder, ':' marks an alias, and '%' is a pattern that the kernel fills in.
 _INTERFACE_NAME = re.compile(r"[!-~]+", re.ASCII)
 _SYSCTL_LEAF = re.compile(r"[a-z0-9_]+", re.ASCII)
-_MAC = re.compile(r"[0-9a-f]{2}(:[0-9a-f]{2}){5}", re.ASCII | re.IGNORECASE)
 _DNS_LABEL = re.compile(r"[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?", re.ASCII)
 
 
@@ -56,8 +57,10 @@ def sysctl_value(value: str) -> str | None:
 
 def mac_address(address: str) -> str | None:
     """Check a MAC address for a link: six bytes with colons, unicast, not zero."""
-    if not _MAC.fullmatch(address):
-        return f"{address!r} is not a MAC address such as 02:00:00:00:00:01"
+    if message := values.MAC.error(address):
+        return message
+    if (normal := values.MAC.parse(address)) != address.lower():
+        return f"{address!r} must be written {normal}"
     if int(address[:2], 16) & 1:
         return f"{address!r} is a multicast address"
     if not int(address.replace(":", ""), 16):
@@ -77,35 +80,20 @@ def mtu(size: int) -> str | None:
 
 def ip_address(address: str) -> str | None:
     """Check an IPv4 or IPv6 address without prefix or zone."""
-    try:
-        parsed = ipaddress.ip_address(address)
-    except ValueError:
-        return f"{address!r} is not an IP address"
-    return "an address with a zone is not allowed" if getattr(parsed, "scope_id", None) else None
+    return values.IP_ADDRESS.error(address)
 
 
 def interface_address(address: str) -> str | None:
     """Check the address of a link: an IPv4 or IPv6 address with its prefix length, such as ``192.0.2.1/24``."""
-    host, slash, prefix = address.partition("/")
-    if not slash or not prefix.isdecimal():
-        return f"{address!r} is not an address with a prefix length, such as 192.0.2.1/24"
-    try:
-        ipaddress.ip_interface(address)
-    except ValueError as error:
-        return str(error)
-    return ip_address(host)
+    return values.INTERFACE_ADDRESS.error(address)
 
 
 def route_destination(text: str) -> str | None:
     """Check the destination of a route: ``default``, or a network whose host bits are zero."""
-    if text == "default":
-        return None
-    if fault := interface_address(text):
-        return fault
-    interface = ipaddress.ip_interface(text)
-    if interface.ip != interface.network.network_address:
-        return f"{text!r} has host bits set; did you mean {interface.network}?"
-    return None
+    if message := values.ROUTE_DESTINATION.error(text):
+        return message
+    normal = values.ROUTE_DESTINATION.parse(text)
+    return None if "/" in text or text == normal else f"{text!r} must be written {normal}"
 
 
 def dns_label(name: str) -> str | None:

@@ -46,7 +46,7 @@ def check_sysctl(family: str, name: str, value: str) -> str | None:
         return "is read-only"
     if name == "stable_secret":
         return rules.ip_address(value)
-    return None if _INTEGER.fullmatch(value) else f"must be a whole number such as '0' or '1', not {value!r}"
+    return None if _INTEGER.fullmatch(value) else f"must be a whole number such as 0 or 1, not {value!r}"
 
 
 def check_sysctl_name(family: str, name: str) -> str | None:

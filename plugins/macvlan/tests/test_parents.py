@@ -74,7 +74,7 @@ def test_both_directions_are_limited_to_the_consumed_bandwidth(host, tmp_path, q
     ("iface", "message"),
     [
         ({"bandwidth": "1G"}, "bandwidth: needs shared"),
-        ({"shared": True, "bandwidth": "10Gbit"}, "bandwidth: must be bits per second"),
+        ({"shared": True, "bandwidth": "10GB"}, "bandwidth: must be bits per second"),
         ({"shared": True, "bandwidth": "100m"}, "bandwidth: must be bits per second"),
         ({"shared": True, "bandwidth": "1G", "default_bandwidth": "2G"}, "defaultBandwidth: needs"),
     ],

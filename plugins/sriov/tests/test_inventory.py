@@ -62,8 +62,8 @@ def test_the_last_of_128_vfs_has_its_attributes_and_answers_every_pool_filter(tr
         "pfNames": "ens1",
         "parentIfNames": Match.ALWAYS,
         "pciAddrs": "0000:04:0f.6",
-        "vendorIDs": {"0x8086", "8086"},
-        "deviceIDs": {"0x10ca", "0x10CA", "10ca", "10CA"},
+        "vendorIDs": "0x8086",
+        "deviceIDs": "0x10ca",
         "drivers": "igbvf",
     }
 

@@ -38,7 +38,7 @@ async def misspelt_key(node):
     node.configure(logging={"level": "info"})
 
 
-@fault("InvalidSettings", "must be text", naming=["vendorIDs"], also=REJECTED)
+@fault("InvalidSettings", "put it in quotes", naming=["vendorIDs"], also=REJECTED)
 async def unquoted_number(node):
     node.managers(netdev={"selectors": [{"vendorIDs": [8086]}]})
     yield

@@ -88,8 +88,8 @@ def test_names_of_the_source_document_are_the_keys() -> None:
         pf_names=("b",),
         parent_if_names=("c",),
         pci_addrs=("0000:03:00.1",),
-        vendor_ids=("15b3",),
-        device_ids=("101e",),
+        vendor_ids=("0x15b3",),
+        device_ids=("0x101e",),
         drivers=("mlx5_core",),
     )
     assert settings.device_manager_configs["rxQueue"]["ifaces"] == [{"ifName": "ens1f0", "count": 4}]
@@ -125,7 +125,7 @@ def test_driver_name_begins_with_a_letter_because_it_is_the_cdi_vendor() -> None
         ("limits.setupDevice", {"limits": {"setupDevice": 0}}),
         ("nri.index", {"nri": {"index": "5"}}),
         ("nri.index", {"nri": {"index": "٠٠"}}),
-        ("nri.index", {"nri": {"index": 50}}),
+        ("nri.index", {"nri": {"index": 5}}),
         ("nri.name", {"nri": {"name": "a.b"}}),
         ("kubernetes.server", {"kubernetes": {"server": "localhost:80"}}),
         ("kubernetes.server", {"kubernetes": {"server": "http://["}}),
@@ -179,13 +179,13 @@ def test_interface_name_twice_in_one_pool_is_refused() -> None:
 
 
 def test_other_filter_values_may_overlap_between_pools() -> None:
-    filters = {"drivers": ["d"], "pfNames": ["p"], "vendorIDs": ["v"], "pciAddrs": ["c"]}
+    filters = {"drivers": ["d"], "pfNames": ["p"], "vendorIDs": ["15b3"], "pciAddrs": ["03:00.1"]}
     decode(Settings, {"pools": [{"name": "a", "filter": filters}, {"name": "b", "filter": filters}, {"name": "c"}]})
 
 
 @pytest.mark.parametrize("key", ["deviceManagers", "ifNames", "pfNames", "pciAddrs", "vendorIDs", "drivers"])
 def test_empty_filter_value_is_refused(key: str) -> None:
-    assert list(faults({"pools": [{"name": "a", "filter": {key: ["x", ""]}}]})) == [f"pools[0].filter.{key}[1]"]
+    assert list(faults({"pools": [{"name": "a", "filter": {key: [""]}}]})) == [f"pools[0].filter.{key}[0]"]
 
 
 def test_all_errors_of_pools_are_found_at_once() -> None:

@@ -112,7 +112,7 @@ ONE = {"value": 1}
         ({"a": {"value": "é" * 33}}, "at most 64 bytes"),
         ({"a": {"value": 2**63}}, "64 bits"),
         ({"a": {"value": "v1.2", "type": "version"}}, "semantic version"),
-        ({"a": {"value": "yes", "type": "bool"}}, "true or false"),
+        ({"a": {"value": "maybe", "type": "bool"}}, "true or false"),
         ({"a": {"value": 1.5}}, "value"),
         ({"a": {"value": 1, "type": "float"}}, "version"),
         ({"a": "text"}, "object"),

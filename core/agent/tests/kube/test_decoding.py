@@ -10,7 +10,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from dragoman.kube.client.decoding import LEVELS, TOO_DEEP, is_truncated, read
+from dragoman.kube.client.decoding import LEVELS, TOO_DEEP, read
 
 TEXTS = st.text(alphabet='[]{}"\\/a\n\u00e9\ud800')
 VALUES = st.recursive(
@@ -36,7 +36,7 @@ def test_it_is_cut_exactly_where_it_is_nested_more_deeply_than_is_read(
     whole = nested(levels, value, text=text)
     spelled = json.dumps(whole, ensure_ascii=in_ascii).encode(errors="surrogatepass")
     found = read(spelled, object)
-    assert is_truncated(found) is (depth(whole) > LEVELS)
+    assert (TOO_DEEP in json.dumps(found)) is (depth(whole) > LEVELS)
     assert depth(found) <= LEVELS
 
 

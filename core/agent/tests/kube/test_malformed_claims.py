@@ -15,7 +15,7 @@ from dragoman.kube.claims.reader import ClaimReader
 from dragoman.kube.claims.status import StatusWriter
 from dragoman.kube.client.cluster import KubeCluster
 from dragoman.kube.client.collection import SYNCED, follow, read_all
-from dragoman.kube.client.decoding import LEVELS, TOO_DEEP, is_truncated, read
+from dragoman.kube.client.decoding import LEVELS, TOO_DEEP, read
 from dragoman.kube.client.rest import KubeClient
 from dragoman.kube.client.versions import Versions
 from dragoman.kube.conditions import TransitionTimes
@@ -156,7 +156,7 @@ async def test_too_deeply_nested_parameters_fail_their_claim_at_once(
     spell(server, spelling)
     found = await ClaimReader(client, versions, clock, TransitionTimes()).read(ref)
     assert [each.device for each in found.results or ()] == ["a", "g0"]
-    with pytest.raises(InvalidConfig, match=f"they are nested more than {LEVELS} levels deep: write them flatter"):
+    with pytest.raises(InvalidConfig, match="is nested too deeply: the limit is 128 levels"):
         merge(found.config, DRIVER, "r")
     assert merge(found.config, "gpu.example.com", "r") == {}
 
@@ -182,4 +182,4 @@ def test_truncation_keeps_the_documented_depth_and_all_siblings() -> None:
     levels, value = 2, deep["a"][1]
     while value != TOO_DEEP:
         levels, value = levels + 1, value["a"]
-    assert (levels, is_truncated(deep), is_truncated(deep["b"])) == (LEVELS, True, False)
+    assert (levels, TOO_DEEP in str(deep), TOO_DEEP in str(deep["b"])) == (LEVELS, True, False)

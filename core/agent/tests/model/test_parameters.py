@@ -1,5 +1,7 @@
 """Which opaque entries reach a device, how they merge, and what is refused."""
 
+import functools
+import json
 from dataclasses import dataclass
 from typing import Any
 
@@ -7,7 +9,7 @@ import pytest
 
 from dragoman.model.claims.claim import OpaqueConfig
 from dragoman.model.claims.parameters import Kind, effective, merge
-from dragoman_hookspecs import COMMON_PARAMETERS, InvalidConfig, Route
+from dragoman_hookspecs import COMMON_PARAMETERS, LINK_PARAMETERS, InvalidConfig, Route
 
 DRIVER = "net.dragoman.dev"
 
@@ -145,17 +147,44 @@ def test_a_sysctl_that_is_no_plain_leaf_is_refused(leaf: str) -> None:
     assert set(faults(entry({"interfaceSysctlIPv4": {leaf: "1"}}))) == {f"interfaceSysctlIPv4.{leaf}"}
 
 
+def test_the_stored_parameters_have_the_form_that_earlier_releases_read() -> None:
+    typed = {
+        "mtu": "1500",
+        "mac": "02-00-00-00-00-0A",
+        "routes": [{"destination": "192.0.2.7", "scope": "Link"}],
+        "interfaceSysctlIPv4": {"arp_filter": 1},
+        "forwarding": "yes",
+    }
+    config = OpaqueConfig(source="FromClaim", driver="d", parameters=typed)
+    stored, _ = effective([config], "d", "net", Kind(type="any", applies=LINK_PARAMETERS))
+    assert json.dumps(stored) == json.dumps(
+        {
+            "mtu": 1500,
+            "mac": "02:00:00:00:00:0a",
+            "routes": [{"destination": "192.0.2.7/32", "scope": "link"}],
+            "interfaceSysctlIPv4": {"arp_filter": "1"},
+            "forwarding": True,
+        }
+    )
+
+
+def test_a_parameter_that_is_nested_too_deeply_is_refused_by_name() -> None:
+    deep = functools.reduce(lambda inner, _: [inner], range(900), [])
+    found = faults(entry({"locked": ["*"]}, source="FromClass"), entry({"routes": deep}))
+    assert found == {"routes[0][0]": "is nested too deeply: the limit is 128 levels"}
+
+
 def test_every_error_is_reported_at_once() -> None:
     found = faults(
         entry(
             {
                 "mac": "zz",
-                "mtu": "1400",
+                "mtu": 14,
                 "addresses": ["10.0.0.300/24"],
             }
         )
     )
-    assert "mtu" in found
+    assert found.keys() == {"mac", "mtu", "addresses[0]"}
     found = faults(
         entry(
             {

@@ -7,11 +7,13 @@ import pytest
 from dragoman.model.claims.claim import OpaqueConfig
 from dragoman.model.claims.parameters import COMMON_KEYS, Kind, effective
 from dragoman_hookspecs import InvalidConfig
+from dragoman_hookspecs.values import Megabits
 
 
 @dataclass(frozen=True, kw_only=True)
 class Own:
     trust: bool | None = field(default=None, metadata={"class_only": (True,)})
+    rate: Megabits | None = None
 
 
 KIND = Kind(type="vf", applies=COMMON_KEYS, own=Own)
@@ -47,6 +49,14 @@ def faults(*entries, **options):
         (ONLY, {"podIfName": "net1", "mtu": 9000, V4: {"arp_filter": "1"}}),
         ({"locked": ["addresses"], "allowed": {"dhcp": {}}}, {"dhcp": True}),
         ({}, {"trust": False}),
+        (VLANS, {"vlan": "100"}),
+        (ROUTES, {"routes": [{"destination": "10.0.5.1"}]}),
+        (NO_FORWARDING, {V4: {"forwarding": 0}}),
+        ({"mac": "02-00-00-00-00-0A", "locked": ["*"]}, {"mac": "0200.0000.000a"}),
+        ({"allowed": {"mac": {"values": ["02-00-00-00-00-0A"]}}}, {"mac": "0200.0000.000a"}),
+        ({"allowed": {"routes.table": {"values": ["7"]}}}, {"routes": [{"destination": "default", "table": 7}]}),
+        ({"allowed": {"addresses": {"values": ["2001:DB8:0::1"]}}}, {"addresses": ["2001:db8::0:1/64"]}),
+        ({"allowed": {"rate": {"max": "1Gbit"}}}, {"rate": "1000"}),
         ({"trust": True}, {"trust": True}),
         ({"allowed": {"trust": {"values": [True, False]}}}, {"trust": True}),
     ],
@@ -60,6 +70,12 @@ def test_a_claim_within_the_rules_is_accepted(of_class, of_claim):
     [
         *((VLANS, {"vlan": vlan}, "vlan", "300 or 100 to 199") for vlan in (0, 99, 200)),
         (VLANS, {"vlan": None}, "vlan", "cannot be unset"),
+        (VLANS, {"vlan": "200"}, "vlan", "300 or 100 to 199"),
+        *(({}, {"trust": word}, "trust", "only if the device class") for word in ("true", "ON", 1, "1", 1.0)),
+        ({}, {"detachEbpf": "yes"}, "detachEbpf", "only if the device class"),
+        ({"allowed": {"rate": {"max": 1000}}}, {"rate": "2Gbit"}, "rate", "at most 1000"),
+        (ROUTES, {"routes": [{"destination": "10.1.0.1"}]}, "routes[0].destination", "within"),
+        (NO_FORWARDING, {V4: {"forwarding": True}}, f"{V4}.forwarding", "locked"),
         ({"allowed": {"vlan": {"min": 100, "required": True}}}, {}, "vlan", "required"),
         ({"allowed": {"mtu": {"max": 1500}}}, {"mtu": 1501}, "mtu", "at most 1500"),
         (RANGE, {"addresses": ["192.0.2.65/24", "192.0.2.128/24"]}, "addresses[1]", "within 192.0.2.64/26"),
@@ -103,9 +119,9 @@ def test_a_claim_outside_the_rules_is_refused(of_class, of_claim, path, text):
         ({"allowed": {"vlans": {}}}, "allowed.vlans", "did you mean vlan"),
         ({"allowed": {"vlan": {"maximum": 1}}}, "allowed.vlan.maximum", "max"),
         ({"allowed": {"vlan": {"min": 2, "max": 1}}}, "allowed.vlan.min", "greater"),
-        ({"allowed": {"vlan": {"values": ["100"]}}}, "allowed.vlan.values", "wrong type"),
+        ({"allowed": {"vlan": {"values": ["red"]}}}, "allowed.vlan.values", "wrong type"),
         ({"allowed": {"mac": {"max": 1}}}, "allowed.mac", "number"),
-        ({"allowed": {"addresses": {"within": ["10.0.0.1/8"]}}}, "allowed.addresses.within[0]", "not a prefix"),
+        ({"allowed": {"addresses": {"within": ["10.0.0.1/8"]}}}, "allowed.addresses.within[0]", "write 10.0.0.0/8"),
         ({"locked": ["mtu"], "allowed": {"mtu": {}}}, "allowed.mtu", "also in locked"),
     ],
 )

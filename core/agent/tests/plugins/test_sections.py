@@ -46,10 +46,13 @@ def test_a_disabled_plugin_is_still_created(site: Any, context: Any) -> None:
 
 WRONG = {
     "unknown key": ({"counts": 1}, "deviceManagerConfigs.sizedKey.counts: is not a known key; did you mean count?"),
-    "wrong type": ({"count": "3"}, 'deviceManagerConfigs.sizedKey.count: must be a whole number, not "3"'),
-    "element": ({"vendorIDs": ["a", 1]}, "deviceManagerConfigs.sizedKey.vendorIDs[1]: must be text, not 1"),
+    "wrong type": ({"count": "x"}, 'deviceManagerConfigs.sizedKey.count: must be a whole number, not "x"'),
+    "element": (
+        {"vendorIDs": ["a", 1]},
+        "deviceManagerConfigs.sizedKey.vendorIDs[1]: must be text, not 1; put it in quotes",
+    ),
     "the plugin's own check": ({"count": 101}, "deviceManagerConfigs.sizedKey.count: must be at most 100"),
-    "enabled": ({"enabled": "no"}, "deviceManagerConfigs.sizedKey.enabled: must be true or false"),
+    "enabled": ({"enabled": "maybe"}, "deviceManagerConfigs.sizedKey.enabled: must be true or false"),
     "no object": ([], "deviceManagerConfigs.sizedKey: must be an object, not a list"),
 }
 
@@ -91,9 +94,9 @@ def test_two_plugins_that_share_a_wrong_section_are_both_loaded_when_it_is_good(
         plugin = tuple(Writer(settings_key="files", settings=Size, create=Files) for _ in range(2))
     """
     site.install("dragoman-files", source)
-    plugins = load(site.entry_points(), Sections(others={"files": {"count": "1"}}), context=context)
+    plugins = load(site.entry_points(), Sections(others={"files": {"count": "one"}}), context=context)
     assert [status.state for status in plugins.statuses] == [PluginState.INVALID_SETTINGS] * 2
-    assert plugins.retry_rejected(Sections(others={"files": {"count": "2"}})) == []
+    assert plugins.retry_rejected(Sections(others={"files": {"count": "two"}})) == []
     assert len(plugins.retry_rejected(Sections(others={"files": {"count": 1}}))) == 2
     assert [status.state for status in plugins.statuses] == [PluginState.LOADED] * 2
     assert plugins.retry_rejected(Sections()) == []

@@ -1,12 +1,11 @@
-"""Durations in the format of kubectl and Go."""
+"""Timeouts on the command line."""
 
 from __future__ import annotations
 
-import re
 from typing import Final
 
-_SECONDS: Final = {"ms": 0.001, "s": 1.0, "m": 60.0, "h": 3600.0}
-_PART: Final = re.compile(r"([0-9]+(?:\.[0-9]+)?)(ms|s|m|h)")
+from dragoman_hookspecs.values import DURATION
+
 LONGEST: Final = 24 * 3600.0
 
 
@@ -15,9 +14,6 @@ def seconds(text: str) -> float:
 
     Raises ``ValueError`` if it is malformed, not positive, or longer than a day.
     """
-    whole = f"{text}s" if text.isascii() and text.isdigit() else text
-    parts = _PART.findall(whole)
-    found = sum(float(number) * _SECONDS[unit] for number, unit in parts)
-    if "".join(map("".join, parts)) != whole or not 0 < found <= LONGEST:
+    if DURATION.error(text) or not 0 < DURATION.parse(text) <= LONGEST:
         raise ValueError(f"{text!r} is no length of time between 0 and a day, such as 30s or 2m")
-    return found
+    return float(DURATION.parse(text))

@@ -14,12 +14,12 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from dragoman_hookspecs import AttributeValue
+from dragoman_hookspecs.values import PCI_ADDRESS
 
 PCI_BUS_ID = "resource.kubernetes.io/pciBusID"
 PCIE_ROOT = "resource.kubernetes.io/pcieRoot"
 NUMA_NODE = "resource.kubernetes.io/numaNode"
 
-_ADDRESS = re.compile(r"[0-9a-f]{4,8}:[0-9a-f]{2}:[0-9a-f]{2}\.[0-7]")
 _ROOT = re.compile(r"pci[0-9a-f]{4,8}:[0-9a-f]{2}")
 
 
@@ -48,7 +48,7 @@ class PciDevice:
 
 def is_address(text: str) -> bool:
     """Return whether ``text`` is a PCI address as sysfs spells it: with its domain, in lower case."""
-    return _ADDRESS.fullmatch(text) is not None
+    return PCI_ADDRESS.error(text) is None and PCI_ADDRESS.parse(text) == text
 
 
 def device_path(sysfs: Path, address: str) -> Path:

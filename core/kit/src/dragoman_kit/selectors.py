@@ -9,6 +9,7 @@ from fnmatch import fnmatchcase
 from pathlib import Path
 
 from dragoman_hookspecs import Fault, InvalidConfig
+from dragoman_hookspecs.values import PCI_ADDRESS, PCI_ID, PciAddress, PciId
 from dragoman_kit import hardware, identity, pci, tags
 from dragoman_kit.linkinfo import LinkInfo
 
@@ -24,11 +25,11 @@ class Selector:
     """Names or alternative names, with the wildcards `*`, `?` and `[...]`."""
     drivers: tuple[str, ...] = ()
     """Kernel drivers such as `mlx5_core`; for a virtual link its type, such as `veth`."""
-    vendor_ids: tuple[str, ...] = ()
-    """PCI vendor IDs, such as `0x15b3`."""
-    device_ids: tuple[str, ...] = ()
-    """PCI device IDs, such as `0x1021`."""
-    pci_addrs: tuple[str, ...] = ()
+    vendor_ids: tuple[PciId, ...] = ()
+    """PCI vendor IDs in quotes, such as `"0x15b3"`."""
+    device_ids: tuple[PciId, ...] = ()
+    """PCI device IDs in quotes, such as `"0x1021"`."""
+    pci_addrs: tuple[PciAddress, ...] = ()
     """PCI addresses, such as `0000:3b:00.1`."""
     default_route: bool = False
     """Only the link of the node's default route."""
@@ -49,9 +50,9 @@ class Selector:
         if function is None:
             return not (self.vendor_ids or self.device_ids or self.pci_addrs)
         return (
-            (not self.vendor_ids or function.vendor in map(_pci_id, self.vendor_ids))
-            and (not self.device_ids or function.device in map(_pci_id, self.device_ids))
-            and (not self.pci_addrs or function.address in map(_pci_address, self.pci_addrs))
+            (not self.vendor_ids or function.vendor in map(PCI_ID.parse, self.vendor_ids))
+            and (not self.device_ids or function.device in map(PCI_ID.parse, self.device_ids))
+            and (not self.pci_addrs or function.address in map(PCI_ADDRESS.parse, self.pci_addrs))
         )
 
     def asks_for_virtual(self, link: LinkInfo) -> bool:
@@ -60,20 +61,21 @@ class Selector:
 
     def names_exactly(self, link: LinkInfo, function: pci.PciDevice | None) -> bool:
         """Return whether the selector spells out the link's name or PCI address, without a wildcard."""
-        if function is not None and function.address in map(_pci_address, self.pci_addrs):
+        if function is not None and function.address in map(PCI_ADDRESS.parse, self.pci_addrs):
             return True
         return not {link.name, *link.altnames}.isdisjoint(self.if_names)
 
     def _faults(self) -> Iterator[Fault]:
         if not any(astuple(self)):
             yield Fault("", "needs at least one of ifNames, drivers, vendorIDs, deviceIDs, pciAddrs and defaultRoute")
-        for key, values in (("vendorIDs", self.vendor_ids), ("deviceIDs", self.device_ids)):
-            for index, value in enumerate(values):
-                if not re.fullmatch(r"0x[0-9a-f]{4}", _pci_id(value)):
-                    yield Fault(f"{key}[{index}]", f"{value!r} is not a PCI ID of four hex digits, such as 0x15b3")
-        for index, value in enumerate(self.pci_addrs):
-            if not pci.is_address(_pci_address(value)):
-                yield Fault(f"pciAddrs[{index}]", f"{value!r} is not a PCI address, such as 0000:3b:00.1")
+        for key, texts, format_ in (
+            ("vendorIDs", self.vendor_ids, PCI_ID),
+            ("deviceIDs", self.device_ids, PCI_ID),
+            ("pciAddrs", self.pci_addrs, PCI_ADDRESS),
+        ):
+            for index, text in enumerate(texts):
+                if message := format_.error(text):
+                    yield Fault(f"{key}[{index}]", message)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -128,12 +130,3 @@ def is_representor(sys: Path, name: str) -> bool:
     except OSError:  # This is how a driver says that it has no port names.
         return False
     return _REPRESENTOR.fullmatch(port.strip()) is not None
-
-
-def _pci_id(text: str) -> str:
-    return "0x" + text.lower().removeprefix("0x")
-
-
-def _pci_address(text: str) -> str:
-    """Add the domain, which lspci leaves out."""
-    return f"0000:{text.lower()}" if text.count(":") == 1 else text.lower()

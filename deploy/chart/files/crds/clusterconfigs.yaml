@@ -76,6 +76,16 @@ spec:
                           - NotIn
                           - Exists
                           - DoesNotExist
+                          - in
+                          - notin
+                          - exists
+                          - doesnotexist
+                          - IN
+                          - NOTIN
+                          - EXISTS
+                          - DOESNOTEXIST
+                          - Notin
+                          - Doesnotexist
                           nullable: true
                         values:
                           type: array
@@ -95,15 +105,20 @@ spec:
                       prepared.
                     nullable: true
                   draRegistrationRetryInterval:
-                    type: number
+                    pattern: ^(-?(0|[1-9][0-9]{0,17})([.][0-9]{1,20})?|([0-9]{1,20}([.][0-9]{1,20})? ?(ms|s|sec|m|min|h|d)
+                      ?){1,5})$
+                    x-kubernetes-preserve-unknown-fields: true
                     description: Seconds between attempts to register with the kubelet.
                     nullable: true
                   draRegistrationTimeout:
-                    type: number
+                    pattern: ^(-?(0|[1-9][0-9]{0,17})([.][0-9]{1,20})?|([0-9]{1,20}([.][0-9]{1,20})? ?(ms|s|sec|m|min|h|d)
+                      ?){1,5})$
+                    x-kubernetes-preserve-unknown-fields: true
                     description: Seconds allowed for each attempt.
                     nullable: true
                   draRegistrationMaxAttempts:
-                    type: integer
+                    pattern: ^(-?(0|[1-9][0-9]{0,17}))$
+                    x-kubernetes-int-or-string: true
                     description: Attempts before the agent reports that it is not registered.
                     nullable: true
                   deviceManagerConfigs:
@@ -118,11 +133,15 @@ spec:
                         x-kubernetes-preserve-unknown-fields: true
                         properties:
                           enabled:
-                            type: boolean
+                            pattern: ^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$
+                            minimum: 0
+                            maximum: 1
+                            x-kubernetes-preserve-unknown-fields: true
                             description: '`false` turns it off. Devices in use keep working.'
                             nullable: true
                           count:
-                            type: integer
+                            pattern: ^(-?(0|[1-9][0-9]{0,17}))$
+                            x-kubernetes-int-or-string: true
                             description: Number of devices.
                             nullable: true
                           linkKind:
@@ -136,7 +155,10 @@ spec:
                         x-kubernetes-preserve-unknown-fields: true
                         properties:
                           enabled:
-                            type: boolean
+                            pattern: ^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$
+                            minimum: 0
+                            maximum: 1
+                            x-kubernetes-preserve-unknown-fields: true
                             description: '`false` turns it off. Devices in use keep working.'
                             nullable: true
                           ifaces:
@@ -174,13 +196,13 @@ spec:
                                         nullable: true
                                       vendorIDs:
                                         type: array
-                                        description: PCI vendor IDs, such as `0x15b3`.
+                                        description: PCI vendor IDs in quotes, such as `"0x15b3"`.
                                         items:
                                           type: string
                                         nullable: true
                                       deviceIDs:
                                         type: array
-                                        description: PCI device IDs, such as `0x1021`.
+                                        description: PCI device IDs in quotes, such as `"0x1021"`.
                                         items:
                                           type: string
                                         nullable: true
@@ -191,12 +213,18 @@ spec:
                                           type: string
                                         nullable: true
                                       defaultRoute:
-                                        type: boolean
+                                        pattern: ^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$
+                                        minimum: 0
+                                        maximum: 1
+                                        x-kubernetes-preserve-unknown-fields: true
                                         description: Only the link of the node's default route.
                                         nullable: true
                                   nullable: true
                                 shared:
-                                  type: boolean
+                                  pattern: ^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$
+                                  minimum: 0
+                                  maximum: 1
+                                  x-kubernetes-preserve-unknown-fields: true
                                   description: Offer one device that many claims share, instead of one device per link.
                                   nullable: true
                                 vlans:
@@ -206,26 +234,31 @@ spec:
                                     x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
                                 bandwidth:
-                                  type: string
+                                  x-kubernetes-preserve-unknown-fields: true
                                   description: Bits per second that the claims of a shared device may reserve in total, such
                                     as "10G".
                                   nullable: true
                                 defaultBandwidth:
-                                  type: string
+                                  x-kubernetes-preserve-unknown-fields: true
                                   description: Bits per second for a claim that requests none; by default an equal share per
                                     link.
                                   nullable: true
                                 count:
-                                  type: integer
+                                  pattern: ^(-?(0|[1-9][0-9]{0,17}))$
+                                  x-kubernetes-int-or-string: true
                                   description: How many links the parent offers.
                                   nullable: true
                                 mode:
                                   type: string
-                                  description: The kernel's ipvlan mode, which all ipvlan links of a parent share.
                                   enum:
                                   - l2
                                   - l3
                                   - l3s
+                                  - L2
+                                  - L3
+                                  - L3S
+                                  - L3s
+                                  description: The kernel's ipvlan mode, which all ipvlan links of a parent share.
                                   nullable: true
                             nullable: true
                         nullable: true
@@ -235,7 +268,10 @@ spec:
                         x-kubernetes-preserve-unknown-fields: true
                         properties:
                           enabled:
-                            type: boolean
+                            pattern: ^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$
+                            minimum: 0
+                            maximum: 1
+                            x-kubernetes-preserve-unknown-fields: true
                             description: '`false` turns it off. Devices in use keep working.'
                             nullable: true
                           ifaces:
@@ -273,13 +309,13 @@ spec:
                                         nullable: true
                                       vendorIDs:
                                         type: array
-                                        description: PCI vendor IDs, such as `0x15b3`.
+                                        description: PCI vendor IDs in quotes, such as `"0x15b3"`.
                                         items:
                                           type: string
                                         nullable: true
                                       deviceIDs:
                                         type: array
-                                        description: PCI device IDs, such as `0x1021`.
+                                        description: PCI device IDs in quotes, such as `"0x1021"`.
                                         items:
                                           type: string
                                         nullable: true
@@ -290,12 +326,18 @@ spec:
                                           type: string
                                         nullable: true
                                       defaultRoute:
-                                        type: boolean
+                                        pattern: ^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$
+                                        minimum: 0
+                                        maximum: 1
+                                        x-kubernetes-preserve-unknown-fields: true
                                         description: Only the link of the node's default route.
                                         nullable: true
                                   nullable: true
                                 shared:
-                                  type: boolean
+                                  pattern: ^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$
+                                  minimum: 0
+                                  maximum: 1
+                                  x-kubernetes-preserve-unknown-fields: true
                                   description: Offer one device that many claims share, instead of one device per link.
                                   nullable: true
                                 vlans:
@@ -305,28 +347,39 @@ spec:
                                     x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
                                 bandwidth:
-                                  type: string
+                                  x-kubernetes-preserve-unknown-fields: true
                                   description: Bits per second that the claims of a shared device may reserve in total, such
                                     as "10G".
                                   nullable: true
                                 defaultBandwidth:
-                                  type: string
+                                  x-kubernetes-preserve-unknown-fields: true
                                   description: Bits per second for a claim that requests none; by default an equal share per
                                     link.
                                   nullable: true
                                 count:
-                                  type: integer
+                                  pattern: ^(-?(0|[1-9][0-9]{0,17}))$
+                                  x-kubernetes-int-or-string: true
                                   description: How many links the parent offers.
                                   nullable: true
                                 mode:
                                   type: string
-                                  description: The kernel's macvlan mode.
                                   enum:
                                   - bridge
                                   - private
                                   - vepa
                                   - passthru
                                   - source
+                                  - BRIDGE
+                                  - PRIVATE
+                                  - VEPA
+                                  - PASSTHRU
+                                  - SOURCE
+                                  - Bridge
+                                  - Private
+                                  - Vepa
+                                  - Passthru
+                                  - Source
+                                  description: The kernel's macvlan mode.
                                   nullable: true
                             nullable: true
                         nullable: true
@@ -336,7 +389,10 @@ spec:
                         x-kubernetes-preserve-unknown-fields: true
                         properties:
                           enabled:
-                            type: boolean
+                            pattern: ^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$
+                            minimum: 0
+                            maximum: 1
+                            x-kubernetes-preserve-unknown-fields: true
                             description: '`false` turns it off. Devices in use keep working.'
                             nullable: true
                           selectors:
@@ -361,13 +417,13 @@ spec:
                                   nullable: true
                                 vendorIDs:
                                   type: array
-                                  description: PCI vendor IDs, such as `0x15b3`.
+                                  description: PCI vendor IDs in quotes, such as `"0x15b3"`.
                                   items:
                                     type: string
                                   nullable: true
                                 deviceIDs:
                                   type: array
-                                  description: PCI device IDs, such as `0x1021`.
+                                  description: PCI device IDs in quotes, such as `"0x1021"`.
                                   items:
                                     type: string
                                   nullable: true
@@ -378,7 +434,10 @@ spec:
                                     type: string
                                   nullable: true
                                 defaultRoute:
-                                  type: boolean
+                                  pattern: ^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$
+                                  minimum: 0
+                                  maximum: 1
+                                  x-kubernetes-preserve-unknown-fields: true
                                   description: Only the link of the node's default route.
                                   nullable: true
                             nullable: true
@@ -389,7 +448,10 @@ spec:
                         x-kubernetes-preserve-unknown-fields: true
                         properties:
                           enabled:
-                            type: boolean
+                            pattern: ^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$
+                            minimum: 0
+                            maximum: 1
+                            x-kubernetes-preserve-unknown-fields: true
                             description: '`false` turns it off. Devices in use keep working.'
                             nullable: true
                           ifaces:
@@ -428,13 +490,13 @@ spec:
                                         nullable: true
                                       vendorIDs:
                                         type: array
-                                        description: PCI vendor IDs, such as `0x15b3`.
+                                        description: PCI vendor IDs in quotes, such as `"0x15b3"`.
                                         items:
                                           type: string
                                         nullable: true
                                       deviceIDs:
                                         type: array
-                                        description: PCI device IDs, such as `0x1021`.
+                                        description: PCI device IDs in quotes, such as `"0x1021"`.
                                         items:
                                           type: string
                                         nullable: true
@@ -445,12 +507,16 @@ spec:
                                           type: string
                                         nullable: true
                                       defaultRoute:
-                                        type: boolean
+                                        pattern: ^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$
+                                        minimum: 0
+                                        maximum: 1
+                                        x-kubernetes-preserve-unknown-fields: true
                                         description: Only the link of the node's default route.
                                         nullable: true
                                   nullable: true
                                 count:
-                                  type: integer
+                                  pattern: ^(-?(0|[1-9][0-9]{0,17}))$
+                                  x-kubernetes-int-or-string: true
                                   description: How many queues are reserved. The interface needs at least one more.
                                   nullable: true
                             nullable: true
@@ -461,7 +527,10 @@ spec:
                         x-kubernetes-preserve-unknown-fields: true
                         properties:
                           enabled:
-                            type: boolean
+                            pattern: ^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$
+                            minimum: 0
+                            maximum: 1
+                            x-kubernetes-preserve-unknown-fields: true
                             description: '`false` turns it off. Devices in use keep working.'
                             nullable: true
                           ifaces:
@@ -499,13 +568,13 @@ spec:
                                         nullable: true
                                       vendorIDs:
                                         type: array
-                                        description: PCI vendor IDs, such as `0x15b3`.
+                                        description: PCI vendor IDs in quotes, such as `"0x15b3"`.
                                         items:
                                           type: string
                                         nullable: true
                                       deviceIDs:
                                         type: array
-                                        description: PCI device IDs, such as `0x1021`.
+                                        description: PCI device IDs in quotes, such as `"0x1021"`.
                                         items:
                                           type: string
                                         nullable: true
@@ -516,34 +585,46 @@ spec:
                                           type: string
                                         nullable: true
                                       defaultRoute:
-                                        type: boolean
+                                        pattern: ^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$
+                                        minimum: 0
+                                        maximum: 1
+                                        x-kubernetes-preserve-unknown-fields: true
                                         description: Only the link of the node's default route.
                                         nullable: true
                                   nullable: true
                                 mtu:
-                                  type: integer
+                                  pattern: ^(-?(0|[1-9][0-9]{0,17}))$
+                                  x-kubernetes-int-or-string: true
                                   description: Raise the PF's MTU to this. A higher one is kept.
                                   nullable: true
                                 vfCount:
-                                  type: integer
+                                  pattern: ^(-?(0|[1-9][0-9]{0,17}))$
+                                  x-kubernetes-int-or-string: true
                                   description: Number of VFs to create if the PF has none.
                                   nullable: true
                                 bandwidth:
-                                  type: string
+                                  x-kubernetes-preserve-unknown-fields: true
                                   description: Bits per second to divide among claims, such as `25G`. The PF is then published
                                     as one shared device.
                                   nullable: true
                             nullable: true
                           offer:
                             type: string
-                            description: 'Whose VFs are offered: those of `all` PFs (the default once `ifaces` is set) or
-                              of the `listed` ones.'
                             enum:
                             - all
                             - listed
+                            - ALL
+                            - LISTED
+                            - All
+                            - Listed
+                            description: 'Whose VFs are offered: those of `all` PFs (the default once `ifaces` is set) or
+                              of the `listed` ones.'
                             nullable: true
                           reconcileVfs:
-                            type: boolean
+                            pattern: ^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$
+                            minimum: 0
+                            maximum: 1
+                            x-kubernetes-preserve-unknown-fields: true
                             description: Also change an existing VF count to `vfCount`, as soon as no VF of that PF is in
                               use.
                             nullable: true
@@ -554,7 +635,10 @@ spec:
                         x-kubernetes-preserve-unknown-fields: true
                         properties:
                           enabled:
-                            type: boolean
+                            pattern: ^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$
+                            minimum: 0
+                            maximum: 1
+                            x-kubernetes-preserve-unknown-fields: true
                             description: '`false` turns it off. Devices in use keep working.'
                             nullable: true
                           ifaces:
@@ -592,13 +676,13 @@ spec:
                                         nullable: true
                                       vendorIDs:
                                         type: array
-                                        description: PCI vendor IDs, such as `0x15b3`.
+                                        description: PCI vendor IDs in quotes, such as `"0x15b3"`.
                                         items:
                                           type: string
                                         nullable: true
                                       deviceIDs:
                                         type: array
-                                        description: PCI device IDs, such as `0x1021`.
+                                        description: PCI device IDs in quotes, such as `"0x1021"`.
                                         items:
                                           type: string
                                         nullable: true
@@ -609,12 +693,18 @@ spec:
                                           type: string
                                         nullable: true
                                       defaultRoute:
-                                        type: boolean
+                                        pattern: ^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$
+                                        minimum: 0
+                                        maximum: 1
+                                        x-kubernetes-preserve-unknown-fields: true
                                         description: Only the link of the node's default route.
                                         nullable: true
                                   nullable: true
                                 shared:
-                                  type: boolean
+                                  pattern: ^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$
+                                  minimum: 0
+                                  maximum: 1
+                                  x-kubernetes-preserve-unknown-fields: true
                                   description: Offer one device that many claims share, instead of one device per link.
                                   nullable: true
                                 vlans:
@@ -624,12 +714,12 @@ spec:
                                     x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
                                 bandwidth:
-                                  type: string
+                                  x-kubernetes-preserve-unknown-fields: true
                                   description: Bits per second that the claims of a shared device may reserve in total, such
                                     as "10G".
                                   nullable: true
                                 defaultBandwidth:
-                                  type: string
+                                  x-kubernetes-preserve-unknown-fields: true
                                   description: Bits per second for a claim that requests none; by default an equal share per
                                     link.
                                   nullable: true
@@ -647,7 +737,10 @@ spec:
                         x-kubernetes-preserve-unknown-fields: true
                         properties:
                           enabled:
-                            type: boolean
+                            pattern: ^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$
+                            minimum: 0
+                            maximum: 1
+                            x-kubernetes-preserve-unknown-fields: true
                             description: '`false` turns it off. Devices in use keep working.'
                             nullable: true
                         nullable: true
@@ -657,11 +750,16 @@ spec:
                         x-kubernetes-preserve-unknown-fields: true
                         properties:
                           enabled:
-                            type: boolean
+                            pattern: ^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$
+                            minimum: 0
+                            maximum: 1
+                            x-kubernetes-preserve-unknown-fields: true
                             description: '`false` turns it off. Devices in use keep working.'
                             nullable: true
                           idleSeconds:
-                            type: number
+                            pattern: ^(-?(0|[1-9][0-9]{0,17})([.][0-9]{1,20})?|([0-9]{1,20}([.][0-9]{1,20})? ?(ms|s|sec|m|min|h|d)
+                              ?){1,5})$
+                            x-kubernetes-preserve-unknown-fields: true
                             description: How long a node keeps a block in which no address is used.
                             nullable: true
                         nullable: true
@@ -671,7 +769,10 @@ spec:
                         x-kubernetes-preserve-unknown-fields: true
                         properties:
                           enabled:
-                            type: boolean
+                            pattern: ^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$
+                            minimum: 0
+                            maximum: 1
+                            x-kubernetes-preserve-unknown-fields: true
                             description: '`false` turns it off. Devices in use keep working.'
                             nullable: true
                         nullable: true
@@ -681,7 +782,10 @@ spec:
                         x-kubernetes-preserve-unknown-fields: true
                         properties:
                           enabled:
-                            type: boolean
+                            pattern: ^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$
+                            minimum: 0
+                            maximum: 1
+                            x-kubernetes-preserve-unknown-fields: true
                             description: '`false` turns it off. Devices in use keep working.'
                             nullable: true
                         nullable: true
@@ -691,7 +795,10 @@ spec:
                         x-kubernetes-preserve-unknown-fields: true
                         properties:
                           enabled:
-                            type: boolean
+                            pattern: ^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$
+                            minimum: 0
+                            maximum: 1
+                            x-kubernetes-preserve-unknown-fields: true
                             description: '`false` turns it off. Devices in use keep working.'
                             nullable: true
                           versions:
@@ -708,11 +815,16 @@ spec:
                         x-kubernetes-preserve-unknown-fields: true
                         properties:
                           enabled:
-                            type: boolean
+                            pattern: ^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$
+                            minimum: 0
+                            maximum: 1
+                            x-kubernetes-preserve-unknown-fields: true
                             description: '`false` turns it off. Devices in use keep working.'
                             nullable: true
                           graceSeconds:
-                            type: integer
+                            pattern: ^(-?(0|[1-9][0-9]{0,17})([.][0-9]{1,20})?|([0-9]{1,20}([.][0-9]{1,20})? ?(ms|s|sec|m|min|h|d)
+                              ?){1,5})$
+                            x-kubernetes-preserve-unknown-fields: true
                             description: How long the cluster's own controller may take to answer before this one does.
                             nullable: true
                         nullable: true
@@ -768,13 +880,13 @@ spec:
                               nullable: true
                             vendorIDs:
                               type: array
-                              description: PCI vendor IDs.
+                              description: PCI vendor IDs in quotes, such as `"0x15b3"`.
                               items:
                                 type: string
                               nullable: true
                             deviceIDs:
                               type: array
-                              description: PCI device IDs.
+                              description: PCI device IDs in quotes, such as `"0x1021"`.
                               items:
                                 type: string
                               nullable: true
@@ -805,11 +917,11 @@ spec:
                                     description: Name of the device capacity that is counted, such as `rxQueues`.
                                     nullable: true
                                   capacityMultiplier:
-                                    type: string
+                                    x-kubernetes-preserve-unknown-fields: true
                                     description: Quantity for each consumed unit of that capacity.
                                     nullable: true
                                   deviceMultiplier:
-                                    type: string
+                                    x-kubernetes-preserve-unknown-fields: true
                                     description: Quantity for each allocated device.
                                     nullable: true
                                 nullable: true
@@ -819,11 +931,11 @@ spec:
                                 x-kubernetes-preserve-unknown-fields: true
                                 properties:
                                   perPod:
-                                    type: string
+                                    x-kubernetes-preserve-unknown-fields: true
                                     description: Quantity for each pod that uses the claim.
                                     nullable: true
                                   perContainer:
-                                    type: string
+                                    x-kubernetes-preserve-unknown-fields: true
                                     description: Quantity for each container that references the claim.
                                     nullable: true
                                 nullable: true
@@ -847,13 +959,21 @@ spec:
                                 nullable: true
                               type:
                                 type: string
-                                description: How text is read; by default as a string. Attributes match only if they have
-                                  the same type.
                                 enum:
                                 - string
                                 - int
                                 - bool
                                 - version
+                                - STRING
+                                - INT
+                                - BOOL
+                                - VERSION
+                                - String
+                                - Int
+                                - Bool
+                                - Version
+                                description: How text is read; by default as a string. Attributes match only if they have
+                                  the same type.
                                 nullable: true
                           nullable: true
                     nullable: true
@@ -863,11 +983,15 @@ spec:
                     x-kubernetes-preserve-unknown-fields: true
                     properties:
                       interval:
-                        type: number
+                        pattern: ^(-?(0|[1-9][0-9]{0,17})([.][0-9]{1,20})?|([0-9]{1,20}([.][0-9]{1,20})? ?(ms|s|sec|m|min|h|d)
+                          ?){1,5})$
+                        x-kubernetes-preserve-unknown-fields: true
                         description: Seconds between scans.
                         nullable: true
                       settle:
-                        type: number
+                        pattern: ^(-?(0|[1-9][0-9]{0,17})([.][0-9]{1,20})?|([0-9]{1,20}([.][0-9]{1,20})? ?(ms|s|sec|m|min|h|d)
+                          ?){1,5})$
+                        x-kubernetes-preserve-unknown-fields: true
                         description: Seconds to wait for further changes before a change triggers a scan.
                         nullable: true
                     nullable: true
@@ -877,73 +1001,119 @@ spec:
                     x-kubernetes-preserve-unknown-fields: true
                     properties:
                       start:
-                        type: number
+                        pattern: ^(-?(0|[1-9][0-9]{0,17})([.][0-9]{1,20})?|([0-9]{1,20}([.][0-9]{1,20})? ?(ms|s|sec|m|min|h|d)
+                          ?){1,5})$
+                        x-kubernetes-preserve-unknown-fields: true
                         nullable: true
                       stop:
-                        type: number
+                        pattern: ^(-?(0|[1-9][0-9]{0,17})([.][0-9]{1,20})?|([0-9]{1,20}([.][0-9]{1,20})? ?(ms|s|sec|m|min|h|d)
+                          ?){1,5})$
+                        x-kubernetes-preserve-unknown-fields: true
                         nullable: true
                       applySettings:
-                        type: number
+                        pattern: ^(-?(0|[1-9][0-9]{0,17})([.][0-9]{1,20})?|([0-9]{1,20}([.][0-9]{1,20})? ?(ms|s|sec|m|min|h|d)
+                          ?){1,5})$
+                        x-kubernetes-preserve-unknown-fields: true
                         nullable: true
                       discoverDevices:
-                        type: number
+                        pattern: ^(-?(0|[1-9][0-9]{0,17})([.][0-9]{1,20})?|([0-9]{1,20}([.][0-9]{1,20})? ?(ms|s|sec|m|min|h|d)
+                          ?){1,5})$
+                        x-kubernetes-preserve-unknown-fields: true
                         nullable: true
                       checkConfig:
-                        type: number
+                        pattern: ^(-?(0|[1-9][0-9]{0,17})([.][0-9]{1,20})?|([0-9]{1,20}([.][0-9]{1,20})? ?(ms|s|sec|m|min|h|d)
+                          ?){1,5})$
+                        x-kubernetes-preserve-unknown-fields: true
                         nullable: true
                       planDevice:
-                        type: number
+                        pattern: ^(-?(0|[1-9][0-9]{0,17})([.][0-9]{1,20})?|([0-9]{1,20}([.][0-9]{1,20})? ?(ms|s|sec|m|min|h|d)
+                          ?){1,5})$
+                        x-kubernetes-preserve-unknown-fields: true
                         nullable: true
                       setupDevice:
-                        type: number
+                        pattern: ^(-?(0|[1-9][0-9]{0,17})([.][0-9]{1,20})?|([0-9]{1,20}([.][0-9]{1,20})? ?(ms|s|sec|m|min|h|d)
+                          ?){1,5})$
+                        x-kubernetes-preserve-unknown-fields: true
                         nullable: true
                       attachDevice:
-                        type: number
+                        pattern: ^(-?(0|[1-9][0-9]{0,17})([.][0-9]{1,20})?|([0-9]{1,20}([.][0-9]{1,20})? ?(ms|s|sec|m|min|h|d)
+                          ?){1,5})$
+                        x-kubernetes-preserve-unknown-fields: true
                         nullable: true
                       detachDevice:
-                        type: number
+                        pattern: ^(-?(0|[1-9][0-9]{0,17})([.][0-9]{1,20})?|([0-9]{1,20}([.][0-9]{1,20})? ?(ms|s|sec|m|min|h|d)
+                          ?){1,5})$
+                        x-kubernetes-preserve-unknown-fields: true
                         nullable: true
                       freeDevice:
-                        type: number
+                        pattern: ^(-?(0|[1-9][0-9]{0,17})([.][0-9]{1,20})?|([0-9]{1,20}([.][0-9]{1,20})? ?(ms|s|sec|m|min|h|d)
+                          ?){1,5})$
+                        x-kubernetes-preserve-unknown-fields: true
                         nullable: true
                       recoverDevices:
-                        type: number
+                        pattern: ^(-?(0|[1-9][0-9]{0,17})([.][0-9]{1,20})?|([0-9]{1,20}([.][0-9]{1,20})? ?(ms|s|sec|m|min|h|d)
+                          ?){1,5})$
+                        x-kubernetes-preserve-unknown-fields: true
                         nullable: true
                       verifyDevices:
-                        type: number
+                        pattern: ^(-?(0|[1-9][0-9]{0,17})([.][0-9]{1,20})?|([0-9]{1,20}([.][0-9]{1,20})? ?(ms|s|sec|m|min|h|d)
+                          ?){1,5})$
+                        x-kubernetes-preserve-unknown-fields: true
                         nullable: true
                       deviceMetadata:
-                        type: number
+                        pattern: ^(-?(0|[1-9][0-9]{0,17})([.][0-9]{1,20})?|([0-9]{1,20}([.][0-9]{1,20})? ?(ms|s|sec|m|min|h|d)
+                          ?){1,5})$
+                        x-kubernetes-preserve-unknown-fields: true
                         nullable: true
                       containerEdits:
-                        type: number
+                        pattern: ^(-?(0|[1-9][0-9]{0,17})([.][0-9]{1,20})?|([0-9]{1,20}([.][0-9]{1,20})? ?(ms|s|sec|m|min|h|d)
+                          ?){1,5})$
+                        x-kubernetes-preserve-unknown-fields: true
                         nullable: true
                       recoverAddresses:
-                        type: number
+                        pattern: ^(-?(0|[1-9][0-9]{0,17})([.][0-9]{1,20})?|([0-9]{1,20}([.][0-9]{1,20})? ?(ms|s|sec|m|min|h|d)
+                          ?){1,5})$
+                        x-kubernetes-preserve-unknown-fields: true
                         nullable: true
                       assignAddresses:
-                        type: number
+                        pattern: ^(-?(0|[1-9][0-9]{0,17})([.][0-9]{1,20})?|([0-9]{1,20}([.][0-9]{1,20})? ?(ms|s|sec|m|min|h|d)
+                          ?){1,5})$
+                        x-kubernetes-preserve-unknown-fields: true
                         nullable: true
                       releaseAddresses:
-                        type: number
+                        pattern: ^(-?(0|[1-9][0-9]{0,17})([.][0-9]{1,20})?|([0-9]{1,20}([.][0-9]{1,20})? ?(ms|s|sec|m|min|h|d)
+                          ?){1,5})$
+                        x-kubernetes-preserve-unknown-fields: true
                         nullable: true
                       attachAddresses:
-                        type: number
+                        pattern: ^(-?(0|[1-9][0-9]{0,17})([.][0-9]{1,20})?|([0-9]{1,20}([.][0-9]{1,20})? ?(ms|s|sec|m|min|h|d)
+                          ?){1,5})$
+                        x-kubernetes-preserve-unknown-fields: true
                         nullable: true
                       detachAddresses:
-                        type: number
+                        pattern: ^(-?(0|[1-9][0-9]{0,17})([.][0-9]{1,20})?|([0-9]{1,20}([.][0-9]{1,20})? ?(ms|s|sec|m|min|h|d)
+                          ?){1,5})$
+                        x-kubernetes-preserve-unknown-fields: true
                         nullable: true
                       writeMetadata:
-                        type: number
+                        pattern: ^(-?(0|[1-9][0-9]{0,17})([.][0-9]{1,20})?|([0-9]{1,20}([.][0-9]{1,20})? ?(ms|s|sec|m|min|h|d)
+                          ?){1,5})$
+                        x-kubernetes-preserve-unknown-fields: true
                         nullable: true
                       removeMetadata:
-                        type: number
+                        pattern: ^(-?(0|[1-9][0-9]{0,17})([.][0-9]{1,20})?|([0-9]{1,20}([.][0-9]{1,20})? ?(ms|s|sec|m|min|h|d)
+                          ?){1,5})$
+                        x-kubernetes-preserve-unknown-fields: true
                         nullable: true
                       pruneMetadata:
-                        type: number
+                        pattern: ^(-?(0|[1-9][0-9]{0,17})([.][0-9]{1,20})?|([0-9]{1,20}([.][0-9]{1,20})? ?(ms|s|sec|m|min|h|d)
+                          ?){1,5})$
+                        x-kubernetes-preserve-unknown-fields: true
                         nullable: true
                       registerCommands:
-                        type: number
+                        pattern: ^(-?(0|[1-9][0-9]{0,17})([.][0-9]{1,20})?|([0-9]{1,20}([.][0-9]{1,20})? ?(ms|s|sec|m|min|h|d)
+                          ?){1,5})$
+                        x-kubernetes-preserve-unknown-fields: true
                         nullable: true
                     nullable: true
                   logging:
@@ -966,11 +1136,16 @@ spec:
                     x-kubernetes-preserve-unknown-fields: true
                     properties:
                       trafficCounters:
-                        type: boolean
+                        pattern: ^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$
+                        minimum: 0
+                        maximum: 1
+                        x-kubernetes-preserve-unknown-fields: true
                         description: Also export the traffic counters of each attached link, by pod and claim.
                         nullable: true
                       heartbeat:
-                        type: number
+                        pattern: ^(-?(0|[1-9][0-9]{0,17})([.][0-9]{1,20})?|([0-9]{1,20}([.][0-9]{1,20})? ?(ms|s|sec|m|min|h|d)
+                          ?){1,5})$
+                        x-kubernetes-preserve-unknown-fields: true
                         description: Seconds between renewals of the NodeReport. By default 300 in a pod, whose status shows
                           an exit, and else 10.
                         nullable: true
@@ -981,7 +1156,9 @@ spec:
                     x-kubernetes-preserve-unknown-fields: true
                     properties:
                       interval:
-                        type: number
+                        pattern: ^(-?(0|[1-9][0-9]{0,17})([.][0-9]{1,20})?|([0-9]{1,20}([.][0-9]{1,20})? ?(ms|s|sec|m|min|h|d)
+                          ?){1,5})$
+                        x-kubernetes-preserve-unknown-fields: true
                         description: Seconds after which unchanged health is sent to the kubelet again.
                         nullable: true
                     nullable: true
@@ -991,7 +1168,9 @@ spec:
                     x-kubernetes-preserve-unknown-fields: true
                     properties:
                       graceTime:
-                        type: number
+                        pattern: ^(-?(0|[1-9][0-9]{0,17})([.][0-9]{1,20})?|([0-9]{1,20}([.][0-9]{1,20})? ?(ms|s|sec|m|min|h|d)
+                          ?){1,5})$
+                        x-kubernetes-preserve-unknown-fields: true
                         description: Seconds before a device is freed whose claim, sandbox and kubelet entry are all gone.
                         nullable: true
                     nullable: true

@@ -8,6 +8,7 @@ from pathlib import Path
 from typing import Any
 
 from dragoman_hookspecs import HOST_ONLY, InvalidConfig, rules
+from dragoman_hookspecs.values import Seconds
 
 CNI_VERSIONS = ("0.3.0", "0.3.1", "0.4.0", "1.0.0", "1.1.0")
 
@@ -16,7 +17,7 @@ CNI_VERSIONS = ("0.3.0", "0.3.1", "0.4.0", "1.0.0", "1.1.0")
 class PoolSettings:
     """Addresses from AddressPool objects."""
 
-    idle_seconds: float = 60
+    idle_seconds: Seconds = 60
     """How long a node keeps a block in which no address is used."""
 
     def __post_init__(self) -> None:
@@ -40,7 +41,7 @@ class CniNetwork:
     """The namespaces whose claims may use this network; all if empty."""
     needs_link: bool | None = None
     """Run the plugin once the link is in the pod; by default only `dhcp` is."""
-    timeout_seconds: float = 25
+    timeout_seconds: Seconds = 25
     """How long one run of the plugin may take. With `needsLink`, ADD gets at least 300 s."""
 
     def __post_init__(self) -> None:

@@ -45,8 +45,8 @@ def with_function(sys: Path, device: Device, function: pci.PciDevice) -> Device:
     """Add the attributes and filter values of a function. A VF depends on its PF's link."""
     filters: dict[str, FilterValue] = {
         "pciAddrs": function.address,
-        "vendorIDs": _ids(function.vendor),
-        "deviceIDs": _ids(function.device),
+        "vendorIDs": function.vendor,
+        "deviceIDs": function.device,
     }
     parents: list[str] = []
     if function.physical_function:
@@ -128,7 +128,3 @@ def _device(sys: Path, function: pci.PciDevice) -> Device:
         filter_values={"drivers": function.driver or ""},
     )
     return with_function(sys, device, function)
-
-
-def _ids(pci_id: str) -> frozenset[str]:
-    return frozenset({pci_id, pci_id.removeprefix("0x")})

@@ -17,6 +17,7 @@ from dragoman_hookspecs import (
     RunController,
     hookimpl,
 )
+from dragoman_hookspecs.values import Seconds
 from dragoman_pool_status.command import command
 
 
@@ -24,12 +25,12 @@ from dragoman_pool_status.command import command
 class PoolStatusSettings:
     """The controller that answers pool status requests."""
 
-    grace_seconds: int = 30
+    grace_seconds: Seconds = 30
     """How long the cluster's own controller may take to answer before this one does."""
 
     def __post_init__(self) -> None:
         if self.grace_seconds < 0:
-            raise InvalidConfig.at("graceSeconds", f"must be 0 or more, not {self.grace_seconds}")
+            raise InvalidConfig.at("graceSeconds", f"must be 0 or more, not {self.grace_seconds:g}")
 
 
 class PoolCommands:

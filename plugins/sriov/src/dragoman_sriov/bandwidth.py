@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from dragoman_allocator.quantity import InvalidQuantity, parse_text
 from dragoman_hookspecs import Allocation, Capacity, RequestPolicy
+from dragoman_hookspecs.values import bits_per_second
 
 _NAME = "bandwidth"
 _MEGA = 10**6
@@ -11,10 +11,7 @@ _MEGA = 10**6
 
 def fault(text: str) -> str | None:
     """Return why ``text`` is not a PF's bandwidth, or None."""
-    try:
-        valid = parse_text("2M") <= parse_text(text) <= parse_text("100T")
-    except InvalidQuantity:
-        valid = False
+    valid = 2 * _MEGA <= bits_per_second(text) <= 100 * 10**12
     return None if valid else f"must be bits per second between 2M and 100T, such as 25G, not {text!r}"
 
 
@@ -36,4 +33,4 @@ def granted(allocation: Allocation) -> int | None:
 
 
 def _megabits(text: str) -> int:
-    return parse_text(text).units // _MEGA
+    return bits_per_second(text) // _MEGA

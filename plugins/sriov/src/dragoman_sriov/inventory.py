@@ -146,13 +146,7 @@ def _filters(pf: Pf, function: pci.PciDevice) -> dict[str, FilterValue]:
         "pfNames": pf.name or Match.NEVER,
         "parentIfNames": Match.ALWAYS,
         "pciAddrs": function.address,
-        "vendorIDs": _spellings(function.vendor),
-        "deviceIDs": _spellings(function.device),
+        "vendorIDs": function.vendor,
+        "deviceIDs": function.device,
         "drivers": function.driver or Match.NEVER,
     }
-
-
-def _spellings(pci_id: str) -> frozenset[str]:
-    """Sysfs prints ``0x15b3``, lspci ``15b3`` and data sheets ``15B3``."""
-    digits = pci_id.removeprefix("0x")
-    return frozenset(prefix + each for prefix in ("", "0x") for each in (digits, digits.upper()))

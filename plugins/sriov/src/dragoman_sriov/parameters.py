@@ -2,18 +2,18 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 from typing import Literal
 
 from dragoman_hookspecs import Allocation, Fault, InvalidConfig, Parameters, json_key
+from dragoman_hookspecs.values import GUID, Guid, Megabits
 from dragoman_kit import vfio
 from dragoman_kit.vf_settings import LinkState, VfSettings, VlanProtocol
 from dragoman_sriov import bandwidth
 
 _MAX_RATE = 2**31 - 1
-_GUID = re.compile(r"(?!(00:){7}00|(ff:){7}ff)([0-9a-f]{2}:){7}[0-9a-f]{2}", re.IGNORECASE)
+_RESERVED_GUIDS = (":".join(["00"] * 8), ":".join(["ff"] * 8))
 _WITHOUT_LINK = frozenset({"vlan", "mac", "pod_if_name", "addresses", "address_from"})
 """The common parameters of a vfio device. Name and addresses reach the application through the device metadata."""
 
@@ -30,9 +30,9 @@ class SriovParameters:
     """Let the VF change its MAC and enter promiscuous mode."""
     spoof_check: bool | None = field(default=None, metadata={"class_only": (False,)})
     """Drop frames that the VF sends from another MAC."""
-    min_tx_rate: int | None = None
+    min_tx_rate: Megabits | None = None
     """Guaranteed transmit rate in Mbit/s."""
-    max_tx_rate: int | None = None
+    max_tx_rate: Megabits | None = None
     """Transmit limit in Mbit/s; 0 is no limit."""
     link_state: LinkState | None = None
     """Whether the VF's carrier follows the PF (``auto``) or is forced on or off."""
@@ -42,7 +42,7 @@ class SriovParameters:
     """Names the ``PCIDEVICE_…`` variables, like a resource of the SR-IOV device plugin: ``example.com/dpdk``."""
     need_vhost_net: bool | None = field(default=None, metadata={"class_only": (True,)})
     """Add ``/dev/vhost-net`` and ``/dev/net/tun``, which DPDK needs for a virtio-user port."""
-    guid: str | None = None
+    guid: Guid | None = None
     """Node and port GUID of an InfiniBand VF, such as ``02:00:00:00:00:00:00:01``."""
 
     def __post_init__(self) -> None:
@@ -56,7 +56,7 @@ class SriovParameters:
         if 0 < (self.max_tx_rate or 0) < (self.min_tx_rate or 0):
             yield Fault("minTxRate", f"must not exceed maxTxRate ({self.max_tx_rate})")
         yield from vfio.resource_name_faults(self.resource_name)
-        if self.guid is not None and not _GUID.fullmatch(self.guid):
+        if self.guid is not None and (GUID.error(self.guid) or GUID.parse(self.guid) in _RESERVED_GUIDS):
             yield Fault("guid", f"must be eight bytes like 02:00:00:00:00:00:00:01, not all 00 or ff: {self.guid!r}")
 
 
@@ -79,8 +79,8 @@ def vf_settings(allocation: Allocation) -> VfSettings:
         min_tx_rate=ours.min_tx_rate,
         max_tx_rate=ours.max_tx_rate if granted is None else ours.max_tx_rate or granted,
         link_state=ours.link_state,
-        node_guid=ours.guid and ours.guid.lower(),
-        port_guid=ours.guid and ours.guid.lower(),
+        node_guid=ours.guid and GUID.parse(ours.guid),
+        port_guid=ours.guid and GUID.parse(ours.guid),
     )
 
 

@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from typing import Literal
 
 from dragoman_hookspecs import Fault, InvalidConfig
+from dragoman_hookspecs.values import Rate
 from dragoman_kit.parents import Choice, check_choices, choice_faults
 from dragoman_kit.selectors import Selector
 from dragoman_sriov import bandwidth
@@ -24,7 +25,7 @@ class Iface:
     """Raise the PF's MTU to this. A higher one is kept."""
     vf_count: int | None = None
     """Number of VFs to create if the PF has none."""
-    bandwidth: str | None = None
+    bandwidth: Rate | None = None
     """Bits per second to divide among claims, such as ``25G``. The PF is then published as one shared device."""
 
     def __post_init__(self) -> None:

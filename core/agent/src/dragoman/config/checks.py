@@ -38,11 +38,6 @@ def _plain(number: float) -> str:
     return text.rstrip("0").rstrip(".") if "." in text else text
 
 
-def one_of(value: str, allowed: Sequence[str]) -> str | None:
-    """Check that the value is one of a few words."""
-    return None if value in allowed else f"must be one of {', '.join(allowed)}, is {value!r}"
-
-
 def absolute_path(value: Path) -> str | None:
     """Check that a path does not depend on the working directory and is free of ``..``."""
     return None if value.is_absolute() and ".." not in value.parts else f"must be an absolute path, is {str(value)!r}"
@@ -65,11 +60,6 @@ def listen_address(value: str) -> tuple[str, int] | None:
     if not colon or not re.fullmatch("[0-9]{1,5}", port) or int(port) > 65535:
         raise ValueError(f"{value!r} is neither HOST:PORT nor off")
     return host.strip("[]"), int(port)
-
-
-def two_digits(value: str) -> str | None:
-    """Check the index of a NRI plugin: the runtime takes two decimal digits and nothing else."""
-    return None if re.fullmatch("[0-9]{2}", value) else f'must be two digits, such as "50", is {value!r}'
 
 
 def dns_label(value: str) -> str | None:

@@ -107,14 +107,14 @@ def cast(cls: Schema, path: Sequence[str], text: str) -> Any:
 
     ``007`` stays text where the field is text. An object may be partial: it is checked when all layers are merged.
     """
-    hints, name = schema.types_at(cls, path), schema.dotted(path)
+    hints, name = schema.annotations_at(cls, path), schema.dotted(path)
     if not hints:
         raise InvalidConfig.at(name, schema.unknown_key(path[-1], schema.keys(cls, path[:-1])))
     is_text = Any not in hints and not all(_type_errors(hint, text) for hint in hints)
     value = text if is_text else _parse(text)
     is_partial = isinstance(value, dict) and any(map(dataclasses.is_dataclass, hints))
     if is_partial or not all(errors := [_type_errors(hint, value) for hint in hints]):
-        return value
+        return schema.normalise(cls, value, path)
     fault = errors[0][0]
     message = redact_text(fault.message, secrets_in({name: value}))
     advice = " (write it as JSON)" if "must be a list" in message or "must be an object" in message else ""

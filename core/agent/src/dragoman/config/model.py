@@ -10,17 +10,20 @@ import socket
 from collections.abc import Mapping
 from dataclasses import dataclass, field, fields
 from pathlib import Path
-from typing import Any
+from typing import Annotated, Any
 
 from dragoman.config import checks
 from dragoman.model.devices.pools import PoolConfig
 from dragoman_hookspecs import HOST_ONLY, json_key
+from dragoman_hookspecs.values import Format, Seconds, one_of
 
 LIVE = frozenset({"device_manager_configs", "plugin_configs", "pools", "logging", "monitoring"})
 """Fields that a running agent applies at once; the others keep their value until it restarts."""
 
 Section = Mapping[str, Any]
 """A plugin's raw section. The schema in its descriptor validates it."""
+
+_NRI_INDEX = Format(expected='two digits, such as "05"', pattern="[0-9]{2}", convert=str, types=("integer",))
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -53,9 +56,9 @@ class Paths:
 class InventorySettings:
     """When the device managers scan for devices."""
 
-    interval: float = 60
+    interval: Seconds = 60
     """Seconds between scans."""
-    settle: float = 2
+    settle: Seconds = 2
     """Seconds to wait for further changes before a change triggers a scan."""
 
     def __post_init__(self) -> None:
@@ -71,29 +74,29 @@ class InventorySettings:
 class Limits:
     """Timeout of each plugin hook, in seconds. Watches and controllers have none."""
 
-    start: float = 30
-    stop: float = 10
-    apply_settings: float = 10
-    discover_devices: float = 30
-    check_config: float = 2
-    plan_device: float = 5
-    setup_device: float = 20
-    attach_device: float = 10
-    detach_device: float = 10
-    free_device: float = 20
-    recover_devices: float = 60
-    verify_devices: float = 10
-    device_metadata: float = 2
-    container_edits: float = 2
-    recover_addresses: float = 60
-    assign_addresses: float = 30
-    release_addresses: float = 30
-    attach_addresses: float = 30
-    detach_addresses: float = 30
-    write_metadata: float = 10
-    remove_metadata: float = 10
-    prune_metadata: float = 60
-    register_commands: float = 5
+    start: Seconds = 30
+    stop: Seconds = 10
+    apply_settings: Seconds = 10
+    discover_devices: Seconds = 30
+    check_config: Seconds = 2
+    plan_device: Seconds = 5
+    setup_device: Seconds = 20
+    attach_device: Seconds = 10
+    detach_device: Seconds = 10
+    free_device: Seconds = 20
+    recover_devices: Seconds = 60
+    verify_devices: Seconds = 10
+    device_metadata: Seconds = 2
+    container_edits: Seconds = 2
+    recover_addresses: Seconds = 60
+    assign_addresses: Seconds = 30
+    release_addresses: Seconds = 30
+    attach_addresses: Seconds = 30
+    detach_addresses: Seconds = 30
+    write_metadata: Seconds = 10
+    remove_metadata: Seconds = 10
+    prune_metadata: Seconds = 60
+    register_commands: Seconds = 5
 
     def __post_init__(self) -> None:
         checks.raise_if_invalid(
@@ -105,13 +108,13 @@ class Limits:
 class NriSettings:
     """How the agent registers with the container runtime."""
 
-    index: str = "50"
-    """Two digits, in quotes. The runtime calls its NRI plugins in this order."""
+    index: Annotated[str, _NRI_INDEX] = "50"
+    """Two digits. The runtime calls its NRI plugins in this order."""
     name: str = "dragoman"
     """Name among the runtime's NRI plugins."""
 
     def __post_init__(self) -> None:
-        checks.raise_if_invalid([("index", checks.two_digits(self.index)), ("name", checks.dns_label(self.name))])
+        checks.raise_if_invalid([("name", checks.dns_label(self.name))])
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -138,25 +141,17 @@ class KubernetesSettings:
 class LoggingSettings:
     """What is written to standard error."""
 
-    level: str = "info"
+    level: Annotated[str, one_of("trace", "debug", "info", "warning", "error")] = "info"
     """``trace``, ``debug``, ``info``, ``warning`` or ``error``."""
-    format: str = "text"
+    format: Annotated[str, one_of("text", "json")] = "text"
     """``text`` for people, ``json`` for log collectors."""
-
-    def __post_init__(self) -> None:
-        checks.raise_if_invalid(
-            [
-                ("level", checks.one_of(self.level, ("trace", "debug", "info", "warning", "error"))),
-                ("format", checks.one_of(self.format, ("text", "json"))),
-            ]
-        )
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class HealthSettings:
     """Device health reports to the kubelet."""
 
-    interval: float = 10
+    interval: Seconds = 10
     """Seconds after which unchanged health is sent to the kubelet again."""
 
     def __post_init__(self) -> None:
@@ -171,7 +166,7 @@ class MonitoringSettings:
     """Address of ``/metrics``, ``/healthz`` and ``/readyz``: ``HOST:PORT``, ``:PORT`` for all addresses, or ``off``."""
     traffic_counters: bool = False
     """Also export the traffic counters of each attached link, by pod and claim."""
-    heartbeat: float | None = None
+    heartbeat: Seconds | None = None
     """Seconds between renewals of the NodeReport. By default 300 in a pod, whose status shows an exit, and else 10."""
 
     def __post_init__(self) -> None:
@@ -187,7 +182,7 @@ class MonitoringSettings:
 class OrphanSettings:
     """Clean-up of devices that nothing refers to any more."""
 
-    grace_time: float = 300
+    grace_time: Seconds = 300
     """Seconds before a device is freed whose claim, sandbox and kubelet entry are all gone."""
 
     def __post_init__(self) -> None:
@@ -204,9 +199,9 @@ class Settings:
     """Name of the Node object. By default the host name."""
     pod_uid: str = field(default="", metadata=HOST_ONLY)
     """UID of the agent's own pod, if it runs in one."""
-    dra_registration_retry_interval: float = 1
+    dra_registration_retry_interval: Seconds = 1
     """Seconds between attempts to register with the kubelet."""
-    dra_registration_timeout: float = 5
+    dra_registration_timeout: Seconds = 5
     """Seconds allowed for each attempt."""
     dra_registration_max_attempts: int = 10
     """Attempts before the agent reports that it is not registered."""

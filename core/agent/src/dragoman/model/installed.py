@@ -8,6 +8,7 @@ from typing import Final
 
 from packaging.utils import canonicalize_name
 
+from dragoman.model.sections import is_disabled
 from dragoman_hookspecs import Descriptor, DeviceManager
 from dragoman_hookspecs.descriptors import Schema
 
@@ -37,7 +38,7 @@ def section_part(descriptor: Descriptor) -> str:
 
 def is_unconfigured(section: object) -> bool:
     """Return whether a section is absent or only turns its plugin off. Both are valid whatever the plugin requires."""
-    return section is None or (isinstance(section, Mapping) and len(section) == 1 and section.get("enabled") is False)
+    return section is None or (isinstance(section, Mapping) and len(section) == 1 and is_disabled(section))
 
 
 def section_schemas(installed: Sequence[Descriptor]) -> dict[str, dict[str, Schema]]:

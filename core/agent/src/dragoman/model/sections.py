@@ -7,6 +7,7 @@ from typing import Any
 
 from dragoman_hookspecs import Fault, InvalidConfig
 from dragoman_hookspecs.descriptors import Schema
+from dragoman_hookspecs.values import BOOLEAN
 from dragoman_kit.schema import UnusableSchema, decode
 
 RESERVED_KEY = "enabled"
@@ -17,13 +18,18 @@ class BrokenSettingsClass(InvalidConfig):
     """The plugin's own checks crashed, so the error is in the plugin rather than in its section."""
 
 
+def is_disabled(section: Mapping[str, Any]) -> bool:
+    """Return whether a section turns its plugin off."""
+    return BOOLEAN.normalise(section.get(RESERVED_KEY)) is False
+
+
 def decode_section(cls: Schema, section: object, path: str) -> tuple[bool, Any]:
     """Return whether the plugin is enabled, and its settings. None is an empty section. Raises ``InvalidConfig``."""
     section = {} if section is None else section
     enabled: object = True
     if isinstance(section, Mapping):
         section = dict(section)
-        enabled = section.pop(RESERVED_KEY, True)
+        enabled = BOOLEAN.normalise(section.pop(RESERVED_KEY, True))
     faults = [] if isinstance(enabled, bool) else [Fault(f"{path}.{RESERVED_KEY}", "must be true or false")]
     try:
         settings = decode(cls, section, path)

@@ -1,19 +1,21 @@
 """Validates JSON data against dataclasses, with pydantic: settings, parameters and the specs of custom resources.
 
-Keys are the ``json_key`` of the field names; unknown keys are refused. Types are exact: no ``"yes"`` for a ``bool``,
-no ``"3"`` for an ``int``. Lists become tuples or frozensets. Every error has its path and is redacted, including those
-that a ``__post_init__`` raises as ``InvalidConfig``.
+Keys are the ``json_key`` of the field names; unknown keys are refused. Values may have any spelling that
+``dragoman_hookspecs.values`` defines, such as ``"3"`` for an ``int``. Lists become tuples or frozensets. Every error
+has its path and is redacted, including those that a ``__post_init__`` raises as ``InvalidConfig``.
 """
 
-from dragoman_kit.schema._annotations import field_types, keys, types_at
+from dragoman_kit.schema._annotations import annotations_at, field_types, keys, types_at
 from dragoman_kit.schema._encoding import encode
 from dragoman_kit.schema._json import json_errors
 from dragoman_kit.schema._paths import Segment, below, close_keys, dotted, unknown_key
+from dragoman_kit.schema._spellings import format_of, normalise
 from dragoman_kit.schema._validation import UnusableSchema, check_schema, decode, type_errors
 
 __all__ = [
     "Segment",
     "UnusableSchema",
+    "annotations_at",
     "below",
     "check_schema",
     "close_keys",
@@ -21,8 +23,10 @@ __all__ = [
     "dotted",
     "encode",
     "field_types",
+    "format_of",
     "json_errors",
     "keys",
+    "normalise",
     "type_errors",
     "types_at",
     "unknown_key",

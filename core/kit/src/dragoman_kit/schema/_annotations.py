@@ -20,23 +20,30 @@ def field_types(cls: type) -> Mapping[str, Any]:
 
 
 def _members(hint: Any) -> Iterator[Any]:
-    """Take unions and ``Annotated`` apart."""
-    origin = get_origin(hint)
-    if origin is Annotated:
-        yield from _members(get_args(hint)[0])
-    elif origin in {Union, types.UnionType}:
-        for member in get_args(hint):
-            yield from _members(member)
+    """Take unions apart. Each member keeps the metadata of the union."""
+    if get_origin(base := _bare(hint)) in {Union, types.UnionType}:
+        metadata = get_args(hint)[1:] if base is not hint else ()
+        for member in get_args(base):
+            yield from _members(Annotated[member, *metadata] if metadata and member is not types.NoneType else member)
     else:
         yield hint
 
 
-def types_at(hint: Any, path: Sequence[Segment] = ()) -> list[Any]:
+def _bare(hint: Any) -> Any:
+    return get_args(hint)[0] if get_origin(hint) is Annotated else hint
+
+
+def annotations_at(hint: Any, path: Sequence[Segment] = ()) -> list[Any]:
     """Return the types that a value at this path can have, with unions taken apart; none for an unknown path."""
     hints = list(_members(hint))
     for segment in path:
-        hints = [member for parent in hints for child in _children(parent, segment) for member in _members(child)]
+        hints = [each for parent in hints for child in _children(_bare(parent), segment) for each in _members(child)]
     return hints
+
+
+def types_at(hint: Any, path: Sequence[Segment] = ()) -> list[Any]:
+    """Return ``annotations_at`` without the metadata of ``Annotated``."""
+    return [_bare(each) for each in annotations_at(hint, path)]
 
 
 def keys(hint: Any, path: Sequence[Segment] = ()) -> list[str]:

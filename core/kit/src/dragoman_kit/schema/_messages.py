@@ -6,7 +6,7 @@ import json
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Any
 
-from dragoman_hookspecs import Fault, InvalidConfig
+from dragoman_hookspecs import Fault, InvalidConfig, values
 from dragoman_kit.redaction import REDACTED, is_secret, redact
 from dragoman_kit.schema._annotations import keys
 from dragoman_kit.schema._paths import Segment, below, dotted, unknown_key
@@ -26,6 +26,11 @@ _EXPECTED = {
     "dataclass_type": "must be an object",
     "dataclass_exact_type": "must be an object",
     "none_required": "must be null",
+}
+_ADVICE: Mapping[str, Callable[[object], str]] = {
+    "string_type": values.quote_advice,
+    "int_type": values.INTEGER.advice,
+    "float_type": values.NUMBER.advice,
 }
 
 
@@ -84,7 +89,8 @@ def _message(hint: Any, path: Sequence[Segment], error: Mapping[str, Any]) -> st
     if special is not None:
         return special(hint, path, error)
     expected = _EXPECTED.get(kind) or error["msg"].replace("Input should", "must")
-    return f"{expected}, not {shown(error['input'], path)}"
+    advice = _ADVICE[kind](error["input"]) if kind in _ADVICE else ""
+    return f"{expected}, not {shown(error['input'], path)}{advice and '; '}{advice}"
 
 
 def _value_error(_hint: Any, _path: Sequence[Segment], error: Mapping[str, Any]) -> str:
@@ -109,8 +115,9 @@ _SPECIAL: Mapping[str, Callable[[Any, Sequence[Segment], Mapping[str, Any]], str
 def _merge(path: str, faults: Sequence[Fault]) -> Fault:
     """Join alternatives: ``must be text, not 1.5`` and ``must be null, not 1.5``."""
     messages = list(dict.fromkeys(fault.message for fault in faults))
-    ends = {message.rpartition(", not ")[2] for message in messages}
-    if len(messages) > 1 and len(ends) == 1 and all(", not " in message for message in messages):
-        starts = [message.rpartition(", not ")[0] for message in messages]
-        return Fault(path, f"{' or '.join(starts).replace(' or must be', ' or')}, not {ends.pop()}")
+    starts, _, ends = zip(*(message.rpartition(", not ") for message in messages), strict=True)
+    # Advice for one alternative may be wrong for another.
+    found = {end.partition("; ")[0] for end in ends}
+    if len(messages) > 1 and len(found) == 1 and all(starts):
+        return Fault(path, f"{' or '.join(starts).replace(' or must be', ' or')}, not {found.pop()}")
     return Fault(path, "; ".join(messages))

@@ -15,6 +15,7 @@ from dragoman_kit.redaction import described, redact_fault, redact_text, secrets
 from dragoman_kit.schema._json import json_errors
 from dragoman_kit.schema._messages import from_errors
 from dragoman_kit.schema._paths import below, dotted
+from dragoman_kit.schema._spellings import normalise
 
 _T = TypeVar("_T")
 
@@ -37,7 +38,7 @@ def decode(cls: type[_T], data: object, path: str = "") -> _T:
         adapter = _adapter(cls, instances=False)  # type: ignore[arg-type]  # a class is hashable
         try:
             # Only in JSON mode does strict validation create dataclasses, tuples and paths.
-            instance: _T = adapter.validate_json(json.dumps([data]))[0]
+            instance: _T = adapter.validate_json(json.dumps([normalise(cls, data)]))[0]
         except ValidationError as error:
             entries = [{**entry, "loc": entry["loc"][1:]} for entry in error.errors(include_url=False)]
             faults = from_errors(cls, data, entries)
@@ -60,7 +61,7 @@ def type_errors(hint: Any, value: object) -> list[Fault]:
         _adapter(hint, instances=True).validate_python([value])
     except ValidationError as error:
         return [
-            Fault(dotted(entry["loc"][1:]), entry["msg"].replace("Input should", "must"))
+            Fault(dotted(entry["loc"][1:]), entry["msg"].replace("Input should", "must").removeprefix("Value error, "))
             for entry in error.errors(include_url=False)
         ]
     return []

@@ -2,24 +2,20 @@
 
 from __future__ import annotations
 
-import math
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
-from decimal import Decimal
 
-from dragoman_hookspecs import Capacity, Fault, InvalidConfig, RequestPolicy
+from dragoman_hookspecs import Capacity, Fault, InvalidConfig, RequestPolicy, values
 from dragoman_kit.parents import Choice, check_choices, choice_faults
 from dragoman_kit.selectors import Selector
 
 LINKS, BANDWIDTH = "links", "bandwidth"
 """Names of the capacities of a shared device."""
 
+bits_per_second = values.bits_per_second  # a released name
+
 _MIN_RATE, _MAX_RATE = 10**6, 10**13
-_QUANTITY = re.compile(r"([0-9]{1,20}(?:\.[0-9]{1,9})?(?:[eE][-+]?[0-9]{1,2})?)([numkMGT]|[KMGT]i|)")
-_SUFFIXES = {suffix.strip(): Decimal(1000) ** power for power, suffix in enumerate("num kMGT", -3)} | {
-    f"{suffix}i": Decimal(1024) ** power for power, suffix in enumerate("KMGT", 1)
-}
 _VLAN_RANGE = re.compile(r"([0-9]{1,4})(?: ?- ?([0-9]{1,4}))?")
 
 
@@ -35,9 +31,9 @@ class Parent:
     """Offer one device that many claims share, instead of one device per link."""
     vlans: tuple[int | str, ...] = ()
     """The VLAN ids, or ranges such as "200-299", that pods may use on this parent."""
-    bandwidth: str | None = None
+    bandwidth: values.Rate | None = None
     """Bits per second that the claims of a shared device may reserve in total, such as "10G"."""
-    default_bandwidth: str | None = None
+    default_bandwidth: values.Rate | None = None
     """Bits per second for a claim that requests none; by default an equal share per link."""
 
     def __post_init__(self) -> None:
@@ -84,12 +80,6 @@ class Parent:
 def check_distinct(parents: Sequence[Parent]) -> None:
     """Raise ``InvalidConfig`` if the list ``ifaces`` names a parent twice."""
     check_choices("parentIfName", [parent.choice for parent in parents])
-
-
-def bits_per_second(quantity: str) -> int:
-    """Return a positive Kubernetes quantity rounded up to an integer, or 0 if the text is not one."""
-    match = _QUANTITY.fullmatch(quantity)
-    return math.ceil(Decimal(match[1]) * _SUFFIXES[match[2]]) if match else 0
 
 
 def vlan_ids(items: Sequence[int | str]) -> list[int]:

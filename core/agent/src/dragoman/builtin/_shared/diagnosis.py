@@ -14,6 +14,7 @@ from dragoman.model.claims.claim import ClaimRef
 from dragoman.model.devices.pools import PoolConfig, PoolFilter, matches
 from dragoman.model.devices.publication import DRAINING
 from dragoman.model.problems import Problem, some
+from dragoman.model.sections import is_disabled
 from dragoman.model.standard_plugins import MANAGER_TYPES
 from dragoman.plugins import PluginState, PluginStatus
 from dragoman_hookspecs import Device, Health
@@ -93,7 +94,7 @@ def plugin_problems(plugins: Sequence[PluginStatus], settings: Settings) -> Iter
     for part, sections in parts.items():
         keys = [each.settings_key for each in installed if bool(each.type) == (part == "deviceManagerConfigs")]
         for key, section in sections.items():
-            if key not in keys and key.lower() not in explained and section.get("enabled") is not False:
+            if key not in keys and key.lower() not in explained and not is_disabled(section):
                 standard = key in MANAGER_TYPES and part == "deviceManagerConfigs"
                 package = f"dragoman-{key.lower()}" if standard else "the plugin"
                 advice = f"install {package} and send the agent SIGHUP, or correct the key"

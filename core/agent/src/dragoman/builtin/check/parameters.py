@@ -9,7 +9,7 @@ from typing import Final
 
 from dragoman.model.claims import policy
 from dragoman.model.claims.claim import OpaqueConfig
-from dragoman.model.claims.parameters import COMMON_KEYS, Kind, effective, merge
+from dragoman.model.claims.parameters import COMMON_KEYS, Kind, effective, key_of, merge
 from dragoman_hookspecs import AddressProvider, Descriptor, DeviceManager, Fault, InvalidConfig, JsonObject
 from dragoman_kit.schema import unknown_key
 
@@ -90,11 +90,6 @@ def request_errors(
         except InvalidConfig as error:
             verdicts.append(error.faults)
     return min(verdicts, key=len)
-
-
-def key_of(fault: Fault) -> str:
-    """Return the top-level parameter that an error is about."""
-    return fault.path.replace("[", ".").partition(".")[0]
 
 
 def _errors_alone(config: OpaqueConfig, request: str, kind: Kind, kinds: Sequence[Kind]) -> Sequence[Fault]:

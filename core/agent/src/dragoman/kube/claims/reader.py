@@ -9,7 +9,6 @@ from typing import Any
 import msgspec
 
 from dragoman.aio.clock import Clock
-from dragoman.kube.client.decoding import LEVELS, is_truncated
 from dragoman.kube.client.errors import ApiError, ServerUnavailable
 from dragoman.kube.client.rest import KubeClient, decode
 from dragoman.kube.client.retry import with_retries
@@ -197,9 +196,6 @@ def _config(entry: Config, opaque: Opaque) -> OpaqueConfig:
         driver=opaque.driver,
         parameters=opaque.parameters or {},
         requests=tuple(entry.requests or ()),
-        fault=f"they are nested more than {LEVELS} levels deep: write them flatter"
-        if is_truncated(opaque.parameters)
-        else "",
     )
 
 

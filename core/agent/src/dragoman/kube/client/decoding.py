@@ -60,11 +60,6 @@ def read(json: bytes | msgspec.Raw, kind: type[T]) -> T:
         return msgspec.json.decode(well_formed(text), type=kind)
 
 
-def is_truncated(value: object) -> bool:
-    """Return whether a decoded value contains ``TOO_DEEP``."""
-    return _TOO_DEEP_JSON in msgspec.json.encode(value)
-
-
 def _is_deep(text: bytes) -> bool:
     """Check the nesting more cheaply than decoding would: each statement is one pass in C."""
     marks = text.replace(rb"\\", b"").replace(rb"\"", b"").translate(_AS_ARRAYS, _NEITHER)

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Hashable
 from copy import deepcopy
 from dataclasses import MISSING, fields, replace
@@ -69,7 +68,7 @@ def _decode(values: JsonObject, own: Schema | None) -> Parameters:
     try:
         return parameters.decode(values, own)
     except InvalidConfig as error:
-        invalid = {re.split(r"[.\[]", fault.path)[0] for fault in error.faults}
+        invalid = set(map(parameters.key_of, error.faults))
     if invalid & values.keys():
         return _decode({key: value for key, value in values.items() if key not in invalid}, own)
     return replace(_decode(values, None), own=_defaults(own)) if own else Parameters()

@@ -10,7 +10,7 @@ from dragoman.model.allocations.envelope import BadEnvelope, Envelope
 from dragoman.model.allocations.plan import Known
 from dragoman.model.allocations.records import AllocationRow, AttachmentRow
 from dragoman.model.claims.claim import AllocationResult, Claim, StatusEntry
-from dragoman.model.claims.parameters import Kind, merge
+from dragoman.model.claims.parameters import Kind, applicable, merge
 from dragoman_hookspecs import Device, InvalidConfig, JsonObject, Link, Prepared
 
 
@@ -91,10 +91,9 @@ def _rebuild_device(
 
 def _parameters(claim: Claim, result: AllocationResult, kind: Kind | None) -> JsonObject:
     try:
-        merged = merge(claim.config, result.driver, result.request)
+        return applicable(merge(claim.config, result.driver, result.request), kind)
     except InvalidConfig:
         return {}
-    return {key: value for key, value in merged.items() if kind is None or key in kind.keys}
 
 
 def _device(stored: Device, known: Known | None) -> Device:

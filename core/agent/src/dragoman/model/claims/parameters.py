@@ -15,7 +15,7 @@ from dragoman.model.claims import policy
 from dragoman.model.claims.claim import OpaqueConfig, base_request
 from dragoman_hookspecs import Fault, InvalidConfig, JsonObject, Parameters
 from dragoman_hookspecs.descriptors import Schema
-from dragoman_hookspecs.parameter_rules import check_parameters
+from dragoman_hookspecs.parameter_rules import check_parameters, check_values
 from dragoman_kit import schema
 from dragoman_kit.schema import close_keys
 
@@ -51,8 +51,8 @@ def merge(configs: Sequence[OpaqueConfig], driver: str, request: str) -> JsonObj
     merged: JsonObject = {}
     ours = [config for config in configs if config.driver == driver and covers(config, request)]
     for config in sorted(ours, key=lambda config: config.source != "FromClass"):
-        if config.fault:
-            raise InvalidConfig.at("", config.fault)
+        if faults := schema.json_errors(dict(config.parameters)):  # first, because the rest recurses
+            raise InvalidConfig(faults)
         if config.source != "FromClass" and (keys := policy.KEYS & config.parameters.keys()):
             raise InvalidConfig(Fault(key, "belongs to the parameters of a device class") for key in sorted(keys))
         values = {key: value for key, value in config.parameters.items() if key not in policy.KEYS}
@@ -70,7 +70,7 @@ def effective(
     class_known: bool = True,
     installed: Collection[Kind] = (),
 ) -> tuple[JsonObject, Parameters]:
-    """Return the parameters of a device of ``kind``, as JSON and decoded.
+    """Return the normalised parameters of a device of ``kind``, as JSON and decoded.
 
     ``others`` are the kinds of the claim's other devices: an entry may cover several kinds, and each takes the keys
     that apply to it. A key that applies to none of them is refused with the list of those that do.
@@ -78,17 +78,18 @@ def effective(
     Without ``class_known``, a class or a claim is checked alone: the policy must be valid, but is not enforced.
     Raises ``InvalidConfig`` with every fault and its path.
     """
-    merged = merge(configs, driver, request)
+    schemas = _schemas(kind, *others, *installed)
+    merged = _normalise(merge(configs, driver, request), schemas)
     of_class = [
         each for each in configs if (each.source, each.driver) == ("FromClass", driver) and covers(each, request)
     ]
     known = kind.keys.union(*(other.keys for other in others))
     faults = [_not_applicable(key, kind) for key in sorted(merged.keys() - known)]
     try:
-        policies = policy.parse(
-            (each.parameters for each in of_class), [each.own for each in (kind, *others, *installed) if each.own]
-        )
-        faults += policy.violations(policies, merge(of_class, driver, request), merged, kind.own) if class_known else []
+        policies = policy.parse((each.parameters for each in of_class), schemas)
+        if class_known:
+            defaults = _normalise(merge(of_class, driver, request), schemas)
+            faults += policy.violations(policies, defaults, merged, kind.own)
     except InvalidConfig as error:
         faults += error.faults
     own = {key: value for key, value in merged.items() if key in kind.keys}
@@ -100,6 +101,21 @@ def effective(
     if faults:
         raise InvalidConfig(faults)
     return own, parameters
+
+
+def applicable(merged: JsonObject, kind: Kind | None) -> JsonObject:
+    """Return the normalised parameters that a kind takes, unchecked; all of them if the kind is unknown."""
+    taken = {key: value for key, value in merged.items() if kind is None or key in kind.keys}
+    return _normalise(taken, _schemas(kind) if kind else [Parameters])
+
+
+def _schemas(kind: Kind, *others: Kind) -> list[Schema]:
+    """Return the classes that define parameters. Of those that have a key, the first decides how it is read."""
+    return [each for each in (kind.own, Parameters, *(other.own for other in others)) if each]
+
+
+def _normalise(values: JsonObject, schemas: Sequence[Schema]) -> JsonObject:
+    return {key: schema.normalise(policy.schema_for(key, schemas), value, [key]) for key, value in values.items()}
 
 
 def _not_applicable(key: str, kind: Kind) -> Fault:
@@ -118,9 +134,18 @@ def decode(values: JsonObject, own: Schema | None, *, complete: bool = False) ->
         faults += [Fault(key, "is not a parameter of this kind of device") for key in sorted(rest)]
     if parameters is not None:
         faults += check_parameters(parameters, complete=complete)
+    else:
+        failed = {key_of(fault) for fault in faults}
+        readable = {key: value for key, value in common.items() if key not in failed}
+        faults += check_values(_decode(Parameters, readable, []) or Parameters())
     if faults or parameters is None:
         raise InvalidConfig(faults)
     return replace(parameters, own=extra)
+
+
+def key_of(fault: Fault) -> str:
+    """Return the top-level parameter that an error is about."""
+    return fault.path.replace("[", ".").partition(".")[0]
 
 
 def _split(values: JsonObject, own: Schema | None) -> tuple[JsonObject, JsonObject]:

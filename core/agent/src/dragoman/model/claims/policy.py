@@ -2,6 +2,7 @@
 
 Rules are checked on the merged parameters, against the class's own. So a claim cannot get around a rule with ``null``
 or by replacing the enclosing object. A rule names a parameter by a dotted path, which steps through lists.
+The rules and the parameters are compared in normal form, so the spelling of a value makes no difference.
 """
 
 from __future__ import annotations
@@ -16,6 +17,7 @@ from typing import Any
 
 from dragoman_hookspecs import Fault, InvalidConfig, JsonObject, Parameters, json_key
 from dragoman_hookspecs.sysctl_rules import check_sysctl_name
+from dragoman_hookspecs.values import IP_ADDRESS, Network
 from dragoman_kit import schema
 from dragoman_kit.redaction import redact_fault
 
@@ -47,15 +49,12 @@ class Limit:
     values: tuple[Any, ...] | None = None
     min: int | None = None
     max: int | None = None
-    within: tuple[str, ...] | None = None
+    within: tuple[Network, ...] | None = None
     required: bool = False
 
     def __post_init__(self) -> None:
         if self.min is not None and self.max is not None and self.min > self.max:
             raise InvalidConfig.at("min", f"is greater than max ({self.max})")
-        for index, prefix in enumerate(self.within or ()):
-            if not _is_prefix(prefix):
-                raise InvalidConfig.at(f"within[{index}]", f"{prefix!r} is not a prefix such as 192.0.2.0/24")
 
     @property
     def has_range(self) -> bool:
@@ -90,17 +89,25 @@ class Policy:
     allowed: Mapping[str, Limit] = field(default_factory=dict)
 
 
-def parse(entries: Iterable[Mapping[str, Any]], schemas: Collection[type]) -> list[Policy]:
-    """Read the rules in a class's entries; ``schemas`` are the managers' own parameters. Raises ``InvalidConfig``."""
+def parse(entries: Iterable[Mapping[str, Any]], schemas: Sequence[type]) -> list[Policy]:
+    """Read the rules in a class's entries; ``schemas`` define the parameters. Raises ``InvalidConfig``."""
     found = [{key: entry[key] for key in KEYS & entry.keys()} for entry in entries]
-    policies = [schema.decode(Policy, rules) for rules in found if rules]
-    if faults := [fault for policy in policies for fault in _mistakes(policy, [Parameters, *schemas])]:
+    policies = [schema.decode(Policy, _normalise_rules(rules, schemas)) for rules in found if rules]
+    if faults := [fault for policy in policies for fault in _mistakes(policy, schemas)]:
         raise InvalidConfig(faults)
     return policies
 
 
+def schema_for(key: str, schemas: Sequence[type]) -> type:
+    """Return the first class that has this parameter, which decides how it is read."""
+    return next((each for each in schemas if key in schema.field_types(each)), Parameters)
+
+
 def violations(policies: Sequence[Policy], of_class: JsonObject, merged: JsonObject, own: type | None) -> list[Fault]:
-    """Return what the claim may not ask for. ``of_class`` and ``merged``: the parameters without and with the claim."""
+    """Return what the claim may not ask for.
+
+    ``of_class`` and ``merged`` are the normalised parameters without and with the claim.
+    """
     limits = [item for policy in policies for item in policy.allowed.items()]
     locked = {name for policy in policies for name in policy.locked}
     allowed = {name for name, _ in limits}
@@ -117,6 +124,34 @@ def violations(policies: Sequence[Policy], of_class: JsonObject, merged: JsonObj
             if value in reserved and name not in allowed and value not in _values(of_class, name).values()
         ]
     return faults
+
+
+def _normalise_rules(rules: JsonObject, schemas: Sequence[type]) -> JsonObject:
+    """Read the values in each limit as their parameter is read. What is malformed is left for validation."""
+    if not isinstance(allowed := rules.get("allowed"), dict):
+        return rules
+    return rules | {"allowed": {name: _normalise_limit(name, limit, schemas) for name, limit in allowed.items()}}
+
+
+def _normalise_limit(name: str, limit: Any, schemas: Sequence[type]) -> Any:
+    if not isinstance(limit, dict):
+        return limit
+    normalise = functools.partial(_normalise_item, schema_for(name.partition(".")[0], schemas), name)
+    normal = limit | {key: normalise(limit[key]) for key in ("min", "max") if key in limit}
+    if isinstance(values := limit.get("values"), list):
+        # For addresses, a class may list hosts without a prefix length.
+        normal["values"] = [normalise(IP_ADDRESS.normalise(each) if name == "addresses" else each) for each in values]
+    return normal
+
+
+def _normalise_item(cls: type, name: str, value: Any) -> Any:
+    """Normalise one of the values that a dotted name reaches."""
+    path: list[schema.Segment] = []
+    for key in name.split("."):
+        path.append(key)
+        if schema.types_at(cls, [*path, 0]) and not schema.types_at(cls, [*path, "key"]):  # a list, not a mapping
+            path.append(0)
+    return schema.normalise(cls, value, path)
 
 
 def _implied_lock(name: str, ruled: Collection[str]) -> str | None:
@@ -222,19 +257,11 @@ def _class_only(cls: type, parents: tuple[type, ...] = ()) -> tuple[tuple[str, C
     for each in dataclasses.fields(cls):
         key = json_key(each.name)
         if CLASS_ONLY in each.metadata:
-            found.append((key, tuple(each.metadata[CLASS_ONLY])))
+            found.append((key, tuple(_normalise_item(cls, key, value) for value in each.metadata[CLASS_ONLY])))
         for inner in (item for hint in schema.types_at(cls, [key]) for item in _items(hint)):
             if isinstance(inner, type) and dataclasses.is_dataclass(inner) and inner not in parents:
                 found += [(f"{key}.{name}", values) for name, values in _class_only(inner, (*parents, cls))]
     return tuple(found)
-
-
-def _is_prefix(text: str) -> bool:
-    try:
-        ipaddress.ip_network(text)
-    except ValueError:
-        return False
-    return text.partition("/")[2].isdecimal()
 
 
 def _is_within(value: Any, prefixes: Iterable[str]) -> bool:

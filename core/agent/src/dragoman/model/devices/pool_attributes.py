@@ -10,6 +10,7 @@ from typing import Literal
 from dragoman.model.slices import limits
 from dragoman.model.slices.attributes import CORE_ATTRIBUTES, Warn
 from dragoman_hookspecs import AttributeValue, Device, Fault, InvalidConfig, Version
+from dragoman_hookspecs.values import BOOLEAN
 
 _MAX_PER_POOL = limits.ENTRIES_PER_DEVICE - len(CORE_ATTRIBUTES)
 _TYPE_OF = {str: "string", int: "int", bool: "bool"}
@@ -103,7 +104,7 @@ def _parse(text: str, type_: str) -> AttributeValue | None:
         case "int":
             return int(text) if re.fullmatch("-?[0-9]{1,63}", text) and -(2**63) <= int(text) < 2**63 else None
         case "bool":
-            return {"true": True, "false": False}.get(text)
+            return None if BOOLEAN.error(text) else BOOLEAN.parse(text)
         case "version":
             return Version(text) if limits.is_semver(text) else None
     return text if limits.cut(text) == text else None

@@ -9,11 +9,14 @@ from dragoman.model.allocations.records import AllocationRow
 from dragoman.model.devices.pool_attributes import PoolAttribute
 from dragoman.model.slices.node_allocatable import node_allocatable_error
 from dragoman_hookspecs import Device, Fault, FilterValue, InvalidConfig, Match, NodeAllocatable, json_key
+from dragoman_hookspecs.values import PCI_ADDRESS, PCI_ID, PciAddress, PciId
+
+_FORMATS = {"pciAddrs": PCI_ADDRESS, "vendorIDs": PCI_ID, "deviceIDs": PCI_ID}
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PoolFilter:
-    """``pools[].filter`` of the settings. Fields are ANDed, values of a field ORed, compared exactly.
+    """``pools[].filter`` of the settings. Fields are ANDed, values of a field ORed.
 
     An empty field asks for nothing, so an empty filter matches every device.
     """
@@ -26,12 +29,12 @@ class PoolFilter:
     """Interface names of a virtual function's physical function."""
     parent_if_names: tuple[str, ...] = ()
     """Names of the link on which the device is created."""
-    pci_addrs: tuple[str, ...] = ()
+    pci_addrs: tuple[PciAddress, ...] = ()
     """PCI addresses, such as ``0000:03:00.1``."""
-    vendor_ids: tuple[str, ...] = ()
-    """PCI vendor IDs."""
-    device_ids: tuple[str, ...] = ()
-    """PCI device IDs."""
+    vendor_ids: tuple[PciId, ...] = ()
+    """PCI vendor IDs in quotes, such as ``"0x15b3"``."""
+    device_ids: tuple[PciId, ...] = ()
+    """PCI device IDs in quotes, such as ``"0x1021"``."""
     drivers: tuple[str, ...] = ()
     """Kernel drivers, such as ``mlx5_core``."""
 
@@ -77,7 +80,7 @@ def matches(pool_filter: PoolFilter | None, device: Device, manager: str) -> boo
     if pool_filter is None:
         return False
     answers: Mapping[str, FilterValue] = {**device.filter_values, "deviceManagers": manager}
-    return all(_answers(answers.get(key, Match.NEVER), wanted) for key, wanted in _asked(pool_filter))
+    return all(_matches_field(key, answers.get(key, Match.NEVER), wanted) for key, wanted in _asked(pool_filter))
 
 
 def pins(rows: Iterable[AllocationRow]) -> dict[str, frozenset[str | None]]:
@@ -116,12 +119,13 @@ def _asked(pool_filter: PoolFilter) -> Iterable[tuple[str, tuple[str, ...]]]:
             yield json_key(each.name), wanted
 
 
-def _answers(value: FilterValue, wanted: Collection[str]) -> bool:
+def _matches_field(key: str, value: FilterValue, wanted: Collection[str]) -> bool:
     if isinstance(value, Match):
         return value is Match.ALWAYS
-    if isinstance(value, str):
-        return value in wanted
-    return not value.isdisjoint(wanted)
+    offered = {value} if isinstance(value, str) else value
+    if format_ := _FORMATS.get(key):  # a manager may use any spelling too
+        return not set(map(format_.normalise, offered)).isdisjoint(map(format_.normalise, wanted))
+    return not offered.isdisjoint(wanted)
 
 
 def _ambiguity(found: Sequence[str]) -> str:

@@ -1,0 +1,72 @@
+"""Rewrites the values in JSON data to their normal form, as ``dragoman_hookspecs.values`` defines it."""
+
+from __future__ import annotations
+
+import contextlib
+import enum
+import functools
+from collections.abc import Sequence
+from types import NoneType
+from typing import Annotated, Any, Literal, get_args, get_origin
+
+from dragoman_hookspecs import values
+from dragoman_kit.schema._annotations import annotations_at
+from dragoman_kit.schema._paths import Segment
+
+_BY_TYPE: dict[Any, values.Format[Any]] = {int: values.INTEGER, float: values.NUMBER, bool: values.BOOLEAN}
+
+
+def normalise(hint: Any, data: Any, path: Sequence[Segment] = ()) -> Any:
+    """Return a copy of ``data``, which is at ``path`` of the type. What is invalid or ambiguous stays as it is."""
+    return _normalise(annotations_at(hint, path), data)
+
+
+def format_of(hint: Any) -> values.Format[Any] | None:
+    """Return the format of a type that is not a union, or None if its values have only one spelling."""
+    if get_origin(hint) is not Annotated:
+        return _format_of_type(hint)
+    base, *metadata = get_args(hint)
+    # A plugin's own pydantic validator gets the value as it was typed.
+    validators = [each for each in metadata if hasattr(each, "__get_pydantic_core_schema__")]
+    if not validators:
+        return _format_of_type(base)
+    return validators[-1] if isinstance(validators[-1], values.Format) else None
+
+
+def _format_of_type(hint: Any) -> values.Format[Any] | None:
+    if isinstance(hint, enum.EnumType):
+        members: list[enum.Enum] = list(hint)
+        return _format_of_choices(*(each.value for each in members))
+    if get_origin(hint) is Literal:
+        return _format_of_choices(*get_args(hint))
+    return _BY_TYPE.get(hint) if isinstance(hint, type) else None
+
+
+def _format_of_choices(*choices: Any) -> values.Format[Any] | None:
+    types = set(map(type, choices))
+    return _one_of(*choices) if types == {str} else _BY_TYPE.get(types.pop()) if len(types) == 1 else None
+
+
+_one_of = functools.cache(values.one_of)
+
+
+def _normalise(hints: Sequence[Any], data: Any) -> Any:
+    if not hints or Any in hints:
+        return data
+    if isinstance(data, dict):
+        return {key: _normalise(_below(hints, key), item) for key, item in data.items()}
+    if isinstance(data, list):
+        return [_normalise(_below(hints, index), item) for index, item in enumerate(data)]
+    formats = [format_of(hint) for hint in hints if hint is not NoneType]
+    if data is None or None in formats:  # such as "4" for int | str
+        return data
+    readings: dict[str, Any] = {}  # by repr, because True == 1
+    for each in filter(None, formats):
+        with contextlib.suppress(ValueError):
+            reading = each.parse(data)
+            readings[repr(reading)] = reading
+    return next(iter(readings.values())) if len(readings) == 1 else data
+
+
+def _below(hints: Sequence[Any], segment: Segment) -> list[Any]:
+    return [child for hint in hints for child in annotations_at(hint, (segment,))]

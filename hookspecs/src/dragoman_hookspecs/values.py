@@ -1,0 +1,362 @@
+"""The kinds of values that people type: how each may be spelt, and its one normal form.
+
+Annotate a field of settings or parameters with one of the types at the end, such as ``mac: MacAddress | None``, and it
+arrives normalised. Fields of type ``int``, ``float``, ``bool``, ``Literal`` and ``Enum`` need no annotation.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import ipaddress
+import json
+import math
+import re
+from collections.abc import Callable
+from dataclasses import dataclass
+from decimal import Decimal
+from typing import Annotated, Any, Generic, TypeVar
+
+T = TypeVar("T")
+
+_SHOWN = 60
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Format(Generic[T]):
+    """One kind of value.
+
+    ``expected`` completes "must be ...". ``pattern`` matches all of each spelling as text; it has only syntax that
+    Python, JavaScript and RE2 share, because schemas and admission policies use it too. ``convert`` returns the normal
+    form of such a text, or raises ``ValueError``. ``types`` are the JSON types besides ``string`` that are read like
+    their text. ``advice`` returns what to write instead of a refused value, or "". ``choices`` lists the normal forms
+    if they are a few names.
+    """
+
+    expected: str
+    pattern: str
+    convert: Callable[[str], T]
+    types: tuple[str, ...] = ()
+    advice: Callable[[object], str] = lambda _: ""
+    choices: tuple[str, ...] = ()
+
+    def parse(self, value: object) -> T:
+        """Return the normal form of a JSON value. Raises ``ValueError`` with a message to print after its path."""
+        text = self._text(value)
+        if text is not None and re.fullmatch(self.pattern, text):
+            with contextlib.suppress(ValueError):
+                return self.convert(text)
+        advice = self.advice(value) or (quote_advice(value) if text is None and not self.types else "")
+        raise ValueError(f"must be {self.expected}, not {_shown(value)}{advice and '; '}{advice}")
+
+    def normalise(self, value: Any) -> Any:
+        """Return the normal form, or a value that has none unchanged."""
+        try:
+            return self.parse(value)
+        except ValueError:
+            return value
+
+    def error(self, value: object) -> str | None:
+        """Return why the value has no normal form, or None."""
+        try:
+            self.parse(value)
+        except ValueError as error:
+            return str(error)
+        return None
+
+    def __get_pydantic_core_schema__(self, source: Any, handler: Callable[[Any], Any]) -> dict[str, Any]:
+        # What pydantic's BeforeValidator returns. This package does not depend on pydantic.
+        function = {"type": "no-info", "function": self.parse}
+        return {"type": "function-before", "function": function, "schema": handler(source)}
+
+    def _text(self, value: object) -> str | None:
+        match value:
+            case str():
+                return value
+            case bool():
+                return json.dumps(value) if "boolean" in self.types else None
+            case int() | float() if "number" in self.types or ("integer" in self.types and value % 1 == 0):
+                return format(Decimal(str(int(value) if value % 1 == 0 else value)), "f")
+        return None
+
+
+def quote_advice(value: object) -> str:
+    """Return what to do if YAML read as a number or a boolean what should be text, else ""."""
+    return "put it in quotes" if isinstance(value, int | float) else ""
+
+
+def any_case(*words: str) -> str:
+    """Return a pattern that matches the words in any case. JavaScript has no flag for that."""
+
+    def either(character: str) -> str:
+        if character.isascii() and character.isalpha():
+            return f"[{character.lower()}{character.upper()}]"
+        return "[.]" if character == "." else f"\\{character}" if character in r"\^$*+?()[]{}|" else character
+
+    return "|".join("".join(map(either, word)) for word in words)
+
+
+def one_of(*names: str) -> Format[str]:
+    """Return the format of a few names, in any case. Names that differ only in case must be written exactly."""
+
+    def convert(text: str) -> str:
+        (name,) = [text] if text in names else [name for name in names if name.lower() == text.lower()]
+        return name
+
+    return Format(expected=f"one of {', '.join(names)}", pattern=any_case(*names), convert=convert, choices=names)
+
+
+def _shown(value: object) -> str:
+    if isinstance(value, dict | list):
+        return "an object" if isinstance(value, dict) else "a list"
+    text = json.dumps(value, default=repr)  # escapes what cannot be seen, such as a no-break space
+    return text if len(text) <= _SHOWN else "this long text"
+
+
+def _plain(number: Decimal) -> float:
+    rounded = float(number)
+    return int(rounded) if rounded.is_integer() else rounded
+
+
+# Numbers and booleans
+
+_WHOLE = "(0|[1-9][0-9]{0,17})"
+_DECIMAL = "[0-9]{1,20}([.][0-9]{1,20})?"
+_TRUE, _FALSE = ("true", "yes", "on", "1"), ("false", "no", "off", "0")
+
+
+def _octal_advice(value: object) -> str:
+    leading_zero = isinstance(value, str) and re.fullmatch("-?0[0-9]+", value)
+    return "write it without leading zeros, which some tools read as octal" if leading_zero else ""
+
+
+INTEGER = Format(
+    expected="a whole number", pattern=f"-?{_WHOLE}", convert=int, types=("integer",), advice=_octal_advice
+)
+NUMBER = Format(
+    expected="a number",
+    pattern=f"-?{_WHOLE}([.][0-9]{{1,20}})?",
+    convert=lambda text: _plain(Decimal(text)),
+    types=("number",),
+    advice=_octal_advice,
+)
+BOOLEAN = Format(
+    expected="true or false",
+    pattern=any_case(*_TRUE, *_FALSE),
+    convert=lambda text: text.lower() in _TRUE,
+    types=("boolean", "integer"),
+)
+
+
+def _sysctl(text: str) -> str:
+    if re.fullmatch(BOOLEAN.pattern, text.strip()):
+        return str(int(BOOLEAN.convert(text.strip())))
+    # The kernel reads hexadecimal too. What is no number is left to the check of that sysctl.
+    is_number = re.fullmatch(f" *-?({_WHOLE}|0[xX][0-9a-fA-F]{{1,16}}) *", text)
+    return str(int(text, 0)) if is_number else text
+
+
+SYSCTL = Format(expected="a whole number", pattern=r"[\s\S]*", convert=_sysctl, types=("boolean", "integer"))
+"""The value of a sysctl, as the text that is written to the kernel."""
+
+
+# Hardware
+
+_HEX = "[0-9a-fA-F]"
+
+
+def _hardware_address(expected: str, *lengths: int) -> Format[str]:
+    forms = "{h}{{2}}([:-]{h}{{2}}){{{pairs}}}|{h}{{4}}([.:-]{h}{{4}}){{{quads}}}|(0x)?{h}{{{digits}}}"
+    return Format(
+        expected=expected,
+        pattern="|".join(forms.format(h=_HEX, pairs=n - 1, quads=n // 2 - 1, digits=n * 2) for n in lengths),
+        convert=lambda text: ":".join(re.findall(f"{_HEX}{{2}}", text)).lower(),
+    )
+
+
+def _pci_address(text: str) -> str:
+    *domain, bus, function = text.lower().split(":")
+    return f"{int(domain[0], 16) if domain else 0:04x}:{bus}:{function}"
+
+
+def _pci_id_advice(value: object) -> str:
+    """``0x1017`` and ``4119`` are the same number to YAML, and two IDs to us."""
+    if type(value) is not int:
+        return ""
+    readings = [f'"{value}"'] * (1000 <= value <= 9999) + [f'"0x{value:04x}"'] * (0 <= value <= 0xFFFF)
+    return f"YAML read it as a number, so put it in quotes as you typed it: {' or '.join(readings)}" if readings else ""
+
+
+MAC = _hardware_address("a MAC address such as 02:00:00:00:00:01", 6)
+LINK_ADDRESS = _hardware_address(MAC.expected, 6, 20)
+"""The address of an Ethernet or an InfiniBand link."""
+GUID = _hardware_address("a GUID of eight bytes such as 02:00:00:00:00:00:00:01", 8)
+PCI_ADDRESS = Format(
+    expected="a PCI address such as 0000:3b:00.1",
+    pattern=f"({_HEX}{{4,8}}:)?{_HEX}{{2}}:{_HEX}{{2}}[.][0-7]",
+    convert=_pci_address,
+)
+PCI_ID = Format(
+    expected='a PCI ID of four hex digits such as "0x15b3"',
+    pattern=f"(0[xX])?{_HEX}{{4}}",
+    convert=lambda text: f"0x{text[-4:].lower()}",
+    advice=_pci_id_advice,
+)
+
+
+# Addresses and networks
+
+_IP = "[0-9a-fA-F:.]+"
+
+
+def _network(text: str) -> str:
+    network = ipaddress.ip_network(text)
+    if "/" not in text and network.network_address.is_unspecified:
+        raise ValueError(text)  # meant as every address, but it would be one
+    return str(network)
+
+
+def _interface(value: object) -> ipaddress.IPv4Interface | ipaddress.IPv6Interface | None:
+    try:
+        return ipaddress.ip_interface(value) if isinstance(value, str) and "%" not in value else None
+    except ValueError:
+        return None
+
+
+def _network_advice(value: object) -> str:
+    if (interface := _interface(value)) is None:
+        return ""
+    if interface.ip.is_unspecified:
+        return f"for every address write {interface.ip}/0"
+    host = f", or {interface.ip} for that host alone" if interface.ip != interface.network.network_address else ""
+    return f"write {interface.network}{host}"
+
+
+def _interface_advice(value: object) -> str:
+    if (interface := _interface(value)) is None:
+        return ""
+    if "/" in str(value):
+        return f"write {interface}"
+    return f"add that of its subnet, as in {interface.ip}/{24 if interface.version == 4 else 64}"
+
+
+IP_ADDRESS = Format(expected="an IP address", pattern=_IP, convert=lambda text: str(ipaddress.ip_address(text)))
+INTERFACE_ADDRESS = Format(
+    expected="an address with a prefix length",
+    pattern=f"{_IP}/[0-9]+",
+    convert=lambda text: str(ipaddress.ip_interface(text)),
+    advice=_interface_advice,
+)
+NETWORK = Format(
+    expected="a network such as 192.0.2.0/24", pattern=f"{_IP}(/[0-9]+)?", convert=_network, advice=_network_advice
+)
+"""A network without host bits. An address alone is the network of that host."""
+ROUTE_DESTINATION = Format(
+    expected=f"default or {NETWORK.expected}",
+    pattern=f"{any_case('default')}|{NETWORK.pattern}",
+    convert=lambda text: "default" if text.lower() == "default" else _network(text),
+    advice=_network_advice,
+)
+
+
+# Rates and durations
+
+_MEGA = 10**6
+_AMOUNT = "[+]?([0-9]{1,20}([.][0-9]{0,20})?|[.][0-9]{1,20})([eE][-+]?[0-9]{1,2})?"
+_DECIMAL_SUFFIXES = {suffix.strip(): Decimal(1000) ** power for power, suffix in enumerate("num kMGTPE", -3)}
+_BINARY_SUFFIXES = {f"{suffix}i": Decimal(1024) ** power for power, suffix in enumerate("KMGTPE", 1)}
+_SUFFIXES = _DECIMAL_SUFFIXES | _BINARY_SUFFIXES
+_QUANTITY = f"(?P<amount>{_AMOUNT})(?P<suffix>{'|'.join(_SUFFIXES)})"
+_BITS = f"(({any_case('bit')})[sS]?(/s)?|b(ps|/s)?)"  # a capital B alone stands for bytes
+_RATE = f"{_AMOUNT}([nuPE]|[PE]i| ?([kKmMgGtT]i?)?{_BITS}?)"
+
+
+def bits_per_second(quantity: str) -> int:
+    """Return a positive Kubernetes quantity rounded up to an integer, or 0 if the text is not one."""
+    match = re.fullmatch(_QUANTITY, quantity)
+    return math.ceil(Decimal(match["amount"]) * _SUFFIXES[match["suffix"]]) if match else 0
+
+
+def _bits(text: str) -> int:
+    quantity = re.sub(f" |{_BITS}$", "", text)
+    # Kubernetes reads m as milli. Before a unit, as in tc's 100mbit, it is mega.
+    if not text.endswith("m"):
+        quantity = re.sub("K$", "k", re.sub("[kmgt]", lambda prefix: prefix[0].upper(), quantity))
+    elif bits_per_second(quantity) < _MEGA:
+        raise ValueError(text)
+    return bits_per_second(quantity)
+
+
+def _rate(text: str) -> str:
+    bits = _bits(text)
+    suffixes = _BINARY_SUFFIXES if bits % 1000 else _DECIMAL_SUFFIXES
+    exact = [(bits // int(size), name) for name, size in suffixes.items() if 1 <= size <= bits and not bits % int(size)]
+    return "{}{}".format(*min(exact, default=(bits, "")))
+
+
+def _megabits(text: str) -> int:
+    if re.fullmatch(INTEGER.pattern, text):
+        return int(text)
+    megabits, rest = divmod(_bits(text), _MEGA)
+    if rest:  # rounding could give 0, which means no limit
+        raise ValueError(text)
+    return megabits
+
+
+def _rate_advice(value: object) -> str:
+    if re.fullmatch(f"{_AMOUNT} ?([kKmMgGtT]i?)?B(ps|/s|ytes?(/s)?)?", str(value)):
+        return "B stands for bytes; write the rate in bits, such as 10Gbit"
+    match = re.fullmatch(f"({_DECIMAL})m", str(value))
+    return f"m stands for milli; write {match[1]}M" if match else ""
+
+
+RATE = Format(
+    expected="bits per second such as 500M or 10Gbit",
+    pattern=_RATE,
+    convert=_rate,
+    types=("number",),
+    advice=_rate_advice,
+)
+"""Bits per second. The normal form is a Kubernetes quantity."""
+MEGABITS = Format(
+    expected="whole Mbit/s such as 500 or 10Gbit",
+    pattern=f"{INTEGER.pattern}|{_DECIMAL} ?([kKMgGtT]{_BITS}?|m?{_BITS})",
+    convert=_megabits,
+    types=("integer",),
+    advice=lambda value: _rate_advice(value) or _octal_advice(value),
+)
+"""A rate of which a number alone counts Mbit/s, as for ``ip link``."""
+QUANTITY = Format(expected="a quantity such as 100m or 2Gi", pattern=r"[\s\S]*", convert=str, types=("number",))
+"""A Kubernetes quantity, which YAML may have read as a number. Whoever uses the text checks it."""
+
+_SECONDS = {"ms": Decimal("0.001"), "s": 1, "sec": 1, "m": 60, "min": 60, "h": 3600, "d": 86_400}
+
+
+def _seconds(text: str) -> float:
+    parts = re.findall("(-?[0-9.]+) ?([a-z]*)", text)
+    return _plain(sum((Decimal(amount) * _SECONDS[unit or "s"] for amount, unit in parts), Decimal()))
+
+
+DURATION = Format(
+    expected="a duration such as 30s or 1m30s",
+    pattern=f"{NUMBER.pattern}|({_DECIMAL} ?({'|'.join(_SECONDS)}) ?){{1,5}}",
+    convert=_seconds,
+    types=("number",),
+    advice=_octal_advice,
+)
+"""The normal form is a number of seconds."""
+
+
+MacAddress = Annotated[str, MAC]
+LinkAddress = Annotated[str, LINK_ADDRESS]
+Guid = Annotated[str, GUID]
+PciAddress = Annotated[str, PCI_ADDRESS]
+PciId = Annotated[str, PCI_ID]
+IpAddress = Annotated[str, IP_ADDRESS]
+InterfaceAddress = Annotated[str, INTERFACE_ADDRESS]
+Network = Annotated[str, NETWORK]
+RouteDestination = Annotated[str, ROUTE_DESTINATION]
+SysctlValue = Annotated[str, SYSCTL]
+Quantity = Annotated[str, QUANTITY]
+Rate = Annotated[str, RATE]
+Megabits = Annotated[int, MEGABITS]
+Seconds = Annotated[float, DURATION]
