@@ -1,1 +1,1 @@
-"""Address pools against the embedded API server, and their benchmark."""
+"""Objects for the tests of address pools, and their benchmark."""

@@ -14,7 +14,7 @@ from dragoman_addresses.spec import BLOCKS, POOLS
 from dragoman_cluster_config.objects import ClusterConfig, NodeConfig
 from dragoman_hookspecs import Context, DeviceError, RecoverAddresses
 from dragoman_testkit.contract.addresses import RunningProvider
-from tests.addresses.conftest import api  # noqa: F401 - a fixture
+from plugins.addresses.tests.integration.conftest import api  # noqa: F401 - a fixture
 from tests.addresses.objects import NODES, node_object
 from tests.compat.stored import NODE, STORED, records
 

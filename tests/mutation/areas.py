@@ -42,7 +42,7 @@ AREAS = {
     ),
     "addresses": Area(
         sources=("dragoman_addresses/ipset.py", "dragoman_addresses/pool/*"),
-        tests=("plugins/addresses/tests", "tests/addresses/test_blocks.py", "tests/addresses/test_provider.py"),
+        tests=("plugins/addresses/tests",),
         survivors=0,
     ),
     "sriov": Area(
