@@ -20,7 +20,7 @@ def body(*ranges, name="storage", created="2026-01-01T00:00:00Z", **spec):
     [
         (STORAGE, "192.0.2.16", 256 - 16 - 1),
         ({"cidr": "192.0.2.0/29", "gateway": "192.0.2.1", "exclude": ["192.0.2.2"]}, "192.0.2.3", 4),
-        ({"cidr": "192.0.2.0/31"}, "192.0.2.0", 2),
+        ({"cidr": "192.0.2.0/31", "exclude": None}, "192.0.2.0", 2),
         ({"cidr": "2001:DB8::/64", "gateway": "fe80::1"}, "2001:db8::1", 2**64 - 1),
     ],
 )
@@ -66,6 +66,9 @@ def test_routes_use_the_gateway_of_the_range_that_the_address_is_in():
         (body(STORAGE, routes=[{"destination": "2001:db8::/32"}]), "spec.routes[0]"),
         (body({"cidr": "192.0.2.0/24"}, routes=[{"destination": "default"}]), "spec.routes[0]"),
         (body(STORAGE, namespaces="team-a"), "spec.namespaces"),
+        (body(STORAGE, namespaces=["Team A"]), "spec.namespaces[0]"),
+        (body(STORAGE, routes=[{"destination": "default", "table": 0}]), "spec.routes[0].table"),
+        (body(STORAGE, routes=[{"destination": "default", "scope": "link"}]), "spec.routes[0].scope"),
     ],
 )
 def test_an_invalid_field_is_named(pool, path):

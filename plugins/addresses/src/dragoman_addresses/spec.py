@@ -2,20 +2,69 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping
-from dataclasses import dataclass, replace
-from typing import Any, TypeVar
+import functools
+import json
+from collections.abc import Iterable, Mapping
+from dataclasses import asdict, dataclass, replace
 
 from dragoman_addresses import ipset
 from dragoman_addresses.ipset import IpSet
-from dragoman_hookspecs import AssignedAddresses, InvalidConfig, JsonObject, Route, rules
+from dragoman_hookspecs import AssignedAddresses, InvalidConfig, JsonObject, Route, rules, values
+from dragoman_kit import schema
 
 API_VERSION = "dragoman.dev/v1alpha1"
 POOLS = f"/apis/{API_VERSION}/addresspools"
 BLOCKS = f"/apis/{API_VERSION}/addressblocks"
 
-_T = TypeVar("_T")
-_TYPE_NAMES = {str: "a string", list: "a list", dict: "a mapping", bool: "true or false", int: "a whole number"}
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class _RangeSpec:
+    cidr: values.InterfaceAddress
+    gateway: values.IpAddress | None = None
+    exclude: tuple[values.Network, ...] = ()
+
+    def __post_init__(self) -> None:
+        # A Network would also accept an address whose prefix length was forgotten.
+        if message := values.NETWORK.error(self.cidr):
+            raise InvalidConfig.at("cidr", message)
+        network = ipset.parse(self.cidr)
+        for index, excluded in enumerate(self.exclude):
+            if not ipset.overlap(ipset.parse(excluded), network):
+                raise InvalidConfig.at(f"exclude[{index}]", f"is not in {self.cidr}")
+        if self.gateway and not _on_link(self.gateway, network):
+            raise InvalidConfig.at("gateway", f"{self.gateway} is not in {self.cidr}")
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class _RouteSpec:
+    destination: values.RouteDestination
+    gateway: values.IpAddress | None = None
+    metric: int | None = None
+    table: int | None = None
+
+    def __post_init__(self) -> None:
+        for key, number, least in (("metric", self.metric, 0), ("table", self.table, 1)):
+            if number is not None and not least <= number < 2**32:
+                raise InvalidConfig.at(key, f"must be between {least} and {2**32 - 1}")
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class _PoolSpec:
+    ranges: tuple[_RangeSpec, ...] = ()
+    routes: tuple[_RouteSpec, ...] = ()
+    namespaces: tuple[str, ...] = ()
+    detect_conflicts: bool = False
+
+    def __post_init__(self) -> None:
+        if not self.ranges:
+            raise InvalidConfig.at("ranges", "needs at least one range")
+        networks = [ipset.parse(each.cidr) for each in self.ranges]
+        for index, network in enumerate(networks):
+            if any(ipset.overlap(network, earlier) for earlier in networks[:index]):
+                raise InvalidConfig.at(f"ranges[{index}].cidr", "overlaps an earlier range of this pool")
+        for index, name in enumerate(self.namespaces):
+            if message := rules.dns_label(name):
+                raise InvalidConfig.at(f"namespaces[{index}]", message)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -73,30 +122,35 @@ def read_pools(objects: Iterable[JsonObject]) -> dict[str, Pool | RefusedPool]:
 
 
 def read_pool(body: JsonObject) -> Pool:
-    """Parse one pool. Raises ``InvalidConfig`` with the path of the first invalid field."""
-    spec = _mapping("spec", body.get("spec"), ("ranges", "routes", "namespaces", "detectConflicts"))
-    subnets = _each("spec.ranges", spec.get("ranges"), _subnet)
-    if not subnets:
-        raise InvalidConfig.at("spec.ranges", "needs at least one range")
-    for index, subnet in enumerate(subnets):
-        if any(ipset.overlap(subnet.network, earlier.network) for earlier in subnets[:index]):
-            raise InvalidConfig.at(f"spec.ranges[{index}].cidr", "overlaps an earlier range of this pool")
-    routes = _each("spec.routes", spec.get("routes"), _route)
+    """Parse one pool. Raises ``InvalidConfig`` with the paths of invalid fields."""
+    try:
+        pool = _pool(body["metadata"]["name"], json.dumps(_without_nulls(body.get("spec"))))
+    except RecursionError:
+        raise InvalidConfig.at("spec", "is nested too deeply") from None
+    conditions = (body.get("status") or {}).get("conditions") or ()
+    return replace(pool, low=any((each.get("type"), each.get("status")) == ("Low", "True") for each in conditions))
+
+
+@functools.lru_cache(maxsize=1024)
+def _pool(name: str, spec_json: str) -> Pool:
+    """Cached, because a change of one pool's status has all pools read again."""
+    spec = schema.decode(_PoolSpec, json.loads(spec_json), "spec")
+    subnets = tuple(map(_subnet, spec.ranges))
+    routes = tuple(Route(**asdict(each)) for each in spec.routes)
     for index, route in enumerate(routes):
         if not any(_applies(route, subnet) for subnet in subnets):
             message = "fits no range: the IP family must match, and a gateway (required for default) be in the range"
             raise InvalidConfig.at(f"spec.routes[{index}]", message)
     intervals = [each for subnet in subnets for each in subnet.usable.intervals]
     families = sorted({ipset.family(subnet.network.start) for subnet in subnets})
-    conditions = (body.get("status") or {}).get("conditions") or ()
     return Pool(
-        name=body["metadata"]["name"],
+        name=name,
         subnets=subnets,
         usable={key: IpSet(each for each in intervals if ipset.family(each.start) == key) for key in families},
         routes=routes,
-        namespaces=_each("spec.namespaces", spec.get("namespaces"), lambda at, name: _text(at, name, rules.dns_label)),
-        detect_conflicts=_typed("spec.detectConflicts", spec.get("detectConflicts", False), bool),
-        low=any((each.get("type"), each.get("status")) == ("Low", "True") for each in conditions),
+        namespaces=spec.namespaces,
+        detect_conflicts=spec.detect_conflicts,
+        low=False,
     )
 
 
@@ -130,62 +184,17 @@ def _on_link(gateway: str, network: range) -> bool:
     return address in network or (both_ipv6 and ipset.ip(address).is_link_local)
 
 
-def _subnet(path: str, value: object) -> Subnet:
-    entry = _mapping(path, value, ("cidr", "gateway", "exclude"))
-    network = _network(f"{path}.cidr", _text(f"{path}.cidr", entry.get("cidr"), rules.interface_address))
-    reserved = list(_each(f"{path}.exclude", entry.get("exclude"), _network))
-    for index, excluded in enumerate(reserved):
-        if not ipset.overlap(excluded, network):
-            raise InvalidConfig.at(f"{path}.exclude[{index}]", f"is not in {ipset.cidr(network)}")
-    if (gateway := entry.get("gateway")) is not None:
-        if not _on_link(_text(f"{path}.gateway", gateway, rules.ip_address), network):
-            raise InvalidConfig.at(f"{path}.gateway", f"{gateway} is not in {ipset.cidr(network)}")
-        reserved.append(ipset.parse(gateway))
+def _subnet(entry: _RangeSpec) -> Subnet:
+    network = ipset.parse(entry.cidr)
+    reserved = [ipset.parse(each) for each in (*entry.exclude, entry.gateway) if each]
     # Network and broadcast address, or the subnet-router anycast address. A /31 or /127 has none (RFC 3021, 6164).
     if network.stop - network.start > 2:
         reserved += [network[:1], network[-1:]] if ipset.family(network.start) == 4 else [network[:1]]
-    return Subnet(network=network, gateway=gateway, usable=IpSet([network]) - IpSet(reserved))
+    return Subnet(network=network, gateway=entry.gateway, usable=IpSet([network]) - IpSet(reserved))
 
 
-def _route(path: str, value: object) -> Route:
-    entry = _mapping(path, value, ("destination", "gateway", "metric", "table"))
-    _text(f"{path}.destination", entry.get("destination"), rules.route_destination)
-    if "gateway" in entry:
-        _text(f"{path}.gateway", entry["gateway"], rules.ip_address)
-    for key, least in (("metric", 0), ("table", 1)):
-        if not least <= _typed(f"{path}.{key}", entry.get(key, least), int) < 2**32:
-            raise InvalidConfig.at(f"{path}.{key}", f"must be between {least} and {2**32 - 1}")
-    return Route(**entry)
-
-
-def _network(path: str, value: object) -> range:
-    text = _typed(path, value, str)
-    try:
-        return ipset.parse(text)
-    except ValueError as error:
-        raise InvalidConfig.at(path, str(error)) from None
-
-
-def _each(path: str, values: object, read: Callable[[str, object], _T]) -> tuple[_T, ...]:
-    items = [] if values is None else _typed(path, values, list)
-    return tuple(read(f"{path}[{index}]", value) for index, value in enumerate(items))
-
-
-def _mapping(path: str, value: object, keys: tuple[str, ...]) -> dict[str, Any]:
-    mapping = _typed(path, value, dict)
-    if unknown := [key for key in mapping if key not in keys]:
-        raise InvalidConfig.at(f"{path}.{unknown[0]}", f"is not a known field; known are {', '.join(keys)}")
-    return {key: item for key, item in mapping.items() if item is not None}
-
-
-def _text(path: str, value: object, rule: Callable[[str], str | None]) -> str:
-    text = _typed(path, value, str)
-    if message := rule(text):
-        raise InvalidConfig.at(path, message)
-    return text
-
-
-def _typed(path: str, value: object, kind: type[_T]) -> _T:
-    if type(value) is not kind:
-        raise InvalidConfig.at(path, "is required" if value is None else f"must be {_TYPE_NAMES[kind]}")
-    return value
+def _without_nulls(value: object, depth: int = 3) -> object:
+    """Drop null fields, as the API server does, from the spec and from the entries of its lists."""
+    if depth and isinstance(value, dict):
+        return {key: _without_nulls(item, depth - 1) for key, item in value.items() if item is not None}
+    return [_without_nulls(item, depth - 1) for item in value] if depth and isinstance(value, list) else value
