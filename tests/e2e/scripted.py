@@ -2,7 +2,7 @@
 
 The file ``script.json`` beside its state says how each hook behaves: ``block`` (until the script says otherwise),
 ``raise``, ``exit``, ``garbage``. Each call is noted in ``calls.log`` when it begins. ``health`` maps devices to what is
-reported: state, message, time-out.
+reported: state, message, timeout. ``problems`` lists reason and message of each problem to report.
 """
 
 from __future__ import annotations
@@ -29,6 +29,7 @@ from dragoman_hookspecs import (
     Inventory,
     JsonObject,
     Prepared,
+    Problem,
     RecoverDevices,
     Recovered,
     SetupDevice,
@@ -103,7 +104,9 @@ class Scripted(NetdevManager[ScriptedSettings]):
     @hookimpl
     def watch_health(self, request: WatchHealth) -> None:
         while not request.stopped.wait(0.05):
-            health = self._script().get("health")
+            script = self._script()
+            self.context.report_problems(Problem(reason=why, message=text) for why, text in script.get("problems", ()))
+            health = script.get("health")
             if health == "raise":
                 raise RuntimeError("the sensors are gone")
             if health:

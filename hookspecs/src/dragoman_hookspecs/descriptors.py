@@ -18,6 +18,7 @@ from typing import Any
 from dragoman_hookspecs.allocations import Parameters
 from dragoman_hookspecs.errors import Fault
 from dragoman_hookspecs.naming import json_key
+from dragoman_hookspecs.results import Problem
 
 Schema = type[Any]
 """A frozen dataclass that describes a JSON object: settings or parameters."""
@@ -69,6 +70,11 @@ class Context:
     ``state_dir`` is the plugin's own folder; it exists before ``create`` and survives reboots. ``cdi_dir`` is the
     folder of CDI specs. ``driver_name`` is the CDI vendor and attribute domain. ``logger`` writes to the agent's log
     under the plugin's name.
+
+    ``report_problems(problems)`` replaces the list of ``Problem`` that this plugin object adds to ``dragoman status``;
+    an empty list clears it. It never blocks, and any thread may call it. A node plugin's problems show on its node and
+    in the cluster's status. A controller's show in the cluster's status while it holds the Lease. Both also become
+    events and metrics, and neither affects readiness.
     """
 
     node_name: str
@@ -77,6 +83,7 @@ class Context:
     cdi_dir: Path
     host: HostPaths = field(default_factory=HostPaths)
     logger: logging.Logger = field(default_factory=lambda: logging.getLogger("dragoman.plugin"))
+    report_problems: Callable[[Iterable[Problem]], None] = lambda _: None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

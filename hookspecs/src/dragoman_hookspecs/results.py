@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import enum
+import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 
@@ -26,6 +27,26 @@ class HealthReport:
     health: Health
     message: str = ""
     timeout: float = 30.0
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Problem:
+    """Something that an operator should fix, for ``Context.report_problems``.
+
+    ``reason`` is a CamelCase constant of up to 63 characters: it becomes a metric label and the reason of an event, so
+    it never holds a name. ``message`` says what is wrong and where, ``advice`` what to do. Raises ``ValueError``.
+    """
+
+    reason: str
+    message: str
+    advice: str = ""
+
+    def __post_init__(self) -> None:
+        if not all(isinstance(each, str) for each in (self.reason, self.message, self.advice)) or not self.message:
+            raise ValueError("the reason, message and advice of a problem must be text, and the message not empty")
+        (self.message + self.advice).encode()  # a lone surrogate could not be sent to the API server
+        if not re.fullmatch(r"[A-Z][A-Za-z0-9]{0,62}", self.reason):
+            raise ValueError(f"the reason of a problem must be one CamelCase word such as LinkDown: {self.reason!r}")
 
 
 class Recovery(enum.Enum):

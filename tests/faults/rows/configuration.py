@@ -161,6 +161,21 @@ async def controller_may_not_use_leases(node):
 
 
 @fault(
+    "AddressPoolRefused",
+    naming=["AddressPool wide", "narrow"],
+    metric='dragoman_controller_problems{reason="AddressPoolRefused"}',
+    instead=CLUSTER_WIDE,
+)
+async def address_pools_overlap(node):
+    await node.controller().launch()
+    await applied(node, "all")
+    for name, cidr in (("narrow", "192.0.2.0/25"), ("wide", "192.0.2.0/24")):
+        node.apply(config("AddressPool", name, {"ranges": [{"cidr": cidr}]}))
+    yield
+    node.api.delete("addresspools", "wide")
+
+
+@fault(
     "NoController",
     naming=["no controller runs"],
     metric='up{job="controller"} 0',

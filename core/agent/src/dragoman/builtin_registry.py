@@ -46,15 +46,13 @@ class Builtins:
             if not found.name.startswith("_") and {ALL, name}.isdisjoint(blocked):
                 with self._contained(name, "import"):
                     if importlib.util.find_spec(path):
-                        self._manager.register(importlib.import_module(path), name)
-                        self._manager.check_pending()
+                        self._register(importlib.import_module(path), name)
 
     def instantiate(self, spec: Callable[P, object], *args: P.args, **kwargs: P.kwargs) -> None:
         """Call a hook, and register the object that each built-in returns beside its module."""
         for name, call in self._implementations(spec, kwargs):
             with self._contained(name, spec.__name__):
-                self._manager.register(call(), f"{name}:{spec.__name__}")
-                self._manager.check_pending()
+                self._register(call(), f"{name}:{spec.__name__}")
 
     def call(self, spec: Callable[P, T | None], *args: P.args, **kwargs: P.kwargs) -> list[T]:
         """Call a hook with keyword arguments, and return the results other than None."""
@@ -83,6 +81,14 @@ class Builtins:
             with self._contained(name, spec.__name__):
                 results.append(await call())
         return [each for each in results if each is not None]
+
+    def _register(self, plugin: object, name: str) -> None:
+        try:
+            self._manager.register(plugin, name)
+            self._manager.check_pending()
+        except pluggy.PluginValidationError:
+            self._manager.unregister(plugin, name)
+            raise
 
     def _implementations(self, spec: Callable[..., Any], arguments: Any) -> Iterator[tuple[str, Callable[[], Any]]]:
         # pluggy's own call would end at the first exception, and does not await.

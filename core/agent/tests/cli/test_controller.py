@@ -15,6 +15,8 @@ from typing import Any
 import pytest
 from click.testing import CliRunner
 
+from dragoman.builtin._shared.cluster_objects import ClusterObjects
+from dragoman.builtin._shared.cluster_overview import overview
 from dragoman.builtin.controller.command import Address
 from dragoman.builtin.controller.host import ControllerHost, ListenFailed, NoControllers
 from dragoman.builtin.controller.leader_election import Lease
@@ -24,7 +26,7 @@ from dragoman.kube.client.access import Access
 from dragoman.plugins import PluginSet, contexts
 from dragoman.plugins.loading import load_descriptors
 from dragoman.plugins.sections import Sections
-from dragoman_hookspecs import Context, Controller, NoSettings, RunController, hookimpl
+from dragoman_hookspecs import Context, Controller, NoSettings, Problem, RunController, hookimpl
 from dragoman_testkit.sandbox.apiserver import ApiServer
 
 NODES = "/api/v1/nodes"
@@ -34,6 +36,7 @@ class Labels:
     """Gives every node a label, and counts the nodes that it saw."""
 
     def __init__(self, context: Context, settings: Any) -> None:
+        self.report_problems = context.report_problems
         self.seen = 0
         self.runs = 0
         self.failures = 0
@@ -224,6 +227,34 @@ async def test_a_standby_is_ready_and_idle_however_old_the_leaders_clock_is(serv
         assert await read(host, "/readyz") == (200, "ok\n")
         assert "dragoman_controller_leader 0.0" in (await read(host, "/metrics"))[1]
         assert plugin.runs == 0
+
+
+async def test_a_controllers_problem_is_in_the_clusters_status_until_it_clears(server, tmp_path):
+    def shown():
+        found = ClusterObjects(leases=server.list("leases"))
+        return [(each.reason, each.message) for each in overview(found, "d").problems if each.reason == "LabelRefused"]
+
+    async with replica(server, tmp_path) as (host, plugin):
+        await server.until(lambda: plugin.runs == 1)
+        plugin.report_problems([Problem(reason="LabelRefused", message="token=hunter2 has expired")])
+        await server.until(lambda: bool(shown() and server.list("events")))
+        ((_, message),) = shown()
+        assert (message.startswith("plugin labels: token="), "hunter2" in message) == (True, False)
+        assert server.list("events")[0]["reason"] == "LabelRefused"
+        assert 'dragoman_controller_problems{reason="LabelRefused"} 1' in (await read(host, "/metrics"))[1]
+        assert (await read(host, "/readyz"))[0] == 200
+        with pytest.raises(TypeError, match="takes Problem objects, not str"):
+            plugin.report_problems("the label is refused")
+        plugin.report_problems([])
+        await server.until(lambda: not shown())
+
+
+@pytest.mark.parametrize(
+    ("reason", "message"), [("link down", "m"), ("", "m"), ("A" * 64, "m"), ("A", ""), ("A", 3), ("A", "\ud800")]
+)
+def test_a_problem_that_cannot_be_a_label_or_an_event_is_refused(reason, message):
+    with pytest.raises(ValueError, match=r"of a problem|surrogates"):
+        Problem(reason=reason, message=message)
 
 
 async def test_a_leader_that_stops_releases_the_lease_for_the_next(server, tmp_path):

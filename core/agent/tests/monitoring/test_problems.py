@@ -2,8 +2,8 @@
 
 import pytest
 
+from dragoman.builtin._shared.problems import Persistence, ProblemEvents, node_subject, summary
 from dragoman.builtin.node_status.client import NodeReportClient
-from dragoman.builtin.node_status.problems import Persistence, ProblemEvents, summary
 from dragoman.builtin.node_status.report import NodeReportWriter
 from dragoman.config import Settings
 from dragoman.kube.client.access import Access
@@ -90,7 +90,7 @@ async def test_a_missing_right_is_a_problem_only_for_an_agent_that_had_it(api, c
 
 async def test_events_are_few_and_only_for_what_lasts(clock):
     events = []
-    problems = ProblemEvents("n", events.append, clock)
+    problems = ProblemEvents(node_subject("n"), events.append, clock)
     problems.announce([problem("Brief")])
     for second in range(20):
         problems.announce([problem(message=f"try {second}"), problem("ClaimFailing", claim="uid")])

@@ -28,6 +28,7 @@ from dragoman_hookspecs import (
     Descriptor,
     DragomanError,
     InvalidConfig,
+    Problem,
 )
 from dragoman_hookspecs import hooks as specs
 
@@ -43,6 +44,19 @@ class StartupRefused(DragomanError):
         self.statuses = tuple(statuses)
 
 
+class ProblemReport:
+    """The problems that one plugin object reported last."""
+
+    problems: tuple[Problem, ...] = ()
+
+    def set(self, problems: Iterable[Problem]) -> None:
+        """Replace them, from any thread. Raises ``TypeError``."""
+        given = tuple(problems)
+        if wrong := [each for each in given if not isinstance(each, Problem)]:
+            raise TypeError(f"report_problems takes Problem objects, not {type(wrong[0]).__name__}")
+        self.problems = given
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class LoadedPlugin:
     """A plugin whose hooks can be called. Its name is that of its entry point."""
@@ -52,6 +66,7 @@ class LoadedPlugin:
     settings: Any
     enabled: bool
     relay: pluggy.HookRelay = field(repr=False)
+    reported: ProblemReport = field(default_factory=ProblemReport, compare=False)
 
     def has(self, hook: str) -> bool:
         """Return whether the plugin implements a hook."""
@@ -250,7 +265,10 @@ def _create(
             raise Rejected(f"it is not configured: {error}", PluginState.DISABLED) from error
         raise Rejected(str(error), PluginState.INVALID_SETTINGS) from error
     create = redacted_errors(settings)(descriptor.create)
-    plugin = run_with_timeout("create", lambda: create(context(status.name), settings), timeout)
+    reported = ProblemReport()
+    plugin = run_with_timeout(
+        "create", lambda: create(replace(context(status.name), report_problems=reported.set), settings), timeout
+    )
     faults = run_with_timeout("reading its hooks", lambda: hook_errors(plugin, status.kind), timeout)
     if faults:
         raise Rejected("; ".join(faults))
@@ -260,6 +278,7 @@ def _create(
         settings=settings,
         enabled=enabled,
         relay=_register(plugin, status.name),
+        reported=reported,
     )
 
 

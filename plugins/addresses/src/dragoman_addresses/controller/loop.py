@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import hashlib
-import logging
 import threading
 import time
 from collections.abc import Callable
@@ -14,8 +13,8 @@ from dragoman_addresses.controller import claims
 from dragoman_addresses.controller.status import pool_status
 from dragoman_addresses.ipset import IpSet
 from dragoman_addresses.pool.blocks import network_of
-from dragoman_addresses.spec import API_VERSION, BLOCKS, POOLS, read_pools
-from dragoman_hookspecs import ApiRefused, Cluster, Context, JsonObject, RunController, api_path, hookimpl
+from dragoman_addresses.spec import API_VERSION, BLOCKS, POOLS, RefusedPool, read_pools
+from dragoman_hookspecs import ApiRefused, Cluster, Context, JsonObject, Problem, RunController, api_path, hookimpl
 from dragoman_kit import controllers
 from dragoman_kit.controllers import Informer, WorkQueue
 from dragoman_kit.timestamps import format_time
@@ -29,18 +28,19 @@ class AddressController:
     """Only reports: nodes assign addresses correctly while it is down."""
 
     def __init__(self, context: Context, settings: object) -> None:
-        self._logger = context.logger
+        self._context = context
 
     @hookimpl
     def run_controller(self, request: RunController) -> None:
         """Run until stopped. In a cluster that is not set up for pools it waits, and does not affect readiness."""
-        _Reconciler(request.cluster, self._logger).run(request.stopped)
+        _Reconciler(request.cluster, self._context).run(request.stopped)
 
 
 class _Reconciler:
-    def __init__(self, cluster: Cluster, logger: logging.Logger) -> None:
+    def __init__(self, cluster: Cluster, context: Context) -> None:
         self._cluster = cluster
-        self._logger = logger
+        self._logger = logger = context.logger
+        self._report_problems = context.report_problems
         self._pools = self._informer(lambda body: body, POOLS)
         self._blocks = self._informer(network_of, BLOCKS)
         self._usages = self._informer(lambda claim: claims.usages(claim) or None, *_CLAIMS)
@@ -71,6 +71,7 @@ class _Reconciler:
         bodies, blocks = self._pools.snapshot(), IpSet(self._blocks.snapshot().values())
         usages = [usage for claim in self._usages.snapshot().values() for usage in claim]
         pools, used = read_pools(bodies.values()), {usage.address for usage in usages if usage.pooled}
+        self._report_problems(_refusal(name, pool) for name, pool in pools.items() if isinstance(pool, RefusedPool))
         statuses = {name: pool_status(body, pools[name], used, blocks, _now()) for name, body in bodies.items()}
         self._outdated = {
             name: bodies[name] | {"apiVersion": API_VERSION, "kind": "AddressPool", "status": status}
@@ -100,6 +101,11 @@ class _Reconciler:
         except ApiRefused as error:
             if error.status != HTTPStatus.CONFLICT:  # an earlier run wrote it
                 self._logger.warning("%s (no event could be written: %s)", message, error)
+
+
+def _refusal(name: str, pool: RefusedPool) -> Problem:
+    message = f"AddressPool {name} is refused: {pool.message}"
+    return Problem(reason="AddressPoolRefused", message=message, advice="correct or delete it")
 
 
 def _event(usage: claims.Usage, message: str) -> JsonObject:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import datetime as dt
 from collections.abc import Iterable
-from typing import Any
+from typing import Any, Final
 
 import msgspec
 
@@ -178,11 +178,27 @@ class _LeaseSpec(Record, frozen=True, kw_only=True):
     renew_time: dt.datetime | None = None
 
 
+PROBLEMS_ANNOTATION: Final = "dragoman.dev/problems"
+"""On the controller's Lease: the problems that its plugins report, as JSON."""
+
+
+class _LeaseMetadata(Metadata, frozen=True, kw_only=True):
+    annotations: dict[str, str] = msgspec.field(default_factory=dict)
+
+
 class Lease(Record, frozen=True, kw_only=True):
     """The controller's Lease."""
 
-    metadata: Metadata
+    metadata: _LeaseMetadata
     spec: _LeaseSpec = _LeaseSpec()
+
+    @property
+    def problems(self) -> tuple[ProblemView, ...]:
+        """What its holder reports; nothing if the annotation is missing or damaged."""
+        try:
+            return msgspec.json.decode(self.metadata.annotations[PROBLEMS_ANNOTATION], type=tuple[ProblemView, ...])
+        except (KeyError, msgspec.MsgspecError):
+            return ()
 
 
 # --- resource.k8s.io -----------------------------------------------------------------------------------------------

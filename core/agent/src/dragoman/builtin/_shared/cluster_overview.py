@@ -193,8 +193,9 @@ def _controller_problems(found: ClusterObjects, pods: Sequence[Pod]) -> Iterator
     namespaces = {pod.metadata.namespace for pod in controllers}
     # Anyone may create a Lease of this name in their own namespace.
     leases = [each for each in decode(found.leases, Lease) if not namespaces or each.metadata.namespace in namespaces]
-    ages = [(found.read_at - each.spec.renew_time, each.spec) for each in leases if each.spec.renew_time]
-    if any(age <= _RENEW_DEADLINE and spec.holder_identity for age, spec in ages):
+    ages = [(found.read_at - each.spec.renew_time, each) for each in leases if each.spec.renew_time]
+    if held := [lease for age, lease in ages if age <= _RENEW_DEADLINE and lease.spec.holder_identity]:
+        yield from (problem for lease in held for problem in lease.problems)
         return
     ready = [pod for pod in controllers if pod.ready and not pod.metadata.deletion_timestamp]
     if ready and ("leases" in found.unreadable or all(pod.has_argument("--no-leader-elect") for pod in ready)):

@@ -16,9 +16,10 @@ from dragoman.model.devices.publication import DRAINING
 from dragoman.model.problems import Problem, some
 from dragoman.model.sections import is_disabled
 from dragoman.model.standard_plugins import MANAGER_TYPES
-from dragoman.plugins import PluginState, PluginStatus
+from dragoman.plugins import LoadedPlugin, PluginState, PluginStatus
 from dragoman_hookspecs import Device, Health
 from dragoman_kit import schema
+from dragoman_kit.redaction import redact_text, secrets_in
 
 Known = Sequence[tuple[Device, str]]
 """Devices, each with the type of its manager."""
@@ -81,6 +82,16 @@ def broken_plugins(plugins: Iterable[PluginStatus]) -> Iterator[Problem]:
         if plugin.state in _PLUGIN_PROBLEMS:
             reason, advice = _PLUGIN_PROBLEMS[plugin.state]
             yield Problem(reason=reason, message=f"plugin {plugin.name}: {plugin.reason}", advice=advice)
+
+
+def reported_by_plugins(plugins: Iterable[LoadedPlugin]) -> Iterator[Problem]:
+    """Yield what plugins have passed to ``report_problems``, without the secrets of their settings."""
+    for plugin in plugins:
+        if problems := plugin.reported.problems:
+            secrets = list(secrets_in(schema.encode(plugin.settings)))
+            for each in problems:
+                message = f"plugin {plugin.status.name}: {redact_text(each.message, secrets)}"
+                yield Problem(reason=each.reason, message=message, advice=redact_text(each.advice, secrets))
 
 
 def plugin_problems(plugins: Sequence[PluginStatus], settings: Settings) -> Iterator[Problem]:

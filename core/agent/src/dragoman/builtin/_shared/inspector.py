@@ -84,7 +84,8 @@ class Inspector:
     def agent_problems(self) -> list[Problem]:
         """Return what is wrong with the agent, its settings and its plugins. This is cheap enough to poll."""
         of_plugins = diagnosis.plugin_problems(self.plugins(), self.agent.live.now)
-        return [*self._readiness_problems(), *self._warnings(), *of_plugins]
+        reported = diagnosis.reported_by_plugins(self.agent.plugins)
+        return [*self._readiness_problems(), *self._warnings(), *of_plugins, *reported]
 
     def device_problems(self, devices: Sequence[DeviceView]) -> list[Problem]:
         """Return what is wrong with the devices and pools."""

@@ -7,12 +7,15 @@ import contextlib
 import threading
 from collections.abc import AsyncIterator, Iterator
 
+import msgspec
 from loguru import logger
 
 from dragoman.aio.clock import SystemClock
 from dragoman.aio.tasks import Background, run_until
 from dragoman.builtin._shared import server
-from dragoman.builtin._shared.diagnosis import broken_plugins
+from dragoman.builtin._shared.api_objects import PROBLEMS_ANNOTATION
+from dragoman.builtin._shared.diagnosis import broken_plugins, reported_by_plugins
+from dragoman.builtin._shared.problems import ProblemEvents, problem_event, summary
 from dragoman.builtin.check.documents import check_document
 from dragoman.builtin.controller.leader_election import LeaderElection, Lease
 from dragoman.builtin.controller.metrics import ControllerMetrics, Readiness
@@ -21,7 +24,7 @@ from dragoman.hooks import Hooks
 from dragoman.kube.client.access import Access
 from dragoman.kube.client.cluster import KubeCluster
 from dragoman.kube.client.rest import KubeClient
-from dragoman.model.claims.status import Event, Subject
+from dragoman.model.claims.status import Subject
 from dragoman.model.installed import Installed
 from dragoman.model.problems import Problem
 from dragoman.plugins import PluginSet, PluginState
@@ -30,6 +33,7 @@ from dragoman_hookspecs import DragomanError, RunController
 FIELD_MANAGER = "dragoman-controller"
 _CONNECTIONS = 32
 """More than the controllers use at once, so that renewing the lease does not queue behind their writes."""
+_MAX_PROBLEMS = 10
 _NO_ELECTION = Problem(
     reason="NoLeaderElection",
     message="the controller is running without leader election",
@@ -69,9 +73,13 @@ class ControllerHost:
         self._installed = installed or Installed()
         self._clock = SystemClock()
         self._client = KubeClient(access, timeout=60.0, threads=_CONNECTIONS)
-        self._election = LeaderElection(self._client, lease) if lease else None
-        self._lease = lease
+        self._election = LeaderElection(self._client, lease, self._publish_problems) if lease else None
+        self._plugins = plugins
         self._events = EventWriter(self._client, self._clock, driver=FIELD_MANAGER, node="")
+        self._subject = Subject(
+            kind="Lease", namespace=lease.namespace if lease else "", name=lease.name if lease else "", uid=""
+        )
+        self._problem_events = ProblemEvents(self._subject, self._events.enqueue, self._clock)
         self._hooks = Hooks(plugins, controllers=self._request)
         self._leading = False
         self._metrics = ControllerMetrics(lambda: self._leading, self._problems)
@@ -95,9 +103,8 @@ class ControllerHost:
             if self._election:
                 logger.info("waiting to become the leader")
                 await self._election.acquire()
-            if self._lease and self._election and self._election.bypassed:
-                subject = Subject(kind="Lease", namespace=self._lease.namespace, name=self._lease.name, uid="")
-                self._events.enqueue(Event(subject=subject, reason=_NO_ELECTION.reason, message=str(_NO_ELECTION)))
+            if self._election and self._election.bypassed:
+                self._events.enqueue(problem_event(self._subject, _NO_ELECTION.reason, str(_NO_ELECTION)))
             self._leading = True
             # Renew from now on: starting the plugins may take longer than the lease lasts.
             starting = asyncio.create_task(self._hooks.start())
@@ -147,8 +154,15 @@ class ControllerHost:
         if self._election and self._election.error:
             yield Problem(reason="LeaseUnavailable", message=self._election.error)
         yield from broken_plugins(self._hooks.statuses())
+        yield from reported_by_plugins(self._plugins if self._leading else ())
         for plugin, reason in self._readiness.reasons().items() if self._leading else ():
             yield Problem(reason="ControllerNotReady", message=f"{plugin}: {reason}")
+
+    def _publish_problems(self) -> dict[str, str]:
+        """Emit events for the plugins' problems, and return them as an annotation, which each renewal carries."""
+        problems = list(reported_by_plugins(self._plugins if self._leading else ()))
+        self._problem_events.announce(problems)
+        return {PROBLEMS_ANNOTATION: msgspec.json.encode(summary(problems, _MAX_PROBLEMS)).decode()}
 
     def _unready(self) -> str:
         if self._election and not self._leading:

@@ -11,6 +11,7 @@ import contextlib
 import socket
 import time
 import uuid
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from http import HTTPStatus
 from typing import Any
@@ -35,9 +36,13 @@ class Lease:
 
 
 class LeaderElection:
-    """One candidate. ``error`` says why it cannot take part at the moment, or is ""."""
+    """One candidate. ``error`` says why it cannot take part at the moment, or is "".
 
-    def __init__(self, client: KubeClient, lease: Lease) -> None:
+    ``annotations`` is called for each write of the Lease.
+    """
+
+    def __init__(self, client: KubeClient, lease: Lease, annotations: Callable[[], Mapping[str, str]] = dict) -> None:
+        self._annotations = annotations
         self._client = client
         self._lease = lease
         self._collection = api_path("/apis/coordination.k8s.io/v1/namespaces", lease.namespace, "leases")
@@ -123,10 +128,11 @@ class LeaderElection:
         if spec.get("holderIdentity") != self._identity:
             transitions = spec.get("leaseTransitions", -1) + 1
             spec = {"holderIdentity": self._identity, "acquireTime": now, "leaseTransitions": transitions}
+        metadata = current["metadata"] if current else {"name": self._lease.name}
         body = {
             "apiVersion": "coordination.k8s.io/v1",
             "kind": "Lease",
-            "metadata": current["metadata"] if current else {"name": self._lease.name},
+            "metadata": {**metadata, "annotations": {**(metadata.get("annotations") or {}), **self._annotations()}},
             "spec": {**spec, "renewTime": now, "leaseDurationSeconds": self._lease.duration},
         }
         method, path = ("PUT", self._path) if current else ("POST", self._collection)

@@ -17,10 +17,10 @@ from dragoman.aio.backoff import Backoff
 from dragoman.aio.clock import Clock, SystemClock
 from dragoman.aio.wakeup import LogOnce
 from dragoman.builtin._shared.api_objects import AgentReport, Condition, ReportStatus
+from dragoman.builtin._shared.problems import health, node_subject, problem_event, summary
 from dragoman.builtin._shared.views import ProblemView
 from dragoman.builtin.events.writer import EventWriter
 from dragoman.builtin.node_status.client import NodeReportClient
-from dragoman.builtin.node_status.problems import health, node_event, summary
 from dragoman.config import Settings
 from dragoman.kube.client.access import Access
 from dragoman.kube.client.errors import ApiError
@@ -123,7 +123,7 @@ async def report_exit(settings: Settings, error: DragomanError, driver: str = ""
     with contextlib.suppress(DragomanError, TimeoutError):
         async with asyncio.timeout(_EXIT_TIMEOUT), KubeClient(access, threads=2) as client:
             events = EventWriter(client, clock, driver=driver, node=node)
-            events.enqueue(node_event(node, problem.reason, problem.message))
+            events.enqueue(problem_event(node_subject(node), problem.reason, problem.message))
             writer = NodeReportWriter(NodeReportClient(client, node=node, driver=driver), clock, lambda: settings)
             await writer.write_candidate([problem])
             if writer.problem is None:

@@ -15,10 +15,10 @@ from dragoman.aio.wakeup import LogOnce, Wakeup
 from dragoman.app.components import Components
 from dragoman.builtin._shared.api_objects import Config, ConfigStatus, DeviceCounts
 from dragoman.builtin._shared.inspector import Inspector
+from dragoman.builtin._shared.problems import Persistence, ProblemEvents, health, new_condition, node_subject, summary
 from dragoman.builtin._shared.usage import pool_usage
 from dragoman.builtin.node_config.client import PATH
 from dragoman.builtin.node_status.client import NodeReportClient
-from dragoman.builtin.node_status.problems import Persistence, ProblemEvents, health, new_condition, summary
 from dragoman.builtin.node_status.report import NodeReportWriter
 from dragoman.config.kinds import NODE_CONFIG
 from dragoman.handover.state import State
@@ -50,7 +50,7 @@ class NodeStatusWriter:
         settings = agent.live.now
         client = NodeReportClient(agent.side_client, node=settings.node, driver=settings.driver_name)
         self.report = NodeReportWriter(client, clock, lambda: agent.live.now)
-        self.events = ProblemEvents(settings.node, agent.enqueue, clock)
+        self.events = ProblemEvents(node_subject(settings.node), agent.enqueue, clock)
         self.node_config: JsonObject | None = None
         """As last read, with its status."""
         self._persistence = Persistence(clock)

@@ -14,6 +14,7 @@ from dragoman.model.problems import Problem
 from dragoman_kit.redaction import redact_text
 
 _MAX_MESSAGE: Final = 2048
+_MAX_ADVICE: Final = 512
 _EVENTS_AT_ONCE: Final = 5
 _EVENT_INTERVAL: Final = 10.0
 """Seconds between new events of one reason, since a message may change with every retry."""
@@ -24,19 +25,23 @@ class _Announced(NamedTuple):
     problems: frozenset[Problem]
 
 
-def node_event(node: str, reason: str, message: str, *, warning: bool = True) -> Event:
-    """Return an event about a Node."""
+def node_subject(node: str) -> Subject:
+    """Return the subject of events about a Node."""
     # The kubelet also uses the name as the UID of node events, and `kubectl describe node` looks for that.
-    subject = Subject(kind="Node", namespace="", name=node, uid=node)
+    return Subject(kind="Node", namespace="", name=node, uid=node)
+
+
+def problem_event(subject: Subject, reason: str, message: str, *, warning: bool = True) -> Event:
+    """Return an event without secrets."""
     # A plugin's error may quote a secret, and more people can read the API than the node.
     return Event(subject=subject, reason=reason, message=redact_text(message), warning=warning)
 
 
 class ProblemEvents:
-    """Emits events about the Node for its problems."""
+    """Emits events about one object for its problems."""
 
-    def __init__(self, node: str, emit: Callable[[Event], None], clock: Clock) -> None:
-        self._node = node
+    def __init__(self, subject: Subject, emit: Callable[[Event], None], clock: Clock) -> None:
+        self._subject = subject
         self._emit = emit
         self._clock = clock
         self._seen: set[str] = set()
@@ -46,7 +51,7 @@ class ProblemEvents:
         """Emit an event for each problem that lasts, and for each reason that neither list has any more."""
         for reason in self._announced.keys() - {problem.reason for problem in (*problems, *held_back)}:
             del self._announced[reason]
-            self._emit(node_event(self._node, "ProblemResolved", f"{reason} has cleared", warning=False))
+            self._emit(problem_event(self._subject, "ProblemResolved", f"{reason} has cleared", warning=False))
         # An event cannot be taken back, and a new pool is empty until its manager has been scanned.
         self.warn(problem for problem in problems if problem.reason in self._seen and not problem.claim)
         self._seen = {problem.reason for problem in problems}
@@ -63,7 +68,7 @@ class ProblemEvents:
             if new and (not last or now - last.at >= _EVENT_INTERVAL):
                 self._announced[reason] = _Announced(now, frozenset(found))
                 for problem in new[:_EVENTS_AT_ONCE]:
-                    self._emit(node_event(self._node, reason, str(problem)))
+                    self._emit(problem_event(self._subject, reason, str(problem)))
 
 
 class Persistence:
@@ -91,7 +96,9 @@ def summary(problems: Sequence[Problem], limit: int) -> tuple[ProblemView, ...]:
         seen[problem.reason] += 1
     kept = (problems[index] for index in sorted(index for _, index in sorted(ranks)[:limit]))
     return tuple(
-        ProblemView(reason=each.reason, message=redact_text(each.message)[:_MAX_MESSAGE], advice=each.advice)
+        ProblemView(
+            reason=each.reason, message=redact_text(each.message)[:_MAX_MESSAGE], advice=each.advice[:_MAX_ADVICE]
+        )
         for each in kept
     )
 

@@ -1,0 +1,31 @@
+"""The core takes a device through its life cycle without any built-in."""
+
+import pytest
+
+from dragoman.control.messages import RemoteError
+from tests.e2e.trial import eventually
+
+
+async def test_the_life_cycle_runs_with_all_built_ins_blocked(make_trial):
+    trial = await make_trial(blockedPlugins=["builtin"])
+    trial.agent.environ.update(trial.environ)
+    links = trial.host_links()
+    await trial.agent.launch()
+    await trial.until(lambda: bool(trial.published()), "the devices are published")
+    trial.start_pod("server", {"podIfName": "net1"})
+    await trial.running("server")
+    await trial.attached("server")
+    link = trial.pod_links("server")["net1"]
+    with pytest.raises(RemoteError, match="no control method 'status'"):
+        await trial.agent.ask("status")
+
+    await trial.agent.kill()
+    await trial.agent.launch()
+    await eventually(lambda: trial.agent.log.read_text().count("is served as driver") == 2, "it serves again")
+    assert trial.pod_links("server") == {"net1": link}
+
+    trial.delete_pod("server")
+    await trial.ended("server")
+    assert (trial.host_links(), list(trial.node.cdi_dir.rglob("*.json"))) == (links, [])
+    assert trial.api.list("nodereports") == []
+    assert await trial.agent.terminate() == 0
