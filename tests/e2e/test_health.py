@@ -34,7 +34,7 @@ def taints(trial: Trial, device: str) -> list[str]:
 
 
 async def test_an_unhealthy_device_is_shown_and_gets_no_new_pod_until_it_is_well(watched: Trial) -> None:
-    trial, healthy = watched, {"odd0": ["Healthy", "", 30.0], "odd1": ["Healthy", "", 30.0]}
+    trial = watched
     for device in ("odd0", "odd1", "dummy0"):
         await eventually(lambda device=device: seen(trial, device) == ("Healthy", ""), f"the kubelet knows of {device}")  # type: ignore[misc]  # mypy has no types for defaults of lambdas
     trial.start_pod("user", request=objects.request(device_class_name="odd"))
@@ -68,7 +68,7 @@ async def test_an_unhealthy_device_is_shown_and_gets_no_new_pod_until_it_is_well
 
 
 async def test_a_report_is_repeated_before_it_expires_and_silence_is_unknown(watched: Trial) -> None:
-    trial, healthy = watched, {"odd0": ["Healthy", "", 30.0], "odd1": ["Healthy", "", 30.0]}
+    trial = watched
     trial.odd.play(health={"odd1": ["Healthy", "", 3.0]})
     await eventually(lambda: seen(trial, "odd1")[0] == "Healthy", "the kubelet knows that it is healthy")
     trial.odd.play(health="raise")
@@ -78,7 +78,7 @@ async def test_a_report_is_repeated_before_it_expires_and_silence_is_unknown(wat
     assert taints(trial, "odd1") == []
     trial.odd.play(health={"odd1": ["Healthy", "", 1.0]})
     await eventually(lambda: seen(trial, "odd1")[0] == "Healthy", "the watch is begun again")
-    trial.odd.play(health=healthy)
+    trial.odd.play()
     await eventually(lambda: seen(trial, "odd1")[0] == "Unknown", "a manager that is silent for too long")
 
 
@@ -96,12 +96,10 @@ async def test_devices_of_a_manager_that_cannot_be_scanned_are_unknown_until_it_
 
 
 async def test_a_plugins_problem_shows_in_status_until_it_clears_and_the_agent_stays_ready(watched):
-    trial, healthy = watched, {"odd0": ["Healthy", "", 30.0], "odd1": ["Healthy", "", 30.0]}
-
     async def shown():
         return [
             each["message"]
-            for each in (await trial.agent.ask("overview"))["problems"]
+            for each in (await watched.agent.ask("overview"))["problems"]
             if each["reason"] == "FanStopped"
         ]
 
@@ -111,8 +109,8 @@ async def test_a_plugins_problem_shows_in_status_until_it_clears_and_the_agent_s
     async def is_cleared():
         return not await shown()
 
-    trial.odd.play(health=healthy, problems=[["FanStopped", "fan 2 stands still"]])
+    watched.odd.play(problems=[["FanStopped", "fan 2 stands still"]])
     await eventually(is_shown, "status shows the problem")
-    assert (await trial.agent.ask("status"))["ready"]
-    trial.odd.play(health=healthy)
+    assert (await watched.agent.ask("status"))["ready"]
+    watched.odd.play()
     await eventually(is_cleared, "the problem has cleared")
