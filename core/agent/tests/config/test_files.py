@@ -54,7 +54,9 @@ def test_dynaconfs_own_loader_misreads_values_and_reads_other_files(tmp_path: Pa
     assert settings(tmp_path / "s.yaml") == {"vendor": "0x8086", "name": "a"}
 
 
-ALIASES = "a0: &a0 {x: 1}\n" + "".join(f"a{n + 1}: &a{n + 1} {{x: *a{n}, y: *a{n}}}\n" for n in range(17))
+ALIASES = "a0: &a0 {x: 1}\n" + "".join(
+    f"a{n + 1}: &a{n + 1} {{{'x' * 60}: *a{n}, {'y' * 60}: *a{n}}}\n" for n in range(10)
+)
 BROKEN = {
     "syntax.TOML": ("a = 1\nb = two", "line 2: invalid TOML"),
     "cut-off.toml": ("a = 1\nb = [1,\n", "line 2: invalid TOML"),
