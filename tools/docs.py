@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
-"""Write what is generated from the code: parts of the pages in ``docs/``, CRDs, schemas and files of the chart.
+"""Write the generated files: parts of the pages in ``docs/``, CRDs, schemas, chart files and a picture.
 
 A part stands between ``<!-- generated: <name or path> -->`` and ``<!-- end -->``. ``python tools/docs.py``
-writes the parts anew; with ``--check`` nothing is written, and the exit code is 1 if a page differs.
+rewrites the parts; with ``--check`` nothing is written, and the exit code is 1 if a page differs.
 """
 
 from __future__ import annotations
@@ -22,6 +22,7 @@ from typing import Any
 
 import chart_files
 import config_crds
+import screenshot
 import settings_schema
 import workspace_files
 
@@ -39,13 +40,13 @@ Transitions = Mapping[Any, frozenset[Any]]
 
 
 def main(arguments: Sequence[str] | None = None) -> int:
-    """Run the command; give its exit code."""
+    """Run the command; return its exit code."""
     parser = argparse.ArgumentParser(description="write the generated parts of the documentation")
     parser.add_argument("--check", action="store_true", help="compare with what is there and write nothing")
     options = parser.parse_args(arguments)
     wanted = {WORKSPACE / name: make() for name, make in FILES.items()}
     wanted |= chart_files.files(wanted)
-    wanted |= {page: renewed(page.read_text("utf-8")) for page in sorted(FOLDER.rglob("*.md"))}
+    wanted |= {page: updated(page.read_text("utf-8")) for page in sorted(FOLDER.rglob("*.md"))}
     wanted |= workspace_files.files(wanted)
     stale = [path for path, text in wanted.items() if not path.exists() or path.read_text("utf-8") != text]
     for path in stale:
@@ -55,13 +56,13 @@ def main(arguments: Sequence[str] | None = None) -> int:
     return 1 if options.check and stale else 0
 
 
-def renewed(page: str) -> str:
+def updated(page: str) -> str:
     """Return a page with its generated parts updated."""
     return _PART.sub(lambda part: f"{part[1]}\n{content(part['name'])}\n{part[4]}", page)
 
 
 def content(name: str) -> str:
-    """Make one part: one of ``PARTS``, or a file of the workspace as a code block."""
+    """Return one part: one of ``PARTS``, or a file of the workspace as a code block."""
     if name in PARTS:
         return PARTS[name]()
     path = WORKSPACE / name
@@ -89,7 +90,7 @@ def chapter(hook: FunctionType) -> str:
     )
     purpose, answers = answers_of(inspect.getdoc(hook) or "")
     lines = [
-        f"### `{hook.__name__}`\n",
+        f"## `{hook.__name__}`\n",
         "```python",
         f"def {hook.__name__}(self{', ' * bool(arguments)}{arguments}) -> {result}",
         "```\n",
@@ -123,7 +124,7 @@ def default(field: dataclasses.Field[Any]) -> str:
 
 
 def values() -> str:
-    """Describe what hooks take and give beside their requests."""
+    """Describe what hooks take and return beside their requests."""
     kinds = [kind for module in (descriptors, devices, allocations, results) for kind in vars(module).values()]
     own = [kind for kind in [*kinds, requests.MetadataClaim, requests.MetadataDevice] if is_value(kind)]
     return "\n".join(f"- {' '.join(request(kind)).strip()}" for kind in dict.fromkeys(own)) + "\n"
@@ -192,6 +193,7 @@ FILES: Mapping[str, Callable[[], str]] = {
     "deploy/crds/nodeconfigs.yaml": config_crds.node_config,
     "deploy/crds/clusterconfigs.yaml": config_crds.cluster_config,
     "deploy/settings.schema.json": settings_schema.editor_schema,
+    "docs/images/explain.svg": screenshot.explain,
 }
 PARTS: Mapping[str, Callable[[], str]] = {
     "settings": settings_schema.reference,

@@ -1,0 +1,171 @@
+#!/usr/bin/env python3
+"""Build the Markdown pages into a searchable site with Sphinx. A broken link fails the build.
+
+The pages are written for GitHub. This copies them to a source folder and adds what a site needs: navigation from the
+README's table, a page for each linked file or folder, and the API reference.
+"""
+
+from __future__ import annotations
+
+import argparse
+import os
+import re
+import shutil
+import subprocess
+import sys
+from collections.abc import Iterator, Mapping, Sequence
+from pathlib import Path
+
+WORKSPACE = Path(__file__).resolve().parent.parent
+_LINK = re.compile(r"\]\((?!https?:)([^)#]+)(#[^)]*)?\)")
+_STATE_DIAGRAM = re.compile(r"```mermaid\nstateDiagram-v2\n(.*?)```\n", re.DOTALL)
+_LANGUAGES = {".py": "python", ".yaml": "yaml", ".json": "json", ".toml": "toml"}
+_API_SECTION = "write a plugin"
+
+
+def main(arguments: Sequence[str] | None = None) -> int:
+    """Run the command and return its exit code."""
+    parser = argparse.ArgumentParser(description="build the documentation site")
+    parser.add_argument("--output", type=Path, default=WORKSPACE / "build" / "site", help="default: build/site")
+    output = parser.parse_args(arguments).output
+    source, html = output / "source", output / "html"
+    for folder in (source, html):
+        shutil.rmtree(folder, ignore_errors=True)
+    try:
+        pages = sources(WORKSPACE)
+    except FileNotFoundError as error:
+        sys.stderr.write(f"{error}\n")
+        return 1
+    for name, text in (pages | api_pages()).items():
+        (source / name).parent.mkdir(parents=True, exist_ok=True)
+        (source / name).write_text(text, "utf-8")
+    options = ["-q", "-E", "-W", "--keep-going", "-c", WORKSPACE / "docs" / "site", "-d", source / ".doctrees"]
+    command = [sys.executable, "-m", "sphinx", *map(str, (*options, source, html))]
+    done = subprocess.run(command, check=False)  # noqa: S603  # no shell
+    if done.returncode == 0:
+        sys.stdout.write(f"written: {html / 'index.html'}\n")
+    return done.returncode
+
+
+def sources(root: Path) -> dict[str, str]:
+    """Return the source files for all that the README leads to. Raises ``FileNotFoundError`` for a broken link."""
+    texts: dict[Path, str] = {}
+    pending = [root / "README.md"]
+    while pending:
+        path = pending.pop()
+        if path not in texts:
+            texts[path] = _markdown(root, path)
+            pending += _targets(path, texts[path]) if _has_links(path) else ()
+    readme = root / "README.md"
+    sections = navigation(readme, texts[readme])
+    listed = {readme, *(page for pages in sections.values() for page in pages)}
+    files = {}
+    for path, text in texts.items():
+        page = _with_graphs(_relinked(root, path, text)) if _has_links(path) else text
+        files[_name(root, path)] = page if path in listed or path.suffix == ".svg" else _front_matter(path) + page
+    files["index.md"] += "".join(_toctree(root, caption, pages) for caption, pages in sections.items())
+    return files
+
+
+def navigation(readme: Path, text: str) -> dict[str, dict[Path, str]]:
+    """Return the pages of each row of the README's table, with their titles. Contributor pages come last."""
+    rows = re.findall(r"^\| ([^|]+) \| (.*\]\(.*) \|$", text.partition("## Documentation")[2], re.MULTILINE)
+    sections = {
+        caption: {_target(readme, link): title for title, link in re.findall(r"\[(.*?)\]\((.*?)\)", links)}
+        for caption, links in rows
+    }
+    for page in sorted(readme.parent.glob("docs/development/*.md")):
+        sections[rows[-1][0]].setdefault(page, page.read_text("utf-8").partition("\n")[0].removeprefix("# "))
+    return sections
+
+
+def api_pages() -> dict[str, str]:
+    """Return a page for each public module of the libraries that plugins build on."""
+    packages = {
+        "dragoman_hookspecs": ["", "hooks", "rules", "values"],
+        "dragoman_kit": _kit_modules(),
+        "dragoman_testkit": ["contract", "contract.base", "bench", "crashes", "netns", "sysfs", "sriov", "rdma"],
+    }
+    modules = [f"{package}.{name}".rstrip(".") for package, names in packages.items() for name in names]
+    pages = {f"api/{module}.rst": f"{module}\n{'=' * len(module)}\n\n.. automodule:: {module}\n" for module in modules}
+    index = (WORKSPACE / "docs" / "site" / "api.rst").read_text("utf-8")
+    return pages | {"api/index.rst": index + "".join(f"   {module}\n" for module in modules)}
+
+
+def _kit_modules() -> list[str]:
+    """Return the modules in the table of the kit's README."""
+    cells = re.findall(r"^\| (`.*?) \|", (WORKSPACE / "core" / "kit" / "README.md").read_text("utf-8"), re.MULTILINE)
+    return sorted({name for cell in cells for name in re.findall("`(.*?)`", cell)})
+
+
+def _markdown(root: Path, path: Path) -> str:
+    """Return a page or image as it is, a folder as a list of its files, and any other file as a code block."""
+    title = f"# `{path.relative_to(root)}`\n\n"
+    if path.is_dir():
+        found = (each.relative_to(path) for each in sorted(path.rglob("*")) if each.is_file())
+        names = (name for name in found if not any(part.startswith((".", "__pycache__")) for part in name.parts))
+        return title + "".join(f"- [`{name}`]({path.name}/{name})\n" for name in names)
+    text = path.read_text("utf-8")
+    if path.suffix in {".md", ".svg"}:
+        return text
+    return f"{title}`````{_LANGUAGES.get(path.suffix, 'text')}\n{text.rstrip()}\n`````\n"
+
+
+def _has_links(path: Path) -> bool:
+    return path.suffix == ".md" or path.is_dir()
+
+
+def _targets(page: Path, text: str) -> Iterator[Path]:
+    return (_target(page, link[1]) for link in _LINK.finditer(text))
+
+
+def _target(page: Path, link: str) -> Path:
+    """Resolve a link as GitHub does: a folder stands for its README, if it has one."""
+    path = (page.parent / link).resolve()
+    if not path.exists():
+        raise FileNotFoundError(f"{page} links to {link}, which does not exist")
+    return path / "README.md" if (path / "README.md").exists() else path
+
+
+def _name(root: Path, path: Path) -> str:
+    """Return the name in the source folder."""
+    name = path.relative_to(root)
+    if name.name == "README.md":
+        return str(name.with_name("index.md"))
+    return str(name) if name.suffix in {".md", ".svg"} else f"{name}.md"
+
+
+def _relinked(root: Path, page: Path, text: str) -> str:
+    def replace(link: re.Match[str]) -> str:
+        target = os.path.relpath(root / _name(root, _target(page, link[1])), page.parent)
+        return f"]({target}{link[2] or ''})"
+
+    return _LINK.sub(replace, text)
+
+
+def _front_matter(path: Path) -> str:
+    """Mark a page as outside the navigation, and keep source files out of the search results."""
+    return "---\norphan: true\n" + ("" if path.suffix == ".md" else "nosearch: true\n") + "---\n"
+
+
+def _with_graphs(text: str) -> str:
+    """Draw Mermaid's state diagrams with Graphviz, which needs no script. A table beside each says the same."""
+
+    def replace(diagram: re.Match[str]) -> str:
+        if not shutil.which("dot"):
+            return ""
+        edges = diagram[1].replace("[*] -->", "start -->").replace("[*]", "end").replace("-->", "->")
+        style = "rankdir=LR; node [shape=box style=rounded fontname=Helvetica]; start [shape=point]; end [shape=point]"
+        return f"```{{graphviz}}\ndigraph states {{\n{style}\n{edges}}}\n```\n"
+
+    return _STATE_DIAGRAM.sub(replace, text)
+
+
+def _toctree(root: Path, caption: str, pages: Mapping[Path, str]) -> str:
+    entries = [f"{title} <{_name(root, page)}>" for page, title in pages.items()]
+    entries += ["api/index"] if caption == _API_SECTION else []
+    return "\n".join(["\n```{toctree}", ":hidden:", f":caption: {caption}", "", *entries, "```\n"])
+
+
+if __name__ == "__main__":
+    raise SystemExit(main())
