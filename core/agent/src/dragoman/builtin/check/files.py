@@ -76,7 +76,7 @@ class _Checker:
             if is_settings and (faults := _syntax_errors(file)):
                 self.results.faults += faults
                 return
-            text = str(error.__cause__ or error).removeprefix(f"{file.name}, ")
+            text = str(error.__cause__ or error).removeprefix(file.name).lstrip(", ")
             self.results.add(file.name, [Fault("", text)])
 
     def _settings_file(self, file: manifests.File) -> None:
