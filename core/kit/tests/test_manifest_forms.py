@@ -48,6 +48,8 @@ def test_every_form_and_encoding_gives_the_same_objects(form, encoding):
         (YAML.encode("latin-1"), "line 5: it is not UTF-8"),
         (gzip.compress(b"a: 1", mtime=0), "compressed"),
         (b"```yaml\na: 1\n```", "code fence"),
+        (b'// a pod\n{"kind":"Pod"}', "remove the comment"),
+        (b"kind: list\nitems: []", "did you mean List"),
         ("kind:\xa0Pod".encode(), "no-break spaces"),
         (b"a:\n\tb: 1", "line 2: a tab"),
         (b"name: {{ .Values.name }}", "render it first"),

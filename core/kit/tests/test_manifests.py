@@ -84,7 +84,7 @@ BOMB = "a0: &a0 [x, x, x, x, x, x, x, x, x, x]\n" + "".join(
         ("a: 1\nb: 2\na: 3", "line 3: duplicate key 'a', first on line 1"),
     ],
 )
-def test_what_has_no_json_form_is_refused_in_words(text: str, why: str) -> None:
+def test_unusable_input_is_refused_with_the_reason(text: str, why: str) -> None:
     with pytest.raises(Unreadable, match=why) as refused:
         list(parse(text.encode(), "m.yaml"))
     assert str(refused.value).startswith("m.yaml, document ")

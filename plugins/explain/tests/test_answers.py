@@ -37,7 +37,7 @@ USER: Json = {"resource": "pods", "name": "web", "uid": "uid-web"}
 ONE = [node(), NIC, slice_(device("d1"))]
 
 
-def test_a_claim_that_fits_tells_its_devices_on_each_node(tmp_path: Path) -> None:
+def test_a_claim_that_fits_shows_its_devices_on_each_node(tmp_path: Path) -> None:
     other = slice_(device("d9"), name="s2", of="node-b") | {}
     report, code = explained(tmp_path, "claim/mine", *ONE, node("node-b"), other, claim())
     assert (report["state"], code) == ("would be allocated", 0)
@@ -48,7 +48,7 @@ def test_a_claim_that_fits_tells_its_devices_on_each_node(tmp_path: Path) -> Non
     assert found == {"node-a": ["d1"], "node-b": ["d9"]}
 
 
-def test_an_allocated_claim_tells_devices_nodes_users_and_what_it_waits_for(tmp_path: Path) -> None:
+def test_an_allocated_claim_shows_devices_nodes_users_and_what_it_waits_for(tmp_path: Path) -> None:
     theirs = held("theirs", "d1", users=[USER], bindingConditions=["ready"], bindingFailureConditions=["failed"])
     save(tmp_path / "w.yaml", *ONE, theirs)
     result = run("claim/theirs", "-f", tmp_path)
@@ -60,7 +60,7 @@ def test_an_allocated_claim_tells_devices_nodes_users_and_what_it_waits_for(tmp_
     ]
 
 
-def test_a_taint_that_evicts_is_told_with_rule_pod_and_time(tmp_path: Path) -> None:
+def test_an_evicting_taint_is_shown_with_rule_pod_and_time(tmp_path: Path) -> None:
     rule: Json = {
         "apiVersion": "resource.k8s.io/v1beta2",
         "kind": "DeviceTaintRule",
@@ -109,7 +109,7 @@ def test_a_file_is_explained_as_if_it_were_applied_with_claims_made_from_templat
     ]
 
 
-def test_a_template_is_explained_as_the_claim_that_it_gives(tmp_path: Path) -> None:
+def test_a_template_is_explained_as_the_claim_that_it_generates(tmp_path: Path) -> None:
     report, code = explained(tmp_path, "template/nics", *ONE, template())
     assert (report["kind"], report["state"], code) == ("ResourceClaimTemplate", "would be allocated", 0)
 
@@ -148,7 +148,7 @@ def test_without_a_subject_everything_that_waits_is_explained(tmp_path: Path) ->
     assert result.exit_code == 3
 
 
-def test_nothing_that_waits_is_said_in_words(tmp_path: Path) -> None:
+def test_an_empty_result_has_a_message(tmp_path: Path) -> None:
     save(tmp_path / "w.yaml", *ONE)
     assert run("-f", tmp_path).stdout == "nothing waits for devices\n"
 
@@ -192,7 +192,7 @@ def test_many_nodes_give_the_same_answer_from_several_processes() -> None:
         (["claim/mine", "--features", "DRADeviceTaints"], "is not GATE=true or GATE=false"),
     ],
 )
-def test_words_that_mean_nothing_are_wrong_usage(arguments: list[str], why: str, tmp_path: Path) -> None:
+def test_malformed_arguments_are_usage_errors(arguments: list[str], why: str, tmp_path: Path) -> None:
     save(tmp_path / "w.yaml", *ONE, claim())
     result = run("-f", tmp_path, *arguments)
     assert result.exit_code == 2
@@ -206,7 +206,7 @@ def test_words_that_mean_nothing_are_wrong_usage(arguments: list[str], why: str,
         (["claim/mine", "--without", "claim/gone"], "default/gone does not exist, so it cannot be left out"),
     ],
 )
-def test_what_is_not_there_is_an_error_in_words(arguments: list[str], why: str, tmp_path: Path) -> None:
+def test_a_missing_object_is_a_clear_error(arguments: list[str], why: str, tmp_path: Path) -> None:
     save(tmp_path / "w.yaml", *ONE, claim())
     result = run("-f", tmp_path, *arguments)
     assert result.exit_code == 1

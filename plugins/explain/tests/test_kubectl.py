@@ -28,7 +28,7 @@ def test_the_program_of_the_same_installation_runs_with_the_arguments(tmp_path: 
     assert (result.stdout, result.returncode) == (f"{beside} explain claim/a b\n", 3)
 
 
-def test_else_the_one_on_the_path_runs(tmp_path: Path) -> None:
+def test_the_program_on_the_path_is_the_fallback(tmp_path: Path) -> None:
     elsewhere = program(tmp_path / "other")
     result = ran(tmp_path / "bin" / "kubectl-dragoman", "explain", path=elsewhere.parent)
     assert (result.stdout, result.returncode) == (f"{elsewhere} explain\n", 3)

@@ -112,7 +112,7 @@ def test_a_pod_of_another_namespace_can_be_left_out() -> None:
     assert (result.exception, result.exit_code) == (None, 0)
 
 
-def test_how_long_an_answer_may_take_is_told_to_who_connects() -> None:
+def test_the_request_timeout_is_passed_to_connect() -> None:
     server = cluster()
     assert run("claim/mine", "--request-timeout", "1m30s", connect=connecting(server)).exit_code == 0
     assert server.timeout == 90
@@ -142,7 +142,7 @@ def test_a_file_is_explained_against_a_cluster_with_its_namespace(tmp_path: Path
     assert "held by claim default/theirs" in result.stdout
 
 
-def test_a_cluster_without_claims_is_refused_in_words() -> None:
+def test_a_cluster_without_claims_is_a_clear_error() -> None:
     server = cluster()
     del server.objects[GROUP]
     result = run("claim/mine", connect=connecting(server))

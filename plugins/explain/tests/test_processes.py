@@ -22,7 +22,7 @@ at_all(Killing(), devices=10**9)
 """
 
 
-def test_they_end_with_a_command_that_is_killed() -> None:
+def test_workers_exit_when_the_command_is_killed() -> None:
     # The output ends only when the last process that may write to it has ended.
     done = subprocess.run([sys.executable, "-c", KILLED], capture_output=True, timeout=300, check=False)
     assert done.returncode == -9

@@ -206,7 +206,7 @@ def test_a_pod_whose_claim_the_api_server_would_refuse_says_so(tmp_path: Path) -
     )
 
 
-def test_everything_that_a_pod_lacks_is_told_at_once_in_the_order_of_its_claims(tmp_path: Path) -> None:
+def test_everything_that_a_pod_lacks_is_reported_in_the_order_of_its_claims(tmp_path: Path) -> None:
     wanted: list[Json] = [
         {"name": "a", "resourceClaimName": "gone"},
         {"name": "b", "resourceClaimTemplateName": "nics"},
@@ -259,7 +259,7 @@ def test_a_claim_is_not_named_once_more_where_it_is_the_subject(tmp_path: Path) 
     assert of_pod["text"] == f"stuck because claim default/mine, {reason}"
 
 
-def test_nor_where_an_error_ends_the_attempt_on_every_node(tmp_path: Path) -> None:
+def test_a_fatal_error_does_not_repeat_the_name_of_the_subject(tmp_path: Path) -> None:
     broken = claim("mine", request(selectors=[{"cel": {"expression": "device.attributes['x'].y == 3"}}]))
     report, _ = explained(tmp_path, "claim/mine", node(), NIC, TWO, broken)
     assert report["text"].startswith("stuck on every node because selector #0 on device ")

@@ -198,7 +198,7 @@ def test_an_address_is_a_host_and_a_port_or_off(text: str, address: tuple[str, i
 
 
 @pytest.mark.parametrize("text", ["8080", "localhost:", "host:port", ":99999", ":²"])
-def test_what_is_no_address_is_refused(text: str) -> None:
+def test_an_invalid_address_is_refused(text: str) -> None:
     result = CliRunner().invoke(main, ["controller", "--listen", text])
     assert result.exit_code == 2
     assert "is neither HOST:PORT nor off" in result.output

@@ -21,12 +21,14 @@ ERRORS = {
     "known": DragomanError("claim a/b\nis gone"),
     "config": InvalidConfig.at("a.b", "is wrong"),
     "unexpected": KeyError("x"),
+    "memory": MemoryError(),
+    "stack": RecursionError(),
     "usage": click.UsageError("not so"),
 }
 
 
 class OneCommand(Program):
-    """The frame around one command that fails as it is told, without the plugins of this machine."""
+    """The frame around one command that fails on request, without the plugins of this machine."""
 
     def get_command(self, ctx: click.Context, cmd_name: str) -> click.Command | None:
         return click.Group.get_command(self, ctx, cmd_name)
@@ -51,12 +53,17 @@ def test_known_error_is_one_line_and_exit_code_1(how: str, line: str) -> None:
     assert program("fail", how) == (1, "", f"Error: {line}\n")
 
 
-def test_unexpected_error_is_one_line_with_the_way_to_see_more() -> None:
+def test_unexpected_error_is_one_line_that_mentions_debug() -> None:
     code, _, stderr = program("fail", "unexpected")
     assert code == 1
     assert stderr.count("\n") == 1
     assert "KeyError: 'x'" in stderr
     assert "--debug" in stderr
+
+
+@pytest.mark.parametrize(("how", "cause"), [("memory", "out of memory"), ("stack", "the input is nested too deeply")])
+def test_an_exhausted_resource_is_named(how: str, cause: str) -> None:
+    assert program("fail", how)[2].startswith(f"Error: {cause}")
 
 
 def test_unexpected_error_shows_its_traceback_with_debug() -> None:
@@ -133,9 +140,9 @@ def test_a_plugin_that_cannot_be_created_prints_one_line_for_any_command(
     done = subprocess.run(
         command, capture_output=True, text=True, check=False, env={**os.environ, "PYTHONPATH": str(tmp_path)}
     )
-    told = done.stderr.splitlines()
-    assert told[0] == "Warning: plugin unmakable of dragoman-unmakable 1.0: create raised RuntimeError: no way"
-    assert len(told) == 1 + lines
+    printed = done.stderr.splitlines()
+    assert printed[0] == "Warning: plugin unmakable of dragoman-unmakable 1.0: create raised RuntimeError: no way"
+    assert len(printed) == 1 + lines
 
 
 @pytest.mark.parametrize("unbuffered", ["", "1"], ids=["buffered", "unbuffered"])

@@ -84,14 +84,10 @@ async def test_a_refusal_restores_the_agents_that_a_killed_run_stopped(cluster):
     assert cluster.spec == SPEC
 
 
-async def test_nodes_without_a_pod_are_reported(cluster):
+async def test_slices_of_an_older_api_are_deleted_and_nodes_without_a_pod_are_reported(cluster):
+    cluster.version = "v1beta2"
     lines = (await cluster.uninstall()).splitlines()
     assert [line.rpartition(": ")[2] for line in lines] == ["node b", "1 node without an agent pod"]
-
-
-async def test_the_api_version_is_discovered(cluster):
-    cluster.version = "v1beta2"
-    await cluster.uninstall()
     assert cluster.deleted == ["net.dragoman.dev"]
 
 

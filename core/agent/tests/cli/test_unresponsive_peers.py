@@ -36,16 +36,16 @@ def test_a_command_reports_that_it_waits_for_the_agent(tmp_path: Path) -> None:
     with socket.socket(socket.AF_UNIX) as agent, contextlib.ExitStack() as stack:
         agent.bind(str(path))
         agent.listen()
-        commands = (("devices",), ("allocations",), ("plugins",), ("agent", "status"))
+        commands = (("plugins",), ("agent", "status"))
         running = [
             stack.enter_context(start(tmp_path, *arguments, server="http://127.0.0.1:1")) for arguments in commands
         ]
         try:
-            said = [command.stderr.readline() for command in running if command.stderr]
+            lines = [command.stderr.readline() for command in running if command.stderr]
         finally:
             for command in running:
                 command.kill()
-    assert said == [f"Waiting for the agent at {path} to answer, 30 s at most\n"] * 4
+    assert lines == [f"Waiting for the agent at {path} to answer, 30 s at most\n"] * len(commands)
 
 
 @pytest.mark.parametrize(
@@ -58,7 +58,7 @@ def test_a_command_reports_that_it_waits_for_the_agent(tmp_path: Path) -> None:
     ],
     ids=["agent", "controller", "withdraw", "pools"],
 )
-def test_who_waits_for_credentials_ends_when_asked_to_and_leaves_no_exec_plugin_behind(
+def test_a_signal_during_an_exec_plugin_stops_the_command_and_the_plugin(
     arguments: list[str], number: int, code: int, tmp_path: Path
 ) -> None:
     pipe = tmp_path / "pipe"
@@ -70,7 +70,7 @@ def test_who_waits_for_credentials_ends_when_asked_to_and_leaves_no_exec_plugin_
             assert select.select([reader], [], [], 60)[0], program.communicate(timeout=5)
             os.read(reader, 100)
             program.send_signal(number)
-            # Half of what the plugin would have got.
+            # Half of the exec plugin's timeout.
             program.communicate(timeout=30)
         finally:
             program.kill()

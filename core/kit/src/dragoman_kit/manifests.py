@@ -245,6 +245,8 @@ def _flatten(source: str, document: Any, *, in_list: bool = False) -> Iterator[M
     if kind is None and items and _is_object_array(items):
         # kubectl writes the kind after the items.
         raise Unreadable(f"{source} has items but no kind: is the file cut off?")
+    if isinstance(kind, str) and kind != "List" and kind.strip(" .").lower() == "list":
+        raise Unreadable(f"{source} has the kind {kind!r}; did you mean List?")
     if not (isinstance(kind, str) and kind.endswith("List")):
         yield Manifest(source, document, in_list)
         return
@@ -260,6 +262,8 @@ def _flatten(source: str, document: Any, *, in_list: bool = False) -> Iterator[M
 def _hint(text: str) -> str:
     if text.startswith("NAME"):
         return "; use kubectl get -o yaml, not its table"
+    if text.startswith(("//", "/*")):
+        return "; remove the comment, which JSON does not allow"
     return "; replace its no-break spaces with ordinary ones" if "\N{NO-BREAK SPACE}" in text else ""
 
 

@@ -104,7 +104,7 @@ class TestTable:
         eviction = {"at": "2026-01-01T00:01:00Z", "taint": "broken=yes:NoExecute"}
         assert [held.get("eviction") for held in pool["holders"]] == [eviction, None]
 
-    def test_shows_its_head_alone_where_there_are_no_pools(self) -> None:
+    def test_shows_only_the_header_without_pools(self) -> None:
         assert run(cluster=MemoryCluster(SLICES, CLAIMS)).startswith("DRIVER  POOL  NODE")
 
     def test_says_where_no_pool_is_of_a_driver_and_which_drivers_have_some(self, tmp_path: Path) -> None:
@@ -210,7 +210,7 @@ class TestManifests:
             run("-f", str(tmp_path / "dump.yaml"))
 
     @pytest.mark.parametrize("where", ["capacity", "share"])
-    def test_with_an_amount_that_is_none_cost_only_its_pool(self, tmp_path: Path, where: str) -> None:
+    def test_with_an_invalid_amount_affect_only_its_pool(self, tmp_path: Path, where: str) -> None:
         amounts = {"capacity": "10Gi", "share": "4Gi"} | {where: "much"}
         odd, held = slice_("b", pool="b"), claim("x", "d1", pool="b", consumedCapacity={"bw": amounts["share"]})
         odd["spec"]["devices"] = [SHARED | {"capacity": {"bw": {"value": amounts["capacity"]}}}]
@@ -239,7 +239,7 @@ class TestCluster:
 
         assert found == [("a", 2), ("b", 2), ("c", 2), ("d", 0), ("e", 1)]
 
-    def test_is_told_how_long_an_answer_may_take(self, cluster: MemoryCluster) -> None:
+    def test_gets_the_request_timeout(self, cluster: MemoryCluster) -> None:
         run("--request-timeout", "1m30s", cluster=cluster)
 
         assert cluster.timeout == 90
@@ -252,12 +252,12 @@ class TestCluster:
         assert len(pools(cluster=cluster)) == 5
         assert cluster.expired == 9
 
-    def test_tells_holders_in_json(self, cluster: MemoryCluster) -> None:
+    def test_shows_holders_in_json(self, cluster: MemoryCluster) -> None:
         (pool,) = pools("--pool", "e", "--driver", DRIVER, "--holders", cluster=cluster)
 
         assert pool["holders"] == [{"device": "d1", "claim": "ns/x", "request": "r", "reservedFor": ["pods/w-x"]}]
 
-    def test_that_refuses_is_told(self) -> None:
+    def test_that_refuses_is_reported(self) -> None:
         with pytest.raises(ApiRefused, match="could not find"):
             run(cluster=MemoryCluster())
 
