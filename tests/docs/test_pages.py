@@ -80,7 +80,7 @@ def program():
 
 def unknown_word(command, arguments):
     """Return the first subcommand or option that does not exist, or None."""
-    words = iter(shlex.split(arguments))
+    words, context = iter(shlex.split(arguments)), click.Context(command)
     for word in words:
         if re.match(r"--?\w", word) and word != "--help":
             options = {name: each for each in command.params for name in (*each.opts, *each.secondary_opts)}
@@ -90,9 +90,10 @@ def unknown_word(command, arguments):
             if not options[name].is_flag and not equals:
                 next(words, None)
         elif isinstance(command, click.Group) and word[0].islower():
-            command = command.get_command(click.Context(command), word)
+            command = command.get_command(context, word)
             if command is None:
                 return word
+            context = click.Context(command, context)
     return None
 
 
