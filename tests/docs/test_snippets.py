@@ -75,7 +75,7 @@ class OneClaim:
 
 def descriptors() -> Any:
     """The descriptors of the page's controller and command."""
-    (program,) = blocks(6)
+    program = blocks(6)[0]
     names: dict[str, Any] = {}
     exec(compile(program, "writing-a-manager.md", "exec"), names)
     return names["plugin"]
@@ -93,6 +93,26 @@ def test_the_controller_of_the_page_counts_the_claims() -> None:
     )
 
     assert cluster.shown == ["claims 1\n", "claims 1\n", "claims 0\n"]
+
+
+def test_the_informer_of_the_page_labels_a_node() -> None:
+    names: dict[str, Any] = {}
+    exec(compile(blocks(6)[1], "writing-a-manager.md", "exec"), names)
+    stopped, applied = threading.Event(), []
+
+    class OneNode:
+        def watch(self, path, changed, stopped):
+            changed("ADDED", {"metadata": {"name": "n1", "labels": {"rack": "r1"}}})
+            changed("SYNCED", {})
+            stopped.wait()
+
+        def apply(self, path, body):
+            applied.append((path, body["metadata"]["labels"]))
+            stopped.set()
+
+    names["label_nodes"](RunController(cluster=OneNode(), stopped=stopped), None)
+
+    assert applied == [("/api/v1/nodes/n1", {"example.com/rack": "R1"})]
 
 
 def test_the_command_of_the_page_counts_the_claims() -> None:

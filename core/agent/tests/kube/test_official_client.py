@@ -3,10 +3,13 @@
 import json
 import os
 import socket
+import threading
+from types import SimpleNamespace
 
 import pytest
 from kubernetes import client, config
 from kubernetes.client.rest import should_bypass_proxies
+from kubernetes.informer import SharedInformer
 from kubernetes.utils.keepalive import tcp_keepalive_socket_options
 
 SERVER = "https://127.0.0.1:1"
@@ -71,6 +74,26 @@ def test_proxy_rules_differ_from_those_of_go(tmp_path):
     assert should_bypass_proxies("https://example.com", ".example.com")
     configuration = load(write(tmp_path, {}, **{"proxy-url": "http://me:password@127.0.0.1:1"}))
     assert not client.ApiClient(configuration).rest_client.pool_manager.proxy_headers
+
+
+def test_the_informer_lists_in_one_piece_keeps_whole_objects_and_ignores_retry_after():
+    node, calls, retried = {"metadata": {"name": "n1"}, "status": {}}, [], threading.Event()
+
+    def list_nodes(**query):
+        calls.append(query)
+        if not query.get("watch"):
+            return SimpleNamespace(items=[node])
+        if len(calls) > 2:
+            retried.set()
+        busy = client.ApiException(status=429)
+        busy.headers = {"Retry-After": "3600"}
+        raise busy
+
+    informer = SharedInformer(list_nodes)
+    informer.start()
+    assert retried.wait(60)
+    informer.stop()
+    assert (calls[0], informer.cache.list()) == ({}, [node])
 
 
 def test_keep_alive_takes_over_a_minute_to_find_a_dead_peer():

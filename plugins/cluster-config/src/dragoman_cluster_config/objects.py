@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import functools
+import json
 import sys
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
@@ -85,7 +87,7 @@ class NodeConfig:
         }
         return cls(
             metadata=metadata,
-            spec=raw.get("spec"),
+            spec=_shared(json.dumps(raw.get("spec"))),
             source=(metadata.get("annotations") or {}).get(SOURCE),
             observed=status.get("observedGeneration") == metadata["generation"],
             rejection=failing.get("Applied", ""),
@@ -95,6 +97,13 @@ class NodeConfig:
     def mirrors(self, config: ClusterConfig) -> bool:
         """Whether it is what this valid config asks for."""
         return self.source == config.name and self.spec == config.settings
+
+
+@functools.lru_cache(maxsize=64)
+def _shared(text: str) -> JsonObject | None:
+    """Return one object for equal specs: thousands of nodes have the same."""
+    spec: JsonObject | None = json.loads(text)
+    return spec
 
 
 def without_managed_fields(raw: JsonObject) -> JsonObject:

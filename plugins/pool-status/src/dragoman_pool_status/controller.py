@@ -10,7 +10,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from functools import partial
 from http import HTTPStatus
-from typing import Final, TypeVar
+from typing import Any, Final, TypeVar
 
 import msgspec
 
@@ -58,9 +58,16 @@ class PoolStatusController:
             cluster, SLICES, transform=partial(self._read, LeanSlice), on_change=self._slice_changed
         )
         self._claims = Informer(cluster, CLAIMS, transform=partial(self._read, LeanClaim))
-        self._rules = self._optional(RULES, partial(self._read, DeviceTaintRule), None)
-        self._requests = {kind: self._optional([kind.path], lambda body: body, kind) for kind in (BUILT_IN, OWN)}
-        self._informers = (self._rules, *self._requests.values(), self._slices, self._claims)
+        self._rules = Informer(
+            cluster,
+            *RULES,
+            transform=partial(self._read, DeviceTaintRule),
+            tolerate={HTTPStatus.NOT_FOUND},
+            retry_seconds=_DISCOVERY_SECONDS,
+            optional=True,
+        )
+        self._requests = {kind: self._request_informer(kind) for kind in (BUILT_IN, OWN)}
+        self._informers: Sequence[Informer[Any]] = (self._rules, *self._requests.values(), self._slices, self._claims)
         self._first_seen: dict[_Key, tuple[str, float]] = {}
         """UID and time."""
         self._waiting: dict[_Key, str] = {}
@@ -83,16 +90,14 @@ class PoolStatusController:
         unread = [each.paths[0] for each in self._informers if not (each.synced or each.refusal)]
         return f"it still reads {', '.join(unread)}" if unread else ""
 
-    def _optional(
-        self, paths: Sequence[str], transform: Callable[[JsonObject], _T | None], kind: RequestKind | None
-    ) -> Informer[_T]:
+    def _request_informer(self, kind: RequestKind) -> Informer[JsonObject]:
         return Informer(
             self._cluster,
-            *paths,
-            transform=transform,
-            on_change=lambda name, *_: kind and self._queue.add(_Key(kind, name)),
+            kind.path,
+            transform=lambda body: body,
+            on_change=lambda name, *_: self._queue.add(_Key(kind, name)),
             tolerate={HTTPStatus.NOT_FOUND},
-            on_refusal=lambda _: kind and self._warn_without_requests(),
+            on_refusal=lambda _: self._warn_without_requests(),
             retry_seconds=_DISCOVERY_SECONDS,
             optional=True,
         )

@@ -36,7 +36,7 @@ class NodeConfigClient:
     async def fetch(self) -> str | None:
         """Update ``current``; return the list's version, or None without the CRD. Raises as ``KubeClient.get``."""
         try:
-            page = decode("NodeConfig", await self._client.get(PATH, self._selector), Page)
+            page = decode("NodeConfig", await self._client.get(PATH, self._selector), Page[JsonObject])
         except ApiError as error:
             self.forbidden = error.status == HTTPStatus.FORBIDDEN
             if error.status != HTTPStatus.NOT_FOUND:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import AsyncIterator, Awaitable, Callable
 from http import HTTPStatus
-from typing import Any, Final, NamedTuple
+from typing import Any, Final, Generic, NamedTuple, TypeVar
 from urllib.parse import parse_qsl
 
 import msgspec
@@ -19,19 +19,22 @@ from dragoman_hookspecs import JsonObject
 
 SYNCED: Final = "SYNCED"
 PAGE: Final = 250
-"""Objects per page of a list. A page of Nodes takes 3 MB as text, and five times that once decoded."""
+"""Objects per page of a list. A page of Nodes takes 3 MB."""
+_BATCH: Final = 25
+"""Objects of a page that are decoded at once. Decoded, they take five times the memory."""
 
 _FINAL: Final = frozenset({401, 403, 404, 405})
 """Statuses that end a watch: access is denied or the kind is not served."""
 
+T = TypeVar("T")
 Emit = Callable[[str, JsonObject], None]
 
 
-class Page(msgspec.Struct):
+class Page(msgspec.Struct, Generic[T]):
     """One page of a list."""
 
     metadata: dict[str, Any] = {}
-    items: list[JsonObject] | None = None
+    items: list[T] | None = None
 
     @property
     def version(self) -> str:
@@ -42,20 +45,20 @@ class Page(msgspec.Struct):
 async def read_all(client: KubeClient, path: str) -> tuple[list[JsonObject], str]:
     """Return all objects of a collection and the list's resourceVersion. Raises like ``KubeClient.get``."""
     items: list[JsonObject] = []
-    async for is_first, page in _pages(client, path):
+    async for is_first, page in _pages(client, path, Page[JsonObject]):
         if is_first:
             items.clear()
         items += page.items or ()
     return items, page.version
 
 
-async def _pages(client: KubeClient, path: str) -> AsyncIterator[tuple[bool, Page]]:
+async def _pages(client: KubeClient, path: str, kind: type[Page[T]]) -> AsyncIterator[tuple[bool, Page[T]]]:
     """Yield each page, and whether it is a first one: a list starts over if it expires."""
     path, selectors = _split_query(path)
     query = {"limit": str(PAGE)}
     while True:
         try:
-            page = decode(f"list {path}", await client.get(path, selectors | query), Page)
+            page = decode(f"list {path}", await client.get(path, selectors | query), kind)
         except ApiError as error:
             if error.status != HTTPStatus.GONE or "continue" not in query:
                 raise
@@ -73,7 +76,7 @@ async def follow(
 ) -> None:
     """Call ``emit(type, object)`` with ADDED for each existing object, then SYNCED, then each change, until cancelled.
 
-    ``drain`` is awaited after each page, so that a slow consumer does not pile them up. After a new list only
+    ``drain`` is awaited every few objects of a list, so that they do not pile up. After a new list only
     differences are emitted; an object deleted meanwhile has only its metadata. Raises ``ApiError`` if access is denied
     or the kind is not served.
     """
@@ -103,14 +106,15 @@ class _Changes:
 
     async def position(self) -> Position:
         gone: set[tuple[str, str]] = set()
-        async for is_first, page in _pages(self._client, self._path):
+        async for is_first, page in _pages(self._client, self._path, Page[msgspec.Raw]):
             if is_first:
                 gone = set(self._known)
-            for item in page.items or ():
+            for count, raw in enumerate(page.items or (), start=1):
+                item = read(raw, dict[str, Any])
                 gone.discard(_key(item))
                 self._update(item)
-            if self._drain:
-                await self._drain()
+                if self._drain and count % _BATCH == 0:
+                    await self._drain()
         for key in sorted(gone):
             self._forget(key)
         if not self._synced:

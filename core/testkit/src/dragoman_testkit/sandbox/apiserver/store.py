@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import bisect
 from collections.abc import Iterable
 from dataclasses import dataclass
 
@@ -65,7 +66,7 @@ class Store:
         """Return the changes after a version. Raises ``StatusError`` 410 when they are compacted."""
         if version < self.compacted:
             raise expired(version, self.compacted)
-        return [change for change in self._log if change.version > version]
+        return self._log[bisect.bisect(self._log, version, key=lambda change: change.version) :]
 
     def compact(self) -> None:
         """Forget the log: watches from an earlier version are refused."""
