@@ -184,7 +184,7 @@ def test_a_claim_with_deep_parameters_hides_no_other(levels: int) -> None:
     as_json = run("claim/theirs", "-o", "json", connect=connecting(server))
     if as_json.exit_code:
         assert isinstance(as_json.exception, Unusable)
-        assert "nested too deeply to be written as JSON: ask for text" in str(as_json.exception)
+        assert "claim default/theirs are nested too deeply" in str(as_json.exception)
     assert levels == 2000 or as_json.exit_code
 
 
