@@ -328,12 +328,12 @@ MEGABITS = Format(
 QUANTITY = Format(expected="a quantity such as 100m or 2Gi", pattern=r"[\s\S]*", convert=str, types=("number",))
 """A Kubernetes quantity, which YAML may have read as a number. Whoever uses the text checks it."""
 
-_SECONDS = {"ms": Decimal("0.001"), "s": 1, "sec": 1, "m": 60, "min": 60, "h": 3600, "d": 86_400}
+_SECONDS = {"ms": "0.001", "s": "1", "sec": "1", "m": "60", "min": "60", "h": "3600", "d": "86400"}
 
 
 def _seconds(text: str) -> float:
     parts = re.findall("(-?[0-9.]+) ?([a-z]*)", text)
-    return _plain(sum((Decimal(amount) * _SECONDS[unit or "s"] for amount, unit in parts), Decimal()))
+    return _plain(sum((Decimal(amount) * Decimal(_SECONDS[unit or "s"]) for amount, unit in parts), Decimal()))
 
 
 DURATION = Format(

@@ -72,19 +72,28 @@ spec:
                     required: [destination]
                     properties:
                       destination:
-                        description: A network, or "default".
+                        description: A network, one address, or "default".
                         type: string
                         maxLength: 49
                         x-kubernetes-validations:
-                          - {rule: "self == 'default' || isCIDR(self)", message: must be a network or "default"}
+                          - rule: self.lowerAscii() == 'default' || isCIDR(self) || isIP(self)
+                            message: must be a network, an IP address or "default"
                       gateway:
                         description: The next hop; by default the gateway of the address's range.
                         type: string
                         maxLength: 45
                         x-kubernetes-validations:
                           - {rule: isIP(self), message: must be an IP address}
-                      metric: {type: integer, format: int64, minimum: 0, maximum: 4294967295}
-                      table: {type: integer, format: int64, minimum: 1, maximum: 4294967295}
+                      metric:
+                        x-kubernetes-int-or-string: true
+                        pattern: ^(0|[1-9][0-9]{0,9})$
+                        minimum: 0
+                        maximum: 4294967295
+                      table:
+                        x-kubernetes-int-or-string: true
+                        pattern: ^[1-9][0-9]{0,9}$
+                        minimum: 1
+                        maximum: 4294967295
                 namespaces:
                   description: The namespaces whose claims may use this pool; all if empty.
                   type: array
@@ -92,7 +101,9 @@ spec:
                   items: {type: string, maxLength: 63}
                 detectConflicts:
                   description: Probe for the address on the wire (ARP, DAD) before the pod starts.
-                  type: boolean
+                  x-kubernetes-preserve-unknown-fields: true
+                  enum: [true, false, 1, 0, "1", "0", "true", "True", "TRUE", "false", "False", "FALSE",
+                         "yes", "Yes", "YES", "no", "No", "NO", "on", "On", "ON", "off", "Off", "OFF"]
             status:
               type: object
               properties:
