@@ -14,6 +14,14 @@ from dragoman.builtin.uninstall.node import remove_files
 from dragoman.cli.main import Options
 from dragoman.kube.client.access import Access
 from dragoman.kube.client.rest import KubeClient
+from dragoman_hookspecs.values import DURATION
+
+
+class _Duration(click.types.FloatParamType):
+    name = "duration"
+
+    def convert(self, value: object, param: click.Parameter | None, ctx: click.Context | None) -> float:
+        return float(super().convert(DURATION.normalise(value), param, ctx))
 
 
 @click.group("uninstall")
@@ -22,7 +30,9 @@ def uninstall() -> None:
 
 
 @uninstall.command("node")
-@click.option("--timeout", default=30.0, show_default=True, help="Seconds to wait for the agent to stop.")
+@click.option(
+    "--timeout", type=_Duration(), default=30.0, show_default=True, help="Time to wait for the agent to stop."
+)
 @click.pass_obj
 def node(options: Options, timeout: float) -> None:
     """Delete the ledger, sockets and other files of this node's stopped agent."""
@@ -33,7 +43,7 @@ def node(options: Options, timeout: float) -> None:
 @uninstall.command("cluster")
 @click.option("--namespace", "-n", default="dragoman", show_default=True, help="Namespace of the agents' DaemonSet.")
 @click.option("--daemonset", default="dragoman-agent", show_default=True, help="Name of the DaemonSet.")
-@click.option("--timeout", default=180.0, show_default=True, help="Seconds to wait for the nodes.")
+@click.option("--timeout", type=_Duration(), default=180.0, show_default=True, help="Time to wait for the nodes.")
 @click.pass_obj
 def cluster(options: Options, namespace: str, daemonset: str, timeout: float) -> None:
     """Stop all agents, clean their nodes and delete the slices. `helm uninstall` runs this first."""
