@@ -4,8 +4,8 @@ import asyncio
 import json
 
 from dragoman.aio.clock import SystemClock
+from dragoman.builtin._shared.blocking_client import connected
 from dragoman.kube.client.access import Access
-from dragoman.kube.client.connecting import connected
 from dragoman.kube.clients import KubeClients
 from dragoman.model.slices.slice import Placed, split
 from dragoman_hookspecs import ApiRefused, CounterConsumption, CounterSet, Device, Taint

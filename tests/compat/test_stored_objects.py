@@ -7,8 +7,8 @@ import pytest
 import yaml
 
 from dragoman.builtin.check.documents import check_document
+from dragoman.builtin.node_config import last_applied
 from dragoman.cli import descriptors
-from dragoman.config import last_applied
 from dragoman_addresses import pool_provider
 from dragoman_addresses.spec import BLOCKS, POOLS
 from dragoman_cluster_config.objects import ClusterConfig, NodeConfig

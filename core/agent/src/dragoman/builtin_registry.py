@@ -18,6 +18,7 @@ from typing import Any, ParamSpec, TypeVar
 
 import pluggy
 from loguru import logger
+from packaging.utils import canonicalize_name
 
 P = ParamSpec("P")
 T = TypeVar("T")
@@ -43,7 +44,8 @@ class Builtins:
         """Register this module of each built-in that has it; by default the package itself."""
         for found in pkgutil.iter_modules(importlib.import_module(package).__path__):
             name, path = f"{ALL}.{found.name}", ".".join(filter(None, (package, found.name, module)))
-            if not found.name.startswith("_") and {ALL, name}.isdisjoint(blocked):
+            is_blocked = not {ALL, canonicalize_name(name)}.isdisjoint(map(canonicalize_name, blocked))
+            if not found.name.startswith("_") and not is_blocked:
                 with self._contained(name, "import"):
                     if importlib.util.find_spec(path):
                         self._register(importlib.import_module(path), name)

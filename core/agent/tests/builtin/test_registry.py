@@ -32,7 +32,7 @@ def load(tmp_path, monkeypatch):
     return load
 
 
-@pytest.mark.parametrize(("blocked", "ports"), [((), [1, 2]), (["builtin.a", "b"], [2]), (["builtin"], [])])
+@pytest.mark.parametrize(("blocked", "ports"), [((), [1, 2]), (["Builtin-A", "b"], [2]), (["builtin"], [])])
 def test_built_ins_answer_in_name_order_unless_they_are_blocked(load, blocked, ports):
     builtins = load(blocked, b=PORT.format(2), a=PORT.format(1), _shared=PORT.format(3), commands_only=None)
     assert (builtins.call(hookspecs.monitoring_port), builtins.failures) == (ports, {})

@@ -11,8 +11,8 @@ from aiohttp import web
 from aiohttp.test_utils import RawTestServer
 from click.testing import CliRunner
 
+from dragoman.builtin.node_config import last_applied
 from dragoman.cli.main import main
-from dragoman.config import last_applied
 
 SPEC = {"selector": {"matchLabels": {"a": "b"}}, "template": {"spec": {"containers": [{"name": "agent"}]}}}
 CLEANED = {"initContainerStatuses": [{"name": "uninstall", "state": {"terminated": {"exitCode": 0}}}]}

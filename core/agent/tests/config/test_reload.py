@@ -6,8 +6,9 @@ import pytest
 
 from dragoman.aio.clock import SystemClock
 from dragoman.app.live_settings import LiveSettings
+from dragoman.builtin.node_config import last_applied
 from dragoman.builtin.reload.reloader import Reloader
-from dragoman.config import Source, last_applied
+from dragoman.config import Source
 from dragoman.config.watching import FileWatcher
 from dragoman.model.installed import Installed
 
@@ -39,11 +40,11 @@ async def reload(live, spec):
         running.cancel()
 
 
-async def test_a_node_config_lies_between_files_and_environment_until_it_is_deleted(live, tmp_path):
+async def test_a_node_config_lies_between_files_and_environment_until_it_is_deleted(live):
     await reload(live, {"logging": {"level": "error", "format": "text"}})
     assert (live.now.logging.level, live.now.logging.format) == ("error", "json")
     await reload(live, None)
-    assert (live.now.logging.level, last_applied.read(tmp_path)) == ("info", None)
+    assert (live.now.logging.level, live.node_config) == ("info", None)
 
 
 @pytest.mark.parametrize("file", ["logging: {level: debug}", "loging: {}", "logging: {"])
@@ -54,7 +55,7 @@ async def test_files_and_node_config_are_validated_separately(live, main, file, 
     await reload(live, {"pools": [{key: "new"}]})
     assert (live.now.logging.level, bool(live.file_error)) == (("debug", False) if "debug" in file else ("info", True))
     pool = "new" if key == "name" else "old"
-    assert live.now.pools[0].name == last_applied.read(main.parent)["spec"]["pools"][0]["name"] == pool
+    assert live.now.pools[0].name == live.node_config["spec"]["pools"][0]["name"] == pool
     assert ("spec.pools[0].nme" in live.node_config_error) == (key == "nme")
 
 

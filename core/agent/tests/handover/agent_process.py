@@ -13,7 +13,8 @@ import time
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 
-from dragoman.control import forwarding, namespace_check
+from dragoman.builtin.upgrade import namespace_check
+from dragoman.control import forwarding
 from dragoman.control import handover as wire
 from dragoman.control.server import Call, ControlServer, Handler
 from dragoman.handover.coordinator import Handover
@@ -92,7 +93,7 @@ def rows(path: str, cookie: str) -> tuple[AllocationRow, AttachmentRow]:
     return allocation, attachment
 
 
-class LockRequest(wire.LockRequest):
+class LockRequest(namespace_check.CheckedLockRequest):
     """Prints that it got no answer."""
 
     async def ask(self) -> wire.OldAgent:

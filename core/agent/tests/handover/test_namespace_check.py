@@ -9,11 +9,11 @@ from pathlib import Path
 
 import pytest
 
-from dragoman.control import namespace_check
-from dragoman.control.handover import LockRequest
+from dragoman.builtin.upgrade import namespace_check
+from dragoman.builtin.upgrade.namespace_check import CheckedLockRequest, NamespaceMismatch
 from dragoman.control.server import Call, ControlServer, Handler
 from dragoman.model.allocations.records import AttachmentRow
-from dragoman.model.errors import NamespaceMismatch, Refused, Unavailable
+from dragoman.model.errors import Refused, Unavailable
 from dragoman_hookspecs import DeviceError, Netns
 
 from .agent_process import rows
@@ -85,7 +85,7 @@ async def ask(
     folder: Path, holder: Holder, eyes: FakeNamespaces, handlers: Mapping[str, Handler] | None = None
 ) -> None:
     async with listening(folder, holder.handlers() if handlers is None else handlers) as path:
-        (await LockRequest(path, "0.2.0", eyes).ask()).close()
+        (await CheckedLockRequest(path, "0.2.0", eyes).ask()).close()
 
 
 async def test_a_new_agent_that_sees_the_same_gets_the_lock(tmp_path: Path) -> None:

@@ -134,8 +134,9 @@ async def test_a_redirect_is_not_followed(echo, tmp_path):
 
 def test_an_exec_plugin_may_prompt_on_a_terminal_while_the_output_is_piped(echo, tmp_path):
     config = write_config(tmp_path, echo, plugin(tmp_path, token="t"))
-    program = "import sys\nfrom dragoman.kube.client import access, connecting\n"
-    program += "with connecting.connected(access.Access(kubeconfig=sys.argv[1]), manager=''): print('connected')"
+    program = "import sys\nfrom dragoman.kube.client import access\n"
+    program += "from dragoman.builtin._shared import blocking_client\n"
+    program += "with blocking_client.connected(access.Access(kubeconfig=sys.argv[1]), manager=''): print('connected')"
     controller, terminal = os.openpty()
     try:
         output = subprocess.check_output([sys.executable, "-c", program, config], stdin=terminal, stderr=terminal)

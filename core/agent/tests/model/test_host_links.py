@@ -4,6 +4,7 @@ from dataclasses import replace
 
 import pytest
 
+from dragoman.builtin.health.debounce import missed_outages
 from dragoman.model.devices.host_links import (
     HostLink,
     Topology,
@@ -11,7 +12,6 @@ from dragoman.model.devices.host_links import (
     conflict,
     dependencies,
     dependency_problem,
-    missed_outages,
     needs_topology,
     taken,
 )

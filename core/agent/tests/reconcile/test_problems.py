@@ -4,6 +4,7 @@ from dataclasses import replace
 
 import pytest
 
+from dragoman.builtin.claim_problems.tracker import ClaimProblems
 from dragoman.model.claims.claim import AllocationResult
 from dragoman_hookspecs import DeviceError
 from dragoman_testkit.fakes.node import opaque
@@ -11,8 +12,14 @@ from dragoman_testkit.fakes.node import opaque
 from .sandboxworld import prepared, run
 
 
+@pytest.fixture(autouse=True)
+def tracked(node):
+    node.tracker = ClaimProblems(node.engine)
+    node.claims.on_prepared, node.claims.on_unprepare = node.tracker.prepare_ended, node.tracker.unprepare_started
+
+
 def shown(node):
-    return [each.reason for each in node.engine.claim_problems()], node.engine.pods_waiting()
+    return [each.reason for each in node.tracker.current()], node.tracker.pods_waiting()
 
 
 async def failed(node):
@@ -25,7 +32,7 @@ async def failed(node):
 
 async def test_a_failed_prepare_is_shown_until_it_succeeds(node):
     claim = await failed(node)
-    (problem,) = node.engine.claim_problems()
+    (problem,) = node.tracker.current()
     for part in ("default/a", "a-pod", "the firmware says no"):
         assert part in problem.message
     await node.prepare(claim)

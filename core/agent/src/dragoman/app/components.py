@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
-from collections.abc import Sequence
 from dataclasses import replace
 from importlib.metadata import version
 
@@ -16,7 +15,7 @@ from dragoman.app.live_settings import LiveSettings
 from dragoman.app.problems import ReportedProblems
 from dragoman.builtin_registry import Builtins
 from dragoman.config import Settings
-from dragoman.control import forwarding, namespace_check
+from dragoman.control import forwarding
 from dragoman.control import handover as control_handover
 from dragoman.control.server import ControlServer
 from dragoman.handover.coordinator import Handover, Node
@@ -29,7 +28,6 @@ from dragoman.kubelet.plugin import KubeletPlugin
 from dragoman.kubelet.sockets import has_live_agent, is_listening
 from dragoman.ledger.ledger import Ledger
 from dragoman.ledger.lock import NodeLock
-from dragoman.model.allocations.records import AttachmentRow
 from dragoman.model.claims.status import Event
 from dragoman.model.errors import Unavailable
 from dragoman.nri.plugin import NriPlugin
@@ -90,13 +88,12 @@ class Components:
 
     def _build_handover(self, node: Node) -> None:
         settings, socket = self.live.now, wiring.control_socket(self.live.now)
-        self.lock_request = control_handover.LockRequest(socket, version("dragoman"), self.clients.links)
         self.takeover = self.builtins.first(hookspecs.takeover)
         self.handover = Handover(
             node=node,
             gate=self.gate,
             lock=NodeLock(settings.paths.state_dir, self.clock, also=wiring.driver_lock(settings)),
-            asker=self.takeover or self.lock_request,
+            asker=self.takeover or control_handover.LockRequest(socket, version("dragoman")),
             clock=self.clock,
             unfinished=self.hooks.unfinished,
             # An agent with other folders would not keep this one from taking its lock.
@@ -111,7 +108,6 @@ class Components:
                 **self.builtins.merged(hookspecs.control_methods),
                 **forwarding.handlers(local),
                 **control_handover.handlers(self.handover),
-                **namespace_check.handlers(self.clients.links, self._attachments),
             },
         )
 
@@ -127,7 +123,12 @@ class Components:
             resync_runtime=self.nri.resync,
         )
         self.hooks.set_records(context.records)
-        return Engine(context, orphan_grace=settings.orphans.grace_time)
+        engine = Engine(context, orphan_grace=settings.orphans.grace_time)
+        engine.claims.on_prepared = lambda ref, claim, failure: builtins.notify(
+            hookspecs.prepare_ended, ref=ref, claim=claim, failure=failure
+        )
+        engine.claims.on_unprepare = lambda ref: builtins.notify(hookspecs.unprepare_started, ref=ref)
+        return engine
 
     def enqueue(self, event: Event) -> None:
         """Emit a Kubernetes event."""
@@ -150,8 +151,3 @@ class Components:
 
     def _plugin_cluster(self) -> KubeCluster:
         return KubeCluster(self.clients.kube.client, self.clock, asyncio.get_running_loop(), manager="dragoman-agent")
-
-    def _attachments(self) -> Sequence[AttachmentRow]:
-        if self.ledger.opened is None:
-            raise Unavailable(f"this agent is {self.handover.state} ({self.handover.reason}); ask again")
-        return self.ledger.opened.attachments()

@@ -14,11 +14,14 @@ from typing import TYPE_CHECKING, Protocol
 from dragoman.aio.tasks import Background
 from dragoman.builtin_registry import hookspec
 from dragoman.config import Settings
+from dragoman.config.last_good import LocalLayers
 from dragoman.control.server import Handler
 from dragoman.handover.coordinator import LockRequester
 from dragoman.kube.client.rest import KubeClient
 from dragoman.kubelet import rpc
+from dragoman.model.claims.claim import Claim, ClaimRef
 from dragoman.model.claims.status import Event
+from dragoman.model.errors import Failure
 from dragoman.model.problems import Problem
 from dragoman.model.services import Claims, Sandboxes
 from dragoman_hookspecs import DragomanError, HealthReport, JsonObject, Taint
@@ -45,7 +48,7 @@ def extend_agent(agent: Components) -> object:
 
 
 @hookspec
-async def start_failed(settings: Settings, error: DragomanError) -> None:
+async def start_failed(local: LocalLayers, error: DragomanError) -> None:
     """The process is about to exit with this error."""
 
 
@@ -139,6 +142,16 @@ def devices_attached_late(devices: Iterable[str]) -> None:
 
 
 @hookspec
+def prepare_ended(ref: ClaimRef, claim: Claim | None, failure: Failure | None) -> None:
+    """The kubelet is about to get this result. ``claim`` is None if it could not be read."""
+
+
+@hookspec
+def unprepare_started(ref: ClaimRef) -> None:
+    """The kubelet has given the claim up."""
+
+
+@hookspec
 def emit_event(event: Event) -> None:
     """Write a Kubernetes event in the background."""
 
@@ -159,6 +172,16 @@ def device_taints() -> Mapping[str, Taint]:
 @hookspec
 def device_health() -> Sequence[HealthReport]:
     """Return the health of the devices."""
+
+
+@hookspec
+def claim_problems() -> Sequence[Problem]:
+    """Return the problems of claims and pods that no allocation shows. Called only while the ledger is open."""
+
+
+@hookspec
+def pods_waiting() -> int:
+    """Count the pods that wait for a device. Called only while the ledger is open."""
 
 
 @hookspec

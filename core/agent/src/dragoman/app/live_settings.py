@@ -9,7 +9,7 @@ from loguru import logger
 from dragoman.aio.clock import Clock
 from dragoman.aio.wakeup import LogOnce, Wakeup
 from dragoman.app.kept_sections import KeptSections
-from dragoman.config import Settings, SettingsError, last_applied, last_good
+from dragoman.config import Settings, SettingsError, last_good
 from dragoman.config.environment import PREFIX
 from dragoman.config.kinds import NODE_CONFIG
 from dragoman.config.last_good import LastGood, LocalLayers
@@ -112,10 +112,6 @@ class LiveSettings:
         """Continue under the driver name of the prepared claims; the configured one waits for a later restart."""
         self.loaded = self.loaded.keeping(check([Layer(KEPT_LAYER, {"driverName": name})]), ["driver_name"])
         self.need_restart = ("driverName",)
-
-    def save(self) -> None:
-        """Keep the NodeConfig in force for the next start."""
-        last_applied.save(self.now.paths.state_dir, self.node_config)
 
     def save_as_good(self, in_use: Collection[str]) -> None:
         """Keep the files and the environment for a start with errors. ``in_use``: paths of plugins' sections."""

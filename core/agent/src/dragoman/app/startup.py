@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
-import json
 import signal
 from collections.abc import Iterable
 
@@ -21,8 +20,8 @@ from dragoman.app.kept_sections import KeptSections
 from dragoman.app.live_settings import LiveSettings
 from dragoman.config import Settings
 from dragoman.config.kinds import NODE_CONFIG
+from dragoman.config.last_good import LocalLayers
 from dragoman.config.loading import Source
-from dragoman.config.redaction import redact_settings
 from dragoman.kube.client.access import Access
 from dragoman.kube.client.rest import KubeClient
 from dragoman.plugins import PluginSet, Sections
@@ -30,8 +29,20 @@ from dragoman.plugins.sections import section_path
 from dragoman_hookspecs import DragomanError, Fault, InvalidConfig
 
 
-async def run_agent(source: Source, *, debug: bool) -> None:
+def main(source: Source, *, debug: bool) -> None:
     """Run until SIGTERM or SIGINT. Raises ``DragomanError`` if the agent cannot start."""
+    try:
+        asyncio.run(_run(source, debug=debug))
+    except DragomanError as error:
+        with contextlib.suppress(DragomanError):
+            local = LocalLayers(source)
+            asyncio.run(
+                load_builtins(local.load().settings).call_async(hookspecs.start_failed, local=local, error=error)
+            )
+        raise
+
+
+async def _run(source: Source, *, debug: bool) -> None:
     clock = SystemClock()
     live = LiveSettings(source, clock)
 
@@ -54,10 +65,8 @@ async def run_agent(source: Source, *, debug: bool) -> None:
             return
         found = await load_builtins(live.now).call_async(hookspecs.node_configs, settings=live.now, client=client)
         live.start_with(found[0] if found else [None], loader.plugins.installed, loader.accept)
-        live.save()
         plugins = loader.finish()
         configure_logs()
-        logger.info("effective settings: {}", json.dumps(redact_settings(live.loaded.effective(), plugins.descriptors)))
         try:
             await Agent(live, plugins, client).run(stopped)
         except DriverChanged as error:
@@ -70,11 +79,6 @@ async def run_agent(source: Source, *, debug: bool) -> None:
             live.keep_driver(error.previous)
             loader.accept(live.now)
             await Agent(live, loader.finish(), client).run(stopped)
-
-
-async def report_failed_start(settings: Settings, error: DragomanError) -> None:
-    """Let the built-ins report the error that ``run_agent`` raised."""
-    await load_builtins(settings).call_async(hookspecs.start_failed, settings=settings, error=error)
 
 
 class _PluginLoader:

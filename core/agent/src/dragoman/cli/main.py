@@ -70,12 +70,6 @@ class Options:
             click.echo(f"Warning: using the last good settings: {printable(error)}", err=True)
         return loaded
 
-    def load_applied(self) -> Loaded:
-        """Like ``load``, with the NodeConfig that this node's agent applied last. It may set the driver name."""
-        from dragoman.config import last_applied  # noqa: PLC0415 - as above
-
-        return self.load(last_applied.read(self.load().settings.paths.state_dir))
-
     @staticmethod
     def _schemas() -> SectionSchemas:
         from dragoman.cli import descriptors  # noqa: PLC0415 - imports all plugins

@@ -212,7 +212,7 @@ class Settings:
     required_plugins: tuple[str, ...] = field(default=(), metadata=HOST_ONLY)
     """Distributions or entry points without which the agent does not start."""
     blocked_plugins: tuple[str, ...] = field(default=(), metadata=HOST_ONLY)
-    """Distributions or entry points that are never imported."""
+    """Distributions or entry points that are never imported. ``builtin.NAME`` is a built-in, ``builtin`` all."""
     pools: tuple[PoolConfig, ...] = ()
     """Which devices are published, under which ``pool`` attribute. Without pools, every device is published."""
     paths: Paths = field(default_factory=Paths, metadata=HOST_ONLY)

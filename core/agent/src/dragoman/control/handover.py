@@ -1,7 +1,7 @@
-"""The handover protocol: three calls on one connection, which stays open while the new agent lives.
+"""The handover protocol: two calls on one connection, which stays open while the new agent lives.
 
-``surroundings`` returns the namespaces that the active agent sees. ``handover`` (``pid``, ``version``) returns once the
-lock is free. ``serving`` reports that the new agent has recovered and owns the control socket.
+``handover`` (``pid``, ``version``) returns once the lock is free. ``serving`` reports that the new agent has recovered
+and owns the control socket.
 """
 
 from __future__ import annotations
@@ -11,11 +11,8 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Protocol
 
-import msgspec
-
 from dragoman.control.client import Connection
-from dragoman.control.messages import RemoteError, UnknownMethod
-from dragoman.control.namespace_check import NamespaceCheck, Namespaces, compare
+from dragoman.control.messages import RemoteError
 from dragoman.control.server import Call, Handler
 from dragoman.model.errors import Refused
 from dragoman.model.services import NewAgent
@@ -52,23 +49,19 @@ class OldAgent:
 class LockRequest:
     """Asks the agent at a control socket for the lock of the node."""
 
-    def __init__(
-        self, path: Path, version: str, namespaces: Namespaces, response_timeout: float = RESPONSE_TIMEOUT
-    ) -> None:
+    def __init__(self, path: Path, version: str, response_timeout: float = RESPONSE_TIMEOUT) -> None:
         self._path = path
         self._version = version
-        self._namespaces = namespaces
         self._response_timeout = response_timeout
 
     async def ask(self) -> OldAgent:
         """Ask the active agent to release the lock. The caller still has to acquire it.
 
-        Raises ``Unavailable`` without an answer, ``Refused`` with the agent's reason, and, before asking,
-        ``NamespaceMismatch`` or ``DeviceError`` from the namespace check.
+        Raises ``Unavailable`` without an answer, ``Refused`` with the agent's reason, or as ``check``.
         """
         connection = await Connection.open(self._path)
         try:
-            await self._compare(connection)
+            await self.check(connection)
             params = {"pid": os.getpid(), "version": self._version}
             await connection.call("handover", params, seconds=self._response_timeout)
         except RemoteError as error:
@@ -79,20 +72,8 @@ class LockRequest:
             raise
         return OldAgent(connection)
 
-    async def _compare(self, connection: Connection) -> None:
-        async def fetch() -> NamespaceCheck:
-            answer = await connection.call("surroundings", seconds=self._response_timeout)
-            try:
-                return msgspec.convert(answer, NamespaceCheck)
-            except msgspec.ValidationError as error:
-                raise Refused(f"the active agent sent a list of namespaces that cannot be read: {error}") from error
-
-        try:
-            await compare(fetch, self._namespaces)
-        except RemoteError as error:
-            # An older agent may lack the method, and an update from it must still work.
-            if error.kind != UnknownMethod.__name__:
-                raise
+    async def check(self, connection: Connection) -> None:
+        """Raise to abandon the request before it is sent. A subclass may ask the active agent questions here."""
 
 
 def handlers(holder: Holder) -> Mapping[str, Handler]:

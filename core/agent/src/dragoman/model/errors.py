@@ -26,10 +26,6 @@ class Refused(DragomanError):
     """The peer rejected the request. A retry does not help until something changes."""
 
 
-class NamespaceMismatch(DragomanError):
-    """Two agents of a node see different network namespaces. One of them is deployed wrongly."""
-
-
 class NotKept(DragomanError):
     """The API server accepted a write but dropped its content. Another server may keep it."""
 

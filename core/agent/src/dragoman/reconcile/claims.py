@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 
 from loguru import logger
@@ -14,11 +14,10 @@ from dragoman.model.allocations.records import AllocationRow, are_prepared
 from dragoman.model.allocations.states import AllocationState
 from dragoman.model.claims.claim import Claim, ClaimRef, PrepareAnswer
 from dragoman.model.claims.status import ClaimStatus
-from dragoman.model.errors import ClaimNotFound, ClaimReplaced, Failure, Unavailable, summarize
+from dragoman.model.errors import Failure, Unavailable, summarize
 from dragoman.reconcile import describe
 from dragoman.reconcile.context import EngineContext
 from dragoman.reconcile.decide import Action, Goal, Step
-from dragoman.reconcile.problems import ClaimProblems
 from dragoman.reconcile.rebuild import LedgerRebuild
 from dragoman.reconcile.worker import Outcome, Request, Workers
 from dragoman_hookspecs import DeviceError, DragomanError
@@ -51,13 +50,12 @@ class Released:
 class ClaimService:
     """Every claim of a batch gets its own answer. A caller that goes away does not interrupt the pass."""
 
-    def __init__(
-        self, context: EngineContext, workers: Workers, rebuild: LedgerRebuild, problems: ClaimProblems
-    ) -> None:
+    def __init__(self, context: EngineContext, workers: Workers, rebuild: LedgerRebuild) -> None:
         self._context = context
         self._workers = workers
         self._rebuild = rebuild
-        self._problems = problems
+        self.on_prepared: Callable[[ClaimRef, Claim | None, Failure | None], None] = lambda *_: None
+        self.on_unprepare: Callable[[ClaimRef], None] = lambda _: None
 
     async def prepare(self, claims: Sequence[ClaimRef]) -> Mapping[str, PrepareAnswer]:
         """Return one answer for each UID."""
@@ -100,11 +98,9 @@ class ClaimService:
             outcome = await self._until_prepared(ref, claim)
             devices = describe.answer(self._context, outcome.rows, outcome.files or {})
         except Exception as error:  # noqa: BLE001 - one claim must not fail the batch
-            reason = _log_failure(ref, "prepared", error)
-            if not isinstance(error, ClaimNotFound | ClaimReplaced):  # then its pod is going away too
-                self._problems.prepare_failed(ref, claim, reason)
-            return PrepareAnswer(error=reason)
-        self._problems.prepared(ref, claim)
+            self.on_prepared(ref, claim, Failure(error))
+            return PrepareAnswer(error=_log_failure(ref, "prepared", error))
+        self.on_prepared(ref, claim, None)
         names = ", ".join(device.device for device in devices)
         logger.bind(claim=ref.label).info("{} is prepared: {}", ref, names or "no devices")
         return PrepareAnswer(devices=devices)
@@ -151,7 +147,7 @@ class ClaimService:
         return unpreparing or holder.state is AllocationState.FREEING or holder.claim.path == ref.path
 
     async def _unprepare(self, ref: ClaimRef) -> str:
-        self._problems.unprepared(ref)
+        self.on_unprepare(ref)
         try:
             await self._rebuild.wait_for(ref)
             await self._free(ref, Request(Goal.FREE))

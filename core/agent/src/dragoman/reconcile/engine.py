@@ -9,10 +9,8 @@ from dragoman.model.allocations.records import AllocationKey
 from dragoman.model.claims.claim import ClaimRef, PrepareAnswer
 from dragoman.model.claims.sandboxes import Container, Sandbox
 from dragoman.model.errors import Unavailable
-from dragoman.model.problems import Problem
 from dragoman.reconcile.claims import ClaimService
 from dragoman.reconcile.context import EngineContext
-from dragoman.reconcile.problems import ClaimProblems
 from dragoman.reconcile.rebuild import LedgerRebuild
 from dragoman.reconcile.recovery import NodeRecovery
 from dragoman.reconcile.sandboxes import SandboxService
@@ -32,8 +30,7 @@ class Engine:
         self.verifier = Verifier(context, self.workers)
         self.recovery = NodeRecovery(context, self.workers, self.verifier)
         self.rebuild = LedgerRebuild(context, self.sandboxes, self.recovery)
-        self._claim_problems = ClaimProblems(context, self.workers)
-        self.claims = ClaimService(context, self.workers, self.rebuild, self._claim_problems)
+        self.claims = ClaimService(context, self.workers, self.rebuild)
         self.sweeper = Sweeper(context, self.workers, orphan_grace)
 
     def background(self) -> Sequence[Work]:
@@ -59,14 +56,6 @@ class Engine:
     def problems(self) -> dict[AllocationKey, str]:
         """Return why devices are not where they should be."""
         return {key: why for worker in self.workers.values() for key, why in worker.reporter.problems.items()}
-
-    def claim_problems(self) -> list[Problem]:
-        """Return the problems of claims and pods that no allocation shows."""
-        return self._claim_problems.current()
-
-    def pods_waiting(self) -> int:
-        """Count the pods that wait for a device."""
-        return self._claim_problems.pods_waiting()
 
     async def drain(self) -> None:
         """Wait for the queued passes and start no others. ``recovery.recover`` resumes."""

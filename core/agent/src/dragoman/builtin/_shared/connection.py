@@ -9,8 +9,8 @@ import click
 
 from dragoman.aio.timeouts import DEFAULT_WAIT, WaitPolicy
 from dragoman.builtin._shared import cluster_wide
+from dragoman.builtin._shared.output import waiting
 from dragoman.cli.main import Options
-from dragoman.cli.output import waiting
 from dragoman.config import Settings
 from dragoman.kube.client.access import Access
 from dragoman_hookspecs import Cluster, DragomanError
@@ -28,7 +28,7 @@ def open_cluster(
     ctx: click.Context, kubeconfig: Path | None, context: str | None, request_timeout: float | None = None
 ) -> AbstractContextManager[Cluster]:
     """Connect to the API server that the arguments name, or else to that of the settings."""
-    from dragoman.kube.client.connecting import connected  # noqa: PLC0415 - commands on a node need no API client
+    from dragoman.builtin._shared.blocking_client import connected  # noqa: PLC0415 - commands on a node need no API client
 
     timeout = request_timeout or DEFAULT_WAIT.timeout
     wait_policy = WaitPolicy(timeout=timeout, notify=waiting(timeout))

@@ -31,9 +31,10 @@ def query(read: Callable[[], object]) -> Handler:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class NodeState:
-    """All ``problems``, those that block readiness first. An agent that is not active has no devices and pools."""
+    """All ``problems``, those that block readiness first. An agent that is not ``active`` has no devices and pools."""
 
     problems: Sequence[Problem]
+    active: bool = False
     devices: Sequence[DeviceView] = ()
     pools: tuple[PoolUsage, ...] = ()
 
@@ -77,6 +78,7 @@ class Inspector:
             return NodeState(problems=problems)
         return NodeState(
             problems=[*problems, *self.device_problems(devices), *self.claim_problems()],
+            active=True,
             devices=devices,
             pools=pool_usage((pool.name for pool in self.agent.live.now.pools), devices),
         )
@@ -95,7 +97,8 @@ class Inspector:
     def claim_problems(self) -> list[Problem]:
         """Return what is wrong with claims. Raises as ``ledger``."""
         engine = self.agent.current.engine
-        return [*diagnosis.claim_problems(failures(self.ledger, engine.problems())), *engine.claim_problems()]
+        others = self.agent.builtins.first(hookspecs.claim_problems) or ()
+        return [*diagnosis.claim_problems(failures(self.ledger, engine.problems())), *others]
 
     def _readiness_problems(self) -> Iterator[Problem]:
         yield from (problem for problem in self.agent.problems.current() if problem.blocks_readiness)

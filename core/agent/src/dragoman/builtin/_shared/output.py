@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Callable, Iterable, Sequence
 from typing import Any
 
 import click
 import msgspec
 
-from dragoman.cli.output import dump
 from dragoman_kit.terminal import table
 
 
@@ -30,3 +30,18 @@ def show(columns: Sequence[str], rows: Iterable[Sequence[Any]], output: str = "t
 def plain(record: object) -> Any:
     """Return a record as JSON data."""
     return msgspec.json.decode(msgspec.json.encode(record))
+
+
+def waiting(timeout: float) -> Callable[[str], None]:
+    """Return a callback that reports a slow operation and its timeout in seconds."""
+    return lambda what: click.echo(f"Waiting for {what}, {timeout:g} s at most", err=True)
+
+
+def dump(value: Any, output: str) -> None:
+    """Print a JSON value as ``json`` or ``yaml``."""
+    if output == "yaml":
+        from dragoman_kit.documents import to_yaml  # noqa: PLC0415 - not needed for --help
+
+        click.echo(to_yaml(value), nl=False)
+    else:
+        click.echo(json.dumps(value, indent=2, ensure_ascii=False))

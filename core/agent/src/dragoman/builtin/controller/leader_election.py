@@ -128,7 +128,7 @@ class LeaderElection:
         if spec.get("holderIdentity") != self._identity:
             transitions = spec.get("leaseTransitions", -1) + 1
             spec = {"holderIdentity": self._identity, "acquireTime": now, "leaseTransitions": transitions}
-        metadata = current["metadata"] if current else {"name": self._lease.name}
+        metadata: JsonObject = current["metadata"] if current else {"name": self._lease.name}
         body = {
             "apiVersion": "coordination.k8s.io/v1",
             "kind": "Lease",

@@ -22,11 +22,11 @@ import click
 import msgspec
 
 from dragoman.builtin._shared import cluster_objects, cluster_overview
+from dragoman.builtin._shared.agent_client import ask
+from dragoman.builtin._shared.redaction import redact_settings
 from dragoman.builtin._shared.scope import Scope, scope_options
 from dragoman.cli import descriptors
-from dragoman.cli.agent_client import ask
 from dragoman.cli.main import Options
-from dragoman.config.redaction import redact_settings
 from dragoman_hookspecs import Cluster, DragomanError, JsonObject, api_path
 from dragoman_kit.netlink import Netlink
 from dragoman_kit.redaction import redact, redact_text

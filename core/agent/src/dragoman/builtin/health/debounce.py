@@ -11,7 +11,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import NamedTuple
 
-from dragoman.model.devices.host_links import missed_outages, moved_link
+from dragoman.model.devices.host_links import HostLink, moved_link
 from dragoman.model.devices.inventory import MergedInventory, NodeDevice
 from dragoman_hookspecs import Health, HealthReport
 
@@ -137,3 +137,13 @@ class Debouncer:
         if report.health is Health.UNHEALTHY and not was_failing and (observation.item.link_problem or not moved):
             found.append((1, report.message))
         return max(found, default=(0, ""))
+
+
+def missed_outages(before: Mapping[str, HostLink], after: Mapping[str, HostLink]) -> dict[str, int]:
+    """Return how often each link lost its carrier and got it back between two readings, if it did."""
+    missed = {}
+    for name, link in after.items():
+        if (old := before.get(name)) and old.identity == link.identity and old.up and link.up:
+            visible = old.carrier and not link.carrier
+            missed[name] = link.carrier_losses - old.carrier_losses - visible
+    return {name: count for name, count in missed.items() if count > 0}

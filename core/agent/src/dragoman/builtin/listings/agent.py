@@ -2,18 +2,23 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Mapping
+
+from loguru import logger
 
 from dragoman.app.components import Components
 from dragoman.builtin._shared.inspector import Inspector, query
+from dragoman.builtin._shared.redaction import redact_settings
 from dragoman.builtin_registry import hookimpl
-from dragoman.config.redaction import redact_settings
 from dragoman.control.server import Call, Handler
 from dragoman_hookspecs import JsonObject
 
 
 @hookimpl
 def extend_agent(agent: Components) -> object:
+    settings = redact_settings(agent.live.loaded.effective(), agent.plugins.descriptors)
+    logger.info("effective settings: {}", json.dumps(settings))
     return _Listings(agent)
 
 

@@ -8,11 +8,11 @@ from typing import Any
 import click
 
 from dragoman.builtin._shared import cluster_devices
+from dragoman.builtin._shared.agent_client import ask_for
 from dragoman.builtin._shared.output import output_option, plain, show
 from dragoman.builtin._shared.scope import Listing, listing_options
 from dragoman.builtin._shared.views import AllocationView
 from dragoman.builtin.verify.command import compare
-from dragoman.cli.agent_client import ask_for
 from dragoman.cli.lazy import LazyGroup
 from dragoman.cli.main import Options
 

@@ -7,10 +7,10 @@ from typing import Any
 
 import click
 
+from dragoman.builtin._shared.agent_client import ask_for
 from dragoman.builtin._shared.output import output_option, plain, show
 from dragoman.builtin._shared.scope import Listing, listing_options
 from dragoman.builtin._shared.views import DeviceView
-from dragoman.cli.agent_client import ask_for
 from dragoman.cli.main import Options
 
 COLUMNS = (

@@ -9,8 +9,8 @@ from tempfile import TemporaryDirectory
 import click
 
 from dragoman.builtin._shared import command_plugins
+from dragoman.builtin._shared.agent_client import ask_for
 from dragoman.builtin._shared.output import output_option, plain, show
-from dragoman.cli.agent_client import ask_for
 from dragoman.cli.main import Options, main
 from dragoman.config import Settings
 from dragoman.control.client import AgentUnreachable

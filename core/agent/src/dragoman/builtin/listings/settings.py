@@ -9,8 +9,8 @@ from typing import Any, NamedTuple
 
 import click
 
+from dragoman.builtin._shared.agent_client import ask
 from dragoman.builtin._shared.output import output_option, show
-from dragoman.cli.agent_client import ask
 from dragoman.cli.lazy import LazyGroup
 from dragoman.cli.main import Options
 from dragoman.config import SettingsError

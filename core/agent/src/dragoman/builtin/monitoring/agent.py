@@ -6,6 +6,7 @@ import asyncio
 from collections.abc import Mapping
 
 from dragoman.aio.tasks import Background
+from dragoman.app import hookspecs
 from dragoman.app.components import Components
 from dragoman.builtin._shared.inspector import Inspector
 from dragoman.builtin.monitoring.listeners import Listeners
@@ -14,7 +15,6 @@ from dragoman.builtin.monitoring.metrics import AgentMetrics, Snapshot
 from dragoman.builtin.monitoring.traffic import pod_links
 from dragoman.builtin_registry import hookimpl
 from dragoman.control.server import Call, Handler
-from dragoman.model.errors import Unavailable
 from dragoman.model.problems import Problem
 from dragoman.model.services import Claims, Sandboxes
 
@@ -78,18 +78,15 @@ class _Monitoring:
 
     def _snapshot(self) -> Snapshot:
         agent, live, state = self._agent, self._agent.live, self._inspector.state()
-        try:
-            waiting = agent.current.engine.pods_waiting()
-        except Unavailable:
-            waiting = 0
         ledger = agent.ledger.opened
+        waiting = agent.builtins.first(hookspecs.pods_waiting) if state.active else None
         return Snapshot(
             problems=state.problems,
             plugins=self._inspector.plugins(),
             devices=state.devices,
             allocations=agent.ledger.rows(),
             config_valid=not (live.file_error or live.node_config_error),
-            pods_waiting=waiting,
+            pods_waiting=waiting or 0,
             api_requests=agent.clients.kube.client.requests,
             links=list(pod_links(ledger)) if ledger and live.now.monitoring.traffic_counters else (),
         )

@@ -10,9 +10,10 @@ from dragoman.aio.clock import SystemClock
 from dragoman.aio.tasks import Background
 from dragoman.app import hookspecs
 from dragoman.app.components import Components
+from dragoman.builtin.node_config import last_applied
 from dragoman.builtin.node_config.client import NodeConfigClient
 from dragoman.builtin_registry import hookimpl
-from dragoman.config import Settings, last_applied
+from dragoman.config import Settings
 from dragoman.kube.client.rest import KubeClient
 from dragoman.model.problems import Problem
 from dragoman_hookspecs import DragomanError, JsonObject
@@ -44,6 +45,12 @@ class _NodeConfig:
     def __init__(self, agent: Components) -> None:
         self._agent = agent
         self._client = NodeConfigClient(agent.side_client, agent.clock, agent.live.now.node)
+        self.settings_changed()
+
+    @hookimpl
+    def settings_changed(self) -> None:
+        """Keep the NodeConfig in force for the next start."""
+        last_applied.save(self._agent.live.now.paths.state_dir, self._agent.live.node_config)
 
     @hookimpl
     def starting(self, tasks: Background) -> None:

@@ -2,15 +2,17 @@
 
 from __future__ import annotations
 
+import contextlib
 from collections.abc import Sequence
 
 from dragoman.aio.tasks import Background
 from dragoman.app.components import Components
 from dragoman.app.current_ledger import DriverChanged
+from dragoman.builtin.node_config import last_applied
 from dragoman.builtin.node_status.report import report_exit
 from dragoman.builtin.node_status.writer import NodeStatusWriter
 from dragoman.builtin_registry import hookimpl
-from dragoman.config import Settings
+from dragoman.config.last_good import LocalLayers
 from dragoman.model.problems import Problem
 from dragoman_hookspecs import DragomanError, JsonObject
 
@@ -21,8 +23,10 @@ def extend_agent(agent: Components) -> object:
 
 
 @hookimpl
-async def start_failed(settings: Settings, error: DragomanError) -> None:
-    await report_exit(settings, error, error.previous if isinstance(error, DriverChanged) else "")
+async def start_failed(local: LocalLayers, error: DragomanError) -> None:
+    with contextlib.suppress(DragomanError):  # without settings there is no way to the API server
+        settings = last_applied.load_with(local.load).settings
+        await report_exit(settings, error, error.previous if isinstance(error, DriverChanged) else "")
 
 
 class _NodeStatus:

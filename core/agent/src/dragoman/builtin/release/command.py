@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import click
 
+from dragoman.builtin._shared.agent_client import ask_for
 from dragoman.builtin._shared.views import ReleaseResult
-from dragoman.cli.agent_client import ask_for
 from dragoman.cli.main import Options
 
 

@@ -67,7 +67,6 @@ class Reloader:
                 live.without_node_config = (await asyncio.to_thread(local.source.combine, files)).raw
             live.node_config = node_config
             self._adopt(new)
-            await asyncio.to_thread(live.save)
             return None
 
         wanted, files, file_error = live.wanted, local.files, None

@@ -12,12 +12,11 @@ from typing import Any
 import click
 
 from dragoman.builtin._shared import cluster_objects, cluster_overview
-from dragoman.builtin._shared.output import output_option, plain
+from dragoman.builtin._shared.agent_client import ask_for
+from dragoman.builtin._shared.output import dump, output_option, plain
 from dragoman.builtin._shared.scope import Scope, scope_options
 from dragoman.builtin._shared.views import ClusterOverview, NodeOverview, Overview, ProblemView
-from dragoman.cli.agent_client import ask_for
 from dragoman.cli.main import Options
-from dragoman.cli.output import dump
 from dragoman.model.problems import some
 from dragoman_hookspecs import Cluster, DragomanError
 from dragoman_kit.terminal import printable, table

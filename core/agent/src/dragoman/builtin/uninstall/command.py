@@ -9,6 +9,7 @@ import click
 
 from dragoman.aio.clock import SystemClock
 from dragoman.builtin._shared.connection import cluster_settings
+from dragoman.builtin.node_config import last_applied
 from dragoman.builtin.uninstall.cluster import Uninstaller
 from dragoman.builtin.uninstall.node import remove_files
 from dragoman.cli.main import Options
@@ -36,7 +37,7 @@ def uninstall() -> None:
 @click.pass_obj
 def node(options: Options, timeout: float) -> None:
     """Delete the ledger, sockets and other files of this node's stopped agent."""
-    asyncio.run(remove_files(options.load_applied().settings, SystemClock(), timeout))
+    asyncio.run(remove_files(last_applied.load_with(options.load).settings, SystemClock(), timeout))
     click.echo("the agent's files are removed")
 
 

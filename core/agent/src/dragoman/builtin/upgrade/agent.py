@@ -2,13 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 
 from dragoman.app.components import Components
-from dragoman.builtin.upgrade import succession
+from dragoman.builtin.upgrade import namespace_check, succession
 from dragoman.builtin.upgrade.takeover import Takeover
 from dragoman.builtin_registry import hookimpl
 from dragoman.control.server import Handler
+from dragoman.model.allocations.records import AttachmentRow
+from dragoman.model.errors import Unavailable
 
 
 @hookimpl
@@ -26,4 +28,13 @@ class _Upgrade:
 
     @hookimpl
     def control_methods(self) -> Mapping[str, Handler]:
-        return succession.handlers(lambda found: self._agent.problems.report("successor", found))
+        return {
+            **succession.handlers(lambda found: self._agent.problems.report("successor", found)),
+            **namespace_check.handlers(self._agent.clients.links, self._attachments),
+        }
+
+    def _attachments(self) -> Sequence[AttachmentRow]:
+        ledger, handover = self._agent.ledger.opened, self._agent.handover
+        if ledger is None:
+            raise Unavailable(f"this agent is {handover.state} ({handover.reason}); ask again")
+        return ledger.attachments()

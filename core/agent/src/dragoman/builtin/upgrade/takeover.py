@@ -14,6 +14,7 @@ import hashlib
 import json
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
+from importlib.metadata import version
 from typing import Any
 
 import msgspec
@@ -28,10 +29,11 @@ from dragoman.builtin.upgrade import baseline
 from dragoman.builtin.upgrade.attempts import Attempts, Failure
 from dragoman.builtin.upgrade.baseline import BLOCKED, Baseline, KnownPlugin
 from dragoman.builtin.upgrade.candidate import CandidateChecks, moved_paths
+from dragoman.builtin.upgrade.namespace_check import CheckedLockRequest, NamespaceMismatch
 from dragoman.builtin.upgrade.succession import Predecessor
 from dragoman.handover.coordinator import OldAgent
 from dragoman.kubelet.sockets import is_listening
-from dragoman.model.errors import NamespaceMismatch, Refused, Unavailable
+from dragoman.model.errors import Refused, Unavailable
 from dragoman.model.problems import Problem
 from dragoman_hookspecs import DragomanError
 
@@ -73,6 +75,7 @@ class Takeover:
         self._clock = clock = agent.clock
         self._checks = CandidateChecks(live.now, agent.clients.kube.client, clock)
         self._socket = wiring.control_socket(live.now)
+        self._request = CheckedLockRequest(self._socket, version("dragoman"), agent.clients.links)
         self._attempts = Attempts(live.now.paths.run_dir)
         self._started = self._last_contact = self._next_check = clock.monotonic()
         self._backoff = Backoff(1.0, 15.0)
@@ -126,7 +129,7 @@ class Takeover:
         if not (found := self._not_shared(old, [*found, *await self._checks.problems(old)])):
             stays_ready = await predecessor.report(list(map(str, self._shown.values())))
             try:
-                old_agent = await self._agent.lock_request.ask()
+                old_agent = await self._request.ask()
             except NamespaceMismatch as error:
                 found = [Problem(reason=_NAMESPACES, message=str(error))]
             else:

@@ -6,9 +6,9 @@ import time
 
 import click
 
+from dragoman.builtin._shared.agent_client import ask_for
 from dragoman.builtin._shared.output import plain, show
 from dragoman.builtin._shared.views import VerifyResult
-from dragoman.cli.agent_client import ask_for
 from dragoman.cli.main import Options
 from dragoman_kit.terminal import printable
 

@@ -6,8 +6,6 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
-from dragoman.model.spelling import near_miss
-
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ClaimRef:
@@ -145,13 +143,3 @@ class PodDevice:
 def base_request(request: str) -> str:
     """Return the top-level request name of ``request`` or ``request/subrequest``."""
     return request.partition("/")[0]
-
-
-def misspelt_drivers(claim: Claim, driver: str) -> list[str]:
-    """Return the near misses of ``driver`` in the configuration of its requests, except drivers that the claim uses."""
-    results = claim.results or ()
-    requests = {
-        name for each in results if each.driver == driver for name in (each.request, base_request(each.request))
-    }
-    named = {each.driver for each in claim.config if not each.requests or requests.intersection(each.requests)}
-    return sorted(name for name in named - {each.driver for each in results} if near_miss(name, [driver]))

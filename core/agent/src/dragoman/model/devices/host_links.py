@@ -105,16 +105,6 @@ def dependency_problem(device: Device, topology: Topology) -> str:
     return ""
 
 
-def missed_outages(before: Mapping[str, HostLink], after: Mapping[str, HostLink]) -> dict[str, int]:
-    """Return how often each link lost its carrier and got it back between two readings, if it did."""
-    missed = {}
-    for name, link in after.items():
-        if (old := before.get(name)) and old.identity == link.identity and old.up and link.up:
-            visible = old.carrier and not link.carrier
-            missed[name] = link.carrier_losses - old.carrier_losses - visible
-    return {name: count for name, count in missed.items() if count > 0}
-
-
 def as_prepared(device: Device, target: Target) -> Device:
     """Return the device with the host link that attach will really move, whatever its manager declared."""
     if not isinstance(target, Link) or (device.link is None and target.identity.startswith("tag:")):

@@ -7,11 +7,12 @@ from dataclasses import dataclass
 
 from loguru import logger
 
-from dragoman.model.claims.claim import Claim, ClaimRef, Consumer, misspelt_drivers
+from dragoman.model.claims.claim import Claim, ClaimRef, Consumer, base_request
 from dragoman.model.claims.status import Event, Subject
+from dragoman.model.errors import ClaimNotFound, ClaimReplaced, Failure
 from dragoman.model.problems import Problem, some
-from dragoman.reconcile.context import EngineContext
-from dragoman.reconcile.worker import Workers
+from dragoman.model.spelling import near_miss
+from dragoman.reconcile.engine import Engine
 
 FAILURE_LIFETIME = 180.0
 """Seconds after which a failed prepare is forgotten. While a pod needs the claim, the kubelet retries within 90 s."""
@@ -28,23 +29,30 @@ class _FailedPrepare:
 class ClaimProblems:
     """A failed prepare leaves no row, so it is remembered here until the kubelet succeeds or gives the claim up."""
 
-    def __init__(self, context: EngineContext, workers: Workers) -> None:
-        self._context = context
-        self._workers = workers
+    def __init__(self, engine: Engine) -> None:
+        self.engine = engine
+        self._context = engine.context
+        self._workers = engine.workers
         self._failed: dict[str, _FailedPrepare] = {}
         self._ignored: dict[str, str] = {}
 
-    def prepare_failed(self, ref: ClaimRef, claim: Claim | None, reason: str) -> None:
-        """Remember a failure. ``claim`` is None if it could not be read."""
+    def prepare_ended(self, ref: ClaimRef, claim: Claim | None, failure: Failure | None) -> None:
+        """Record the result. ``claim`` is None if it could not be read."""
+        if failure is None:
+            self._prepared(ref, claim)
+        elif not isinstance(failure.error, ClaimNotFound | ClaimReplaced):  # then its pod is going away too
+            self._prepare_failed(ref, claim, failure.reason)
+
+    def _prepare_failed(self, ref: ClaimRef, claim: Claim | None, reason: str) -> None:
         consumers = claim.reserved_for if claim else ()
         self._failed = self._recent() | {
             ref.uid: _FailedPrepare(ref, consumers, reason, self._context.clock.monotonic())
         }
 
-    def prepared(self, ref: ClaimRef, claim: Claim | None) -> None:
+    def _prepared(self, ref: ClaimRef, claim: Claim | None) -> None:
         """Forget a failure, and warn the claim's pods of parameters that were meant for this driver."""
         self._failed.pop(ref.uid, None)
-        if claim is None or not (names := misspelt_drivers(claim, self._context.driver)):
+        if claim is None or not (names := _misspelt_drivers(claim, self._context.driver)):
             return
         message = self._ignored[ref.uid] = (
             f"{ref}: the parameters for opaque.driver {some(names)} are ignored, locked and allowed included, "
@@ -55,7 +63,7 @@ class ClaimProblems:
             subject = Subject(kind="Pod", namespace=ref.namespace, name=pod.name, uid=pod.uid)
             self._context.events.enqueue(Event(subject=subject, reason="ParametersIgnored", message=message))
 
-    def unprepared(self, ref: ClaimRef) -> None:
+    def unprepare_started(self, ref: ClaimRef) -> None:
         """Forget the claim."""
         self._failed.pop(ref.uid, None)
         self._ignored.pop(ref.uid, None)
@@ -108,3 +116,13 @@ class ClaimProblems:
                 message=f"the device status of {claims} is out of date: {errors[0]}",
                 advice="check the API server, its admission rules and the agent's permissions",
             )
+
+
+def _misspelt_drivers(claim: Claim, driver: str) -> list[str]:
+    """Return the near misses of ``driver`` in the configuration of its requests, except drivers that the claim uses."""
+    results = claim.results or ()
+    requests = {
+        name for each in results if each.driver == driver for name in (each.request, base_request(each.request))
+    }
+    named = {each.driver for each in claim.config if not each.requests or requests.intersection(each.requests)}
+    return sorted(name for name in named - {each.driver for each in results} if near_miss(name, [driver]))

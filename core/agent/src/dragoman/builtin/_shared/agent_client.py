@@ -6,8 +6,8 @@ from typing import Any, TypeVar
 
 import msgspec
 
+from dragoman.builtin._shared.output import waiting
 from dragoman.cli.main import Options
-from dragoman.cli.output import waiting
 from dragoman.control.client import call_now
 from dragoman_hookspecs import DragomanError, JsonObject
 

@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 import json
+from collections.abc import Callable
 from pathlib import Path
 
 from loguru import logger
 
+from dragoman.config import Loaded
 from dragoman_hookspecs import JsonObject
 from dragoman_kit.files import write_atomic
 
@@ -23,6 +25,11 @@ def read(state_dir: Path) -> JsonObject | None:
     except (OSError, ValueError, KeyError, TypeError) as error:
         logger.warning("ignoring the saved NodeConfig {}: {!r}", state_dir / FILE, error)
         return None
+
+
+def load_with(load: Callable[[JsonObject | None], Loaded]) -> Loaded:
+    """Load the settings with the saved NodeConfig, which may set the driver name. Raises as ``load``."""
+    return load(read(load(None).settings.paths.state_dir))
 
 
 def save(state_dir: Path, node_config: JsonObject | None) -> None:

@@ -14,10 +14,17 @@ from typing import Protocol
 
 import msgspec
 
+from dragoman.control.client import Connection
+from dragoman.control.handover import RESPONSE_TIMEOUT, LockRequest
+from dragoman.control.messages import RemoteError, UnknownMethod
 from dragoman.control.server import Call, Handler
 from dragoman.model.allocations.records import AttachmentRow
-from dragoman.model.errors import NamespaceMismatch
-from dragoman_hookspecs import DeviceError, Netns
+from dragoman.model.errors import Refused
+from dragoman_hookspecs import DeviceError, DragomanError, Netns
+
+
+class NamespaceMismatch(DragomanError):
+    """Two agents of a node see different network namespaces. One of them is deployed wrongly."""
 
 
 class Namespaces(Protocol):
@@ -58,6 +65,33 @@ def handlers(namespaces: Namespaces, attachments: Callable[[], Sequence[Attachme
         return NamespaceCheck(os.getpid(), (await namespaces.own_netns()).cookie, tuple(living))
 
     return {"surroundings": surroundings}
+
+
+class CheckedLockRequest(LockRequest):
+    """Asks for the lock only if this agent sees the namespaces that the active one lists in ``surroundings``."""
+
+    def __init__(
+        self, path: Path, version: str, namespaces: Namespaces, response_timeout: float = RESPONSE_TIMEOUT
+    ) -> None:
+        super().__init__(path, version, response_timeout)
+        self._namespaces = namespaces
+
+    async def check(self, connection: Connection) -> None:
+        """Raises ``NamespaceMismatch`` or ``DeviceError``."""
+
+        async def fetch() -> NamespaceCheck:
+            answer = await connection.call("surroundings", seconds=self._response_timeout)
+            try:
+                return msgspec.convert(answer, NamespaceCheck)
+            except msgspec.ValidationError as error:
+                raise Refused(f"the active agent sent a list of namespaces that cannot be read: {error}") from error
+
+        try:
+            await compare(fetch, self._namespaces)
+        except RemoteError as error:
+            # An older agent may lack the method, and an update from it must still work.
+            if error.kind != UnknownMethod.__name__:
+                raise
 
 
 async def compare(fetch: Callable[[], Awaitable[NamespaceCheck]], namespaces: Namespaces) -> None:
