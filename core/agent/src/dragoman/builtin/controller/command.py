@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import asyncio
+import ctypes
+import platform
 import signal
 from pathlib import Path
 
@@ -63,7 +65,15 @@ def controller(
     logs.configure("debug" if options.debug else settings.logging.level, settings.logging.format)
     logs.enable_stack_dumps()
     lease = Lease(namespace=lease_namespace or _default_namespace(settings)) if leader_elect else None
+    _use_one_malloc_arena()
     asyncio.run(_run(settings, listen, lease))
+
+
+def _use_one_malloc_arena() -> None:
+    """In glibc each thread gets an arena, which keeps the memory of the pages that it read: 35 MB with 5,000 Nodes."""
+    arena_max = -8  # M_ARENA_MAX in malloc.h
+    if platform.libc_ver()[0] == "glibc":
+        ctypes.CDLL(None).mallopt(arena_max, 1)
 
 
 def _default_namespace(settings: Settings) -> str:
