@@ -42,7 +42,7 @@ COMMAND_PACKAGES: Mapping[str, str] = {{
 def files(generated: Mapping[Path, str]) -> dict[Path, str]:
     """Return each file's content. ``generated`` has the new content of the files that are generated in part."""
     texts = {Path(standard_plugins.__file__): _standard_plugins()}
-    for path, pattern, replacement in (*_versions(), *_import_rules()):
+    for path, pattern, replacement in (*_versions(), *_lists()):
         text = texts.get(path) or generated.get(path) or path.read_text("utf-8")
         texts[path] = re.sub(pattern, replacement, text, flags=re.MULTILINE)
     return texts
@@ -72,7 +72,9 @@ def _versions() -> Iterator[tuple[Path, str, str]]:
         yield from ((path, r"\bdragoman:\d+\.\d+\.\d+", f"dragoman:{version}") for path in WORKSPACE.glob(pattern))
 
 
-def _import_rules() -> Iterator[tuple[Path, str, str]]:
+def _lists() -> Iterator[tuple[Path, str, str]]:
+    sources = "".join(f"{each.name} = {{ workspace = true }}\n" for each in distributions.members())
+    yield WORKSPACE / "pyproject.toml", r"^(dragoman\S* = \{ workspace = true \}\n)+", sources
     path = WORKSPACE / ".importlinter"
     packages = "".join(f"    {each.package}\n" for each in distributions.members())
     yield path, r"^(root_packages|ancestors) =\n(?:    dragoman\w*\n)+", rf"\1 =\n{packages}"
