@@ -51,7 +51,7 @@ async def test_objects_are_read_replaced_applied_and_deleted(server: ApiServer, 
     assert gone.value.status == 404
 
 
-async def test_who_deletes_an_object_by_uid_deletes_no_other_and_one_that_is_gone_is_no_error(
+async def test_a_delete_by_uid_spares_another_object_and_ignores_a_missing_one(
     server: ApiServer, cluster: Cluster
 ) -> None:
     created = server.create(device_class("nic"))
@@ -71,7 +71,7 @@ async def test_an_outage_is_not_a_rejection(clock: VirtualClock) -> None:
     assert not isinstance(away.value, ApiRefused)
 
 
-async def test_long_lists_come_whole_whatever_the_page(server: ApiServer, client: KubeClient) -> None:
+async def test_a_list_returns_all_objects_and_its_version(server: ApiServer, client: KubeClient) -> None:
     for number in range(7):
         server.create(device_class(f"c{number}"))
     items, version = await read_all(client, CLASSES)
@@ -103,24 +103,24 @@ class Watcher:
     """Watches the classes and records the events."""
 
     def __init__(self, client: KubeClient, clock: VirtualClock, path: str = CLASSES) -> None:
-        self.told: list[tuple[str, str]] = []
+        self.events: list[tuple[str, str]] = []
         self._changed = asyncio.Event()
         self._clock = clock
-        self.task = asyncio.create_task(follow(client, clock, path, self._warn))
+        self.task = asyncio.create_task(follow(client, clock, path, self._record))
 
-    def _warn(self, type_: str, item: JsonObject) -> None:
-        self.told.append((type_, item.get("metadata", {}).get("name", "")))
+    def _record(self, type_: str, item: JsonObject) -> None:
+        self.events.append((type_, item.get("metadata", {}).get("name", "")))
         self._changed.set()
 
-    async def hears(self, *told: tuple[str, str]) -> None:
+    async def receives(self, *events: tuple[str, str]) -> None:
         """Wait until exactly these events arrived, then clear them; virtual time passes meanwhile."""
         async with asyncio.timeout(60):
-            while len(self.told) < len(told):
+            while len(self.events) < len(events):
                 if self.task.done():
                     self.task.result()
                 await (self._clock.advance(1) if self._clock.pending() else self._clock.settle())
-        assert self.told == list(told)
-        self.told.clear()
+        assert self.events == list(events)
+        self.events.clear()
 
 
 @pytest.fixture
@@ -140,13 +140,13 @@ async def watcher(client: KubeClient, clock: VirtualClock) -> AsyncIterator[Call
 async def test_a_watch_emits_existing_objects_then_changes(server: ApiServer, watcher: Callable[..., Watcher]) -> None:
     server.create(device_class("a"))
     watch = watcher()
-    await watch.hears(("ADDED", "a"), (SYNCED, ""))
+    await watch.receives(("ADDED", "a"), (SYNCED, ""))
     server.create(device_class("b"))
-    await watch.hears(("ADDED", "b"))
+    await watch.receives(("ADDED", "b"))
     server.update(device_class("b", labels={"x": "y"}))
-    await watch.hears(("MODIFIED", "b"))
+    await watch.receives(("MODIFIED", "b"))
     server.delete("deviceclasses", "a")
-    await watch.hears(("DELETED", "a"))
+    await watch.receives(("DELETED", "a"))
 
 
 async def test_what_happened_while_the_connection_was_lost_is_reported_once(
@@ -155,7 +155,7 @@ async def test_what_happened_while_the_connection_was_lost_is_reported_once(
     for name in ("changed", "gone", "same", "replaced"):
         server.create(device_class(name))
     watch = watcher()
-    await watch.hears(*[("ADDED", name) for name in ("changed", "gone", "replaced", "same")], (SYNCED, ""))
+    await watch.receives(*[("ADDED", name) for name in ("changed", "gone", "replaced", "same")], (SYNCED, ""))
     await server.until(lambda: ("watch", CLASSES) in server.requests)
     server.faults.fail(503, verb="list", count=3)
     server.faults.cut_watches()
@@ -164,7 +164,7 @@ async def test_what_happened_while_the_connection_was_lost_is_reported_once(
         server.delete("deviceclasses", name)
     server.create(device_class("replaced"))
     server.compact()
-    await watch.hears(("MODIFIED", "changed"), ("DELETED", "replaced"), ("ADDED", "replaced"), ("DELETED", "gone"))
+    await watch.receives(("MODIFIED", "changed"), ("DELETED", "replaced"), ("ADDED", "replaced"), ("DELETED", "gone"))
 
 
 @pytest.mark.parametrize(
@@ -175,9 +175,9 @@ async def test_a_watch_resumes_after_its_last_event_unless_the_server_rejects_th
     server: ApiServer, watcher: Callable[..., Watcher], clock: VirtualClock, status: int, retry_after: int, lists: int
 ) -> None:
     watch = watcher()
-    await watch.hears((SYNCED, ""))
+    await watch.receives((SYNCED, ""))
     server.create(device_class("a"))
-    await watch.hears(("ADDED", "a"))
+    await watch.receives(("ADDED", "a"))
     server.compact()  # The list's own version is too old now.
     if status:
         server.faults.fail(status, verb="watch", retry_after=retry_after)
@@ -186,7 +186,7 @@ async def test_a_watch_resumes_after_its_last_event_unless_the_server_rejects_th
         await clock.settle()
     began = clock.monotonic()
     server.create(device_class("b"))
-    await watch.hears(("ADDED", "b"))
+    await watch.receives(("ADDED", "b"))
     assert server.requests.count(("list", CLASSES)) == lists
     assert clock.monotonic() - began >= (retry_after or 0)
 
@@ -206,7 +206,7 @@ async def test_a_quiet_watch_resumes_from_a_bookmark_even_after_an_outage(
 ) -> None:
     async with ApiServer(bookmarks=0.01) as server, KubeClient(Access(server=server.url)) as client:
         watch = Watcher(client, clock)
-        await watch.hears((SYNCED, ""))
+        await watch.receives((SYNCED, ""))
         await server.until(lambda: ("watch", CLASSES) in server.requests)
         server.create({"apiVersion": "v1", "kind": "Node", "metadata": {"name": "of-another-kind"}})
         query = {"watch": "true", "allowWatchBookmarks": "true"}
@@ -221,7 +221,7 @@ async def test_a_quiet_watch_resumes_from_a_bookmark_even_after_an_outage(
             await finish(clock.sleep(1))
         server.create(device_class("a"))
         await server.start()
-        await watch.hears(("ADDED", "a"))
+        await watch.receives(("ADDED", "a"))
         await cancel_and_wait(watch.task)
     assert server.requests.count(("list", CLASSES)) == 1
 
@@ -254,17 +254,17 @@ async def test_a_collection_that_may_not_be_read_ends_the_watch(
 
 async def test_a_watch_blocks_its_caller_until_it_is_stopped(server: ApiServer, cluster: Cluster) -> None:
     server.create(device_class("a"))
-    told, stopped = [], threading.Event()
+    events, stopped = [], threading.Event()
 
     def changed(type_: str, item: JsonObject) -> None:
-        told.append((type_, threading.current_thread().name))
+        events.append((type_, threading.current_thread().name))
         if type_ == SYNCED:
             stopped.set()
 
     thread = threading.Thread(target=cluster.watch, args=(CLASSES, changed, stopped), name="the caller's")
     thread.start()
     await asyncio.to_thread(thread.join, 60)
-    assert told == [("ADDED", "the caller's"), (SYNCED, "the caller's")]
+    assert events == [("ADDED", "the caller's"), (SYNCED, "the caller's")]
 
 
 async def test_a_watch_that_is_refused_raises_in_its_caller(server: ApiServer, cluster: Cluster) -> None:

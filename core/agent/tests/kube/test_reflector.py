@@ -19,8 +19,8 @@ BUSY = '{"kind": "Status", "apiVersion": "v1", "status": "Failure", "reason": "T
 
 
 @contextlib.asynccontextmanager
-async def answering(status: int, body: str) -> AsyncIterator[str]:
-    """Answer every request so; gives the URL."""
+async def failing_server(status: int, body: str) -> AsyncIterator[str]:
+    """Yield the URL of a server that answers every request with this status and body."""
 
     async def answer(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
         await reader.readuntil(b"\r\n\r\n")
@@ -38,7 +38,7 @@ async def test_a_gateway_error_backs_off_like_an_outage_and_a_busy_server_longer
     status: int, body: str, soon: bool, clock: VirtualClock
 ) -> None:
     waits: list[float] = []
-    async with answering(status, body) as url, KubeClient(Access(server=url)) as client, asyncio.timeout(60):
+    async with failing_server(status, body) as url, KubeClient(Access(server=url)) as client, asyncio.timeout(60):
         answered = clock.monotonic()
 
         async def position() -> Position:

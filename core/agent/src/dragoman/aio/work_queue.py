@@ -19,15 +19,20 @@ K = TypeVar("K", bound=Hashable)
 class WorkQueue(Generic[K]):
     """Calls ``attempt`` for each key until that returns True, on the same ``Schedule`` as the controllers' queue.
 
-    ``longest`` limits a key's backoff, in seconds.
+    ``max_backoff`` limits a key's backoff, in seconds.
     """
 
     def __init__(
-        self, attempt: Callable[[K], Coroutine[Any, Any, bool]], clock: Clock, *, workers: int, longest: float = 60.0
+        self,
+        attempt: Callable[[K], Coroutine[Any, Any, bool]],
+        clock: Clock,
+        *,
+        workers: int,
+        max_backoff: float = 60.0,
     ) -> None:
         self._attempt = attempt
         self._clock = clock
-        self._schedule = Schedule[K](workers, longest)
+        self._schedule = Schedule[K](workers, max_backoff)
         self._tasks: dict[K, asyncio.Task[None]] = {}
         self._changed = Wakeup()
 

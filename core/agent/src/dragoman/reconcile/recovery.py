@@ -33,7 +33,7 @@ class NodeRecovery:
         self._context = context
         self._workers = workers
         self._failed: dict[str, DragomanError] = {}
-        self._retries = WorkQueue(self._retry, context.clock, workers=4, longest=LAST_RETRY)
+        self._retries = WorkQueue(self._retry, context.clock, workers=4, max_backoff=LAST_RETRY)
 
     @property
     def reason(self) -> str:
