@@ -16,6 +16,7 @@ MODULES = (
     "dragoman_testkit.contract",
     "dragoman_testkit.contract.addresses",
     "dragoman_testkit.contract.base",
+    "dragoman_testkit.crashes",
     "dragoman_testkit.death",
     "dragoman_testkit.sysfs",
     "dragoman_metadata.model",

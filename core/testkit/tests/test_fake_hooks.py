@@ -91,7 +91,7 @@ async def test_an_answer_of_the_test_replaces_the_default() -> None:
     assert await hooks.setup_device("dummy", allocation(), {"vf": 3}) == Prepared(state={"vf": 3})
 
 
-async def test_recovery_tells_what_is_in_the_world_from_what_was_lost() -> None:
+async def test_recovery_distinguishes_present_devices_from_lost_ones() -> None:
     hooks = FakeHooks(FakeManager())
     prepared = await hooks.setup_device("dummy", allocation(share_id="s1"), {})
     records = [

@@ -48,26 +48,28 @@ def powerless() -> tuple[str, ...]:
     return POWERLESS
 
 
-def test_a_kernel_test_is_skipped_with_the_reason_where_namespaces_cannot_be_made(
+def test_a_kernel_test_is_skipped_with_the_reason_without_namespaces(
     tmp_path: Path, powerless: tuple[str, ...]
 ) -> None:
     done = run(tmp_path, prefix=powerless)
 
     assert done.returncode == 0, done.stdout
     assert "1 passed, 1 skipped" in done.stdout
-    assert "network namespaces cannot be made here: Operation not permitted" in done.stdout
+    assert "network namespaces cannot be created here: Operation not permitted" in done.stdout
 
 
-def test_a_kernel_test_fails_in_ci_where_namespaces_cannot_be_made(tmp_path: Path, powerless: tuple[str, ...]) -> None:
+def test_a_kernel_test_fails_in_ci_where_namespaces_cannot_be_created(
+    tmp_path: Path, powerless: tuple[str, ...]
+) -> None:
     done = run(tmp_path, prefix=powerless, ci="true")
 
     assert done.returncode == 1, done.stdout
     assert "1 passed, 1 error" in done.stdout
-    assert "network namespaces cannot be made here: Operation not permitted" in done.stdout
+    assert "network namespaces cannot be created here: Operation not permitted" in done.stdout
 
 
 @pytest.mark.kernel
-def test_a_kernel_test_runs_where_namespaces_can_be_made(tmp_path: Path) -> None:
+def test_a_kernel_test_runs_where_namespaces_can_be_created(tmp_path: Path) -> None:
     done = run(tmp_path, ci="true")
 
     assert done.returncode == 0, done.stdout

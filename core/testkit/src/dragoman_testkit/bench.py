@@ -44,7 +44,7 @@ from dragoman_kit.netlink import LinkInfo, Netlink
 
 T = TypeVar("T")
 
-# rtnetlink(7): what the kernel makes for every link that is up.
+# rtnetlink(7): what the kernel adds to every link that is up.
 _SCOPE_LINK, _PROTO_KERNEL = 253, 2
 _PENDING_SECONDS = 0.1
 
@@ -93,13 +93,13 @@ class Bench:
         given = repr(arguments)
         method = getattr(self.manager, hook)
         result = within(self.limit, hook, method, *(arguments if inspect.signature(method).parameters else ()))
-        assert repr(arguments) == given, f"{hook} changed what it was given"
+        assert repr(arguments) == given, f"{hook} modified its arguments"
         return result
 
     def scan(self) -> Inventory:
         """Call ``discover_devices``."""
         inventory = self.call("discover_devices")
-        assert isinstance(inventory, Inventory), f"discover_devices gave {type(inventory).__name__}, not an Inventory"
+        assert isinstance(inventory, Inventory), f"discover_devices must return an Inventory: {inventory!r}"
         return inventory
 
     def plan(self, allocation: Allocation, others: Sequence[Record] = ()) -> JsonObject:
@@ -162,7 +162,7 @@ class Bench:
     def recover(self, *records: Record, complete: bool = False) -> list[Recovered]:
         """Call ``recover_devices``."""
         answers = list(self.call("recover_devices", RecoverDevices(records=records, complete=complete)))
-        assert len(answers) == len(records), "recover_devices gives one answer for each record, in order"
+        assert len(answers) == len(records), "recover_devices must return one result for each record, in order"
         return answers
 
     def verify(self, *records: Record) -> list[Verified]:
@@ -184,7 +184,7 @@ def context(folder: Path, host: HostPaths | None = None) -> Context:
 
 
 def allocate(device: Device, parameters: Parameters, number: int = 0) -> Allocation:
-    """Return the allocation that a scheduler could make: of a shareable device a share, else the whole device."""
+    """Return an allocation of the device, or of one share if it is shareable."""
     shared = device.allow_multiple_allocations
     amounts = {name: (value.policy and value.policy.default) or value.value for name, value in device.capacity.items()}
     return Allocation(
@@ -208,9 +208,9 @@ def durable(value: Any) -> Any:
 
 
 def host_links() -> Mapping[str, tuple[object, ...]]:
-    """Return the links of the calling thread's namespace with what a manager must not change of foreign ones.
+    """Return the links of the calling thread's namespace with the properties that a manager must not change.
 
-    Index, kind, MAC, MTU, whether it is up, alias, master, and then what else there is of it. The policy rules stand
+    Index, kind, MAC, MTU, whether it is up, alias, master, and then its other settings. The policy rules are listed
     with the loopback link.
     """
     with Netlink() as netlink:
@@ -235,13 +235,13 @@ def _settings(link: LinkInfo) -> object:
 
 
 def _addresses(netlink: Netlink, link: LinkInfo) -> list[str]:
-    """Addresses but for those that the kernel makes, at a time of its own."""
+    """Leave out link-local addresses, which the kernel adds asynchronously."""
     entries = [entry for entry in netlink.addresses(link.index) if entry["scope"] != _SCOPE_LINK]
     return sorted(f"{entry['address']}/{entry['prefixlen']}" for entry in entries)
 
 
 def _routes(netlink: Netlink, link: LinkInfo) -> list[str]:
-    """Routes but for those that the kernel makes."""
+    """Leave out the routes that the kernel adds."""
     keys = ("family", "dst", "dst_len", "gateway", "table", "priority", "prefsrc")
     entries = [entry for entry in netlink.routes(link.index) if entry["proto"] != _PROTO_KERNEL]
     return sorted(repr([entry.get(key) for key in keys]) for entry in entries)

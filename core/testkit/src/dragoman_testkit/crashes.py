@@ -21,8 +21,8 @@ class SimulatedCrash(BaseException):
 
 
 @dataclass(slots=True)
-class _Life:
-    """``left``: how many changes may still be made; None while nobody is to die."""
+class _CrashInjector:
+    """``left``: the changes that are still allowed; None while no crash is planned."""
 
     left: int | None = None
 
@@ -40,14 +40,14 @@ def crash_after(changes: int, function: Callable[..., object], *arguments: objec
     Changes are the requests of ``dragoman_kit.netlink`` and the sysctls and sysfs files that are opened for writing.
     Raises what the function raises.
     """
-    life = _life()
-    life.left = changes
+    injector = _injector()
+    injector.left = changes
     try:
         function(*arguments)
     except SimulatedCrash:
         return True
     finally:
-        life.left = None
+        injector.left = None
     return False
 
 
@@ -58,7 +58,7 @@ def crash_point() -> None:
 
 @contextlib.contextmanager
 def exempt() -> Iterator[None]:
-    """Run the body without crash points: simulated hardware does not die with the agent."""
+    """Run the body without crash points: simulated hardware does not crash with the agent."""
     token = _exempt.set(True)
     try:
         yield
@@ -72,10 +72,10 @@ def is_exempt() -> bool:
 
 
 @functools.cache
-def _life() -> _Life:
-    life = _Life()
-    sys.addaudithook(life.audit)  # it stays as long as the process
-    return life
+def _injector() -> _CrashInjector:
+    injector = _CrashInjector()
+    sys.addaudithook(injector.audit)  # it stays as long as the process
+    return injector
 
 
 def _changes(event: str, arguments: tuple[object, ...]) -> bool:

@@ -33,11 +33,11 @@ class Pod:
 @contextlib.contextmanager
 def pod() -> Iterator[Pod]:
     """Create a network namespace for a pod."""
-    made = Pod()
+    created = Pod()
     try:
-        yield made
+        yield created
     finally:
-        made.end()
+        created.end()
 
 
 @contextlib.contextmanager

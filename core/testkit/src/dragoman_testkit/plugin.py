@@ -23,7 +23,7 @@ _ENTER = ("unshare", "--map-root-user", "--net", "--mount", "sh", "-c", 'ip link
 
 def pytest_addoption(parser: pytest.Parser) -> None:
     """Add ``--user-namespace``."""
-    text = "not root: run as root of a user namespace, where kernel tests can make network namespaces"
+    text = "not root: run as root of a user namespace, where kernel tests can create network namespaces"
     parser.getgroup("dragoman").addoption("--user-namespace", action="store_true", help=text)
 
 
@@ -66,5 +66,5 @@ def _obstacle() -> str | None:
     try:
         os.close(netns.fresh())
     except OSError as error:
-        return f"network namespaces cannot be made here: {error.strerror}; run as root, or allow user namespaces"
+        return f"network namespaces cannot be created here: {error.strerror}; run as root, or allow user namespaces"
     return None

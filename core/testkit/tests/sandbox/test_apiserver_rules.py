@@ -283,7 +283,7 @@ async def test_a_watch_without_a_version_starts_with_what_is_there(server: ApiSe
     assert [kind for kind, _ in await follow(server, "allowWatchBookmarks=true", 2)] == ["ADDED", "BOOKMARK"]
 
 
-async def test_a_watch_from_a_compacted_version_is_told_410(server: ApiServer) -> None:
+async def test_a_watch_from_a_compacted_version_gets_410(server: ApiServer) -> None:
     start = server.version
     server.create(slice_of())
     server.compact()

@@ -73,7 +73,7 @@ async def test_an_unknown_version_or_kind_of_a_known_group_is_not_found_without_
     assert (status, body["reason"], body["details"]) == (404, "NotFound", {})
 
 
-async def test_a_life_of_an_object(http: aiohttp.ClientSession) -> None:
+async def test_an_object_is_created_updated_and_deleted(http: aiohttp.ClientSession) -> None:
     status, made = await call(http, "POST", SLICES, slice_of("s"))
     assert (status, made["metadata"]["generation"]) == (201, 1)
     made["spec"]["devices"] = [{"name": "a"}]
@@ -212,7 +212,7 @@ async def test_faults_fail_only_what_they_name(http: aiohttp.ClientSession, serv
     assert (await call(http, "POST", SLICES, slice_of("s")))[0] == 201
 
 
-async def test_a_hanging_request_is_let_go_when_faults_are_cleared(
+async def test_a_hanging_request_is_released_when_faults_are_cleared(
     http: aiohttp.ClientSession, server: ApiServer
 ) -> None:
     server.faults.hang(verb="list")

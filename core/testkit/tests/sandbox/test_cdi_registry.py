@@ -33,7 +33,7 @@ def text(content: dict[str, Any]) -> bytes:
     return json.dumps(content).encode()
 
 
-def test_edits_of_the_devices_and_once_those_of_their_file_are_given(tmp_path: Path) -> None:
+def test_edits_of_the_devices_are_returned_with_those_of_their_file_once(tmp_path: Path) -> None:
     content = spec("a", "b", containerEdits={"env": ["FILE=1"]})
     content["devices"][1]["containerEdits"] = {
         "mounts": [
@@ -50,7 +50,7 @@ def test_edits_of_the_devices_and_once_those_of_their_file_are_given(tmp_path: P
     ]
 
 
-def test_a_device_that_nobody_gives_is_named(tmp_path: Path) -> None:
+def test_an_undefined_device_is_named(tmp_path: Path) -> None:
     write(tmp_path, "one.json", spec("a"))
     with pytest.raises(Unresolvable, match=r"^unresolvable CDI devices net.example.com/nic=b, x/y=z$"):
         CdiRegistry([tmp_path, tmp_path / "missing"]).resolve(
@@ -66,7 +66,7 @@ def test_a_spec_written_later_is_found(tmp_path: Path) -> None:
     assert registry.resolve(["net.example.com/nic=a"]).env == {"DEVICE": "a"}
 
 
-def test_a_device_in_two_files_of_one_folder_is_given_by_neither(tmp_path: Path) -> None:
+def test_a_device_in_two_files_of_one_folder_is_unresolvable(tmp_path: Path) -> None:
     write(tmp_path, "one.json", spec("a", "b"))
     write(tmp_path, "two.json", spec("a", "c"))
     registry = CdiRegistry([tmp_path])
@@ -128,7 +128,7 @@ def test_what_a_runtime_refuses_is_refused(content: dict[str, Any], message: str
 
 
 @pytest.mark.parametrize("raw", [b"", b"{", b"[]", b"\xff\xfe\x00"])
-def test_what_is_no_document_is_refused(raw: bytes) -> None:
+def test_an_invalid_document_is_refused(raw: bytes) -> None:
     with pytest.raises(InvalidSpec):
         parse(raw)
 

@@ -135,7 +135,7 @@ async def test_a_plugin_that_does_not_know_split_synchronize_is_not_taken(tmp_pa
         assert runtime.dropped == ["10-p: plugin 10-p does not handle split sync requests"]
 
 
-async def test_a_plugin_that_comes_is_told_of_containers_once(tmp_path: Path) -> None:
+async def test_a_new_plugin_gets_the_containers_once(tmp_path: Path) -> None:
     plugin = Plugin(tmp_path, NriOptions(chunk=2))
     async with plugin.connected():
         assert [(len(part.pods), list(part.containers), part.more) for part in plugin.told] == [
@@ -166,7 +166,7 @@ async def test_event_bits_that_do_not_exist_are_not_taken(tmp_path: Path) -> Non
         assert (runtime.plugins, len(runtime.dropped)) == ([], 1)
 
 
-async def test_a_plugin_is_told_only_the_events_that_it_wants(tmp_path: Path) -> None:
+async def test_a_plugin_gets_only_the_events_that_it_subscribed_to(tmp_path: Path) -> None:
     plugin = Plugin(tmp_path, NriOptions())
     plugin.answers["Configure"] = pb.ConfigureResponse(events=0x0008).SerializeToString()
     async with plugin.connected():

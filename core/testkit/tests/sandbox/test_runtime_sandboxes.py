@@ -155,7 +155,7 @@ async def test_a_container_sees_a_link_of_the_plugin_from_its_first_instruction(
         host.delete("peer0")
 
 
-async def test_containerd_tells_stop_while_the_namespace_is_there(runtime: FakeRuntime, watcher: Watcher) -> None:
+async def test_containerd_reports_stop_while_the_namespace_is_there(runtime: FakeRuntime, watcher: Watcher) -> None:
     sandbox = await run(runtime)
     await container(runtime, sandbox)
     await runtime.stop_sandbox(sandbox)
@@ -171,7 +171,7 @@ async def test_what_is_removed_without_a_stop_is_stopped_before(runtime: FakeRun
     assert watcher.seen == [("run", True), ("stop", True), ("remove", False)]
 
 
-async def test_crio_tells_stop_when_the_namespace_is_gone(tmp_path: Path, runtime: FakeRuntime) -> None:
+async def test_crio_reports_stop_when_the_namespace_is_gone(tmp_path: Path, runtime: FakeRuntime) -> None:
     watcher = Watcher()
     async with FakeRuntime(
         nri_socket=tmp_path / "crio.sock",
@@ -196,7 +196,7 @@ async def test_a_pod_of_the_hosts_network_has_no_namespace(runtime: FakeRuntime,
     assert watcher.seen == [("run", False), ("create", False)]
 
 
-async def test_a_restarted_runtime_tells_the_pods_that_still_run(
+async def test_a_restarted_runtime_lists_the_pods_that_still_run(
     runtime: FakeRuntime, watcher: Watcher, tmp_path: Path
 ) -> None:
     kept, stopped, killed = await run(runtime, "kept"), await run(runtime, "stopped"), await run(runtime, "killed")
@@ -266,7 +266,7 @@ async def test_a_mounted_file_stays_and_a_mounted_folder_changes(runtime: FakeRu
         app.read("/etc/passwd")
 
 
-async def test_closing_ends_all_that_runs(tmp_path: Path) -> None:
+async def test_closing_stops_all_containers(tmp_path: Path) -> None:
     runtime = FakeRuntime(
         nri_socket=tmp_path / "nri.sock", cdi_dirs=[], netns_dir=tmp_path / "netns", clock=VirtualClock()
     )
@@ -291,7 +291,7 @@ async def test_a_network_that_fails_half_way_leaves_nothing_and_touches_nothing_
     assert {name for _, name in socket.if_nameindex()} == {"lo", "foreign", "veth0"}
 
 
-async def test_a_network_that_was_removed_is_not_made_again(tmp_path: Path) -> None:
+async def test_a_network_that_was_removed_is_not_recreated(tmp_path: Path) -> None:
     network = PodNetwork(tmp_path / "handle", "veth0", "10.0.0.1/24")
     await network.remove()
     await network.create()

@@ -56,7 +56,7 @@ def test_a_change_keeps_what_the_cluster_has_set(api: ApiServer, applying: Appli
     assert (live["status"], live["metadata"]["labels"]) == ({"phase": "Running"}, {"a": "b"})
 
 
-def test_what_the_manifest_says_no_more_goes(api: ApiServer, applying: Applier) -> None:
+def test_a_field_that_the_manifest_drops_is_removed(api: ApiServer, applying: Applier) -> None:
     applying.write(pod(labels={"a": "b", "c": "d"}, hostname="h"), "pods", "default")
     run_on_a_node(api)
     applying.write(pod(labels={"a": "b"}), "pods", "default")
@@ -76,9 +76,7 @@ def test_a_list_is_replaced_as_a_whole(api: ApiServer, applying: Applier) -> Non
     assert api.get("pods", "web", "default")["spec"]["resourceClaims"] == [{"name": "other"}]
 
 
-def test_an_object_that_another_made_under_the_same_name_is_changed_from_what_it_is(
-    api: ApiServer, applying: Applier
-) -> None:
+def test_an_object_recreated_by_someone_else_is_merged_with_its_live_state(api: ApiServer, applying: Applier) -> None:
     applying.write(pod(hostname="h"), "pods", "default")
     api.delete("pods", "web", "default")
     api.create(pod(hostname="theirs"))

@@ -98,7 +98,7 @@ async def attachments(node: SandboxNode) -> set[tuple[str, str, str]]:
 
 
 @pytest.mark.parametrize("gone", [False, True], ids=["broken", "gone"])
-async def test_running_pods_keep_their_devices_and_give_them_back_at_their_end(node: SandboxNode, gone: bool) -> None:
+async def test_running_pods_keep_their_devices_and_return_them_when_deleted(node: SandboxNode, gone: bool) -> None:
     before = host_links()
     await node.agent.start()
     for name, pool in (("web", "lab"), ("api", "uplink")):
@@ -122,7 +122,7 @@ async def test_running_pods_keep_their_devices_and_give_them_back_at_their_end(n
     assert (host_links(), list(node.cdi_dir.iterdir())) == (before, [])
 
 
-async def test_an_attachment_that_nobody_was_told_of_is_found_in_the_pod(node: SandboxNode) -> None:
+async def test_an_unreported_attachment_is_found_in_the_pod(node: SandboxNode) -> None:
     before = host_links()
     await node.agent.start()
     go = asyncio.Event()
@@ -149,7 +149,7 @@ async def test_an_attachment_that_nobody_was_told_of_is_found_in_the_pod(node: S
     assert (host_links(), list(node.cdi_dir.iterdir())) == (before, [])
 
 
-async def test_the_agent_serves_degraded_and_says_why_until_the_claims_can_be_read(node: SandboxNode) -> None:
+async def test_the_agent_serves_degraded_and_reports_why_until_the_claims_can_be_read(node: SandboxNode) -> None:
     before = host_links()
     await node.agent.start()
     node.api.create(samples.pod("web", "lab"))

@@ -37,7 +37,7 @@ def pod_with_claim(api: ApiServer, name: str, claim: str) -> JsonObject:
     return api.create(body)
 
 
-def test_a_claim_is_made_from_a_template_once_and_named_in_the_status_of_the_pod(api: ApiServer) -> None:
+def test_a_claim_is_created_from_a_template_once_and_named_in_the_status_of_the_pod(api: ApiServer) -> None:
     pod = api.create(samples.pod("web", "nic"))
     claims = PodClaims(api)
     ((name, claim),) = claims.resolve(pod)
@@ -52,7 +52,7 @@ def test_a_claim_is_made_from_a_template_once_and_named_in_the_status_of_the_pod
     assert claims.resolve(pod) == [("nic", claim)]
 
 
-def test_a_missing_template_or_claim_is_named_and_makes_nothing_twice(api: ApiServer) -> None:
+def test_a_missing_template_or_claim_is_named_and_creates_nothing_twice(api: ApiServer) -> None:
     body = samples.pod("web", "nic")
     body["spec"]["resourceClaims"].append({"name": "more", "resourceClaimTemplateName": "missing"})
     pod = api.create(body)
@@ -64,7 +64,7 @@ def test_a_missing_template_or_claim_is_named_and_makes_nothing_twice(api: ApiSe
         PodClaims(api).resolve(pod_with_claim(api, "two", "other"))
 
 
-def test_a_claim_that_was_made_for_another_pod_can_be_used_by_name(api: ApiServer) -> None:
+def test_a_claim_that_was_created_for_another_pod_can_be_used_by_name(api: ApiServer) -> None:
     ((_, claim),) = PodClaims(api).resolve(api.create(samples.pod("web", "nic")))
     ((_, shared),) = PodClaims(api).resolve(pod_with_claim(api, "second", claim["metadata"]["name"]))
     assert shared == claim

@@ -71,7 +71,7 @@ async def test_a_pod_ends_with_its_containers_and_its_object_stays(
     await node.drain()
 
 
-async def test_a_pod_waits_for_its_devices_and_says_why(node: SandboxNode) -> None:
+async def test_a_pod_waits_for_its_devices_and_reports_why(node: SandboxNode) -> None:
     node.api.create(samples.pod("web", "nic"))
     await node.until(lambda: bool(status(node).get("conditions")), "the pod is told to be unschedulable")
     (condition,) = status(node)["conditions"]
@@ -128,7 +128,7 @@ async def test_a_container_sees_its_metadata_at_the_path_of_the_protocol_and_the
     await node.drain()
 
 
-async def test_a_power_cut_ends_everything_without_notice_and_the_pod_starts_again(node: SandboxNode) -> None:
+async def test_a_power_cut_stops_everything_without_notice_and_the_pod_starts_again(node: SandboxNode) -> None:
     await node.agent.start()
     node.api.create(samples.pod("web", "nic"))
     await phase(node, "Running")

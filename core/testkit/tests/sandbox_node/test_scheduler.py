@@ -110,9 +110,7 @@ def test_a_pod_is_scheduled_with_all_of_its_claims_or_none(api: ApiServer) -> No
     make_class(api, "a", "a")
     make_claim(api, "first", exactly())
     make_claim(api, "second", exactly())
-    with pytest.raises(
-        Unschedulable, match=r"claim default/second: request net: 1 device\(s\) cannot be had \(in use: 1\)"
-    ):
+    with pytest.raises(Unschedulable, match=r"claim default/second: request net: 1 device\(s\) rejected \(in use: 1\)"):
         schedule(api, "first", "second")
     assert "status" not in api.get("resourceclaims", "first", "default")
 
@@ -215,7 +213,7 @@ def test_a_request_of_capacity_is_rounded_up_as_the_policy_says(
         assert status["allocation"]["devices"]["results"][0]["consumedCapacity"] == {"links": consumed}
 
 
-def test_a_device_that_is_given_whole_must_be_large_enough(api: ApiServer) -> None:
+def test_a_device_that_is_allocated_whole_must_be_large_enough(api: ApiServer) -> None:
     publish(api, nic("small", capacity={"queues": {"value": "4"}}), nic("large", capacity={"queues": {"value": "1k"}}))
     make_class(api, "a", "a")
     make_claim(api, "one", exactly(capacity={"requests": {"queues": "8"}}))
@@ -253,7 +251,7 @@ def test_tainted_devices_are_left_alone_and_counters_are_counted(api: ApiServer)
     for name in ("one", "two", "three"):
         make_claim(api, name, exactly())
     assert [devices(schedule(api, name)[0]) for name in ("one", "two")] == [["c0"], ["n0"]]
-    with pytest.raises(Unschedulable, match=r"4 device\(s\) cannot be had \(.*counters used: 1.*\)"):
+    with pytest.raises(Unschedulable, match=r"4 device\(s\) rejected \(.*counters used: 1.*\)"):
         schedule(api, "three")
 
 

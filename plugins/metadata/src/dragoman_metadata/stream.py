@@ -70,7 +70,7 @@ def _documents(content: bytes, where: str) -> Iterator[Mapping[str, Any]]:
         except (ValueError, RecursionError) as error:
             raise MalformedMetadata(f"{where} is not JSON: {error}") from None
         if not isinstance(document, dict):
-            raise MalformedMetadata(f"{where}: a document is no JSON object")
+            raise MalformedMetadata(f"{where}: a document must be a JSON object")
         yield document
 
 
@@ -166,19 +166,19 @@ class _Reader:
     def objects(self, holder: Mapping[str, Any], key: str) -> Iterable[Mapping[str, Any]]:
         values = self.get(holder, key, list, [])
         if not all(isinstance(value, dict) for value in values):
-            raise MalformedMetadata(f"{self._where}: {key} has a member that is no object")
+            raise MalformedMetadata(f"{self._where}: each member of {key} must be an object")
         return values
 
     def texts(self, holder: Mapping[str, Any], key: str) -> tuple[str, ...]:
         values = self.get(holder, key, list, [])
         if not all(isinstance(value, str) for value in values):
-            raise MalformedMetadata(f"{self._where}: {key} has a member that is no string")
+            raise MalformedMetadata(f"{self._where}: each member of {key} must be a string")
         return tuple(values)
 
     def device(self, value: Mapping[str, Any]) -> Device:
         attributes = self.get(value, "attributes", dict, {})
         if not all(isinstance(attribute, dict) for attribute in attributes.values()):
-            raise MalformedMetadata(f"{self._where}: an attribute is no object")
+            raise MalformedMetadata(f"{self._where}: an attribute must be an object")
         network = value.get("networkData")
         return Device(
             driver=self.get(value, "driver", str, ""),

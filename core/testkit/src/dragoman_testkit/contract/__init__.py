@@ -1,4 +1,4 @@
-"""The contract suite for device managers. Subclass it, name the descriptor, say what the host needs:
+"""The contract suite for device managers. Subclass it, name the descriptor and its settings:
 
     class TestMine(ManagerContract):
         descriptor = plugin
@@ -6,7 +6,7 @@
         def settings(self) -> MySettings:
             return MySettings(count=2)
 
-Each test runs in a private network namespace that stands for the host, so links may be made and broken there at will.
+Each test runs in a private network namespace that acts as the host, so it may create and delete any link.
 """
 
 from __future__ import annotations

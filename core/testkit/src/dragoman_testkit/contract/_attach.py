@@ -82,7 +82,7 @@ class AttachTests(ContractBase):
         answer = self.recovered(bench, gone)
         if answer.outcome is Recovery.LOST:
             assert movable.allocation.device.effective_link_source is LinkSource.HOST, (
-                "a link that is made can be made again"
+                "a created link must be recreated"
             )
             assert answer.message
             return

@@ -23,14 +23,14 @@ class CrashTests(ContractBase):
         allocation = allocate(bench.scan().devices[0], self.parameters())
         plan = bench.plan(allocation)
         for changes in itertools.count():
-            died = crash_after(changes, bench.setup, allocation, plan)
+            crashed = crash_after(changes, bench.setup, allocation, plan)
             later = self.start_manager(tmp_path)
             if rest == "finished":
                 record = Record(allocation=allocation, plan=plan, prepared=later.setup(allocation, plan))
                 assert later.recover(record, complete=True)[0].outcome is Recovery.INTACT
             later.free(Record(allocation=allocation, plan=plan))
-            assert self.host_state() == before, f"died after {changes} changes"
-            if not died:
+            assert self.host_state() == before, f"crashed after {changes} changes"
+            if not crashed:
                 return
 
     def test_a_free_that_died_is_finished_by_the_next_one(self, bench: Bench, tmp_path: Path) -> None:
@@ -38,10 +38,10 @@ class CrashTests(ContractBase):
         allocation = allocate(bench.scan().devices[0], self.parameters())
         for changes in itertools.count():
             record = bench.prepare(allocation)
-            died = crash_after(changes, bench.free, record)
+            crashed = crash_after(changes, bench.free, record)
             self.start_manager(tmp_path).free(record)
-            assert self.host_state() == before, f"died after {changes} changes"
-            if not died:
+            assert self.host_state() == before, f"crashed after {changes} changes"
+            if not crashed:
                 return
 
     def test_a_recovery_that_died_is_finished_by_the_next_one(
@@ -50,15 +50,15 @@ class CrashTests(ContractBase):
         record = movable
         for changes in itertools.count():
             self.lose_link(record)
-            died = crash_after(changes, bench.recover, record)
+            crashed = crash_after(changes, bench.recover, record)
             later = self.start_manager(tmp_path)
             (answer,) = later.recover(record, complete=True)
             if record.allocation.device.effective_link_source is LinkSource.HOST:
                 return
-            assert answer.outcome is not Recovery.LOST, f"died after {changes} changes: {answer.message}"
+            assert answer.outcome is not Recovery.LOST, f"crashed after {changes} changes: {answer.message}"
             record = replace(record, prepared=answer.prepared or record.prepared)
             assert later.recover(record)[0].outcome is Recovery.INTACT
-            if not died:
+            if not crashed:
                 return
 
     def test_an_attach_that_died_is_undone_by_detaching(self, bench: Bench, movable: Record, tmp_path: Path) -> None:
@@ -66,12 +66,12 @@ class CrashTests(ContractBase):
         for changes in itertools.count():
             with self.new_pod() as pod:
                 half = bench.remember(record)
-                died = crash_after(changes, bench.call, "attach_device", AttachDevice(record=half, netns=pod.netns))
+                crashed = crash_after(changes, bench.call, "attach_device", AttachDevice(record=half, netns=pod.netns))
                 later = self.start_manager(tmp_path)
                 assert later.recover(half, complete=True)[0].outcome is Recovery.INTACT, "it may be inside the pod"
                 record = later.detach(half, pod.netns)
-                assert without_index(host_links()) == before, f"died after {changes} changes"
-            if not died:
+                assert without_index(host_links()) == before, f"crashed after {changes} changes"
+            if not crashed:
                 return
 
     def test_a_detach_that_died_is_finished_by_the_next_one(
@@ -81,8 +81,8 @@ class CrashTests(ContractBase):
         for changes in itertools.count():
             with self.new_pod() as pod:
                 attached = bench.attach(record, pod.netns)
-                died = crash_after(changes, bench.detach, attached, pod.netns)
+                crashed = crash_after(changes, bench.detach, attached, pod.netns)
                 record = self.start_manager(tmp_path).detach(attached, pod.netns)
-                assert without_index(host_links()) == before, f"died after {changes} changes"
-            if not died:
+                assert without_index(host_links()) == before, f"crashed after {changes} changes"
+            if not crashed:
                 return

@@ -79,5 +79,5 @@ class DescribeTests(ContractBase):
         thread.join(1)
         in_time = not thread.is_alive()
         thread.join(self.limit)
-        assert not thread.is_alive(), f"{hook} does not end"
+        assert not thread.is_alive(), f"{hook} does not return"
         return in_time

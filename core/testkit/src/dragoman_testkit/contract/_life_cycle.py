@@ -124,7 +124,7 @@ class LifeCycle(ContractBase):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class _Experience:
+class _PodView:
     """How a pod found its device, and whether it could change the MAC. A manager may choose a MAC for each claim."""
 
     link: tuple[object, ...]
@@ -133,19 +133,19 @@ class _Experience:
     changed_mac: bool
 
 
-def _run_pod(suite: ContractBase, bench: Bench, record: Record) -> tuple[Record, _Experience]:
+def _run_pod(suite: ContractBase, bench: Bench, record: Record) -> tuple[Record, _PodView]:
     with suite.new_pod() as pod:
         record = _give(bench, record, pod)
         found, settings = _link(record, pod), suite.observe_device(record, pod).settings
         suite.simulate_workload(record, pod)
         left = next((link for link in _pod_links(pod).values() if link[:1] == found[:1]), found)
-        experience = _Experience(
+        view = _PodView(
             link=found[_MAC + 1 :],
             mac=found[_MAC] if found else None,
             settings=settings,
             changed_mac=bool(found) and left[_MAC] != found[_MAC],
         )
-        return _end_pod(bench, record, pod), experience
+        return _end_pod(bench, record, pod), view
 
 
 def _require(suite: ContractBase, method: str) -> None:

@@ -1,4 +1,4 @@
-"""What a contract class reports about its hardware, and the comparison with what the manager says."""
+"""What a contract class reports about its hardware, and the comparison with what the manager reports."""
 
 from __future__ import annotations
 

@@ -74,7 +74,7 @@ class PrepareTests(ContractBase):
         record = bench.prepare(allocate(bench.scan().devices[0], self.parameters()))
         bench.free(record)
         if not isinstance(target(record), Link) or target_link(record).name in before:
-            pytest.skip("no link is made")
+            pytest.skip("the manager creates no link")
         name = target_link(record).name
         with Netlink() as netlink:
             netlink.add_link(name, "ifb", address=FOREIGN_MAC)

@@ -25,12 +25,12 @@ class InventoryTests(ContractBase):
         assert self.descriptor.applies <= LINK_PARAMETERS | {"vlan"}
         for schema in filter(None, (self.descriptor.settings, self.descriptor.parameters)):
             declared: Any = getattr(schema, "__dataclass_params__", None)
-            assert declared, f"{schema.__name__} is no dataclass"
+            assert declared, f"{schema.__name__} must be a dataclass"
             assert declared.frozen, f"{schema.__name__} can be changed"
 
     def test_the_manager_has_the_type_of_its_descriptor(self, bench: Bench) -> None:
         type_ = getattr(bench.manager, "type", self.descriptor.type)
-        assert type_ == self.descriptor.type, "by their type the links of two managers are told apart"
+        assert type_ == self.descriptor.type, "the type distinguishes the links of two managers"
 
     def test_every_hook_is_marked_and_plain_and_the_required_ones_exist(self, bench: Bench) -> None:
         known = {name for name in vars(hooks) if hasattr(getattr(hooks, name), f"{hooks.PROJECT}_spec")}
@@ -41,7 +41,7 @@ class InventoryTests(ContractBase):
 
     def test_devices_have_names_identities_and_attributes_that_can_be_published(self, bench: Bench) -> None:
         devices = bench.scan().devices
-        assert devices, "the settings of this test give no device"
+        assert devices, "the settings of this test yield no device"
         assert len({device.name for device in devices}) == len(devices)
         for device in devices:
             assert dns_label(device.name) is None

@@ -7,7 +7,7 @@ import heapq
 import itertools
 
 _SPINS = 64
-"""Turns of the event loop that are given to callbacks in one instant: more than any chain of awaits is deep."""
+"""Turns of the event loop that callbacks get in one instant: more than any chain of awaits is deep."""
 
 
 class VirtualClock:

@@ -99,8 +99,8 @@ class _Failure:
 class FakeHooks(Hooks):
     """The facade over ``FakeManager`` objects.
 
-    ``set_up`` and ``attached`` are the managers' world: devices that setup made and free has not undone, and the
-    network namespace path in which each attached device is. ``written`` holds what the writer was told last, by claim
+    ``set_up`` and ``attached`` are the managers' world: devices that setup created and free has not undone, and the
+    network namespace path in which each attached device is. ``written`` holds the writer's latest input, by claim
     UID. ``writers`` is what ``write_metadata`` answers. ``running`` is True between start and stop.
     """
 
@@ -143,7 +143,7 @@ class FakeHooks(Hooks):
             callback(type_, reports)
 
     def health_failed(self, type_: str) -> None:
-        """Say that the health watch has failed."""
+        """Report that the health watch has failed."""
         for callback in self._on_health:
             callback(type_, None)
 
@@ -186,7 +186,7 @@ class FakeHooks(Hooks):
         self._on_health.append(callback)
 
     def has_health(self, type_: str) -> bool:
-        """Return what the manager's ``health`` says."""
+        """Return what the manager's ``health`` returns."""
         return self._fake(type_).health
 
     async def discover_devices(self, type_: str) -> Inventory:

@@ -96,7 +96,7 @@ class FakeNode:
             self.sandboxes.lookup.cancel(sandbox)
         self.ledger.close()
         if lost:
-            (self.folder / "state" / "ledger.db").write_bytes(b"this is no database any more" * 100)
+            (self.folder / "state" / "ledger.db").write_bytes(b"this is not a database" * 100)
         if gone:
             (self.folder / "state" / "ledger.db").unlink()
         return FakeNode(self.folder, former=self, boot=boot)

@@ -1,4 +1,4 @@
-"""The agent as a process of its own, as it runs on a node: started, waited for, killed, stopped."""
+"""Runs the agent as a separate process."""
 
 from __future__ import annotations
 
@@ -15,12 +15,12 @@ from typing import Any
 from dragoman.control import client
 from dragoman_hookspecs import DragomanError, JsonObject
 
-_LOOK = 0.05
-"""Seconds between looks at the control socket."""
+_POLL_SECONDS = 0.05
+"""Seconds between polls of the control socket."""
 
 
 class AgentFailed(DragomanError):
-    """The agent ended, or was not ready in time."""
+    """The agent exited, or was not ready in time."""
 
 
 async def spawn(
@@ -45,7 +45,7 @@ async def spawn(
 
 
 class AgentProcess:
-    """One agent at a time, with one settings file and one log, which grows over its lives.
+    """One agent at a time, with one settings file and one log, which all runs share.
 
     ``environ``: variables that it gets beside those of this process. ``python``: the interpreter that runs it.
     """
@@ -64,7 +64,7 @@ class AgentProcess:
         return self._process.pid if self._process and self._process.returncode is None else None
 
     async def start(self, limit: float = 60.0) -> JsonObject:
-        """Start it and wait until it is ready; give its status. Raises ``AgentFailed``."""
+        """Start it and wait until it is ready; return its status. Raises ``AgentFailed``."""
         await self.launch()
         return await self.ready(limit)
 
@@ -74,7 +74,7 @@ class AgentProcess:
         self._process = await spawn(self.python, self._settings, ["agent"], self.log, self.environ)
 
     async def ready(self, limit: float = 60.0) -> JsonObject:
-        """Wait until it says that it is ready. Raises ``AgentFailed``."""
+        """Wait until it reports that it is ready. Raises ``AgentFailed``."""
         why = "it does not answer"
         try:
             async with asyncio.timeout(limit):
@@ -88,7 +88,7 @@ class AgentProcess:
                         if status["ready"] and status["pid"] == self.pid:
                             return status
                         why = status["reason"] or f"process {status['pid']} answers in its place"
-                    await asyncio.sleep(_LOOK)
+                    await asyncio.sleep(_POLL_SECONDS)
         except TimeoutError as error:
             raise AgentFailed(f"the agent is not ready after {limit} s: {why}") from error
 
@@ -102,20 +102,20 @@ class AgentProcess:
         self._process.send_signal(number)
 
     async def kill(self) -> None:
-        """End it as a node's death would: SIGKILL."""
-        await self._end(signal.SIGKILL, 30.0)
+        """Kill it with SIGKILL."""
+        await self._signal_and_wait(signal.SIGKILL, 30.0)
 
     async def terminate(self, limit: float = 30.0) -> int:
-        """Ask it to end, SIGTERM, and give its exit code. Raises ``AgentFailed`` if it does not end in time."""
-        return await self._end(signal.SIGTERM, limit)
+        """Send SIGTERM and return its exit code. Raises ``AgentFailed`` after the timeout."""
+        return await self._signal_and_wait(signal.SIGTERM, limit)
 
     async def wait(self) -> int:
-        """Wait for its end, and give its exit code."""
+        """Wait until it exits, and return its exit code."""
         assert self._process is not None, "the agent was never started"
         return await self._process.wait()
 
     async def close(self) -> None:
-        """End it if it runs: kindly, and at last not."""
+        """Terminate it if it runs, and kill it after five seconds."""
         if self.pid is not None:
             try:
                 await self.terminate(5.0)
@@ -129,14 +129,14 @@ class AgentProcess:
         with self.log.open(errors="replace") as log:
             return [line.rstrip("\n") for line in deque(log, lines)]
 
-    async def _end(self, number: signal.Signals, limit: float) -> int:
+    async def _signal_and_wait(self, number: signal.Signals, limit: float) -> int:
         self.send(number)
         try:
             return await asyncio.wait_for(self.wait(), limit)
         except TimeoutError as error:
-            raise AgentFailed(f"the agent did not end within {limit} s of {number.name}") from error
+            raise AgentFailed(f"the agent did not exit within {limit} s of {number.name}") from error
 
     def _check_alive(self) -> None:
         if self._process and self._process.returncode is not None:
             last = "; ".join(self.log_tail(3))
-            raise AgentFailed(f"the agent ended with exit code {self._process.returncode}: {last}")
+            raise AgentFailed(f"the agent exited with code {self._process.returncode}: {last}")

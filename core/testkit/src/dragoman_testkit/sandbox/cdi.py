@@ -1,7 +1,7 @@
-"""CDI as a runtime reads it: strict, with folders of rising priority, and unforgiving about doubles.
+"""CDI as a runtime reads it: strict, with folders of rising priority, and no duplicates.
 
 Written from the CDI specification 1.1 and what its Go library does, and on purpose not with the agent's own writer:
-what the agent writes is judged here.
+it checks what the agent writes.
 """
 
 from __future__ import annotations
@@ -22,7 +22,7 @@ _DEVICE = re.compile(r"[A-Za-z0-9]([A-Za-z0-9_.:-]*[A-Za-z0-9])?")
 
 
 class Unresolvable(Exception):
-    """Devices that no spec gives, or that two specs give."""
+    """Devices that no spec defines, or that two specs define."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -87,7 +87,7 @@ def parse(text: bytes, priority: int = 0, latest: str = LATEST) -> _Spec:
 
 
 class CdiRegistry:
-    """The specs in the folders, later ones of higher priority; read anew for each container, as containerd does."""
+    """The specs in the folders, later ones of higher priority; reread for each container, as containerd does."""
 
     def __init__(self, folders: Sequence[Path], latest: str = LATEST) -> None:
         self.errors: dict[str, str] = {}
@@ -97,7 +97,7 @@ class CdiRegistry:
     def resolve(self, devices: Sequence[str]) -> Edits:
         """Return the edits of the devices, with those of a spec file added once. Raises ``Unresolvable``.
 
-        ``errors`` then tells by path why a file was skipped.
+        ``errors`` then has the reason for each skipped file.
         """
         known = self._load()
         if missing := [device for device in devices if device not in known]:
@@ -113,13 +113,13 @@ class CdiRegistry:
 
     def _load(self) -> dict[str, _Spec]:
         known: dict[str, _Spec] = {}
-        doubles: set[str] = set()
+        duplicates: set[str] = set()
         for spec in self._specs():
             for device in spec.devices:
                 if device in known and known[device].priority == spec.priority:
-                    doubles.add(device)
+                    duplicates.add(device)
                 known[device] = spec
-        return {device: spec for device, spec in known.items() if device not in doubles}
+        return {device: spec for device, spec in known.items() if device not in duplicates}
 
     def _specs(self) -> Iterator[_Spec]:
         self.errors = {}

@@ -1,4 +1,4 @@
-"""What the kernel says of a network namespace, in the words of a person: links, addresses, routes, sysctls."""
+"""A readable view of a network namespace: links, addresses, routes and sysctls."""
 
 from __future__ import annotations
 
@@ -49,7 +49,7 @@ def sysctl(path: Path, family: str, interface: str, leaf: str) -> str:
 
 
 def create_uplinks(uplinks: Sequence[str]) -> str:
-    """Make veth pairs to be the uplinks of this namespace; give the kind of link that can stand for ``dummy``.
+    """Create veth pairs as uplinks. Return ``dummy``, or a substitute if the kernel lacks that link type.
 
     Raises ``OSError`` where the kernel has no veth links, or nothing that can be a dummy link.
     """
@@ -58,7 +58,7 @@ def create_uplinks(uplinks: Sequence[str]) -> str:
             netlink.add_link(name, "veth", peer=f"{name}-wire")
             for end in (name, f"{name}-wire"):
                 link = netlink.link(end)
-                assert link is not None, f"the kernel made no link {end}"
+                assert link is not None, f"the kernel created no link {end}"
                 netlink.set_link(link.index, up=True)
         # Of the kinds that need no parent, few may move to another namespace: a bridge may not.
         return next(kind for kind in ("dummy", "ifb", "veth") if _is_known(netlink, kind))
@@ -94,7 +94,7 @@ def _is_known(netlink: Netlink, kind: str) -> bool:
             raise
         return False
     link = netlink.link("probe")
-    assert link is not None, f"the kernel made no {kind} link"
+    assert link is not None, f"the kernel created no {kind} link"
     netlink.delete_link(link.index)
     return True
 
@@ -114,7 +114,7 @@ def _address(entry: Entry) -> str:
 
 
 def _is_configured(entry: Entry) -> bool:
-    """Leave out what the kernel makes by itself for each address."""
+    """Leave out what the kernel adds for each address."""
     return entry.get("table", _MAIN_TABLE) == _MAIN_TABLE and entry.get("proto") != _KERNEL_PROTOCOL
 
 

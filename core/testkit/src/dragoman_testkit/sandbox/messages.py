@@ -1,4 +1,4 @@
-"""Protobuf messages without a compiler, for the few that only stand-ins and tests need."""
+"""Protobuf messages without a compiler, for the few that only fakes and tests need."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ _ENTRY: Fields = {"key": (1, "string"), "value": (2, "string")}
 
 
 def make(package: str, messages: Mapping[str, Fields]) -> dict[str, Any]:
-    """Make the classes of these messages, by name."""
+    """Create the classes of these messages, by name."""
     file = descriptor_pb2.FileDescriptorProto(name=f"{package}.proto", package=package, syntax="proto3")
     for name, fields in messages.items():
         message = file.message_type.add(name=name)

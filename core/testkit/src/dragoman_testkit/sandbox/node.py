@@ -34,7 +34,7 @@ NotReached = WaitTimeout
 
 
 def make_folder() -> Path:
-    """Make a folder with a short path: sockets are in it, and their paths have at most 107 bytes."""
+    """Create a folder with a short path: sockets are in it, and their paths have at most 107 bytes."""
     base = Path("/tmp")  # noqa: S108  # TMPDIR may be far down, as tox sets it
     return Path(tempfile.mkdtemp(prefix="dragoman-", dir=base if base.is_dir() else None))
 
@@ -42,7 +42,7 @@ def make_folder() -> Path:
 class SandboxNode:
     """A node; an async context manager. Everything but the agent runs in this process.
 
-    ``settings`` are the agent's, beside those that tell it about this node; ``timings`` are the kubelet's, ``nri`` the
+    ``settings`` are the agent's, beside those that describe this node; ``timings`` are the kubelet's, ``nri`` the
     runtime's. The agent is started by ``agent.start()``. It works on the links of the network namespace that the
     process is in.
     """
@@ -119,7 +119,7 @@ class SandboxNode:
             await asyncio.gather(waiting, return_exceptions=True)
 
     async def run(self) -> None:
-        """Wait for a sandbox error itself, and raise it."""
+        """Wait for a sandbox error, and raise it."""
         assert self._pod_task, "the node is not started"
         await asyncio.shield(self._pod_task)
 
@@ -138,7 +138,7 @@ class SandboxNode:
 
     @asynccontextmanager
     async def powered_off(self, *, keep_cdi: bool = False) -> AsyncIterator[None]:
-        """Cut the power for the duration of the block: no process is told, and the run and CDI folders are emptied.
+        """Cut the power for the duration of the block: no process is notified, and the run and CDI folders are emptied.
 
         Afterwards the kubelet starts the pods again. The caller starts the agent, and resets what belongs to the
         kernel: the host's links and the boot ID. ``keep_cdi`` is for a CDI folder on disk, such as /etc/cdi.
@@ -210,5 +210,5 @@ class SandboxNode:
 
 
 def remove_folder(folder: Path) -> None:
-    """Remove the folder of a node that has ended."""
+    """Remove the folder of a stopped node."""
     shutil.rmtree(folder, ignore_errors=True)

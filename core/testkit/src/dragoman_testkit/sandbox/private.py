@@ -18,17 +18,17 @@ from dragoman_hookspecs import DragomanError
 from dragoman_kit.netlink import Netlink
 
 _MARK = "SANDBOX_NAMESPACES"
-"""Variable that tells the process started again that it is; not one of the agent's settings."""
+"""The variable that marks the re-executed process. It is not a setting of the agent."""
 
 
 class NoNamespaces(DragomanError):
-    """This user may not make namespaces on this system."""
+    """This user may not create namespaces on this system."""
 
 
 def enter() -> None:
     """Return in private network and mount namespaces, with ``lo`` up; else start this program again in them.
 
-    Raises ``NoNamespaces`` where they cannot be had.
+    Raises ``NoNamespaces`` if they cannot be created.
     """
     if os.environ.pop(_MARK, "") == str(os.getppid()):
         _set_up()
@@ -45,20 +45,20 @@ def _command() -> list[str]:
 
     Raises ``NoNamespaces``.
     """
-    said = ""
+    reason = ""
     for flags in ([], ["--user", "--map-root-user"])[os.geteuid() != 0 :]:
         command = ["unshare", *flags, "--net", "--mount", "--propagation", "private", "--"]
-        said = _try([*command, sys.executable, "-c", "pass"])
-        if not said:
+        reason = _try([*command, sys.executable, "-c", "pass"])
+        if not reason:
             return command
     raise NoNamespaces(
-        f"the sandbox runs in network and mount namespaces of its own, and they cannot be made here ({said}): "
+        f"the sandbox runs in network and mount namespaces of its own, and they cannot be created here ({reason}): "
         "run it as root, or allow user namespaces to this user"
     )
 
 
 def _try(command: Sequence[str]) -> str:
-    """Say why a command does not work, or nothing."""
+    """Return why a command fails, or ""."""
     try:
         done = subprocess.run(command, capture_output=True, text=True, check=False)  # noqa: S603  # fixed words
     except FileNotFoundError as error:

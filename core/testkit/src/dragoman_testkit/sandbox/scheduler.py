@@ -58,7 +58,7 @@ class Scheduler:
             raise
 
     def _allocate(self, wanted: Sequence[JsonObject], holders: Sequence[JsonObject]) -> list[JsonObject]:
-        why = _Why([f"claim {claim['metadata']['namespace']}/{claim['metadata']['name']}" for claim in wanted])
+        why = _Rejections([f"claim {claim['metadata']['namespace']}/{claim['metadata']['name']}" for claim in wanted])
         try:
             outcome = self._allocator(holders).allocate(
                 [decode(ResourceClaim, claim) for claim in wanted], self._this(), why
@@ -88,21 +88,21 @@ class Scheduler:
 
 
 @dataclass(slots=True)
-class _Why:
-    """Counts, for each request, the devices by the check that turned them down last."""
+class _Rejections:
+    """Counts, for each request, the devices by the check that rejected them last."""
 
     claims: Sequence[str]
-    _turned_down: dict[tuple[int, str], dict[DeviceId, Check]] = field(default_factory=dict)
+    _rejected: dict[tuple[int, str], dict[DeviceId, Check]] = field(default_factory=dict)
 
     def __call__(self, claim: int, request: str, device: DeviceId, check: Check) -> None:
-        self._turned_down.setdefault((claim, request), {})[device] = check
+        self._rejected.setdefault((claim, request), {})[device] = check
 
     def __str__(self) -> str:
-        told = [
-            f"{self.claims[claim]}: request {request}: {len(devices)} device(s) cannot be had ({_counted(devices)})"
-            for (claim, request), devices in sorted(self._turned_down.items())
+        reasons = [
+            f"{self.claims[claim]}: request {request}: {len(devices)} device(s) rejected ({_counted(devices)})"
+            for (claim, request), devices in sorted(self._rejected.items())
         ]
-        return "; ".join(told) or f"{', '.join(self.claims)}: this node has no device, or its pools are not complete"
+        return "; ".join(reasons) or f"{', '.join(self.claims)}: this node has no device, or its pools are not complete"
 
 
 def _counted(devices: dict[DeviceId, Check]) -> str:

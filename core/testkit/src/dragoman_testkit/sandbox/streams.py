@@ -1,4 +1,4 @@
-"""A peer over a stream socket that says what a test has it say."""
+"""A scripted peer on a stream socket."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from dragoman.aio.connections import ConnectionHandler, ServerConnections, stop_
 
 @contextlib.asynccontextmanager
 async def listening(hold: ConnectionHandler, path: Path | None = None) -> AsyncIterator[int]:
-    """Serve at ``path``, or on a port of the loopback interface, which it gives (0 for a path).
+    """Serve at ``path``, or on a port of the loopback interface, which it yields (0 for a path).
 
     With the block all connections end, also those that ``hold`` is still talking on.
     """

@@ -147,7 +147,7 @@ class Function:
             self._show_link(link)
 
     def rename_rdma_device(self, name: str) -> None:
-        """Give its RDMA device a name."""
+        """Name its RDMA device."""
         folder = self.path / "infiniband" / name
         if self.rdma_name:
             (self._root / "class/infiniband" / self.rdma_name).unlink()

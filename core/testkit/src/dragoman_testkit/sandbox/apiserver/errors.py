@@ -59,7 +59,7 @@ class StatusError(Exception):
 
 
 def bad_request(message: str) -> StatusError:
-    """A request that makes no sense to the server."""
+    """A malformed request."""
     return StatusError(400, "BadRequest", message)
 
 
@@ -100,7 +100,7 @@ def invalid(resource: Resource, name: str, causes: Iterable[Cause]) -> StatusErr
 
 
 def no_manager() -> StatusError:
-    """Server-side apply by nobody."""
+    """Server-side apply without a field manager."""
     cause = Cause("fieldManager", "FieldValueRequired", "is required for apply patch")
     text = f'PatchOptions.meta.k8s.io "" is invalid: fieldManager: {cause.message}'
     return StatusError(422, "Invalid", text, causes=[cause], details={"group": "meta.k8s.io", "kind": "PatchOptions"})

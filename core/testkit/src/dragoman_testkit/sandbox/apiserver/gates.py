@@ -47,7 +47,7 @@ def drop_gated(obj: JsonObject, old: JsonObject | None, off: Iterable[str]) -> J
 
 
 def _cut(node: Any, path: Sequence[str]) -> bool:
-    """Remove a path; tell whether anything was there."""
+    """Remove a path; return whether it existed."""
     step, *rest = path
     if step == "[]":
         children = list(node.values()) if isinstance(node, dict) else list(node or ())

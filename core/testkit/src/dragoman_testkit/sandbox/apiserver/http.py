@@ -29,7 +29,7 @@ MERGE = ("application/merge-patch+json", "application/strategic-merge-patch+json
 
 
 def _recent() -> deque[Any]:
-    """A sandbox may run for days; nobody asks for more."""
+    """A bound, because a sandbox may run for days."""
     return deque(maxlen=10_000)
 
 
@@ -93,8 +93,8 @@ class Frontend:
         if verb == "get":
             return self._got(request, target)
         if verb == "create":
-            made = self.registry.create(resource, to_stored(resource, target.version, body), namespace)
-            return self._shown(target, made, 201)
+            created = self.registry.create(resource, to_stored(resource, target.version, body), namespace)
+            return self._shown(target, created, 201)
         if verb == "delete":
             options = body.get("preconditions"), body.get("gracePeriodSeconds")
             return self._shown(target, self.registry.delete(resource, namespace, target.name or "", *options))
@@ -131,7 +131,7 @@ class Frontend:
         if request.query.get("resourceVersionMatch") == "Exact" and wanted != str(self.store.version):
             raise expired(int(wanted), self.store.version)
         found = list(filter(self._matcher(request, target), self.store.all(target.resource)))
-        # A page begins where the one before ended; a real server gives all of them as of one version.
+        # A page continues the previous one; a real server returns all pages as of one version.
         begin, limit = (int(request.query.get(name) or 0) for name in ("continue", "limit"))
         end = begin + limit if limit else len(found)
         following = {"continue": str(end)} if end < len(found) else {}
@@ -249,24 +249,24 @@ def _failure(request: web.BaseRequest, error: StatusError) -> web.Response:
 
 
 class _Connections(web.Server):
-    """Ends connections, too, that were accepted when it ended and are made after that; aiohttp leaves these open."""
+    """Also closes connections that are accepted during shutdown, which aiohttp leaves open."""
 
     _ended = False
 
     async def shutdown(self, timeout: float | None = None) -> None:  # noqa: ASYNC109 - as aiohttp has it
-        """End all, and begin no more. ``timeout``: seconds that requests have to end by themselves."""
+        """Close all connections and refuse new ones. ``timeout``: seconds for running requests to finish."""
         self._ended = True
         await super().shutdown(timeout)
 
     def connection_made(self, handler: web.RequestHandler, transport: asyncio.Transport) -> None:
-        """Begin one, as its protocol asks for."""
+        """Register a new connection."""
         super().connection_made(handler, transport)
         if self._ended:
             # Not now: aiohttp begins to serve a connection in its next turn, lost or not.
             asyncio.get_running_loop().call_soon(transport.abort)
 
 
-class Listening:
+class Listener:
     """A front end that listens."""
 
     def __init__(self, connections: _Connections, server: asyncio.Server) -> None:
@@ -289,3 +289,7 @@ class Listening:
 def _request(message: Any, payload: Any, protocol: Any, writer: Any, task: asyncio.Task[None]) -> web.BaseRequest:
     loop = asyncio.get_running_loop()
     return web.BaseRequest(message, payload, protocol, writer, task, loop, client_max_size=_LARGEST)
+
+
+Listening = Listener
+"""Its earlier name."""

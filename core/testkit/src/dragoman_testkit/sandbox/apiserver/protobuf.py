@@ -43,7 +43,7 @@ def decode(content: bytes) -> JsonObject:
         known = pb.ResourceClaim.FromString(envelope.raw)
         claim, allocation = _kept(known, _REST), _kept(known.status, _ALLOCATION)
     except (DecodeError, ValueError, LookupError) as error:
-        raise bad_request(f"the body is no claim in protobuf: {error}") from error
+        raise bad_request(f"the body is not a protobuf claim: {error}") from error
     metadata = {"uid": known.metadata.uid, "resourceVersion": known.metadata.resourceVersion}
     status = claim["status"] | {"allocation": allocation, "devices": list(map(_entry, known.status.devices))}
     return claim | {"metadata": claim["metadata"] | metadata, "status": status}

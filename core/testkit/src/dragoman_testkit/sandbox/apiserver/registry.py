@@ -44,7 +44,7 @@ class Registry:
         return found
 
     def create(self, resource: Resource, obj: JsonObject, namespace: str) -> JsonObject:
-        """Make an object; a status that comes along is dropped where status is a subresource."""
+        """Create an object. Its status is dropped if that is a subresource."""
         new = drop_gated(obj, None, self._off())
         if resource.status:
             new.pop("status", None)
@@ -162,7 +162,7 @@ class Registry:
             raise invalid(resource, new["metadata"]["name"], causes)
 
     def _check_patched(self, resource: Resource, old: JsonObject, wanted: JsonObject) -> None:
-        """What a patch says of the UID would change it; elsewhere it is a precondition."""
+        """In a patch the UID is a new value; elsewhere it is a precondition."""
         if wanted.get("uid") not in (None, "", old["metadata"]["uid"]):
             cause = Cause("metadata.uid", "FieldValueInvalid", f'Invalid value: "{wanted["uid"]}": field is immutable')
             raise invalid(resource, old["metadata"]["name"], [cause])

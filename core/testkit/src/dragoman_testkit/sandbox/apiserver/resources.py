@@ -1,4 +1,4 @@
-"""The kinds that this server serves, and where their paths lead."""
+"""The kinds that this server serves, and their API paths."""
 
 from __future__ import annotations
 

@@ -12,7 +12,7 @@ from typing import Self
 
 from dragoman_hookspecs import JsonObject
 from dragoman_testkit.sandbox.apiserver.faults import Faults
-from dragoman_testkit.sandbox.apiserver.http import Frontend, Listening
+from dragoman_testkit.sandbox.apiserver.http import Frontend, Listener
 from dragoman_testkit.sandbox.apiserver.registry import Registry
 from dragoman_testkit.sandbox.apiserver.resources import RESOURCE_GROUP, RESOURCES, Catalogue, Resource
 from dragoman_testkit.sandbox.apiserver.selectors import fields
@@ -25,8 +25,8 @@ class ApiServer:
     """An API server on 127.0.0.1, in memory. Its methods are called from the event loop that runs it.
 
     ``versions``: of resource.k8s.io, best first; none makes the group unknown. ``bookmarks``: seconds between them.
-    ``server_version``: what ``/version`` tells. ``extra``: further kinds to serve.
-    Objects that are given and taken are in the shape of v1 and are copies. Methods raise ``StatusError`` as HTTP would.
+    ``server_version``: what ``/version`` returns. ``extra``: further kinds to serve.
+    Arguments and results are in the shape of v1 and are copies. Methods raise ``StatusError`` as HTTP would.
 
     >>> async with ApiServer() as server:  # doctest: +SKIP
     ...     server.create({"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n1"}})
@@ -52,8 +52,8 @@ class ApiServer:
         self._front = Frontend(
             self._catalogue, self._store, self._registry, self.faults, lambda: self.server_version, bookmarks
         )
-        self._listening: Listening | None = None
-        self._place: socket.socket | None = None
+        self._listener: Listener | None = None
+        self._reserved: socket.socket | None = None
 
     @property
     def url(self) -> str:
@@ -82,19 +82,19 @@ class ApiServer:
 
     async def start(self) -> None:
         """Listen; the port stays the same over ``stop`` and ``start``."""
-        self._place = self._place or _place(self._port)
-        self._port = int(self._place.getsockname()[1])
-        self._listening = await Listening.begin(self._front, "127.0.0.1", self._port)
+        self._reserved = self._reserved or _reserve(self._port)
+        self._port = int(self._reserved.getsockname()[1])
+        self._listener = await Listener.begin(self._front, "127.0.0.1", self._port)
 
     async def stop(self, *, for_now: bool = False) -> None:
         """Stop listening and end every connection; the objects stay. ``for_now``: nobody else gets the port."""
-        if self._listening is not None:
+        if self._listener is not None:
             self.faults.cut_watches()
-            await self._listening.end()
-            self._listening = None
-        if self._place is not None and not for_now:
-            self._place.close()
-            self._place = None
+            await self._listener.end()
+            self._listener = None
+        if self._reserved is not None and not for_now:
+            self._reserved.close()
+            self._reserved = None
 
     async def __aenter__(self) -> Self:
         await self.start()
@@ -114,7 +114,7 @@ class ApiServer:
         self._store.compact()
 
     def create(self, obj: JsonObject, namespace: str = "") -> JsonObject:
-        """Make an object; its kind is read from it."""
+        """Create an object; its kind is read from it."""
         resource = self._catalogue.of_kind(obj)
         return copy.deepcopy(self._registry.create(resource, obj, namespace or _namespace(obj)))
 
@@ -163,7 +163,7 @@ class ApiServer:
                 await self._store.wait(self._store.version)
 
 
-def _place(port: int) -> socket.socket:
+def _reserve(port: int) -> socket.socket:
     """Hold a port beside the socket that listens there: a server that comes back might find it taken."""
     held = socket.socket()
     held.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)

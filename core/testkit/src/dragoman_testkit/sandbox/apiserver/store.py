@@ -19,7 +19,7 @@ Key = tuple[str, str]
 
 @dataclass(frozen=True, slots=True)
 class Change:
-    """One write: ``old`` is None for a new object, ``gone`` tells a removal (``new`` is then its last form)."""
+    """One write: ``old`` is None for a new object, ``gone`` marks a removal (``new`` is then its last form)."""
 
     version: int
     resource: Resource
@@ -47,7 +47,7 @@ class Store:
         return [obj for _, obj in sorted(self._objects.get(resource.full_name, {}).items())]
 
     def put(self, resource: Resource, obj: JsonObject) -> JsonObject:
-        """Store an object under the next version and tell the watches."""
+        """Store an object under the next version and wake the watches."""
         stored = self._stamped(obj)
         objects = self._objects.setdefault(resource.full_name, {})
         old = objects.get(key_of(stored))

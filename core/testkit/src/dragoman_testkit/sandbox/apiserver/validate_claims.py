@@ -1,4 +1,4 @@
-"""Rules of ResourceClaims and of their status that a scheduler stand-in or a driver can break."""
+"""Rules of ResourceClaims and of their status that a fake scheduler or a driver can break."""
 
 from __future__ import annotations
 

@@ -51,19 +51,19 @@ async def events(store: Store, faults: Faults, watch: Watch) -> AsyncIterator[Js
         if loop.time() >= due:
             due = loop.time() + _or_never(watch.bookmarks)
             yield _bookmark(watch.resource, position)
-        news, position = _news(store, watch, position), store.version
-        for event in news:
+        events, position = _events_since(store, watch, position), store.version
+        for event in events:
             yield event
             if event["type"] == "ERROR":
                 return
-        sent += len(news)
+        sent += len(events)
 
 
 def _present(store: Store, watch: Watch) -> list[JsonObject]:
     return [{"type": "ADDED", "object": obj} for obj in store.all(watch.resource) if watch.matches(obj)]
 
 
-def _news(store: Store, watch: Watch, position: int) -> list[JsonObject]:
+def _events_since(store: Store, watch: Watch, position: int) -> list[JsonObject]:
     try:
         changes = store.since(position)
     except StatusError as error:

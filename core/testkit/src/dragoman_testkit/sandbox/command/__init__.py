@@ -90,7 +90,7 @@ def get(options: Any, kind: str, name: str | None, output: str) -> None:
 
 
 class _Execute(click.Command):
-    """Refuses what would be taken from the command to run: its ``-c`` looks like the option of this one."""
+    """Refuses an ambiguous option, such as a ``-c`` that was meant for the command to run."""
 
     def parse_args(self, ctx: click.Context, args: list[str]) -> list[str]:
         """Parse, and hint at ``--`` if an option of this command stands after the first word of the other."""
@@ -132,7 +132,7 @@ def _names(word: str) -> set[str]:
 def execute(options: Any, pod: str, container: str, namespace: str, command: tuple[str, ...]) -> None:
     """Run a command in a container: dragoman sandbox exec POD -- ip address."""
     found = _ask(options, "container", pod=pod, container=container, namespace=namespace)
-    # Commands of this very installation, such as dragoman-metadata, are at hand as if the image had them.
+    # Commands of this very installation, such as dragoman-metadata, are available as if the image had them.
     path = f"{found['env']['PATH']}:{Path(sys.executable).parent}"
     environment = {"TERM": os.environ.get("TERM", "dumb"), **found["env"], "PATH": path}
     _enter(str(found["pid"]), ["--net", "--mount", "--wd=/"], command, environment)
@@ -147,7 +147,7 @@ def host(options: Any, command: tuple[str, ...]) -> None:
 
 
 def _enter(pid: str, spaces: Sequence[str], command: Sequence[str], environment: Mapping[str, str]) -> None:
-    """Become a command in namespaces of a process."""
+    """Replace this process with a command in the namespaces of another."""
     user: list[str] = []
     if Path(f"/proc/{pid}/ns/user").readlink() != Path("/proc/self/ns/user").readlink():
         user = ["--user", "--preserve-credentials"]

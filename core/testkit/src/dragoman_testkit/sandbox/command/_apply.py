@@ -10,7 +10,7 @@ from dragoman_testkit.sandbox.apiserver import ApiServer, StatusError
 
 
 class Applier:
-    """Creates and changes objects. It remembers what was applied: what is no more said there goes."""
+    """Creates and changes objects. A field that was applied before and is now left out is removed."""
 
     def __init__(self, api: ApiServer) -> None:
         self._api = api
@@ -20,12 +20,12 @@ class Applier:
     def write(self, obj: JsonObject, plural: str, namespace: str) -> str:
         """Return what was done: ``created``, ``changed`` or ``unchanged``. Raises ``StatusError``."""
         try:
-            made = self._api.create(obj, namespace)
+            created = self._api.create(obj, namespace)
         except StatusError as error:
             if error.reason != "AlreadyExists":
                 raise
             return self._change(obj, plural, namespace)
-        self._applied[made["metadata"]["uid"]] = obj
+        self._applied[created["metadata"]["uid"]] = obj
         return "created"
 
     def _change(self, obj: JsonObject, plural: str, namespace: str) -> str:
@@ -37,7 +37,7 @@ class Applier:
 
 
 def _merged(live: Mapping[str, Any], before: Mapping[str, Any], given: Mapping[str, Any]) -> JsonObject:
-    """Return ``live`` with what is ``given``, without what only ``before`` gave; lists are replaced as a whole."""
+    """Merge ``given`` into ``live``, and remove the keys that only ``before`` has. Lists are replaced."""
     kept = {key: value for key, value in live.items() if key in given or key not in before}
     return kept | {key: _value(live.get(key), before.get(key), value) for key, value in given.items()}
 

@@ -91,7 +91,7 @@ class Requests:
         if what == "kill":
             await agent.kill()
             return "the agent is gone"
-        return f"the agent ended with code {await agent.terminate()}"
+        return f"the agent exited with code {await agent.terminate()}"
 
     def _put(self, obj: JsonObject) -> str:
         metadata, kind = obj["metadata"], of_object(obj)

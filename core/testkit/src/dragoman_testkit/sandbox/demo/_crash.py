@@ -1,4 +1,4 @@
-"""The step of the demo in which the agent dies between prepare and attach, and comes back."""
+"""The step of the demo in which the agent is killed between prepare and attach, and comes back."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Runs the steps of the demo on a node that is made for them."""
+"""Runs the steps of the demo on a temporary node."""
 
 from __future__ import annotations
 
@@ -33,12 +33,12 @@ def run(steps: Sequence[Step] = STEPS) -> int:
     began, story, folder = time.monotonic(), Story(sys.stdout), make_folder()
     story.title("Dragoman", f"a node in private namespaces; its files are in {folder}")
     try:
-        all_well = asyncio.run(_run(steps, story, folder))
+        passed = asyncio.run(_run(steps, story, folder))
     finally:
         remove_folder(folder)
-    if all_well:
+    if passed:
         story.end(time.monotonic() - began)
-    return 0 if all_well else 1
+    return 0 if passed else 1
 
 
 async def _run(steps: Sequence[Step], story: Story, folder: Path) -> bool:
@@ -49,7 +49,7 @@ async def _run(steps: Sequence[Step], story: Story, folder: Path) -> bool:
         try:
             for step in steps:
                 await step(scene)
-        except Exception as error:  # noqa: BLE001  # whatever it is, it is told with the agent's log
+        except Exception as error:  # noqa: BLE001  # any error is shown with the agent's log
             story.failure(error, node.describe_pods(), node.agent.log_tail(40))
             return False
     return True

@@ -59,7 +59,7 @@ class Scene:
         return self.node.api.get("resourceclaims", name, "default")
 
     def result(self, pod: str) -> JsonObject:
-        """Read what the pod's claim was given."""
+        """Read the allocation result of the pod's claim."""
         result: JsonObject = self.claim(pod)["status"]["allocation"]["devices"]["results"][0]
         return result
 

@@ -118,7 +118,7 @@ async def share(scene: Scene) -> None:
 
 
 async def describe(scene: Scene) -> None:
-    """A container reads what it was given."""
+    """A container reads its metadata."""
     story = scene.story
     story.step("A container reads its device metadata")
     story.say("The files are mounted into the container; dragoman-metadata reads them without any agent or API server.")
@@ -133,7 +133,7 @@ async def describe(scene: Scene) -> None:
 
 
 async def refuse(scene: Scene) -> None:
-    """A claim with bad parameters is refused before anything is made."""
+    """A claim with bad parameters is refused before anything is created."""
     story, node = scene.story, scene.node
     story.step("A claim with bad parameters is refused")
     before = host_links()
@@ -149,7 +149,7 @@ async def refuse(scene: Scene) -> None:
 
 
 async def end(scene: Scene) -> None:
-    """All pods end, and nothing is left."""
+    """All pods are deleted, and nothing is left."""
     story, node = scene.story, scene.node
     story.step("The pods are deleted, and nothing is left")
     slices = _slice_versions(scene)

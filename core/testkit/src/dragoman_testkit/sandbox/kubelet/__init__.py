@@ -1,6 +1,6 @@
-"""A kubelet stand-in: registration, claims of pods, health, pod resources, over the real sockets.
+"""A fake kubelet: registration, claims of pods, health, pod resources, over the real sockets.
 
-It behaves like the kubelet of 1.37 where a driver can tell; what containers run is not its business.
+It behaves like the kubelet of 1.37 as far as a driver can observe. It runs no containers.
 """
 
 from dragoman_testkit.sandbox.kubelet.fake import FakeKubelet

@@ -21,7 +21,7 @@ def dra_channel(endpoint: Path) -> grpc.aio.Channel:
 def _channel(path: Path, authority: str) -> grpc.aio.Channel:
     options = [
         ("grpc.default_authority", authority),
-        # Else a kubelet that starts again would inherit the connections and back-offs of its former life.
+        # Else a kubelet that starts again would inherit the connections and backoffs of its previous run.
         ("grpc.use_local_subchannel_pool", 1),
         ("grpc.min_reconnect_backoff_ms", 100),
         ("grpc.initial_reconnect_backoff_ms", 100),

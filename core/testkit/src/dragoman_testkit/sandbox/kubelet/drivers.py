@@ -26,7 +26,7 @@ HEALTH_MESSAGES: Final[dict[str, Any]] = {
 
 
 class InvalidPlugin(Exception):
-    """The kubelet does not take the plugin; the plugin is told the text."""
+    """The kubelet refuses the plugin, and sends it this message."""
 
 
 class Instance:
@@ -46,7 +46,7 @@ class Instance:
         return await call(self.channel, self.messages.DESCRIPTOR, f"DRAPlugin.{method}")(request, timeout=seconds)
 
     async def close(self) -> None:
-        """End its tasks and its connection."""
+        """Cancel its tasks and close its connection."""
         for task in self.tasks:
             task.cancel()
         try:
@@ -93,7 +93,7 @@ class Drivers:
         return (connected or instances or [None])[-1]
 
     async def close(self) -> None:
-        """Drop everything, as a kubelet that ends does: nothing is wiped."""
+        """Drop everything, as a kubelet does when it exits: nothing is wiped."""
         for timer in self._wipes.values():
             timer.cancel()
         await asyncio.gather(*self._wipes.values(), return_exceptions=True)

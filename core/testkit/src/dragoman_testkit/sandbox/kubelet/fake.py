@@ -1,4 +1,4 @@
-"""The stand-in as a whole."""
+"""The fake kubelet."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from dragoman_testkit.sandbox.kubelet.pods import ClaimReader, PodSpec, Timings,
 
 
 class FakeKubelet:
-    """A kubelet below ``root`` (short: sockets are below it), for the pods that it is told to prepare.
+    """A kubelet below ``root`` (short: sockets are below it), for the pods passed to ``prepare_pod``.
 
     ``read_claim`` is its API server. ``wipe`` is called where the kubelet deletes ResourceSlices: with None at its
     start, with a driver's name after that had no connection for 30 s.
@@ -41,17 +41,17 @@ class FakeKubelet:
         self._wipe = wipe
         self._timings = timings or Timings()
         self._tasks: list[asyncio.Task[None]] = []
-        self._begin_life()
+        self._reset()
 
     async def start(self) -> None:
-        """Begin: wipe all slices in the background, serve pod resources, register what is there."""
+        """Start: wipe all slices in the background, serve pod resources, register what is there."""
         await self._resources.start()
         self._tasks = [asyncio.create_task(self._plugins.run())]
         if self._wipe:
             self._tasks.append(asyncio.create_task(self._wipe_all(self._wipe)))
 
     async def stop(self) -> None:
-        """End, without a word to the drivers."""
+        """Stop without notifying the drivers."""
         for task in self._tasks:
             task.cancel()
         await asyncio.gather(*self._tasks, return_exceptions=True)
@@ -60,9 +60,9 @@ class FakeKubelet:
         await self._resources.stop()
 
     async def restart(self) -> None:
-        """End and begin a new life, with the checkpoint of the old one."""
+        """Stop, and start again from the checkpoint."""
         await self.stop()
-        self._begin_life()
+        self._reset()
         await self.start()
 
     async def registered(self, driver: str) -> None:
@@ -92,7 +92,7 @@ class FakeKubelet:
         self.pods.pop(pod.uid, None)
 
     def cdi_devices(self, pod: PodSpec, container: str) -> list[str]:
-        """List the CDI ids that a container is created with, in order and not freed of doubles."""
+        """List the CDI ids that a container is created with, in order and with duplicates."""
         spec = next(spec for spec in pod.containers if spec.name == container)
         return [
             name
@@ -112,7 +112,7 @@ class FakeKubelet:
 
     @property
     def calls(self) -> list[tuple[str, str, tuple[str, ...]]]:
-        """The calls of this life: driver, method, claim UIDs."""
+        """The calls since the last start: driver, method, claim UIDs."""
         return self._claims.calls
 
     @property
@@ -120,7 +120,7 @@ class FakeKubelet:
         """Why a socket in ``plugins_registry`` is not registered."""
         return self._plugins.errors
 
-    def _begin_life(self) -> None:
+    def _reset(self) -> None:
         self._health = HealthCache(self._clock, self._timings.health_default)
         self._drivers = Drivers(self._health, self._clock, self._timings, self._wipe)
         self._plugins = Plugins(self.root / "plugins_registry", self._drivers, self._clock, self._timings)

@@ -23,7 +23,7 @@ Stamp = tuple[int, int]
 
 @dataclass(slots=True)
 class Backoff:
-    """Per path, doubling. It is ended by a success only, not by a new socket at the path."""
+    """Per path, doubling. Only a success resets it, not a new socket at the path."""
 
     first: float
     longest: float
@@ -48,7 +48,7 @@ class Known:
 
 
 class Plugins:
-    """Compares the folder with what is registered, once in each interval. ``errors`` tells why a path is not."""
+    """Registers the sockets in the folder at each interval. ``errors`` has the reason for each unregistered path."""
 
     def __init__(self, folder: Path, drivers: Drivers, clock: Clock, timings: Timings) -> None:
         self._folder = folder

@@ -1,4 +1,4 @@
-"""What the kubelet stand-in is told, and what it answers."""
+"""The fake kubelet's inputs and errors."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Claims of pods: made from templates, resolved, given back: what pods need of Kubernetes' claim controller."""
+"""The work of Kubernetes' claim controller: creates claims from templates, resolves and releases them."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from dragoman_hookspecs import DragomanError, JsonObject
 from dragoman_testkit.sandbox.apiserver import ApiServer, StatusError
 
 POD_CLAIM_NAME = "resource.kubernetes.io/pod-claim-name"
-"""Annotation of a claim made from a template: the name under ``pod.spec.resourceClaims``."""
+"""Annotation of a claim created from a template: the name under ``pod.spec.resourceClaims``."""
 
 
 class ClaimMissing(DragomanError):
@@ -22,11 +22,11 @@ class PodClaims:
     api: ApiServer
 
     def resolve(self, pod: JsonObject) -> list[tuple[str, JsonObject]]:
-        """Return the pod's claims by their names in it; those of templates are made. Raises ``ClaimMissing``."""
+        """Return the pod's claims by their names in it; those of templates are created. Raises ``ClaimMissing``."""
         return [(entry["name"], self._claim(pod, entry)) for entry in pod["spec"].get("resourceClaims") or ()]
 
     def release(self, pod: JsonObject) -> None:
-        """Take the pod off its claims, deallocate those that nobody uses now, and delete those made for it."""
+        """Take the pod off its claims, deallocate those that nobody uses now, and delete those created for it."""
         uid, namespace = pod["metadata"]["uid"], pod["metadata"]["namespace"]
         for claim in self.api.list("resourceclaims", namespace):
             status = dict(claim.get("status") or {})
@@ -44,7 +44,7 @@ class PodClaims:
         metadata, template = pod["metadata"], entry.get("resourceClaimTemplateName", "")
         namespace = metadata["namespace"]
         try:
-            name = self._made(metadata).get(entry["name"]) if template else entry.get("resourceClaimName", "")
+            name = self._created(metadata).get(entry["name"]) if template else entry.get("resourceClaimName", "")
             if name is None:
                 return self._from_template(
                     pod, entry["name"], self.api.get("resourceclaimtemplates", template, namespace)
@@ -54,11 +54,11 @@ class PodClaims:
             raise ClaimMissing(f"pod {namespace}/{metadata['name']}: {error.message}") from error
         owners = [owner["uid"] for owner in claim["metadata"].get("ownerReferences") or () if owner["kind"] == "Pod"]
         if template and owners and metadata["uid"] not in owners:
-            raise ClaimMissing(f"pod {namespace}/{metadata['name']}: claim {name} was made for another pod")
+            raise ClaimMissing(f"pod {namespace}/{metadata['name']}: claim {name} was created for another pod")
         return claim
 
-    def _made(self, metadata: JsonObject) -> dict[str, str]:
-        """Read which claims were made for the pod already, by their names in it."""
+    def _created(self, metadata: JsonObject) -> dict[str, str]:
+        """Read which claims were created for the pod already, by their names in it."""
         pod = self.api.get("pods", metadata["name"], metadata["namespace"])
         statuses = (pod.get("status") or {}).get("resourceClaimStatuses") or ()
         return {status["name"]: status["resourceClaimName"] for status in statuses}

@@ -1,4 +1,4 @@
-"""What the API server is told of pods: phase, conditions, containers, events."""
+"""Writes the status of pods: phase, conditions, containers, events."""
 
 from __future__ import annotations
 
@@ -40,7 +40,7 @@ class PodStatusWriter:
         self._change(pod, phase="Pending", conditions=[{"type": "PodScheduled", "status": "True"}])
 
     def waiting(self, pod: JsonObject, container: str, reason: str, message: str, restarts: int) -> None:
-        """Report that a container could not be made or started; also as an event, as kubelets do."""
+        """Report that a container could not be created or started; also as an event, as kubelets do."""
         state = {"waiting": {"reason": reason, "message": message}}
         self._state(pod, container, state, restarts)
         self.event(pod, "Failed", f"{reason}: {message}")
@@ -55,7 +55,7 @@ class PodStatusWriter:
         self._container(pod, container, allocatedResourcesStatus=list(resources))
 
     def ended(self, pod: JsonObject, container: str, code: int, restarts: int) -> None:
-        """Report that a container's process has ended."""
+        """Report that a container's process has exited."""
         self._state(pod, container, {"terminated": {"exitCode": code}}, restarts)
 
     def phase(self, pod: JsonObject, phase: str) -> None:

@@ -1,8 +1,8 @@
-"""The life of one pod on this node, as controller, scheduler and kubelet lead it.
+"""The life cycle of one pod on this node.
 
-Claims are made and allocated; the kubelet prepares them; the runtime makes the sandbox, then creates and starts the
-containers. What fails is tried again, told as an event, and counted as a restart only where a kubelet counts one.
-After the pod: containers and sandbox end, claims are unprepared, then given back.
+Claims are created and allocated, the kubelet prepares them, and the runtime starts the sandbox and the containers.
+A failed step is reported as an event and retried; it counts as a restart only where a kubelet counts one.
+At the end, containers and sandbox stop, and the claims are unprepared and released.
 """
 
 from __future__ import annotations
@@ -35,7 +35,7 @@ _HEALTH_SECONDS = 1.0
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Pauses:
-    """Seconds between attempts. A kubelet takes longer (60 to 90, 10 and more); people who watch need not."""
+    """Seconds between attempts. A real kubelet waits much longer, 10 to 90."""
 
     prepare: float = 1.0
     sandbox: float = 1.0
@@ -44,14 +44,14 @@ class Pauses:
 
 
 async def no_delay(_pod: JsonObject) -> None:
-    """Go on without waiting."""
+    """Continue at once."""
 
 
 @dataclass(slots=True, kw_only=True)
 class Components:
-    """Those who lead pods on a node.
+    """The components that run the pods of a node.
 
-    ``before_sandbox`` is awaited between prepare and the sandbox of a pod: a place for those who want to interfere.
+    ``before_sandbox`` is awaited between prepare and the sandbox of a pod, so that a test can interfere there.
     """
 
     api: ApiServer
@@ -77,7 +77,7 @@ class PodWorker:
         self._creating: asyncio.Task[FakeSandbox] | None = None
 
     async def run(self) -> None:
-        """Lead the pod. Cancelled, everything stays where it is."""
+        """Run the pod. Cancelling this leaves everything as it is."""
         up = asyncio.create_task(self._up())
         deleted = asyncio.create_task(self._deleted())
         try:
@@ -101,7 +101,7 @@ class PodWorker:
             await self._node.api.changed(self._node.api.version)
 
     async def _up(self) -> str:
-        """Bring the pod up and wait for the end of its containers. Gives ``Succeeded`` or ``Failed``."""
+        """Start the pod and wait until its containers exit. Return ``Succeeded`` or ``Failed``."""
         spec = await self._schedule()
         await self._prepare(spec)
         await self._node.before_sandbox(self.pod)
@@ -112,7 +112,7 @@ class PodWorker:
         return "Failed" if any(task.result() for task in tasks) else "Succeeded"
 
     async def _schedule(self) -> PodSpec:
-        """Have the claims made and allocated; what is missing may come with any change in the API server."""
+        """Create and allocate the claims. Retry after every change in the API server."""
         api = self._node.api
         while True:
             try:
@@ -160,7 +160,7 @@ class PodWorker:
         )
 
     async def _run_container(self, spec: PodSpec, sandbox: FakeSandbox, body: JsonObject) -> int:
-        """Create and start one container, however often it takes, and wait for its end. Gives its exit code."""
+        """Create and start one container, with retries, and return its exit code."""
         runtime, name, restarts = self._node.runtime, body["name"], 0
         while True:
             try:

@@ -1,4 +1,4 @@
-"""What a plugin changes in a container: of NRI's adjustments the stand-in knows the variables."""
+"""NRI's container adjustments, of which the fake runtime supports environment variables."""
 
 from __future__ import annotations
 

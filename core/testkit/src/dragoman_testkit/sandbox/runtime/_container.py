@@ -1,4 +1,4 @@
-"""Containers of the stand-in: real processes in the pod's network namespace, with the edits of their CDI devices."""
+"""Fake containers: real processes in the pod's network namespace, with the edits of their CDI devices."""
 
 from __future__ import annotations
 
@@ -76,7 +76,7 @@ class FakeContainer:
         self._process = await self._spawn(self._argv, self._output.fileno())
 
     async def wait(self) -> int:
-        """Wait until its process ends, and give the exit code."""
+        """Wait until its process exits, and return the exit code."""
         assert self._process, "the container was not started"
         return await self._process.wait()
 
@@ -87,14 +87,14 @@ class FakeContainer:
         return os.pread(descriptor, os.fstat(descriptor).st_size, 0).decode()
 
     async def exec(self, *argv: str) -> str:
-        """Run a command beside its process and give what it wrote. Raises ``OSError`` if it fails."""
+        """Run a command beside its process and return its output. Raises ``OSError`` if it fails."""
         process = await self._spawn(argv, asyncio.subprocess.PIPE)
         try:
             output, _ = await process.communicate()
         finally:
             await _kill(process)
         if process.returncode:
-            raise OSError(f"{' '.join(argv)} ended with {process.returncode}: {output.decode()}")
+            raise OSError(f"{' '.join(argv)} exited with {process.returncode}: {output.decode()}")
         return output.decode()
 
     def resolve(self, path: str) -> Path:
@@ -110,7 +110,7 @@ class FakeContainer:
         return self.resolve(path).read_bytes()
 
     async def stop(self) -> None:
-        """Kill its process and let its mounts go; again is nothing."""
+        """Kill its process and release its mounts. Idempotent."""
         if self._process:
             await _kill(self._process)
         self._release()

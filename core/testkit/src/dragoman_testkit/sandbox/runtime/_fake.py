@@ -25,7 +25,7 @@ from dragoman_testkit.sandbox.runtime._nri import NriOptions, NriServer
 
 
 class SandboxError(Exception):
-    """The sandbox could not be made; the kubelet tries again with another."""
+    """The sandbox could not be created; the kubelet tries again with another."""
 
 
 @dataclass(slots=True, eq=False)
@@ -69,9 +69,9 @@ class FakeSandbox:
 
 
 class FakeRuntime:
-    """The runtime of one node; an async context manager. What it made is gone when it is closed.
+    """The runtime of one node; an async context manager. Closing it removes what it created.
 
-    With ``crio_order`` it behaves like CRI-O: the network namespace is gone before plugins are told that the sandbox
+    With ``crio_order`` it behaves like CRI-O: the network namespace is gone before plugins learn that the sandbox
     stops, a pod in the host's network has a path to the host's namespace, and sandboxes have no process.
 
     ``nri`` is its NRI side: ``stop`` and ``start`` it to be without NRI for a while. With ``confines``, which needs
@@ -112,12 +112,12 @@ class FakeRuntime:
         await self.nri.start()
 
     async def close(self) -> None:
-        """End everything: plugins' connections, processes, namespaces. No plugin is told."""
+        """Close the plugins' connections, kill the processes and remove the namespaces, without events."""
         await self.nri.stop()
         await asyncio.gather(*map(self._discard, tuple(self.sandboxes.values())))
 
     async def restart(self) -> None:
-        """End and come back; pods go on running, and plugins that return are told of them."""
+        """Restart. Pods keep running, and are listed to the plugins that reconnect."""
         await self.nri.stop()
         await self.nri.start()
 
@@ -131,7 +131,7 @@ class FakeRuntime:
         host_network: bool = False,
         runtime_handler: str = "",
     ) -> FakeSandbox:
-        """Make a sandbox: network first, then plugins are told. Raises ``SandboxError`` if one of them refuses."""
+        """Create a sandbox's network, then notify plugins. Raises ``SandboxError`` if one of them refuses."""
         sandbox = self._new_sandbox(uid, namespace, name, annotations or {}, host_network=host_network)
         sandbox.runtime_handler, sandbox.has_process = runtime_handler, not self.crio_order
         self.sandboxes[sandbox.id] = sandbox
@@ -151,7 +151,7 @@ class FakeRuntime:
         return sandbox
 
     async def stop_sandbox(self, sandbox: FakeSandbox) -> None:
-        """Stop it, once: containers, then plugins are told, then the network goes.
+        """Stop it, once: containers, then plugins are notified, then the network goes.
 
         As CRI-O, the network goes first, and a plugin's error raises ``SandboxError``.
         """
@@ -168,20 +168,20 @@ class FakeRuntime:
             except CallError as error:
                 raise SandboxError(_go_text(error)) from error
             return
-        await self._tell(pb.STOP_POD_SANDBOX, sandbox, with_netns=_network_lives(sandbox))
+        await self._notify(pb.STOP_POD_SANDBOX, sandbox, with_netns=_network_exists(sandbox))
         if sandbox.network:
             await sandbox.network.remove()
 
     async def remove_sandbox(self, sandbox: FakeSandbox) -> None:
-        """Remove it; plugins are told when its network is gone. Only containerd reports a stop that was left out."""
+        """Remove it; plugins are notified when its network is gone. Only containerd reports a skipped stop."""
         if not self.crio_order:
             await self.stop_sandbox(sandbox)
         sandbox.ready, sandbox.stopped = False, True
         await self._discard(sandbox)
-        await self._tell(pb.REMOVE_POD_SANDBOX, sandbox, with_netns=self.crio_order)
+        await self._notify(pb.REMOVE_POD_SANDBOX, sandbox, with_netns=self.crio_order)
 
     async def kill_sandbox(self, sandbox: FakeSandbox) -> None:
-        """Let it die with its network and without telling anybody."""
+        """Destroy it and its network without any event."""
         sandbox.ready = False
         await self._discard(sandbox)
 
@@ -200,7 +200,7 @@ class FakeRuntime:
         mounts = [pb.Mount(destination=mount.container_path) for mount in edits.sorted_mounts()]
         message = pb.Container(id=container_id, pod_sandbox_id=sandbox.id, name=name, mounts=mounts)
         try:
-            pod = sandbox.message(with_netns=_network_lives(sandbox))
+            pod = sandbox.message(with_netns=_network_exists(sandbox))
             edits.env |= await self.nri.create_container(pod, message)
         except CallError as error:
             raise CreateContainerError(f"failed to get NRI adjustment for container: {_go_text(error)}") from error
@@ -246,8 +246,8 @@ class FakeRuntime:
             for each in sandbox.containers
         ]
 
-    async def _tell(self, event: int, sandbox: FakeSandbox, *, with_netns: bool) -> None:
-        """Tell plugins what happens anyway: containerd logs the error of one and goes on."""
+    async def _notify(self, event: int, sandbox: FakeSandbox, *, with_netns: bool) -> None:
+        """Send an event that cannot be refused: containerd logs a plugin's error and continues."""
         try:
             await self.nri.happen(event, sandbox.message(with_netns=with_netns))
         except CallError as error:
@@ -265,7 +265,7 @@ async def _stop_containers(sandbox: FakeSandbox) -> None:
         await sandbox.containers.pop().stop()
 
 
-def _network_lives(sandbox: FakeSandbox) -> bool:
+def _network_exists(sandbox: FakeSandbox) -> bool:
     return sandbox.network is not None and sandbox.network.exists
 
 

@@ -1,7 +1,7 @@
 """How much a runtime takes in one frame of NRI's multiplexer.
 
 Go's ttrpc reads through a buffer of 4096 bytes, which it has filled by one frame at a time; only the data of a message
-of which at least that much is missing goes past it. A frame that finds less room breaks the connection.
+of which at least that much is missing goes past it. A frame that does not fit breaks the connection.
 """
 
 from __future__ import annotations
@@ -22,7 +22,7 @@ class _Buffer:
         self._data = 0
 
     def take(self, frame: bytes) -> None:
-        """Take a frame. Raises ``MuxError`` where it finds no room."""
+        """Take a frame. Raises ``MuxError`` if it does not fit the buffer."""
         room = max(self._data, SAFE_PAYLOAD)
         if len(frame) > room:
             raise MuxError(
@@ -44,7 +44,7 @@ class _Buffer:
 
 
 class BufferLimitReader:
-    """Reads of a plugin what a runtime would have read: a stream that breaks where that would."""
+    """Reads a plugin's stream, and fails on the frames that a real runtime would fail on."""
 
     def __init__(self, reader: asyncio.StreamReader) -> None:
         self._reader = reader

@@ -1,4 +1,4 @@
-"""Network namespaces of pods, as a runtime and its CNI plugin make them: a handle in a folder, ``lo`` and ``eth0``."""
+"""Network namespaces of pods, as a runtime and its CNI plugin create them: a handle, ``lo`` and ``eth0``."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ _libc = ctypes.CDLL(None, use_errno=True)
 
 
 def unshare_network() -> None:
-    """Give the calling thread a network namespace of its own. Raises ``OSError``."""
+    """Move the calling thread into a new network namespace. Raises ``OSError``."""
     _check(_libc.unshare(_CLONE_NEWNET), "unshare")
 
 
@@ -35,7 +35,7 @@ def enter_network(descriptor: int) -> None:
 class PodNetwork:
     """One pod's namespace, at ``path``. ``host_link`` is the end of its veth pair that stays here.
 
-    ``create`` and ``remove`` may come from any thread and in any order: what was removed is not made again.
+    ``create`` and ``remove`` may come from any thread and in any order: what was removed is not recreated.
     """
 
     def __init__(self, path: Path, host_link: str, address: str) -> None:
@@ -43,7 +43,7 @@ class PodNetwork:
         self._host_link = host_link
         self._address = address
         self._lock = threading.Lock()
-        self._over = False
+        self._removed = False
         self._linked = False
 
     @property
@@ -52,7 +52,7 @@ class PodNetwork:
         return self.path.exists()
 
     async def create(self) -> None:
-        """Make the namespace with ``lo`` and ``eth0`` up and a default route. Raises ``OSError`` after cleaning up."""
+        """Create it with ``lo`` and ``eth0`` up and a default route. Raises ``OSError`` after cleaning up."""
         try:
             await asyncio.to_thread(_in_thread, self._create)
         except BaseException:
@@ -65,19 +65,19 @@ class PodNetwork:
 
     def _create(self) -> None:
         with self._lock, Rtnetlink() as host:
-            if self._over:
+            if self._removed:
                 return
             descriptor = os.open(_OWN, os.O_RDONLY)
             try:
                 unshare_network()
                 self.path.touch(exist_ok=False)
                 _check(_libc.mount(_OWN.encode(), bytes(self.path), None, _MS_BIND, None), f"mount {self.path}")
-                self._furnish(descriptor)
+                self._configure(descriptor)
             finally:
                 os.close(descriptor)
             host.set_up(self._host_link)
 
-    def _furnish(self, host: int) -> None:
+    def _configure(self, host: int) -> None:
         with Rtnetlink() as pod:
             pod.set_up("lo")
             pod.add_veth("eth0", self._host_link, host)
@@ -88,12 +88,12 @@ class PodNetwork:
 
     def _remove(self) -> None:
         with self._lock:
-            self._over = True
+            self._removed = True
             if self._linked:
                 self._linked = False
                 with contextlib.suppress(OSError), Rtnetlink() as host:
                     host.delete(self._host_link)
-            # Detached at once even where somebody still looks at it; EINVAL where it was never mounted.
+            # Detached at once even if it is still open; EINVAL where it was never mounted.
             _libc.umount2(bytes(self.path), _MNT_DETACH)
             self.path.unlink(missing_ok=True)
 
@@ -106,13 +106,13 @@ class _HostNetwork(PodNetwork):
 
     def _create(self) -> None:
         with self._lock:
-            if not self._over:
+            if not self._removed:
                 self.path.touch(exist_ok=False)
                 _check(_libc.mount(_OWN.encode(), bytes(self.path), None, _MS_BIND, None), f"mount {self.path}")
 
 
 def _in_thread(work: Callable[[], None]) -> None:
-    """Do the work in a thread that ends with it: one that has left its namespace must not serve anybody else."""
+    """Run the work in a new thread, because one that has left its namespace must not be reused."""
     failures: list[BaseException] = []
 
     def target() -> None:

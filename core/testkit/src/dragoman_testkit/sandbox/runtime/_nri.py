@@ -55,7 +55,7 @@ class NriOptions:
 
 
 class InvalidPluginName(CallError):
-    """A plugin registered with a name or index that is none."""
+    """A plugin registered with an invalid name or index."""
 
 
 class RemotePlugin:
@@ -66,8 +66,8 @@ class RemotePlugin:
     ) -> None:
         self.name = ""
         self.forgotten = False
-        roomy: Any = BufferLimitReader(reader)  # a connection does no more than read of it
-        self.connection = Connection(roomy, writer, self._serve, serves=RUNTIME_ID, calls=PLUGIN_ID, clock=clock)
+        limited: Any = BufferLimitReader(reader)  # a connection only calls read
+        self.connection = Connection(limited, writer, self._serve, serves=RUNTIME_ID, calls=PLUGIN_ID, clock=clock)
         self._options = options
         self._events = 0
         self._policy = pb.FailurePolicy()
@@ -130,7 +130,7 @@ class RemotePlugin:
         await self._call("StateChange", pb.StateChangeEvent(event=event, pod=pod).SerializeToString())  # type: ignore[arg-type]  # the number of an Event
 
     async def create_container(self, pod: pb.PodSandbox, container: pb.Container) -> dict[str, str]:
-        """Ask whether it may be created, and give the variables that it is to have. Raises ``CallError``."""
+        """Send CreateContainer and return the variables to add. Raises ``CallError``."""
         if not self._wants(pb.CREATE_CONTAINER):
             return {}
         request = pb.CreateContainerRequest(pod=pod, container=container)
@@ -200,16 +200,16 @@ class NriServer:
 
     @property
     def plugins(self) -> list[str]:
-        """Name the plugins that are told events."""
+        """The names of the plugins that receive events."""
         return [plugin.name for plugin in self._plugins]
 
     @property
     def waits(self) -> bool:
-        """Whether plugins are asked or told something that one of them has not answered yet."""
+        """Whether a request to a plugin is still unanswered."""
         return self._request.locked()
 
     async def wait_for_plugins(self, count: int = 1) -> None:
-        """Wait until that many are told events."""
+        """Wait until that many plugins receive events."""
         async with self._changed:
             await self._changed.wait_for(lambda: len(self._plugins) == count)
 
@@ -221,7 +221,7 @@ class NriServer:
         self._server = await asyncio.start_unix_server(self._accepted.accept, str(self._socket))
 
     async def stop(self) -> None:
-        """Go away as a runtime does that ends: plugins lose their connection, and the socket file is gone."""
+        """Stop as a runtime does when it exits: close the connections and remove the socket file."""
         if self._server:
             await stop_listening(self._server)
             self._socket.unlink(missing_ok=True)
@@ -230,10 +230,10 @@ class NriServer:
     async def drop_plugins(self) -> None:
         """Cut the connections of all plugins, as some runtimes do with a plugin that answers late."""
         for plugin in tuple(self._plugins):
-            await self._drop(plugin, "told to drop it")
+            await self._drop(plugin, "dropped on request")
 
     async def forget_plugins(self) -> None:
-        """Forget all plugins and leave their connections open: they are neither told nor answered anything more."""
+        """Forget all plugins and leave their connections open: they get no more events or answers."""
         for plugin in self._plugins:
             plugin.forgotten = True
         self._plugins.clear()
@@ -244,7 +244,7 @@ class NriServer:
         await self._each(lambda plugin: plugin.happen(event, pod))
 
     async def create_container(self, pod: pb.PodSandbox, container: pb.Container) -> dict[str, str]:
-        """Ask all plugins, and give the variables that they add. Raises ``CallError`` with a refusal's text."""
+        """Ask all plugins, and return the variables that they add. Raises ``CallError`` with a refusal's text."""
         added: dict[str, str] = {}
 
         async def ask(plugin: RemotePlugin) -> None:
