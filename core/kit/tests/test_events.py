@@ -64,7 +64,7 @@ def test_a_burst_becomes_fewer_hints_than_changes(host: Netlink, watch: Watch) -
     assert hints < 10
 
 
-def test_the_watch_ends_when_it_is_told(watch: Watch) -> None:
+def test_the_watch_returns_when_it_is_stopped(watch: Watch) -> None:
     watch.stopped.set()
     watch.thread.join(60)
     assert not watch.thread.is_alive()

@@ -62,7 +62,7 @@ def test_a_write_that_fails_leaves_the_file_as_it_was(tmp_path: Path) -> None:
     assert names(tmp_path) == ["folder"]
 
 
-def test_removal_tells_whether_there_was_a_file(tmp_path: Path) -> None:
+def test_removal_returns_whether_there_was_a_file(tmp_path: Path) -> None:
     path = tmp_path / "spec.json"
     path.write_bytes(b"1")
     assert [files.remove(path), files.remove(path)] == [True, False]

@@ -127,7 +127,7 @@ def test_addresses_stay_deprecated_and_routes_keep_their_end(host: Netlink, nic:
     assert 0 < route["cacheinfo"]["rta_expires"] <= 3000 * 100
 
 
-def test_a_kernel_that_does_not_answer_is_told_in_a_sentence() -> None:
+def test_a_netlink_timeout_has_a_clear_message() -> None:
     with pytest.raises(DeviceError, match=r"^cannot read link eth1: timed out$"), step("read link eth1"):
         raise TimeoutError("timed out")
     with pytest.raises(DeviceError, match=r"^cannot read link eth1: not now$"), step("read link eth1"):
@@ -136,7 +136,7 @@ def test_a_kernel_that_does_not_answer_is_told_in_a_sentence() -> None:
 
 @settings(max_examples=200, derandomize=True, deadline=None)
 @given(st.text(max_size=80), st.text("abyz019-AZ./:% é", max_size=80))
-def test_names_of_any_stem_and_suffix_are_good(stem: str, suffix: str) -> None:
+def test_names_of_any_stem_and_suffix_are_valid(stem: str, suffix: str) -> None:
     assert interface_name(tags.fitting_name(stem, suffix)) is None
     assert dns_label(tags.device_name(stem, suffix)) is None
 

@@ -57,7 +57,7 @@ def test_the_options_of_a_kind_are_read(kind, options, field, expected):
 
 
 @pytest.mark.kernel
-def test_a_link_whose_other_end_is_in_another_namespace_stands_on_nothing_here(host: Netlink, pod: Pod) -> None:
+def test_a_link_whose_other_end_is_in_another_namespace_has_no_lower_link(host: Netlink, pod: Pod) -> None:
     host.add_link("v0", "veth", peer="v1")
     with netns.opened(pod.netns) as handle:
         host.set_link(socket.if_nametoindex("v1"), net_ns_fd=handle)

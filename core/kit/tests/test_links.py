@@ -223,7 +223,7 @@ def test_inherited_addresses_keep_their_prefixes(host: Netlink, nic: LinkInfo, p
         (Route(destination="198.51.100.0/24"), Route(destination="198.51.100.0/24")),
     ],
 )
-def test_a_route_that_the_kernel_made_already_is_no_fault(
+def test_a_route_that_the_kernel_has_added_is_no_error(
     host: Netlink, nic: LinkInfo, pod: Pod, routes: tuple[Route, ...]
 ) -> None:
     move_in(taken(), Parameters(addresses=("192.0.2.1/24", "2001:db8::1/64"), routes=routes), pod.netns)
@@ -322,7 +322,7 @@ def test_a_link_whose_pod_name_and_host_name_are_both_taken_on_the_host_still_co
 
 
 @pytest.mark.parametrize("found_as", ["net1", "dev7", "eth1"])
-def test_hardware_that_the_kernel_put_back_under_some_name_is_found_and_made_as_it_was(
+def test_hardware_that_the_kernel_put_back_under_another_name_is_found_and_restored(
     host: Netlink, nic: LinkInfo, pod: Pod, found_as: str
 ) -> None:
     dress(host, nic)

@@ -178,7 +178,7 @@ def test_a_link_whose_making_was_interrupted_is_finished_or_deleted(
     assert sorted(host_links()) == ["lo"]
 
 
-def test_a_name_that_is_taken_while_the_link_is_made_leaves_nothing_behind(host: Netlink) -> None:
+def test_a_name_that_is_taken_while_the_link_is_created_leaves_nothing_behind(host: Netlink) -> None:
     def make(netlink: Netlink, name: str) -> None:
         ifb(netlink, name)
         ifb(netlink, "made0")
@@ -189,8 +189,8 @@ def test_a_name_that_is_taken_while_the_link_is_made_leaves_nothing_behind(host:
     assert host_links()["made0"][5] == ""
 
 
-def test_a_kind_that_the_kernel_lacks_is_refused_in_a_sentence(host: Netlink) -> None:
-    with pytest.raises(DeviceError, match=r"cannot make link made0: .*Unknown device type"):
+def test_a_kind_that_the_kernel_lacks_is_refused_with_its_message(host: Netlink) -> None:
+    with pytest.raises(DeviceError, match=r"cannot create link made0: .*Unknown device type"):
         made.ensure("made0", "made/x", lambda netlink, name: netlink.add_link(name, "no-such-kind"))
 
 

@@ -82,7 +82,7 @@ def test_a_namespace_is_gone_when_its_holder_lets_it_go(pod: Pod) -> None:
     assert not netns.same(pod.netns)
 
 
-def test_a_handle_that_was_made_is_removed_and_removing_again_is_nothing(tmp_path: Path) -> None:
+def test_removing_a_namespace_is_idempotent(tmp_path: Path) -> None:
     path = str(tmp_path / "cni-1")
     try:
         made = netns.create(path)

@@ -24,9 +24,9 @@ def refused(number: int) -> str:
     return str(caught.value)
 
 
-def test_a_refusal_for_want_of_privilege_names_the_capabilities() -> None:
+def test_a_permission_error_names_the_capabilities() -> None:
     assert refused(errno.EPERM) == (
-        "cannot move link eth1: Operation not permitted (this takes the capabilities CAP_NET_ADMIN and CAP_SYS_ADMIN "
+        "cannot move link eth1: Operation not permitted (this needs the capabilities CAP_NET_ADMIN and CAP_SYS_ADMIN "
         "on the host)"
     )
     assert refused(errno.EBUSY) == "cannot move link eth1: Device or resource busy"

@@ -76,7 +76,7 @@ def test_a_list_that_changed_while_it_was_read_is_read_again(kernel: Kernel) -> 
 
 
 @pytest.mark.parametrize("kernel", [[[(RTM_NEWLINK, NLM_F_MULTI | NLM_F_DUMP_INTR, LINK), DONE]] * 50], indirect=True)
-def test_a_list_that_never_stands_still_is_an_error_and_not_a_part(kernel: Kernel) -> None:
+def test_a_dump_that_is_always_interrupted_is_an_error(kernel: Kernel) -> None:
     with pytest.raises(DumpInterrupted):
         listed(kernel)
 
@@ -96,7 +96,7 @@ def test_a_list_that_the_kernel_broke_off_is_an_error(kernel: Kernel) -> None:
 
 
 @pytest.mark.kernel
-def test_a_refusal_has_the_kernels_number_and_sentence(host: Netlink) -> None:
+def test_an_error_has_the_kernels_errno_and_message(host: Netlink) -> None:
     with pytest.raises(OSError, match="Unknown device type") as refused:
         host.add_link("x0", "no-such-kind")
     assert refused.value.errno == errno.EOPNOTSUPP

@@ -47,7 +47,7 @@ def test_every_hop_of_a_multipath_default_route_is_protected(host: Netlink) -> N
     assert protected_links() == {"a0", "b0"}
 
 
-def test_what_an_uplink_is_made_of_is_protected_all_the_way_down(host: Netlink) -> None:
+def test_all_lower_links_of_an_uplink_are_protected(host: Netlink) -> None:
     bridge = add(host, "br0", "bridge")
     add(host, "wire0", "veth", peer="wire1")
     host.set_link(socket.if_nametoindex("wire0"), master=bridge)
@@ -58,7 +58,7 @@ def test_what_an_uplink_is_made_of_is_protected_all_the_way_down(host: Netlink) 
     assert protected_links() == {"mv0", "br0", "port0", "wire0", "wire1"}
 
 
-def test_what_stands_on_an_uplink_is_free(host: Netlink) -> None:
+def test_upper_links_of_an_uplink_are_not_protected(host: Netlink) -> None:
     uplink = add(host, "eth0")
     add(host, "mv0", "macvlan", link=uplink)
     default(host, IPV4, uplink)

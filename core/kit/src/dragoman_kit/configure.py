@@ -22,7 +22,7 @@ _RTNH_F_ONLINK = 0x4
 _RULE_DETACHED = 0x8 | 0x10
 _IPV6_METRIC = 1024
 _TICKS_PER_SECOND = 100
-_CAPABILITIES = "this takes the capabilities CAP_NET_ADMIN and CAP_SYS_ADMIN on the host"
+_CAPABILITIES = "this needs the capabilities CAP_NET_ADMIN and CAP_SYS_ADMIN on the host"
 
 
 @contextlib.contextmanager

@@ -121,7 +121,7 @@ def current(record: Record, leases: Leases) -> Attached | None:
 def _check_on_host(outside: Netlink, former: JsonObject, parameters: Parameters) -> LinkInfo:
     link = find_unchanged(outside, former) or identity.require(outside, former["identity"], former["name"])
     if parameters.mac and identity.hangs_on_mac(former["identity"], link):
-        raise DeviceError(f"the MAC of link {link.name} cannot be changed: it is known by it alone; leave out mac")
+        raise DeviceError(f"the MAC of link {link.name} cannot be changed: it has no other identity; leave out mac")
     return link
 
 

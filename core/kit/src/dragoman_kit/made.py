@@ -20,7 +20,7 @@ def ensure(name: str, tag: str, make: Callable[[Netlink, str], None]) -> bool:
 
     Raises ``ForeignLink`` if another link has the name, or ``DeviceError`` if the kernel refuses.
     """
-    with step(f"make link {name}"), Netlink() as netlink:
+    with step(f"create link {name}"), Netlink() as netlink:
         links = netlink.links(mentioning=(name, tag, tags.staging_name(tag)))
         link = find(links, tag)
         if link is None:
@@ -62,7 +62,7 @@ def by_name(links: Iterable[LinkInfo]) -> dict[str, LinkInfo]:
 
 def prune(owner: str, keep: Collection[str]) -> list[str]:
     """Delete the owner's host links whose tag is not in ``keep``, and return their names."""
-    with step(f"delete links of {owner} that nobody claims"), Netlink() as netlink:
+    with step(f"delete unclaimed links of {owner}"), Netlink() as netlink:
         links = netlink.links(mentioning=(identity.alias_of(f"{owner}/"),))
         stale = [link for link in links if is_of(owner, link) and identity.tag_of(link) not in keep]
         for link in stale:
@@ -84,7 +84,7 @@ def _make(
     make(netlink, staging)
     link = netlink.link(staging)
     if link is None:
-        raise DeviceError(f"link {name} was not made: there is no link {staging} that would become it")
+        raise DeviceError(f"link {name} was not created: make_link must create a link named {staging}")
     if link.passthru:
         _refuse_uplink(netlink, link, name)
     try:
@@ -113,6 +113,6 @@ def _staged(links: Iterable[LinkInfo], tag: str) -> LinkInfo | None:
 def _refuse_foreign(other: LinkInfo | None, name: str) -> None:
     if other:
         raise ForeignLink(
-            f"link {name} cannot be made: a link of that name ({identity.identify(other)}) exists and is not ours; "
+            f"link {name} cannot be created: a link of that name ({identity.identify(other)}) exists and is not ours; "
             f"it is left as it is, rename it"
         )

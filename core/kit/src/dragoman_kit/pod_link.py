@@ -142,7 +142,7 @@ class PodLink:
 
     def _add_addresses(self, entries: Sequence[Entry]) -> None:
         for entry in entries:
-            with step(f"give address {entry['local']}/{entry['prefixlen']} to link {self.link.name}"):
+            with step(f"add address {entry['local']}/{entry['prefixlen']} to link {self.link.name}"):
                 configure.add_address(self.netlink, self.link.index, entry, detect_duplicates=False)
 
     def _routes(self, table: int) -> list[Entry]:

@@ -118,7 +118,7 @@ class RdmaOnly:
             self._mover.move_back(each.name, netns)
         for each in (found := self.current(record)):
             if not self._mover.is_on_host(each.name):
-                raise DeviceError(f"RDMA device {each.name} is not back on the host yet; it is looked for again")
+                raise DeviceError(f"RDMA device {each.name} is not back on the host yet; will retry")
         return record.prepared.state | rdma.to_state(found)
 
     def verify(self, record: Record, known: Sequence[Instance]) -> Verified:

@@ -131,7 +131,7 @@ def _on_host(outside: Netlink, former: JsonObject, host: HostPaths) -> LinkInfo 
         time.sleep(_POLL_SECONDS)
     if away:
         address = former["identity"].partition(":")[2]
-        raise DeviceError(f"link {former['name']} ({address}) is not back on the host yet; it is looked for again")
+        raise DeviceError(f"link {former['name']} ({address}) is not back on the host yet; will retry")
     return None
 
 
@@ -186,7 +186,7 @@ def _restore(
     else:
         _add_the_rest(outside, link, rest)
     if failures:
-        raise DeviceError(f"link {former['name']} is back on the host, but one cannot {'; '.join(failures)}")
+        raise DeviceError(f"link {former['name']} is back on the host, but Dragoman cannot {'; '.join(failures)}")
     if not named and not former["identity"].startswith("tag:"):
         raise ForeignLink(
             f"link {former['name']} is back on the host as {name}: a foreign link has taken its name; rename that one"
@@ -229,13 +229,13 @@ def _add_the_rest(outside: Netlink, link: LinkInfo, rest: JsonObject) -> None:
     failures: list[str] = []
     _restore_network(outside, link, rest, failures)
     if failures:
-        _log.warning("link %s is back with its network daemon, but one cannot %s", link.name, "; ".join(failures))
+        _log.warning("link %s is back with its network daemon, but Dragoman cannot %s", link.name, "; ".join(failures))
 
 
 def _restore_network(outside: Netlink, link: LinkInfo, former: JsonObject, failures: list[str]) -> None:
     former = _lifetimes.aged(former)
     for entry in former["addresses"]:
-        with noting(failures, f"give it address {entry['address']}/{entry['prefixlen']}"):
+        with noting(failures, f"add address {entry['address']}/{entry['prefixlen']}"):
             configure.add_address(outside, link.index, entry, detect_duplicates=True)
     _host_routes.restore(outside, link.index, former, failures)
     for entry in (*former["neighbours"], *former.get("proxies", ())):
@@ -262,11 +262,11 @@ def _rename(outside: Netlink, link: LinkInfo, former: JsonObject) -> bool:
 def _restore_altnames(outside: Netlink, link: LinkInfo, former: JsonObject, failures: list[str]) -> None:
     wanted = former.get("altnames", link.altnames)
     for name in set(link.altnames) - set(wanted):
-        with noting(failures, f"take alternative name {name} from it"):
+        with noting(failures, f"remove alternative name {name}"):
             outside.delete_altname(link.index, name)
     for name in wanted:
         if outside.link(name) is None:
-            with noting(failures, f"give it alternative name {name}"), contextlib.suppress(FileExistsError):
+            with noting(failures, f"add alternative name {name}"), contextlib.suppress(FileExistsError):
                 outside.add_altname(link.index, name)
 
 
