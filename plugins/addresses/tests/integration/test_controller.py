@@ -39,3 +39,31 @@ async def test_a_pool_whose_status_cannot_be_written_does_not_hold_up_the_others
         finally:
             request.stopped.set()
             await running
+
+
+async def test_a_refused_pool_is_a_problem_until_it_is_deleted(tmp_path):
+    problems, loop = asyncio.Queue(), asyncio.get_running_loop()
+    context = Context(
+        node_name="",
+        driver_name="net.dragoman.dev",
+        state_dir=tmp_path,
+        cdi_dir=tmp_path,
+        report_problems=lambda found: loop.call_soon_threadsafe(problems.put_nowait, list(found)),
+    )
+    async with ApiServer() as server, KubeClient(Access(server=server.url), timeout=60) as client:
+        server.create(address_pool("narrow", "192.0.2.0/25"))
+        server.create(address_pool("wide", "192.0.2.0/24"))
+        cluster = KubeCluster(client, SystemClock(), loop, manager="tests")
+        request = RunController(cluster=cluster, stopped=threading.Event())
+        running = asyncio.create_task(asyncio.to_thread(AddressController(context, None).run_controller, request))
+        try:
+            async with asyncio.timeout(60):
+                (problem,) = await problems.get()
+                assert problem.reason == "AddressPoolRefused"
+                assert "AddressPool wide is refused: it overlaps the older pool narrow" in problem.message
+                server.delete("addresspools", "wide")
+                while await problems.get():
+                    pass
+        finally:
+            request.stopped.set()
+            await running

@@ -148,7 +148,7 @@ def prepare_ended(ref: ClaimRef, claim: Claim | None, failure: Failure | None) -
 
 @hookspec
 def unprepare_started(ref: ClaimRef) -> None:
-    """The kubelet has given the claim up."""
+    """The kubelet has asked to unprepare the claim."""
 
 
 @hookspec

@@ -16,7 +16,7 @@ from dragoman.config.last_good import LastGood, LocalLayers
 from dragoman.config.layers import Layer
 from dragoman.config.loading import Source, check, merged
 from dragoman.config.model import LIVE
-from dragoman.config.verdict import judge, misspellings, sections_of
+from dragoman.config.verdict import evaluate, misspellings, sections_of
 from dragoman.config.watching import FileWatcher
 from dragoman.model.installed import Installed, is_unconfigured
 from dragoman_hookspecs import DragomanError, InvalidConfig, JsonObject, json_key
@@ -86,7 +86,7 @@ class LiveSettings:
             errors: list[DragomanError] = []
             for each in node_configs:
                 try:
-                    loaded = judge(local.source, local.files, each, installed, (before, self.without_node_config))
+                    loaded = evaluate(local.source, local.files, each, installed, (before, self.without_node_config))
                     accept(loaded.accepted().settings)
                 except DragomanError as error:
                     errors.append(error)

@@ -34,7 +34,7 @@ class Verdict:
         return self.loaded
 
 
-def judge(
+def evaluate(
     source: Source,
     files: Files,
     node_config: JsonObject | None,

@@ -39,7 +39,7 @@ class ActiveAgent:
     async def container_gate(self, sandbox: Sandbox, container: Container) -> str | None:
         """Return why the container must not be created yet, or None if it may."""
         params = {"sandbox": sandbox, "container": container}
-        return await self._ask("container_gate", params, str | None)  # type: ignore[arg-type] # a union is no type[T]
+        return await self._ask("container_gate", params, str | None)  # type: ignore[arg-type] # a union is not a type[T]
 
     async def run_sandbox(self, sandbox: Sandbox, budget: float) -> None:
         """Forward the start of a sandbox."""

@@ -142,18 +142,18 @@ class PluginCalls:
         if self.down and hook not in {"start", "stop"}:
             raise PluginError(f"{self.plugin.status} cannot be asked to {hook}{about}: {self.down}")
         result = await self._run(hook, request, about, wait_for_abandoned=wait_for_abandoned)
-        if faults := result_errors(hook, request, result):
-            raise PluginError(f"{self._what(hook, about)} returned a wrong result: {'; '.join(faults)}")
+        if errors := result_errors(hook, request, result):
+            raise PluginError(f"{self._what(hook, about)} returned a wrong result: {'; '.join(errors)}")
         return without_secrets(result)
 
     async def _run(self, hook: str, request: object, about: About, *, wait_for_abandoned: bool) -> Any:
-        plugin, limit = self.plugin, getattr(self._limits, hook)
+        plugin, timeout = self.plugin, getattr(self._limits, hook)
         # A hanging plugin must not delay shutdown beyond its stop timeout.
-        queue = limit if hook == "stop" else self._limits.queue
+        queue = timeout if hook == "stop" else self._limits.queue
         call = Call(
             lambda: plugin.call(hook, request),
             name=f"{hook}{about}",
-            limit=limit,
+            timeout=timeout,
             queue=queue,
             key=about.key or hook,
             wait_for_abandoned=wait_for_abandoned,
@@ -163,7 +163,7 @@ class PluginCalls:
         try:
             await runner.run(call)
         except TimedOut:
-            message = f"{what} did not return within {limit:g} s; what it did is unknown until it returns"
+            message = f"{what} did not return within {timeout:g} s; what it did is unknown until it returns"
             raise PluginTimeout(message) from None
         except NotStarted as busy:
             message = f"{what} did not begin within {queue:g} s: the plugin is busy with {busy.args[0]}"

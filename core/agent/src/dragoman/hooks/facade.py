@@ -167,10 +167,10 @@ class Hooks:
             return None
         request = CheckConfig(device=device, allocation=allocation)
         try:
-            fault: InvalidConfig | None = await calls.call("check_config", request, about=about(allocation))
+            refusal: InvalidConfig | None = await calls.call("check_config", request, about=about(allocation))
         except InvalidConfig as error:
             return error
-        return fault
+        return refusal
 
     async def plan_device(self, type_: str, allocation: Allocation, others: Sequence[Record] = ()) -> JsonObject:
         """Plan; an empty object where the hook is absent."""

@@ -221,19 +221,19 @@ class Lifecycle:
         for watch in self._watches[calls]:
             watch.run_once() if self._inline else watch.start()
 
-    def _controller(self, plugin: LoadedPlugin, make: RunRequest) -> Callable[[Event], None]:
+    def _controller(self, plugin: LoadedPlugin, build: RunRequest) -> Callable[[Event], None]:
         name = plugin.status.name
 
         def run(stopped: Event) -> None:
             self._crashed.pop(name, None)
-            plugin.call("run_controller", make(name, stopped))
+            plugin.call("run_controller", build(name, stopped))
 
         return run
 
     def _reporter(self, plugin: LoadedPlugin, stopped: Event) -> Callable[[Sequence[HealthReport]], None]:
         def report(reports: Sequence[HealthReport]) -> None:
-            if faults := report_errors(reports):
-                raise PluginError(f"watch_health of {plugin.status} reported what is no health: {'; '.join(faults)}")
+            if errors := report_errors(reports):
+                raise PluginError(f"watch_health of {plugin.status} sent an invalid report: {'; '.join(errors)}")
             if not stopped.is_set():
                 self._call_on_loop(self.on_health, plugin.status.type, tuple(without_secrets(reports)))
 

@@ -45,8 +45,8 @@ class StillRunning(Exception):
 class Call:
     """One hook call.
 
-    ``limit`` and ``queue`` are the timeouts for running and for starting, in seconds. Calls with the same ``key`` never
-    overlap. ``wait_for_abandoned``: wait for an abandoned call with that key instead of failing at once.
+    ``timeout`` is for running and ``queue`` for starting, in seconds. Calls with the same ``key`` never overlap.
+    ``wait_for_abandoned``: wait for an abandoned call with that key instead of failing at once.
     """
 
     def __init__(
@@ -54,13 +54,13 @@ class Call:
         function: Callable[[], Any],
         *,
         name: str,
-        limit: float,
+        timeout: float,
         queue: float,
         key: Hashable = None,
         wait_for_abandoned: bool = False,
     ) -> None:
         self.name = name
-        self.limit = limit
+        self.timeout = timeout
         self.queue = queue
         self.key = key
         self.wait_for_abandoned = wait_for_abandoned
@@ -139,7 +139,7 @@ class Worker:
         return ", ".join(sorted(call.name for call in list(self._executing))) or "nothing"
 
     async def _wait_for_turn(self, call: Call) -> None:
-        deadline = time.monotonic() + (call.limit if call.wait_for_abandoned else call.queue)
+        deadline = time.monotonic() + (call.timeout if call.wait_for_abandoned else call.queue)
         while call.key is not None and (earlier := self._by_key.get(call.key)) is not None:
             if earlier.abandoned and not call.wait_for_abandoned:
                 raise StillRunning(earlier.name)
@@ -166,10 +166,10 @@ class Worker:
         while not call.finished.is_set():
             now = time.monotonic()
             if call.begun is not None:
-                left = call.begun + call.limit - now
+                left = call.begun + call.timeout - now
             else:
                 # Check again within the call's own timeout, because it may have started meanwhile.
-                left = min(queued + call.queue - now, call.limit)
+                left = min(queued + call.queue - now, call.timeout)
             if left <= 0 and self._abandon(call):
                 raise TimedOut
             if left <= 0:

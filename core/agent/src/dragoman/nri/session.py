@@ -67,8 +67,8 @@ def sandbox_of(pod: pb.PodSandbox) -> Sandbox:
 class Session:
     """Answers the calls of one connection. Work that outlasts its call goes to ``queues``, which outlast the session.
 
-    Every answer goes out within the budget of the runtime: what it announced when it configured us, or what the call
-    itself says where that is less.
+    Every answer goes out within the budget of the runtime: the timeout that it announced in Configure, or the call's
+    own if that is shorter.
     """
 
     def __init__(self, service: Sandboxes, tracker: StateTracker, queues: Queues, clock: Clock) -> None:

@@ -1,4 +1,4 @@
-"""Imports the installed plugins' descriptors, and gives each name, type and settings key to one plugin."""
+"""Imports the installed plugins' descriptors, and assigns each name, type and settings key to one plugin."""
 
 from __future__ import annotations
 

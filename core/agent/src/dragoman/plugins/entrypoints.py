@@ -40,7 +40,7 @@ class PluginState(enum.StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PluginStatus:
-    """One plugin as ``dragoman plugins`` shows it; an entry point with several descriptors gives several.
+    """One plugin as ``dragoman plugins`` shows it; an entry point with several descriptors has several.
 
     ``name`` is that of the entry point, ``api`` the version range of dragoman-hookspecs that the distribution requires.
     ``kind`` is ``manager``, ``writer``, ``controller`` or ``commands``; ``type`` that of a manager. What is not known

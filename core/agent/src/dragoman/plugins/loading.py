@@ -269,9 +269,9 @@ def _create(
     plugin = run_with_timeout(
         "create", lambda: create(replace(context(status.name), report_problems=reported.set), settings), timeout
     )
-    faults = run_with_timeout("reading its hooks", lambda: hook_errors(plugin, status.kind), timeout)
-    if faults:
-        raise Rejected("; ".join(faults))
+    errors = run_with_timeout("reading its hooks", lambda: hook_errors(plugin, status.kind), timeout)
+    if errors:
+        raise Rejected("; ".join(errors))
     return LoadedPlugin(
         status=_serving(replace(status, hooks=implemented(plugin)), descriptor, sections, enabled=enabled),
         descriptor=descriptor,

@@ -13,7 +13,7 @@ from dragoman.config.files import DEFAULT_FILE
 from dragoman.config.kinds import API_VERSION, CLUSTER_CONFIG, NODE_CONFIG
 from dragoman.config.layers import Layer
 from dragoman.config.loading import Files, Source, layer_name
-from dragoman.config.verdict import Verdict, judge, only, sections_of
+from dragoman.config.verdict import Verdict, evaluate, only, sections_of
 from dragoman.model.installed import MANAGER_PART, Installed, section_schemas
 from dragoman_hookspecs import Fault, InvalidConfig, JsonObject
 from dragoman_kit import schema
@@ -35,7 +35,7 @@ class Report:
 
 def check_files(source: Source, files: Files, installed: Installed) -> Report:
     """Check the layers of a node without a NodeConfig. All errors are in ``other_layers``."""
-    verdict = judge(source, files, None, installed)
+    verdict = evaluate(source, files, None, installed)
     notes = [*_unread_sections(verdict.raw, installed), *map(str, _unknown_managers(verdict.raw, installed))]
     return Report(other_layers=verdict.faults, notes=notes, verdict=verdict)
 
@@ -78,7 +78,7 @@ def check_document(document: Any, installed: Installed, on: tuple[Source, Files]
 def _check_spec(spec: Any, installed: Installed, on: tuple[Source, Files] | None, *, for_many_nodes: bool) -> Report:
     node_config = {"kind": NODE_CONFIG, "spec": spec}
     source, files = on or (_NO_ENVIRONMENT, Files(()))
-    verdict = judge(source, files, node_config, installed)
+    verdict = evaluate(source, files, node_config, installed)
     report = Report(notes=_unread_sections(verdict.raw, installed), verdict=verdict)
     for fault in verdict.faults:
         if fault.layer != layer_name(node_config):

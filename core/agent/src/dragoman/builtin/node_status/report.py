@@ -62,7 +62,7 @@ class NodeReportWriter:
         first = not self._conditions
         if report := self._due(problems, at_once=first):
             conditions = (health(report.problems, old=self._conditions, now=format_time(self._clock.now())),)
-            # Only a new agent removes the candidate: to one that took the node back, it tells why the update failed.
+            # Only a new agent removes the candidate: for one that took the node back, it shows why the update failed.
             status = ReportStatus(
                 **msgspec.structs.asdict(report), conditions=conditions, candidate=None if first else msgspec.UNSET
             )

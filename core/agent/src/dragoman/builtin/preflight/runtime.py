@@ -46,7 +46,7 @@ def reads(config: Mapping[str, Any], cdi_dir: Path) -> bool:
 
 
 def netns_folder(config: Mapping[str, Any]) -> Path | None:
-    """Return where the runtime will put the pods' network namespaces, if the configuration tells."""
+    """Return where the runtime will put the pods' network namespaces, if the configuration shows that."""
     return Path("/var/run/netns") if config.get("netnsMountsUnderStateDir") is False else None
 
 

@@ -16,7 +16,7 @@ from dragoman.app.live_settings import LiveSettings
 from dragoman.config import Loaded, Settings
 from dragoman.config.loading import Files
 from dragoman.config.model import LIVE
-from dragoman.config.verdict import judge
+from dragoman.config.verdict import evaluate
 from dragoman.model.installed import Installed
 from dragoman_hookspecs import DragomanError, JsonObject, json_key
 
@@ -58,7 +58,9 @@ class Reloader:
             in_force = live.loaded.raw, live.without_node_config
             try:
                 # In a thread: resolving environment variables may import plugins.
-                new = (await asyncio.to_thread(judge, local.source, files, node_config, installed, in_force)).accepted()
+                new = (
+                    await asyncio.to_thread(evaluate, local.source, files, node_config, installed, in_force)
+                ).accepted()
                 await self._apply(new.settings)
             except DragomanError as error:
                 return error
