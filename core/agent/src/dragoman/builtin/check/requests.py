@@ -7,9 +7,9 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Final
 
-from dragoman.builtin.check.parameters import Plugins, key_of, request_errors, required_values
+from dragoman.builtin.check.parameters import Plugins, request_errors, required_values
 from dragoman.model.claims.claim import OpaqueConfig, base_request
-from dragoman.model.claims.parameters import Kind, covers, merge
+from dragoman.model.claims.parameters import Kind, covers, key_of, merge
 from dragoman_allocator.objects import ClaimDevices, DeviceSelector, DeviceSubRequest, ExactRequest
 from dragoman_hookspecs import Fault, JsonObject
 from dragoman_kit.schema import below
