@@ -2,13 +2,13 @@
 
 import functools
 import json
-from dataclasses import dataclass
+from dataclasses import dataclass, make_dataclass
 from typing import Any
 
 import pytest
 
 from dragoman.model.claims.claim import OpaqueConfig
-from dragoman.model.claims.parameters import Kind, effective, merge
+from dragoman.model.claims.parameters import COMMON_KEYS, Kind, applicable, decode, effective, merge
 from dragoman_hookspecs import COMMON_PARAMETERS, LINK_PARAMETERS, InvalidConfig, Route
 
 DRIVER = "net.dragoman.dev"
@@ -74,6 +74,22 @@ def test_lists_are_replaced() -> None:
     assert merged == {"addresses": ["10.0.0.2/8"]}
 
 
+def test_the_claims_address_provider_replaces_that_of_the_class() -> None:
+    configs = [from_class({"addressFrom": {"pool": "red"}}), entry({"addressFrom": {"cni": "blue"}})]
+    assert merge(configs, DRIVER, "net") == {"addressFrom": {"cni": "blue"}}
+
+
+def test_a_gateway_without_addresses_is_refused_only_if_nothing_else_can_add_some() -> None:
+    values = {"routes": [{"destination": "default", "gateway": "10.0.0.1"}]}
+    current = Kind(type="current", applies=COMMON_KEYS)
+    older = Kind(type="older", applies=COMMON_KEYS - {"dhcp"})
+    [path] = faults(entry(values), kind=current)
+    assert path.startswith("routes[0]")
+    assert effective([entry(values)], DRIVER, "net", current, class_known=False)[0] == values
+    assert effective([entry(values)], DRIVER, "net", older)[0] == values
+    assert decode(values, None).routes == (Route(destination="default", gateway="10.0.0.1"),)
+
+
 def test_a_locked_key_keeps_the_value_of_the_class() -> None:
     locked = from_class({"mtu": 9000, "locked": ["mtu", "mac"]})
     assert merge([locked, entry({"mtu": 9000})], DRIVER, "net") == {"mtu": 9000}
@@ -112,6 +128,17 @@ def test_a_key_that_is_close_to_one_that_applies_is_refused_with_that_one() -> N
     assert faults(entry({"adresses": []}))["adresses"].endswith(": did you mean addresses?")
 
 
+def test_a_common_key_is_not_taken_for_a_misspelling() -> None:
+    trunk = Kind(type="trunk", applies=frozenset(), own=make_dataclass("Trunk", [("vlans", str, "")]))
+    assert faults(entry({"vlan": 3}), kind=trunk)["vlan"].endswith("which takes vlans")
+
+
+def test_a_managers_own_parameter_wins_over_a_common_one_of_that_name() -> None:
+    kind = Kind(type="x", applies=COMMON_PARAMETERS, own=make_dataclass("Own", [("mtu", str, "")]))
+    decoded = effective([entry({"mtu": "jumbo"})], DRIVER, "net", kind)[1]
+    assert (decoded.mtu, decoded.own.mtu) == (None, "jumbo")
+
+
 def test_an_entry_that_covers_several_kinds_applies_per_kind() -> None:
     configs = [entry({"vlan": 3, "podIfName": "net1", "depth": 2})]
     of_link, _ = effective(configs, DRIVER, "net", LINK, [VF, QUEUE])
@@ -121,6 +148,12 @@ def test_an_entry_that_covers_several_kinds_applies_per_kind() -> None:
     assert of_vf == {"podIfName": "net1", "vlan": 3}
     assert of_queue == {"podIfName": "net1", "depth": 2}
     assert set(faults(*configs, entry({"nonsense": 1}), others=(VF, QUEUE))) == {"nonsense"}
+
+
+def test_unchecked_parameters_are_those_of_the_kind_in_normal_form_or_all_if_it_is_unknown() -> None:
+    merged = {"mtu": "14", "depth": "2"}
+    assert applicable(merged, QUEUE) == {"depth": 2}
+    assert applicable(merged, None) == {"mtu": 14, "depth": "2"}
 
 
 def test_the_internal_field_of_own_parameters_is_no_key() -> None:

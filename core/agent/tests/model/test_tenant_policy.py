@@ -11,9 +11,18 @@ from dragoman_hookspecs.values import Megabits
 
 
 @dataclass(frozen=True, kw_only=True)
+class Mirror:
+    everything: bool = field(default=False, metadata={"class_only": (True,)})
+    then: "Mirror | None" = None
+
+
+@dataclass(frozen=True, kw_only=True)
 class Own:
     trust: bool | None = field(default=None, metadata={"class_only": (True,)})
     rate: Megabits | None = None
+    peer: str | None = None
+    weights: dict[str, dict[str, int]] = field(default_factory=dict)
+    mirrors: tuple[Mirror, ...] = ()
 
 
 KIND = Kind(type="vf", applies=COMMON_KEYS, own=Own)
@@ -59,6 +68,15 @@ def faults(*entries, **options):
         ({"allowed": {"rate": {"max": "1Gbit"}}}, {"rate": "1000"}),
         ({"trust": True}, {"trust": True}),
         ({"allowed": {"trust": {"values": [True, False]}}}, {"trust": True}),
+        ({"allowed": {"mirrors.everything": {}}}, {"mirrors": [{"everything": True}]}),
+        ({"allowed": {"vlan": {"min": 100, "max": 100}}}, {"vlan": 100}),
+        ({"allowed": {"vlan": {"min": 100, "required": True}}}, {"vlan": 4000}),
+        ({"mtu": 9000, "allowed": {"mtu": {}}}, {"mtu": None}),
+        ({"allowed": {"addresses": {"values": ["192.0.2.1/24"]}}}, {"addresses": ["192.0.2.1/24"]}),
+        ({"allowed": {"peer": {"within": ["10.0.0.0/16"]}}}, {"peer": "10.0.5.1/24"}),
+        ({"allowed": {"peer": {"values": ["2001:DB8::1"]}}}, {"peer": "2001:DB8::1"}),
+        ({"allowed": {"weights.rx.low": {"values": ["7"]}}}, {"weights": {"rx": {"low": 7}}}),
+        ({"locked": ["mtu"]}, {"dhcp": True}),
     ],
 )
 def test_a_claim_within_the_rules_is_accepted(of_class, of_claim):
@@ -78,6 +96,10 @@ def test_a_claim_within_the_rules_is_accepted(of_class, of_claim):
         (NO_FORWARDING, {V4: {"forwarding": True}}, f"{V4}.forwarding", "locked"),
         ({"allowed": {"vlan": {"min": 100, "required": True}}}, {}, "vlan", "required"),
         ({"allowed": {"mtu": {"max": 1500}}}, {"mtu": 1501}, "mtu", "at most 1500"),
+        ({"allowed": {"mtu": {"min": 1500}}}, {"mtu": 1499}, "mtu", "at least 1500"),
+        ({"allowed": {"mtu": {"values": []}}}, {"mtu": 1500}, "mtu", "allows no value"),
+        ({"allowed": {"peer": {"values": ["10.0.0.1"]}}}, {"peer": "10.0.0.2"}, "peer", '"10.0.0.1"'),
+        ({"allowed": {"peer": {"within": ["10.1.0.0/16"]}}}, {"peer": "10.0.0.0/15"}, "peer", "within"),
         (RANGE, {"addresses": ["192.0.2.65/24", "192.0.2.128/24"]}, "addresses[1]", "within 192.0.2.64/26"),
         (RANGE, {"addresses": ["::c000:241/128"]}, "addresses[0]", "within"),
         (RANGE, {"dhcp": True}, "dhcp", "restricts addresses"),
@@ -89,6 +111,8 @@ def test_a_claim_within_the_rules_is_accepted(of_class, of_claim):
         (NO_FORWARDING, {V4: {"forwarding": "1"}}, f"{V4}.forwarding", "locked"),
         ({"locked": [V4]}, {"forwarding": True}, "forwarding", f"restricts {V4}"),
         ({"vrf": {"name": "red"}, "locked": ["vrf.name"]}, {"vrf": None}, "vrf.name", "locked"),
+        ({"vrf": {"name": "red"}, "locked": ["vrf"]}, {"vrf": {"name": "blue"}}, "vrf", "locked"),
+        ({"locked": ["*"]}, {"mirrors": [{}]}, "mirrors", "locked"),
         ({"locked": ["forwarding"]}, {V6: {"force_forwarding": "1"}}, f"{V6}.force_forwarding", "restricts"),
         (
             {"locked": ["ethtool.features.rx-gro"]},
@@ -100,6 +124,8 @@ def test_a_claim_within_the_rules_is_accepted(of_class, of_claim):
         (ONLY, {V4: {"rp_filter": "0"}}, f"{V4}.rp_filter", "locked"),
         ({}, {"trust": True}, "trust", "only if the device class"),
         ({"trust": False}, {"trust": True}, "trust", "only if the device class"),
+        ({}, {"mirrors": [{}, {"everything": True}]}, "mirrors[1].everything", "only if the device class"),
+        ({}, {"mirrors": [{"then": {"then": {"everything": True}}}]}, "mirrors[0].then.then.everything", "only if"),
         ({"allowed": {"trust": {"values": [False]}}}, {"trust": True}, "trust", "allows false"),
         ({}, {"trust": True, "allowed": {"trust": {}}}, "allowed", "device class"),
     ],
@@ -122,6 +148,7 @@ def test_a_claim_outside_the_rules_is_refused(of_class, of_claim, path, text):
         ({"allowed": {"vlan": {"values": ["red"]}}}, "allowed.vlan.values", "wrong type"),
         ({"allowed": {"mac": {"max": 1}}}, "allowed.mac", "number"),
         ({"allowed": {"addresses": {"within": ["10.0.0.1/8"]}}}, "allowed.addresses.within[0]", "write 10.0.0.0/8"),
+        ({"allowed": {"mtu": {"within": ["10.0.0.0/8"]}}}, "allowed.mtu", "needs an address"),
         ({"locked": ["mtu"], "allowed": {"mtu": {}}}, "allowed.mtu", "also in locked"),
     ],
 )
@@ -131,6 +158,19 @@ def test_a_mistake_in_the_rules_is_refused(of_class, path, text):
 
 def test_a_later_entry_of_the_class_does_not_widen_an_earlier_one():
     assert "vlan" in faults(VLANS, {"allowed": {"vlan": {}}}, {"vlan": 200})
+
+
+def test_the_rules_of_another_requests_class_do_not_apply():
+    configs = [
+        OpaqueConfig(source="FromClass", driver="d", parameters={"locked": ["mtu"]}, requests=("other",)),
+        OpaqueConfig(source="FromClaim", driver="d", parameters={"mtu": 1400}),
+    ]
+    assert effective(configs, "d", "net", KIND)[0] == {"mtu": 1400}
+
+
+def test_a_value_of_the_wrong_shape_is_reported_as_that_and_not_as_locked():
+    found = faults({"locked": ["vrf.name"]}, {"vrf": "red"})
+    assert list(found) == ["vrf"]
 
 
 def test_a_claim_checked_without_its_class_may_have_values_that_need_permission():

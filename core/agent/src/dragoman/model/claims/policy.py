@@ -11,6 +11,7 @@ import dataclasses
 import functools
 import ipaddress
 import json
+from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
@@ -117,7 +118,7 @@ def violations(policies: Sequence[Policy], of_class: JsonObject, merged: JsonObj
     faults += [Fault(name, reason) for name in unruled if (reason := _implied_lock(name, allowed | locked))]
     for name, limit in limits:
         faults += _outside(name, limit, _values(of_class, name), _values(merged, name))
-    for name, reserved in (*_class_only(Parameters), *(_class_only(own) if own else ())):
+    for name, reserved in _class_only([Parameters, own], merged):
         faults += [
             Fault(path, f"can be {json.dumps(value)} only if the device class sets it or lists {name} under allowed")
             for path, value in _values(merged, name).items()
@@ -251,17 +252,21 @@ def _items(hint: Any) -> list[Any]:
     return [hint] if is_mapping else schema.types_at(hint, [0]) or [hint]
 
 
-@functools.cache
-def _class_only(cls: type, parents: tuple[type, ...] = ()) -> tuple[tuple[str, Collection[Any]], ...]:
-    found: list[tuple[str, Collection[Any]]] = []
-    for each in dataclasses.fields(cls):
-        key = json_key(each.name)
-        if CLASS_ONLY in each.metadata:
-            found.append((key, tuple(_normalise_item(cls, key, value) for value in each.metadata[CLASS_ONLY])))
-        for inner in (item for hint in schema.types_at(cls, [key]) for item in _items(hint)):
-            if isinstance(inner, type) and dataclasses.is_dataclass(inner) and inner not in parents:
-                found += [(f"{key}.{name}", values) for name, values in _class_only(inner, (*parents, cls))]
-    return tuple(found)
+def _class_only(hints: Iterable[Any], merged: JsonObject, parent: str = "") -> Iterator[tuple[str, list[Any]]]:
+    """Yield the dotted names in ``merged`` that have reserved values, with those values.
+
+    The search follows the parameters and not the classes, because a class may contain itself.
+    """
+    nested: dict[str, list[Any]] = defaultdict(list)
+    for cls in dict.fromkeys(filter(dataclasses.is_dataclass, hints)):
+        for each in dataclasses.fields(cls):
+            key = json_key(each.name)
+            if _values(merged, name := schema.below(parent, key)):
+                if CLASS_ONLY in each.metadata:
+                    yield name, [_normalise_item(cls, key, value) for value in each.metadata[CLASS_ONLY]]
+                nested[name] += [item for hint in schema.types_at(cls, [key]) for item in _items(hint)]
+    for name, inner in nested.items():
+        yield from _class_only(inner, merged, name)
 
 
 def _is_within(value: Any, prefixes: Iterable[str]) -> bool:
