@@ -138,6 +138,12 @@ def test_the_route_to_the_api_server_is_essential(host, server, commands, essent
     assert uses(host) == (set(essential.split()), set())
 
 
+def test_the_route_to_the_api_server_from_the_nodes_address_of_that_family_is_essential(host):
+    ip(*SOURCE_RULE)
+    set_node_endpoints(NodeEndpoints(addresses=("fd00:0::2", "10.0.1.2"), api_servers=(("192.0.2.1", 6443),)))
+    assert uses(host) == ({"eth0", "eth1", "eth2"}, set())
+
+
 @pytest.mark.parametrize("compatible", [0, 1])
 def test_every_member_of_a_nexthop_group_is_essential(host, compatible):
     subprocess.run(["sh", "-c", f"echo {compatible} > /proc/sys/net/ipv4/nexthop_compat_mode"], check=True)

@@ -69,7 +69,9 @@ def test_many_devices_may_depend_on_one_link_even_an_uplink():
 
 
 def test_a_link_in_a_pod_does_not_block_the_link_that_now_has_its_name():
-    assert reason(device("a", depends_on=("eth1",)), device("b", identity="pci:2", link="eth1")) == ""
+    topology = Topology(links={"eth1": HostLink(name="eth1", identity="pci:0000:01:00.0")})
+    moved = device("b", identity="pci:0000:02:00.0", link="eth1")
+    assert conflict(device("a", depends_on=("eth1",)), [moved], topology) == ""
 
 
 @pytest.mark.parametrize(
