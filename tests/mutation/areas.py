@@ -23,11 +23,7 @@ AREAS = {
     ),
     "tenant-rules": Area(
         sources=("dragoman/model/claims/policy.py", "dragoman/model/claims/parameters.py"),
-        tests=(
-            "core/agent/tests/model/test_parameters.py",
-            "core/agent/tests/model/test_policy_rules.py",
-            "core/agent/tests/model/test_tenant_policy.py",
-        ),
+        tests=("core/agent/tests/model/test_parameters.py", "core/agent/tests/model/test_tenant_policy.py"),
         survivors=0,
     ),
     "host-links": Area(
@@ -42,7 +38,7 @@ AREAS = {
     ),
     "addresses": Area(
         sources=("dragoman_addresses/ipset.py", "dragoman_addresses/pool/*"),
-        tests=("plugins/addresses/tests",),
+        tests=("plugins/addresses/tests/test_ipset.py", "plugins/addresses/tests/pool"),
         survivors=0,
     ),
     "sriov": Area(

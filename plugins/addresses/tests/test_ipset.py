@@ -1,3 +1,4 @@
+import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
@@ -28,3 +29,11 @@ def test_the_families_do_not_meet():
 
     assert [ipset.cidr(each) for each in everything.intervals] == ["::/0", "0.0.0.0/0"]
     assert everything.size == 2**128 + 2**32
+
+
+@pytest.mark.parametrize(
+    ("address", "family"), [("0.0.0.0", 4), ("255.255.255.255", 4), ("::", 6), (":".join(["ffff"] * 8), 6)]
+)
+def test_the_first_and_last_address_of_each_family_keep_their_family(address, family):
+    number = ipset.number(address)
+    assert (ipset.family(number), str(ipset.ip(number))) == (family, address)

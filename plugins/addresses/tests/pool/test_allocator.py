@@ -1,6 +1,7 @@
-"""Several nodes share a pool through the API server."""
+"""Which address a node assigns, and when it takes, splits and returns a block."""
 
 import contextlib
+import itertools
 import random
 from collections import Counter
 
@@ -14,23 +15,10 @@ from dragoman_addresses.spec import BLOCKS, read_pool
 from dragoman_hookspecs import DeviceError, DragomanError
 from tests.addresses.objects import NODES, address_pool, node_object
 
+from .cluster import Observed
+
 STORAGE = read_pool(address_pool("storage", {"cidr": "192.0.2.0/24", "exclude": ["192.0.2.0/28"]}))
-
-
-class Observed:
-    """A cluster that runs a function before and after each request."""
-
-    def __init__(self, cluster, between):
-        self._cluster, self._between = cluster, between
-
-    def __getattr__(self, verb):
-        def call(*arguments, **options):
-            self._between()
-            answer = getattr(self._cluster, verb)(*arguments, **options)
-            self._between()
-            return answer
-
-        return call
+PAIR = ipset.parse("192.0.2.16/31")
 
 
 def join(api, name, **options):
@@ -66,14 +54,46 @@ def test_a_24_serves_100_nodes_with_two_pods_each(api):
     assert len(addresses) == 200
 
 
-def test_most_claims_need_no_request(api):
-    asking = set()
-    node = join(api, "one", between=lambda: asking.add(len(node.leases)))
+def test_each_block_is_as_large_as_the_nodes_others_in_that_pool_together_from_2_to_16(api):
+    node, pool = join(api, "one"), read_pool(address_pool("wide", "2001:db8::/64"))
+    node.assign("elsewhere", STORAGE)
+    node.assign("elsewhere too", STORAGE)
 
-    for number in range(50):
-        node.assign(str(number), STORAGE)
+    for number in range(48):
+        node.assign(str(number), pool)
 
-    assert 0 < len(asking) <= 12
+    assert [len(block.network) for block in node.node.blocks.values()][1:] == [2, 2, 4, 8, 16, 16]
+
+
+def test_an_address_of_a_held_block_needs_no_request(api):
+    node = join(api, "one")
+    node.assign("a", STORAGE)
+    api.requests.clear()
+
+    node.assign("b", STORAGE)
+
+    assert api.requests == []
+
+
+def test_the_address_that_was_free_the_longest_is_assigned(api):
+    node = join(api, "one", clock=itertools.count().__next__)
+    addresses = {lease: node.assign(lease, STORAGE) for lease in "abcd"}
+    for lease in "dbca":
+        node.release(lease)
+
+    assert [node.assign(lease, STORAGE) for lease in "efgh"] == [addresses[lease] for lease in "dbca"]
+
+
+def test_a_repeated_assignment_needs_no_second_address(api):
+    node, pool = join(api, "one"), read_pool(address_pool("single", "192.0.2.7/32"))
+    assert node.assign("a", pool) == node.assign("a", pool) == (ipset.number("192.0.2.7"),)
+
+
+def test_an_address_of_a_block_that_the_pool_now_excludes_is_not_assigned(api):
+    node = join(api, "one")
+    node.node.create(PAIR)
+    pool = read_pool(address_pool("edited", {"cidr": "192.0.2.16/31", "exclude": ["192.0.2.16"]}))
+    assert node.assign("a", pool) == (PAIR[1],)
 
 
 def test_the_last_addresses_are_found_in_any_segment(api):
@@ -85,15 +105,41 @@ def test_the_last_addresses_are_found_in_any_segment(api):
         join(api, "two").assign("late", pool)
 
 
-def test_overlapping_blocks_of_different_sizes_are_never_both_used(api):
-    one, two = join(api, "one").node, join(api, "two").node
+def test_the_loser_of_a_race_does_not_trust_its_block_after_a_restart(api):
+    large = join(api, "one").node.create(ipset.parse("192.0.2.16/29"))
+    join(api, "two").node.create(PAIR)
 
-    large = one.create(ipset.parse("192.0.2.16/29"))
-    assert one.verify(large)
-    assert two.create(ipset.parse("192.0.2.16/29")) is None
-    assert not two.verify(two.create(ipset.parse("192.0.2.18/31")))
-    # Killed before it could give the block back, the loser must not trust it afterwards.
     assert restart(api, "two", {}).assign("a", STORAGE)[0] not in large.network
+
+
+def test_a_block_whose_return_failed_is_not_used_again_and_is_returned_later(api):
+    node = join(api, "one")
+    block = node.node.create(PAIR)
+    api.errors["delete"] = DragomanError("timed out")
+    with pytest.raises(DragomanError):
+        node.node.give_back(block)
+    api.errors.clear()
+
+    assert node.assign("a", STORAGE)[0] not in PAIR
+    node.leases["restored"] = (PAIR[0],)
+    assert node.protect() == []
+    trim(node)
+
+    assert claimed(api) & set(PAIR) == {PAIR[0]}
+
+
+def test_addresses_in_use_without_a_block_are_not_assigned_and_get_one_unless_another_node_has_it(api):
+    pool = read_pool(address_pool("small", "192.0.2.16/31", "192.0.2.18/31"))
+    join(api, "one")
+    node = restart(api, "one", {str(last): (ipset.number(f"192.0.2.{last}"),) for last in (16, 17, 18, 19)})
+    with pytest.raises(DeviceError, match="exhausted"):
+        node.assign("new", pool)
+    two = join(api, "two").node
+    two.create(PAIR)
+    two.create(ipset.parse("192.0.2.18/32"))
+
+    assert node.protect() == [*PAIR, ipset.number("192.0.2.18")]
+    assert "192.0.2.19/32" in api.cidrs()
 
 
 def test_a_block_returns_once_it_has_been_idle(api):
@@ -123,6 +169,18 @@ def test_a_low_pool_gets_back_every_free_address(api):
     trim(node, scarce=STORAGE.usable[4])
 
     assert claimed(api) == set(addresses[::2])
+
+
+@pytest.mark.parametrize(("in_use", "taken"), [(PAIR, None), (PAIR[:1], "192.0.2.16/32")])
+def test_a_low_pool_leaves_a_block_that_is_full_or_cannot_be_split(api, in_use, taken):
+    join(api, "one").node.create(PAIR)
+    if taken:
+        join(api, "two").node.create(ipset.parse(taken))
+    before = api.cidrs()
+
+    trim(restart(api, "one", {"a": tuple(in_use)}), scarce=STORAGE.usable[4])
+
+    assert api.cidrs() == before
 
 
 @pytest.mark.parametrize("seed", range(3))

@@ -1,0 +1,8 @@
+import pytest
+
+from .cluster import MemoryCluster
+
+
+@pytest.fixture
+def api():
+    return MemoryCluster()

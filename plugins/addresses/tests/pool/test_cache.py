@@ -1,0 +1,100 @@
+"""What a node knows of the pools and of its blocks."""
+
+import contextlib
+
+import pytest
+
+from dragoman_addresses import ipset
+from dragoman_addresses.pool.blocks import NodeBlocks, State
+from dragoman_addresses.pool.cache import PoolCache
+from dragoman_addresses.spec import BLOCKS, POOLS
+from dragoman_hookspecs import ApiRefused, DeviceError
+from tests.addresses.objects import address_pool
+
+from .cluster import node_blocks
+
+NETWORK = ipset.parse("192.0.2.16/29")
+
+
+@pytest.fixture
+def blocks(api):
+    return node_blocks(api, "one")
+
+
+@pytest.fixture
+def cache(api, blocks):
+    api.create(POOLS, address_pool("storage", "192.0.2.0/24", namespaces=["default"]))
+    with contextlib.closing(PoolCache(api, blocks, lambda: None)) as created:
+        yield created
+
+
+def test_a_pool_is_read_from_the_watch_and_only_a_missing_or_refused_one_from_the_server(api, cache):
+    api.create(POOLS, address_pool("open", "nonsense"))
+    for _ in range(2):
+        cache.refresh()
+    assert cache.pool("storage", "default").name == "storage"
+    assert api.requests == ["create", "create", "watch", "watch"]
+
+    api.put(POOLS, address_pool("open", "10.0.0.0/24"))
+    api.create(POOLS, address_pool("new", "10.0.1.0/24"))
+    assert [cache.pool(name, "any").name for name in ("open", "new")] == ["open", "new"]
+
+
+@pytest.mark.parametrize(
+    ("name", "message"),
+    [
+        ("storage", "does not allow namespace other"),
+        ("wider", "wider cannot be used: it overlaps the older pool storage"),
+        ("typo", "typo does not exist"),
+    ],
+)
+def test_a_pool_that_a_claim_cannot_use_is_refused_with_the_reason(api, cache, name, message):
+    api.create(POOLS, address_pool("wider", "192.0.0.0/16"))
+    cache.refresh()
+    with pytest.raises(DeviceError, match=message):
+        cache.pool(name, "other")
+
+
+def test_the_addresses_of_a_low_pool_are_scarce(api, cache):
+    low = {"status": {"conditions": [{"type": "Low", "status": "True"}]}}
+    api.create(POOLS, address_pool("invalid", "nonsense") | low)
+    cache.refresh()
+    assert not cache.scarce
+
+    api.create(POOLS, address_pool("low", "10.0.0.0/31") | low)
+    cache.refresh()
+    assert cache.scarce.intervals == (ipset.parse("10.0.0.0/31"),)
+
+
+@pytest.mark.parametrize(("status", "advice"), [(404, "install"), (403, "allow the agent"), (401, "credentials")])
+def test_a_refused_watch_is_explained_and_tried_again(api, cache, blocks, status, advice):
+    blocks.create(NETWORK)
+    api.errors["watch"] = ApiRefused("refused", status=status)
+    with pytest.raises(DeviceError, match=advice):
+        cache.refresh()
+
+    api.errors.clear()
+    api.delete_blocks()
+    cache.refresh()
+    assert blocks.blocks == {}
+
+
+def test_the_nodes_blocks_follow_the_watch(api, cache, blocks):
+    NodeBlocks(api, "one", "net.example.com").create(NETWORK)
+    node_blocks(api, "two").create(ipset.parse("10.0.0.0/29"))
+    cache.refresh()
+    [block] = blocks.blocks.values()
+    assert blocks.verify(block)
+
+    [body] = api.list(blocks.path)
+    api.notify(BLOCKS, "MODIFIED", body | {"metadata": body["metadata"] | {"annotations": {"note": "x"}}})
+    cache.refresh()
+    assert [each.state for each in blocks.blocks.values()] == [State.HELD]
+
+    replaced = api.put(BLOCKS, body)
+    cache.refresh()
+    assert {uid: each.state for uid, each in blocks.blocks.items()} == {replaced["metadata"]["uid"]: State.UNVERIFIED}
+
+    api.delete_blocks()
+    cache.refresh()
+    assert blocks.blocks == {}

@@ -1,0 +1,95 @@
+"""The AddressPool provider through its hooks, with its watches and its background thread."""
+
+import pytest
+
+from dragoman_addresses import ipset, pool_provider
+from dragoman_addresses.settings import PoolSettings
+from dragoman_addresses.spec import POOLS
+from dragoman_hookspecs import ApiRefused, ApplySettings, DeviceError, DragomanError, RecoverAddresses
+from dragoman_testkit.contract import AddressProviderContract
+from tests.addresses.objects import NODES, address_pool, node_object
+
+from .cluster import node_blocks
+
+QUICK = PoolSettings(idle_seconds=1)
+
+
+def hosts(lease):
+    return {ipset.cidr(ipset.enclosing(ipset.number(each), 1)) for each in lease.assigned.addresses}
+
+
+class TestPool(AddressProviderContract):
+    descriptor = pool_provider
+    source = "storage"
+    capacity = 6
+
+    @pytest.fixture
+    def cluster(self, api):
+        api.put(NODES, node_object("node-1"))
+        api.put(POOLS, address_pool("storage", "192.0.2.0/29", "2001:db8::/64"))
+        return api
+
+    def test_without_an_api_server_a_claim_is_refused_and_can_be_released(self, restart):
+        provider = restart([])
+        provider.call("recover_addresses", RecoverAddresses(leases=()))
+        provider.call("apply_settings", ApplySettings(old=PoolSettings(), new=QUICK))
+        request = provider.request()
+        with pytest.raises(DeviceError, match="without an API server"):
+            provider.assign(request)
+        provider.release(request.lease)
+
+    def test_leases_outlive_their_pool(self, restart, cluster):
+        held = [restart([]).assign()]
+        cluster.delete(f"{POOLS}/storage")
+        provider = restart(held)
+        with pytest.raises(DeviceError, match="storage does not exist"):
+            provider.assign()
+        cluster.create(POOLS, address_pool("storage", "192.0.2.0/29"))
+        self.fill(provider, held)
+
+    def test_stopping_ends_the_watches(self, restart, cluster):
+        provider = restart([])
+        provider.assign()
+        provider.call("stop")
+        assert [stopped.is_set() for _, _, stopped in cluster.watches] == [True, True]
+
+    def test_recovery_covers_addresses_whose_block_was_deleted_and_reports_those_it_cannot(
+        self, restart, cluster, caplog
+    ):
+        provider = restart([])
+        lease = provider.assign()
+        provider.call("stop")
+        cluster.delete_blocks()
+        lost = lease.assigned.addresses[0].partition("/")[0]
+        node_blocks(cluster, "two").create(ipset.parse(lost))
+
+        provider = restart([lease])
+        cluster.wait_for(lambda: cluster.cidrs() == hosts(lease))
+        provider.call("stop")
+
+        assert f"address {lost} is in use here" in caplog.text
+
+    def test_a_low_pool_gets_released_addresses_back_without_the_idle_time(self, restart, cluster):
+        low = {"status": {"conditions": [{"type": "Low", "status": "True"}]}}
+        cluster.put(POOLS, address_pool("storage", "2001:db8::/64") | low)
+        provider = restart([])
+        provider.release(provider.assign())
+        cluster.wait_for(lambda: not cluster.cidrs())
+
+    def test_a_new_idle_time_applies_and_a_failed_return_is_repeated(self, restart, cluster):
+        provider = restart([])
+        provider.call("apply_settings", ApplySettings(old=PoolSettings(), new=QUICK))
+        cluster.errors["delete"] = DragomanError("timed out")
+        provider.release(provider.assign())
+        cluster.wait_for(lambda: "delete" in cluster.requests)
+        cluster.errors.clear()
+        cluster.wait_for(lambda: not cluster.cidrs())
+
+    @pytest.mark.parametrize("settings", [QUICK])
+    def test_blocks_return_after_the_ledger_was_wiped_even_if_the_first_look_fails(self, restart, cluster):
+        node_blocks(cluster, "node-1").create(ipset.parse("192.0.2.2/31"))
+        cluster.errors["list"] = ApiRefused("unavailable", status=503)
+        restart([])
+        cluster.wait_for(lambda: "list" in cluster.requests)
+        cluster.errors.clear()
+        cluster.wait_for(lambda: not cluster.cidrs())
