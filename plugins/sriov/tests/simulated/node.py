@@ -1,5 +1,6 @@
 """The manager on a simulated card, and what tests read from the card without the manager."""
 
+import subprocess
 from contextlib import contextmanager
 from dataclasses import fields, replace
 from functools import partial
@@ -19,6 +20,17 @@ PF = (Selector(pci_addrs=("0000:01:00.0",)),)
 def claim(**values):
     own = {each.name: values.pop(each.name) for each in fields(SriovParameters) if each.name in values}
     return Parameters(**values, own=SriovParameters(**own))
+
+
+def sh(script):
+    subprocess.run(["sh", "-ec", script], check=True)
+
+
+def as_released(record):
+    """Remove what release 0.1.0 did not store."""
+    link = {key: value for key, value in record.plan["link"].items() if key not in ("mac_origin", "vf_instance")}
+    state = {key: value for key, value in record.prepared.state.items() if key in ("driver", "vfioGroup")}
+    return replace(record, plan=record.plan | {"link": link}, prepared=replace(record.prepared, state=state))
 
 
 class Node:

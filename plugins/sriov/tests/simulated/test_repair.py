@@ -1,7 +1,6 @@
 """Verification, repair, and VFs that were recreated."""
 
 import json
-import subprocess
 from dataclasses import replace
 
 import pytest
@@ -13,16 +12,12 @@ from dragoman_testkit.bench import allocate
 from dragoman_testkit.crashes import crash_after
 from dragoman_testkit.sriov import ICE, INFINIBAND, MLX5
 
-from .node import MAC, OTHER_MAC, claim
+from .node import MAC, OTHER_MAC, as_released, claim, sh
 
 pytestmark = pytest.mark.kernel
 KINDS = pytest.mark.parametrize("driver", ["kernel", "vfio-pci"])
 CLAIMED = {"vlan": 100, "vlan_qos": 3, "vlan_protocol": "802.1ad", "trust": False, "spoof_check": True}
 CLAIMED |= {"min_tx_rate": 10, "max_tx_rate": 50, "link_state": "auto"}
-
-
-def sh(script):
-    subprocess.run(["sh", "-ec", script], check=True)
 
 
 @pytest.mark.parametrize("profile", [ICE])
@@ -187,13 +182,6 @@ def test_a_vf_that_is_resetting_is_read_again(node):
     node.card.start_reset(0, 3)
     node.bench.free(record)
     assert node.state() == before
-
-
-def as_released(record):
-    """Remove what release 0.1.0 did not store."""
-    link = {key: value for key, value in record.plan["link"].items() if key not in ("mac_origin", "vf_instance")}
-    state = {key: value for key, value in record.prepared.state.items() if key in ("driver", "vfioGroup")}
-    return replace(record, plan=record.plan | {"link": link}, prepared=replace(record.prepared, state=state))
 
 
 @KINDS

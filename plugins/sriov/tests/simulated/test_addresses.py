@@ -1,0 +1,108 @@
+"""Whose MAC or GUID a VF has: the claim's, the workload's, the administrator's or a generated one."""
+
+import errno
+from contextlib import nullcontext
+from dataclasses import replace
+
+import pytest
+
+from dragoman_hookspecs import DeviceError
+from dragoman_kit.vf_settings import NO_GUID, NO_MAC, VfSettings
+from dragoman_testkit.sriov import ICE, IGB, INFINIBAND, MLX5
+
+from .node import MAC, OTHER_MAC
+
+pytestmark = pytest.mark.kernel
+
+
+def refusing(profile, code):
+    return replace(profile, refusal=lambda change: code if change.mac or change.node_guid else 0)
+
+
+@pytest.mark.parametrize(
+    ("profile", "values"),
+    [
+        (refusing(IGB, errno.EOPNOTSUPP), {"mac": MAC}),
+        (refusing(IGB, errno.EIO), {"driver": "vfio-pci"}),
+        (refusing(INFINIBAND, errno.EOPNOTSUPP), {}),
+    ],
+)
+def test_a_refused_address_fails_the_claim_unless_the_vf_can_choose_its_own(node, values):
+    with pytest.raises(DeviceError, match="on VF 0 of pf0"):
+        node.prepare(**values)
+
+
+@pytest.mark.parametrize(
+    ("profile", "trust", "opened", "mac", "drift"),
+    [
+        (IGB, True, True, OTHER_MAC, False),
+        (IGB, False, True, OTHER_MAC, True),
+        (IGB, True, False, OTHER_MAC, True),
+        (IGB, True, True, NO_MAC, True),
+        (MLX5, True, True, OTHER_MAC, True),
+    ],
+)
+def test_another_mac_under_vfio_is_drift_unless_the_workload_can_have_set_it(node, trust, opened, mac, drift):
+    record = node.prepare(driver="vfio-pci", mac=MAC, trust=trust)
+    with node.card.opened(0) if opened else nullcontext():
+        node.card.configure(0, VfSettings(mac=mac))
+        assert bool(node.bench.verify(record)[0].drift) is drift
+
+
+def test_another_mac_of_a_trusted_vf_is_drift_while_no_pod_has_the_link(node):
+    record = node.prepare(mac=MAC, trust=True)
+    node.card.configure(0, VfSettings(mac=OTHER_MAC))
+    assert node.bench.verify(record)[0].drift == (f"mac is {OTHER_MAC}, not {MAC}",)
+
+
+@pytest.mark.parametrize("changed", [OTHER_MAC, NO_MAC])
+def test_the_mac_of_an_open_vf_is_reported_as_it_is_and_not_written(node, changed):
+    record = node.prepare(driver="vfio-pci")
+    with node.card.opened(0) as first:
+        node.card.configure(0, VfSettings(mac=changed))
+        record = node.recover(record)
+    assert node.card.settings(0).mac == changed
+    assert node.metadata(record).network_data.hardware_address == (first if changed == NO_MAC else changed)
+
+
+def test_the_link_gets_the_claims_mac_although_the_pf_already_shows_it(node):
+    node.card.configure(0, VfSettings(mac=MAC))
+    node.prepare(mac=MAC)
+    assert node.link("address") == MAC
+
+
+@pytest.mark.parametrize("profile", [IGB, ICE])
+def test_a_mac_that_was_set_on_the_pf_during_a_claim_is_removed(node):
+    record = node.prepare()
+    node.card.configure(0, VfSettings(mac=OTHER_MAC))
+    node.bench.free(record)
+    assert not node.card.has_admin_mac(0)
+
+
+@pytest.mark.parametrize("profile", [MLX5])
+def test_an_mlx5_vf_gets_back_the_mac_of_its_link_beside_the_administrators(node):
+    node.card.configure(0, VfSettings(mac=OTHER_MAC))
+    before = node.state()
+    node.bench.free(node.prepare(mac=MAC))
+    assert node.state() == before
+
+
+@pytest.mark.parametrize("profile", [MLX5])
+def test_an_mlx5_vf_without_a_driver_gets_a_mac_for_rdma(node):
+    node.card.rebind(0, None)
+    before = node.state()
+    record = node.prepare()
+    assert node.card.settings(0).mac == node.link("address") != NO_MAC
+    node.bench.free(record)
+    assert node.state() == before
+
+
+@pytest.mark.parametrize("profile", [INFINIBAND])
+def test_an_infiniband_vf_under_vfio_has_a_guid_and_no_mac(node):
+    node.card.rebind(0, "vfio-pci")
+    before = node.state()
+    record = node.prepare()
+    assert node.card.settings(0).port_guid != NO_GUID
+    assert node.metadata(record).network_data.hardware_address is None
+    node.bench.free(record)
+    assert node.state() == before
