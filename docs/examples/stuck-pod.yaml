@@ -23,7 +23,9 @@ metadata: {name: fast}
 spec:
   selectors:
     - cel:
-        expression: device.driver == "net.dragoman.dev" && device.attributes["net.dragoman.dev"].pool == "fast"
+        expression: >-
+          device.driver == "net.dragoman.dev" &&
+          has(device.attributes["net.dragoman.dev"].pool) && device.attributes["net.dragoman.dev"].pool == "fast"
 ---
 apiVersion: resource.k8s.io/v1
 kind: ResourceClaim
