@@ -3,6 +3,7 @@
 import pytest
 
 from dragoman.control.messages import RemoteError
+from dragoman_testkit.sandbox.agent_process import AgentFailed
 from tests.e2e.trial import eventually
 
 
@@ -18,6 +19,8 @@ async def test_the_life_cycle_runs_with_all_built_ins_blocked(make_trial):
     link = trial.pod_links("server")["net1"]
     with pytest.raises(RemoteError, match="no control method 'status'"):
         await trial.agent.ask("status")
+    with pytest.raises(AgentFailed, match=r"take builtin\.status out of blockedPlugins"):
+        await trial.agent.ready()
 
     await trial.agent.kill()
     await trial.agent.launch()
@@ -29,3 +32,11 @@ async def test_the_life_cycle_runs_with_all_built_ins_blocked(make_trial):
     assert (trial.host_links(), list(trial.node.cdi_dir.rglob("*.json"))) == (links, [])
     assert trial.api.list("nodereports") == []
     assert await trial.agent.terminate() == 0
+
+
+async def test_a_running_agent_lists_its_blocked_built_ins_and_warns_of_a_misspelt_name(make_trial):
+    trial = await make_trial(blockedPlugins=["builtin.health", "dragoman-dumy"])
+    await trial.agent.start()
+    rows = await trial.agent.ask("plugins")
+    assert [each["name"] for each in rows if each["state"] == "blocked"] == ["builtin.health"]
+    assert "'dragoman-dumy' has no effect; did you mean dragoman-dummy?" in trial.agent.log.read_text()

@@ -62,6 +62,7 @@ from dragoman_hookspecs.devices import (
 from dragoman_hookspecs.errors import (
     ApiRefused,
     AttachPending,
+    ConfigWarning,
     DeviceError,
     DragomanError,
     Fault,
@@ -140,6 +141,7 @@ __all__ = [
     "Cluster",
     "Commands",
     "Companion",
+    "ConfigWarning",
     "Connect",
     "ContainerEdits",
     "Context",

@@ -129,11 +129,13 @@ class DeviceManager(Descriptor):
 class AddressProvider(Descriptor):
     """Descriptor of a plugin that assigns IP addresses. A claim selects it with ``addressFrom: {<type>: <source>}``.
 
-    ``concurrent``: how many calls for different leases may overlap.
+    ``concurrent``: how many calls for different leases may overlap. ``check_source`` returns why no source can have a
+    name, or None; ``dragoman config check`` shows that as a warning.
     """
 
     type: str
     concurrent: int = 1
+    check_source: Callable[[str], str | None] | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

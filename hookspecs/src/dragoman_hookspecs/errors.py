@@ -21,6 +21,11 @@ class Fault:
         return f"{self.path}: {self.message}" if self.path else self.message
 
 
+@dataclass(frozen=True, slots=True)
+class ConfigWarning(Fault):
+    """A value that is accepted but probably a mistake. A check from ``register_checks`` returns it among its errors."""
+
+
 class InvalidConfig(DragomanError, ValueError):
     """Invalid configuration, with every error and its path. Retrying does not help.
 

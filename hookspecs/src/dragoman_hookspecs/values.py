@@ -182,8 +182,9 @@ def _pci_id_advice(value: object) -> str:
     """``0x1017`` and ``4119`` are the same number to YAML, and two IDs to us."""
     if type(value) is not int:
         return ""
-    readings = [f'"{value}"'] * (1000 <= value <= 9999) + [f'"0x{value:04x}"'] * (0 <= value <= 0xFFFF)
-    return f"YAML read it as a number, so put it in quotes as you typed it: {' or '.join(readings)}" if readings else ""
+    if 1000 <= value <= 9999:
+        return f'put it in quotes: "{value}" if you typed {value}, "0x{value:04x}" if you typed 0x{value:04x}'
+    return f'YAML read it as a number, so put it in quotes: "0x{value:04x}"' if 0 <= value <= 0xFFFF else ""
 
 
 MAC = _hardware_address("a MAC address such as 02:00:00:00:00:01", 6)

@@ -1,6 +1,7 @@
 import pytest
 
 from dragoman_addresses._checks import check_pools
+from dragoman_hookspecs import ConfigWarning
 
 
 def pool(name, cidr="192.0.2.0/24", created=None, **fields):
@@ -16,6 +17,9 @@ CASES = {
     "overlap excluded": ([pool("lan", exclude=["192.0.2.128/25"]), pool("wan", "192.0.2.128/25")], [[], []]),
     "versions of one pool": ([LAN, pool("lan", "192.0.2.0/25")], [[], []]),
     "no name": ([LAN | {"metadata": []}], [["metadata.name"]]),
+    "invalid name": ([pool("Bad_Name"), pool("a.b-c")], [["metadata.name"], []]),
+    "generated name": ([LAN | {"metadata": {"generateName": "lan-"}}], [[]]),
+    "gateway in a /31": ([pool("lan", "192.0.2.0/31", gateway="192.0.2.1")], [[]]),
     "misplaced key": ([LAN | {"routes": [], "status": 1}], [["routes"]]),
 }
 
@@ -23,3 +27,17 @@ CASES = {
 @pytest.mark.parametrize(("pools", "paths"), CASES.values(), ids=CASES)
 def test_errors_are_reported_for_the_pool_that_would_be_refused(pools, paths):
     assert [[each.path for each in faults] for faults in check_pools(pools)] == paths
+
+
+@pytest.mark.parametrize(
+    ("fields", "words"),
+    [
+        ({"exclude": ["192.0.2.0/25", "192.0.2.128/25"]}, "spec.ranges[0]: has no address left"),
+        ({"gateway": "192.0.2.255"}, "gateway: 192.0.2.255 is the broadcast address"),
+        ({"gateway": "192.0.2.0"}, "gateway: 192.0.2.0 is the network address"),
+    ],
+)
+def test_a_pool_that_is_accepted_but_cannot_work_gets_a_warning(fields, words):
+    ((warning,),) = check_pools([pool("lan", **fields)])
+    assert isinstance(warning, ConfigWarning)
+    assert words in str(warning)

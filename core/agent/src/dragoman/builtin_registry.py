@@ -31,6 +31,11 @@ hookspec = pluggy.HookspecMarker("dragoman_builtin")
 hookimpl = pluggy.HookimplMarker("dragoman_builtin")
 
 
+def is_blocked(name: str, blocked: Collection[str]) -> bool:
+    """Return whether ``blockedPlugins`` covers the built-in of this name."""
+    return not {ALL, canonicalize_name(name)}.isdisjoint(map(canonicalize_name, blocked))
+
+
 class Builtins:
     """Calls hooks in the order of the built-ins' names. One that raises is skipped, and recorded in ``failures``."""
 
@@ -44,8 +49,7 @@ class Builtins:
         """Register this module of each built-in that has it; by default the package itself."""
         for found in pkgutil.iter_modules(importlib.import_module(package).__path__):
             name, path = f"{ALL}.{found.name}", ".".join(filter(None, (package, found.name, module)))
-            is_blocked = not {ALL, canonicalize_name(name)}.isdisjoint(map(canonicalize_name, blocked))
-            if not found.name.startswith("_") and not is_blocked:
+            if not found.name.startswith("_") and not is_blocked(name, blocked):
                 with self._contained(name, "import"):
                     if importlib.util.find_spec(path):
                         self._register(importlib.import_module(path), name)

@@ -170,3 +170,34 @@ def test_the_environment_is_a_layer(check, monkeypatch):
 )
 def test_a_class_is_checked_without_a_claim(check, content, path):
     assert [fault.path for fault in check({"c.yaml": content}).faults] == ([path] if path else [])
+
+
+@pytest.mark.parametrize(
+    ("name", "words"),
+    [
+        ("builtin.helth", "did you mean builtin.health?"),
+        ("health", "did you mean builtin.health?"),
+        ("builtins", "did you mean builtin?"),
+        ("builtin.metrics", "builtin.monitoring"),
+        ("builtin.check", "only commands"),
+        ("vxlna", "did you mean vxlan?"),
+        ("infiniflow", "not installed here"),
+    ],
+)
+def test_a_blocked_name_without_effect_is_a_warning(check, name, words):
+    results = check({"settings.yaml": {"blockedPlugins": ["builtin", "builtin.node-config", "ACME", "wlan", name]}})
+    (warning,) = results.warnings
+    assert results.faults == []
+    assert f"{name!r} has no effect" in warning
+    assert words in warning
+
+
+@pytest.mark.parametrize(("name", "words"), [("eth1\xa0", "no-break space (U+00A0)"), ("eth1 ", "ends with a space")])
+def test_an_invisible_character_in_quotes_is_a_warning(check, name, words):
+    pools = f'pools: [{{name: p, filter: {{ifNames: [eth0, "{name}"]}}}}]'
+    results = check({"settings.yaml": pools, "n.yaml": config("NodeConfig", acme(site=name))})
+    of_object, warning = sorted(results.warnings)
+    assert results.faults == []
+    assert of_object.startswith("n.yaml: NodeConfig n: deviceManagerConfigs.acme.site: ")
+    assert warning.startswith("settings.yaml: pools[0].filter.ifNames[1]: ")
+    assert words in warning

@@ -6,6 +6,7 @@ import pytest
 import yaml
 from click.testing import CliRunner
 
+import dragoman_addresses
 import dragoman_netdev
 import dragoman_sriov
 from dragoman.builtin.check import files
@@ -87,6 +88,11 @@ REFUSED = {
     "mtu: IPv6 needs 1280": [device_class(entry(mtu=1000)), template(entry(addresses=["2001:db8::1/64"]))],
     "does not apply to a link device": [device_class(test='deviceManager == "link"'), template(entry(vlan=7))],
     "vlan: is reserved": [template(entry(vlan=1))],
+    "capacity.requests.bandwidth: '1Gbit' is not a Kubernetes quantity; write 1G": [
+        template(requests=[request(capacity={"requests": {"bandwidth": "1Gbit", "queues": "2"}})])
+    ],
+    "'1K' is not a Kubernetes quantity; write 1k": [template(requests=[request(capacity={"requests": {"a": "1K"}})])],
+    "without a unit, such as 10G": [template(requests=[request(capacity={"requests": {"bandwidth": "1GB"}})])],
     "addressFrom.pol: is not an installed": [template(entry(addressFrom={"pol": "a"}))],
 }
 ALTERNATIVES = {"name": "r", "firstAvailable": [{"name": name, "deviceClassName": "net"} for name in "ab"]}
@@ -141,3 +147,23 @@ def test_a_claim_can_put_a_vf_under_vfio_but_a_whole_nic_only_if_its_class_allow
     (tmp_path / "app.yaml").write_text(yaml.safe_dump_all(objects))
     found = files.check_paths([tmp_path], Installed([dragoman_netdev.plugin, dragoman_sriov.plugin]), None).faults
     assert ["only if the device class sets it" in str(each) for each in found] == [True] * refused
+
+
+@pytest.mark.parametrize(
+    ("parameters", "words"),
+    [
+        ("{addressFrom: {pool: Storage}}", "addressFrom.pool: 'Storage' cannot be a pool's name"),
+        ('{addressFrom: {pool: "storage\xa0"}}', r"'storage\xa0' cannot be a pool's name"),
+        ("{addressFrom: {cni: Lan}}", "addressFrom.cni: 'Lan' is not a DNS label"),
+        ("{ethtool: {features: {TSO: off}}}", "did you mean tso?"),
+        ("{mac: 020000000010}", "parameters.mac: kubectl sends this as an octal number"),
+        ("{mac: 0200000000e1}", "parameters.mac: kubectl sends this as a number"),
+        ('{mac: "020000000010", addressFrom: {pool: a.b}, ethtool: {features: {tso: off}}}', None),
+    ],
+)
+def test_a_value_that_passes_but_would_leave_the_pod_pending_is_a_warning(tmp_path, parameters, words):
+    text = yaml.safe_dump(template(entry())).replace("parameters: {}", f"parameters: {parameters}")
+    (tmp_path / "app.yaml").write_text(text, "utf-8")
+    results = files.check_paths([tmp_path], Installed([dragoman_netdev.plugin, *dragoman_addresses.plugin]), None)
+    assert results.faults == []
+    assert [words in each for each in results.warnings] == [True] * bool(words)

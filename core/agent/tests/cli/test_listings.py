@@ -94,3 +94,18 @@ async def test_the_answers_of_the_first_release_are_read(run, tmp_path):
         assert "cannot read the agent's answer" in (await run("status")).stderr
     finally:
         await server.close()
+
+
+async def test_a_command_names_the_built_in_that_the_agent_lacks(run, tmp_path):
+    settings = {"blockedPlugins": ["builtin.listings", "builtin.check"], "paths": {"runDir": str(tmp_path / "r")}}
+    (tmp_path / "s.yaml").write_text(json.dumps(settings))
+    (tmp_path / "r").mkdir()
+    server = ControlServer(tmp_path / "r" / "control.sock", {})
+    await server.publish()
+    try:
+        assert "builtin.listings, which is blocked" in (await run("devices")).stderr
+        assert "builtin.status, which the agent does not run" in (await run("status")).stderr
+        rows = json.loads((await run("plugins", "-o", "json")).stdout)
+    finally:
+        await server.close()
+    assert [each["name"] for each in rows if each["state"] == "blocked"] == ["builtin.listings"]

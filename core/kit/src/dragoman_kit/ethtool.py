@@ -134,7 +134,7 @@ class Driver:
         matching = fnmatch.filter(names, _ALIASES[name]) if name in _ALIASES else [name]
         if mask := sum(1 << bit for bit, each in enumerate(names) if each in matching):
             return mask
-        close = difflib.get_close_matches(name, [*names, *_ALIASES], n=1)
+        close = difflib.get_close_matches(name.lower(), [*names, *_ALIASES], n=1)
         advice = f"did you mean {close[0]}?" if close else "ethtool -k lists them"
         raise DeviceError(f"link {self._name} has no feature {name!r}; {advice}")
 

@@ -8,8 +8,8 @@ from __future__ import annotations
 from collections.abc import Callable
 from pkgutil import resolve_name
 
-from dragoman_addresses.settings import CniSettings, PoolSettings
-from dragoman_hookspecs import AddressProvider, Commands, Context, Controller
+from dragoman_addresses.settings import CniSettings, PoolSettings, pool_name_error
+from dragoman_hookspecs import AddressProvider, Commands, Context, Controller, rules
 
 
 def _lazy(name: str) -> Callable[[Context, object], object]:
@@ -20,10 +20,19 @@ def _lazy(name: str) -> Callable[[Context, object], object]:
 
 
 pool_provider = AddressProvider(
-    type="pool", settings_key="addressPools", settings=PoolSettings, create=_lazy("pool.provider:PoolProvider")
+    type="pool",
+    settings_key="addressPools",
+    settings=PoolSettings,
+    create=_lazy("pool.provider:PoolProvider"),
+    check_source=pool_name_error,
 )
 cni_provider = AddressProvider(
-    type="cni", settings_key="cniIpam", settings=CniSettings, create=_lazy("cni.provider:CniProvider"), concurrent=8
+    type="cni",
+    settings_key="cniIpam",
+    settings=CniSettings,
+    create=_lazy("cni.provider:CniProvider"),
+    concurrent=8,
+    check_source=rules.dns_label,
 )
 plugin = (
     pool_provider,

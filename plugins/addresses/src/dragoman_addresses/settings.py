@@ -1,7 +1,8 @@
-"""Settings of the two providers."""
+"""Settings of the two providers, and the names of pools."""
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from pathlib import Path
@@ -11,6 +12,14 @@ from dragoman_hookspecs import HOST_ONLY, InvalidConfig, rules
 from dragoman_hookspecs.values import Seconds
 
 CNI_VERSIONS = ("0.3.0", "0.3.1", "0.4.0", "1.0.0", "1.1.0")
+_LABEL = "[a-z0-9]([-a-z0-9]*[a-z0-9])?"
+
+
+def pool_name_error(name: str) -> str | None:
+    """Return why the API server refuses this name for an AddressPool, or None."""
+    if len(name) <= 253 and re.fullmatch(rf"{_LABEL}(\.{_LABEL})*", name):
+        return None
+    return f"{name!r} cannot be a pool's name: at most 253 of a-z, 0-9, '-' and '.', with a letter or digit at each end"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -2,21 +2,41 @@
 
 from __future__ import annotations
 
+import contextlib
 from typing import Any, TypeVar
 
 import msgspec
 
 from dragoman.builtin._shared.output import waiting
+from dragoman.builtin_registry import is_blocked
 from dragoman.cli.main import Options
 from dragoman.control.client import call_now
+from dragoman.control.messages import RemoteError, UnknownMethod
 from dragoman_hookspecs import DragomanError, JsonObject
 
 T = TypeVar("T")
 
+_SERVED_BY = {
+    **dict.fromkeys(("plugins", "devices", "allocations", "settings"), "builtin.listings"),
+    **dict.fromkeys(("status", "overview"), "builtin.status"),
+    "metrics": "builtin.monitoring",
+    "release": "builtin.release",
+    "verify": "builtin.verify",
+}
+
+
+class BuiltinMissing(DragomanError):
+    """The agent runs without the built-in that answers a command."""
+
 
 def ask(options: Options, method: str, params: JsonObject | None = None, *, seconds: float = 30.0) -> Any:
-    """Call the agent, even if the settings on disk have an error. Raises as ``call_now``."""
-    return call_now(options.control_socket, method, params, seconds=seconds, notify=waiting(seconds))
+    """Call the agent, even if the settings on disk have an error. Raises ``BuiltinMissing``, or as ``call_now``."""
+    try:
+        return call_now(options.control_socket, method, params, seconds=seconds, notify=waiting(seconds))
+    except RemoteError as error:
+        if error.kind != UnknownMethod.__name__ or method not in _SERVED_BY:
+            raise
+        raise BuiltinMissing(_why_missing(options, _SERVED_BY[method])) from error
 
 
 def ask_for(
@@ -28,3 +48,11 @@ def ask_for(
     except msgspec.ValidationError as error:
         advice = "use the command of the same release as the agent"
         raise DragomanError(f"cannot read the agent's answer to {method}: {error}; {advice}") from error
+
+
+def _why_missing(options: Options, builtin: str) -> str:
+    with contextlib.suppress(DragomanError):
+        if is_blocked(builtin, options.source.load().settings.blocked_plugins):
+            return f"this needs {builtin}, which is blocked; take it out of blockedPlugins and restart the agent"
+    causes = "it was in blockedPlugins when the agent started, it failed (see the log), or the agent is older"
+    return f"this needs {builtin}, which the agent does not run: {causes}"

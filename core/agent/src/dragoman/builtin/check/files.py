@@ -9,6 +9,7 @@ from pathlib import Path
 from typing import Final
 
 from dragoman.builtin._shared.command_plugins import KindCheck
+from dragoman.builtin.check import values
 from dragoman.builtin.check.documents import is_cluster_object
 from dragoman.builtin.check.objects import Objects
 from dragoman.builtin.check.parameters import Plugins
@@ -70,6 +71,10 @@ class _Checker:
                 self._settings_file(file)
             else:
                 self._manifests(file.name, [each.body for each in found])
+            if found and not _is_settings_path(file.path):
+                unquoted = values.unquoted_numbers(file.content)
+                for each in found if unquoted else ():
+                    self.results.add(f"{file.name}: {title(each.body)}", values.changed_by_kubectl(each.body, unquoted))
         except manifests.Unreadable as error:
             # Without its zero bytes, UTF-16 can be searched too.
             is_settings = _is_settings_path(file.path) or b"kind" not in file.content.replace(b"\0", b"")

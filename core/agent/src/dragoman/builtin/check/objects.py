@@ -6,8 +6,8 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Final
 
-from dragoman.builtin.check import names, pods, requests
-from dragoman.builtin.check.parameters import Plugins, entry_errors
+from dragoman.builtin.check import names, pods, requests, values
+from dragoman.builtin.check.parameters import Plugins, entry_errors, entry_warnings
 from dragoman.builtin.check.results import Results
 from dragoman.model.claims.claim import OpaqueConfig
 from dragoman_allocator.decode import decode
@@ -64,7 +64,9 @@ class Objects:
             self._results.add(place, [Fault(error.at, error.what)])
             return True
         wrong = problems(body, _ALL_FEATURES)
-        self._results.add(place, [Fault(each.path, each.text) for each in wrong])
+        for each in wrong:
+            located = list(values.invalid_quantities(body)) if not each.path and "quantit" in each.text else []
+            self._results.add(place, located or [Fault(each.path, each.text)])
         if pod_of(body) and not wrong:
             self._pods.append((place, body))
         return True
@@ -122,7 +124,7 @@ class Objects:
         entries = {path: each for path, each in configs if each.driver == driver}
         faults = {path: entry_errors(each, plugins) for path, each in entries.items()}
         for path, found in faults.items():
-            self._results.add(place, found, below(base, path))
+            self._results.add(place, found or entry_warnings(entries[path], plugins), below(base, path))
         return None if any(faults.values()) else entries
 
     def _check_selectors(self, drivers: Sequence[str], plugins: Plugins) -> None:

@@ -10,7 +10,15 @@ from typing import Final
 from dragoman.model.claims import policy
 from dragoman.model.claims.claim import OpaqueConfig
 from dragoman.model.claims.parameters import COMMON_KEYS, Kind, effective, key_of, merge
-from dragoman_hookspecs import AddressProvider, Descriptor, DeviceManager, Fault, InvalidConfig, JsonObject
+from dragoman_hookspecs import (
+    AddressProvider,
+    ConfigWarning,
+    Descriptor,
+    DeviceManager,
+    Fault,
+    InvalidConfig,
+    JsonObject,
+)
 from dragoman_kit.schema import unknown_key
 
 ANY_DEVICE: Final = Kind(type="network", applies=COMMON_KEYS)
@@ -19,18 +27,18 @@ _EQUALITY: Final = re.compile(r"""device(\.driver|\.attributes\[[^]]*\]\.\w+)\s*
 
 @dataclass(frozen=True, slots=True)
 class Plugins:
-    """The installed device managers by type, the types of address providers, and the pools in the given settings."""
+    """The installed device managers and address providers by type, and the pools in the given settings."""
 
     managers: Mapping[str, DeviceManager]
     kinds: Sequence[Kind]
-    providers: Sequence[str]
+    providers: Mapping[str, AddressProvider]
     pools: Sequence[JsonObject]
 
     @classmethod
     def of(cls, installed: Sequence[Descriptor], pools: Sequence[JsonObject]) -> Plugins:
         """Collect them from descriptors and from the ``pools`` of valid settings."""
         managers = {each.type: each for each in installed if isinstance(each, DeviceManager)}
-        providers = sorted(each.type for each in installed if isinstance(each, AddressProvider))
+        providers = {each.type: each for each in installed if isinstance(each, AddressProvider)}
         kinds = [Kind(type=each.type, applies=each.applies, own=each.parameters) for each in managers.values()]
         return cls(managers, kinds or [ANY_DEVICE], providers, pools)
 
@@ -60,7 +68,18 @@ def entry_errors(config: OpaqueConfig, plugins: Plugins) -> list[Fault]:
         for fault in dict.fromkeys(_as_unknown(fault, known) for _, faults in by_kind for fault in faults)
         if all(key_of(fault) in map(key_of, faults) for kind, faults in by_kind if key_of(fault) in kind.keys)
     ]
-    return faults or list(_unknown_providers(config, plugins.providers))
+    return faults or list(_unknown_providers(config, sorted(plugins.providers)))
+
+
+def entry_warnings(config: OpaqueConfig, plugins: Plugins) -> Iterator[Fault]:
+    """Yield a warning for each name in a valid entry that nothing can have, so that the pod would wait for good."""
+    for type_, source in (config.parameters.get("addressFrom") or {}).items():
+        check = provider.check_source if (provider := plugins.providers.get(type_)) else None
+        if check and isinstance(source, str) and (message := check(source)):
+            yield ConfigWarning(f"addressFrom.{type_}", message)
+    for name in (config.parameters.get("ethtool") or {}).get("features") or ():
+        if name != (meant := name.strip().lower()):
+            yield ConfigWarning("ethtool.features", f"no link has a feature {name!r}; did you mean {meant}?")
 
 
 def request_errors(

@@ -8,11 +8,14 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
+from dragoman.builtin._shared.blocked import ineffective_blocks
+from dragoman.builtin.check import values
 from dragoman.builtin.check.documents import Report, check_document, check_files
 from dragoman.builtin.check.results import Results
 from dragoman.config import DEFAULT_FILE, SettingsError, Source, files
+from dragoman.config.kinds import NODE_CONFIG
 from dragoman.config.layers import Layer
-from dragoman.config.loading import Files
+from dragoman.config.loading import Files, layer_name
 from dragoman.model.installed import Installed, section_schemas
 from dragoman_hookspecs import JsonObject
 from dragoman_kit import manifests
@@ -64,6 +67,10 @@ class SettingsInputs:
         self._results.notes += report.notes
         self._results.warnings += report.verdict.warnings
         if loaded := report.verdict.loaded:
+            self._results.warnings += ineffective_blocks(loaded.settings.blocked_plugins, self._installed)
+            for each in values.invisible_characters(loaded.raw):
+                origin = loaded.origin(each.path)
+                self._results.add(place if origin == layer_name({"kind": NODE_CONFIG}) else origin, [each])
             self._found.drivers.add(loaded.settings.driver_name)
             self._found.pools += loaded.raw.get("pools", ())
 

@@ -8,6 +8,7 @@ from collections.abc import Mapping
 from loguru import logger
 
 from dragoman.app.components import Components
+from dragoman.builtin._shared.blocked import blocked_builtins, ineffective_blocks
 from dragoman.builtin._shared.inspector import Inspector, query
 from dragoman.builtin._shared.redaction import redact_settings
 from dragoman.builtin_registry import hookimpl
@@ -19,6 +20,8 @@ from dragoman_hookspecs import JsonObject
 def extend_agent(agent: Components) -> object:
     settings = redact_settings(agent.live.loaded.effective(), agent.plugins.descriptors)
     logger.info("effective settings: {}", json.dumps(settings))
+    for warning in ineffective_blocks(agent.live.now.blocked_plugins, agent.plugins.installed):
+        logger.warning("{}", warning)
     return _Listings(agent)
 
 
@@ -29,8 +32,9 @@ class _Listings:
     @hookimpl
     def control_methods(self) -> Mapping[str, Handler]:
         inspector = Inspector(self._agent)
+        blocked = blocked_builtins(self._agent.live.now.blocked_plugins)
         return {
-            "plugins": query(inspector.plugins),
+            "plugins": query(lambda: [*inspector.plugins(), *blocked]),
             "devices": query(inspector.devices),
             "allocations": query(inspector.allocations),
             "settings": self._settings,

@@ -9,7 +9,8 @@ from tempfile import TemporaryDirectory
 import click
 
 from dragoman.builtin._shared import command_plugins
-from dragoman.builtin._shared.agent_client import ask_for
+from dragoman.builtin._shared.agent_client import BuiltinMissing, ask_for
+from dragoman.builtin._shared.blocked import blocked_builtins
 from dragoman.builtin._shared.output import output_option, plain, show
 from dragoman.cli.main import Options, main
 from dragoman.config import Settings
@@ -26,7 +27,7 @@ TABLE = ("name", "version", "api", "kind", "state", "reason", "hooks")
 @output_option()
 @click.pass_obj
 def plugins(options: Options, output: str) -> None:
-    """Show the installed plugins: name, version, API, hooks, state and reason.
+    """Show the installed plugins and blocked built-ins: name, version, API, hooks, state and reason.
 
     Asks the running agent. Without one, loads the plugins with this machine's settings but does not start them, and
     exits with 1 if an agent would refuse to start.
@@ -34,8 +35,12 @@ def plugins(options: Options, output: str) -> None:
     try:
         statuses: Sequence[PluginStatus] = ask_for(list[PluginStatus], options, "plugins")
         refusal = ""
-    except AgentUnreachable:
-        statuses, refusal = loaded_here(options.load().settings)
+    except (AgentUnreachable, BuiltinMissing) as error:
+        if isinstance(error, BuiltinMissing):
+            click.echo(f"Warning: {error}. This list is from the settings on disk.", err=True)
+        settings = options.load().settings
+        statuses, refusal = loaded_here(settings)
+        statuses = [*statuses, *blocked_builtins(settings.blocked_plugins)]
     columns = TABLE if output == "table" else FIELDS
     rows = [[status[column] for column in columns] for status in map(plain, statuses)]
     show([json_key(column) for column in columns], rows, output)

@@ -7,9 +7,10 @@ from dataclasses import dataclass, field
 from importlib.util import find_spec
 from pathlib import Path
 
+from dragoman.builtin_registry import is_blocked
 from dragoman.config.layers import Layer
 from dragoman.config.loading import Source, check, merged
-from dragoman_hookspecs import JsonObject
+from dragoman_hookspecs import DragomanError, JsonObject
 from dragoman_testkit.sandbox import samples
 
 EXAMPLE_UPLINKS = ("eth1", "eth2")
@@ -17,6 +18,8 @@ EXAMPLE_UPLINKS = ("eth1", "eth2")
 
 _RESERVED = frozenset({"driverName", "nodeName", "podUid", "kubernetes", "paths"})
 """Settings that would lead the agent out of the sandbox, to a real node's ledger or cluster."""
+_NEEDED_BUILTINS = ("builtin.status", "builtin.listings")
+"""The sandbox asks the agent whether it is ready, and for its plugins."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -49,8 +52,11 @@ def read(file: Path) -> SandboxSettings:
         for layer in files.layers
         if (keys := without_reserved(layer.data)[1])
     ]
+    settings = check(layers).settings
+    if blocked := [name for name in _NEEDED_BUILTINS if is_blocked(name, settings.blocked_plugins)]:
+        raise DragomanError(f"{file}: blockedPlugins blocks {' and '.join(blocked)}, which the sandbox needs")
     return SandboxSettings(
-        pools=[pool.name for pool in check(layers).settings.pools or ()],
+        pools=[pool.name for pool in settings.pools or ()],
         main=_with_defaults(main.data),
         drop_ins={_yaml_name(Path(layer.name)): dict(layer.data) for layer in drop_ins},
         notes=[*files.warnings, *ignored],

@@ -1,0 +1,49 @@
+"""What ``blockedPlugins`` does to the built-ins, and which of its entries do nothing."""
+
+from __future__ import annotations
+
+import importlib.util
+import pkgutil
+from collections.abc import Collection, Iterator
+
+from packaging.utils import canonicalize_name
+
+from dragoman import builtin
+from dragoman.builtin_registry import ALL, PACKAGE, is_blocked
+from dragoman.model.installed import Installed
+from dragoman.model.spelling import letters, near_miss
+from dragoman.plugins import PluginState, PluginStatus
+
+
+def blocked_builtins(blocked: Collection[str]) -> list[PluginStatus]:
+    """Return a row of ``dragoman plugins`` for each built-in that is kept out of the agent."""
+    reason = "it is listed in blockedPlugins"
+    return [
+        PluginStatus(name=name, state=PluginState.BLOCKED, distribution="dragoman", reason=reason)
+        for name in _builtins()
+        if is_blocked(name, blocked) and _runs_in_agent(name)
+    ]
+
+
+def ineffective_blocks(blocked: Collection[str], installed: Installed) -> Iterator[str]:
+    """Yield a warning for each entry that blocks nothing on this machine."""
+    for name in blocked:
+        if canonicalize_name(name) not in installed.by_name and not blocked_builtins([name]):
+            yield f"blockedPlugins: {name!r} has no effect; {_advice(name, installed)}"
+
+
+def _advice(name: str, installed: Installed) -> str:
+    if any(is_blocked(each, [name]) for each in _builtins()):
+        return "it has only commands, which cannot be blocked"
+    in_agent = list(filter(_runs_in_agent, _builtins()))
+    if meant := near_miss(name, [*installed.by_name, *in_agent, ALL]) or near_miss(ALL + name, in_agent):
+        return f"did you mean {meant}?"
+    return f"use one of {', '.join(in_agent)}" if letters(name).startswith(ALL) else "it is not installed here"
+
+
+def _builtins() -> list[str]:
+    return [f"{ALL}.{each.name}" for each in pkgutil.iter_modules(builtin.__path__) if not each.name.startswith("_")]
+
+
+def _runs_in_agent(name: str) -> bool:
+    return importlib.util.find_spec(f"{PACKAGE}{name.removeprefix(ALL)}.agent") is not None
