@@ -12,7 +12,7 @@ from tests.addresses.objects import NODES, node_object
 
 
 class MemoryCluster:
-    """Watchers get an event before the change returns. ``errors`` holds what each verb raises instead of working."""
+    """Watchers get an event before the change returns. ``errors`` holds what a request raises instead of working."""
 
     def __init__(self):
         self.errors = {}
@@ -35,7 +35,7 @@ class MemoryCluster:
 
     def watch(self, path, changed, stopped):
         with self._changed:
-            self._request("watch")
+            self._request(f"watch {urlsplit(path).path}")
             for body in self._selected(path):
                 changed("ADDED", body)
             self.watches.append((path, changed, stopped))

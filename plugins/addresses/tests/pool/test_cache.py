@@ -33,7 +33,7 @@ def test_a_pool_is_read_from_the_watch_and_only_a_missing_or_refused_one_from_th
     for _ in range(2):
         cache.refresh()
     assert cache.pool("storage", "default").name == "storage"
-    assert api.requests == ["create", "create", "watch", "watch"]
+    assert sorted(api.requests) == ["create", "create", f"watch {BLOCKS}", f"watch {POOLS}"]
 
     api.put(POOLS, address_pool("open", "10.0.0.0/24"))
     api.create(POOLS, address_pool("new", "10.0.1.0/24"))
@@ -66,10 +66,13 @@ def test_the_addresses_of_a_low_pool_are_scarce(api, cache):
     assert cache.scarce.intervals == (ipset.parse("10.0.0.0/31"),)
 
 
-@pytest.mark.parametrize(("status", "advice"), [(404, "install"), (403, "allow the agent"), (401, "credentials")])
-def test_a_refused_watch_is_explained_and_tried_again(api, cache, blocks, status, advice):
+@pytest.mark.parametrize(
+    ("path", "status", "advice"),
+    [(POOLS, 404, "install"), (BLOCKS, 403, "allow the agent"), (POOLS, 401, "credentials")],
+)
+def test_a_refused_watch_is_explained_and_tried_again(api, cache, blocks, path, status, advice):
     blocks.create(NETWORK)
-    api.errors["watch"] = ApiRefused("refused", status=status)
+    api.errors[f"watch {path}"] = ApiRefused("refused", status=status)
     with pytest.raises(DeviceError, match=advice):
         cache.refresh()
 

@@ -86,10 +86,12 @@ class TestPool(AddressProviderContract):
         cluster.wait_for(lambda: not cluster.cidrs())
 
     @pytest.mark.parametrize("settings", [QUICK])
-    def test_blocks_return_after_the_ledger_was_wiped_even_if_the_first_look_fails(self, restart, cluster):
+    def test_blocks_return_after_the_ledger_was_wiped_even_if_the_first_looks_fail(self, restart, cluster):
         node_blocks(cluster, "node-1").create(ipset.parse("192.0.2.2/31"))
         cluster.errors["list"] = ApiRefused("unavailable", status=503)
         restart([])
         cluster.wait_for(lambda: "list" in cluster.requests)
+        cluster.errors["list"] = DragomanError("timed out")
+        cluster.wait_for(lambda: cluster.requests.count("list") > 1)
         cluster.errors.clear()
         cluster.wait_for(lambda: not cluster.cidrs())

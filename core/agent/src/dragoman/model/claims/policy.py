@@ -258,7 +258,8 @@ def _class_only(hints: Iterable[Any], merged: JsonObject, parent: str = "") -> I
     The search follows the parameters and not the classes, because a class may contain itself.
     """
     nested: dict[str, list[Any]] = defaultdict(list)
-    for cls in dict.fromkeys(filter(dataclasses.is_dataclass, hints)):
+    classes: Iterable[Any] = dict.fromkeys(filter(dataclasses.is_dataclass, hints))
+    for cls in classes:
         for each in dataclasses.fields(cls):
             key = json_key(each.name)
             if _values(merged, name := schema.below(parent, key)):
