@@ -1,5 +1,5 @@
 import pytest
-from hypothesis import given
+from hypothesis import example, given
 from hypothesis import strategies as st
 
 from dragoman_addresses import ipset
@@ -14,6 +14,7 @@ def members(addresses):
 
 
 @given(INTERVALS, INTERVALS, INTERVAL, st.sampled_from([1, 2, 4, 16]))
+@example([range(2), range(2, 4)], [], range(4), 4)
 def test_it_behaves_like_a_set(first, second, window, size):
     plain = set().union(*first)
     aligned = [range(start, start + size) for start in range(0, 48, size)]

@@ -160,6 +160,16 @@ def test_a_block_returns_once_it_has_been_idle(api):
     assert claimed(api) == set()
 
 
+def test_a_malformed_block_of_the_node_is_returned(api):
+    join(api, "one").node.create(PAIR)
+    [body] = api.list(BLOCKS)
+    api.put(BLOCKS, body | {"spec": {"cidr": "edited"}})
+
+    trim(restart(api, "one", {}))
+
+    assert api.list(BLOCKS) == []
+
+
 def test_a_low_pool_gets_back_every_free_address(api):
     node = join(api, "one")
     addresses = [node.assign(str(number), STORAGE)[0] for number in range(12)]

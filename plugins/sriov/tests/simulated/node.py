@@ -28,7 +28,8 @@ def sh(script):
 
 def as_released(record):
     """Remove what release 0.1.0 did not store."""
-    link = {key: value for key, value in record.plan["link"].items() if key not in ("mac_origin", "vf_instance")}
+    if link := record.plan["link"]:
+        link = {key: value for key, value in link.items() if key not in ("mac_origin", "vf_instance")}
     state = {key: value for key, value in record.prepared.state.items() if key in ("driver", "vfioGroup")}
     return replace(record, plan=record.plan | {"link": link}, prepared=replace(record.prepared, state=state))
 

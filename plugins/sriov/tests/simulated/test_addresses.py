@@ -1,16 +1,18 @@
 """Whose MAC or GUID a VF has: the claim's, the workload's, the administrator's or a generated one."""
 
 import errno
+import re
 from contextlib import nullcontext
 from dataclasses import replace
 
 import pytest
 
-from dragoman_hookspecs import DeviceError
+from dragoman_hookspecs import DeviceError, Recovered, Recovery
 from dragoman_kit.vf_settings import NO_GUID, NO_MAC, VfSettings
+from dragoman_testkit.bench import allocate
 from dragoman_testkit.sriov import ICE, IGB, INFINIBAND, MLX5
 
-from .node import MAC, OTHER_MAC
+from .node import MAC, OTHER_MAC, claim
 
 pytestmark = pytest.mark.kernel
 
@@ -87,12 +89,13 @@ def test_an_mlx5_vf_gets_back_the_mac_of_its_link_beside_the_administrators(node
     assert node.state() == before
 
 
-@pytest.mark.parametrize("profile", [MLX5])
-def test_an_mlx5_vf_without_a_driver_gets_a_mac_for_rdma(node):
+@pytest.mark.parametrize("profile", [MLX5, IGB])
+def test_only_an_mlx5_vf_without_a_driver_gets_a_generated_mac_for_its_link(node, profile):
     node.card.rebind(0, None)
     before = node.state()
     record = node.prepare()
-    assert node.card.settings(0).mac == node.link("address") != NO_MAC
+    assert node.card.settings(0).mac == node.link("address")
+    assert node.card.has_admin_mac(0) is (profile is MLX5)
     node.bench.free(record)
     assert node.state() == before
 
@@ -106,3 +109,37 @@ def test_an_infiniband_vf_under_vfio_has_a_guid_and_no_mac(node):
     assert node.metadata(record).network_data.hardware_address is None
     node.bench.free(record)
     assert node.state() == before
+
+
+def test_a_generated_mac_is_not_taken_for_the_administrators_when_recovery_is_repeated(node):
+    node.card.configure(0, VfSettings(mac=OTHER_MAC))
+    record = node.prepare(driver="vfio-pci")
+    node.card.reload()
+    node.card.rebind(0, None)
+    node.card.configure(0, VfSettings(mac=NO_MAC))
+    node.bench.recover(record)
+    assert re.fullmatch("02(:..){5}", node.card.settings(0).mac)
+    node.bench.free(node.recover(record))
+    assert node.card.settings(0).mac == OTHER_MAC
+
+
+@pytest.mark.parametrize(("profile", "values"), [(IGB, {"mac": MAC}), (INFINIBAND, {"guid": f"02:00:{MAC}"})])
+def test_recovery_does_not_rebind_a_vf_that_has_its_address(node, values):
+    assert node.bench.recover(node.prepare(**values)) == [Recovered(outcome=Recovery.INTACT)]
+
+
+@pytest.mark.parametrize("profile", [INFINIBAND])
+def test_a_repeated_setup_completes_a_generated_guid(node):
+    record = node.prepare()
+    node.card.configure(0, VfSettings(port_guid=NO_GUID))
+    node.bench.setup(record.allocation, record.plan)
+    assert node.card.settings(0).port_guid == node.card.settings(0).node_guid != NO_GUID
+
+
+@pytest.mark.parametrize("profile", [INFINIBAND])
+def test_no_guid_is_generated_while_one_from_the_firmware_would_not_show(node):
+    allocation = allocate(node.bench.scan().devices[0], claim())
+    plan = node.bench.plan(allocation)
+    node.card.rebind(0, None)
+    node.bench.setup(allocation, plan)
+    assert node.card.settings(0).node_guid == NO_GUID

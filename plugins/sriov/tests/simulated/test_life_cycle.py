@@ -9,7 +9,7 @@ import pytest
 
 from dragoman_hookspecs import DeviceError, Record, Recovery, Start, Verified, WatchDevices
 from dragoman_kit.netlink import Netlink
-from dragoman_kit.vf_settings import VfSettings
+from dragoman_kit.vf_settings import NO_MAC, VfSettings
 from dragoman_sriov import SriovSettings
 from dragoman_sriov.settings import Iface
 from dragoman_testkit import netns
@@ -172,3 +172,40 @@ def test_the_vf_count_changes_only_after_a_complete_recovery_and_once_no_vf_is_h
     assert "claim default/claim-0 holds VF" in provision()
     bench.free(record)
     assert (provision(), len(bench.scan().devices)) == ("", 1)
+
+
+@pytest.mark.parametrize(
+    ("claimed", "driver", "mac"),
+    [("kernel", "vfio-pci", NO_MAC), ("vfio-pci", "vfio-pci", OTHER_MAC), ("kernel", "igbvf", OTHER_MAC)],
+)
+def test_what_the_administrator_gave_a_recreated_vf_is_restored(node, claimed, driver, mac):
+    node.card.rebind(0, "vfio-pci" if claimed == "vfio-pci" else "igbvf")
+    record = node.prepare(driver=claimed, mac=MAC)
+    node.card.reload()
+    node.card.configure(0, VfSettings(mac=mac))
+    node.card.rebind(0, driver)
+    before = node.state()
+    node.bench.free(node.recover(record))
+    assert node.state() == before
+
+
+def test_an_older_record_of_a_vf_without_a_link_is_recovered_after_a_reboot(node):
+    node.card.rebind(0, "vfio-pci")
+    record = as_released(node.prepare(vlan=100))
+    node.card.reload()
+    node.card.configure(0, VfSettings(vlan=8))
+    node.bench.free(node.recover(record))
+    assert node.card.settings(0).vlan == 8
+
+
+@pytest.mark.parametrize("profile", [MLX5])
+def test_recovery_reports_a_new_name_of_the_rdma_device(node):
+    record = node.prepare()
+    node.card.rename_rdma_device(0, "rocep1s0v0")
+    assert node.bench.recover(record)[0].outcome is Recovery.RESTORED
+
+
+def test_the_loss_of_a_rebound_vf_names_its_driver(node):
+    record = node.prepare()
+    node.card.rebind(0, "vfio-pci")
+    assert "its driver is now vfio-pci" in node.bench.verify(record)[0].lost

@@ -92,3 +92,9 @@ def test_the_vf_of_another_card_in_the_same_slot_is_left_alone(node):
     node.bench.free(record)
 
     assert (answer.outcome, node.state()) == (Recovery.LOST, before)
+
+
+@pytest.mark.parametrize("profile", [INFINIBAND])
+def test_a_plan_has_guids_only_for_a_claim_with_one_because_older_agents_cannot_read_them(node):
+    for guid in (None, "02:00:00:00:00:00:00:01"):
+        assert ("node_guid" in node.bench.plan(first_device(node, guid=guid))["settings"]) is bool(guid)
