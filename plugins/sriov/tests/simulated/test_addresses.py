@@ -12,7 +12,7 @@ from dragoman_kit.vf_settings import NO_GUID, NO_MAC, VfSettings
 from dragoman_testkit.bench import allocate
 from dragoman_testkit.sriov import ICE, IGB, INFINIBAND, MLX5
 
-from .node import MAC, OTHER_MAC, claim
+from .node import MAC, OTHER_MAC, claim, sh
 
 pytestmark = pytest.mark.kernel
 
@@ -67,6 +67,7 @@ def test_the_mac_of_an_open_vf_is_reported_as_it_is_and_not_written(node, change
     assert node.metadata(record).network_data.hardware_address == (first if changed == NO_MAC else changed)
 
 
+@pytest.mark.parametrize("profile", [IGB, MLX5])
 def test_the_link_gets_the_claims_mac_although_the_pf_already_shows_it(node):
     node.card.configure(0, VfSettings(mac=MAC))
     node.prepare(mac=MAC)
@@ -90,14 +91,14 @@ def test_an_mlx5_vf_gets_back_the_mac_of_its_link_beside_the_administrators(node
 
 
 @pytest.mark.parametrize("profile", [MLX5, IGB])
-def test_only_an_mlx5_vf_without_a_driver_gets_a_generated_mac_for_its_link(node, profile):
+def test_of_vfs_without_a_driver_only_mlx5s_get_a_generated_mac_for_their_link(node, profile):
     node.card.rebind(0, None)
-    before = node.state()
+    node.card.configure(0, VfSettings(mac=NO_MAC))
     record = node.prepare()
     assert node.card.settings(0).mac == node.link("address")
     assert node.card.has_admin_mac(0) is (profile is MLX5)
     node.bench.free(record)
-    assert node.state() == before
+    assert (node.driver(), node.card.has_admin_mac(0)) == (None, False)
 
 
 @pytest.mark.parametrize("profile", [INFINIBAND])
@@ -143,3 +144,17 @@ def test_no_guid_is_generated_while_one_from_the_firmware_would_not_show(node):
     node.card.rebind(0, None)
     node.bench.setup(allocation, plan)
     assert node.card.settings(0).node_guid == NO_GUID
+
+
+def test_the_claims_mac_is_removed_from_the_pf_although_a_trusted_vf_has_changed_it(node):
+    record = node.prepare(mac=MAC, trust=True)
+    sh(f"ip link set pf0v0 address {OTHER_MAC}")
+    node.bench.free(record)
+    assert not node.card.has_admin_mac(0)
+
+
+def test_a_link_that_is_rebound_for_a_claim_keeps_its_own_mac(node):
+    record, mac = node.prepare(), node.link("address")
+    node.card.rebind(0, None)
+    node.recover(record)
+    assert node.link("address") == mac

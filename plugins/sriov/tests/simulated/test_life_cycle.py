@@ -14,7 +14,7 @@ from dragoman_sriov import SriovSettings
 from dragoman_sriov.settings import Iface
 from dragoman_testkit import netns
 from dragoman_testkit.bench import Bench, within
-from dragoman_testkit.sriov import MLX5
+from dragoman_testkit.sriov import INFINIBAND_WITHOUT_IPOIB, MLX5
 
 from .node import MAC, OTHER_MAC, PF, as_released, sh
 
@@ -198,7 +198,7 @@ def test_an_older_record_of_a_vf_without_a_link_is_recovered_after_a_reboot(node
     assert node.card.settings(0).vlan == 8
 
 
-@pytest.mark.parametrize("profile", [MLX5])
+@pytest.mark.parametrize("profile", [INFINIBAND_WITHOUT_IPOIB])
 def test_recovery_reports_a_new_name_of_the_rdma_device(node):
     record = node.prepare()
     node.card.rename_rdma_device(0, "rocep1s0v0")
@@ -209,3 +209,18 @@ def test_the_loss_of_a_rebound_vf_names_its_driver(node):
     record = node.prepare()
     node.card.rebind(0, "vfio-pci")
     assert "its driver is now vfio-pci" in node.bench.verify(record)[0].lost
+
+
+def test_a_recreated_vf_is_noticed_even_if_it_never_had_a_link(node):
+    node.card.rebind(0, "vfio-pci")
+    record = node.prepare()
+    node.card.reload()
+    assert "was recreated" in node.bench.verify(record)[0].lost
+
+
+def test_a_held_vf_is_published_with_the_link_of_the_recreated_one_after_a_restart(node):
+    record = node.prepare(driver="vfio-pci")
+    node.card.reload()
+    record = node.recover(record)
+    node.start().call("start", Start(records=(record,)))
+    assert node.bench.scan().devices[0].link == "eth0"
