@@ -224,3 +224,12 @@ def test_a_held_vf_is_published_with_the_link_of_the_recreated_one_after_a_resta
     record = node.recover(record)
     node.start().call("start", Start(records=(record,)))
     assert node.bench.scan().devices[0].link == "eth0"
+
+
+def test_a_pod_can_end_although_its_vf_was_recreated_without_a_link(node):
+    with netns.pod() as pod:
+        record = node.bench.attach(node.prepare(vlan=100), pod.netns)
+        node.card.reload()
+        node.card.rebind(0, "vfio-pci")
+        node.bench.free(node.bench.detach(record, pod.netns))
+    assert node.driver() == "vfio-pci"
