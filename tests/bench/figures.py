@@ -26,17 +26,17 @@ class Figure:
 
     @property
     def verdict(self) -> str:
-        """Give ``met``, ``missed``, or "" without a goal. What is shown is what is judged."""
+        """Return ``met``, ``missed``, or "" without a goal. What is shown is what is judged."""
         if self.goal is None:
             return ""
         return "met" if round(self.value, self._places) <= self.goal else "missed"
 
     def text(self, value: float) -> str:
-        """Give a value with the unit."""
+        """Return a value with the unit."""
         return f"{value:.{self._places}f} {self.unit}".rstrip()
 
     def json(self) -> JsonObject:
-        """Give it as a JSON object."""
+        """Return it as a JSON object."""
         verdict = {"goal": self.goal, "verdict": self.verdict} if self.goal is not None else {}
         return {"name": self.name, "value": self.value, "unit": self.unit, **verdict, "note": self.note}
 
@@ -46,12 +46,12 @@ class Figure:
 
 
 def middle(values: Sequence[float]) -> float:
-    """Give the median."""
+    """Return the median."""
     return statistics.median(values)
 
 
 def percentile(values: Sequence[float], percent: float) -> float:
-    """Give the smallest value that so many percent of all do not exceed."""
+    """Return the smallest value that so many percent of all do not exceed."""
     return sorted(values)[max(0, math.ceil(len(values) * percent / 100) - 1)]
 
 

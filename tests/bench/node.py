@@ -55,7 +55,7 @@ class Claim:
 
 
 def settings(link_kind: str, devices: int) -> JsonObject:
-    """Give the agent's settings: all plugins are on, and the log is as in production."""
+    """Return the agent's settings: all plugins are on, and the log is as in production."""
     return {
         "deviceManagerConfigs": {
             "dummy": {"count": devices, "linkKind": link_kind},

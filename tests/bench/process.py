@@ -11,7 +11,7 @@ _TICKS = os.sysconf("SC_CLK_TCK")
 
 
 def cpu_seconds(pid: int) -> float:
-    """Give the seconds that its threads, ended ones too, spent in user and kernel mode since it began."""
+    """Return the seconds that its threads, ended ones too, spent in user and kernel mode since it began."""
     after_name = Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()
     return (int(after_name[11]) + int(after_name[12])) / _TICKS
 

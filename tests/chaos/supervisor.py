@@ -38,7 +38,7 @@ class Supervisor:
         self._layers: set[Path] = set()
 
     def prepare(self) -> None:
-        """Give a worker small filesystems of its own. The runtime restarts, because it watches the covered folder."""
+        """Return a worker small filesystems of its own. The runtime restarts, because it watches the covered folder."""
         self._mount()
         self._macs = {name: self.node.spaces.path(f"/sys/class/net/{name}/address").read_text() for name in LENDERS}
         self.node.parts[RUNTIME].end()

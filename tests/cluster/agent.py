@@ -30,7 +30,7 @@ _SECRETS = "/run/secrets/kubernetes.io/serviceaccount"
 
 
 def default_settings(node_name: str, link_kind: str, complaints: Path) -> JsonObject:
-    """Give what the node offers: 8 dummy links, 8 macvlan links of ``uplink0``, 16 shares of ``uplink1``, 2 links."""
+    """Return what the node offers: 8 dummy links, 8 macvlan links of ``uplink0``, 16 shares of ``uplink1``, 2 links."""
     exclusive, shared = UPLINKS
     return {
         "nodeName": node_name,
@@ -126,11 +126,11 @@ class Agent:
 
     @property
     def pid(self) -> int | None:
-        """Give its process id while it runs."""
+        """Return its process id while it runs."""
         return self.part.pid
 
     def status(self) -> JsonObject:
-        """Give how it says that it is."""
+        """Return how it says that it is."""
         answer: JsonObject = self.ask("status")
         return answer
 

@@ -134,11 +134,11 @@ class Api:
         self._token = token
 
     def within(self, namespace: str) -> Api:
-        """Give the same for another namespace."""
+        """Return the same for another namespace."""
         return Api(self._wire, self._token, namespace)
 
     def bearing(self, token: str) -> Api:
-        """Give the same for who holds another token."""
+        """Return the same for who holds another token."""
         return Api(self._wire, token, self.namespace)
 
     def close(self) -> None:
@@ -146,7 +146,7 @@ class Api:
         self._wire.close()
 
     def get(self, kind: str, name: str) -> Object | None:
-        """Give an object, or None when there is none."""
+        """Return an object, or None when there is none."""
         try:
             return self.request("GET", self.path(kind, name))
         except ApiError as error:
@@ -187,7 +187,7 @@ class Api:
                 raise
 
     def path(self, kind: str, name: str = "") -> str:
-        """Give the path of a kind's objects, or of one."""
+        """Return the path of a kind's objects, or of one."""
         group, plural, namespaced = _PLACES[kind]
         inside = f"/namespaces/{self.namespace}" if namespaced else ""
         return f"/{group}{inside}/{plural}" + (f"/{name}" if name else "")

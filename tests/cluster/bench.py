@@ -229,7 +229,7 @@ def _devices(stand: Bench) -> None:
 
 
 def _budget(stand: Bench, key: str, what: str) -> None:
-    """Tell how much of the runtime's patience the answers took."""
+    """Record how much of the runtime's timeout the answers took."""
     taken = stand.watch.taken()
     for name in ("RunPodSandbox", "CreateContainer", "StopPodSandbox"):
         seconds = [each for told, each in taken if told == name]

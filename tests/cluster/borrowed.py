@@ -30,7 +30,7 @@ class Borrowed(NetdevManager[BorrowedSettings]):
     type = "borrowed"
 
     def inventory(self) -> Inventory:
-        """Give the links that are on the host now."""
+        """Return the links that are on the host now."""
         with Netlink() as netlink:
             links = [link for name in self.settings.links if (link := netlink.link(name))]
         return Inventory(

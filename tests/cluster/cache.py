@@ -12,7 +12,7 @@ from pathlib import Path
 
 
 def home() -> Path:
-    """Give the folder for everything kept."""
+    """Return the folder for everything kept."""
     base = os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache"
     return Path(base) / "dragoman"
 
@@ -27,7 +27,7 @@ def digest(*parts: str | bytes) -> str:
 
 
 def kept(name: str, make: Callable[[Path, Path], None]) -> Path:
-    """Give a folder of that name; where there is none, ``make(folder, final)`` fills one that moves to ``final``.
+    """Return a folder of that name; where there is none, ``make(folder, final)`` fills one that moves to ``final``.
 
     Two processes that want the same wait for each other, and one that dies leaves nothing half made.
     """

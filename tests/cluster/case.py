@@ -52,19 +52,19 @@ class Case:
             self.api.create(manifest)
 
     def pod(self, name: str) -> Object:
-        """Give a pod that is there."""
+        """Return a pod that is there."""
         found = self.api.get("Pod", name)
         assert found, f"there is no pod {name}"
         return found
 
     def claim(self, name: str) -> Object:
-        """Give a claim that is there."""
+        """Return a claim that is there."""
         found = self.api.get("ResourceClaim", name)
         assert found, f"there is no claim {name}"
         return found
 
     def claim_of(self, pod: str, name: str) -> Object:
-        """Give the claim that a pod calls ``name``, made from a template or not."""
+        """Return the claim that a pod calls ``name``, made from a template or not."""
         found = self.pod(pod)
         entries = (*found["status"].get("resourceClaimStatuses", ()), *found["spec"]["resourceClaims"])
         return self.claim(next(each["resourceClaimName"] for each in entries if each["name"] == name))
@@ -100,18 +100,18 @@ class Case:
         return self.node.kubectl("exec", "--namespace", self.namespace, pod, *where, "--", *command, limit=limit)
 
     def root(self, pod: str, container: str = "app") -> Path:
-        """Give the path under which this process finds a container's files, as the container sees them."""
+        """Return the path under which this process finds a container's files, as the container sees them."""
         statuses = self.pod(pod)["status"]["containerStatuses"]
         wanted = next(each["containerID"] for each in statuses if each["name"] == container).partition("//")[2]
         pid = self.node.runtime.cri.inspect(wanted)["pid"]
         return self.node.spaces.path(f"/proc/{pid}/root")
 
     def log(self, pod: str, container: str = "app") -> str:
-        """Give what a container has printed."""
+        """Return what a container has printed."""
         return self.api.raw("GET", f"{self.api.path('Pod', pod)}/log", query={"container": container})
 
     def events(self, name: str, reason: str = "") -> list[Object]:
-        """Give the events about an object, by its name; ``reason``: of that one only."""
+        """Return the events about an object, by its name; ``reason``: of that one only."""
         found = self.api.list("Event", fieldSelector=f"involvedObject.name={name}")
         return [each for each in found if reason in {"", each["reason"]}]
 
@@ -124,7 +124,7 @@ class Case:
         return self.until(found, f"event {reason} about {name}: {said}")[0]
 
     def rows(self) -> list[Object]:
-        """Give the rows of the agent's ledger that belong to this namespace."""
+        """Return the rows of the agent's ledger that belong to this namespace."""
         return [row for row in self.agent.allocations() if row["claim"].startswith(f"{self.namespace}/")]
 
     def until(self, look: Callable[[], T | None], what: str, limit: float = PATIENCE) -> T:

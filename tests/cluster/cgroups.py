@@ -40,7 +40,7 @@ def _removed(folder: Path) -> bool:
 
 
 def _own() -> Iterator[Path]:
-    """Give this process's folder in each hierarchy that is mounted."""
+    """Return this process's folder in each hierarchy that is mounted."""
     mine = dict(_memberships())
     for line in Path("/proc/self/mounts").read_text().splitlines():
         _, place, kind, options, *_ = line.split()

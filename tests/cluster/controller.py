@@ -53,7 +53,7 @@ class Controller:
         return self.part.end(signal.SIGTERM, limit)
 
     def metrics(self) -> dict[str, float]:
-        """Give what it tells Prometheus: values by name and labels as they stand."""
+        """Return what it tells Prometheus: values by name and labels as they stand."""
         status, text = self._get("/metrics")
         assert status == http.HTTPStatus.OK, text
         samples = (line.rpartition(" ") for line in text.splitlines() if not line.startswith("#"))

@@ -47,7 +47,7 @@ def routes(number: int) -> list[str]:
 
 
 def gates() -> dict[str, bool]:
-    """Give the feature gates that the tests need and the release has off."""
+    """Return the feature gates that the tests need and the release has off."""
     minor = build.minor()
     wanted = {"ResourceHealthStatus": 31, "DRADeviceTaints": 33, "DRAConsumableCapacity": 34} if minor < 36 else {}
     # Alpha as of 1.37: the cluster's own answers to requests for the status of pools, with types of partitions.
@@ -57,7 +57,7 @@ def gates() -> dict[str, bool]:
 
 
 def gate_words() -> list[str]:
-    """Give them as a program's option."""
+    """Return them as a program's option."""
     words = [f"{name}={str(value).lower()}" for name, value in gates().items()]
     return [f"--feature-gates={','.join(words)}"] if words else []
 

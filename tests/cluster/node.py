@@ -152,11 +152,11 @@ class Node(Machine):
         return self.control_plane.run(*self.kubectl_command(), *words, stdin=stdin, limit=limit)
 
     def kubectl_command(self) -> list[str | Path]:
-        """Give the words that start kubectl."""
+        """Return the words that start kubectl."""
         return [build.programs() / "kubectl", f"--kubeconfig={self.disk / 'admin.kubeconfig'}"]
 
     def link_kind(self) -> str:
-        """Give the kind of link that stands for dummy ones on this kernel."""
+        """Return the kind of link that stands for dummy ones on this kernel."""
         for kind in ("dummy", "ifb"):
             if not self.run("ip", "link", "add", "probe", "type", kind, check=False):
                 self.run("ip", "link", "delete", "probe")

@@ -21,7 +21,7 @@ FOREVER = "trap 'exit 0' TERM; sleep 1000000 & wait"
 
 
 def device_class(pool: str, parameters: Mapping[str, Any] | None = None, *, name: str | None = None) -> Object:
-    """Give a class of the devices of one logical pool."""
+    """Return a class of the devices of one logical pool."""
     expression = f'device.driver == "{DRIVER}" && device.attributes["{DRIVER}"].pool == "{pool}"'
     spec: Object = {"selectors": [{"cel": {"expression": expression}}]}
     if parameters:
@@ -40,23 +40,23 @@ def first_available(name: str, *alternatives: Object) -> Object:
 
 
 def subrequest(name: str, device_class: str, *, links: int | None = None, **more: Any) -> Object:
-    """Give an alternative."""
+    """Return an alternative."""
     return {"name": name} | _exactly(device_class, links) | more
 
 
 def config(parameters: Mapping[str, Any], *requests: str) -> Object:
-    """Give parameters for some requests of a claim, or for all."""
+    """Return parameters for some requests of a claim, or for all."""
     return {"requests": list(requests), "opaque": {"driver": DRIVER, "parameters": dict(parameters)}}
 
 
 def claim(name: str, *requests: Object, config: Sequence[Object] = ()) -> Object:
-    """Give a claim that pods name directly."""
+    """Return a claim that pods name directly."""
     spec = {"devices": _devices(requests, config)}
     return {"apiVersion": _DRA, "kind": "ResourceClaim", "metadata": {"name": name}, "spec": spec}
 
 
 def template(name: str, *requests: Object, config: Sequence[Object] = ()) -> Object:
-    """Give a template of claims."""
+    """Return a template of claims."""
     spec = {"spec": {"devices": _devices(requests, config)}}
     return {"apiVersion": _DRA, "kind": "ResourceClaimTemplate", "metadata": {"name": name}, "spec": spec}
 
@@ -72,7 +72,7 @@ def of_template(template: str, name: str | None = None) -> Object:
 
 
 def container(name: str, *claims: str | Object, script: str = FOREVER) -> Object:
-    """Give a container that runs a shell script; ``claims``: of the pod, by name or with ``request``."""
+    """Return a container that runs a shell script; ``claims``: of the pod, by name or with ``request``."""
     used = [{"name": each} if isinstance(each, str) else each for each in claims]
     return {
         "name": name,
@@ -91,7 +91,7 @@ def pod(
     labels: Mapping[str, str] | None = None,
     **spec: Any,
 ) -> Object:
-    """Give a pod; without ``containers`` it has one, ``app``, that uses all claims and runs the script."""
+    """Return a pod; without ``containers`` it has one, ``app``, that uses all claims and runs the script."""
     inside = containers or [container("app", *(each["name"] for each in claims), script=script)]
     return {
         "apiVersion": "v1",
@@ -108,7 +108,7 @@ def pod(
 
 
 def job(name: str, template: Object, **spec: Any) -> Object:
-    """Give a job of one such pod."""
+    """Return a job of one such pod."""
     inside = {"metadata": {"labels": template["metadata"]["labels"]}, "spec": {"restartPolicy": "Never"}}
     inside["spec"] = template["spec"] | inside["spec"]
     return {"apiVersion": "batch/v1", "kind": "Job", "metadata": {"name": name}, "spec": {"template": inside} | spec}

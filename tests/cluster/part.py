@@ -37,7 +37,7 @@ class Part:
 
     @property
     def pid(self) -> int | None:
-        """Give its process id, as this machine sees it, while it runs."""
+        """Return its process id, as this machine sees it, while it runs."""
         return self._process.pid if self._process and self._process.poll() is None else None
 
     def launch(self, spaces: Spaces) -> None:
@@ -90,7 +90,7 @@ class Part:
             self._process.wait(limit)
 
     def tail(self, lines: int) -> list[str]:
-        """Give the last lines of its log."""
+        """Return the last lines of its log."""
         if not self.log.exists():
             return []
         with self.log.open(errors="replace") as log:

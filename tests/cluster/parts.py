@@ -21,7 +21,7 @@ _CLIENT, _PEER = "http://127.0.0.1:2379", "http://127.0.0.1:2380"
 
 
 def authority(disk: Path) -> Path:
-    """Give the certificate with which the API server proves itself."""
+    """Return the certificate with which the API server proves itself."""
     return disk / "certs" / "apiserver.crt"
 
 
@@ -61,7 +61,7 @@ def write_credentials(disk: Path) -> None:
 def make(
     disk: Path, runtime: Path, runtime_command: list[str | Path], ready: Callable[[str], bool], node: str, address: str
 ) -> dict[str, Part]:
-    """Give the parts; ``ready`` is asked with the name of one."""
+    """Return the parts; ``ready`` is asked with the name of one."""
     programs = build.programs()
     commands: dict[str, list[str | Path]] = {
         RUNTIME: runtime_command,

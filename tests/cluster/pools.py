@@ -56,7 +56,7 @@ class Pools:
             _delete(self._case, made)
 
     def questions(self, count: int) -> list[Object]:
-        """Give specs of requests about them."""
+        """Return specs of requests about them."""
         others = (worlds.make(Dice(f"{self._name}-{i}"), "small") for i in range(1, count))
         return [world["request"]["spec"] for world in (self._world, *others)]
 
@@ -80,7 +80,7 @@ class Requests:
         return made
 
     def get(self, request: Object) -> Object:
-        """Give it as it is now. Raises ``ApiError``."""
+        """Return it as it is now. Raises ``ApiError``."""
         return self._case.api.request("GET", f"{self.path}/{request['metadata']['name']}")
 
     def answer(self, request: Object) -> Object:
@@ -97,7 +97,7 @@ class Requests:
             self._case.until(lambda: self._counted(driver) == expected, "who answers requests has seen all objects")
 
     def names(self) -> set[str]:
-        """Give the names of all that are there."""
+        """Return the names of all that are there."""
         return {each["metadata"]["name"] for each in self._case.api.request("GET", self.path)["items"]}
 
     def close(self) -> None:
@@ -112,7 +112,7 @@ class Requests:
 
 
 def of_library(case: Case, request: Object, features: Features) -> Object | None:
-    """Give the library's answer from the API server's objects without its times, None while a pool is incomplete."""
+    """Return the library's answer from the API server's objects without its times, None while a pool is incomplete."""
     rules = case.api.list("DeviceTaintRule") if _RULES else []
     try:
         status = pool_status(
@@ -129,7 +129,7 @@ def of_library(case: Case, request: Object, features: Features) -> Object | None
 
 
 def of_command(case: Case, spec: Object) -> list[Object]:
-    """Give the pools that ``dragoman pools`` shows for the same question, all of them."""
+    """Return the pools that ``dragoman pools`` shows for the same question, all of them."""
     words = ["--kubeconfig", str(case.node.disk / "admin.kubeconfig"), "--output", "json"]
     for option, member in (
         ("--driver", "driver"),
@@ -161,7 +161,7 @@ def fitted(body: Object) -> Object:
 
 
 def plain(status: Object) -> Object:
-    """Give an answer without its times, and amounts as numbers.
+    """Return an answer without its times, and amounts as numbers.
 
     How upstream writes a sum, as ``1Gi`` or 1073741824, depends on the order in which a map gives the slices.
     """
@@ -170,7 +170,7 @@ def plain(status: Object) -> Object:
 
 
 def numbers(pools: list[Object]) -> list[Object]:
-    """Give pools with amounts as numbers."""
+    """Return pools with amounts as numbers."""
     return [_numbered(pool) for pool in pools]
 
 

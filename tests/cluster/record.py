@@ -51,11 +51,11 @@ class Clock:
     """Time passes, and it is always the same time of day."""
 
     def now(self) -> float:
-        """Give the time of all reports."""
+        """Return the time of all reports."""
         return NOW
 
     def monotonic(self) -> float:
-        """Give the loop's clock."""
+        """Return the loop's clock."""
         return asyncio.get_running_loop().time()
 
     async def sleep(self, seconds: float) -> None:
@@ -71,7 +71,7 @@ class Services:
         self.done: list[str] = []
 
     async def prepare(self, claims: Sequence[ClaimRef]) -> Mapping[str, PrepareAnswer]:
-        """Give one device, or what is wrong."""
+        """Return one device, or what is wrong."""
         bad = PrepareAnswer(error="pool lab has no device nic9")
         return {ref.uid: bad if REFUSED in ref.name else PrepareAnswer(devices=(DEVICE,)) for ref in claims}
 
@@ -121,7 +121,7 @@ class Loop:
 
 @contextlib.contextmanager
 def loop() -> Iterator[Loop]:
-    """Give a loop for as long as the context lasts."""
+    """Return a loop for as long as the context lasts."""
     made = Loop()
     try:
         yield made

@@ -41,7 +41,7 @@ class Recorder(Relay):
         super().__init__(place, target)
 
     def connections(self) -> list[list[Frame]]:
-        """Give the frames of each connection that had any."""
+        """Return the frames of each connection that had any."""
         with self._lock:
             return [list(frames) for frames in self._kept if frames]
 
@@ -67,7 +67,7 @@ class Recorder(Relay):
 
 
 def http2(data: bytes) -> int:
-    """Give the length of HTTP/2's first frame, or of its preface."""
+    """Return the length of HTTP/2's first frame, or of its preface."""
     if data.startswith(PREFACE[:9]):
         return len(PREFACE) if len(data) >= len(PREFACE) else 0
     length = 9 + int.from_bytes(data[:3], "big")
@@ -75,7 +75,7 @@ def http2(data: bytes) -> int:
 
 
 def mux(data: bytes) -> int:
-    """Give the length of the first frame of NRI's multiplexer."""
+    """Return the length of the first frame of NRI's multiplexer."""
     length = 8 + int.from_bytes(data[4:8], "big")
     return length if len(data) >= max(length, 8) else 0
 
@@ -93,7 +93,7 @@ class Names:
         self._known: dict[bytes, bytes] = {}
 
     def steady(self, data: bytes) -> bytes:
-        """Give the bytes with steady names."""
+        """Return the bytes with steady names."""
         return self._CHANGING.sub(lambda found: self._name(found.group()), data)
 
     def _name(self, name: bytes) -> bytes:

@@ -24,7 +24,7 @@ class Spaces:
         self.pid = pid
 
     def path(self, path: str | Path) -> Path:
-        """Give the path under which this process finds a path of the other side; links in it are followed there."""
+        """Return the path under which this process finds a path of the other side; links in it are followed there."""
         return Path(f"/proc/{self.pid}/root/{str(path).lstrip('/')}")
 
     def start(self, command: Sequence[str | Path], *, at: Path = Path("/"), **options: Any) -> subprocess.Popen[bytes]:

@@ -25,7 +25,7 @@ class Stopwatch(Relay):
         super().__init__(place, runtime)
 
     def taken(self) -> list[tuple[str, float]]:
-        """Give name and seconds of each answered call since the last time."""
+        """Return name and seconds of each answered call since the last time."""
         with self._lock:
             taken, self._taken = self._taken, []
             return taken

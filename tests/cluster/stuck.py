@@ -20,26 +20,26 @@ _ZONE = f"{DRIVER}/zone"
 
 
 def device(name: str, **more: object) -> Object:
-    """Give a device."""
+    """Return a device."""
     return {"name": name, **more}
 
 
 def numa(name: str, node: int, **more: object) -> Object:
-    """Give a device of a NUMA node."""
+    """Return a device of a NUMA node."""
     return device(name, attributes={"numa": {"int": node}}, **more)
 
 
 def part(
     name: str, *devices: Object, count: int = 1, generation: int = 1, node: str = files.NODE, **more: object
 ) -> Object:
-    """Give a slice of the one pool; ``count``: how many slices it says there are."""
+    """Return a slice of the one pool; ``count``: how many slices it says there are."""
     pool = {"name": "p", "generation": generation, "resourceSliceCount": count}
     spec: Object = {"driver": DRIVER, "nodeName": node, "pool": pool} | ({"devices": list(devices)} if devices else {})
     return manifest("ResourceSlice", {"metadata": {"name": f"stuck-{name}"}, "spec": spec | more})
 
 
 def cel(expression: str) -> list[Object]:
-    """Give a selector."""
+    """Return a selector."""
     return [{"cel": {"expression": expression}}]
 
 

@@ -193,7 +193,7 @@ def _rename(case: Case, old: str, new: str) -> None:
 
 
 def _first(events: Iterable[tuple[str, Object]], *kinds: str) -> Iterator[str]:
-    """Give each kind of event when it comes for the first time, until all have come."""
+    """Return each kind of event when it comes for the first time, until all have come."""
     wanted = list(kinds)
     for kind, _ in events:
         if kind in wanted:
@@ -204,7 +204,7 @@ def _first(events: Iterable[tuple[str, Object]], *kinds: str) -> Iterator[str]:
 
 
 def _published(case: Case) -> dict[str, Object]:
-    """Give the devices in the driver's slices, by name."""
+    """Return the devices in the driver's slices, by name."""
     slices = case.api.list("ResourceSlice", fieldSelector=MINE)
     return {device["name"]: device for each in slices for device in each["spec"].get("devices", ())}
 
@@ -226,13 +226,13 @@ def _uids(case: Case) -> set[str]:
 
 
 def _attached(claim: Object) -> bool:
-    """Tell whether the status says that the claim's device is in its pod."""
+    """Return whether the status says that the claim's device is in its pod."""
     conditions = [each for entry in claim["status"].get("devices", ()) for each in entry["conditions"]]
     return ("NetworkReady", "True") in {(each["type"], each["status"]) for each in conditions}
 
 
 def _then_wait(name: str) -> str:
-    """Give a script that ends when it is told to."""
+    """Return a script that ends when it is told to."""
     return f"until test -e /witness/{name}.told; do sleep 1; done"
 
 

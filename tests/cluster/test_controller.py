@@ -195,7 +195,7 @@ def _half(number: int) -> Object:
 
 
 def _answered(minutes: int) -> Object:
-    """Give the status of a request that was answered so long ago."""
+    """Return the status of a request that was answered so long ago."""
     at = (datetime.now(UTC) - timedelta(minutes=minutes)).strftime("%Y-%m-%dT%H:%M:%SZ")
     condition = {"type": "Complete", "status": "True", "reason": "CalculationComplete", "message": "old"}
     return {"poolCount": 0, "conditions": [condition | {"lastTransitionTime": at}]}

@@ -135,7 +135,7 @@ def test_nothing_is_kept_of_a_claim_that_was_unprepared(case: Case) -> None:
 
 
 def base(case: Case, name: str, container: str = "app") -> Path:
-    """Give the folder of the files as the container sees it."""
+    """Return the folder of the files as the container sees it."""
     return case.root(name, container) / BASE.lstrip("/")
 
 

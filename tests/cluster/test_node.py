@@ -133,7 +133,7 @@ def _cgroups(disk: Path) -> list[Path]:
 
 
 def _processes(disk: Path) -> list[str]:
-    """Give the command lines of processes that name the node's disk or are in its cgroup."""
+    """Return the command lines of processes that name the node's disk or are in its cgroup."""
     lines = []
     for path in Path("/proc").glob("[0-9]*/cgroup"):
         try:

@@ -176,7 +176,7 @@ def _create(case: Case, example: str, only: str = "") -> None:
 
 
 def _result(case: Case, claim: Object) -> Object:
-    """Give the one result of a claim's allocation."""
+    """Return the one result of a claim's allocation."""
     (result,) = claim["status"]["allocation"]["devices"]["results"]
     assert result["driver"] == DRIVER
     found: Object = result
@@ -189,7 +189,7 @@ def _published(case: Case) -> list[Object]:
 
 
 def _device(case: Case, name: str) -> Object:
-    """Give a device as it is published; empty where it is not."""
+    """Return a device as it is published; empty where it is not."""
     return next((device for device in _published(case) if device["name"] == name), {})
 
 

@@ -125,25 +125,25 @@ def test_parameters_that_cannot_be_are_refused_with_their_path_where_the_user_lo
 
 
 def entries(claim: Object) -> list[Object]:
-    """Give the entries of the claim's status."""
+    """Return the entries of the claim's status."""
     found: list[Object] = claim["status"].get("devices", [])
     return found
 
 
 def attached(claim: Object) -> Object | None:
-    """Give the one entry, once it tells that the device is attached."""
+    """Return the one entry, once it tells that the device is attached."""
     found = entries(claim)
     ready = [entry for entry in found if conditions(entry).get("NetworkReady") == ("True", "Attached")]
     return ready[0] if len(found) == 1 and ready else None
 
 
 def conditions(entry: Object) -> dict[str, tuple[str, str]]:
-    """Give status and reason of each condition."""
+    """Return status and reason of each condition."""
     return {each["type"]: (each["status"], each["reason"]) for each in entry.get("conditions", ())}
 
 
 def health(case: Case, name: str, resource: str) -> Object:
-    """Give what the pod's status tells of the one device of a claim or of its request."""
+    """Return what the pod's status tells of the one device of a claim or of its request."""
     (status,) = case.pod(name)["status"]["containerStatuses"]
     for each in status.get("allocatedResourcesStatus", ()):
         if each["name"] == f"claim:{resource}":

@@ -27,7 +27,7 @@ _NOTES = "/run/witness"
 
 
 def nic(name: str = "nic", device_class: str = "lab") -> Object:
-    """Give a template of claims for one device, named ``net1`` in the pod."""
+    """Return a template of claims for one device, named ``net1`` in the pod."""
     request = objects.request("nic", device_class)
     return objects.template(name, request, config=[objects.config({"podIfName": "net1"})])
 
@@ -63,7 +63,7 @@ def job(
 
 
 def notes(case: Case, name: str) -> list[str]:
-    """Give what was noted of a pod or job: ``with`` or ``without`` for each start of its container."""
+    """Return what was noted of a pod or job: ``with`` or ``without`` for each start of its container."""
     path = _folder(case) / f"{case.namespace}.{name}"
     return path.read_text().split() if path.exists() else []
 
@@ -146,13 +146,13 @@ def end(case: Case) -> None:
 
 
 def container(pod: Object) -> Object:
-    """Give the status of a pod's only container, empty before there is one."""
+    """Return the status of a pod's only container, empty before there is one."""
     found: Object = (pod["status"].get("containerStatuses") or [{}])[0]
     return found
 
 
 def restarts(case: Case, name: str) -> int:
-    """Give the restarts that the kubelet has counted."""
+    """Return the restarts that the kubelet has counted."""
     return int(container(case.pod(name)).get("restartCount", 0))
 
 
@@ -168,7 +168,7 @@ def pod_of(case: Case, job: str, *, but: str = "") -> str:
 
 
 def is_up(case: Case, name: str) -> bool:
-    """Tell whether a pod runs or has succeeded, and have the kubelet try a failed prepare again.
+    """Return whether a pod runs or has succeeded, and have the kubelet try a failed prepare again.
 
     By itself it does after 60 to 90 s, or when the pod changes.
     """
@@ -179,7 +179,7 @@ def is_up(case: Case, name: str) -> bool:
 
 
 def is_done(case: Case, job: str) -> bool:
-    """Tell whether the pod of a job has done its work."""
+    """Return whether the pod of a job has done its work."""
     found = case.api.get("Job", job)
     return bool(found and found["status"].get("succeeded"))
 
@@ -195,7 +195,7 @@ def _folder(case: Case) -> Path:
 
 
 def _reached(ends: dict[str, int], name: str, gate: Path) -> bool:
-    """Tell whether somebody reads the FIFO, and keep its other end open from then."""
+    """Return whether somebody reads the FIFO, and keep its other end open from then."""
     if name not in ends:
         try:
             ends[name] = os.open(gate, os.O_WRONLY | os.O_NONBLOCK)

@@ -128,7 +128,7 @@ def chosen_by_library(case: Case, claim: Object) -> Object | str | None:
 
 
 def normal(allocation: Object) -> Object:
-    """Give an allocation in the form in which two are compared: amounts as numbers, share ids by their presence."""
+    """Return an allocation in the form in which two are compared: amounts as numbers, share ids by their presence."""
     devices = allocation.get("devices") or {}
     return {
         "results": [_result(each) for each in devices.get("results") or ()],

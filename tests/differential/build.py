@@ -14,7 +14,7 @@ _SOURCE = Path(__file__).parent / "upstream"
 
 
 def upstream() -> Path:
-    """Give the program, built if need be. Raises ``Failed`` where it cannot be."""
+    """Return the program, built if need be. Raises ``Failed`` where it cannot be."""
     files = sorted(path for path in _SOURCE.iterdir() if path.suffix in {".go", ".mod", ".sum"})
     parts = [part for path in files for part in (path.name, path.read_bytes())]
     return cache.kept(f"upstream-{cache.digest(*parts)}", lambda folder, _: _build(folder)) / "upstream"

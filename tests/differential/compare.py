@@ -41,7 +41,7 @@ def differences(kind: str, theirs: Json, ours: Json) -> list[Difference]:
 
 
 def verdict(answer: Json) -> str:
-    """Tell the class of an answer: what it is about, whatever its words."""
+    """Return the class of an answer: what it is about, whatever its words."""
     error = answer.get("error")
     if any("timed out trying to allocate" in reason for reason in (answer.get("filter") or {}).get("reasons") or ()):
         return "timeout"

@@ -36,5 +36,5 @@ REASONS: tuple[Reason, ...] = (
 
 
 def explained(question: Json, theirs: Json, found: Sequence[Difference]) -> Reason | None:
-    """Give the reason for what differs, if one is known."""
+    """Return the reason for what differs, if one is known."""
     return next((reason for reason in REASONS if reason.explains(question, theirs, found)), None)

@@ -25,12 +25,12 @@ _GRACE = 2.0
 
 
 def ours() -> Sequence[str]:
-    """Give the command of the library."""
+    """Return the command of the library."""
     return (sys.executable, "-m", "dragoman_allocator")
 
 
 def theirs() -> Sequence[str]:
-    """Give the command of the program with upstream's code."""
+    """Return the command of the program with upstream's code."""
     return (str(build.upstream()),)
 
 
@@ -45,7 +45,7 @@ class Program:
         self._rest = b""
 
     def ask(self, question: Json) -> Json:
-        """Give the answer; ``error`` starts with ``timeout`` or ``crash`` where there was none."""
+        """Return the answer; ``error`` starts with ``timeout`` or ``crash`` where there was none."""
         process = self._process or self._start()
         assert process.stdin
         try:

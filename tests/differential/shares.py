@@ -11,7 +11,7 @@ Json = dict[str, Any]
 
 
 def of(question: Json, answer: Json) -> list[str]:
-    """Give every heading that a world counts under."""
+    """Return every heading that a world counts under."""
     verdict = compare.verdict(answer)
     if verdict != "ok":
         return [f"error ({verdict})"]
@@ -26,7 +26,7 @@ def _allocate(question: Json, answer: Json) -> list[str]:
 
 
 def _backtracked(question: Json, answer: Json) -> bool:
-    """Tell whether the search took more steps than the way that it found in the end has."""
+    """Return whether the search took more steps than the way that it found in the end has."""
     straight = 1
     for claim, result in zip(question["claims"], answer["results"], strict=True):
         requests = ((claim.get("spec") or {}).get("devices") or {}).get("requests") or []

@@ -59,7 +59,7 @@ class Trial:
         self._pool.shutdown()
 
     def ask(self, question: Json) -> tuple[Json, Json]:
-        """Give both answers."""
+        """Return both answers."""
         (theirs, _), (ours, _) = self._both(question)
         return theirs, ours
 
@@ -88,7 +88,7 @@ class Trial:
             outcome.findings.append(finding)
 
     def _varies(self, kind: str, finding: Finding) -> bool:
-        """Tell whether upstream, asked again, says what the library says."""
+        """Return whether upstream, asked again, says what the library says."""
         if {compare.verdict(finding.theirs), compare.verdict(finding.ours)} & {"timeout", "crash", "input"}:
             return False
         first = self._theirs.ask(finding.question)

@@ -107,7 +107,7 @@ RULES: dict[str, Callable[[Json], None]] = {
 
 
 def without(rule: str, question: Json) -> Json:
-    """Give the question with nothing in it that the rule is about."""
+    """Return the question with nothing in it that the rule is about."""
     found = deepcopy(question)
     RULES[rule](found)
     return found

@@ -31,7 +31,7 @@ class TestQueue(TestPorts):
 
 
 def blocks(section: int) -> list[str]:
-    """Give the programs of a section of the page."""
+    """Return the programs of a section of the page."""
     (text,) = re.findall(rf"^## {section}\. .*?(?=^## |\Z)", PAGE, re.DOTALL | re.MULTILINE)
     return re.findall(r"^```python\n(.*?)^```$", text, re.DOTALL | re.MULTILINE)
 

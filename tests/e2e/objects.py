@@ -13,7 +13,7 @@ CLASS = "devices"
 
 
 def device_class(name: str = CLASS, expression: str = "", parameters: Mapping[str, Any] | None = None) -> JsonObject:
-    """Give a class of the driver's devices, with a further selector and parameters if wanted."""
+    """Return a class of the driver's devices, with a further selector and parameters if wanted."""
     terms = " && ".join(filter(None, (f'device.driver == "{DRIVER}"', expression)))
     spec: JsonObject = {"selectors": [{"cel": {"expression": terms}}]}
     if parameters is not None:
@@ -22,17 +22,17 @@ def device_class(name: str = CLASS, expression: str = "", parameters: Mapping[st
 
 
 def manager_is(type_: str) -> str:
-    """Give a selector for the devices of one manager."""
+    """Return a selector for the devices of one manager."""
     return f'device.attributes["{DRIVER}"].deviceManager == "{type_}"'
 
 
 def request(name: str = "net", device_class_name: str = CLASS, **exactly: Any) -> JsonObject:
-    """Give a request for one device of a class."""
+    """Return a request for one device of a class."""
     return {"name": name, "exactly": {"deviceClassName": device_class_name, **exactly}}
 
 
 def config(parameters: Mapping[str, Any], *requests: str) -> JsonObject:
-    """Give parameters for all or for some requests of a claim."""
+    """Return parameters for all or for some requests of a claim."""
     entry: JsonObject = {"opaque": {"driver": DRIVER, "parameters": dict(parameters)}}
     return {"requests": list(requests), **entry} if requests else entry
 
@@ -43,13 +43,13 @@ def devices(requests: Sequence[JsonObject], configs: Sequence[JsonObject] = ()) 
 
 
 def claim(name: str, spec: JsonObject) -> JsonObject:
-    """Give a claim that no template makes."""
+    """Return a claim that no template makes."""
     metadata = {"name": name, "namespace": "default"}
     return {"apiVersion": "resource.k8s.io/v1", "kind": "ResourceClaim", "metadata": metadata, "spec": spec}
 
 
 def template(name: str, spec: JsonObject) -> JsonObject:
-    """Give a template for claims."""
+    """Return a template for claims."""
     return {
         "apiVersion": "resource.k8s.io/v1",
         "kind": "ResourceClaimTemplate",

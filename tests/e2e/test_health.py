@@ -25,7 +25,7 @@ async def watched() -> AsyncIterator[Trial]:
 
 
 def seen(trial: Trial, device: str) -> tuple[str, str]:
-    """Give state and message as the kubelet shows them."""
+    """Return state and message as the kubelet shows them."""
     return trial.node.kubelet.health().get((DRIVER, "sandbox", device), ("", ""))
 
 

@@ -16,7 +16,7 @@ def files(trial: Trial) -> dict[str, bytes]:
 
 
 def versions(trial: Trial) -> dict[str, str]:
-    """Give UID to resource version of each claim."""
+    """Return UID to resource version of each claim."""
     return {c["metadata"]["uid"]: c["metadata"]["resourceVersion"] for c in trial.api.list("resourceclaims")}
 
 

@@ -41,7 +41,7 @@ class Script:
         self.play()
 
     def section(self, count: int = 2) -> JsonObject:
-        """Give its section of the settings."""
+        """Return its section of the settings."""
         return {"folder": str(self._folder), "count": count, "linkKind": self._link_kind}
 
     def play(self, **part: object) -> None:

@@ -112,7 +112,7 @@ class Trial:
         return script
 
     def another_agent(self, name: str, **settings: Any) -> AgentProcess:
-        """Give a second agent of this node, not started, with settings that differ."""
+        """Return a second agent of this node, not started, with settings that differ."""
         path = self.node.folder / f"{name}.yaml"
         path.write_text(yaml.safe_dump({**self.settings(), **settings}))
         control = self.node.folder / "run" / "control.sock"
@@ -201,7 +201,7 @@ class Trial:
         return str((self.api.get("pods", pod, "default").get("status") or {}).get("phase", ""))
 
     def scheduling(self, pod: str) -> str:
-        """Give why a pod is not scheduled, "" where it is."""
+        """Return why a pod is not scheduled, "" where it is."""
         conditions = (self.api.get("pods", pod, "default").get("status") or {}).get("conditions") or ()
         return "; ".join(condition.get("message", "") for condition in conditions)
 
@@ -260,7 +260,7 @@ class Trial:
         return list(self.api.list("resourceslices"))
 
     def slice_versions(self) -> dict[str, str]:
-        """Give UID to resource version of each slice."""
+        """Return UID to resource version of each slice."""
         return {s["metadata"]["uid"]: s["metadata"]["resourceVersion"] for s in self.slices()}
 
     def published(self) -> dict[str, JsonObject]:

@@ -34,7 +34,7 @@ class Network:
         run(self.switch, "echo 1 >/proc/sys/net/ipv4/conf/all/arp_ignore")
 
     def add_switch_vlan(self):
-        """Give the switch 198.51.100.1/24 and 2001:db8:7::1/64 in VLAN 7."""
+        """Return the switch 198.51.100.1/24 and 2001:db8:7::1/64 in VLAN 7."""
         run(self.switch, "ip link add v7 up link port type vlan id 7; ip address add 198.51.100.1/24 dev v7")
         run(self.switch, "ip address add 2001:db8:7::1/64 dev v7 nodad")
 

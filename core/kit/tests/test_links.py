@@ -48,7 +48,7 @@ def taken() -> JsonObject:
 
 
 def dress(host: Netlink, nic: LinkInfo) -> None:
-    """Give the link everything that has to come back."""
+    """Return the link everything that has to come back."""
     index = nic.index
     host.set_link(index, mtu=1400)
     host.add_address({"family": 2, "prefixlen": 24, "local": "192.0.2.1", "address": "192.0.2.1", "index": index})

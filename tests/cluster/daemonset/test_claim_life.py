@@ -170,7 +170,7 @@ def test_a_link_of_the_node_comes_back_with_its_name_addresses_routes_and_rules(
 
 
 def said(case: Case, name: str) -> str:
-    """Give what the pod's script has seen."""
+    """Return what the pod's script has seen."""
 
     def seen() -> str:
         text = case.log(name)
@@ -180,20 +180,20 @@ def said(case: Case, name: str) -> str:
 
 
 def links(case: Case) -> set[str]:
-    """Give the node's links, without those of the cluster's network."""
+    """Return the node's links, without those of the cluster's network."""
     found = {link["ifname"] for link in json.loads(ip(case, "-j", "link"))}
     return {name for name in found if not name.startswith(("veth", "cni"))}
 
 
 def of_link(case: Case, name: str) -> list[str]:
-    """Give what the kernel knows of a link and has for it, whatever its index."""
+    """Return what the kernel knows of a link and has for it, whatever its index."""
     words = (["address", "show", "dev", name], ["route", "show", "table", "all", "dev", name], ["rule", "show"])
     lines = "\n".join(ip(case, "-o", *each) for each in words).splitlines()
     return sorted(line.partition(": ")[2] if name in line.partition(": ")[2] else line for line in lines)
 
 
 def netns(case: Case, name: str) -> str:
-    """Give the network namespace of a pod, as ``ip`` names it."""
+    """Return the network namespace of a pod, as ``ip`` names it."""
     address = case.pod(name)["status"]["podIP"]
     for found in case.node.run("ls", "/run/netns").split():
         if f"inet {address}/" in ip(case, "-n", found, "address"):

@@ -27,7 +27,7 @@ def stand(case: Case) -> Iterator[Case]:
 
 
 def slices(case: Case) -> dict[str, str]:
-    """Give the UIDs of the agent's slices with their resource versions."""
+    """Return the UIDs of the agent's slices with their resource versions."""
     found = case.api.list("ResourceSlice", fieldSelector=f"spec.driver={DRIVER},spec.nodeName={NODE}")
     return {each["metadata"]["uid"]: each["metadata"]["resourceVersion"] for each in found}
 

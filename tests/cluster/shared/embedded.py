@@ -24,7 +24,7 @@ _OFF = {
 
 @contextlib.contextmanager
 def embedded(bookmarks: float = 0.2) -> Iterator[Wire]:
-    """Give an embedded API server; ``bookmarks`` are the seconds between them."""
+    """Return an embedded API server; ``bookmarks`` are the seconds between them."""
     loop = asyncio.new_event_loop()
     thread = threading.Thread(target=loop.run_forever, name="apiserver")
     thread.start()

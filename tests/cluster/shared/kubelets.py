@@ -67,7 +67,7 @@ class Driver:
             yield
 
     def services(self) -> dict[str, Handlers]:
-        """Give what it serves beside its registration, by the full name of the service."""
+        """Return what it serves beside its registration, by the full name of the service."""
         return {}
 
     @contextlib.contextmanager
@@ -106,7 +106,7 @@ class Driver:
 
 @contextlib.contextmanager
 def fake() -> Iterator[Kubelet]:
-    """Give the stand-in, in a thread."""
+    """Return the stand-in, in a thread."""
     loop = asyncio.new_event_loop()
     thread = threading.Thread(target=loop.run_forever, name="kubelet")
     thread.start()
@@ -142,7 +142,7 @@ def fake() -> Iterator[Kubelet]:
 
 
 def real(node: Node) -> Kubelet:
-    """Give the node's kubelet."""
+    """Return the node's kubelet."""
 
     def restart() -> None:
         node.parts["kubelet"].end()

@@ -121,7 +121,7 @@ class Plugin:
         self._socket.close()
 
     def of(self, name: str) -> list[Any]:
-        """Give what it was told under one name."""
+        """Return what it was told under one name."""
         return [told for each, told in self.told if each == name]
 
     def happened(self) -> list[str]:
@@ -186,7 +186,7 @@ class Plugin:
 
 
 def netns(pod: pb.PodSandbox) -> str:
-    """Give the path of a pod's network namespace, as the runtime tells it."""
+    """Return the path of a pod's network namespace, as the runtime tells it."""
     return next((space.path for space in pod.linux.namespaces if space.type == "network"), "")
 
 

@@ -58,11 +58,11 @@ class Pods(abc.ABC):
 
     @abc.abstractmethod
     def gone(self, pod: str) -> bool:
-        """Tell whether it has ended, and its claims are unprepared where they had to be."""
+        """Return whether it has ended, and its claims are unprepared where they had to be."""
 
     @abc.abstractmethod
     def prepared(self, pod: str) -> bool:
-        """Tell whether its claims were prepared and it has a sandbox."""
+        """Return whether its claims were prepared and it has a sandbox."""
 
     @abc.abstractmethod
     def new_sandbox(self, pod: str) -> None:
@@ -74,15 +74,15 @@ class Pods(abc.ABC):
 
     @abc.abstractmethod
     def refusals(self, pod: str) -> str:
-        """Tell why its claims could not be prepared, up to now."""
+        """Return why its claims could not be prepared, up to now."""
 
     @abc.abstractmethod
     def health(self, pod: str) -> dict[str, list[JsonObject]]:
-        """Give the health of the devices of container ``app``: by the name of the claim, in no order."""
+        """Return the health of the devices of container ``app``: by the name of the claim, in no order."""
 
     @abc.abstractmethod
     def ids(self, pod: str, container: str) -> list[str]:
-        """Give the CDI ids that the container is made with, of which none can be resolved; empty before."""
+        """Return the CDI ids that the container is made with, of which none can be resolved; empty before."""
 
 
 class FakePods(Pods):

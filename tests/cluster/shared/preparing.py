@@ -43,7 +43,7 @@ class Report:
 
 
 def device(name: str = "dev-0", *ids: str, requests: Sequence[str] = (REQUEST,)) -> PreparedDevice:
-    """Give a device as a driver answers it; ``ids`` are of CDI."""
+    """Return a device as a driver answers it; ``ids`` are of CDI."""
     return PreparedDevice(requests=tuple(requests), pool=POOL, device=name, cdi_device_ids=ids)
 
 
@@ -78,11 +78,11 @@ class Preparing(Driver):
             self._changed.notify_all()
 
     def of(self, method: str) -> list[tuple[ClaimRef, ...]]:
-        """Give the claims of each call of a method."""
+        """Return the claims of each call of a method."""
         return [call.claims for call in self.calls if call.method == method]
 
     def services(self) -> dict[str, Handlers]:
-        """Give the services of all versions, announced or not."""
+        """Return the services of all versions, announced or not."""
         dra = {_name(messages, "DRAPlugin"): self._dra(version, messages) for version, messages in _DRA.items()}
         health = {
             _name(messages, "DRAResourceHealth"): self._health(version, messages)
@@ -154,7 +154,7 @@ class Preparing(Driver):
 
 @contextlib.contextmanager
 def registered(kubelet: Kubelet, versions: Sequence[str] = ALL) -> Iterator[Preparing]:
-    """Give a driver that the kubelet has registered, for as long as the context lasts."""
+    """Yield a driver that the kubelet has registered, for as long as the context lasts."""
     driver = Preparing(kubelet=kubelet, name=f"{unique('driver')}.example.com", versions=tuple(versions))
     with driver.serving():
         until(lambda: driver.told, "the driver is told")

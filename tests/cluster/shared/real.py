@@ -15,7 +15,7 @@ from tests.cluster.shared.wire import Wire
 
 @contextlib.contextmanager
 def real(node: Node, token: str = "admin") -> Iterator[Wire]:
-    """Give the API server as who holds the token sees it. What its caches hold begins with its start."""
+    """Return the API server as who holds the token sees it. What its caches hold begins with its start."""
 
     def connect() -> http.client.HTTPConnection:
         host = urlsplit(files.SERVER)

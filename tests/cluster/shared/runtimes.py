@@ -80,7 +80,7 @@ class Runtime(abc.ABC):
 
     @abc.abstractmethod
     def variables(self, container: str) -> dict[str, str]:
-        """Give a container's environment."""
+        """Return a container's environment."""
 
     @abc.abstractmethod
     def restart(self) -> None:
@@ -88,7 +88,7 @@ class Runtime(abc.ABC):
 
     @abc.abstractmethod
     def place(self, path: str) -> Path:
-        """Give the path under which this process finds one of the runtime's."""
+        """Return the path under which this process finds one of the runtime's."""
 
 
 class FakeSide(Runtime):
@@ -192,7 +192,7 @@ class RealSide(Runtime):
 
 @contextlib.contextmanager
 def fake(options: NriOptions) -> Iterator[Runtime]:
-    """Give the stand-in, in a thread whose network is its own."""
+    """Return the stand-in, in a thread whose network is its own."""
     loop = asyncio.new_event_loop()
     ready = threading.Event()
 

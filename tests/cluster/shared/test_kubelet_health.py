@@ -24,7 +24,7 @@ class Watched:
         self.pod = self.pods.start(self.claim, containers=[("app", [(self.claim, "net")])])
 
     def shown(self) -> JsonObject:
-        """Give what the status shows of the device."""
+        """Return what the status shows of the device."""
         (shown,) = self.pods.health(self.pod).get(f"claim:{self.claim.name}/net", [{}])
         return shown
 

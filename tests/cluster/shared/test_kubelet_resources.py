@@ -33,7 +33,7 @@ def ask(kubelet: Kubelet, method: str, request: Any, answer: Any) -> Any:
 
 
 def told(pod: Any) -> dict[str, list[tuple[str, str, list[tuple[str, list[str]]]]]]:
-    """Give the claims of each container: namespace, name, and its devices with their CDI ids."""
+    """Return the claims of each container: namespace, name, and its devices with their CDI ids."""
     return {
         container.name: [
             (

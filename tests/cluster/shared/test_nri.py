@@ -28,7 +28,7 @@ def plugin(nri: Runtime) -> Iterator[Plugin]:
 
 
 def plugin_of(nri: Runtime, name: str = "suite", idx: str = "10", *, events: int = 0xF) -> Plugin:
-    """Give a plugin of the runtime, not connected."""
+    """Return a plugin of the runtime, not connected."""
     return Plugin(nri.socket, name, idx, events=events, place=nri.place)
 
 

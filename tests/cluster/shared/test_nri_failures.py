@@ -19,7 +19,7 @@ KEEP, FAIL = pb.FailurePolicy(keep_connected=True), pb.FailurePolicy(fail_reques
 
 
 def plugin_of(nri: Runtime, name: str = "suite", policy: pb.FailurePolicy | None = None) -> Plugin:
-    """Give a plugin of the runtime, not connected."""
+    """Return a plugin of the runtime, not connected."""
     return Plugin(nri.socket, name, policy=policy, place=nri.place)
 
 

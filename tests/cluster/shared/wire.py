@@ -134,12 +134,12 @@ def _events(answer: http.client.HTTPResponse) -> Iterator[tuple[str, JsonObject]
 
 
 def unique(word: str) -> str:
-    """Give a name that nothing has yet."""
+    """Return a name that nothing has yet."""
     return f"{word}-{next(_numbers)}"
 
 
 def slice_of(driver: str, *devices: JsonObject, name: str = "", **spec: object) -> JsonObject:
-    """Give a slice of one pool; spec entries that are None are left out."""
+    """Return a slice of one pool; spec entries that are None are left out."""
     pool = {"name": "pool", "generation": 1, "resourceSliceCount": 1}
     body = {"driver": driver, "nodeName": "nowhere", "pool": pool, "devices": list(devices), **spec}
     return {

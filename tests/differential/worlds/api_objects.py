@@ -193,7 +193,7 @@ def rule_status(_dice: Dice, rule: Json) -> Json:
 
 
 def pool_answer(dice: Dice, request: Json) -> Json:
-    """Give a question about pools its answer."""
+    """Return a question about pools its answer."""
     pool: Json = {"driver": DRIVER, "poolName": "p0", "generation": 1, "resourceSliceCount": 1, "nodeName": "n1"}
     pool |= {"totalDevices": 4, "allocatedDevices": 1, "availableDevices": 3, "unavailableDevices": 0}
     if dice.chance(0.4):

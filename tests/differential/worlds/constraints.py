@@ -49,7 +49,7 @@ def _derive(dice: Dice, driver: str, name: str, requests: list[Json]) -> None:
 
 
 def wanted(requests: list[Json]) -> list[Json]:
-    """Give what is asked for in each request and alternative."""
+    """Return what is asked for in each request and alternative."""
     return [
         one
         for request in requests
@@ -58,7 +58,7 @@ def wanted(requests: list[Json]) -> list[Json]:
 
 
 def references(requests: list[Json]) -> list[str]:
-    """Give every way to name a request or an alternative of one."""
+    """Return every way to name a request or an alternative of one."""
     names = []
     for request in requests:
         names.append(request["name"])

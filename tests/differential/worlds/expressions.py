@@ -7,7 +7,7 @@ from tests.differential.worlds.dice import Dice
 
 
 def easy(dice: Dice, driver: str) -> str:
-    """Give a selector that about half of the driver's devices meet, and that asks for no missing key."""
+    """Return a selector that about half of the driver's devices meet, and that asks for no missing key."""
     d, c = f'device.attributes["{driver}"]', f'device.capacity["{driver}"]'
     return dice.one(
         [
@@ -32,7 +32,7 @@ def easy(dice: Dice, driver: str) -> str:
 
 
 def hard(dice: Dice, driver: str) -> str:
-    """Give a selector that fails on some devices, or everywhere."""
+    """Return a selector that fails on some devices, or everywhere."""
     d = f'device.attributes["{driver}"]'
     return dice.one(
         [
@@ -53,7 +53,7 @@ def hard(dice: Dice, driver: str) -> str:
 
 
 def derived(dice: Dice, driver: str) -> str:
-    """Give an expression for a derived attribute."""
+    """Return an expression for a derived attribute."""
     d = f'device.attributes["{driver}"]'
     return dice.one(
         [

@@ -42,17 +42,17 @@ class Gates:
 
     @property
     def ordered(self) -> bool:
-        """Tell whether upstream walks the pools in order; its oldest allocator takes them as a map gives them."""
+        """Return whether upstream walks the pools in order; its oldest allocator takes them as a map gives them."""
         return bool(self.on & _IN_ALLOCATOR) or self.on >= _BINDING
 
 
 def release(name: str) -> Gates:
-    """Give a release's defaults."""
+    """Return a release's defaults."""
     return Gates(name, frozenset(gate for gate, (_, default) in _SINCE.items() if default and default <= name))
 
 
 def every() -> Gates:
-    """Give all gates on."""
+    """Return all gates on."""
     return Gates("all", frozenset(_SINCE))
 
 

@@ -30,7 +30,7 @@ def set_up(dice: Dice, claims: list[Json], slices: list[Json], held: list[Json])
 
 
 def _early(slices: list[Json], held: list[Json]) -> list[tuple[Json, Json]]:
-    """Give devices that anybody could have, in the order of the search, with their slices."""
+    """Return devices that anybody could have, in the order of the search, with their slices."""
     taken = {
         (result["pool"], result["device"])
         for claim in held

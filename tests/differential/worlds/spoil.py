@@ -53,7 +53,7 @@ def one(dice: Dice, made: Json, root: Path, but: str = "") -> None:
 
 
 def _like(dice: Dice, key: str, value: Any) -> Any:
-    """Give another value of the same type."""
+    """Return another value of the same type."""
     match value:
         case bool():
             return not value

@@ -59,7 +59,7 @@ def make(dice: Dice, size: str) -> Json:
 
 
 def _stored(made: Json) -> Json:
-    """Give what the API server adds to an object that it has."""
+    """Return what the API server adds to an object that it has."""
     found = deepcopy(made)
     if isinstance(found.get("metadata"), dict):
         found["metadata"] |= {"resourceVersion": "1", "uid": "uid-1", "creationTimestamp": "2024-01-01T00:00:00Z"}

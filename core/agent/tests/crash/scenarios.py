@@ -265,7 +265,7 @@ async def attached(agent: AgentRun, name: str) -> None:
 
 
 async def unprepared(agent: AgentRun, name: str) -> None:
-    """Give a claim back."""
+    """Return a claim back."""
     error = await agent.unprepare(agent.world.named(name).ref)
     assert not error, error
 

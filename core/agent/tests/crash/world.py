@@ -170,7 +170,7 @@ def _rescue_hardware(pod: Pod) -> None:
 
 @contextlib.contextmanager
 def world(folder: Path) -> Iterator[World]:
-    """Give a world in a namespace of its own, which the calling thread, and all it forks, is in meanwhile."""
+    """Yield a world in a namespace of its own, which the calling thread, and all it forks, is in meanwhile."""
     with private_host():
         _links()
         made = World(folder)

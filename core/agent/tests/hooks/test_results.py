@@ -109,7 +109,7 @@ async def test_any_other_exception_is_a_plugin_error_naming_hook_and_device(
 WRONG: dict[str, tuple[str, Any, str]] = {
     "nothing": ("setup_device", None, "must be Prepared, not NoneType"),
     "another type": ("setup_device", {"state": {}}, "must be Prepared, not dict"),
-    "state that is no object": ("setup_device", Prepared(state=[]), "state: must be"),  # type: ignore[arg-type] # on purpose
+    "state as a list": ("setup_device", Prepared(state=[]), "state: must be"),  # type: ignore[arg-type] # on purpose
     "state that is not JSON": ("setup_device", Prepared(state={"a": {"b": (1,)}}), "state.a.b: is a Python tuple"),
     "state with a key that is no text": ("setup_device", Prepared(state={1: 2}), "a key that is not text: 1"),  # type: ignore[dict-item] # on purpose
     "state that is NaN": ("setup_device", Prepared(state={"a": float("nan")}), "state.a: is nan"),

@@ -21,7 +21,7 @@ NOTICED_WITHIN = 90
 
 
 def options(port: int, *wanted: tuple[int, int]) -> Iterator[list[int]]:
-    """Give options, by level and name, of each socket of this process that is connected to a port."""
+    """Return options, by level and name, of each socket of this process that is connected to a port."""
     for descriptor in Path("/proc/self/fd").iterdir():
         with contextlib.suppress(OSError):
             if not str(descriptor.readlink()).startswith("socket:"):

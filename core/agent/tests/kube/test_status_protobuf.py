@@ -40,7 +40,7 @@ def field(number: int, content: bytes) -> bytes:
 
 
 def stored(*devices: bytes, uid: bytes = b"u1") -> bytes:
-    """Give a claim as a server sends it, with parts that this program does not know."""
+    """Return a claim as a server sends it, with parts that this program does not know."""
     metadata = field(1, b"c") + field(5, uid) + field(6, b"42")
     status = ALLOCATION + RESERVED + b"".join(field(4, each) for each in devices)
     raw = field(1, metadata) + SPEC + field(3, status)

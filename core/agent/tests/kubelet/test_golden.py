@@ -40,7 +40,7 @@ Recorded = Sequence[tuple[str, bytes]]
 
 
 def connections(name: str) -> list[Recorded]:
-    """Give sender and bytes of each frame, by connection."""
+    """Return sender and bytes of each frame, by connection."""
     text = (Path(__file__).parent / "golden" / name).read_text()
     parts = (part.splitlines() for part in text.split("connection\n")[1:])
     return [[(line[0], bytes.fromhex(line[2:])) for line in part] for part in parts]

@@ -29,7 +29,7 @@ REQUESTS: dict[str, Any] = {
 
 
 def recorded() -> list[tuple[str, bytes]]:
-    """Give sender and bytes of each frame."""
+    """Return sender and bytes of each frame."""
     lines = (Path(__file__).parent / "golden" / "nri.txt").read_text().splitlines()
     return [(line[0], bytes.fromhex(line[2:])) for line in lines if line[0] in (THEIRS, OURS)]
 

@@ -48,7 +48,7 @@ def server_after(*streams: int) -> Server:
 
 
 def response_of(wire: bytes) -> tuple[int, Response]:
-    """Give stream and response of one message."""
+    """Return stream and response of one message."""
     (message,) = MessageReader().receive(wire)
     assert message.type == 2
     assert message.data is not None

@@ -80,7 +80,7 @@ def _wrap_capacities(device: Any) -> Any:
 def to_v1(kind: type[Struct], json: Mapping[str, Any]) -> Mapping[str, Any]:
     """Return the v1 form of an object in v1beta1 form; kinds that have the same form are returned as they are.
 
-    Raises ``InvalidMember`` if a part that has to be moved is no object or list.
+    Raises ``InvalidMember`` if a part that has to be moved is not an object or a list.
     """
     convert = _CONVERSIONS.get(kind)
     return json if convert is None else convert(json)

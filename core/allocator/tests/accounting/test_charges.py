@@ -16,7 +16,7 @@ DRIVER = "driver-a"
 
 
 def devices(node: Node | None = None, **resources: Any) -> Devices:
-    """Give devices by name with their ``nodeAllocatableResources``."""
+    """Return devices by name with their ``nodeAllocatableResources``."""
     parts = {
         "metadata": {"name": "s1"},
         "spec": {
@@ -30,7 +30,7 @@ def devices(node: Node | None = None, **resources: Any) -> Devices:
 
 
 def claim(name: str, *results: dict[str, Any], names: tuple[str, ...] = ()) -> AllocatedClaim:
-    """Give a claim allocated to devices (``d1`` unless said), which the pod knows by its name unless said."""
+    """Return a claim allocated to devices (``d1`` unless said), which the pod knows by its name unless said."""
     given = [{"request": "r", "driver": DRIVER, "pool": "p", "device": "d1"} | result for result in results or ({},)]
     made = decode(
         ResourceClaim,

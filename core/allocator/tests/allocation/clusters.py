@@ -177,7 +177,7 @@ class Cluster:
     features: Features = field(default_factory=Features)
 
     def allocator(self) -> Allocator:
-        """Give an allocator whose share IDs are counted."""
+        """Return an allocator whose share IDs are counted."""
         numbers = itertools.count(1)
         return Allocator(
             [decode(ResourceSlice, one) for one in self.slices],
@@ -193,14 +193,14 @@ class Cluster:
         return self.allocator().allocate([decode(ResourceClaim, one) for one in claims], decode(Node, node), observer)
 
     def placed(self, *claims: Json, node: Json = N1) -> list[list[str]] | None:
-        """Give per claim what was found, as ``request device``; None where the claims do not fit."""
+        """Return per claim what was found, as ``request device``; None where the claims do not fit."""
         results = self.outcome(*claims, node=node).results
         if results is None:
             return None
         return [[f"{r.request} {r.device}" for r in result.devices.results or ()] for result in results]
 
     def result(self, asked: Json, *, node: Json = N1) -> DeviceResult:
-        """Give the one device found for a claim."""
+        """Return the one device found for a claim."""
         outcome = self.outcome(asked, node=node)
         assert outcome.results is not None
         devices = outcome.results[0].devices.results or []
@@ -208,11 +208,11 @@ class Cluster:
         return devices[0]
 
     def found(self, *claims: Json, node: Json = N1) -> str | None:
-        """Give ``placed`` as one text: devices by commas, claims by bars; None where the claims do not fit."""
+        """Return ``placed`` as one text: devices by commas, claims by bars; None where the claims do not fit."""
         placed = self.placed(*claims, node=node)
         return None if placed is None else " | ".join(", ".join(one) for one in placed)
 
 
 def gates(**on: bool) -> Features:
-    """Give the default gates with some changed."""
+    """Return the default gates with some changed."""
     return Features.of(on)

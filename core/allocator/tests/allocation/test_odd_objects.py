@@ -42,7 +42,7 @@ OTHER = [{"key": "b", "operator": "Exists"}]
 
 
 def tolerations(asked: Json) -> list[list[str]]:
-    """Give the keys of the tolerations of each result."""
+    """Return the keys of the tolerations of each result."""
     results = Cluster(TWO).outcome(asked).results
     assert results is not None
     return [[each.key for each in result.tolerations or ()] for result in results[0].devices.results or ()]

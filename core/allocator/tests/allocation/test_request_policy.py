@@ -26,7 +26,7 @@ def policy(default: str | None, *, values: list[str] | None = None, **bounds: st
 
 
 def consumed(value: str, rules: Json | None, request: str | None, features: Features) -> Any:
-    """Give what a share of a device with one capacity consumes, None where the device is passed over."""
+    """Return what a share of a device with one capacity consumes, None where the device is passed over."""
     capacity = {"value": value} if rules is None else {"value": value, "requestPolicy": rules}
     cluster = Cluster([slice_("s1", shareable("d1", {"c": capacity}))], features=features)
     asked = req("r0") if request is None else req("r0", capacity={"c": request})

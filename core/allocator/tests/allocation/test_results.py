@@ -34,7 +34,7 @@ CLASSES: list[Json] = [
 
 
 def entries(asked: Json, features: Features) -> list[tuple[str, str, Any]]:
-    """Give source, text and requests of all entries."""
+    """Return source, text and requests of all entries."""
     results = Cluster(TWO, classes=CLASSES, features=features).outcome(asked).results
     assert results is not None
     found = results[0].devices.config or []

@@ -85,7 +85,7 @@ def test_a_device_is_given_up_for_a_claim_that_needs_it() -> None:
 
 
 def pools_of(cluster: Cluster, *claims: Json) -> list[str]:
-    """Give pool and device of everything found."""
+    """Return pool and device of everything found."""
     results = cluster.outcome(*claims).results or []
     return [f"{r.pool}/{r.device}" for result in results for r in result.devices.results or ()]
 

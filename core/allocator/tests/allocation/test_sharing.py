@@ -104,7 +104,7 @@ def test_who_may_share(slices: list[Json], allocated: list[Json], claims: list[J
 
 
 def shares(cluster: Cluster, *claims: Json) -> list[tuple[str, Any, Any]]:
-    """Give device, share ID and consumed capacity of everything found."""
+    """Return device, share ID and consumed capacity of everything found."""
     results = cluster.outcome(*claims).results or []
     return [(r.device, r.share_id, r.consumed_capacity) for result in results for r in result.devices.results or ()]
 

@@ -28,7 +28,7 @@ DEVICE: Final = Device(
 
 
 def verdict(expression: str, device: Device = DEVICE, environment: Environment = STORED) -> bool | str:
-    """Give what a selector says: its result, or ``compile: …`` or ``run: …`` with the error."""
+    """Return what a selector says: its result, or ``compile: …`` or ``run: …`` with the error."""
     full = expression.replace("D]", f'"{DRIVER}"]')
     try:
         return environment.compile(full).evaluate(DRIVER, device)
@@ -39,7 +39,7 @@ def verdict(expression: str, device: Device = DEVICE, environment: Environment =
 
 
 def derived(expression: str, device: Device = DEVICE, environment: Environment = STORED) -> Attribute | str:
-    """Give the derived attribute of an expression, or its error."""
+    """Return the derived attribute of an expression, or its error."""
     full = expression.replace("D]", f'"{DRIVER}"]')
     try:
         return environment.compile(full, derived=True).derive(DRIVER, device)

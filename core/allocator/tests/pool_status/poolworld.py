@@ -101,12 +101,12 @@ def one(slices: Sequence[ResourceSlice], claims: Sequence[ResourceClaim] = (), *
 
 
 def counts(pool: PoolStatus) -> tuple[int | None, ...]:
-    """Give total, allocated, available, unavailable."""
+    """Return total, allocated, available, unavailable."""
     return pool.total_devices, pool.allocated_devices, pool.available_devices, pool.unavailable_devices
 
 
 def summary(pool: PoolStatus) -> dict[str, tuple[int, int]] | None:
-    """Give allocatable and total by type."""
+    """Return allocatable and total by type."""
     if pool.partition_summary is None:
         return None
     return {each.type: (each.allocatable, each.total) for each in pool.partition_summary}

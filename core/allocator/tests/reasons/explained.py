@@ -25,5 +25,5 @@ def explained(
 
 
 def texts(request: RequestReasons) -> dict[str, list[str]]:
-    """Give what each device fails, in words."""
+    """Return what each device fails, in words."""
     return {each.device[2]: [finding.text for finding in each.findings] for each in request.devices}

@@ -15,7 +15,7 @@ SHARE = "11111111-2222-3333-4444-555555555555"
 
 
 def told(obj: Json, old: Json | None = None, *, gates: Features = ALL, **options: Any) -> list[str]:
-    """Give the messages that the API server would answer."""
+    """Return the messages that the API server would answer."""
     return [
         str(error)
         for error in check(obj, old, options.get("subresource"), gates, admin=bool(options.get("admin"))).errors
@@ -25,14 +25,14 @@ def told(obj: Json, old: Json | None = None, *, gates: Features = ALL, **options
 def fields(
     obj: Json, old: Json | None = None, *, gates: Features = ALL, subresource: str | None = None
 ) -> list[tuple[str, str]]:
-    """Give field and type of every error."""
+    """Return field and type of every error."""
     return [
         (error.field, error.type.removeprefix("FieldValue")) for error in check(obj, old, subresource, gates).errors
     ]
 
 
 def stored(obj: Json) -> Json:
-    """Give the object as an update would have it: with a resource version."""
+    """Return the object as an update would have it: with a resource version."""
     return {**obj, "metadata": {**obj["metadata"], "resourceVersion": "1"}}
 
 

@@ -16,7 +16,7 @@ DELETED = "2024-01-01T00:00:00Z"
 
 
 def written(new: Json, old: Json | None = None, *, gates: Features = ALL, **meta: Any) -> list[tuple[str, str]]:
-    """Give the errors of an update that writes a status over another."""
+    """Return the errors of an update that writes a status over another."""
     before = stored(claim(status=old or {}))
     after = stored(claim(status=new))
     for one in (before, after):

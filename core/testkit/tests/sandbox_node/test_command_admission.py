@@ -16,7 +16,7 @@ CLASS = samples.device_class("lab")
 
 
 def changed(obj: JsonObject, path: str, value: object) -> JsonObject:
-    """Give the object with another value at a path of keys and indexes; None takes the key away."""
+    """Return the object with another value at a path of keys and indexes; None takes the key away."""
     new = copy.deepcopy(obj)
     *parents, last = [int(word) if word.isdigit() else word for word in path.split(".")]
     inner: Any = new
