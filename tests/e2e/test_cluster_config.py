@@ -37,7 +37,7 @@ async def test_a_restarted_controller_writes_nothing_even_while_nodes_cannot_be_
     async with ApiServer() as api:
         populate(api)
         async with controller(api, tmp_path):
-            await api.until(lambda: len(api.list("nodeconfigs")) == 3)
+            await api.until(lambda: len(api.list("nodeconfigs")) == 3 and api.list("clusterconfigs")[0].get("status"))
         version, seen = api.version, len(api.requests)
         api.faults.fail(503, path="/v1/nodes", count=2)
         async with controller(api, tmp_path):
