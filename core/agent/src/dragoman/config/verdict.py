@@ -87,7 +87,7 @@ def sections_of(raw: JsonObject, part: str) -> Mapping[str, Any]:
 def only(raw: JsonObject, key: str) -> Settings:
     """Decode one top-level key, so that an error elsewhere does not hide the errors below it."""
     try:
-        return check([Layer("", {key: raw.get(key)})]).settings
+        return check([Layer("", {key: raw[key]})]).settings if key in raw else Settings()
     except SettingsError:
         return Settings()
 
