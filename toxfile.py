@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 import sys
 
 from tox.config.loader.memory import MemoryLoader
@@ -23,10 +24,12 @@ def tox_extend_envs() -> list[str]:
 
 @impl
 def tox_add_core_config(core_conf: ConfigSet, state: State) -> None:
-    """Base the plugins' environments on the section ``[plugin]``, and define ``{[tox]python}``."""
+    """Base the plugins' environments on the section ``[plugin]``, and define two constants of ``[tox]``."""
     for name in _PLUGIN_FOLDERS:
         state.conf.memory_seed_loaders[name].append(MemoryLoader(base=["plugin", "testenv"]))
     core_conf.add_constant("python", "the interpreter that runs tox", sys.executable)
+    sources = os.pathsep.join(str(each.folder / "src") for each in distributions.members())
+    core_conf.add_constant("source_folders", "the distributions' src folders, as a search path", sources)
 
 
 @impl

@@ -15,7 +15,10 @@ pytestmark = pytest.mark.kernel
 
 MANAGERS = [Path(__file__).with_name(name) for name in ("contract_managers.py", "life_cycle_managers.py")]
 
-KEEPING = ("Good", "Bare", "Tuned", "Opening", "Loopback", "Linkless", "Leased", "Linked", "OwnHelper")
+UNUSUAL = ("Bare", "Loopback", "Linkless", "OwnHelper")
+CONTROLS = ("Good", "Tuned", "Opening", "Leased", "Linked")
+"""The plugins run the whole suite on managers like these, so they run only the tests that a broken one must fail."""
+KEEPING = (*UNUSUAL, *CONTROLS)
 
 REBOOT = "test_after_a_reboot_the_device_is_recovered_and_described_as_it_is_now"
 LOSS = "test_a_device_that_is_lost_under_its_pod_is_reported_and_repaired"
@@ -68,12 +71,13 @@ EXPECTED: Mapping[str, str] = {
 
 @pytest.fixture(scope="module")
 def failures(tmp_path_factory: pytest.TempPathFactory) -> Mapping[str, set[str]]:
-    """What the suite finds in each manager, by its name: all tests of those that keep the contract, else the one."""
+    """What the suite finds in each manager, by its name."""
     folder = tmp_path_factory.mktemp("broken")
     for file in MANAGERS:
         shutil.copy(file, folder)
     Path(folder, "test_broken.py").write_text("".join(f"from {file.stem} import *\n" for file in MANAGERS))
-    chosen = [f"test_broken.py::Test{name}" for name in KEEPING]
+    chosen = [f"test_broken.py::Test{name}" for name in UNUSUAL]
+    chosen += [f"test_broken.py::Test{name}::{test}" for name in CONTROLS for test in sorted(set(EXPECTED.values()))]
     chosen += [f"test_broken.py::Test{name}::{test}" for name, test in EXPECTED.items()]
     command = [sys.executable, "-m", "pytest", "-q", "-rfE", "--tb=no", "-p", "no:cacheprovider", *chosen]
     output = subprocess.run(command, capture_output=True, text=True, check=False, cwd=folder).stdout

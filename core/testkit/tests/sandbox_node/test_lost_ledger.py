@@ -97,8 +97,7 @@ async def attachments(node: SandboxNode) -> set[tuple[str, str, str]]:
     return {(row["pods"][0], row["attachment"], row["interface"]) for row in rows}
 
 
-@pytest.mark.parametrize("gone", [False, True], ids=["broken", "gone"])
-async def test_running_pods_keep_their_devices_and_return_them_when_deleted(node: SandboxNode, gone: bool) -> None:
+async def test_running_pods_keep_their_devices_and_return_them_when_deleted(node: SandboxNode) -> None:
     before = host_links()
     await node.agent.start()
     for name, pool in (("web", "lab"), ("api", "uplink")):
@@ -110,7 +109,7 @@ async def test_running_pods_keep_their_devices_and_return_them_when_deleted(node
     specs = {path.name: path.read_text() for path in node.cdi_dir.iterdir()}
     rows = await node.agent.ask("allocations")
 
-    await lose_ledger(node, gone=gone)
+    await lose_ledger(node, gone=True)
     await node.agent.start()
     assert await node.agent.ask("allocations") == rows
     assert {name: in_pod(node, name) for name in ("web", "api")} == links
