@@ -1,4 +1,4 @@
-"""The message classes of ``wire`` under the names that earlier releases gave them. New code uses ``wire``."""
+"""Aliases of the message classes in ``wire``, kept for compatibility. New code uses ``wire``."""
 
 from __future__ import annotations
 
@@ -10,8 +10,18 @@ from dragoman_hookspecs import JsonObject
 from dragoman_kit import wire
 from dragoman_kit.wire import narrow
 
-__all__ = ["ADDRESS", "LINK", "NEIGHBOUR", "ROUTE", "RULE", "TABLE_COMPAT", "TRAFFIC_CONTROL", "Layout", "narrow"]
-__all__ += ["new_link"]
+__all__ = [
+    "ADDRESS",
+    "LINK",
+    "NEIGHBOUR",
+    "ROUTE",
+    "RULE",
+    "TABLE_COMPAT",
+    "TRAFFIC_CONTROL",
+    "Layout",
+    "narrow",
+    "new_link",
+]
 
 TABLE_COMPAT = wire.TABLE_COMPAT
 
