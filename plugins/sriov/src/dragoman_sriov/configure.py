@@ -94,7 +94,7 @@ class VfConfigurator:
         vf.bind(previous.binding)
         self._restore_link(with_mac=not addressing.is_set(self._admin_mac()) or vf.pf().is_mlx5)
 
-    def prepared(self) -> Prepared:
+    def prepared(self, rdma_only: RdmaOnly) -> Prepared:
         """Return what the pod gets, with the names and numbers that the kernel has now."""
         vf, pf = self._vf, self._vf.pf()
         state = State(driver=vf.driver(), instance=self._instance, pf_name=pf.name, plan=self._renewed)
@@ -109,7 +109,7 @@ class VfConfigurator:
         devices = vf.wait_for_rdma() if self.plan.rdma or link is None else vf.rdma_devices()
         stored = replace(state, rdma_devices=tuple(devices)).to_json()
         if link is None:
-            found = RdmaOnly(pf.sys).prepare(vf.address)
+            found = rdma_only.prepare(vf.address)
             return replace(found, state=found.state | stored)
         companions = tuple(Companion(kind=rdma.RdmaMover.kind, name=each.name) for each in devices)
         target = Link(name=link.name, identity=identity.identify(link), companions=companions)

@@ -56,9 +56,17 @@ class Sriov(NetdevManager[SriovSettings]):
 
     type = "sr-iov"
 
-    def __init__(self, context: Context, settings: SriovSettings, *, kernel: SriovKernel | None = None) -> None:
-        super().__init__(context, settings, movers=[rdma.RdmaMover(context.host.sys)])
-        self._rdma_only = RdmaOnly(context.host.sys)
+    def __init__(
+        self,
+        context: Context,
+        settings: SriovSettings,
+        *,
+        kernel: SriovKernel | None = None,
+        mover: rdma.RdmaMover | None = None,
+    ) -> None:
+        mover = mover or rdma.RdmaMover(context.host.sys)
+        super().__init__(context, settings, movers=[mover])
+        self._rdma_only = RdmaOnly(context.host.sys, mover)
         self._kernel = kernel or LinuxKernel(context.host.sys)
         self._holdings = Holdings()
         self._provisioner = Provisioner(context.host.sys, settings, self._holdings, self._kernel.write)
@@ -187,7 +195,7 @@ class Sriov(NetdevManager[SriovSettings]):
         self._holdings.put(held)
         vf = VfConfigurator(self.context, self._kernel, held, recreated=self._inspect().is_recreated(held))
         changed = self._repair(vf) if in_use else vf.apply()
-        prepared = vf.prepared()
+        prepared = vf.prepared(self._rdma_only)
         self._holdings.put(Holding(held.allocation, vf.plan, prepared))
         return prepared, changed
 

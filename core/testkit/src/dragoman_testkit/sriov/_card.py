@@ -28,13 +28,15 @@ class SimulatedCard:
     """A ``SriovKernel`` with one PF, ``pf0`` at ``0000:01:00.0``. A context manager; it needs network namespaces.
 
     The PF and the VFs ``pf0v0``, ``pf0v1`` and so on are real links in the calling thread's namespace. A link that is
-    created later is named like ``eth0``, as on a host without udev. sysfs is a folder in ``root``. No packets flow, and
-    RDMA devices exist only in sysfs, as in shared mode. ``listings`` counts the calls of ``list_vfs``.
+    created later is named like ``eth0``, as on a host without udev. sysfs is a folder in ``root``. VFs cannot reach
+    each other, and RDMA devices exist only in sysfs, as in shared mode. ``listings`` counts the calls of ``list_vfs``.
+    With ``probe_seconds``, the link appears that long after a bind, as with iavf, and the RDMA device later still.
     """
 
     def __init__(self, root: Path, profile: Profile = IGB, vfs: int = 2) -> None:
         self.profile = profile
         self.listings = 0
+        self.probe_seconds = 0.0
         self._root = root
         self._lock = threading.RLock()
         self._stack = contextlib.ExitStack()
@@ -157,6 +159,12 @@ class SimulatedCard:
         finally:
             write_files(vf.path, enable=0)
 
+    @contextlib.contextmanager
+    def wire(self, index: int) -> Iterator[str]:
+        """Run the body at the far end of a VF's link, and yield the name of the link there."""
+        with netns.entered(self._machine.wire_handle):
+            yield self._vfs[index].peer
+
     def rebind(self, index: int, driver: str | None) -> None:
         """Bind a VF as driverctl would; None leaves it without a driver."""
         with self._operation():
@@ -182,6 +190,8 @@ class SimulatedCard:
     def _operation(self) -> Iterator[None]:
         with self._lock, crashes.exempt():
             functions = (self._pf, *self._vfs)
+            for function in functions:
+                function.continue_probe()
             # The host gets no event when a link is destroyed with a pod's namespace.
             if self._events.readable(0) or any(function.is_away for function in functions):
                 self._events.drain()
@@ -215,7 +225,7 @@ class SimulatedCard:
         else:
             driver = self.profile.vf_driver if int((self._pf.path / "sriov_drivers_autoprobe").read_text()) else None
         if driver and function.driver is None and (self._root / "bus/pci/drivers" / driver).is_dir():
-            function.bind(driver, name)
+            function.bind(driver, name, self.probe_seconds)
 
     def _set_count(self, count: int, *, named: bool = False) -> None:
         if count > _TOTAL_VFS:

@@ -5,7 +5,8 @@ from __future__ import annotations
 import errno
 import os
 import shutil
-from collections.abc import Iterator, Mapping
+import time
+from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, replace
 from pathlib import Path
 
@@ -47,10 +48,11 @@ class Function:
         self.link: LinkInfo | None = None
         self.rdma_name: str | None = None
         self._machine, self._root, self._profile = machine, machine.root, machine.profile
-        self._peer = address.replace(":", "")
+        self.peer = address.replace(":", "")
         self._mac, self._mac_origin = "", _PERMANENT
         self._group = self._root / f"kernel/iommu_groups/{next(machine.numbers)}"
         self._verbs = self._root
+        self._probing: list[tuple[float, Callable[[], None]]] = []
         device = self._profile.vf_device if pf else self._profile.pf_device
         write_files(self.path, vendor=self._profile.vendor, device=device, numa_node=-1, driver_override="(null)")
         write_files(self.path, enable=0, **{"class": "0x020700" if self._profile.infiniband else "0x020000"})
@@ -71,7 +73,7 @@ class Function:
     @property
     def is_away(self) -> bool:
         """Whether its link has left the host."""
-        return self.link is None and self._profile.links and self.driver not in (None, "vfio-pci")
+        return self.link is None and self._profile.links and self.driver not in (None, "vfio-pci") and not self._probing
 
     def remove(self) -> None:
         """Unplug it. The folder is kept elsewhere, because sysfs never reuses an inode number."""
@@ -81,8 +83,11 @@ class Function:
         shutil.rmtree(self._group)
         self.path.rename(self._root / f"removed-{self._group.name}")
 
-    def bind(self, driver: str, name: str | None = None) -> None:
-        """Bind it. Without ``name``, its link gets the first free one like ``eth0``."""
+    def bind(self, driver: str, name: str | None = None, delay: float = 0) -> None:
+        """Bind it. Without ``name``, its link gets the first free one like ``eth0``.
+
+        The link appears after ``delay`` seconds, and the RDMA device after twice as many.
+        """
         self.driver = driver
         add_symlink(self.path / "driver", self._root / "bus/pci/drivers" / driver)
         if driver == "vfio-pci":
@@ -91,15 +96,22 @@ class Function:
         self._mac, self._mac_origin = given or self.random_mac(), _PERMANENT if given else _RANDOM
         self.request_mac(self._mac)
         if self._profile.links:
-            self._create_link(name)
+            self._probing.append((time.monotonic() + delay, lambda: self._create_link(name)))
         if self._profile.rdma:
-            self._create_rdma_device()
+            self._probing.append((time.monotonic() + 2 * delay, self._create_rdma_device))
+        self.continue_probe()
+
+    def continue_probe(self) -> None:
+        """Register the devices that are due."""
+        while self._probing and self._probing[0][0] <= time.monotonic():
+            self._probing.pop(0)[1]()
 
     def unbind(self) -> None:
         """Unbind it, which deletes its link and RDMA device."""
         if self.is_open:
             raise OSError(errno.EDEADLK, "the kernel would block until the vfio device is closed")
-        if peer := self._machine.wire.link(self._peer):
+        self._probing.clear()
+        if peer := self._machine.wire.link(self.peer):
             self._machine.wire.delete_link(peer.index)
         self._show_link(None)
         shutil.rmtree(self.path / "net", ignore_errors=True)
@@ -135,7 +147,7 @@ class Function:
         if not (self.link or self.is_away):
             return
         link = host_links.get(identity.alias_of(self.address))
-        if link is None and self._machine.wire.link(self._peer) is None:
+        if link is None and self._machine.wire.link(self.peer) is None:
             # Unlike a veth, hardware returns to the host when a namespace is destroyed.
             self._create_link(None)
         elif link and link.mac and link.mac != self._mac and not self.request_mac(link.mac):
@@ -160,9 +172,9 @@ class Function:
         """A veth has no PCI address and no permanent MAC, so the kit knows it by a tag."""
         host = self._machine.host
         name = name or next(f"eth{number}" for number in range(1000) if host.link(f"eth{number}") is None)
-        peer = {"ifname": self._peer, "net_ns_fd": self._machine.wire_handle}
+        peer = {"ifname": self.peer, "net_ns_fd": self._machine.wire_handle}
         host.add_link(name, "veth", address=self._mac, peer=peer)
-        link, other_end = host.link(name), self._machine.wire.link(self._peer)
+        link, other_end = host.link(name), self._machine.wire.link(self.peer)
         assert link is not None
         assert other_end is not None
         host.set_link(link.index, ifalias=identity.alias_of(self.address), up=self.pf is None)
