@@ -24,8 +24,14 @@ async def prepare(context: EngineContext, claim: Claim) -> Mapping[str, tuple[st
         await _check_config(context, each)
     managers = {each.known.kind.type for each in planned}
     async with context.managers.shared(managers):
+        # Before the lock, so that the claims of pods that start together share one reading.
+        devices = [each.allocation.device for each in planned if not each.allocation.admin_access]
+        topology = await context.topology_for(devices)
         async with context.planning.hold_all(managers):
-            context.ledger.put_allocations(await _plan(context, claim, planned))
+            rows = await _plan(context, claim, planned)
+            # Last, so that no other manager's rows can appear between this check and the write.
+            await context.check_host_links(devices, topology)
+            context.ledger.put_allocations(rows)
         context.on_rows_changed()
         await context.ledger.flush()
         rows = list(context.ledger.of_claim(claim.uid))
@@ -61,8 +67,6 @@ async def _plan(context: EngineContext, claim: Claim, planned: Sequence[Planned]
             others = [row for row in (*context.held(), *rows) if row.manager == manager and not row.admin_access]
             plan = await context.hooks.plan_device(manager, each.allocation, LazyRecords(others, context.record))
         rows.append(each.row(claim, plan))
-    # Last, so that no other manager's rows can appear between this check and the write.
-    await context.check_host_links([row.device for row in rows if not row.admin_access])
     return rows
 
 

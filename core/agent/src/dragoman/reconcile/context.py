@@ -15,7 +15,7 @@ from dragoman.model.allocations.plan import Known
 from dragoman.model.allocations.records import AllocationRow, AttachmentRow
 from dragoman.model.claims.parameters import Kind
 from dragoman.model.claims.sandboxes import Sandbox
-from dragoman.model.devices.host_links import conflict, needs_topology
+from dragoman.model.devices.host_links import Topology, conflict, needs_topology
 from dragoman.reconcile.ports import CdiFiles, ClaimSource, EventSink, Links, NodeClaims, PodResources
 from dragoman.reconcile.status_queue import StatusQueue
 from dragoman_hookspecs import Device, DeviceError, Record
@@ -79,14 +79,20 @@ class EngineContext:
             return [attachment.sandbox]
         return [each.sandbox for each in self.sandboxes.users([row])] if row.nodes_only else []
 
-    async def check_host_links(self, devices: Sequence[Device], *, other_namespaces: bool = True) -> None:
+    async def topology_for(self, devices: Sequence[Device], *, other_namespaces: bool = True) -> Topology | None:
+        """Read the host's links if the host-link rule needs them for these devices. Raises ``DeviceError``."""
+        if any(needs_topology(device, self._in_use_with(devices)) for device in devices):
+            return await self.links.topology(other_namespaces=other_namespaces)
+        return None
+
+    async def check_host_links(
+        self, devices: Sequence[Device], topology: Topology | None = None, *, other_namespaces: bool = True
+    ) -> None:
         """Apply the host-link rule to devices that are about to be used. Raises ``DeviceError``."""
-
-        def in_use() -> list[Device]:
-            return [*devices, *(row.device for row in self.held())]
-
-        if any(needs_topology(device, in_use()) for device in devices):
-            topology = await self.links.topology(other_namespaces=other_namespaces)
+        if topology := topology or await self.topology_for(devices, other_namespaces=other_namespaces):
             for device in devices:
-                if reason := conflict(device, in_use(), topology):
+                if reason := conflict(device, self._in_use_with(devices), topology):
                     raise DeviceError(f"device {device.name} cannot be used: {reason}")
+
+    def _in_use_with(self, devices: Sequence[Device]) -> list[Device]:
+        return [*devices, *(row.device for row in self.held())]
