@@ -42,12 +42,23 @@ spec:
                     required: [cidr]
                     properties:
                       cidr:
-                        description: The subnet. Addresses are configured with its prefix length.
+                        description: The subnet. Addresses are configured with its prefix length. Host bits are dropped.
                         type: string
                         maxLength: 49
                         x-kubernetes-validations:
-                          - rule: isCIDR(self) && cidr(self) == cidr(self).masked()
-                            message: must be a network without host bits, such as 192.0.2.0/24
+                          - {rule: isCIDR(self), message: must be a subnet such as 192.0.2.0/24}
+                      start:
+                        description: The first address to assign; by default that of the subnet.
+                        type: string
+                        maxLength: 45
+                        x-kubernetes-validations:
+                          - {rule: isIP(self), message: must be an IP address}
+                      end:
+                        description: The last address to assign; by default that of the subnet.
+                        type: string
+                        maxLength: 45
+                        x-kubernetes-validations:
+                          - {rule: isIP(self), message: must be an IP address}
                       gateway:
                         description: The next hop of routes that name none. It is never assigned.
                         type: string
@@ -55,14 +66,16 @@ spec:
                         x-kubernetes-validations:
                           - {rule: isIP(self), message: must be an IP address}
                       exclude:
-                        description: Addresses and networks that are never assigned.
+                        description: Addresses, networks and ranges (FIRST-LAST) that are never assigned.
                         type: array
                         maxItems: 256
                         items:
                           type: string
-                          maxLength: 49
+                          maxLength: 93
+                          pattern: ^[0-9a-fA-F:.]+(/[0-9]+| ?- ?[0-9a-fA-F:.]+)?$
                           x-kubernetes-validations:
-                            - {rule: isIP(self) || isCIDR(self), message: must be an IP address or a network}
+                            - rule: isIP(self) || isCIDR(self) || self.contains('-')
+                              message: must be an IP address, a network or a range
                 routes:
                   description: Routes that every device gets with its address.
                   type: array
@@ -102,8 +115,21 @@ spec:
                 detectConflicts:
                   description: Probe for the address on the wire (ARP, DAD) before the pod starts.
                   x-kubernetes-preserve-unknown-fields: true
-                  enum: [true, false, 1, 0, "1", "0", "true", "True", "TRUE", "false", "False", "FALSE",
+                  enum: &booleans
+                        [true, false, 1, 0, "1", "0", "true", "True", "TRUE", "false", "False", "FALSE",
                          "yes", "Yes", "YES", "no", "No", "NO", "on", "On", "ON", "off", "Off", "OFF"]
+                network:
+                  description: Pools on different networks may use the same addresses. Unset is the default network.
+                  type: string
+                  pattern: ^([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?)?$
+                allowOverlap:
+                  description: Share addresses with other pools that set this too. Each is still assigned only once.
+                  x-kubernetes-preserve-unknown-fields: true
+                  enum: *booleans
+                stable:
+                  description: A StatefulSet's pod or a named claim keeps its address when it is recreated.
+                  x-kubernetes-preserve-unknown-fields: true
+                  enum: *booleans
             status:
               type: object
               properties:

@@ -57,7 +57,6 @@ def test_routes_use_the_gateway_of_the_range_that_the_address_is_in():
     ("pool", "path"),
     [
         (body(), "spec.ranges"),
-        (body({"cidr": "192.0.2.7/24"}), "spec.ranges[0].cidr"),
         (body({"cidr": "192.0.2.0"}), "spec.ranges[0].cidr"),
         (body(STORAGE | {"gateway": "198.51.100.1"}), "spec.ranges[0].gateway"),
         (body(STORAGE | {"exclude": ["198.51.100.0/28"]}), "spec.ranges[0].exclude[0]"),

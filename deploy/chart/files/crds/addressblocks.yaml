@@ -28,5 +28,8 @@ spec:
               x-kubernetes-validations:
                 - {rule: self == oldSelf, message: a block cannot be changed}
               properties:
-                cidr: {type: string, maxLength: 49}
+                cidr:
+                  description: The addresses. On a named network, "@" and its name follow.
+                  type: string
+                  maxLength: 113
                 nodeName: {type: string, maxLength: 253}

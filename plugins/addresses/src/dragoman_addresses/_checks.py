@@ -81,5 +81,5 @@ def _warnings(pool: Pool) -> Iterator[ConfigWarning]:
         # A /31 has neither of the two (RFC 3021). In IPv6 the first address is the routers' anycast address.
         if subnet.gateway and ipset.family(network.start) == 4 and len(network) > 2:
             reserved = {network[0]: "network", network[-1]: "broadcast"}
-            if what := reserved.get(ipset.number(subnet.gateway)):
+            if what := reserved.get(ipset.number(subnet.gateway, pool.network)):
                 yield ConfigWarning(f"{path}.gateway", f"{subnet.gateway} is the {what} address; use the router's")

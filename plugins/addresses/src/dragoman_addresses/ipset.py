@@ -1,46 +1,87 @@
 """Sets of IP addresses as sorted intervals, so that an IPv6 /64 costs no more than a /24.
 
-An address is an integer. IPv4 addresses are numbered above all IPv6 addresses, so both families fit in one set.
+An address is an integer. IPv4 addresses are numbered above all IPv6 addresses, and the bits above both spell the name
+of the address's network. So all families and networks fit in one set, and equal numbers mean a conflict.
 """
 
 from __future__ import annotations
 
+import bisect
 import ipaddress
 from collections.abc import Iterable, Iterator
+from operator import attrgetter
 
 _IPV4 = 1 << 129
+_NETWORK = 1 << 130
+START, STOP = attrgetter("start"), attrgetter("stop")
 
 
-def parse(cidr: str) -> range:
-    """Return the addresses of a network, or the one address without a prefix length. Raises ``ValueError``."""
-    network = ipaddress.ip_network(cidr)
-    start = int(network.network_address) + (_IPV4 if network.version == 4 else 0)
-    return range(start, start + network.num_addresses)
+def parse(text: str, network: str = "") -> range:
+    """Return the addresses of a subnet, of one address, or of ``FIRST-LAST``. Raises ``ValueError``.
+
+    They belong to ``network``, or to the one that follows an ``@`` in the text.
+    """
+    text, _, named = text.partition("@")
+    network = named or network
+    if "/" in text:
+        subnet = ipaddress.ip_network(text)
+        start = _number(subnet.network_address, network)
+        return range(start, start + subnet.num_addresses)
+    first, dash, last = text.partition("-")
+    start = number(first, network)
+    end = number(last, network) if dash else start
+    if family(start) != family(end) or end < start:
+        raise ValueError(f"{last} does not follow {first}")
+    return range(start, end + 1)
 
 
-def number(address: str) -> int:
-    """Return the number of an address, ignoring its prefix length. Raises ``ValueError``."""
-    return parse(address.partition("/")[0]).start
+def number(address: str, network: str = "") -> int:
+    """Return the number of an address on a network, ignoring its prefix length. Raises ``ValueError``."""
+    return _number(ipaddress.ip_address(address.partition("/")[0]), network)
+
+
+def _number(address: ipaddress.IPv4Address | ipaddress.IPv6Address, network: str) -> int:
+    return on_network(int(address) + (_IPV4 if address.version == 4 else 0), network)
+
+
+def on_network(address: int, network: str) -> int:
+    """Return the same IP address on another network."""
+    return address % _NETWORK + int.from_bytes(network.encode()) * _NETWORK
+
+
+def network_name(address: int) -> str:
+    """Return the name of the address's network; empty for the default network."""
+    name = address // _NETWORK
+    return name.to_bytes((name.bit_length() + 7) // 8).decode()
 
 
 def family(address: int) -> int:
     """Return 4 or 6."""
-    return 4 if address >= _IPV4 else 6
+    return 4 if address & _IPV4 else 6
 
 
 def ip(address: int) -> ipaddress.IPv4Address | ipaddress.IPv6Address:
-    """Return the address with that number."""
-    return ipaddress.IPv4Address(address - _IPV4) if address >= _IPV4 else ipaddress.IPv6Address(address)
+    """Return the IP address with that number, without its network."""
+    return (ipaddress.IPv4Address if address & _IPV4 else ipaddress.IPv6Address)(address % _IPV4)
+
+
+def label(address: int) -> str:
+    """Format an address for people: ``192.0.2.7``, or ``192.0.2.7@blue`` on a named network."""
+    return f"{ip(address)}{_suffix(address)}"
 
 
 def prefix_length(network: range) -> int:
-    """Return the prefix length of a network."""
-    return (32 if network.start >= _IPV4 else 128) - (network.stop - network.start - 1).bit_length()
+    """Return the prefix length of a subnet."""
+    return (32 if network.start & _IPV4 else 128) - (network.stop - network.start - 1).bit_length()
 
 
 def cidr(network: range) -> str:
-    """Format a network; the inverse of ``parse``."""
-    return f"{ip(network.start)}/{prefix_length(network)}"
+    """Format a subnet; the inverse of ``parse``."""
+    return f"{ip(network.start)}/{prefix_length(network)}{_suffix(network.start)}"
+
+
+def _suffix(address: int) -> str:
+    return f"@{network_name(address)}" if address >= _NETWORK else ""
 
 
 def enclosing(address: int, size: int) -> range:
@@ -59,7 +100,7 @@ class IpSet:
 
     def __init__(self, intervals: Iterable[range] = ()) -> None:
         merged: list[range] = []
-        for each in sorted(filter(None, intervals), key=lambda each: each.start):
+        for each in sorted(filter(None, intervals), key=START):
             if merged and each.start <= merged[-1].stop:
                 merged[-1] = range(merged[-1].start, max(merged[-1].stop, each.stop))
             else:
@@ -67,18 +108,24 @@ class IpSet:
         self.intervals = tuple(merged)
         self.size = sum(each.stop - each.start for each in merged)
 
+    @classmethod
+    def of(cls, addresses: Iterable[int]) -> IpSet:
+        """Return the set of single addresses."""
+        return cls(range(each, each + 1) for each in addresses)
+
     def __bool__(self) -> bool:
         return bool(self.intervals)
 
     def __contains__(self, address: int) -> bool:
-        return any(address in each for each in self.intervals)
+        return bool(self._touching(range(address, address + 1)))
 
     def __sub__(self, other: IpSet) -> IpSet:
         return IpSet(piece for each in self.intervals for piece in other._gaps(each))
 
     def within(self, network: range) -> IpSet:
         """Return the addresses that are also in ``network``."""
-        return IpSet(range(max(each.start, network.start), min(each.stop, network.stop)) for each in self.intervals)
+        touching = self._touching(network)
+        return IpSet(range(max(each.start, network.start), min(each.stop, network.stop)) for each in touching)
 
     def nth(self, index: int) -> int:
         """Return the address at a position, counted from 0. Raises ``IndexError``."""
@@ -94,10 +141,13 @@ class IpSet:
             for start in range(each.start + -each.start % size, each.stop - size + 1, size):
                 yield range(start, start + size)
 
+    def _touching(self, outer: range) -> tuple[range, ...]:
+        first = bisect.bisect_right(self.intervals, outer.start, key=STOP)
+        return self.intervals[first : bisect.bisect_left(self.intervals, outer.stop, first, key=START)]
+
     def _gaps(self, outer: range) -> Iterator[range]:
         start = outer.start
-        for each in self.intervals:
-            if overlap(each, outer):
-                yield range(start, each.start)
-                start = each.stop
+        for each in self._touching(outer):
+            yield range(start, each.start)
+            start = each.stop
         yield range(start, outer.stop)

@@ -2,10 +2,13 @@
 
 from __future__ import annotations
 
+import bisect
 import functools
+import ipaddress
 import json
 from collections.abc import Iterable, Mapping
 from dataclasses import asdict, dataclass, replace
+from typing import Annotated, NamedTuple
 
 from dragoman_addresses import ipset
 from dragoman_addresses.ipset import IpSet
@@ -17,22 +20,51 @@ POOLS = f"/apis/{API_VERSION}/addresspools"
 BLOCKS = f"/apis/{API_VERSION}/addressblocks"
 
 
+def _without_host_bits(text: str) -> str:
+    return str(ipaddress.ip_network(text, strict=False))
+
+
+def _exclusion(text: str) -> str:
+    if "/" in text:
+        return _without_host_bits(text)
+    ipset.parse(text := text.replace(" ", ""))
+    return text
+
+
+_IP = values.IP_ADDRESS.pattern
+_SUBNET = replace(values.INTERFACE_ADDRESS, expected="a subnet such as 192.0.2.0/24", convert=_without_host_bits)
+_EXCLUSION = values.Format(
+    expected="an address, a network, or a range in ascending order such as 192.0.2.1-192.0.2.9",
+    pattern=f"{_IP}(/[0-9]+| ?- ?{_IP})?",
+    convert=_exclusion,
+)
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class _RangeSpec:
-    cidr: values.InterfaceAddress
+    cidr: Annotated[str, _SUBNET]
+    start: values.IpAddress | None = None
+    end: values.IpAddress | None = None
     gateway: values.IpAddress | None = None
-    exclude: tuple[values.Network, ...] = ()
+    exclude: tuple[Annotated[str, _EXCLUSION], ...] = ()
 
     def __post_init__(self) -> None:
-        # A Network would also accept an address whose prefix length was forgotten.
-        if message := values.NETWORK.error(self.cidr):
-            raise InvalidConfig.at("cidr", message)
-        network = ipset.parse(self.cidr)
+        subnet = ipset.parse(self.cidr)
+        for key, address in (("start", self.start), ("end", self.end)):
+            if address and ipset.number(address) not in subnet:
+                raise InvalidConfig.at(key, f"{address} is not in {self.cidr}")
+        if not self.bounds():
+            raise InvalidConfig.at("end", f"{self.end} is before the start, {self.start}")
         for index, excluded in enumerate(self.exclude):
-            if not ipset.overlap(ipset.parse(excluded), network):
+            if not ipset.overlap(ipset.parse(excluded), subnet):
                 raise InvalidConfig.at(f"exclude[{index}]", f"is not in {self.cidr}")
-        if self.gateway and not _on_link(self.gateway, network):
+        if self.gateway and not _on_link(self.gateway, subnet):
             raise InvalidConfig.at("gateway", f"{self.gateway} is not in {self.cidr}")
+
+    def bounds(self, network: str = "") -> range:
+        subnet = ipset.parse(self.cidr, network)
+        start = ipset.number(self.start, network) if self.start else subnet.start
+        return range(start, ipset.number(self.end, network) + 1 if self.end else subnet.stop)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -54,14 +86,19 @@ class _PoolSpec:
     routes: tuple[_RouteSpec, ...] = ()
     namespaces: tuple[str, ...] = ()
     detect_conflicts: bool = False
+    network: str = ""
+    allow_overlap: bool = False
+    stable: bool = False
 
     def __post_init__(self) -> None:
         if not self.ranges:
             raise InvalidConfig.at("ranges", "needs at least one range")
-        networks = [ipset.parse(each.cidr) for each in self.ranges]
-        for index, network in enumerate(networks):
-            if any(ipset.overlap(network, earlier) for earlier in networks[:index]):
+        bounds = [each.bounds() for each in self.ranges]
+        for index, each in enumerate(bounds):
+            if any(ipset.overlap(each, earlier) for earlier in bounds[:index]):
                 raise InvalidConfig.at(f"ranges[{index}].cidr", "overlaps an earlier range of this pool")
+        if self.network and (message := rules.dns_label(self.network)):
+            raise InvalidConfig.at("network", message)
         for index, name in enumerate(self.namespaces):
             if message := rules.dns_label(name):
                 raise InvalidConfig.at(f"namespaces[{index}]", message)
@@ -69,34 +106,57 @@ class _PoolSpec:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Subnet:
-    """One entry of ``spec.ranges``. ``usable`` omits the exclusions, the gateway and the reserved addresses."""
+    """One entry of ``spec.ranges``. ``usable`` is ``bounds`` without exclusions, gateways and reserved addresses."""
 
     network: range
+    bounds: range
     gateway: str | None
     usable: IpSet
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Pool:
-    """A valid pool. ``usable`` is keyed by IP family. ``low``: the controller reports few unclaimed addresses."""
+    """A valid pool. ``usable`` is keyed by IP family. ``low``: the controller reports few unclaimed addresses.
+
+    Its addresses are numbered on its ``network``, which is empty for the default network.
+    """
 
     name: str
+    network: str
     subnets: tuple[Subnet, ...]
     usable: Mapping[int, IpSet]
     routes: tuple[Route, ...]
     namespaces: tuple[str, ...]
+    gateways: frozenset[int]
     detect_conflicts: bool
+    allow_overlap: bool
+    stable: bool
     low: bool
+
+    def without(self, addresses: IpSet) -> Pool:
+        """Return the pool with further addresses excluded."""
+        if not any(addresses.within(each.bounds) for each in self.subnets):
+            return self
+        return replace(self, usable={family: usable - addresses for family, usable in self.usable.items()})
 
     def configuration(self, addresses: Iterable[int]) -> AssignedAddresses:
         """Return the addresses with their prefix lengths, and the routes that apply to their subnets."""
         texts, routes = [], []
         for address in addresses:
-            subnet = next(each for each in self.subnets if address in each.network)
+            subnet = next(each for each in self.subnets if address in each.bounds)
             texts.append(f"{ipset.ip(address)}/{ipset.prefix_length(subnet.network)}")
             applying = (route for route in self.routes if _applies(route, subnet))
             routes += [replace(route, gateway=route.gateway or subnet.gateway) for route in applying]
-        return AssignedAddresses(addresses=tuple(texts), routes=tuple(routes), detect_conflicts=self.detect_conflicts)
+        # The ledger and the claim's status keep this, whatever becomes of the pool.
+        state = {"pool": self.name} | ({"network": self.network} if self.network else {})
+        return AssignedAddresses(
+            addresses=tuple(texts), routes=tuple(routes), detect_conflicts=self.detect_conflicts, state=state
+        )
+
+
+def addresses_of(assigned: AssignedAddresses) -> tuple[int, ...]:
+    """Return the addresses that ``Pool.configuration`` was called with."""
+    return tuple(ipset.number(each, assigned.state.get("network", "")) for each in assigned.addresses)
 
 
 @dataclass(frozen=True, slots=True)
@@ -108,17 +168,23 @@ class RefusedPool:
 
 
 def read_pools(objects: Iterable[JsonObject]) -> dict[str, Pool | RefusedPool]:
-    """Return all pools by name. Of two pools with a usable address in common, the newer one is refused."""
+    """Return all pools by name. Of two pools with a usable address in common, the newer one is refused.
+
+    No pool assigns the gateway of another pool on its network.
+    """
     pools: dict[str, Pool | RefusedPool] = {}
-    for each in sorted(objects, key=_age):
+    owners = _Owners()
+    for each in sorted(objects, key=age):
         name = each["metadata"]["name"]
         try:
             pool = read_pool(each)
         except InvalidConfig as error:
             pools[name] = RefusedPool("InvalidSpec", str(error))
         else:
-            pools[name] = _overlap(pool, (older for older in pools.values() if isinstance(older, Pool))) or pool
-    return pools
+            pools[name] = owners.add(pool) or pool
+    accepted = {name: pool for name, pool in pools.items() if isinstance(pool, Pool)}
+    gateways = IpSet.of(each for pool in accepted.values() for each in pool.gateways)
+    return pools | {name: pool.without(gateways) for name, pool in accepted.items()}
 
 
 def read_pool(body: JsonObject) -> Pool:
@@ -131,12 +197,14 @@ def read_pool(body: JsonObject) -> Pool:
     return replace(pool, low=any((each.get("type"), each.get("status")) == ("Low", "True") for each in conditions))
 
 
-@functools.lru_cache(maxsize=1024)
+@functools.lru_cache(maxsize=16384)
 def _pool(name: str, spec_json: str) -> Pool:
     """Cached, because a change of one pool's status has all pools read again."""
     spec = schema.decode(_PoolSpec, json.loads(spec_json), "spec")
-    subnets = tuple(map(_subnet, spec.ranges))
     routes = tuple(Route(**asdict(each)) for each in spec.routes)
+    named = (*(each.gateway for each in spec.ranges), *(each.gateway for each in routes))
+    gateways = frozenset(ipset.number(each, spec.network) for each in named if each)
+    subnets = tuple(_subnet(each, spec.network, gateways) for each in spec.ranges)
     for index, route in enumerate(routes):
         if not any(_applies(route, subnet) for subnet in subnets):
             message = "fits no range: the IP family must match, and a gateway (required for default) be in the range"
@@ -145,28 +213,59 @@ def _pool(name: str, spec_json: str) -> Pool:
     families = sorted({ipset.family(subnet.network.start) for subnet in subnets})
     return Pool(
         name=name,
+        network=spec.network,
         subnets=subnets,
         usable={key: IpSet(each for each in intervals if ipset.family(each.start) == key) for key in families},
         routes=routes,
         namespaces=spec.namespaces,
+        gateways=gateways,
         detect_conflicts=spec.detect_conflicts,
+        allow_overlap=spec.allow_overlap,
+        stable=spec.stable,
         low=False,
     )
 
 
-def _age(body: JsonObject) -> tuple[str, bool, str]:
+def age(body: JsonObject) -> tuple[str, bool, str]:
+    """Return a key that sorts older pools first."""
     # Timestamps count whole seconds. Within one second, a pool that was already accepted is the older one.
     accepted = bool((body.get("status") or {}).get("size"))
     return body["metadata"].get("creationTimestamp", ""), not accepted, body["metadata"]["name"]
 
 
-def _overlap(pool: Pool, older: Iterable[Pool]) -> RefusedPool | None:
-    for other in older:
-        for family, usable in pool.usable.items():
-            if common := usable - (usable - other.usable.get(family, IpSet())):
-                where = f"it overlaps the older pool {other.name} at {ipset.ip(common.nth(0))}"
-                return RefusedPool("Overlap", f"{where}; change a range or exclude the common addresses")
-    return None
+class _Piece(NamedTuple):
+    start: int
+    stop: int
+    pool: Pool
+
+
+class _Owners:
+    """The oldest pool of every address, as sorted intervals, so that a pool is only compared with its neighbours."""
+
+    def __init__(self) -> None:
+        self._pieces: list[_Piece] = []
+
+    def add(self, pool: Pool) -> RefusedPool | None:
+        subnets = [each.usable for each in pool.subnets if each.usable]
+        for usable in subnets:
+            for piece in self._pieces[self._around(usable)]:
+                shared = pool.allow_overlap and piece.pool.allow_overlap
+                if not shared and (common := usable.within(range(piece.start, piece.stop))):
+                    return RefusedPool(
+                        "Overlap",
+                        f"it overlaps the older pool {piece.pool.name} at {ipset.ip(common.nth(0))}; change a range, "
+                        "name another network, or set allowOverlap in both",
+                    )
+        for usable in subnets:
+            older = self._pieces[around := self._around(usable)]
+            new = usable - IpSet(range(each.start, each.stop) for each in older)
+            added = (_Piece(each.start, each.stop, pool) for each in new.intervals)
+            self._pieces[around] = sorted((*older, *added), key=ipset.START)
+        return None
+
+    def _around(self, usable: IpSet) -> slice:
+        first = bisect.bisect_right(self._pieces, usable.intervals[0].start, key=ipset.STOP)
+        return slice(first, bisect.bisect_left(self._pieces, usable.intervals[-1].stop, first, key=ipset.START))
 
 
 def _applies(route: Route, subnet: Subnet) -> bool:
@@ -179,18 +278,18 @@ def _applies(route: Route, subnet: Subnet) -> bool:
 
 
 def _on_link(gateway: str, network: range) -> bool:
-    address = ipset.number(gateway)
+    address = ipset.number(gateway, ipset.network_name(network.start))
     both_ipv6 = ipset.family(address) == ipset.family(network.start) == 6
     return address in network or (both_ipv6 and ipset.ip(address).is_link_local)
 
 
-def _subnet(entry: _RangeSpec) -> Subnet:
-    network = ipset.parse(entry.cidr)
-    reserved = [ipset.parse(each) for each in (*entry.exclude, entry.gateway) if each]
+def _subnet(entry: _RangeSpec, network: str, gateways: Iterable[int]) -> Subnet:
+    subnet, bounds = ipset.parse(entry.cidr, network), entry.bounds(network)
+    reserved = [*(ipset.parse(each, network) for each in entry.exclude), *IpSet.of(gateways).intervals]
     # Network and broadcast address, or the subnet-router anycast address. A /31 or /127 has none (RFC 3021, 6164).
-    if network.stop - network.start > 2:
-        reserved += [network[:1], network[-1:]] if ipset.family(network.start) == 4 else [network[:1]]
-    return Subnet(network=network, gateway=entry.gateway, usable=IpSet([network]) - IpSet(reserved))
+    if subnet.stop - subnet.start > 2:
+        reserved += [subnet[:1], subnet[-1:]] if ipset.family(subnet.start) == 4 else [subnet[:1]]
+    return Subnet(network=subnet, bounds=bounds, gateway=entry.gateway, usable=IpSet([bounds]) - IpSet(reserved))
 
 
 def _without_nulls(value: object, depth: int = 3) -> object:

@@ -1,6 +1,7 @@
 """An API server in memory, with what a node needs: one label selector, deletion by UID, and watches."""
 
 import itertools
+import re
 import threading
 from collections import defaultdict
 from urllib.parse import parse_qs, urlsplit
@@ -95,7 +96,8 @@ class MemoryCluster:
 
 def _matches(path, body):
     selectors = parse_qs(urlsplit(path).query).get("labelSelector", ())
-    return {tuple(each.split("=")) for each in selectors} <= body["metadata"].get("labels", {}).items()
+    wanted = (re.split(r"=| in \(|,|\)", each) for each in selectors)
+    return all(body["metadata"].get("labels", {}).get(key) in values for key, *values in wanted)
 
 
 class Observed:

@@ -14,6 +14,7 @@ import random
 from collections.abc import Sequence
 from dataclasses import dataclass
 from http import HTTPStatus
+from urllib.parse import urlencode
 
 from dragoman_addresses import ipset
 from dragoman_addresses.ipset import IpSet
@@ -59,8 +60,11 @@ class NodeBlocks:
         self._node_uid = ""
         # A node name can be longer than a label value, and two drivers on one node must not share blocks.
         self._holder = hashlib.sha256(f"{driver}/{node}".encode()).hexdigest()[:32]
+        # The second is for named networks. After a rollback, an agent that cannot read such blocks would delete them.
+        self._holders = (self._holder, f"{self._holder}.named")
         self._random = random.SystemRandom()
-        self.path = _selected(HOLDER_LABEL, self._holder)
+        selector = f"{HOLDER_LABEL} in ({','.join(self._holders)})"
+        self.path = f"{BLOCKS}?{urlencode({'labelSelector': selector})}"
         self.blocks: dict[str, Block] = {}
 
     def observe(self, type_: str, body: JsonObject) -> None:
@@ -91,9 +95,10 @@ class NodeBlocks:
     def create(self, network: range) -> Block | None:
         """Create an unverified block. Returns None if that very block exists."""
         self._node_uid = self._node_uid or self._cluster.get(api_path("/api/v1/nodes", self._node))["metadata"]["uid"]
+        holder = self._holders[bool(ipset.network_name(network.start))]
         metadata = {
             "name": _name(network),
-            "labels": {HOLDER_LABEL: self._holder, SEGMENT_LABEL: _name(ipset.enclosing(network.start, SEGMENT))},
+            "labels": {HOLDER_LABEL: holder, SEGMENT_LABEL: segment_label(network.start)},
             # The garbage collector returns the blocks of a deleted node. An unreachable node keeps its blocks.
             "ownerReferences": [{"apiVersion": "v1", "kind": "Node", "name": self._node, "uid": self._node_uid}],
         }
@@ -114,7 +119,7 @@ class NodeBlocks:
         overlapping = [each["metadata"] for each in listed if ipset.overlap(network_of(each), block.network)]
         if all(each["uid"] != block.uid for each in overlapping):
             self.observe("DELETED", {"metadata": {"uid": block.uid}})
-        elif all(each["labels"].get(HOLDER_LABEL) == self._holder for each in overlapping):
+        elif all(each["labels"].get(HOLDER_LABEL) in self._holders for each in overlapping):
             block.state = State.HELD
         return block.state is State.HELD
 
@@ -131,7 +136,7 @@ class NodeBlocks:
             self._node_uid = ""  # without a block, nothing would show that the Node object was recreated
 
     def _segment(self, address: int) -> Sequence[JsonObject]:
-        return self._cluster.list(_selected(SEGMENT_LABEL, _name(ipset.enclosing(address, SEGMENT))))
+        return self._cluster.list(api_path(BLOCKS, labels={SEGMENT_LABEL: segment_label(address)}))
 
 
 def network_of(body: JsonObject) -> range:
@@ -151,9 +156,13 @@ def _largest(free: IpSet, limit: int) -> list[range]:
     return networks
 
 
+def segment_label(address: int) -> str:
+    """Return the label value of the blocks in the address's segment."""
+    name = _name(ipset.enclosing(address, SEGMENT))
+    # With a network's name it can be too long for a label.
+    return hashlib.sha256(name.encode()).hexdigest()[:32] if ipset.network_name(address) else name
+
+
 def _name(network: range) -> str:
-    return f"{ipset.ip(network.start).exploded.replace(':', '.')}-{ipset.prefix_length(network)}"
-
-
-def _selected(label: str, value: str) -> str:
-    return api_path(BLOCKS, labels={label: value})
+    name = f"{ipset.ip(network.start).exploded.replace(':', '.')}-{ipset.prefix_length(network)}"
+    return f"{name}.{ipset.network_name(network.start)}".removesuffix(".")

@@ -12,6 +12,7 @@ from dragoman_addresses.pool.allocator import NodeAllocator
 from dragoman_addresses.pool.blocks import NodeBlocks
 from dragoman_addresses.pool.cache import PoolCache
 from dragoman_addresses.settings import PoolSettings
+from dragoman_addresses.spec import addresses_of
 from dragoman_hookspecs import (
     ApiRefused,
     ApplySettings,
@@ -42,9 +43,7 @@ class PoolProvider:
     def recover_addresses(self, request: RecoverAddresses) -> None:
         """Start over from the ledger's leases, without waiting for the API server."""
         self.stop()
-        leases = {
-            each.id: tuple(map(ipset.number, each.assigned.addresses)) for each in request.leases if each.assigned
-        }
+        leases = {each.id: addresses_of(each.assigned) for each in request.leases if each.assigned}
         if request.cluster is not None:
             self._session = _Session(self._context, request.cluster, leases, self._settings.idle_seconds)
 
@@ -144,7 +143,7 @@ class _Session:
                 self._logger.error(
                     "address %s is in use here, but its AddressBlock was deleted and another node holds it now; "
                     "delete the pod that has it on this node",
-                    ipset.ip(address),
+                    ipset.label(address),
                 )
             blocks = list(self._blocks.blocks.values())
         for block in blocks:
