@@ -36,6 +36,7 @@ _U32 = 2**32 - 1
 _NETWORK = "(isCIDR(@) ? cidr(@) == cidr(@).masked() : isIP(@) && !ip(@).isUnspecified())"
 _ADDRESSES: Mapping[values.Format[Any], Check] = {
     values.IP_ADDRESS: ("isIP(@)", values.IP_ADDRESS.expected),
+    values.HOST_ADDRESS: ("(isIP(@) || isCIDR(@))", values.HOST_ADDRESS.expected),
     values.INTERFACE_ADDRESS: ("isCIDR(@)", values.INTERFACE_ADDRESS.expected),
     values.NETWORK: (_NETWORK, "a prefix without host bits, or an IP address"),
     values.ROUTE_DESTINATION: (

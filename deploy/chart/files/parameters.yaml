@@ -153,6 +153,10 @@ podIfName:
   condition: p["podIfName"] == null || (type(p["podIfName"]) == string) && p["podIfName"].matches("^[!-~]{1,15}$")
     && !p["podIfName"].matches("[/:%]|^(lo|all|default|[.][.]?)$")
   expected: 'an interface name of at most 15 characters, without /, : and %, and not lo'
+requestedAddresses:
+  condition: type(p["requestedAddresses"]) == list && p["requestedAddresses"].all(v0, type(v0) == string && (isIP(v0)
+    || isCIDR(v0)))
+  expected: a list, each item an IP address
 resourceName:
   condition: p["resourceName"] == null || type(p["resourceName"]) == string
   expected: a string

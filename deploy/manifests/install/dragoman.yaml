@@ -576,6 +576,11 @@ spec:
       message: >-
         parameter podIfName must be an interface name of at most 15 characters, without /, : and %, and not lo
     - expression: >-
+        variables.parameters.all(p, !("requestedAddresses" in p) || type(p["requestedAddresses"]) == list &&
+        p["requestedAddresses"].all(v0, type(v0) == string && (isIP(v0) || isCIDR(v0))))
+      message: >-
+        parameter requestedAddresses must be a list, each item an IP address
+    - expression: >-
         variables.parameters.all(p, !("resourceName" in p) || p["resourceName"] == null || type(p["resourceName"]) ==
         string)
       message: >-
@@ -701,8 +706,8 @@ spec:
         ["addressFrom", "addresses", "allowed", "detachEbpf", "detectConflicts", "dhcp", "driver", "ethtool",
         "forwarding", "groIPv4MaxSize", "groMaxSize", "gsoIPv4MaxSize", "gsoMaxSize", "guid", "inherit",
         "interfaceSysctlIPv4", "interfaceSysctlIPv6", "linkState", "locked", "mac", "maxTxRate", "minTxRate", "mtu",
-        "needVhostNet", "neighbours", "parentRdma", "podIfName", "resourceName", "routes", "rules", "spoofCheck",
-        "trust", "txQueueLength", "vlan", "vlanProtocol", "vlanQos", "vrf"]
+        "needVhostNet", "neighbours", "parentRdma", "podIfName", "requestedAddresses", "resourceName", "routes",
+        "rules", "spoofCheck", "trust", "txQueueLength", "vlan", "vlanProtocol", "vlanQos", "vrf"]
     - name: unknown
       expression: >-
         variables.parameters.map(p, (p.map(k, k) +

@@ -10,7 +10,15 @@ from typing import Annotated, Any
 
 from dragoman_hookspecs.devices import AttributeValue, Device
 from dragoman_hookspecs.interface import Ethtool, Neighbour, Rule, Vrf
-from dragoman_hookspecs.values import InterfaceAddress, IpAddress, MacAddress, RouteDestination, SysctlValue, one_of
+from dragoman_hookspecs.values import (
+    HOST_ADDRESS,
+    InterfaceAddress,
+    IpAddress,
+    MacAddress,
+    RouteDestination,
+    SysctlValue,
+    one_of,
+)
 
 JsonObject = dict[str, Any]
 """A JSON object of plain dicts, lists, strings, numbers, booleans and None, which the ledger can store."""
@@ -74,6 +82,7 @@ class Parameters:
     detect_conflicts: bool = False
     # The programs may enforce the node's network policy, and detaching them cannot be undone.
     detach_ebpf: bool = field(default=False, metadata={"class_only": (True,)})
+    requested_addresses: tuple[Annotated[str, HOST_ADDRESS], ...] = field(default=(), metadata={"class_only": ("*",)})
     own: Any = None
 
 
@@ -169,6 +178,7 @@ class AssignedAddresses:
     ``addresses`` have a prefix length (``192.0.2.17/24``). ``detect_conflicts`` turns the parameter ``detectConflicts``
     on. ``needs_link``: the addresses can only be obtained over the link in the pod, so core calls ``attach_addresses``.
     ``state`` is the provider's own JSON; it also appears in the claim's status, so it must hold no secret.
+    ``mac`` is for a link that has a MAC of its own (``DeviceManager.own_mac``) and no parameter ``mac``.
     """
 
     addresses: tuple[str, ...] = ()
@@ -176,6 +186,7 @@ class AssignedAddresses:
     detect_conflicts: bool = False
     needs_link: bool = False
     state: JsonObject = field(default_factory=dict)
+    mac: str | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

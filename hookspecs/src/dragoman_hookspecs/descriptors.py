@@ -15,7 +15,7 @@ from pathlib import Path
 from types import MappingProxyType
 from typing import Any
 
-from dragoman_hookspecs.allocations import Parameters
+from dragoman_hookspecs.allocations import Allocation, Parameters
 from dragoman_hookspecs.errors import Fault
 from dragoman_hookspecs.naming import json_key
 from dragoman_hookspecs.results import Problem
@@ -115,6 +115,8 @@ class DeviceManager(Descriptor):
     ``in_place``: its devices use an interface that the pod already has, which ``podIfName`` selects.
     ``check_parameters``: a pure function that returns the errors which hold for any device of this manager.
     ``dragoman config check`` uses these two, because it has no device for ``check_config``.
+    ``own_mac``: whether an allocation's link has a MAC that is neither a NIC's nor its parent's. An address provider
+    may then choose it, and the manager gets it as the parameter ``mac``.
     """
 
     type: str
@@ -123,6 +125,7 @@ class DeviceManager(Descriptor):
     concurrent: int = 1
     in_place: bool = False
     check_parameters: Callable[[Parameters], Iterable[Fault]] | None = None
+    own_mac: Callable[[Allocation], bool] | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

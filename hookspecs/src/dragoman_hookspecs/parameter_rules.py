@@ -36,7 +36,7 @@ def check_parameters(parameters: Parameters, *, complete: bool = False) -> list[
     ``complete``: no other config and no manager will add addresses, so a gateway without any is an error.
     """
     return check_values(parameters) or [
-        *_faults(_combinations(parameters)),
+        *_faults(_combinations(parameters, complete=complete)),
         *_faults(_route_conflicts(parameters, complete=complete)),
     ]
 
@@ -67,9 +67,9 @@ def _normal(value: str | None, format_: values.Format[str]) -> str | None:
 
 
 def _lengths(parameters: Parameters) -> _Findings:
-    for key in ("addresses", "routes", "rules", "neighbours"):
+    for key in ("addresses", "routes", "rules", "neighbours", "requested_addresses"):
         if (length := len(getattr(parameters, key))) > MAX_ENTRIES:
-            yield key, f"has {length} entries; no list may have more than {MAX_ENTRIES}"
+            yield json_key(key), f"has {length} entries; no list may have more than {MAX_ENTRIES}"
 
 
 def _values(parameters: Parameters) -> _Findings:
@@ -81,6 +81,8 @@ def _values(parameters: Parameters) -> _Findings:
         yield f"addresses[{index}]", rules.interface_address(address) or _unicast(address.partition("/")[0])
     if len(parameters.address_from) > 1 or not all(parameters.address_from.values()):
         yield "addressFrom", "must name exactly one source, such as {pool: storage}"
+    for index, address in enumerate(parameters.requested_addresses):
+        yield f"requestedAddresses[{index}]", _unicast(address)
     yield from _routing_values(parameters)
     for family, sysctls in (("IPv4", parameters.interface_sysctl_ipv4), ("IPv6", parameters.interface_sysctl_ipv6)):
         for name, value in sysctls.items():
@@ -142,7 +144,11 @@ def _unicast(text: str) -> str | None:
     return f"{text} is not a unicast address that a link can have" if unusable else None
 
 
-def _combinations(parameters: Parameters) -> _Findings:
+def _combinations(parameters: Parameters, *, complete: bool) -> _Findings:
+    if len(requested := parameters.requested_addresses) > len(_versions(requested)):
+        yield "requestedAddresses", "takes at most one address of each IP family"
+    if requested and complete and not parameters.address_from:
+        yield "requestedAddresses", "needs addressFrom to name a pool; for static addresses, use addresses"
     if (count := len(set(parameters.addresses)) + parameters.dhcp) > MAX_ADDRESSES:
         yield "addresses", f"a link has at most {MAX_ADDRESSES} addresses (the limit of a claim's status), not {count}"
     if parameters.dhcp and 4 in _versions(parameters.addresses):

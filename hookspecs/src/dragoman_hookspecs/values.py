@@ -241,6 +241,10 @@ def _interface_advice(value: object) -> str:
 
 
 IP_ADDRESS = Format(expected="an IP address", pattern=_IP, convert=lambda text: str(ipaddress.ip_address(text)))
+HOST_ADDRESS = Format(
+    expected="an IP address", pattern=f"{_IP}(/[0-9]+)?", convert=lambda text: str(ipaddress.ip_interface(text).ip)
+)
+"""An address whose prefix length, if it is written, is dropped."""
 INTERFACE_ADDRESS = Format(
     expected="an address with a prefix length",
     pattern=f"{_IP}/[0-9]+",

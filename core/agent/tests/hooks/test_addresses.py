@@ -8,7 +8,7 @@ import pytest
 
 from dragoman.hooks import Hooks
 from dragoman.plugins import load_descriptors
-from dragoman_hookspecs import AddressProvider, AssignedAddresses, Context, Parameters, Record, hookimpl
+from dragoman_hookspecs import AddressProvider, AssignedAddresses, Context, DeviceError, Parameters, Record, hookimpl
 
 ASSIGNED = AssignedAddresses(addresses=("192.0.2.7/24",))
 
@@ -46,3 +46,15 @@ async def test_a_release_during_a_rebuild_holds_unless_another_agent_ran_since(t
     await hooks.addresses.recover([record], complete=True)
     await hooks.stop()
     assert list(provider.held.values()) == held
+
+
+async def test_a_provider_cannot_ignore_a_requested_address(tmp_path, alloc):
+    descriptor = AddressProvider(type="test", settings_key="test", create=lambda *_: Provider())
+    context = Context(node_name="n", driver_name="d", state_dir=tmp_path, cdi_dir=tmp_path)
+    hooks = Hooks(load_descriptors([("test", descriptor)], None, context=lambda _: context))
+    parameters = Parameters(address_from={"test": "a"}, requested_addresses=("192.0.2.7", "2001:db8::7"))
+    await hooks.start()
+    await hooks.addresses.recover([], complete=True)
+    with pytest.raises(DeviceError, match="provider test did not assign 2001:db8::7;"):
+        await hooks.addresses.assign(replace(alloc(), parameters=parameters))
+    await hooks.stop()

@@ -31,6 +31,7 @@ VLANS = {"vlan": 10, "allowed": {"vlan": {"min": 100, "max": 199, "values": [300
 RANGE = {"allowed": {"addresses": {"within": ["192.0.2.64/26", "2001:db8::/64"]}}}
 ROUTES = {"allowed": {"routes.destination": {"within": ["10.0.0.0/16"]}}}
 POOLS = {"allowed": {"addressFrom.pool": {"values": ["red"]}}}
+REQUESTS = {"addressFrom": {"pool": "red"}, "allowed": {"requestedAddresses": {"within": ["192.0.2.64/26"]}}}
 NO_FORWARDING = {V4: {"forwarding": "0"}, "locked": [f"{V4}.forwarding"]}
 ONLY = {"mtu": 9000, "locked": ["*"], "allowed": {"podIfName": {}, f"{V4}.arp_filter": {}}}
 
@@ -54,6 +55,7 @@ def faults(*entries, **options):
         (RANGE, {"addresses": ["192.0.2.64/24", "192.0.2.127/32", "2001:DB8::1/64"]}),
         (ROUTES, {"routes": [{"destination": "10.0.5.0/24"}]}),
         (POOLS, {"addressFrom": {"pool": "red"}}),
+        (REQUESTS, {"requestedAddresses": ["192.0.2.70/24"]}),
         (NO_FORWARDING, {V4: {"forwarding": "0", "arp_filter": "1"}}),
         (ONLY, {"podIfName": "net1", "mtu": 9000, V4: {"arp_filter": "1"}}),
         ({"locked": ["addresses"], "allowed": {"dhcp": {}}}, {"dhcp": True}),
@@ -105,6 +107,11 @@ def test_a_claim_within_the_rules_is_accepted(of_class, of_claim):
         (RANGE, {"dhcp": True}, "dhcp", "restricts addresses"),
         (ROUTES, {"routes": [{"destination": "10.0.0.0/8"}]}, "routes[0].destination", "within"),
         (ROUTES, {"routes": [{"destination": "default"}]}, "routes[0].destination", "within"),
+        (REQUESTS, {"requestedAddresses": ["192.0.2.7"]}, "requestedAddresses[0]", "within 192.0.2.64/26"),
+        (REQUESTS, {"addresses": ["192.0.2.7/24"]}, "addresses", "restricts requestedAddresses"),
+        (REQUESTS, {"requestedAddresses": ["192.0.2.70", "192.0.2.71"]}, "requestedAddresses", "one address of each"),
+        ({"addressFrom": {"pool": "red"}}, {"requestedAddresses": ["::2"]}, "requestedAddresses[0]", "only if the"),
+        ({"allowed": {"requestedAddresses": {}}}, {"requestedAddresses": ["::2"]}, "requestedAddresses", "needs addr"),
         (POOLS, {"addressFrom": {"pool": "blue"}}, "addressFrom.pool", '"red"'),
         (POOLS, {"addressFrom": {"cni": "blue"}}, "addressFrom.cni", "restricts addressFrom.pool"),
         (POOLS, {"addresses": ["192.0.2.1/24"]}, "addresses", "restricts addressFrom.pool"),

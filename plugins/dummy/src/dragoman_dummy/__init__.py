@@ -78,5 +78,10 @@ def _device(name: str, problem: str) -> Device:
 
 
 plugin = DeviceManager(
-    type=Dummy.type, settings_key="dummy", settings=DummySettings, create=Dummy, applies=LINK_PARAMETERS
+    type=Dummy.type,
+    settings_key="dummy",
+    settings=DummySettings,
+    create=Dummy,
+    applies=LINK_PARAMETERS,
+    own_mac=lambda _: True,
 )

@@ -15,4 +15,5 @@ plugin = DeviceManager(
     applies=LINK_PARAMETERS | {"vlan"},
     parameters=StackedParameters,
     concurrent=16,  # An attach may wait for DHCP.
+    own_mac=lambda allocation: allocation.device.attributes.get("mode") != "passthru",
 )

@@ -10,7 +10,7 @@ from dragoman_hookspecs import Allocation, Fault, InvalidConfig, Parameters
 from dragoman_kit import vfio
 from dragoman_netdev import functions
 
-_UNDER_VFIO = frozenset({"pod_if_name", "addresses", "address_from"})
+_UNDER_VFIO = frozenset({"pod_if_name", "addresses", "address_from", "requested_addresses"})
 """These reach the application through the device metadata."""
 
 

@@ -12,6 +12,7 @@ plugin = DeviceManager(
     settings_key="sriov",
     settings=SriovSettings,
     applies=LINK_PARAMETERS | {"vlan"},
+    own_mac=lambda allocation: allocation.device.attributes.get("linkLayer") != "InfiniBand",
     parameters=SriovParameters,
     check_parameters=check,
     concurrent=16,

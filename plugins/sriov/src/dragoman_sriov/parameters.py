@@ -14,7 +14,7 @@ from dragoman_sriov import bandwidth
 
 _MAX_RATE = 2**31 - 1
 _RESERVED_GUIDS = (":".join(["00"] * 8), ":".join(["ff"] * 8))
-_WITHOUT_LINK = frozenset({"vlan", "mac", "pod_if_name", "addresses", "address_from"})
+_WITHOUT_LINK = frozenset({"vlan", "mac", "pod_if_name", "addresses", "address_from", "requested_addresses"})
 """The common parameters of a vfio device. Name and addresses reach the application through the device metadata."""
 
 

@@ -80,6 +80,9 @@ class AddressHooks:
         request = AssignAddresses(lease=lease, allocation=allocation, pod_name=pod_name, pod_uid=pod_uid)
         assigned: AssignedAddresses = await calls.call("assign_addresses", request, about=about(allocation))
         self._leases[lease.id] = replace(lease, assigned=assigned)
+        hosts = {each.partition("/")[0] for each in assigned.addresses}
+        if missing := ", ".join(each for each in allocation.parameters.requested_addresses if each not in hosts):
+            raise DeviceError(f"address provider {lease.provider} did not assign {missing}; remove requestedAddresses")
         return assigned
 
     async def release(self, record: Record) -> None:

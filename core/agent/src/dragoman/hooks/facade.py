@@ -62,6 +62,7 @@ class ManagerInfo:
     parameters: Schema | None
     enabled: bool
     """False stops new allocations. Devices in use keep working."""
+    own_mac: Callable[[Allocation], bool] | None = None
 
     @property
     def kind(self) -> Kind:
@@ -307,4 +308,5 @@ def _info(calls: PluginCalls) -> ManagerInfo:
         applies=descriptor.applies,
         parameters=descriptor.parameters,
         enabled=calls.plugin.enabled,
+        own_mac=descriptor.own_mac,
     )

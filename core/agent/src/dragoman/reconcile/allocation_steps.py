@@ -74,7 +74,10 @@ async def _assign_addresses(context: EngineContext, row: AllocationRow) -> Alloc
     if "addressFrom" not in row.parameters:
         return row
     name, uid = next(((each.name, each.uid) for each in row.reserved_for if each.resource == "pods"), ("", ""))
-    assigned = await context.hooks.addresses.assign(context.record(row).allocation, pod_name=name, pod_uid=uid)
+    allocation, own_mac = context.record(row).allocation, context.hooks.manager(row.manager).own_mac
+    assigned = await context.hooks.addresses.assign(allocation, pod_name=name, pod_uid=uid)
+    if assigned and not (own_mac and own_mac(allocation)):
+        assigned = replace(assigned, mac=None)
     return replace(row, addresses=assigned)
 
 

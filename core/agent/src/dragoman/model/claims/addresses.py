@@ -20,5 +20,6 @@ def with_addresses(parameters: Parameters, assigned: AssignedAddresses | None) -
         parameters,
         addresses=tuple(dict.fromkeys((*assigned.addresses, *parameters.addresses))),
         routes=(*routes, *parameters.routes),
+        mac=parameters.mac or assigned.mac,
         detect_conflicts=parameters.detect_conflicts or assigned.detect_conflicts,
     )

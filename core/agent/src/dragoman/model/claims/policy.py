@@ -27,10 +27,10 @@ KEYS = frozenset({"locked", "allowed"})
 EVERYTHING = "*"
 """In ``locked``: every parameter that ``allowed`` does not name."""
 CLASS_ONLY = "class_only"
-"""Metadata of a parameter's field: the values that a claim gets only if the class sets or allows them."""
+"""Metadata of a parameter's field: the values that a claim gets only if the class sets or allows them; ``*`` is all."""
 
 _ALTERNATIVES = (
-    ("addresses", "addressFrom", "dhcp"),
+    ("addresses", "addressFrom", "requestedAddresses", "dhcp"),
     ("forwarding", "interfaceSysctlIPv4.forwarding"),
     ("forwarding", "interfaceSysctlIPv6.forwarding", "interfaceSysctlIPv6.force_forwarding"),
     ("ethtool.features",),  # a feature has several names
@@ -122,7 +122,8 @@ def violations(policies: Sequence[Policy], of_class: JsonObject, merged: JsonObj
         faults += [
             Fault(path, f"can be {json.dumps(value)} only if the device class sets it or lists {name} under allowed")
             for path, value in _values(merged, name).items()
-            if value in reserved and name not in allowed and value not in _values(of_class, name).values()
+            if value in reserved or EVERYTHING in reserved
+            if name not in allowed and value not in _values(of_class, name).values()
         ]
     return faults
 
