@@ -33,6 +33,7 @@ def _between(low: int, high: int) -> Check:
 
 
 _U32 = 2**32 - 1
+_MTU = _between(rules.MTU_MIN, rules.MTU_MAX)
 _NETWORK = "(isCIDR(@) ? cidr(@) == cidr(@).masked() : isIP(@) && !ip(@).isUnspecified())"
 _ADDRESSES: Mapping[values.Format[Any], Check] = {
     values.IP_ADDRESS: ("isIP(@)", values.IP_ADDRESS.expected),
@@ -55,10 +56,12 @@ _SYSCTLS = ('@.all(k, k.matches("^[a-z0-9_]+$") && @[k] != "")', "a map from nam
 _VALUES: Mapping[str, Check] = {
     "podIfName": _NAME,
     "vlan": _between(0, 4094),
-    "mtu": _between(rules.MTU_MIN, rules.MTU_MAX),
+    "mtu": _MTU,
     "mac": (_UNICAST, "a unicast MAC address such as 02:00:00:00:00:01"),
     "addresses": (f"size(@) <= {MAX_ADDRESSES}", f"a list of at most {MAX_ADDRESSES} addresses such as 192.0.2.1/24"),
     "addressFrom": ("size(@) <= 1", "a map with one entry, such as {pool: storage}"),
+    "routes[].mtu": (f"(int(@) == 0 || {_MTU[0]})", _MTU[1]),
+    "routes[].advmss": _between(0, rules.MTU_MAX),
     "vrf.name": _NAME,
     "txQueueLength": _between(0, 1_000_000),
     **dict.fromkeys(["routes[].metric", "routes[].table", "rules[].priority"], _between(0, _U32)),

@@ -23,6 +23,10 @@ allowed:
     == string || type(p["allowed"][v0]["required"]) == int) && string(p["allowed"][v0]["required"]).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))))'
   expected: 'a map, each value {values: a list, each item any value; min: an integer or a rate; max: an integer
     or a rate; within: a list, each item a prefix without host bits, or an IP address; required: true or false}'
+clusterNetworks:
+  condition: 'type(p["clusterNetworks"]) == list && p["clusterNetworks"].all(v0, type(v0) == string && (isCIDR(v0)
+    ? cidr(v0) == cidr(v0).masked() : isIP(v0) && !ip(v0).isUnspecified()))'
+  expected: a list, each item a prefix without host bits, or an IP address
 detachEbpf:
   condition: (type(p["detachEbpf"]) == bool || (type(p["detachEbpf"]) == string || type(p["detachEbpf"]) == int)
     && string(p["detachEbpf"]).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
@@ -113,6 +117,10 @@ interfaceSysctlIPv6:
     == string || type(p["interfaceSysctlIPv6"][v0]) == bool || type(p["interfaceSysctlIPv6"][v0]) == int) && string(p["interfaceSysctlIPv6"][v0]).matches("^([\\s\\S]*)$")))
     && p["interfaceSysctlIPv6"].all(k, k.matches("^[a-z0-9_]+$") && p["interfaceSysctlIPv6"][k] != "")
   expected: a map from names such as arp_filter to numbers
+keepClusterRoutes:
+  condition: (type(p["keepClusterRoutes"]) == bool || (type(p["keepClusterRoutes"]) == string || type(p["keepClusterRoutes"])
+    == int) && string(p["keepClusterRoutes"]).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
+  expected: true or false
 linkState:
   condition: p["linkState"] == null || type(p["linkState"]) == string && ["auto", "enable", "disable"].exists(c,
     c.lowerAscii() == p["linkState"].lowerAscii())
@@ -162,19 +170,25 @@ resourceName:
   expected: a string
 routes:
   condition: 'type(p["routes"]) == list && p["routes"].all(v0, type(v0) == map && v0.all(k, k in ["destination",
-    "gateway", "source", "metric", "table", "scope"]) && "destination" in v0 && (type(v0["destination"]) == string
-    && (v0["destination"].lowerAscii() == "default" || (isCIDR(v0["destination"]) ? cidr(v0["destination"]) == cidr(v0["destination"]).masked()
-    : isIP(v0["destination"]) && !ip(v0["destination"]).isUnspecified()))) && (!("gateway" in v0) || v0["gateway"]
-    == null || type(v0["gateway"]) == string && isIP(v0["gateway"])) && (!("source" in v0) || v0["source"] == null
-    || type(v0["source"]) == string && isIP(v0["source"])) && (!("metric" in v0) || v0["metric"] == null || ((type(v0["metric"])
-    == int || (type(v0["metric"]) == string || type(v0["metric"]) == double) && string(v0["metric"]).matches("^(-?(0|[1-9][0-9]{0,17}))$")))
-    && int(v0["metric"]) >= 0 && int(v0["metric"]) <= 4294967295) && (!("table" in v0) || v0["table"] == null ||
-    ((type(v0["table"]) == int || (type(v0["table"]) == string || type(v0["table"]) == double) && string(v0["table"]).matches("^(-?(0|[1-9][0-9]{0,17}))$")))
-    && int(v0["table"]) >= 0 && int(v0["table"]) <= 4294967295) && (!("scope" in v0) || v0["scope"] == null || type(v0["scope"])
-    == string && ["global", "link", "host"].exists(c, c.lowerAscii() == v0["scope"].lowerAscii())))'
+    "gateway", "source", "metric", "table", "scope", "mtu", "advmss"]) && "destination" in v0 && (type(v0["destination"])
+    == string && (v0["destination"].lowerAscii() == "default" || (isCIDR(v0["destination"]) ? cidr(v0["destination"])
+    == cidr(v0["destination"]).masked() : isIP(v0["destination"]) && !ip(v0["destination"]).isUnspecified()))) &&
+    (!("gateway" in v0) || v0["gateway"] == null || type(v0["gateway"]) == string && isIP(v0["gateway"])) && (!("source"
+    in v0) || v0["source"] == null || type(v0["source"]) == string && isIP(v0["source"])) && (!("metric" in v0)
+    || v0["metric"] == null || ((type(v0["metric"]) == int || (type(v0["metric"]) == string || type(v0["metric"])
+    == double) && string(v0["metric"]).matches("^(-?(0|[1-9][0-9]{0,17}))$"))) && int(v0["metric"]) >= 0 && int(v0["metric"])
+    <= 4294967295) && (!("table" in v0) || v0["table"] == null || ((type(v0["table"]) == int || (type(v0["table"])
+    == string || type(v0["table"]) == double) && string(v0["table"]).matches("^(-?(0|[1-9][0-9]{0,17}))$"))) &&
+    int(v0["table"]) >= 0 && int(v0["table"]) <= 4294967295) && (!("scope" in v0) || v0["scope"] == null || type(v0["scope"])
+    == string && ["global", "link", "host"].exists(c, c.lowerAscii() == v0["scope"].lowerAscii())) && (!("mtu" in
+    v0) || v0["mtu"] == null || ((type(v0["mtu"]) == int || (type(v0["mtu"]) == string || type(v0["mtu"]) == double)
+    && string(v0["mtu"]).matches("^(-?(0|[1-9][0-9]{0,17}))$"))) && (int(v0["mtu"]) == 0 || int(v0["mtu"]) >= 68
+    && int(v0["mtu"]) <= 65536)) && (!("advmss" in v0) || v0["advmss"] == null || ((type(v0["advmss"]) == int ||
+    (type(v0["advmss"]) == string || type(v0["advmss"]) == double) && string(v0["advmss"]).matches("^(-?(0|[1-9][0-9]{0,17}))$")))
+    && int(v0["advmss"]) >= 0 && int(v0["advmss"]) <= 65536))'
   expected: 'a list, each item {destination (required): default, a prefix without host bits, or an IP address; gateway:
     an IP address; source: an IP address; metric: an integer from 0 to 4294967295; table: an integer from 0 to 4294967295;
-    scope: global or link or host}'
+    scope: global or link or host; mtu: an integer from 68 to 65536; advmss: an integer from 0 to 65536}'
 rules:
   condition: 'type(p["rules"]) == list && p["rules"].all(v0, type(v0) == map && v0.all(k, k in ["table", "source",
     "destination", "priority"]) && "table" in v0 && (((type(v0["table"]) == int || (type(v0["table"]) == string
@@ -189,6 +203,10 @@ rules:
   expected: 'a list, each item {table (required): an integer from 1 to 4294967295; source: a prefix without host
     bits, or an IP address; destination: a prefix without host bits, or an IP address; priority: an integer from
     0 to 4294967295}'
+sourceRouting:
+  condition: (type(p["sourceRouting"]) == bool || (type(p["sourceRouting"]) == string || type(p["sourceRouting"])
+    == int) && string(p["sourceRouting"]).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
+  expected: true or false
 spoofCheck:
   condition: p["spoofCheck"] == null || (type(p["spoofCheck"]) == bool || (type(p["spoofCheck"]) == string || type(p["spoofCheck"])
     == int) && string(p["spoofCheck"]).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))

@@ -386,6 +386,12 @@ spec:
         max: an integer or a rate; within: a list, each item a prefix without host bits, or an IP address; required:
         true or false}
     - expression: >-
+        variables.parameters.all(p, !("clusterNetworks" in p) || type(p["clusterNetworks"]) == list &&
+        p["clusterNetworks"].all(v0, type(v0) == string && (isCIDR(v0) ? cidr(v0) == cidr(v0).masked() : isIP(v0) &&
+        !ip(v0).isUnspecified())))
+      message: >-
+        parameter clusterNetworks must be a list, each item a prefix without host bits, or an IP address
+    - expression: >-
         variables.parameters.all(p, !("detachEbpf" in p) || (type(p["detachEbpf"]) == bool || (type(p["detachEbpf"])
         == string || type(p["detachEbpf"]) == int) &&
         string(p["detachEbpf"]).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$")))
@@ -514,6 +520,12 @@ spec:
       message: >-
         parameter interfaceSysctlIPv6 must be a map from names such as arp_filter to numbers
     - expression: >-
+        variables.parameters.all(p, !("keepClusterRoutes" in p) || (type(p["keepClusterRoutes"]) == bool ||
+        (type(p["keepClusterRoutes"]) == string || type(p["keepClusterRoutes"]) == int) &&
+        string(p["keepClusterRoutes"]).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$")))
+      message: >-
+        parameter keepClusterRoutes must be true or false
+    - expression: >-
         variables.parameters.all(p, !("linkState" in p) || p["linkState"] == null || type(p["linkState"]) == string &&
         ["auto", "enable", "disable"].exists(c, c.lowerAscii() == p["linkState"].lowerAscii()))
       message: >-
@@ -587,8 +599,8 @@ spec:
         parameter resourceName must be a string
     - expression: >-
         variables.parameters.all(p, !("routes" in p) || type(p["routes"]) == list && p["routes"].all(v0, type(v0) ==
-        map && v0.all(k, k in ["destination", "gateway", "source", "metric", "table", "scope"]) && "destination" in v0
-        && (type(v0["destination"]) == string && (v0["destination"].lowerAscii() == "default" ||
+        map && v0.all(k, k in ["destination", "gateway", "source", "metric", "table", "scope", "mtu", "advmss"]) &&
+        "destination" in v0 && (type(v0["destination"]) == string && (v0["destination"].lowerAscii() == "default" ||
         (isCIDR(v0["destination"]) ? cidr(v0["destination"]) == cidr(v0["destination"]).masked() :
         isIP(v0["destination"]) && !ip(v0["destination"]).isUnspecified()))) && (!("gateway" in v0) || v0["gateway"]
         == null || type(v0["gateway"]) == string && isIP(v0["gateway"])) && (!("source" in v0) || v0["source"] == null
@@ -599,11 +611,18 @@ spec:
         string || type(v0["table"]) == double) && string(v0["table"]).matches("^(-?(0|[1-9][0-9]{0,17}))$"))) &&
         int(v0["table"]) >= 0 && int(v0["table"]) <= 4294967295) && (!("scope" in v0) || v0["scope"] == null ||
         type(v0["scope"]) == string && ["global", "link", "host"].exists(c, c.lowerAscii() ==
-        v0["scope"].lowerAscii()))))
+        v0["scope"].lowerAscii())) && (!("mtu" in v0) || v0["mtu"] == null || ((type(v0["mtu"]) == int ||
+        (type(v0["mtu"]) == string || type(v0["mtu"]) == double) &&
+        string(v0["mtu"]).matches("^(-?(0|[1-9][0-9]{0,17}))$"))) && (int(v0["mtu"]) == 0 || int(v0["mtu"]) >= 68 &&
+        int(v0["mtu"]) <= 65536)) && (!("advmss" in v0) || v0["advmss"] == null || ((type(v0["advmss"]) == int ||
+        (type(v0["advmss"]) == string || type(v0["advmss"]) == double) &&
+        string(v0["advmss"]).matches("^(-?(0|[1-9][0-9]{0,17}))$"))) && int(v0["advmss"]) >= 0 && int(v0["advmss"]) <=
+        65536)))
       message: >-
         parameter routes must be a list, each item {destination (required): default, a prefix without host bits, or an
         IP address; gateway: an IP address; source: an IP address; metric: an integer from 0 to 4294967295; table: an
-        integer from 0 to 4294967295; scope: global or link or host}
+        integer from 0 to 4294967295; scope: global or link or host; mtu: an integer from 68 to 65536; advmss: an
+        integer from 0 to 65536}
     - expression: >-
         variables.parameters.all(p, !("rules" in p) || type(p["rules"]) == list && p["rules"].all(v0, type(v0) == map
         && v0.all(k, k in ["table", "source", "destination", "priority"]) && "table" in v0 && (((type(v0["table"]) ==
@@ -621,6 +640,12 @@ spec:
         parameter rules must be a list, each item {table (required): an integer from 1 to 4294967295; source: a prefix
         without host bits, or an IP address; destination: a prefix without host bits, or an IP address; priority: an
         integer from 0 to 4294967295}
+    - expression: >-
+        variables.parameters.all(p, !("sourceRouting" in p) || (type(p["sourceRouting"]) == bool ||
+        (type(p["sourceRouting"]) == string || type(p["sourceRouting"]) == int) &&
+        string(p["sourceRouting"]).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$")))
+      message: >-
+        parameter sourceRouting must be true or false
     - expression: >-
         variables.parameters.all(p, !("spoofCheck" in p) || p["spoofCheck"] == null || (type(p["spoofCheck"]) == bool
         || (type(p["spoofCheck"]) == string || type(p["spoofCheck"]) == int) &&
@@ -703,11 +728,12 @@ spec:
         .map(c, c.opaque.parameters)
     - name: known
       expression: >-
-        ["addressFrom", "addresses", "allowed", "detachEbpf", "detectConflicts", "dhcp", "driver", "ethtool",
-        "forwarding", "groIPv4MaxSize", "groMaxSize", "gsoIPv4MaxSize", "gsoMaxSize", "guid", "inherit",
-        "interfaceSysctlIPv4", "interfaceSysctlIPv6", "linkState", "locked", "mac", "maxTxRate", "minTxRate", "mtu",
-        "needVhostNet", "neighbours", "parentRdma", "podIfName", "requestedAddresses", "resourceName", "routes",
-        "rules", "spoofCheck", "trust", "txQueueLength", "vlan", "vlanProtocol", "vlanQos", "vrf"]
+        ["addressFrom", "addresses", "allowed", "clusterNetworks", "detachEbpf", "detectConflicts", "dhcp", "driver",
+        "ethtool", "forwarding", "groIPv4MaxSize", "groMaxSize", "gsoIPv4MaxSize", "gsoMaxSize", "guid", "inherit",
+        "interfaceSysctlIPv4", "interfaceSysctlIPv6", "keepClusterRoutes", "linkState", "locked", "mac", "maxTxRate",
+        "minTxRate", "mtu", "needVhostNet", "neighbours", "parentRdma", "podIfName", "requestedAddresses",
+        "resourceName", "routes", "rules", "sourceRouting", "spoofCheck", "trust", "txQueueLength", "vlan",
+        "vlanProtocol", "vlanQos", "vrf"]
     - name: unknown
       expression: >-
         variables.parameters.map(p, (p.map(k, k) +

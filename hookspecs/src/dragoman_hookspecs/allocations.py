@@ -15,6 +15,7 @@ from dragoman_hookspecs.values import (
     InterfaceAddress,
     IpAddress,
     MacAddress,
+    Network,
     RouteDestination,
     SysctlValue,
     one_of,
@@ -25,6 +26,7 @@ JsonObject = dict[str, Any]
 
 SCOPES = one_of("global", "link", "host")
 INHERITED = one_of("addresses", "neighbours", "routes")
+_MAIN_TABLE, _IPV6_METRIC = 254, 1024
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -32,7 +34,8 @@ class Route:
     """A route of the device inside the pod; ``destination`` is a CIDR or ``default``.
 
     ``gateway`` None means on-link. ``metric`` is the kernel's priority. ``scope`` is ``global``, ``link`` or
-    ``host``; by default ``link`` without a gateway and ``global`` with one.
+    ``host``; by default ``link`` without a gateway and ``global`` with one. ``mtu`` and ``advmss`` (TCP's maximum
+    segment size) are in bytes.
     """
 
     destination: RouteDestination
@@ -41,13 +44,39 @@ class Route:
     metric: int | None = None
     table: int | None = None
     scope: Annotated[str, SCOPES] | None = None
+    mtu: int | None = None
+    advmss: int | None = None
 
     @property
     def network(self) -> ipaddress.IPv4Network | ipaddress.IPv6Network:
         """The destination; ``default`` takes the family of the gateway or source. Raises ``ValueError``."""
         if self.destination != "default":
-            return ipaddress.ip_network(self.destination)
+            return ipaddress.ip_network(self.destination, strict=False)
         return ipaddress.ip_network("::/0" if ":" in (self.gateway or self.source or "") else "0.0.0.0/0")
+
+    def normalised(self) -> Route:
+        """Return the one form of all routes with this meaning: a CIDR as destination, and None for each default.
+
+        Raises ``ValueError``.
+        """
+        network, gateway = self.network, _specified(self.gateway)
+        return Route(
+            destination=str(network),
+            gateway=gateway,
+            source=_specified(self.source),
+            metric=None if self.metric in (0, _IPV6_METRIC if network.version == 6 else 0) else self.metric,
+            table=None if self.table in (0, _MAIN_TABLE) else self.table,
+            # IPv6 routes have no scope.
+            scope=None if network.version == 6 or self.scope == ("global" if gateway else "link") else self.scope,
+            mtu=self.mtu or None,
+            advmss=self.advmss or None,
+        )
+
+
+def _specified(text: str | None) -> str | None:
+    """To the kernel, 0.0.0.0 and :: mean that there is no such address."""
+    address = ipaddress.ip_address(text) if text else None
+    return None if address is None or address.is_unspecified else str(address)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -56,6 +85,9 @@ class Parameters:
 
     JSON names are camelCase (``podIfName``, ``interfaceSysctlIPv4``). ``own`` is an instance of the descriptor's
     ``parameters`` class, or None if it has none. Values have their normal form (see ``values``).
+
+    From ``setup_device`` on, ``pod_if_name`` has its number (see ``link_names``), and with ``keep_cluster_routes``,
+    ``cluster_networks`` also has those that the agent found.
     """
 
     pod_if_name: str | None = None
@@ -69,6 +101,9 @@ class Parameters:
     inherit: tuple[Annotated[str, INHERITED], ...] = ()
     address_from: Mapping[str, str] = field(default_factory=dict)
     rules: tuple[Rule, ...] = ()
+    source_routing: bool = False
+    keep_cluster_routes: bool = False
+    cluster_networks: tuple[Network, ...] = ()
     vrf: Vrf | None = None
     neighbours: tuple[Neighbour, ...] = ()
     ethtool: Ethtool | None = None
@@ -179,12 +214,14 @@ class AssignedAddresses:
     on. ``needs_link``: the addresses can only be obtained over the link in the pod, so core calls ``attach_addresses``.
     ``state`` is the provider's own JSON; it also appears in the claim's status, so it must hold no secret.
     ``mac`` is for a link that has a MAC of its own (``DeviceManager.own_mac``) and no parameter ``mac``.
+    ``gateways`` are the routers of the addresses' subnets. They add no route, except in the table of ``sourceRouting``.
     """
 
     addresses: tuple[str, ...] = ()
     routes: tuple[Route, ...] = ()
     detect_conflicts: bool = False
     needs_link: bool = False
+    gateways: tuple[str, ...] = ()
     state: JsonObject = field(default_factory=dict)
     mac: str | None = None
 

@@ -67,7 +67,7 @@ def _normal(value: str | None, format_: values.Format[str]) -> str | None:
 
 
 def _lengths(parameters: Parameters) -> _Findings:
-    for key in ("addresses", "routes", "rules", "neighbours", "requested_addresses"):
+    for key in ("addresses", "routes", "rules", "cluster_networks", "neighbours", "requested_addresses"):
         if (length := len(getattr(parameters, key))) > MAX_ENTRIES:
             yield json_key(key), f"has {length} entries; no list may have more than {MAX_ENTRIES}"
 
@@ -104,6 +104,10 @@ def _routing_values(parameters: Parameters) -> _Findings:
         yield f"routes[{index}].metric", _between(route.metric, 0, _U32)
         yield f"routes[{index}].table", _between(route.table, 0, _U32)
         yield f"routes[{index}].scope", _normal(route.scope, SCOPES)
+        yield f"routes[{index}].mtu", _optional(route.mtu or None, rules.mtu)
+        yield f"routes[{index}].advmss", _between(route.advmss, 0, rules.MTU_MAX)
+    for index, network in enumerate(parameters.cluster_networks):
+        yield f"clusterNetworks[{index}]", _network(network)
     for index, rule in enumerate(parameters.rules):
         yield f"rules[{index}].source", _optional(rule.source, _network)
         yield f"rules[{index}].destination", _optional(rule.destination, _network)
@@ -155,6 +159,9 @@ def _combinations(parameters: Parameters, *, complete: bool) -> _Findings:
         yield "dhcp", "cannot be combined with IPv4 addresses; remove one of them"
     if parameters.vrf and parameters.vrf.name == parameters.pod_if_name:
         yield "vrf.name", "must differ from podIfName"
+    if parameters.vrf and (parameters.source_routing or parameters.keep_cluster_routes):
+        key = "sourceRouting" if parameters.source_routing else "keepClusterRoutes"
+        yield key, "cannot be combined with vrf, which already keeps the link's routes apart; remove one of them"
     for index, rule in enumerate(parameters.rules):
         if len(_versions((rule.source, rule.destination))) > 1:
             yield f"rules[{index}]", "mixes IPv4 and IPv6"
@@ -188,36 +195,36 @@ def _route_conflicts(parameters: Parameters, *, complete: bool) -> _Findings:
     if not parameters.routes:
         return
     subnets = [ip_interface(address).network for address in parameters.addresses]
-    on_link = subnets + [route.network for route in parameters.routes if route.gateway is None]
+    routes = [route.normalised() for route in parameters.routes]
+    on_link = subnets + [route.network for route in routes if route.gateway is None]
     # With addresses from elsewhere, only the node knows which gateways are reachable.
     subnets_known = (subnets or complete) and not (parameters.dhcp or parameters.inherit or parameters.address_from)
     # The kernel adds a route for each subnet, which can collide too.
-    gateways: dict[object, object] = {
-        (net, _MAIN_TABLE, 0 if net.version == 4 else 256): None for net in subnets if net.num_addresses > 1
+    gateways: dict[object, str | None] = {
+        (net, None, None if net.version == 4 else 256): None for net in subnets if net.num_addresses > 1
     }
-    for index, route in enumerate(parameters.routes):
-        if message := _route_error(route, parameters):
+    for index, (written, route) in enumerate(zip(parameters.routes, routes, strict=True)):
+        if message := _route_error(written, route.gateway, parameters):
             yield f"routes[{index}]", message
             continue
-        gateway, network = ip_address(route.gateway) if route.gateway else None, route.network
-        key = (network, route.table or _MAIN_TABLE, route.metric or (0 if network.version == 4 else 1024))
-        if gateways.setdefault(key, gateway) != gateway:
-            yield f"routes[{index}]", f"the link already has another route to {network}; set a different metric"
-        if not subnets_known or gateway is None or gateway.is_unspecified:
+        if gateways.setdefault((route.network, route.table, route.metric), route.gateway) != route.gateway:
+            yield f"routes[{index}]", f"the link already has another route to {route.network}; set a different metric"
+        if not subnets_known or route.gateway is None:
             continue
+        gateway = ip_address(route.gateway)
         if not any(gateway in net for net in (*on_link, ip_network("fe80::/10"))):
             advice = f"add a route to {ip_network(gateway)} without a gateway"
             yield f"routes[{index}].gateway", f"{gateway} is in no subnet of the link's addresses; fix it, or {advice}"
 
 
-def _route_error(route: Route, parameters: Parameters) -> str | None:
+def _route_error(route: Route, gateway: str | None, parameters: Parameters) -> str | None:
     if len(_versions((route.destination, route.gateway, route.source))) > 1:
         return "mixes IPv4 and IPv6"
-    if route.gateway and route.scope in ("link", "host"):
+    if gateway and route.scope in ("link", "host"):
         return f"a route of scope {route.scope} cannot have a gateway"
-    if parameters.vrf and route.table and route.table != parameters.vrf.table:
+    if parameters.vrf and route.table not in (None, 0, _MAIN_TABLE, parameters.vrf.table):
         return "routes of a link in a VRF go into the VRF's table; remove table"
-    if route.gateway and ":" in route.gateway:
+    if gateway and ":" in gateway:
         own = (ip_interface(address).ip for address in parameters.addresses)
-        return "the gateway is the link's own address" if ip_address(route.gateway) in own else _unicast(route.gateway)
+        return "the gateway is the link's own address" if ip_address(gateway) in own else _unicast(gateway)
     return None

@@ -63,6 +63,7 @@ def address_entry(address: str) -> Entry:
 
 def route_entry(route: Route) -> Entry:
     """Return the entry of a route from the parameters."""
+    metric, route = route.metric, route.normalised()
     destination = route.network
     scope = route.scope or ("link" if destination.version == 4 and route.gateway is None else "global")
     entry: Entry = {
@@ -75,7 +76,9 @@ def route_entry(route: Route) -> Entry:
     }
     if destination.prefixlen:
         entry["dst"] = str(destination.network_address)
-    optional = {"gateway": route.gateway, "prefsrc": route.source, "priority": route.metric}
+    if metrics := [[key, size] for key, size in (("RTAX_MTU", route.mtu), ("RTAX_ADVMSS", route.advmss)) if size]:
+        entry["metrics"] = {"attrs": metrics}
+    optional = {"gateway": route.gateway, "prefsrc": route.source, "priority": metric}
     return entry | {key: value for key, value in optional.items() if value is not None}
 
 

@@ -1,0 +1,44 @@
+"""Numbered names for several links of a pod that have the same ``podIfName``."""
+
+from __future__ import annotations
+
+import itertools
+import re
+from collections import Counter
+from collections.abc import Iterable, Iterator, Sequence
+
+NUMBER = "{n}"
+"""In a name: the lowest number from 1 that gives a name which the pod does not have yet."""
+
+
+def series(name: str, count: int) -> list[str]:
+    """Return the names of the ``count`` links of one request. They count up from the number that ends the name, or 1.
+
+    A single link keeps the name, and a name with ``{n}`` is left to ``resolve``.
+    """
+    if count == 1 or NUMBER in name:
+        return [name] * count
+    stem = name.rstrip("0123456789")
+    first = name.removeprefix(stem) or "1"
+    return [f"{stem}{int(first) + offset:0{len(first)}}" for offset in range(count)]
+
+
+def resolve(links: Sequence[tuple[str, str]], taken: Iterable[str]) -> list[str]:
+    """Return the final name for each pair of request and ``podIfName``. ``taken``: the pod's other links."""
+    of_request = {link: iter(series(link[1], count)) for link, count in Counter(links).items()}
+    names = [next(of_request[link]) for link in links]
+    used = {*taken, *names}
+    for index, name in enumerate(names):
+        if NUMBER in name:
+            names[index] = next(each for each in _numbered(name) if each not in used)
+            used.add(names[index])
+    return names
+
+
+def may_become(pattern: str, name: str) -> bool:
+    """Return whether ``resolve`` can turn a name with ``{n}`` into this one."""
+    return NUMBER in pattern and bool(re.fullmatch("[1-9][0-9]*".join(map(re.escape, pattern.split(NUMBER))), name))
+
+
+def _numbered(pattern: str) -> Iterator[str]:
+    return (pattern.replace(NUMBER, str(number)) for number in itertools.count(1))
