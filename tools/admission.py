@@ -63,6 +63,7 @@ _VALUES: Mapping[str, Check] = {
     "routes[].mtu": (f"(int(@) == 0 || {_MTU[0]})", _MTU[1]),
     "routes[].advmss": _between(0, rules.MTU_MAX),
     "vrf.name": _NAME,
+    "namespaces[]": ('@.matches("^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$")', "the name of a namespace"),
     "txQueueLength": _between(0, 1_000_000),
     **dict.fromkeys(["routes[].metric", "routes[].table", "rules[].priority"], _between(0, _U32)),
     **dict.fromkeys(["rules[].table", "vrf.table"], _between(1, _U32)),

@@ -144,6 +144,10 @@ mtu:
   condition: p["mtu"] == null || ((type(p["mtu"]) == int || (type(p["mtu"]) == string || type(p["mtu"]) == double)
     && string(p["mtu"]).matches("^(-?(0|[1-9][0-9]{0,17}))$"))) && int(p["mtu"]) >= 68 && int(p["mtu"]) <= 65536
   expected: an integer from 68 to 65536
+namespaces:
+  condition: p["namespaces"] == null || type(p["namespaces"]) == list && p["namespaces"].all(v0, (type(v0) == string)
+    && v0.matches("^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$"))
+  expected: a list, each item the name of a namespace
 needVhostNet:
   condition: p["needVhostNet"] == null || (type(p["needVhostNet"]) == bool || (type(p["needVhostNet"]) == string
     || type(p["needVhostNet"]) == int) && string(p["needVhostNet"]).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
@@ -161,6 +165,18 @@ podIfName:
   condition: p["podIfName"] == null || (type(p["podIfName"]) == string) && p["podIfName"].matches("^[!-~]{1,15}$")
     && !p["podIfName"].matches("[/:%]|^(lo|all|default|[.][.]?)$")
   expected: 'an interface name of at most 15 characters, without /, : and %, and not lo'
+reportAs:
+  condition: p["reportAs"] == null || type(p["reportAs"]) == map && p["reportAs"].all(k, k in ["name", "dns"]) &&
+    (!("name" in p["reportAs"]) || type(p["reportAs"]["name"]) == string) && (!("dns" in p["reportAs"]) || p["reportAs"]["dns"]
+    == null || type(p["reportAs"]["dns"]) == map && p["reportAs"]["dns"].all(k, k in ["nameservers", "domain", "search",
+    "options"]) && (!("nameservers" in p["reportAs"]["dns"]) || type(p["reportAs"]["dns"]["nameservers"]) == list
+    && p["reportAs"]["dns"]["nameservers"].all(v0, type(v0) == string)) && (!("domain" in p["reportAs"]["dns"])
+    || p["reportAs"]["dns"]["domain"] == null || type(p["reportAs"]["dns"]["domain"]) == string) && (!("search"
+    in p["reportAs"]["dns"]) || type(p["reportAs"]["dns"]["search"]) == list && p["reportAs"]["dns"]["search"].all(v0,
+    type(v0) == string)) && (!("options" in p["reportAs"]["dns"]) || type(p["reportAs"]["dns"]["options"]) == list
+    && p["reportAs"]["dns"]["options"].all(v0, type(v0) == string)))
+  expected: '{name: a string; dns: {nameservers: a list, each item a string; domain: a string; search: a list, each
+    item a string; options: a list, each item a string}}'
 requestedAddresses:
   condition: type(p["requestedAddresses"]) == list && p["requestedAddresses"].all(v0, type(v0) == string && (isIP(v0)
     || isCIDR(v0)))

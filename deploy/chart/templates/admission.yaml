@@ -88,6 +88,12 @@ spec:
     {{- end }}
     - expression: request.kind.kind == "DeviceClass" || !variables.parameters.exists(p, "locked" in p || "allowed" in p)
       message: locked and allowed belong to the parameters of a device class
+    {{- range $key := list "namespaces" "reportAs" }}
+    {{- if not (has $key $admission.extraParameters) }}
+    - expression: request.kind.kind == "DeviceClass" || !variables.parameters.exists(p, {{ quote $key }} in p)
+      message: {{ $key }} belongs to the parameters of a device class
+    {{- end }}
+    {{- end }}
     {{- range $key, $check := $checks }}
     {{- if not (has $key $admission.extraParameters) }}
     - expression: >-

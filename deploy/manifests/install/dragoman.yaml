@@ -352,6 +352,10 @@ spec:
         variables.suspects.join(" or ") + ": correct the name"
     - expression: request.kind.kind == "DeviceClass" || !variables.parameters.exists(p, "locked" in p || "allowed" in p)
       message: locked and allowed belong to the parameters of a device class
+    - expression: request.kind.kind == "DeviceClass" || !variables.parameters.exists(p, "namespaces" in p)
+      message: namespaces belongs to the parameters of a device class
+    - expression: request.kind.kind == "DeviceClass" || !variables.parameters.exists(p, "reportAs" in p)
+      message: reportAs belongs to the parameters of a device class
     - expression: >-
         variables.parameters.all(p, !("addressFrom" in p) || (type(p["addressFrom"]) == map &&
         p["addressFrom"].all(v0, type(p["addressFrom"][v0]) == string)) && size(p["addressFrom"]) <= 1)
@@ -563,6 +567,11 @@ spec:
       message: >-
         parameter mtu must be an integer from 68 to 65536
     - expression: >-
+        variables.parameters.all(p, !("namespaces" in p) || p["namespaces"] == null || type(p["namespaces"]) == list
+        && p["namespaces"].all(v0, (type(v0) == string) && v0.matches("^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$")))
+      message: >-
+        parameter namespaces must be a list, each item the name of a namespace
+    - expression: >-
         variables.parameters.all(p, !("needVhostNet" in p) || p["needVhostNet"] == null || (type(p["needVhostNet"]) ==
         bool || (type(p["needVhostNet"]) == string || type(p["needVhostNet"]) == int) &&
         string(p["needVhostNet"]).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$")))
@@ -587,6 +596,21 @@ spec:
         && p["podIfName"].matches("^[!-~]{1,15}$") && !p["podIfName"].matches("[/:%]|^(lo|all|default|[.][.]?)$"))
       message: >-
         parameter podIfName must be an interface name of at most 15 characters, without /, : and %, and not lo
+    - expression: >-
+        variables.parameters.all(p, !("reportAs" in p) || p["reportAs"] == null || type(p["reportAs"]) == map &&
+        p["reportAs"].all(k, k in ["name", "dns"]) && (!("name" in p["reportAs"]) || type(p["reportAs"]["name"]) ==
+        string) && (!("dns" in p["reportAs"]) || p["reportAs"]["dns"] == null || type(p["reportAs"]["dns"]) == map &&
+        p["reportAs"]["dns"].all(k, k in ["nameservers", "domain", "search", "options"]) && (!("nameservers" in
+        p["reportAs"]["dns"]) || type(p["reportAs"]["dns"]["nameservers"]) == list &&
+        p["reportAs"]["dns"]["nameservers"].all(v0, type(v0) == string)) && (!("domain" in p["reportAs"]["dns"]) ||
+        p["reportAs"]["dns"]["domain"] == null || type(p["reportAs"]["dns"]["domain"]) == string) && (!("search" in
+        p["reportAs"]["dns"]) || type(p["reportAs"]["dns"]["search"]) == list &&
+        p["reportAs"]["dns"]["search"].all(v0, type(v0) == string)) && (!("options" in p["reportAs"]["dns"]) ||
+        type(p["reportAs"]["dns"]["options"]) == list && p["reportAs"]["dns"]["options"].all(v0, type(v0) ==
+        string))))
+      message: >-
+        parameter reportAs must be {name: a string; dns: {nameservers: a list, each item a string; domain: a string;
+        search: a list, each item a string; options: a list, each item a string}}
     - expression: >-
         variables.parameters.all(p, !("requestedAddresses" in p) || type(p["requestedAddresses"]) == list &&
         p["requestedAddresses"].all(v0, type(v0) == string && (isIP(v0) || isCIDR(v0))))
@@ -731,9 +755,9 @@ spec:
         ["addressFrom", "addresses", "allowed", "clusterNetworks", "detachEbpf", "detectConflicts", "dhcp", "driver",
         "ethtool", "forwarding", "groIPv4MaxSize", "groMaxSize", "gsoIPv4MaxSize", "gsoMaxSize", "guid", "inherit",
         "interfaceSysctlIPv4", "interfaceSysctlIPv6", "keepClusterRoutes", "linkState", "locked", "mac", "maxTxRate",
-        "minTxRate", "mtu", "needVhostNet", "neighbours", "parentRdma", "podIfName", "requestedAddresses",
-        "resourceName", "routes", "rules", "sourceRouting", "spoofCheck", "trust", "txQueueLength", "vlan",
-        "vlanProtocol", "vlanQos", "vrf"]
+        "minTxRate", "mtu", "namespaces", "needVhostNet", "neighbours", "parentRdma", "podIfName", "reportAs",
+        "requestedAddresses", "resourceName", "routes", "rules", "sourceRouting", "spoofCheck", "trust",
+        "txQueueLength", "vlan", "vlanProtocol", "vlanQos", "vrf"]
     - name: unknown
       expression: >-
         variables.parameters.map(p, (p.map(k, k) +

@@ -71,7 +71,7 @@ from dragoman_hookspecs.errors import (
     LinkMissing,
 )
 from dragoman_hookspecs.hooks import PROJECT, hookimpl
-from dragoman_hookspecs.interface import Channels, Ethtool, Neighbour, Rings, Rule, Vrf
+from dragoman_hookspecs.interface import Channels, Dns, Ethtool, Neighbour, ReportAs, Rings, Rule, Vrf
 from dragoman_hookspecs.naming import json_key
 from dragoman_hookspecs.requests import (
     ApplySettings,
@@ -156,6 +156,7 @@ __all__ = [
     "DeviceError",
     "DeviceManager",
     "DeviceNode",
+    "Dns",
     "DragomanError",
     "Ethtool",
     "Fault",
@@ -200,6 +201,7 @@ __all__ = [
     "RegisterCommands",
     "ReleaseAddresses",
     "RemoveMetadata",
+    "ReportAs",
     "RequestPolicy",
     "Rings",
     "Route",

@@ -9,7 +9,7 @@ from dataclasses import dataclass, field
 from typing import Annotated, Any
 
 from dragoman_hookspecs.devices import AttributeValue, Device
-from dragoman_hookspecs.interface import Ethtool, Neighbour, Rule, Vrf
+from dragoman_hookspecs.interface import Ethtool, Neighbour, ReportAs, Rule, Vrf
 from dragoman_hookspecs.values import (
     HOST_ADDRESS,
     InterfaceAddress,
@@ -118,6 +118,7 @@ class Parameters:
     # The programs may enforce the node's network policy, and detaching them cannot be undone.
     detach_ebpf: bool = field(default=False, metadata={"class_only": (True,)})
     requested_addresses: tuple[Annotated[str, HOST_ADDRESS], ...] = field(default=(), metadata={"class_only": ("*",)})
+    report_as: ReportAs | None = None
     own: Any = None
 
 

@@ -65,3 +65,21 @@ class Ethtool:
     private_flags: Mapping[str, bool] = field(default_factory=dict)
     rings: Rings | None = None
     channels: Channels | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Dns:
+    """The resolver settings of a network. They are only reported; the pod's own stay as they are."""
+
+    nameservers: tuple[str, ...] = ()
+    domain: str | None = None
+    search: tuple[str, ...] = ()
+    options: tuple[str, ...] = ()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ReportAs:
+    """What plugins that report a pod's networks say about a device's. Only a class can set it, so it can be trusted."""
+
+    name: str
+    dns: Dns | None = None

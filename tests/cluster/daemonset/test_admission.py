@@ -62,9 +62,12 @@ BAD = {
     "maxTxRate": ["10GB", "100m"],
     "locked": ["mtu", ["address"]],
     "allowed": [{"vlan": {"maximum": 1}}, {"addresses": {"within": ["10.0.0.1/8"]}}, {"vlans": {}}],
+    "namespaces": ["red", ["Red"]],
     "podIfname": ["net1"],
 }
 ONLY_IN_CLASSES = {
+    "namespaces": [["red", "blue"]],
+    "reportAs": [{"name": "red/storage", "dns": {"search": ["example.com"]}}],
     "locked": [["*", "interfaceSysctlIPv4.forwarding"]],
     "allowed": [{"vlan": {"min": 1, "max": "9"}}, {"maxTxRate": {"max": "1Gbit"}}],
 }

@@ -167,3 +167,11 @@ def test_a_value_that_passes_but_would_leave_the_pod_pending_is_a_warning(tmp_pa
     results = files.check_paths([tmp_path], Installed([dragoman_netdev.plugin, *dragoman_addresses.plugin]), None)
     assert results.faults == []
     assert [words in each for each in results.warnings] == [True] * bool(words)
+
+
+@pytest.mark.parametrize(("namespace", "refused"), [("red", False), ("blue", True), (None, False)])
+def test_a_template_is_checked_against_the_namespaces_of_its_class_if_it_names_its_own(tmp_path, namespace, refused):
+    tenant = template()
+    tenant["metadata"] |= {"namespace": namespace} if namespace else {}
+    found = faults(tmp_path, [device_class(entry(namespaces=["red"])), tenant])
+    assert ["namespace blue is not among the namespaces" in each for each in found] == [True] * refused

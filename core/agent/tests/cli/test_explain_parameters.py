@@ -13,7 +13,8 @@ POLICY = {"mtu": 1400, "locked": ["mtu"], "allowed": {"vlan": {"values": [100]}}
 
 
 def manifest(kind, spec):
-    return {"apiVersion": "resource.k8s.io/v1", "kind": kind, "metadata": {"name": "a"}, "spec": spec}
+    metadata = {"name": "a"} | ({"namespace": "default"} if kind == "ResourceClaim" else {})
+    return {"apiVersion": "resource.k8s.io/v1", "kind": kind, "metadata": metadata, "spec": spec}
 
 
 def config(parameters, driver=DRIVER):
@@ -49,6 +50,8 @@ def explain(tmp_path):
         ({"mtu": "large"}, {}, "config[0].opaque.parameters.mtu: must be a whole number"),
         ({"mtu": 9000}, {"of_class": POLICY}, "is locked by the device class"),
         ({"vlan": 200}, {"of_class": POLICY}, "the device class allows 100"),
+        ({}, {"of_class": {"namespaces": ["red"]}}, "namespace default is not among the namespaces"),
+        ({}, {"of_class": {"namespaces": ["red"]}, "manager": "third-party"}, "is not among the namespaces"),
         ({"locked": []}, {}, "belongs to the parameters of a device class"),
         ({"vlan": 100}, {"manager": "dummy"}, "does not apply to a dummy device"),
         ({}, {"of_class": {"mtu": 1}}, "an MTU is"),

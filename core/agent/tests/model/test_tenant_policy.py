@@ -190,3 +190,34 @@ def test_a_class_that_spans_managers_may_lock_a_parameter_of_any_installed_one()
     assert effective(configs, "d", "net", plain, installed=[plain, KIND])[0] == {"mtu": 1400}
     with pytest.raises(InvalidConfig, match=r"locked\[0\]"):
         effective(configs, "d", "net", plain, installed=[plain])
+
+
+@pytest.mark.parametrize(
+    ("lists", "served"),
+    [([], True), ([["red", "blue"]], True), ([["blue"]], False), ([[]], False), ([["red"], ["blue"]], False)],
+)
+def test_a_class_serves_only_the_namespaces_that_each_of_its_entries_lists(lists, served):
+    found = faults({}, *({"namespaces": each} for each in lists), {}, namespace="red")
+    assert found == ({} if served else {"": "namespace red is not among the namespaces of the device class"})
+
+
+def test_a_namespace_with_an_impossible_name_is_a_mistake_of_the_class():
+    assert list(faults({"namespaces": ["red", "team-*"]}, {})) == ["namespaces[1]"]
+
+
+@pytest.mark.parametrize("of_claim", [{"namespaces": ["red"]}, {"namespaces": None}, {"reportAs": {"name": "a/b"}}])
+def test_a_claim_cannot_set_what_belongs_to_the_class(of_claim):
+    found = faults({"namespaces": ["blue"], "reportAs": {"name": "blue/net"}}, of_claim, namespace="red")
+    assert found == dict.fromkeys(of_claim, "belongs to the parameters of a device class")
+
+
+def test_a_managers_own_parameter_wins_over_a_newer_key_of_classes():
+    @dataclass(frozen=True, kw_only=True)
+    class Older:
+        namespaces: int = 1
+
+    kind = Kind(type="nvme", applies=frozenset(), own=Older)
+    configs = [
+        OpaqueConfig(source=each, driver="d", parameters={"namespaces": 4}) for each in ("FromClass", "FromClaim")
+    ]
+    assert effective(configs, "d", "net", kind, namespace="red")[1].own == Older(namespaces=4)

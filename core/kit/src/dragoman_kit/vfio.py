@@ -80,7 +80,9 @@ def require_usable(sysfs: Path, address: str) -> None:
 def parameter_faults(parameters: Parameters, usable: Container[str], message: str) -> Iterator[Fault]:
     """Yield an error for each common parameter that is set although its field name is not in ``usable``."""
     defaults = Parameters()
-    for name in (each.name for each in fields(parameters) if each.name != "own" and each.name not in usable):
+    for name in (
+        each.name for each in fields(parameters) if each.name not in ("own", "report_as") and each.name not in usable
+    ):
         if getattr(parameters, name) != getattr(defaults, name):
             yield Fault(json_key(name), message)
 

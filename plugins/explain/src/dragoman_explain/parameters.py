@@ -38,6 +38,7 @@ class ParameterCheck:
                 continue
             try:
                 body = {"spec": to_json(claim.spec), "status": {"allocation": allocation and to_json(allocation)}}
+                body["metadata"] = {"namespace": claim.metadata.namespace}
                 managers = self._managers(world, claim, allocation)
                 found = self.check(body, list(map(to_json, classes)), driver=self.driver, managers=managers)
             except RecursionError:

@@ -40,14 +40,17 @@ def check(
     installed = {kind.type for kind in plugins.kinds}
     known = {name: types for name, types in managers.items() if types and installed.issuperset(types)}
     narrowed = [_narrowed(each, known.get(each.name, ()), plugins) for each in found]
-    likely = dict(requests.errors_by_key(narrowed, entries, plugins))
+    namespace = decoded.metadata.namespace
+    likely = dict(requests.errors_by_key(narrowed, entries, plugins, namespace))
     unknown = [each.name for each in found if each.name not in known]
     if decoded.status.allocation is None and any("/" in each.name for each in found):
         certain = {}  # only the chosen alternative counts
     elif unknown:
         # Whichever manager it is, the rules of the common parameters hold.
-        common = requests.errors_by_key([replace(each, kinds=[ANY_DEVICE]) for each in found], entries, plugins)
-        certain = {fault: key for fault, key in common if key in COMMON_KEYS}
+        common = requests.errors_by_key(
+            [replace(each, kinds=[ANY_DEVICE]) for each in found], entries, plugins, namespace
+        )
+        certain = {fault: key for fault, key in common if key in COMMON_KEYS or not key}
     else:
         # A class's policy may name the parameters of managers that only the nodes have.
         certain = {fault: key for fault, key in likely.items() if key not in policy.KEYS}

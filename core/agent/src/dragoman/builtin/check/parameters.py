@@ -90,6 +90,7 @@ def request_errors(
     plugins: Plugins,
     *,
     class_known: bool,
+    namespace: str | None,
 ) -> Sequence[Fault]:
     """Check merged entries as prepare does. They pass if one of the ``kinds`` that take most of their keys accepts.
 
@@ -103,7 +104,14 @@ def request_errors(
         manager = plugins.managers.get(kind.type)
         try:
             _, parameters = effective(
-                configs, driver, request, kind, others, class_known=class_known, installed=plugins.kinds
+                configs,
+                driver,
+                request,
+                kind,
+                others,
+                class_known=class_known,
+                installed=plugins.kinds,
+                namespace=namespace,
             )
             verdicts.append(list(manager.check_parameters(parameters)) if manager and manager.check_parameters else [])
         except InvalidConfig as error:

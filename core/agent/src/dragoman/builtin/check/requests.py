@@ -68,13 +68,15 @@ def resolve(
         )
 
 
-def check(requests: Sequence[Request], entries: Mapping[str, OpaqueConfig], plugins: Plugins) -> Iterator[Fault]:
+def check(
+    requests: Sequence[Request], entries: Mapping[str, OpaqueConfig], plugins: Plugins, namespace: str | None
+) -> Iterator[Fault]:
     """Yield the errors of one claim; ``entries`` are its own by path. Paths start below ``devices``."""
-    return (fault for fault, _ in errors_by_key(requests, entries, plugins))
+    return (fault for fault, _ in errors_by_key(requests, entries, plugins, namespace))
 
 
 def errors_by_key(
-    requests: Sequence[Request], entries: Mapping[str, OpaqueConfig], plugins: Plugins
+    requests: Sequence[Request], entries: Mapping[str, OpaqueConfig], plugins: Plugins, namespace: str | None
 ) -> Iterator[tuple[Fault, str]]:
     """As ``check``, each error with the top-level parameter that it is about."""
     for index, request in enumerate(requests):
@@ -83,7 +85,13 @@ def errors_by_key(
         faults = list(_name_errors(request, _beside(request, requests[:index])))
         if request.configs:
             faults += request_errors(
-                request.configs, request.name, request.kinds, others, plugins, class_known=request.class_known
+                request.configs,
+                request.name,
+                request.kinds,
+                others,
+                plugins,
+                class_known=request.class_known,
+                namespace=namespace,
             )
         for fault in faults:
             setting = [

@@ -137,7 +137,13 @@ def _plan(
     if not result.admin_access:  # nothing is set up for admin access, so there is nothing to configure
         try:
             values, parameters = effective(
-                claim.config, result.driver, result.request, known.kind, others, installed=installed
+                claim.config,
+                result.driver,
+                result.request,
+                known.kind,
+                others,
+                installed=installed,
+                namespace=claim.namespace,
             )
         except InvalidConfig as error:
             raise _named(error, claim, result) from None

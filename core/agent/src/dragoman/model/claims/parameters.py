@@ -43,19 +43,21 @@ def covers(config: OpaqueConfig, request: str) -> bool:
     return not config.requests or request in config.requests or base_request(request) in config.requests
 
 
-def merge(configs: Sequence[OpaqueConfig], driver: str, request: str) -> JsonObject:
+def merge(configs: Sequence[OpaqueConfig], driver: str, request: str, own: Collection[str] = ()) -> JsonObject:
     """Merge the entries that reach a request of this driver into one object.
 
-    Raises ``InvalidConfig`` if an entry is malformed or a claim uses a key of the class's policy.
+    ``own`` are keys of the manager, which may be older than a class's key of the same name.
+    Raises ``InvalidConfig`` if an entry is malformed or a claim uses a key that belongs to the class.
     """
     merged: JsonObject = {}
+    rules, reserved = policy.KEYS.difference(own), policy.CLASS_KEYS.difference(own)
     ours = [config for config in configs if config.driver == driver and covers(config, request)]
     for config in sorted(ours, key=lambda config: config.source != "FromClass"):
         if faults := schema.json_errors(dict(config.parameters)):  # first, because the rest recurses
             raise InvalidConfig(faults)
-        if config.source != "FromClass" and (keys := policy.KEYS & config.parameters.keys()):
+        if config.source != "FromClass" and (keys := reserved & config.parameters.keys()):
             raise InvalidConfig(Fault(key, "belongs to the parameters of a device class") for key in sorted(keys))
-        values = {key: value for key, value in config.parameters.items() if key not in policy.KEYS}
+        values = {key: value for key, value in config.parameters.items() if key not in rules}
         merged = _overlay(merged, values)
     return merged
 
@@ -69,6 +71,7 @@ def effective(
     *,
     class_known: bool = True,
     installed: Collection[Kind] = (),
+    namespace: str | None = None,
 ) -> tuple[JsonObject, Parameters]:
     """Return the normalised parameters of a device of ``kind``, as JSON and decoded.
 
@@ -76,19 +79,20 @@ def effective(
     that apply to it. A key that applies to none of them is refused with the list of those that do.
     A class may span managers, so its policy may name the parameters of all ``installed`` kinds.
     Without ``class_known``, a class or a claim is checked alone: the policy must be valid, but is not enforced.
-    Raises ``InvalidConfig`` with every fault and its path.
+    ``namespace`` is the claim's, if it is known. Raises ``InvalidConfig`` with every fault and its path.
     """
-    schemas = _schemas(kind, *others, *installed)
-    merged = _normalise(merge(configs, driver, request), schemas)
+    schemas, own_keys = _schemas(kind, *others, *installed), schema.keys(kind.own) if kind.own else ()
+    merged = _normalise(merge(configs, driver, request, own_keys), schemas)
     of_class = [
         each for each in configs if (each.source, each.driver) == ("FromClass", driver) and covers(each, request)
     ]
     known = kind.keys.union(*(other.keys for other in others))
     faults = [_not_applicable(key, kind) for key in sorted(merged.keys() - known)]
     try:
-        policies = policy.parse((each.parameters for each in of_class), schemas)
+        policies = policy.parse((each.parameters for each in of_class), schemas, policy.KEYS.difference(own_keys))
+        faults += policy.namespace_violations(policies, namespace) if namespace else []
         if class_known:
-            defaults = _normalise(merge(of_class, driver, request), schemas)
+            defaults = _normalise(merge(of_class, driver, request, own_keys), schemas)
             faults += policy.violations(policies, defaults, merged, kind.own)
     except InvalidConfig as error:
         faults += error.faults

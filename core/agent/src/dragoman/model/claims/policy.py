@@ -1,4 +1,4 @@
-"""What a DeviceClass lets a claim ask for: the class parameters ``locked`` and ``allowed``.
+"""What a DeviceClass lets a claim ask for: the class parameters ``locked``, ``allowed`` and ``namespaces``.
 
 Rules are checked on the merged parameters, against the class's own. So a claim cannot get around a rule with ``null``
 or by replacing the enclosing object. A rule names a parameter by a dotted path, which steps through lists.
@@ -17,12 +17,15 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from dragoman_hookspecs import Fault, InvalidConfig, JsonObject, Parameters, json_key
+from dragoman_hookspecs.rules import dns_label
 from dragoman_hookspecs.sysctl_rules import check_sysctl_name
 from dragoman_hookspecs.values import IP_ADDRESS, Network
 from dragoman_kit import schema
 from dragoman_kit.redaction import redact_fault
 
-KEYS = frozenset({"locked", "allowed"})
+KEYS = frozenset({"locked", "allowed", "namespaces"})
+"""The keys of the rules."""
+CLASS_KEYS = KEYS | {"reportAs"}
 """Keys that only a class may have."""
 EVERYTHING = "*"
 """In ``locked``: every parameter that ``allowed`` does not name."""
@@ -88,11 +91,12 @@ class Policy:
 
     locked: tuple[str, ...] = ()
     allowed: Mapping[str, Limit] = field(default_factory=dict)
+    namespaces: tuple[str, ...] | None = None
 
 
-def parse(entries: Iterable[Mapping[str, Any]], schemas: Sequence[type]) -> list[Policy]:
+def parse(entries: Iterable[Mapping[str, Any]], schemas: Sequence[type], keys: Collection[str] = KEYS) -> list[Policy]:
     """Read the rules in a class's entries; ``schemas`` define the parameters. Raises ``InvalidConfig``."""
-    found = [{key: entry[key] for key in KEYS & entry.keys()} for entry in entries]
+    found = [{key: entry[key] for key in keys if key in entry} for entry in entries]
     policies = [schema.decode(Policy, _normalise_rules(rules, schemas)) for rules in found if rules]
     if faults := [fault for policy in policies for fault in _mistakes(policy, schemas)]:
         raise InvalidConfig(faults)
@@ -126,6 +130,12 @@ def violations(policies: Sequence[Policy], of_class: JsonObject, merged: JsonObj
             if name not in allowed and value not in _values(of_class, name).values()
         ]
     return faults
+
+
+def namespace_violations(policies: Sequence[Policy], namespace: str) -> list[Fault]:
+    """Return an error if the class does not serve claims of this namespace."""
+    refused = any(each.namespaces is not None and namespace not in each.namespaces for each in policies)
+    return [Fault("", f"namespace {namespace} is not among the namespaces of the device class")] if refused else []
 
 
 def _normalise_rules(rules: JsonObject, schemas: Sequence[type]) -> JsonObject:
@@ -214,6 +224,9 @@ def _covered(name: str, rules: Iterable[str]) -> bool:
 
 
 def _mistakes(policy: Policy, schemas: Sequence[type]) -> Iterator[Fault]:
+    for index, name in enumerate(policy.namespaces or ()):
+        if message := dns_label(name):
+            yield Fault(f"namespaces[{index}]", message)
     for index, name in enumerate(policy.locked):
         if name != EVERYTHING and isinstance(found := _resolve(name, schemas), str):
             yield Fault(f"locked[{index}]", found)

@@ -1,0 +1,24 @@
+"""Named entries of a manager's settings, which are what a ConfigFragment can add to a node.
+
+Their class has the fields ``name`` and ``optional``, and their devices have the attribute ``entry``.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+
+from dragoman_hookspecs import Fault
+from dragoman_hookspecs.rules import dns_label
+
+ATTRIBUTE = "entry"
+"""The attribute with the name of a device's entry."""
+
+
+def name_faults(key: str, names: Sequence[str]) -> Iterator[Fault]:
+    """Yield an error for each invalid or repeated name in the list with this JSON key. An empty name is none."""
+    first: dict[str, int] = {}
+    for index, name in enumerate(names):
+        if name and (message := dns_label(name)):
+            yield Fault(f"{key}[{index}].name", message)
+        elif name and first.setdefault(name, index) != index:
+            yield Fault(f"{key}[{index}].name", f"{name} is the name of {key}[{first[name]}] already")
