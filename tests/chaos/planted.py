@@ -27,7 +27,7 @@ BUGS = {
     "forget-addresses": Bug(
         "plugins/addresses/src/dragoman_addresses",
         "pool/provider.py",
-        "for each in request.leases if each.assigned",
+        "for each in known.leases if each.assigned",
         "for each in ()",
         "address held twice",
     ),

@@ -242,7 +242,8 @@ def container_edits(request: req.DescribeDevice) -> ContainerEdits:  # type: ign
 def recover_addresses(request: req.RecoverAddresses) -> None:
     """Treat the given leases as in use, and release every other address that this node holds.
 
-    When: at start, and always before the first ``assign_addresses`` of a plugin object.
+    When: at start, once the ledger has been compared with the pods, and always before the first
+    ``assign_addresses`` of a plugin object.
     How often: any number of times.
     May already be true: the previous run was killed at any point; the API server is unreachable.
     Never: change or release the addresses of a given lease.

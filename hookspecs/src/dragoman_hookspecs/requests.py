@@ -214,10 +214,15 @@ class Cluster(Protocol):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RecoverAddresses:
-    """All leases of this provider on this node. ``cluster`` has the agent's rights; None without an API server."""
+    """All leases of this provider on this node. ``cluster`` has the agent's rights; None without an API server.
+
+    ``unrecorded()`` returns the IP addresses that pods on this node have although the ledger does not know them, as
+    after a loss of state. They are in use, and leave the result when their pod ends. Any thread may call it.
+    """
 
     leases: Sequence[AddressLease]
     cluster: Cluster | None = None
+    unrecorded: Callable[[], Collection[str]] = tuple
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

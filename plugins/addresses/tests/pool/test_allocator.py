@@ -26,11 +26,11 @@ def join(api, name, **options):
     return restart(api, name, {}, **options)
 
 
-def restart(api, name, leases, between=lambda: None, clock=lambda: 0):
+def restart(api, name, leases, between=lambda: None, clock=lambda: 0, unrecorded=tuple):
     blocks = NodeBlocks(Observed(api, between), name, "net.example.com")
     for each in api.list(blocks.path):
         blocks.observe("ADDED", each)
-    return NodeAllocator(blocks, leases, clock)
+    return NodeAllocator(blocks, leases, clock, unrecorded)
 
 
 def trim(allocator, idle=60, scarce=None):
@@ -140,6 +140,24 @@ def test_addresses_in_use_without_a_block_are_not_assigned_and_get_one_unless_an
 
     assert node.protect() == [*PAIR, ipset.number("192.0.2.18")]
     assert "192.0.2.19/32" in api.cidrs()
+
+
+@pytest.mark.parametrize("network", [{}, {"network": "blue"}])
+@pytest.mark.parametrize("block_is_left", [True, False])
+def test_an_address_that_a_pod_has_without_a_lease_is_in_use_until_the_pod_ends(api, network, block_is_left):
+    pool, in_pods = read_pool(address_pool("single", "192.0.2.7/32", **network)), ["192.0.2.7"]
+    join(api, "one").assign("lost", pool)
+    if not block_is_left:
+        api.delete_blocks()
+    node = restart(api, "one", {}, unrecorded=lambda: in_pods)
+
+    trim(node, idle=0)
+    assert len(api.cidrs()) == block_is_left
+    with pytest.raises(DeviceError, match="exhausted"):
+        node.assign("new", pool)
+
+    in_pods.clear()
+    assert node.assign("new", pool) == (ipset.number("192.0.2.7", **network),)
 
 
 def test_a_block_returns_once_it_has_been_idle(api):

@@ -35,11 +35,11 @@ def one(api):
 def test_a_block_has_the_name_and_labels_by_which_every_release_finds_it(api, one, cidr, name, segment):
     one.create(ipset.parse(cidr))
 
-    block, node = api.get(f"{BLOCKS}/{name}"), api.get(f"{NODES}/one")["metadata"]
+    block = api.get(f"{BLOCKS}/{name}")
     holder = hashlib.sha256(b"net.example.com/one").hexdigest()[:32]
     assert block["spec"] == {"cidr": cidr, "nodeName": "one"}
     assert block["metadata"]["labels"] == {"dragoman.dev/holder": holder, "dragoman.dev/segment": segment}
-    assert block["metadata"]["ownerReferences"] == [{"apiVersion": "v1", "kind": "Node", **node}]
+    assert "ownerReferences" not in block["metadata"]
 
 
 @pytest.mark.parametrize(
@@ -108,22 +108,6 @@ def test_a_block_that_was_deleted_and_taken_by_another_node_is_forgotten_and_lef
 
     assert not action(one, block)
     assert (api.cidrs(), one.blocks) == ({"192.0.2.16/29"}, {})
-
-
-@pytest.mark.parametrize("action", [NodeBlocks.verify, NodeBlocks.give_back])
-def test_the_node_object_is_read_again_only_when_it_may_have_been_recreated(api, one, action):
-    block = one.create(NETWORK)
-    for _ in range(2):
-        one.give_back(one.create(OTHER))
-    assert api.requests.count("get") == 1
-    api.delete_blocks()
-    node = api.put(NODES, node_object("one"))
-    action(one, block)
-
-    one.create(OTHER)
-
-    [body] = api.list(BLOCKS)
-    assert body["metadata"]["ownerReferences"][0]["uid"] == node["metadata"]["uid"]
 
 
 @pytest.mark.parametrize(

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import math
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 
 from dragoman_addresses import ipset
 from dragoman_addresses.ipset import IpSet
@@ -20,12 +20,20 @@ class NodeAllocator:
     """Stores nothing: leases come from the ledger and blocks from the API server.
 
     ``release`` may be called from any thread; the other methods need the caller's lock. ``clock`` returns seconds.
+    ``unrecorded`` returns the addresses that pods of this node have without a lease.
     """
 
-    def __init__(self, blocks: NodeBlocks, leases: Mapping[str, tuple[int, ...]], clock: Callable[[], float]) -> None:
+    def __init__(
+        self,
+        blocks: NodeBlocks,
+        leases: Mapping[str, tuple[int, ...]],
+        clock: Callable[[], float],
+        unrecorded: Callable[[], Iterable[str]] = tuple,
+    ) -> None:
         self.node = blocks
         self.leases = dict(leases)
         self._clock = clock
+        self._unrecorded = unrecorded
         self._released: dict[int, float] = {}
 
     def assign(self, lease: str, pool: Pool) -> tuple[int, ...]:
@@ -42,7 +50,7 @@ class NodeAllocator:
 
     def trim(self, block: Block, idle: float, scarce: IpSet) -> None:
         """Return a block that was unused for ``idle`` seconds; within ``scarce``, return every free address now."""
-        used = self._used().intersection(block.network)
+        used = self.used(ipset.network_name(block.network.start)).intersection(block.network)
         if block.state is not State.RETURNING:
             if scarce.within(block.network):
                 if len(used) == len(block.network) or not all(map(self._hold_alone, used)):
@@ -54,10 +62,14 @@ class NodeAllocator:
             self._released.pop(address, None)
 
     def protect(self) -> list[int]:
-        """Cover the addresses in use whose block was deleted. Returns those that another node holds by now."""
+        """Cover the leased addresses whose block was deleted. Returns those that another node holds by now."""
         kept = (block for block in self.node.blocks.values() if block.state is not State.RETURNING)
-        uncovered = self._used().difference(*(block.network for block in kept))
+        uncovered = self._leased().difference(*(block.network for block in kept))
         return [address for address in sorted(uncovered) if not self._hold_alone(address)]
+
+    def used(self, network: str) -> set[int]:
+        """Return the addresses in use on this node. Nothing shows the network of an unrecorded one, so it is on any."""
+        return self._leased().union(ipset.number(each, network) for each in self._unrecorded())
 
     def _hold_alone(self, address: int) -> bool:
         """Make sure that this node holds a block of just this address."""
@@ -67,7 +79,7 @@ class NodeAllocator:
         return block is not None and self._is_held(block)
 
     def _address(self, pool: Pool, family: int) -> int:
-        usable, used = pool.usable[family], self._used()
+        usable, used = pool.usable[family], self.used(pool.network)
         free = {each: block for block in self.node.blocks.values() for each in block.network if each not in used}
         # The address that was free the longest is least likely to be in a neighbour's cache or a connection table.
         for address in sorted(free, key=self._released_at):
@@ -75,7 +87,7 @@ class NodeAllocator:
                 return address
         size = min(max(sum(each in usable for each in used), FIRST_BLOCK), LARGEST_BLOCK)
         # An address in use is in no block between the deletion of its block and the next ``protect``.
-        block = self.node.take(usable - IpSet(ipset.enclosing(each, 1) for each in used), size)
+        block = self.node.take(usable - IpSet.of(used), size)
         if block is None:
             raise DeviceError(
                 f"AddressPool {pool.name} is exhausted: all {usable.size} IPv{family} addresses are in use or in "
@@ -86,7 +98,7 @@ class NodeAllocator:
     def _is_held(self, block: Block) -> bool:
         return self.node.verify(block) if block.state is State.UNVERIFIED else block.state is State.HELD
 
-    def _used(self) -> set[int]:
+    def _leased(self) -> set[int]:
         return set().union(*self.leases.copy().values())
 
     def _released_at(self, address: int) -> float:

@@ -4,6 +4,8 @@ A block is named after its network, so the API server picks the winner among nod
 different sizes can still overlap. A node therefore lists the neighbouring blocks after creating its own, and uses it
 only if no other node's block overlaps it. Lists are consistent reads: of two competitors, at least the later one sees
 the other. The guarantee does not depend on pools, so it holds while they are edited, deleted and recreated.
+
+A block has no owner reference, because pods can outlive their Node object. The controller frees such a node's blocks.
 """
 
 from __future__ import annotations
@@ -57,7 +59,6 @@ class NodeBlocks:
     def __init__(self, cluster: Cluster, node: str, driver: str) -> None:
         self._cluster = cluster
         self._node = node
-        self._node_uid = ""
         # A node name can be longer than a label value, and two drivers on one node must not share blocks.
         self._holder = hashlib.sha256(f"{driver}/{node}".encode()).hexdigest()[:32]
         # The second is for named networks. After a rollback, an agent that cannot read such blocks would delete them.
@@ -72,8 +73,8 @@ class NodeBlocks:
         uid = body["metadata"]["uid"]
         if type_ != "DELETED":
             self.blocks.setdefault(uid, Block(uid, body["metadata"]["name"], network_of(body)))
-        elif self.blocks.pop(uid, None):
-            self._node_uid = ""  # the garbage collector does this when the Node object was deleted
+        else:
+            self.blocks.pop(uid, None)
 
     def take(self, usable: IpSet, size: int) -> Block | None:
         """Take a block of at most ``size`` addresses. Returns None if every usable address is in a block."""
@@ -94,13 +95,10 @@ class NodeBlocks:
 
     def create(self, network: range) -> Block | None:
         """Create an unverified block. Returns None if that very block exists."""
-        self._node_uid = self._node_uid or self._cluster.get(api_path("/api/v1/nodes", self._node))["metadata"]["uid"]
         holder = self._holders[bool(ipset.network_name(network.start))]
         metadata = {
             "name": _name(network),
             "labels": {HOLDER_LABEL: holder, SEGMENT_LABEL: segment_label(network.start)},
-            # The garbage collector returns the blocks of a deleted node. An unreachable node keeps its blocks.
-            "ownerReferences": [{"apiVersion": "v1", "kind": "Node", "name": self._node, "uid": self._node_uid}],
         }
         spec = {"cidr": ipset.cidr(network), "nodeName": self._node}
         body = {"apiVersion": API_VERSION, "kind": "AddressBlock", "metadata": metadata, "spec": spec}
@@ -132,8 +130,6 @@ class NodeBlocks:
             if error.status != HTTPStatus.CONFLICT:  # another UID: ours is gone, and the name was taken again
                 raise
         self.blocks.pop(block.uid, None)
-        if not self.blocks:
-            self._node_uid = ""  # without a block, nothing would show that the Node object was recreated
 
     def _segment(self, address: int) -> Sequence[JsonObject]:
         return self._cluster.list(api_path(BLOCKS, labels={SEGMENT_LABEL: segment_label(address)}))

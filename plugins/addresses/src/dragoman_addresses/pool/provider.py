@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import threading
 import time
-from collections.abc import Mapping
 from http import HTTPStatus
 
 from dragoman_addresses import ipset
@@ -43,9 +42,8 @@ class PoolProvider:
     def recover_addresses(self, request: RecoverAddresses) -> None:
         """Start over from the ledger's leases, without waiting for the API server."""
         self.stop()
-        leases = {each.id: addresses_of(each.assigned) for each in request.leases if each.assigned}
         if request.cluster is not None:
-            self._session = _Session(self._context, request.cluster, leases, self._settings.idle_seconds)
+            self._session = _Session(self._context, request.cluster, request, self._settings.idle_seconds)
 
     @hookimpl
     def apply_settings(self, request: ApplySettings) -> None:
@@ -78,7 +76,8 @@ class PoolProvider:
 class _Session:
     """The provider's state between recovery and stop. A node that uses no pool opens no watch."""
 
-    def __init__(self, context: Context, cluster: Cluster, leases: Mapping[str, tuple[int, ...]], idle: float) -> None:
+    def __init__(self, context: Context, cluster: Cluster, known: RecoverAddresses, idle: float) -> None:
+        leases = {each.id: addresses_of(each.assigned) for each in known.leases if each.assigned}
         self.idle = idle
         self._logger = context.logger
         self._cluster = cluster
@@ -86,7 +85,7 @@ class _Session:
         self._closed = threading.Event()
         self._wakeup = threading.Event()
         self._blocks = NodeBlocks(cluster, context.node_name, context.driver_name)
-        self._allocator = NodeAllocator(self._blocks, leases, time.monotonic)
+        self._allocator = NodeAllocator(self._blocks, leases, time.monotonic, known.unrecorded)
         self._cache = PoolCache(cluster, self._blocks, self._wakeup.set)
         if leases:
             self._wakeup.set()
