@@ -163,7 +163,7 @@ spec:
                             nullable: true
                           ifaces:
                             type: array
-                            description: The parent interfaces, each listed once.
+                            description: The parent interfaces. To list one several times, give its entries names.
                             items:
                               type: object
                               description: One parent of ipvlan links.
@@ -243,6 +243,18 @@ spec:
                                   description: Bits per second for a claim that requests none; by default an equal share per
                                     link.
                                   nullable: true
+                                name:
+                                  type: string
+                                  description: Names the devices and is their attribute `entry`. Named entries may share a
+                                    parent with any other.
+                                  nullable: true
+                                optional:
+                                  pattern: ^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$
+                                  minimum: 0
+                                  maximum: 1
+                                  x-kubernetes-preserve-unknown-fields: true
+                                  description: A node that lacks the parent reports no problem.
+                                  nullable: true
                                 count:
                                   pattern: ^(-?(0|[1-9][0-9]{0,17}))$
                                   x-kubernetes-int-or-string: true
@@ -276,7 +288,7 @@ spec:
                             nullable: true
                           ifaces:
                             type: array
-                            description: The parent interfaces, each listed once.
+                            description: The parent interfaces. To list one several times, give its entries names.
                             items:
                               type: object
                               description: One parent of macvlan links.
@@ -355,6 +367,18 @@ spec:
                                   x-kubernetes-preserve-unknown-fields: true
                                   description: Bits per second for a claim that requests none; by default an equal share per
                                     link.
+                                  nullable: true
+                                name:
+                                  type: string
+                                  description: Names the devices and is their attribute `entry`. Named entries may share a
+                                    parent with any other.
+                                  nullable: true
+                                optional:
+                                  pattern: ^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$
+                                  minimum: 0
+                                  maximum: 1
+                                  x-kubernetes-preserve-unknown-fields: true
+                                  description: A node that lacks the parent reports no problem.
                                   nullable: true
                                 count:
                                   pattern: ^(-?(0|[1-9][0-9]{0,17}))$
@@ -439,6 +463,11 @@ spec:
                                   maximum: 1
                                   x-kubernetes-preserve-unknown-fields: true
                                   description: Only the link of the node's default route.
+                                  nullable: true
+                                name:
+                                  type: string
+                                  description: The attribute `entry` of its devices. One that an unnamed or earlier selector
+                                    matches too belongs to that.
                                   nullable: true
                             nullable: true
                         nullable: true
@@ -643,7 +672,7 @@ spec:
                             nullable: true
                           ifaces:
                             type: array
-                            description: The parent interfaces, each listed once.
+                            description: The parent interfaces. To list one several times, give its entries names.
                             items:
                               type: object
                               description: One parent of VLAN links.
@@ -722,6 +751,18 @@ spec:
                                   x-kubernetes-preserve-unknown-fields: true
                                   description: Bits per second for a claim that requests none; by default an equal share per
                                     link.
+                                  nullable: true
+                                name:
+                                  type: string
+                                  description: Names the devices and is their attribute `entry`. Named entries may share a
+                                    parent with any other.
+                                  nullable: true
+                                optional:
+                                  pattern: ^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$
+                                  minimum: 0
+                                  maximum: 1
+                                  x-kubernetes-preserve-unknown-fields: true
+                                  description: A node that lacks the parent reports no problem.
                                   nullable: true
                             nullable: true
                         nullable: true

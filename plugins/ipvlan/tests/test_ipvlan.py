@@ -2,7 +2,7 @@
 
 import pytest
 
-from dragoman_hookspecs import CheckConfig, InvalidConfig, Parameters
+from dragoman_hookspecs import CheckConfig, DeviceError, InvalidConfig, Parameters, Record
 from dragoman_ipvlan import Iface, IpvlanSettings, plugin
 from dragoman_kit.netlink import Netlink
 from dragoman_testkit.bench import Bench, allocate
@@ -44,3 +44,17 @@ def test_devices_are_healthy_only_if_the_kernel_has_ipvlan(host, tmp_path):
 def test_vlans_need_mode_l2():
     with pytest.raises(InvalidConfig, match="vlans: in mode l3 the node routes"):
         Iface(parent_if_name="eth1", mode="l3", vlans=(100,))
+
+
+@pytest.mark.kernel
+def test_a_link_never_changes_the_mode_of_its_siblings(host, tmp_path):
+    entries = (
+        Iface(parent_if_name="eth1", vlans=(100,), count=2),
+        Iface(name="routed", parent_if_name="eth1", mode="l3"),
+    )
+    bench = Bench.of(plugin, IpvlanSettings(ifaces=entries), tmp_path, 60)
+    switched, _, routed = bench.scan().devices
+    others = [Record(allocation=allocate(routed, Parameters()))]
+    assert bench.plan(allocate(switched, Parameters(vlan=100), 1), others)["name"] == "eth1-iv0"
+    with pytest.raises(DeviceError, match="cannot have mode l2 while device routed-iv0 uses its parent in mode l3"):
+        bench.plan(allocate(switched, Parameters(), 1), others)

@@ -8,7 +8,7 @@ from dataclasses import replace
 
 import pytest
 
-from dragoman_hookspecs import DeviceError, HostPaths, Parameters, Recovery, Verified, WatchDevices
+from dragoman_hookspecs import DeviceError, HostPaths, InvalidConfig, Parameters, Recovery, Verified, WatchDevices
 from dragoman_kit.netlink import Netlink
 from dragoman_kit.selectors import Selector
 from dragoman_kit.stacked import StackedParameters
@@ -182,3 +182,43 @@ def test_without_a_usable_rdma_device_nothing_is_created(tmp_path, rdma, reason)
     with pytest.raises(DeviceError, match=f"device eth1-mv0 cannot have parentRdma: .*{reason}"):
         bench.prepare(allocate(device, WITH_RDMA))
     assert host_links().keys() == before
+
+
+def test_named_entries_share_a_parent_with_each_other_and_take_it_from_nobody(host, tmp_path):
+    sh("ip route add default dev eth1")
+    entries = [
+        Iface(name="red", parent_if_name="eth1", mode="private"),
+        replace(ROUTED, count=1),
+        replace(ROUTED, name="blue", count=1),
+        Iface(name="a-long-name-of-an-entry", parent_if_name="eth1"),
+        Iface(name="elsewhere", parent_if_name="eth9", optional=True),
+    ]
+    bench = manager(tmp_path, *entries)
+    inventory = bench.scan()
+    assert {each.name: each.attributes.get("entry") for each in inventory.devices} == {
+        "red-mv0": "red",
+        "eth1-mv0": None,
+        "blue-eth1-mv0": "blue",
+        "a-long-name-of-an-entry-mv0": "a-long-name-of-an-entry",
+    }
+    assert (inventory.warnings, [each.unhealthy for each in inventory.devices]) == ((), [""] * 4)
+    records = [bench.prepare(allocate(each, Parameters())) for each in inventory.devices]
+    assert {host.link(each.plan["name"]).lower for each in records} == {host.link("eth1").index}
+
+
+def test_hundreds_of_similar_entries_have_different_link_names(tmp_path):
+    entries = [Iface(name=f"tenant-network-{number}", parent_if_name="eth1") for number in range(1000)]
+    assert len({each.attributes["kernelIfName"] for each in manager(tmp_path, *entries).scan().devices}) == 1000
+
+
+@pytest.mark.parametrize(
+    ("names", "error"),
+    [
+        (["", ""], r"ifaces\[1\].parentIfName: eth1 is listed twice"),
+        (["red", "", "red"], r"ifaces\[2\].name: red is the name of ifaces\[0\] already"),
+        (["Red"], r"ifaces\[0\].name: 'Red' is not a DNS label"),
+    ],
+)
+def test_entries_of_one_parent_need_different_names(names, error):
+    with pytest.raises(InvalidConfig, match=error):
+        MacvlanSettings(ifaces=tuple(Iface(name=name, parent_if_name="eth1") for name in names))

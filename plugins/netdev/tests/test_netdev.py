@@ -10,7 +10,7 @@ from dragoman_kit.netlink import LinkInfo
 from dragoman_kit.rdma import RdmaMover
 from dragoman_netdev import plugin
 from dragoman_netdev.discovery import discover
-from dragoman_netdev.settings import NetdevSettings, Selector
+from dragoman_netdev.settings import NamedSelector, NetdevSettings, Selector
 from dragoman_testkit.bench import Bench
 from dragoman_testkit.contract import ManagerContract
 from dragoman_testkit.rdma import SimulatedRdma
@@ -32,6 +32,13 @@ class TestNetdev(ManagerContract):
     def test_only_selected_links_are_offered(self, bench, tmp_path):
         assert [device.name for device in bench.scan().devices] == ["nic-data0", "nic-data1"]
         assert Bench.of(plugin, NetdevSettings(), tmp_path, self.limit).scan().devices == ()
+
+    def test_a_named_selector_gets_only_the_links_that_no_other_has(self, bench, tmp_path):
+        both = NamedSelector(name="both", if_names=("data0", "data1"))
+        settings = NetdevSettings(selectors=(both, Selector(if_names=("data[0]",), drivers=("veth",))))
+        devices = Bench.of(plugin, settings, tmp_path, self.limit).scan().devices
+        found = {each.name: (each.attributes.get("entry"), each.selected_by_name) for each in devices}
+        assert found == {"nic-data0": (None, False), "nic-data1": ("both", True)}
 
 
 @pytest.fixture

@@ -6,8 +6,8 @@ An entry of the setting ``ifaces`` chooses them by one name or by selectors.
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
 from pathlib import Path
 
 from dragoman_hookspecs import AttributeValue, Fault, InvalidConfig
@@ -79,10 +79,14 @@ class Resolver:
 
     A link belongs to the entry that names it, or else to the first whose selectors match it. A VF of one of the node's
     PFs may go to a pod at any time, so it matches only by exact name, PCI address or ``defaultRoute``.
+    The entries with an index in ``sharing`` get every link that they match, and keep none from other entries.
     """
 
-    def __init__(self, sys: Path, choices: Sequence[Choice], *, physical: bool = False) -> None:
+    def __init__(
+        self, sys: Path, choices: Sequence[Choice], *, physical: bool = False, sharing: Collection[int] = ()
+    ) -> None:
         self._sys = sys
+        self._sharing = frozenset(sharing)
         self._choices = choices
         self.default_route = DefaultRoute(sys, choices, physical=physical)
 
@@ -94,12 +98,15 @@ class Resolver:
             for entry, name in enumerate(self._choices)
             if isinstance(name, str) and name in by_name
         }
-        owners = {link.index: entry for entry, link in named.items()}
-        chosen, problems = list[Chosen](), dict[int, str]()
+        owners = {link.index: entry for entry, link in named.items() if entry not in self._sharing}
+        chosen, problems, matching = list[Chosen](), dict[int, str](), dict[Choice, list[Chosen]]()
         for entry, choice in enumerate(self._choices):
             if not isinstance(choice, str):
-                matches = list(self._matches(entry, choice, links, default_route))
-                own = [each for each in matches if owners.setdefault(each.link.index, entry) == entry]
+                if choice not in matching:
+                    matching[choice] = list(self._matches(entry, choice, links, default_route))
+                own = matches = [replace(each, entry=entry) for each in matching[choice]]
+                if entry not in self._sharing:
+                    own = [each for each in matches if owners.setdefault(each.link.index, entry) == entry]
                 chosen += own
                 if matches and not own:
                     link = matches[0].link
@@ -191,7 +198,7 @@ def check_choices(key: str, choices: Sequence[Choice]) -> None:
         if isinstance(choice, str)
         else Fault(f"ifaces[{entry}].selectors", f"are the same as those of ifaces[{choices.index(choice)}]")
         for entry, choice in enumerate(choices)
-        if choice in choices[:entry]
+        if choice and choice in choices[:entry]
     ]
     if faults:
         raise InvalidConfig(faults)

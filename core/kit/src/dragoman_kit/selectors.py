@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Collection, Iterable, Iterator
-from dataclasses import astuple, dataclass
+from dataclasses import dataclass, fields
 from fnmatch import fnmatchcase
 from pathlib import Path
 
@@ -66,7 +66,7 @@ class Selector:
         return not {link.name, *link.altnames}.isdisjoint(self.if_names)
 
     def _faults(self) -> Iterator[Fault]:
-        if not any(astuple(self)):
+        if not any(getattr(self, each.name) for each in fields(Selector)):
             yield Fault("", "needs at least one of ifNames, drivers, vendorIDs, deviceIDs, pciAddrs and defaultRoute")
         for key, texts, format_ in (
             ("vendorIDs", self.vendor_ids, PCI_ID),

@@ -11,19 +11,22 @@ from dragoman_hookspecs import (
     Allocation,
     CheckConfig,
     Device,
+    DeviceError,
     DeviceManager,
     Fault,
     InvalidConfig,
+    JsonObject,
+    PlanDevice,
     hookimpl,
 )
 from dragoman_kit.netlink import LinkInfo
-from dragoman_kit.stacked import Parent, StackedManager, StackedParameters, check_distinct
+from dragoman_kit.stacked import NamedParent, StackedManager, StackedParameters, check_distinct
 
 _MODES = {"l2": 0, "l3": 1, "l3s": 2}
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Iface(Parent):
+class Iface(NamedParent):
     """One parent of ipvlan links."""
 
     count: int = 1
@@ -50,7 +53,7 @@ class IpvlanSettings:
     """Settings of the ipvlan manager."""
 
     ifaces: tuple[Iface, ...] = ()
-    """The parent interfaces, each listed once."""
+    """The parent interfaces. To list one several times, give its entries names."""
 
     def __post_init__(self) -> None:
         check_distinct(self.ifaces)
@@ -76,6 +79,27 @@ class Ipvlan(StackedManager[Iface]):
         if request.allocation.parameters.dhcp and mode != "l2":
             return InvalidConfig.at("dhcp", f"ipvlan mode {mode} passes no broadcasts; use mode l2 or an address pool")
         return super().check_config(request)
+
+    @hookimpl
+    def plan_device(self, request: PlanDevice) -> JsonObject:
+        """Refuse a link that would change the mode of other claims' links, as the kernel does without an error."""
+        new = request.allocation
+        for other in (record.allocation for record in request.others):
+            if (
+                _lower_link(other) == _lower_link(new)
+                and other.device.attributes["mode"] != new.device.attributes["mode"]
+            ):
+                raise DeviceError(
+                    f"device {new.device.name} cannot have mode {new.device.attributes['mode']} while device "
+                    f"{other.device.name} uses its parent in mode {other.device.attributes['mode']}; all ipvlan links "
+                    "of a parent share one mode"
+                )
+        return super().plan_device(request)
+
+
+def _lower_link(allocation: Allocation) -> tuple[object, int]:
+    device = allocation.device
+    return device.depends_on or device.attributes["parentIfName"], allocation.parameters.vlan or 0
 
 
 plugin = DeviceManager(

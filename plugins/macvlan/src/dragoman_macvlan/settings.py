@@ -7,11 +7,11 @@ from dataclasses import dataclass
 from typing import Literal
 
 from dragoman_hookspecs import Fault
-from dragoman_kit.stacked import Parent, check_distinct
+from dragoman_kit.stacked import NamedParent, check_distinct
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Iface(Parent):
+class Iface(NamedParent):
     """One parent of macvlan links."""
 
     count: int = 1
@@ -39,7 +39,7 @@ class MacvlanSettings:
     """Settings of the macvlan manager."""
 
     ifaces: tuple[Iface, ...] = ()
-    """The parent interfaces, each listed once."""
+    """The parent interfaces. To list one several times, give its entries names."""
 
     def __post_init__(self) -> None:
         check_distinct(self.ifaces)

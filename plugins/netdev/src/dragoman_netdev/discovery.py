@@ -12,6 +12,7 @@ from dragoman_kit.netlink import LinkInfo
 from dragoman_kit.rdma_only import Facts
 from dragoman_kit.selectors import Selected, Selector, select
 from dragoman_netdev import functions
+from dragoman_netdev.settings import by_entry, with_entry
 
 _IMMOVABLE = frozenset({"bond", "bridge", "openvswitch", "team", "vrf"})
 
@@ -57,18 +58,20 @@ class _Nic:
 def discover(sys: Path, selectors: Sequence[Selector], links: Sequence[LinkInfo]) -> tuple[list[Device], list[str]]:
     """Return the devices, and the reason for each selected link that cannot be offered."""
     devices, problems = [], []
-    rdma_devices = rdma.devices(sys)
+    rdma_devices, groups = rdma.devices(sys), by_entry(selectors)
     by_mac: dict[str, list[LinkInfo]] = {}
     for link in links:
         by_mac.setdefault(_mac(link), []).append(link)
     for link in links:
         try:
-            if selected := select(sys, selectors, link):
+            matches = ((entry, found) for entry, group in groups.items() if (found := select(sys, group, link)))
+            if match := next(matches, None):
+                entry, selected = match
                 multiport = selected.device is not None and hardware.link_count(sys, selected.device) > 1
                 twins = [other for other in by_mac[_mac(link)] if other is not link]
                 nic = _Nic(selected=selected, multiport=multiport, twins=twins)
                 if _is_offered(sys, selectors, nic):
-                    devices.append(_device(sys, nic, rdma_devices))
+                    devices.append(with_entry(_device(sys, nic, rdma_devices), entry))
         except (OSError, DeviceError) as error:
             problems.append(f"link {link.name} is not offered: {error}")
     return devices, problems

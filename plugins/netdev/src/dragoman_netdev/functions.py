@@ -11,6 +11,7 @@ from dragoman_hookspecs import Device, DeviceError, FilterValue, LinkSource
 from dragoman_kit import hardware, pci, pci_drivers, rdma, selectors, vfio
 from dragoman_kit.rdma_only import Facts
 from dragoman_kit.selectors import Selector
+from dragoman_netdev.settings import by_entry, with_entry
 
 _NETWORK_CLASS = "0x02"
 
@@ -72,8 +73,9 @@ def discover(sys: Path, selecting: Sequence[Selector], held: Container[str]) -> 
 
     def add(address: str, describe: Callable[[Path, Sequence[Selector], pci.PciDevice], Device | None]) -> None:
         try:
-            if device := describe(sys, selecting, pci.read(sys, address)):
-                devices.append(device)
+            if device := describe(sys, selecting, function := pci.read(sys, address)):
+                entry = next(name for name, group in by_entry(selecting).items() if _is_selected(group, function))
+                devices.append(with_entry(device, entry))
         except (OSError, DeviceError) as error:
             problems.append(f"{address} is not offered: {error}")
 

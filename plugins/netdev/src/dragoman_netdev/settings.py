@@ -2,19 +2,29 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
 
-from dragoman_hookspecs import Fault, InvalidConfig
+from dragoman_hookspecs import Device, Fault, InvalidConfig
+from dragoman_kit import entries
 from dragoman_kit.selectors import Selector
 
-__all__ = ["NetdevSettings", "Selector"]
+__all__ = ["NamedSelector", "NetdevSettings", "Selector"]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class NamedSelector(Selector):
+    """Selects the interfaces that match one value of every field given."""
+
+    name: str = ""
+    """The attribute `entry` of its devices. One that an unnamed or earlier selector matches too belongs to that."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class NetdevSettings:
     """Host interfaces and RDMA devices that pods may take."""
 
-    selectors: tuple[Selector, ...] = ()
+    selectors: tuple[NamedSelector, ...] = ()
     """A device is offered if any selector matches it. Without selectors nothing is offered."""
 
     def __post_init__(self) -> None:
@@ -23,5 +33,24 @@ class NetdevSettings:
             for index, selector in enumerate(self.selectors)
             if selector.default_route
         ]
+        faults += entries.name_faults("selectors", list(map(_name, self.selectors)))
         if faults:
             raise InvalidConfig(faults)
+
+
+def by_entry(selectors: Sequence[Selector]) -> dict[str, list[Selector]]:
+    """Group selectors by name, in the order of precedence. Those without a name come first, under ""."""
+    groups: dict[str, list[Selector]] = {"": []}
+    for each in selectors:
+        groups.setdefault(_name(each), []).append(each)
+    return groups
+
+
+def with_entry(device: Device, name: str) -> Device:
+    """Add the attribute ``entry``, unless the name is empty."""
+    return replace(device, attributes={**device.attributes, entries.ATTRIBUTE: name}) if name else device
+
+
+def _name(selector: Selector) -> str:
+    # Programs may pass plain selectors.
+    return selector.name if isinstance(selector, NamedSelector) else ""

@@ -18,12 +18,12 @@ from dragoman_hookspecs import (
 )
 from dragoman_kit import made, tags
 from dragoman_kit.netlink import LinkInfo, Netlink
-from dragoman_kit.stacked import Parent, StackedManager, StackedParameters, check_distinct
+from dragoman_kit.stacked import NamedParent, StackedManager, StackedParameters, check_distinct
 from dragoman_kit.stacked.settings import vlan_ids
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Iface(Parent):
+class Iface(NamedParent):
     """One parent of VLAN links."""
 
     @property
@@ -42,7 +42,7 @@ class VlanSettings:
     """Settings of the vlan manager."""
 
     ifaces: tuple[Iface, ...] = ()
-    """The parent interfaces, each listed once."""
+    """The parent interfaces. To list one several times, give its entries names."""
 
     def __post_init__(self) -> None:
         check_distinct(self.ifaces)

@@ -2,6 +2,6 @@
 
 from dragoman_kit.stacked._parent_state import StackedParameters
 from dragoman_kit.stacked.manager import StackedManager
-from dragoman_kit.stacked.settings import Parent, check_distinct
+from dragoman_kit.stacked.settings import NamedParent, Parent, check_distinct
 
-__all__ = ["Parent", "StackedManager", "StackedParameters", "check_distinct"]
+__all__ = ["NamedParent", "Parent", "StackedManager", "StackedParameters", "check_distinct"]

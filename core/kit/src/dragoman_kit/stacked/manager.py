@@ -38,13 +38,15 @@ from dragoman_hookspecs import (
     WatchDevices,
     hookimpl,
 )
-from dragoman_kit import identity, made, neighbours, parents, shaping, tags
+from dragoman_hookspecs.rules import INTERFACE_NAME_BYTES
+from dragoman_kit import entries, identity, made, neighbours, parents, shaping, tags
 from dragoman_kit.configure import step
 from dragoman_kit.events import watch_links
 from dragoman_kit.manager import NetdevManager
 from dragoman_kit.netlink import LinkInfo, Netlink
+from dragoman_kit.stacked._occupancy import Occupancy
 from dragoman_kit.stacked._parent_state import ParentReader, ParentState, parent_name, usable_rdma_devices, wants_rdma
-from dragoman_kit.stacked.settings import BANDWIDTH, Parent, bits_per_second, vlan_ids
+from dragoman_kit.stacked.settings import BANDWIDTH, NamedParent, Parent, bits_per_second, entry_name, vlan_ids
 from dragoman_kit.stacked.vlans import OnDemandVlans, VlanKey
 
 P = TypeVar("P", bound=Parent)
@@ -72,7 +74,8 @@ class StackedManager(NetdevManager[Settings[P]]):
         super().__init__(context, settings)
         self._vlans = OnDemandVlans(self._owner, context.host.proc, context.host.sys)
         self._kernel_support = False
-        self.__resolver = parents.Resolver(context.host.sys, [iface.choice for iface in settings.ifaces])
+        named = [index for index, iface in enumerate(settings.ifaces) if entry_name(iface)]
+        self.__resolver = parents.Resolver(context.host.sys, [iface.choice for iface in settings.ifaces], sharing=named)
 
     def devices(self, iface: P, parent: LinkInfo, links: Sequence[LinkInfo]) -> Iterator[Device]:
         """Yield the devices of one parent, built with ``device``. ``links`` are all links of the host.
@@ -90,10 +93,13 @@ class StackedManager(NetdevManager[Settings[P]]):
         return VlanKey(parent_name(allocation), allocation.parameters.vlan) if allocation.parameters.vlan else None
 
     def device(self, iface: P, suffix: str, **attributes: AttributeValue) -> Device:
-        """Return a device named after its parent and ``suffix``: the shared one, or one for a single link."""
-        parent = iface.parent_if_name
-        name = tags.device_name(parent, suffix)
-        kernel_name = {} if iface.shared else {"kernelIfName": tags.fitting_name(parent, suffix)}
+        """Return a device named after its entry or parent and ``suffix``: the shared one, or one for a single link."""
+        parent, entry = iface.parent_if_name, entry_name(iface)
+        name = tags.device_name(entry or parent, suffix)
+        # Among hundreds of entries with similar names, the short hash of a fitting name would collide.
+        long = entry and len(name) > INTERFACE_NAME_BYTES
+        link = f"{name[:4]}{tags.digest(name, 11)}" if long else tags.fitting_name(entry or parent, suffix)
+        kernel_name = {} if iface.shared else {"kernelIfName": link}
         return Device(
             name=name,
             identity=f"tag:{self.type}/{name}",
@@ -122,25 +128,32 @@ class StackedManager(NetdevManager[Settings[P]]):
             links = netlink.links()
             self._kernel_support = self._kernel_support or _kernel_supports(self.type)
             found = self.__resolver.resolve(netlink, links)
-            devices = [device for chosen in found.chosen for device in self.__devices_on(chosen, links)]
+            by_index = {chosen.link.index: chosen.link for chosen in found.chosen}
+            inherited = {index: _inherited(self.context, parent, links) for index, parent in by_index.items()}
+            devices = [
+                device
+                for chosen in found.chosen
+                for device in self.__devices_on(chosen, links, inherited[chosen.link.index])
+            ]
         warnings = [
-            f"{self.type} devices on {parents.label(entry, ifaces[entry].choice)} are not offered: {problem}"
+            f"{self.type} devices on {parents.label(entry, iface.choice)} are not offered: {problem}"
             for entry, problem in found.problems.items()
-            if ifaces[entry].link_count
+            if (iface := ifaces[entry]).link_count and not (isinstance(iface, NamedParent) and iface.optional)
         ]
-        return Inventory(devices=tuple(devices), warnings=tuple(warnings))
+        return Inventory(devices=tuple(_first_come(self.type, devices)), warnings=tuple(warnings))
 
-    def __devices_on(self, chosen: parents.Chosen, links: Sequence[LinkInfo]) -> Iterator[Device]:
-        iface, parent, sys = self.settings.ifaces[chosen.entry], chosen.link, self.context.host.sys
+    def __devices_on(
+        self, chosen: parents.Chosen, links: Sequence[LinkInfo], inherited: Mapping[str, AttributeValue]
+    ) -> Iterator[Device]:
+        iface, parent = self.settings.ifaces[chosen.entry], chosen.link
         if not iface.link_count:
             return
         problem = self._problem(iface, parent, links)
-        inherited = parents.locality(sys, parent, links) | ({"rdma": True} if usable_rdma_devices(sys, parent) else {})
-        named = replace(iface, parent_if_name=chosen.name, selectors=()) if iface.selectors else iface
-        for device in self.devices(named, parent, links):
+        entry = {entries.ATTRIBUTE: name} if (name := entry_name(iface)) else {}
+        for device in self.devices(_for_one_parent(iface, chosen), parent, links):
             placed = replace(
                 device,
-                attributes={**inherited, **device.attributes},
+                attributes={**inherited, **entry, **device.attributes},
                 depends_on=(parent.name,),
                 unhealthy=problem or device.unhealthy,
                 selected_by_name=chosen.by_name,
@@ -282,6 +295,30 @@ class StackedManager(NetdevManager[Settings[P]]):
 
     def _tag(self, allocation: Allocation) -> str:
         return tags.tag(self._owner, allocation)
+
+
+def _inherited(context: Context, parent: LinkInfo, links: Sequence[LinkInfo]) -> dict[str, AttributeValue]:
+    sys = context.host.sys
+    return parents.locality(sys, parent, links) | ({"rdma": True} if usable_rdma_devices(sys, parent) else {})
+
+
+def _for_one_parent(iface: P, chosen: parents.Chosen) -> P:
+    """Selectors can match several links, so the parent becomes part of the names of the devices."""
+    if not iface.selectors:
+        return iface
+    named: dict[str, Any] = {"name": f"{entry_name(iface)}-{chosen.name}"} if entry_name(iface) else {}
+    return replace(iface, parent_if_name=chosen.name, selectors=(), **named)
+
+
+def _first_come(manager: str, devices: Sequence[Device]) -> Iterator[Device]:
+    """Make a device unhealthy if it cannot share its parent with those of an earlier entry."""
+    occupancy = Occupancy()
+    for device in devices:
+        if conflict := occupancy.conflict(manager, device):
+            yield replace(device, unhealthy=device.unhealthy or conflict)
+        else:
+            occupancy.add(manager, device)
+            yield device
 
 
 def _on_selected(device: Device, chosen: parents.Chosen) -> Device:

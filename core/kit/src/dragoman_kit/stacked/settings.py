@@ -7,6 +7,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
 from dragoman_hookspecs import Capacity, Fault, InvalidConfig, RequestPolicy, values
+from dragoman_kit import entries
 from dragoman_kit.parents import Choice, check_choices, choice_faults
 from dragoman_kit.selectors import Selector
 
@@ -77,9 +78,26 @@ class Parent:
             yield Fault("defaultBandwidth", "needs a bandwidth that is at least as large")
 
 
+@dataclass(frozen=True, slots=True, kw_only=True)
+class NamedParent(Parent):
+    """A parent whose entry can have a name, and so can come from a ConfigFragment."""
+
+    name: str = ""
+    """Names the devices and is their attribute `entry`. Named entries may share a parent with any other."""
+    optional: bool = False
+    """A node that lacks the parent reports no problem."""
+
+
+def entry_name(parent: Parent) -> str:
+    """Return the name of an entry, or ""."""
+    return parent.name if isinstance(parent, NamedParent) else ""
+
+
 def check_distinct(parents: Sequence[Parent]) -> None:
-    """Raise ``InvalidConfig`` if the list ``ifaces`` names a parent twice."""
-    check_choices("parentIfName", [parent.choice for parent in parents])
+    """Raise ``InvalidConfig`` if the list ``ifaces`` has a name twice, or a parent in two entries without a name."""
+    check_choices("parentIfName", ["" if entry_name(parent) else parent.choice for parent in parents])
+    if faults := tuple(entries.name_faults("ifaces", list(map(entry_name, parents)))):
+        raise InvalidConfig(faults)
 
 
 def vlan_ids(items: Sequence[int | str]) -> list[int]:
