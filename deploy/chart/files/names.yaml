@@ -2,4 +2,5 @@
 deviceManagerConfigs: [dummy, ipvlan, macvlan, netdev, rxQueue, sriov, vlan]
 managerTypes: [dummy, ipvlan, macvlan, netdev, rxQueue, sr-iov, vlan]
 pluginConfigs: [addressController, addressPools, clusterConfig, cniIpam, metadata, poolStatus]
-plugins: [addresses, cluster-config, dummy, explain, ipvlan, macvlan, metadata, netdev, pool-status, rxqueue, sriov, vlan]
+plugins: [addresses, cluster-config, dummy, explain, ipvlan, macvlan, metadata, multus, netdev, pool-status, rxqueue, sriov,
+  vlan]

@@ -23,6 +23,7 @@ PLUGIN_KEYS = (
     "cniIpam",
     "explain",
     "metadata",
+    "multusCommands",
     "poolStatus",
     "pools",
     "sandbox",

@@ -1,0 +1,20 @@
+"""Multus networks and annotations on Dragoman.
+
+This module is imported whenever plugins are loaded, so heavy imports are deferred.
+"""
+
+from __future__ import annotations
+
+from dragoman_hookspecs import Commands, Context, NoSettings, RegisterCommands, hookimpl
+
+
+class _Commands:
+    def __init__(self, context: Context, settings: NoSettings) -> None:
+        self._driver = context.driver_name
+
+    @hookimpl
+    def register_commands(self, request: RegisterCommands) -> None:
+        """Register ``dragoman multus``."""
+
+
+plugin = (Commands(settings_key="multusCommands", create=_Commands),)

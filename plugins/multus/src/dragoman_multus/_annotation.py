@@ -1,0 +1,109 @@
+"""Parse the pod annotation ``k8s.v1.cni.cncf.io/networks``."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field
+
+from dragoman_hookspecs import Fault, InvalidConfig, JsonObject, rules, values
+from dragoman_multus import _go_json
+from dragoman_multus._chained import rate_limit
+from dragoman_multus._go_json import Cidr, Fields, Findings, Ip, parse_cidr, parse_ip, shown
+from dragoman_multus._names import is_object_name
+from dragoman_multus._network import NetworkName
+
+MAX_ATTACHMENTS = 32
+"""The limit of requests in one claim."""
+
+_PATH = "networks"
+_TUNING_ARGUMENTS = ("sysctl", "promisc", "mtu", "allmulti", "txQLen")
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Attachment:
+    """One entry of the annotation.
+
+    ``interface`` is the requested name, or ``net`` and the position. ``ips`` may lack the prefix length.
+    ``default_route`` is None if the entry lacks the key. ``replaces_addresses``: the ``ips`` came from ``cni-args``.
+    ``tuning`` names the keys of ``cni-args`` that the tuning plugin would apply.
+    """
+
+    network: NetworkName
+    interface: str
+    ips: tuple[Cidr | Ip, ...] = ()
+    mac: str | None = None
+    default_route: tuple[Ip, ...] | None = None
+    rate_limit: JsonObject = field(default_factory=dict)
+    guid: str | None = None
+    replaces_addresses: bool = False
+    tuning: tuple[str, ...] = ()
+    notes: tuple[Fault, ...] = ()
+
+
+def parse_annotation(text: str, namespace: str) -> tuple[Attachment, ...]:
+    """Return the attachments of a pod in ``namespace``, in order. Raises ``InvalidConfig``."""
+    if not text.strip():
+        return ()
+    if any(sign in text for sign in '[{"'):
+        entries = _go_json.parse(text, _PATH)
+        if not isinstance(entries, list) or not all(isinstance(entry, dict) for entry in entries):
+            raise InvalidConfig.at(_PATH, 'must be a JSON list of objects, such as [{"name": "storage"}]')
+    else:
+        entries = [_short_entry(item) for item in text.split(",", MAX_ATTACHMENTS)]
+    if len(entries) > MAX_ATTACHMENTS:
+        raise InvalidConfig.at(_PATH, f"has more than {MAX_ATTACHMENTS} entries, which is the limit of a claim")
+    errors: list[Fault] = []
+    found = [
+        _attachment(Fields(entry, Findings(errors), f"{_PATH}[{index}]"), namespace, index + 1)
+        for index, entry in enumerate(entries)
+    ]
+    names = ["eth0", *(each.interface for each in found)]
+    errors += [
+        Fault(f"{_PATH}[{index}].interface", f"the pod already has an interface {shown(name)}")
+        for index, name in enumerate(names[1:])
+        if name in names[: index + 1]
+    ]
+    Findings(errors).check()
+    return tuple(found)
+
+
+def _short_entry(item: str) -> JsonObject:
+    """Read ``[namespace/]name[@interface]``."""
+    reference, _, interface = item.partition("@")
+    namespace, _, name = reference.rpartition("/")
+    return {"namespace": namespace.strip(), "name": name.strip(), "interface": interface.strip()}
+
+
+def _attachment(entry: Fields, namespace: str, position: int) -> Attachment:
+    network = NetworkName(entry.text("namespace") or namespace, entry.text("name"))
+    if not is_object_name(network.name):
+        entry.error("name", f"{shown(network.name)} is not the name of a network")
+    if entry.text("namespace") and (message := rules.dns_label(network.namespace)):
+        entry.error("namespace", message)
+    entry.refuse("a pod cannot choose its device; select it in the definition", "deviceID")
+    entry.drop("ignored, as under Multus, because the network has no portmap plugin", "portMappings")
+    entry.drop("ignored, as under Multus, because only OVN reads it", "ipam-claim-reference")
+    arguments = entry.section("cni-args")
+    ips, from_arguments = (each.each("ips", _address, "a list of IP addresses") for each in (entry, arguments))
+    interface, old_spelling = entry.link_name("interface"), entry.link_name("interfaceRequest")
+    mac, mac_argument = entry.mac("mac"), arguments.mac("mac")
+    gateways = entry.each("default-route", parse_ip, "a list of IP addresses")
+    limit = rate_limit(entry.section("bandwidth"))
+    guid = entry.parsed("infiniband-guid", entry.text("infiniband-guid"), values.GUID.parse, values.GUID.expected)
+    tuning = tuple(key for key in _TUNING_ARGUMENTS if arguments.raw(key) is not None)
+    entry.finish("Multus")
+    return Attachment(
+        network=network,
+        interface=interface or old_spelling or f"net{position}",
+        ips=ips or from_arguments,
+        mac=mac or mac_argument,
+        default_route=None if entry.raw("default-route") is None else gateways,
+        rate_limit=limit,
+        guid=guid,
+        replaces_addresses=bool(from_arguments and not ips),
+        tuning=tuning,
+        notes=tuple(entry.findings.notes),
+    )
+
+
+def _address(text: str) -> Cidr | Ip:
+    return parse_cidr(text) if "/" in text else parse_ip(text)

@@ -1,0 +1,119 @@
+"""Turn a pod's attachments into the spec of one claim."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, replace
+from ipaddress import IPv4Interface, IPv6Interface
+
+from dragoman_hookspecs import Fault, JsonObject
+from dragoman_multus import _addressing
+from dragoman_multus._annotation import Attachment
+from dragoman_multus._go_json import Fields, Findings
+from dragoman_multus._names import class_name
+from dragoman_multus._network import Address, Network, NetworkName, Route
+from dragoman_multus._objects import PARAMETER_OF_KEY, class_parameters
+from dragoman_multus._validation import parameter_faults
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Claim:
+    """``spec`` is that of a ResourceClaim. Its requests are ``net1``, ``net2`` and so on, whatever the links' names."""
+
+    spec: JsonObject
+    notes: tuple[Fault, ...] = ()
+
+
+def claim_spec(attachments: Sequence[Attachment], networks: Mapping[NetworkName, Network], driver: str) -> Claim:
+    """Return the claim of a pod. Raises ``InvalidConfig``, also if ``networks`` lacks one that is attached."""
+    findings, requests, configs = Findings(), [], []
+    gateways = [gateway for each in attachments for gateway in each.default_route or ()]
+    if len({gateway.version for gateway in gateways}) < len(gateways):
+        findings.errors.append(Fault("networks", "default-route takes one gateway of each IP family in the whole pod"))
+    moves_default = any(each.default_route is not None for each in attachments)
+    for index, attachment in enumerate(attachments):
+        entry, request = Fields({}, findings, f"networks[{index}]"), f"net{index + 1}"
+        findings.notes += attachment.notes
+        if (network := networks.get(attachment.network)) is None:
+            entry.error("", f"there is no translated NetworkAttachmentDefinition {attachment.network}")
+            continue
+        parameters = _parameters(entry, attachment, network, moves_default=moves_default)
+        requests.append({"name": request, "exactly": {"deviceClassName": class_name(network.name)}})
+        configs.append({"requests": [request], "opaque": {"driver": driver, "parameters": parameters}})
+    return Claim(spec={"devices": {"requests": requests, "config": configs}}, notes=findings.check())
+
+
+def _parameters(entry: Fields, attachment: Attachment, network: Network, *, moves_default: bool) -> JsonObject:
+    found = _link_parameters(entry, attachment, network)
+    if attachment.ips and network.ipam.plugin == "host-local":
+        found["requestedAddresses"] = _requested(entry, attachment, network)
+    of_class = class_parameters(network)
+    own = _addressing.parameters(_with_ips(entry, attachment, network))
+    if moves_default:
+        own |= _default_route(own, attachment)
+    changed = {key: value for key, value in own.items() if value != of_class.get(key, [])}
+    if changed.pop("gatewayAddresses", None):
+        entry.error("ips", f"would add a gateway address to the node's bridge; list the subnet in {network.name}")
+    found |= changed
+    if not entry.findings.errors:
+        for fault in parameter_faults(of_class | found):
+            entry.error("", f"gives an invalid parameter {fault}")
+    return found
+
+
+def _link_parameters(entry: Fields, attachment: Attachment, network: Network) -> JsonObject:
+    found: JsonObject = {"podIfName": attachment.interface}
+    given = {"mac": attachment.mac, "bandwidth": attachment.rate_limit, "infiniband-guid": attachment.guid}
+    for key, value in given.items():
+        if value and key in network.accepts:
+            found[PARAMETER_OF_KEY[key]] = value
+        elif value:
+            entry.note(key, f"ignored, as under Multus, because no plugin of {network.name} takes it")
+    for key in attachment.tuning:
+        if "tuning" in network.chained:
+            entry.error(f"cni-args.{key}", "a pod cannot set this; put it into the definition's tuning plugin")
+        else:
+            entry.note(f"cni-args.{key}", f"ignored, as under Multus, because {network.name} has no tuning plugin")
+    return found
+
+
+def _requested(entry: Fields, attachment: Attachment, network: Network) -> list[str]:
+    addresses = [each.ip if isinstance(each, IPv4Interface | IPv6Interface) else each for each in attachment.ips]
+    for address in addresses:
+        if not any(address in span.subnet for span in network.ipam.ranges):
+            entry.error("ips", f"{address} is in no range of {network.name}")
+    if len({each.version for each in addresses}) < len(addresses):
+        entry.error("ips", "takes one address of each IP family")
+    return list(map(str, addresses))
+
+
+def _with_ips(entry: Fields, attachment: Attachment, network: Network) -> Network:
+    """Return the network as if its definition listed the pod's static addresses."""
+    ipam = network.ipam
+    if ipam.plugin not in ("static", "whereabouts"):
+        if attachment.ips and ipam.plugin != "host-local":
+            entry.note("ips", f"ignored, as under Multus, because {network.name} has no IPAM plugin that takes them")
+        return network
+    given = [Address(address=each) for each in attachment.ips if isinstance(each, IPv4Interface | IPv6Interface)]
+    if len(given) < len(attachment.ips):
+        entry.error("ips", "each address needs its prefix length, such as 192.0.2.5/24")
+    elif not (given or ipam.addresses or ipam.ranges):
+        entry.error("ips", f"is required, because {network.name} has static addresses and lists none")
+    elif given and ipam.plugin == "whereabouts":
+        entry.note("ips", "as under whereabouts, the link gets these beside an address of the range")
+    replaces = given and ipam.plugin == "static" and (attachment.replaces_addresses or "ips" in network.accepts)
+    return replace(network, ipam=replace(ipam, addresses=(*(() if replaces else ipam.addresses), *given)))
+
+
+def _default_route(parameters: JsonObject, attachment: Attachment) -> JsonObject:
+    """Once an entry has ``default-route``, only it has default routes: through its gateways, or else its own."""
+    gateways, is_source_routed = attachment.default_route, "sourceRouting" in parameters
+    if gateways == () or (is_source_routed and not gateways):
+        return {}
+    defaults = set(map(str, _addressing.DEFAULT.values()))
+    routes = [each for each in parameters.get("routes", ()) if each["destination"] not in defaults or "table" in each]
+    routes += [
+        _addressing.encode(Route(destination=_addressing.DEFAULT[via.version], gateway=via)) for via in gateways or ()
+    ]
+    # Source routing alone would keep the default route out of the main table.
+    return {"routes": routes} | ({"keepClusterRoutes": True} if is_source_routed else {})

@@ -1,0 +1,118 @@
+"""The typed result of translating a NetworkAttachmentDefinition."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from typing import Literal
+
+from dragoman_hookspecs import Fault, InvalidConfig, JsonObject
+from dragoman_multus._go_json import Cidr, Ip, Subnet
+
+
+class StaysWithMultus(InvalidConfig):
+    """The network needs a CNI plugin that has no counterpart here, such as an overlay."""
+
+
+@dataclass(frozen=True, slots=True, order=True)
+class NetworkName:
+    """Names a definition."""
+
+    namespace: str
+    name: str
+
+    def __str__(self) -> str:
+        return f"{self.namespace}/{self.name}"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Link:
+    """The device that a pod gets.
+
+    ``plugin`` is the main CNI plugin. ``parent`` is the host link that it uses: a master, a bridge, or the name or
+    address of a host device. It is empty for the default route's link, and for devices chosen by ``resource_name``.
+    ``vlans`` are all VLANs that the pod can reach. ``attributes`` are those that the device must have, and
+    ``settings`` is the part of ``deviceManagerConfigs`` that offers the device.
+    """
+
+    plugin: str
+    attributes: Mapping[str, str] = field(default_factory=dict)
+    parent: str = ""
+    vlans: tuple[range, ...] = ()
+    resource_name: str = ""
+    settings: JsonObject = field(default_factory=dict)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Address:
+    """A static address."""
+
+    address: Cidr
+    gateway: Ip | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Range:
+    """Addresses to assign. ``start`` and ``end`` are inclusive, and None for the subnet's own bounds."""
+
+    subnet: Subnet
+    start: Ip | None = None
+    end: Ip | None = None
+    gateway: Ip | None = None
+    exclude: tuple[Subnet, ...] = ()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Route:
+    """A CNI route. Without ``gateway`` it takes that of the address. ``options`` are keys of Dragoman's routes."""
+
+    destination: Subnet
+    gateway: Ip | None = None
+    options: Mapping[str, int | str] = field(default_factory=dict)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Ipam:
+    """Where addresses come from.
+
+    ``space`` names the set of networks among which an address is unique: ``network_name`` for whereabouts, and the
+    configuration's name for host-local. ``node_slice_size`` and ``overlapping_ranges`` are whereabouts' own settings.
+    """
+
+    plugin: Literal["", "static", "host-local", "whereabouts", "dhcp"] = ""
+    addresses: tuple[Address, ...] = ()
+    ranges: tuple[Range, ...] = ()
+    routes: tuple[Route, ...] = ()
+    space: str = ""
+    node_slice_size: str = ""
+    overlapping_ranges: bool = True
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SourceRouting:
+    """The settings of the sbr plugin."""
+
+    table: int | None = None
+    gateways: tuple[Ip, ...] = ()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Network:
+    """A translated definition. ``_objects`` turns it into manifests.
+
+    ``parameters`` are those of the class that do not depend on addresses. ``accepts`` has the optional keys of a pod's
+    annotation that take effect: ``mac``, ``bandwidth``, ``infiniband-guid``, and ``ips`` if they replace the static
+    addresses. ``is_gateway``: the bridge has the gateway's address. ``is_default_gateway``: it also gets the pod's
+    default route.
+    """
+
+    name: NetworkName
+    link: Link
+    parameters: JsonObject = field(default_factory=dict)
+    ipam: Ipam = field(default_factory=Ipam)
+    source_routing: SourceRouting | None = None
+    is_gateway: bool = False
+    accepts: frozenset[str] = frozenset()
+    is_default_gateway: bool = False
+    chained: tuple[str, ...] = ()
+    notes: tuple[Fault, ...] = ()

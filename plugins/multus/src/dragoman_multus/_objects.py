@@ -1,0 +1,110 @@
+"""The manifests that stand for a translated network."""
+
+from __future__ import annotations
+
+import json
+from ipaddress import ip_network
+
+from dragoman_hookspecs import JsonObject
+from dragoman_multus import _addressing
+from dragoman_multus._names import class_name, label, pool_name, resource_attributes
+from dragoman_multus._network import Link, Network, Range
+
+API_VERSION = "dragoman.dev/v1alpha1"
+DRA_VERSION = "resource.k8s.io/v1"
+
+PARAMETER_OF_KEY = {"mac": "mac", "bandwidth": "rateLimit", "infiniband-guid": "guid"}
+"""The parameter that stands for a key of a pod's annotation."""
+
+
+def objects(network: Network, driver: str) -> list[JsonObject]:
+    """Return all objects of a network."""
+    return [each for each in (fragment(network), pool(network), device_class(network, driver)) if each]
+
+
+def fragment(network: Network) -> JsonObject | None:
+    """Return the ConfigFragment that offers the network's device, unless a resource's configuration does."""
+    if not network.link.settings:
+        return None
+    return config_fragment(class_name(network.name), {"deviceManagerConfigs": network.link.settings})
+
+
+def config_fragment(name: str, settings: JsonObject, node_labels: JsonObject | None = None) -> JsonObject:
+    """Return a ConfigFragment for the nodes that have these labels."""
+    selector = {"nodeSelector": {"matchLabels": node_labels}} if node_labels else {}
+    spec = {**selector, "spec": settings}
+    return {"apiVersion": API_VERSION, "kind": "ConfigFragment", "metadata": {"name": name}, "spec": spec}
+
+
+def device_class(network: Network, driver: str, address_from: JsonObject | None = None) -> JsonObject:
+    """Return the DeviceClass. ``address_from`` replaces the network's own pool as the source of addresses."""
+    parameters = class_parameters(network) | ({"addressFrom": address_from} if address_from else {})
+    parameters |= {"locked": ["*"], "allowed": _allowed(network)}
+    spec = {
+        "selectors": [{"cel": {"expression": _expression(network.link, driver)}}],
+        "config": [{"opaque": {"driver": driver, "parameters": parameters}}],
+    }
+    metadata = {"name": class_name(network.name)}
+    return {"apiVersion": DRA_VERSION, "kind": "DeviceClass", "metadata": metadata, "spec": spec}
+
+
+def class_parameters(network: Network) -> JsonObject:
+    """Return the parameters of the class, without its rules."""
+    source = {"addressFrom": {"pool": pool_name(network.name)}} if network.ipam.ranges else {}
+    return network.parameters | source | _addressing.parameters(network)
+
+
+def _allowed(network: Network) -> JsonObject:
+    """Allow what a pod's annotation can set under Multus. ``default-route`` changes the routes."""
+    allowed: JsonObject = {"podIfName": {}, "routes": {}}
+    allowed |= {parameter: {} for key, parameter in PARAMETER_OF_KEY.items() if key in network.accepts}
+    if network.source_routing and not network.source_routing.table:
+        allowed["keepClusterRoutes"] = {}
+    if network.ipam.plugin == "host-local":
+        allowed["requestedAddresses"] = {}
+    elif network.ipam.plugin in ("static", "whereabouts"):
+        allowed["addresses"] = {} if network.ipam.addresses or network.ipam.ranges else {"required": True}
+        allowed |= {"rules": {}} if network.source_routing and network.source_routing.table else {}
+    return allowed
+
+
+def _expression(link: Link, driver: str) -> str:
+    # A JSON string is a CEL string with the same text.
+    domain = json.dumps(driver)
+    attributes = f"device.attributes[{domain}]"
+    required, optional = resource_attributes(link.resource_name) if link.resource_name else (link.attributes, {})
+    terms = [f"device.driver == {domain}"]
+    terms += [f"has({attributes}.{key}) && {attributes}.{key} == {json.dumps(text)}" for key, text in required.items()]
+    terms += [
+        f"(!has({attributes}.{key}) || {attributes}.{key} == {json.dumps(text)})" for key, text in optional.items()
+    ]
+    return " && ".join(terms)
+
+
+def pool(network: Network) -> JsonObject | None:
+    """Return the AddressPool of a network with host-local or whereabouts addresses."""
+    ipam = network.ipam
+    if not ipam.ranges:
+        return None
+    # Definitions may repeat or overlap a range, as copies of one network in several namespaces do.
+    spec: JsonObject = {"ranges": [_range(each, network) for each in ipam.ranges], "allowOverlap": True}
+    if ipam.space:
+        spec["network"] = label(ipam.space, ipam.plugin, shown=1)
+    if routes := _addressing.pool_routes(network):
+        spec["routes"] = routes
+    metadata = {"name": pool_name(network.name)}
+    return {"apiVersion": API_VERSION, "kind": "AddressPool", "metadata": metadata, "spec": spec}
+
+
+def _range(span: Range, network: Network) -> JsonObject:
+    subnet = span.subnet
+    gateway = span.gateway if span.gateway and span.gateway in subnet else None
+    in_use = (*_addressing.routers(network), *(each.address.ip for each in network.ipam.addresses))
+    exclude = [each for each in span.exclude if each.version == subnet.version and each.overlaps(subnet)]
+    exclude += [ip_network(each) for each in in_use if each in subnet and each != gateway]
+    found: JsonObject = {
+        key: str(value)
+        for key, value in {"cidr": subnet, "start": span.start, "end": span.end, "gateway": gateway}.items()
+        if value is not None
+    }
+    return found | ({"exclude": list(map(str, dict.fromkeys(exclude)))} if exclude else {})

@@ -1,0 +1,155 @@
+"""Translate a NetworkAttachmentDefinition. Nothing here reads a cluster or a node."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+
+from dragoman_hookspecs import Fault, InvalidConfig, JsonObject, rules
+from dragoman_kit import vfio
+from dragoman_multus import _chained, _go_json, _ipam, _links
+from dragoman_multus._go_json import Fields, Findings, parse_cidr, shown
+from dragoman_multus._names import RESOURCE_ANNOTATION, class_name, is_object_name
+from dragoman_multus._network import Address, Ipam, Network, NetworkName, StaysWithMultus
+from dragoman_multus._objects import class_parameters
+from dragoman_multus._validation import parameter_faults
+
+_OVERLAYS = {
+    "ovn-k8s-cni-overlay": "OVN",
+    "ovn4nfvk8s-cni": "OVN",
+    "kube-ovn": "OVN",
+    "flannel": "flannel",
+    "ovs": "Open vSwitch",
+    "calico": "Calico",
+    "cilium-cni": "Cilium",
+    "weave-net": "Weave",
+    "antrea": "Antrea",
+}
+
+
+def name_of(definition: JsonObject, namespace: str = "default") -> NetworkName:
+    """Return a definition's name; ``namespace`` is that of one that names none. Raises ``InvalidConfig``."""
+    findings = Findings()
+    metadata = Fields(definition, findings).section("metadata")
+    name = NetworkName(metadata.text("namespace") or namespace, metadata.text("name"))
+    findings.check()
+    if message := rules.dns_label(name.namespace):
+        raise InvalidConfig.at("metadata.namespace", message)
+    if not is_object_name(name.name):
+        raise InvalidConfig.at("metadata.name", f"{shown(name.name)} is not the name of a Kubernetes object")
+    if not is_object_name(class_name(name)):
+        raise InvalidConfig.at("metadata.name", "is too long to be part of the name of a DeviceClass")
+    return name
+
+
+def translate(definition: JsonObject, namespace: str = "default") -> Network:
+    """Translate a definition; ``namespace`` is that of one that names none.
+
+    Raises ``InvalidConfig`` with every key that cannot be translated, or its subclass ``StaysWithMultus``.
+    """
+    name, findings = name_of(definition, namespace), Findings()
+    body = Fields(definition, findings)
+    resource = body.section("metadata").mapping("annotations").get(RESOURCE_ANNOTATION) or ""
+    if not isinstance(resource, str):
+        raise InvalidConfig.at(RESOURCE_ANNOTATION, f"must be a string, not {shown(resource)}")
+    config = _config(body.section("spec"))
+    main, *chained = _plugins(config)
+    if foreign := list(_foreign(main, chained)):
+        raise StaysWithMultus(foreign)
+    network = _main(main, name, resource.strip(), config.text("name") or name.name)
+    for plugin in chained:
+        kind = plugin.text("type")
+        network = replace(_chained.READERS[kind](plugin, network), chained=(*network.chained, kind))
+    for plugin in (main, *chained):
+        plugin.skip("cniVersion", "cniVersions", "name", "capabilities")
+        plugin.refuse("is set by the runtime; write the values into the plugin's own keys", "runtimeConfig")
+        plugin.finish(plugin.text("type"))
+    config.skip("cniVersion", "cniVersions", "name", "disableCheck", "disableGC", "loadOnlyInlinedPlugins")
+    config.finish("CNI outside the list of plugins")
+    findings.check()
+    findings.errors += (
+        Fault("spec.config", f"gives an invalid parameter {fault}")
+        for fault in parameter_faults(class_parameters(network))
+    )
+    return replace(network, notes=findings.check())
+
+
+def _config(spec: Fields) -> Fields:
+    text = spec.text("config")
+    spec.findings.check()
+    data = _go_json.parse(text, "spec.config") if text.strip() else {}
+    if not isinstance(data, dict):
+        raise InvalidConfig.at("spec.config", f"must be a JSON object, not {shown(data)}")
+    if not data:
+        raise InvalidConfig.at("spec.config", "is empty, so Multus reads a file on each node; copy that file into it")
+    return Fields(data, spec.findings)
+
+
+def _plugins(config: Fields) -> list[Fields]:
+    plugins = [config] if config.raw("type") else config.sections("plugins")
+    if not plugins and not config.findings.errors:
+        config.error("spec.config", "needs a type, or a list of plugins")
+    for plugin in plugins:
+        if not plugin.text("type") and not config.findings.errors:
+            plugin.error("type", "is required")
+    config.findings.check()
+    return plugins
+
+
+def _foreign(main: Fields, chained: Sequence[Fields]) -> Iterator[Fault]:
+    roles = [(main, _links.READERS, "main"), *((each, _chained.READERS, "chained") for each in chained)]
+    for plugin, known, role in (*roles, (main.section("ipam"), _ipam.READERS, "IPAM")):
+        kind = plugin.text("type")
+        if kind in _OVERLAYS:
+            yield Fault(plugin.path("type"), f"{kind} belongs to an overlay ({_OVERLAYS[kind]}) and stays with Multus")
+        elif kind and kind not in known:
+            message = f"the {role} plugin {shown(kind)} has no translation and stays with Multus"
+            yield Fault(plugin.path("type"), f"{message}; translated are {', '.join(known)}")
+
+
+def _main(plugin: Fields, name: NetworkName, resource: str, config_name: str) -> Network:
+    main = _links.READERS[plugin.text("type")](plugin, resource)
+    report = {"name": str(name)} | _dns(plugin)
+    ipam = _ipam.read(plugin.section("ipam"), config_name)
+    if main.link.resource_name:
+        plugin.findings.errors += (Fault(RESOURCE_ANNOTATION, f.message) for f in vfio.resource_name_faults(resource))
+    elif resource:
+        message = "not needed: pods go to the nodes that have the link"
+        plugin.findings.notes.append(Fault(RESOURCE_ANNOTATION, message))
+    accepts = {
+        "mac": main.takes_mac,
+        "ips": _chained.has_capability(plugin, "ips"),
+        "infiniband-guid": main.link.plugin == "ib-sriov" and _chained.has_capability(plugin, "infinibandGUID"),
+    }
+    parameters = {key: value for key, value in main.parameters.items() if value is not None}
+    if parameters.get("leaveDown") and ipam.plugin:
+        plugin.error("disableContainerInterface", "cannot be combined with ipam")
+    if main.is_gateway and ipam.plugin == "dhcp":
+        plugin.error("isDefaultGateway" if main.is_default_gateway else "isGateway", "cannot be combined with dhcp")
+    return Network(
+        name=name,
+        link=main.link,
+        parameters=parameters | {"reportAs": report},
+        ipam=_with_arguments(plugin.section("args").section("cni"), ipam),
+        is_gateway=main.is_gateway and bool(ipam.plugin),
+        is_default_gateway=main.is_default_gateway and bool(ipam.plugin),
+        accepts=frozenset(key for key, accepted in accepts.items() if accepted),
+    )
+
+
+def _with_arguments(arguments: Fields, ipam: Ipam) -> Ipam:
+    if ipam.plugin == "host-local":
+        arguments.refuse("would give every pod the same address; use ips in the pod's annotation", "ips")
+    if ipam.plugin == "static" and (ips := arguments.each("ips", parse_cidr, "a list of addresses with prefix length")):
+        return replace(ipam, addresses=tuple(Address(address=each) for each in ips))
+    return ipam
+
+
+def _dns(plugin: Fields) -> JsonObject:
+    """Multus reports these settings in the status annotation, and does nothing else with them."""
+    found: JsonObject = {}
+    for source in (plugin.section("ipam").section("dns"), plugin.section("dns")):
+        lists = {key: list(source.texts(key)) for key in ("nameservers", "search", "options")}
+        if dns := {key: value for key, value in {**lists, "domain": source.text("domain")}.items() if value}:
+            found = {"dns": dns}
+    return found
