@@ -54,7 +54,10 @@ rules:
   - apiGroups: [dragoman.dev]
     resources: [nodeconfigs]
     verbs: [get, list, watch, create, update, delete]
-  # addresses: report the usage of pools.
+  # addresses: report the usage of pools, and keep the nodes' own addresses out of them.
+  - apiGroups: [""]
+    resources: [nodes]
+    verbs: [list, watch]
   - apiGroups: [dragoman.dev]
     resources: [addresspools, addressblocks]
     verbs: [list, watch]

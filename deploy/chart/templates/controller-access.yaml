@@ -42,7 +42,10 @@ rules:
     verbs: [get, list, watch, create, update, delete]
   {{- end }}
   {{- if dig "addresses" "enabled" true .Values.plugins }}
-  # addresses: report the usage of pools.
+  # addresses: report the usage of pools, and keep the nodes' own addresses out of them.
+  - apiGroups: [""]
+    resources: [nodes]
+    verbs: [list, watch]
   - apiGroups: [dragoman.dev]
     resources: [addresspools, addressblocks]
     verbs: [list, watch]

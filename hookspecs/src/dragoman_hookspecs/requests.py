@@ -227,12 +227,20 @@ class RecoverAddresses:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AssignAddresses:
-    """The lease to fill, its allocation, and the first pod that the claim is reserved for (empty if there is none)."""
+    """The lease to fill, its allocation, and the first pod that the claim is reserved for (empty if there is none).
+
+    The rest names addresses that are not free, with or without a prefix length. ``in_use``: those that the node's
+    devices have from any source but this provider. ``gateways``: those of these devices' ``routes``.
+    ``host_addresses()`` reads the node's own addresses and default gateways, or raises ``DeviceError``.
+    """
 
     lease: AddressLease
     allocation: Allocation
     pod_name: str = ""
     pod_uid: str = ""
+    in_use: Sequence[str] = ()
+    gateways: Sequence[str] = ()
+    host_addresses: Callable[[], Sequence[str]] = tuple
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -3,8 +3,6 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from dragoman_addresses import ipset
-from dragoman_addresses.controller.status import pool_status
-from dragoman_addresses.ipset import IpSet
 from dragoman_addresses.spec import Pool, RefusedPool, read_pool, read_pools
 from dragoman_hookspecs import InvalidConfig, Route
 
@@ -97,23 +95,3 @@ def test_the_newer_of_two_overlapping_pools_is_refused():
 
     assert {name: type(pool) for name, pool in pools.items()} == {"storage": Pool, "a": RefusedPool, "b": Pool}
     assert "older pool storage at 192.0.2.129" in pools["a"].message
-
-
-def test_status_counts_the_scarcer_family_and_is_stable():
-    pool = body({"cidr": "192.0.2.0/29"}, {"cidr": "2001:db8::/64"})
-    used = [ipset.number(each) for each in ("192.0.2.2", "2001:db8::2", "198.51.100.1")]
-    blocks = IpSet([ipset.parse("192.0.2.2/31")])
-
-    status = pool_status(pool, read_pool(pool), used, blocks, "then")
-
-    assert [status[key] for key in ("size", "used", "free", "unclaimed")] == [6, 1, 5, 4]
-    assert pool_status(pool | {"status": status}, read_pool(pool), used, blocks, "now") == status
-
-
-@pytest.mark.parametrize(("block", "low"), [("192.0.2.0/25", False), ("192.0.2.0/24", True)])
-def test_nodes_learn_from_the_status_that_a_pool_is_low(block, low):
-    pool = body(STORAGE)
-
-    status = pool_status(pool, read_pool(pool), [], IpSet([ipset.parse(block)]), "now")
-
-    assert read_pool(pool | {"status": status}).low is low

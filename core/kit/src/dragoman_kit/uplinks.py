@@ -12,13 +12,15 @@ import socket
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
-from dragoman_kit import _uppers, nexthops, wire
+from dragoman_kit import _uppers, nexthops, nlattr, wire
+from dragoman_kit.configure import step
 from dragoman_kit.netlink import LinkInfo, Netlink
 from dragoman_kit.wire import Entry
 
 _TYPE_UNICAST = 1
 _TABLE_MAIN = 254
 _RTM_GETADDR, _RTM_GETROUTE = 22, 26
+_IFA_ADDRESS, _IFA_LOCAL, _ADDRESS_HEADERS = 1, 2, 24
 _RTM_F_FIB_MATCH = 0x2000
 _DEAD, _LINK_DOWN = 0x1, 0x10
 _PREFERENCE_RANK = {1: 0, 0: 1, 3: 2}
@@ -100,6 +102,19 @@ def default_link(netlink: Netlink, links: Sequence[LinkInfo]) -> LinkInfo | None
     by_index = {link.index: link for link in links}
     indexes = (index for route in _best(defaults) for index in _outgoing(route))
     return next((by_index[index] for index in indexes if index in by_index), None)
+
+
+def host_addresses() -> list[str]:
+    """Return the addresses of all links, and the gateways of the default routes. Raises ``DeviceError`` instead."""
+    with step("read the node's addresses"), Netlink() as netlink:
+        hops = (hop for route in _default_routes(netlink) for hop in route.get("multipath") or [route])
+        found = [hop["gateway"] for hop in hops if "gateway" in hop]
+        # kube-proxy's IPVS mode adds an address for every Service, which is too many for pyroute2's decoder.
+        for message in netlink.dump(wire.ADDRESS, _RTM_GETADDR, {}):
+            attributes = dict(nlattr.split(message, _ADDRESS_HEADERS))
+            if packed := attributes.get(_IFA_LOCAL) or attributes.get(_IFA_ADDRESS):
+                found.append(str(ipaddress.ip_address(packed)))
+    return found
 
 
 def protected_links() -> frozenset[str]:

@@ -136,8 +136,13 @@ spec:
                 observedGeneration: {type: integer, format: int64}
                 size: {type: integer, format: int64, description: Addresses that can be assigned.}
                 used: {type: integer, format: int64, description: Addresses that claims hold.}
-                free: {type: integer, format: int64, description: Addresses that no claim holds.}
+                free: {type: integer, format: int64, description: Addresses that are neither used nor reserved.}
                 unclaimed: {type: integer, format: int64, description: Addresses that are in no node's block.}
+                reserved:
+                  description: Addresses of the pool that a node has, or a claim from another source. Nodes skip them.
+                  type: array
+                  maxItems: 4096
+                  items: {type: string, maxLength: 45}
                 conditions:
                   type: array
                   x-kubernetes-list-type: map

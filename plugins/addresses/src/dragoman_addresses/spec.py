@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import bisect
+import contextlib
 import functools
 import ipaddress
 import json
@@ -118,7 +119,8 @@ class Subnet:
 class Pool:
     """A valid pool. ``usable`` is keyed by IP family. ``low``: the controller reports few unclaimed addresses.
 
-    Its addresses are numbered on its ``network``, which is empty for the default network.
+    Its addresses are numbered on its ``network``, which is empty for the default network. ``reserved`` are those
+    that the controller found in use without coming from a pool.
     """
 
     name: str
@@ -131,26 +133,37 @@ class Pool:
     detect_conflicts: bool
     allow_overlap: bool
     stable: bool
-    low: bool
+    low: bool = False
+    reserved: tuple[int, ...] = ()
 
     def without(self, addresses: IpSet) -> Pool:
         """Return the pool with further addresses excluded."""
-        if not any(addresses.within(each.bounds) for each in self.subnets):
+        inside = (each for subnet in self.subnets for each in addresses.within(subnet.bounds).intervals)
+        if not any(self.usable[ipset.family(each.start)].within(each) for each in inside):
             return self
         return replace(self, usable={family: usable - addresses for family, usable in self.usable.items()})
 
+    def assigns(self, address: int) -> bool:
+        """Return whether the address is usable."""
+        return address in self.usable.get(ipset.family(address), ())
+
     def configuration(self, addresses: Iterable[int]) -> AssignedAddresses:
         """Return the addresses with their prefix lengths, and the routes that apply to their subnets."""
-        texts, routes = [], []
+        texts, routes, gateways = [], [], []
         for address in addresses:
             subnet = next(each for each in self.subnets if address in each.bounds)
             texts.append(f"{ipset.ip(address)}/{ipset.prefix_length(subnet.network)}")
+            gateways += [subnet.gateway] if subnet.gateway else []
             applying = (route for route in self.routes if _applies(route, subnet))
             routes += [replace(route, gateway=route.gateway or subnet.gateway) for route in applying]
         # The ledger and the claim's status keep this, whatever becomes of the pool.
         state = {"pool": self.name} | ({"network": self.network} if self.network else {})
         return AssignedAddresses(
-            addresses=tuple(texts), routes=tuple(routes), detect_conflicts=self.detect_conflicts, state=state
+            addresses=tuple(texts),
+            routes=tuple(routes),
+            gateways=tuple(gateways),
+            detect_conflicts=self.detect_conflicts,
+            state=state,
         )
 
 
@@ -167,24 +180,42 @@ class RefusedPool:
     message: str
 
 
+@dataclass(frozen=True, slots=True)
+class StoredPool:
+    """A pool that is parsed, but not compared with the others yet. ``age`` sorts older pools first."""
+
+    name: str
+    age: tuple[str, bool]
+    pool: Pool | RefusedPool
+
+    @classmethod
+    def of(cls, body: JsonObject) -> StoredPool:
+        """Parse an AddressPool object."""
+        try:
+            pool: Pool | RefusedPool = read_pool(body)
+        except InvalidConfig as error:
+            pool = RefusedPool("InvalidSpec", str(error))
+        # Timestamps count whole seconds. Within one second, a pool that was already accepted is the older one.
+        accepted = bool((body.get("status") or {}).get("size"))
+        return cls(body["metadata"]["name"], (body["metadata"].get("creationTimestamp", ""), not accepted), pool)
+
+
 def read_pools(objects: Iterable[JsonObject]) -> dict[str, Pool | RefusedPool]:
+    """Parse and compare AddressPool objects."""
+    return compare_pools(map(StoredPool.of, objects))
+
+
+def compare_pools(stored: Iterable[StoredPool]) -> dict[str, Pool | RefusedPool]:
     """Return all pools by name. Of two pools with a usable address in common, the newer one is refused.
 
     No pool assigns the gateway of another pool on its network.
     """
-    pools: dict[str, Pool | RefusedPool] = {}
-    owners = _Owners()
-    for each in sorted(objects, key=age):
-        name = each["metadata"]["name"]
-        try:
-            pool = read_pool(each)
-        except InvalidConfig as error:
-            pools[name] = RefusedPool("InvalidSpec", str(error))
-        else:
-            pools[name] = owners.add(pool) or pool
-    accepted = {name: pool for name, pool in pools.items() if isinstance(pool, Pool)}
-    gateways = IpSet.of(each for pool in accepted.values() for each in pool.gateways)
-    return pools | {name: pool.without(gateways) for name, pool in accepted.items()}
+    pools = {each.name: each.pool for each in sorted(stored, key=lambda each: (each.age, each.name))}
+    valid = {name: pool for name, pool in pools.items() if isinstance(pool, Pool)}
+    owners, close = _Owners(), _with_overlapping_bounds(valid.values())
+    refused = {name: refusal for name, pool in valid.items() if name in close and (refusal := owners.add(pool))}
+    gateways = IpSet.of(each for name, pool in valid.items() if name not in refused for each in pool.gateways)
+    return pools | {name: refused.get(name) or pool.without(gateways) for name, pool in valid.items()}
 
 
 def read_pool(body: JsonObject) -> Pool:
@@ -193,13 +224,17 @@ def read_pool(body: JsonObject) -> Pool:
         pool = _pool(body["metadata"]["name"], json.dumps(_without_nulls(body.get("spec"))))
     except RecursionError:
         raise InvalidConfig.at("spec", "is nested too deeply") from None
-    conditions = (body.get("status") or {}).get("conditions") or ()
-    return replace(pool, low=any((each.get("type"), each.get("status")) == ("Low", "True") for each in conditions))
+    status, reserved = body.get("status") or {}, []
+    low = any((each.get("type"), each.get("status")) == ("Low", "True") for each in status.get("conditions") or ())
+    for each in status.get("reserved") or ():
+        with contextlib.suppress(ValueError):
+            reserved.append(ipset.number(each, pool.network))
+    return replace(pool, low=low, reserved=tuple(reserved))
 
 
-@functools.lru_cache(maxsize=16384)
+@functools.lru_cache(maxsize=1024)
 def _pool(name: str, spec_json: str) -> Pool:
-    """Cached, because a change of one pool's status has all pools read again."""
+    """Cached, because a pool's status changes far more often than its spec."""
     spec = schema.decode(_PoolSpec, json.loads(spec_json), "spec")
     routes = tuple(Route(**asdict(each)) for each in spec.routes)
     named = (*(each.gateway for each in spec.ranges), *(each.gateway for each in routes))
@@ -222,15 +257,18 @@ def _pool(name: str, spec_json: str) -> Pool:
         detect_conflicts=spec.detect_conflicts,
         allow_overlap=spec.allow_overlap,
         stable=spec.stable,
-        low=False,
     )
 
 
-def age(body: JsonObject) -> tuple[str, bool, str]:
-    """Return a key that sorts older pools first."""
-    # Timestamps count whole seconds. Within one second, a pool that was already accepted is the older one.
-    accepted = bool((body.get("status") or {}).get("size"))
-    return body["metadata"].get("creationTimestamp", ""), not accepted, body["metadata"]["name"]
+def _with_overlapping_bounds(pools: Iterable[Pool]) -> set[str]:
+    """Return the names of the only pools whose exclusions have to be compared."""
+    found: set[str] = set()
+    reach, farthest = 0, ""
+    for start, stop, name in sorted((s.bounds.start, s.bounds.stop, pool.name) for pool in pools for s in pool.subnets):
+        if start < reach:
+            found |= {name, farthest}
+        reach, farthest = max((reach, farthest), (stop, name))
+    return found
 
 
 class _Piece(NamedTuple):

@@ -5,8 +5,9 @@ from __future__ import annotations
 import asyncio
 import contextlib
 from collections import defaultdict
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace
+from typing import Any
 
 from dragoman.hooks.calls import PluginCalls, PluginError, PluginMissing, about
 from dragoman_hookspecs import (
@@ -63,10 +64,8 @@ class AddressHooks:
         """Trust the ledger alone at the next recovery: after a handover, another agent may assign a lease again."""
         self._released.clear()
 
-    async def assign(
-        self, allocation: Allocation, *, pod_name: str = "", pod_uid: str = ""
-    ) -> AssignedAddresses | None:
-        """Return the addresses for an allocation whose ledger row is durable. Raises ``DragomanError``."""
+    async def assign(self, allocation: Allocation, in_use: Iterable[str] = (), **more: Any) -> AssignedAddresses | None:
+        """Return the addresses for a durable row; the arguments fill ``AssignAddresses``. Raises ``DragomanError``."""
         if not allocation.parameters.address_from:
             return None
         lease = AddressLease.of(allocation)
@@ -77,7 +76,9 @@ class AddressHooks:
             raise DeviceError("no address is assigned until the node's ledger is rebuilt; the kubelet will retry")
         await self._recover(lease.provider, calls)
         self._leases.setdefault(lease.id, lease)
-        request = AssignAddresses(lease=lease, allocation=allocation, pod_name=pod_name, pod_uid=pod_uid)
+        others = (each.assigned for each in self._leases.values() if each.provider != lease.provider)
+        in_use = (*in_use, *(address for each in others if each for address in each.addresses))
+        request = AssignAddresses(lease=lease, allocation=allocation, in_use=in_use, **more)
         assigned: AssignedAddresses = await calls.call("assign_addresses", request, about=about(allocation))
         self._leases[lease.id] = replace(lease, assigned=assigned)
         hosts = {each.partition("/")[0] for each in assigned.addresses}

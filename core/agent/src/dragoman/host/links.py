@@ -12,7 +12,7 @@ from dragoman.host.link_events import Removed, watch_removed_links
 from dragoman.host.topology import SharedReader, read_topology
 from dragoman.model.devices.host_links import Topology
 from dragoman_hookspecs import Attached, DeviceError, HostPaths, JsonObject, Link, Netns
-from dragoman_kit import links, netns, wire
+from dragoman_kit import links, netns, uplinks, wire
 from dragoman_kit.configure import step
 from dragoman_kit.netlink import Netlink
 
@@ -28,6 +28,8 @@ class HostLinks:
     It has its own daemon threads, so a hanging hook cannot block them and a hanging call cannot keep the process alive.
     They run in the process's initial network namespace.
     """
+
+    host_addresses = staticmethod(uplinks.host_addresses)
 
     def __init__(self, host: HostPaths | None = None, *, threads: int = _THREADS) -> None:
         self._host = host or HostPaths()

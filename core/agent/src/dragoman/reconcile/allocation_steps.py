@@ -7,7 +7,7 @@ from dataclasses import replace
 
 from dragoman.hooks import LazyRecords, PluginMissing
 from dragoman.model.allocations.plan import Planned, UnusableClaim, check_held, plan_claim
-from dragoman.model.allocations.records import AllocationKey, AllocationRow
+from dragoman.model.allocations.records import AllocationKey, AllocationRow, unleased_addresses
 from dragoman.model.allocations.states import AllocationState
 from dragoman.model.claims.claim import Claim
 from dragoman.model.errors import Failure, summarize
@@ -75,7 +75,12 @@ async def _assign_addresses(context: EngineContext, row: AllocationRow) -> Alloc
         return row
     name, uid = next(((each.name, each.uid) for each in row.reserved_for if each.resource == "pods"), ("", ""))
     allocation, own_mac = context.record(row).allocation, context.hooks.manager(row.manager).own_mac
-    assigned = await context.hooks.addresses.assign(allocation, pod_name=name, pod_uid=uid)
+    rows, host = context.held(), context.links.host_addresses
+    in_use = [address for each in rows for address in unleased_addresses(each, context.ledger.attachment(each.key))]
+    gateways = [hop for each in rows for route in each.parameters.get("routes", ()) if (hop := route.get("gateway"))]
+    assigned = await context.hooks.addresses.assign(
+        allocation, in_use, gateways=gateways, host_addresses=host, pod_name=name, pod_uid=uid
+    )
     if assigned and not (own_mac and own_mac(allocation)):
         assigned = replace(assigned, mac=None)
     return replace(row, addresses=assigned)

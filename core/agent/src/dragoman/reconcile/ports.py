@@ -83,6 +83,9 @@ class Links(Protocol):
     def is_host(self, namespace: Netns) -> bool:
         """Return whether it is the node's namespace. CRI-O reports a path to it for pods with ``hostNetwork``."""
 
+    def host_addresses(self) -> Sequence[str]:
+        """Read the node's own addresses and default gateways. It blocks, so only a plugin's thread calls it."""
+
     def find_netns(self, path: str) -> Netns | None:
         """Return the namespace behind a path, or None."""
 

@@ -133,6 +133,10 @@ class MemoryLinks:
         self.take_out(snapshot["identity"])
         self.restored.append(snapshot)
 
+    def host_addresses(self) -> tuple[str, ...]:
+        """Return no addresses."""
+        return ()
+
     async def topology(self, *, other_namespaces: bool = True) -> Topology:
         """Return the uplinks."""
         del other_namespaces

@@ -1,1 +1,1 @@
-"""The cluster controller: AddressPool status, and warnings about duplicate static addresses."""
+"""The cluster controller: the status and metrics of AddressPools, and duplicate addresses."""

@@ -1,75 +1,128 @@
-"""The addresses that ResourceClaims report in their device status. Counting them costs the nodes no extra write."""
+"""The addresses that ResourceClaims report in their device status. Reading them costs the nodes no extra write.
+
+An agent cuts parts of an entry's ``data`` that is too large, so each fact has a second source that is never cut.
+"""
 
 from __future__ import annotations
 
 import contextlib
-from collections import defaultdict
-from collections.abc import Iterable, Iterator
-from dataclasses import dataclass
+from collections.abc import Callable, Iterator
+from dataclasses import dataclass, field
+from typing import NamedTuple
 
 from dragoman_addresses import ipset
-from dragoman_hookspecs import JsonObject
+from dragoman_hookspecs import JsonObject, values
 
+CLAIMS = tuple(f"/apis/resource.k8s.io/{version}/resourceclaims" for version in ("v1", "v1beta2", "v1beta1"))
 _STATUS_VERSION = "status.dragoman.dev/v1"
+
+
+class Link(NamedTuple):
+    """Where a device is connected on its node. ``vlan`` is 0 if untagged. ``local``: it may end at the node."""
+
+    parent: str
+    vlan: int = 0
+    local: bool = False
+
+    def __str__(self) -> str:
+        return f"{self.parent}, VLAN {self.vlan}" if self.vlan else self.parent
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Usage:
-    """One address of one device. ``network`` describes parent and VLAN; it is empty for a link that leads nowhere."""
+    """One address of one device.
+
+    ``source`` is ``static``, ``dhcp``, ``link`` (inherited or autoconfigured) or a provider's type. Only an address
+    from a pool has ``pool``, its lease's ``state``, and a number on its network. ``link`` is None for a device that
+    leads nowhere. ``live``: a pod has the device now.
+    """
 
     address: int
-    pooled: bool
-    network: str
-    namespace: str
-    claim: str
-    pod: str
-    pod_uid: str
+    source: str
+    pool: str = ""
+    state: JsonObject = field(default_factory=dict, hash=False)
+    link: Link | None = None
+    node: str = ""
+    namespace: str = ""
+    claim: str = ""
+    claim_uid: str = ""
+    pod: str = ""
+    pod_uid: str = ""
+    interface: str = ""
+    live: bool = True
 
 
-def usages(claim: JsonObject) -> list[Usage]:
-    """Return a claim's pooled and static addresses."""
+def usages(claim: JsonObject, network_of_pool: Callable[[str], str] = lambda _: "") -> tuple[Usage, ...]:
+    """Return a claim's addresses. ``network_of_pool`` serves entries that have lost their provider's answer."""
     found: list[Usage] = []
     for entry in (claim.get("status") or {}).get("devices") or ():
         # The API server does not validate this data, and one malformed entry must not stop the controller.
         with contextlib.suppress(KeyError, TypeError, ValueError, AttributeError):
             if entry["data"]["apiVersion"] == _STATUS_VERSION:
-                found += _of_device(claim["metadata"], entry["data"])
-    return found
+                found += _of_device(claim, entry, network_of_pool)
+    return tuple(found)
 
 
-def duplicates(all_usages: Iterable[Usage]) -> Iterator[tuple[Usage, str]]:
-    """Yield each use of an address that another pod has on the same parent and VLAN, with a message for its pod."""
-    groups: defaultdict[tuple[str, int], list[Usage]] = defaultdict(list)
-    for usage in all_usages:
-        if usage.network and usage.pod_uid:
-            groups[usage.network, usage.address].append(usage)
-    for group in groups.values():
-        for usage in group:
-            if other := next((each for each in group if each.pod_uid != usage.pod_uid), None):
-                # Events are readable in the pod's namespace, so another tenant's pod stays unnamed.
-                who = f"pod {other.pod}" if other.namespace == usage.namespace else "a pod in another namespace"
-                what = f"address {ipset.ip(usage.address)} of claim {usage.claim} on {usage.network}"
-                yield usage, f"{what} is also used by {who}; use addressFrom to give each pod its own address"
-
-
-def _of_device(metadata: JsonObject, data: JsonObject) -> Iterator[Usage]:
-    config, attachment = data.get("config", {}), data.get("attachment", {})
-    assigned = (data.get("addresses") or {}).get("addresses", ())
-    for address in (*assigned, *config.get("addresses", ())):
+def _of_device(claim: JsonObject, entry: JsonObject, network_of_pool: Callable[[str], str]) -> Iterator[Usage]:
+    data, seen, metadata = entry["data"], entry.get("networkData") or {}, claim["metadata"]
+    config = data["config"] if "config" in data else _allocated_config(claim, entry)
+    attachment, answer = data.get("attachment") or {}, data.get("addresses") or {}
+    state = answer.get("state") or {}
+    pool = str((config.get("addressFrom") or {}).get("pool", ""))
+    network = state.get("network", "") if answer else network_of_pool(pool)
+    pods = (each for each in claim["status"].get("reservedFor") or () if each["resource"] == "pods")
+    pod: JsonObject = next(pods, {})
+    ips = (attachment.get("attached") or {}).get("ips") or seen.get("ips") or ()
+    for address, source in _sources(config, answer, ips).items():
         yield Usage(
-            address=ipset.number(address),
-            pooled=address in assigned and "pool" in config.get("addressFrom", {}),
-            network=_network(data),
+            address=ipset.on_network(address, network) if source == "pool" else address,
+            source=source,
+            pool=pool if source == "pool" else "",
+            state=state if source == "pool" else {},
+            link=_link(data, config),
+            node=_node(claim, entry),
             namespace=metadata["namespace"],
             claim=metadata["name"],
-            pod=str(attachment.get("podName", "")),
-            pod_uid=str(attachment.get("podUID", "")),
+            claim_uid=metadata.get("uid", ""),
+            pod=str(attachment.get("podName") or pod.get("name", "")),
+            pod_uid=str(attachment.get("podUID") or pod.get("uid", "")),
+            interface=str(seen.get("interfaceName", "")),
+            live=bool(attachment or ips),
         )
 
 
-def _network(data: JsonObject) -> str:
+def _sources(config: JsonObject, answer: JsonObject, ips: list[str] | tuple[()]) -> dict[int, str]:
+    provider = str(next(iter(config.get("addressFrom") or ()), ""))
+    # What else the pod has came from the provider only if its answer was cut, or needed the link.
+    other = "dhcp" if config.get("dhcp") else provider if provider and not answer.get("addresses") else "link"
+    sources = {address: other for address in map(ipset.number, ips) if not ipset.ip(address).is_link_local}
+    sources |= dict.fromkeys(map(ipset.number, config.get("addresses") or ()), "static")
+    return sources | dict.fromkeys(map(ipset.number, answer.get("addresses") or ()), provider)
+
+
+def _allocated_config(claim: JsonObject, entry: JsonObject) -> JsonObject:
+    """Return the parameters as written. The agent has accepted them, and a claim's come after its class's."""
+    devices = claim["status"]["allocation"]["devices"]
+    keys = ("driver", "pool", "device", "shareID")
+    results = [each for each in devices["results"] if all(each.get(key) == entry.get(key) for key in keys)]
+    requests = {name for each in results for name in (each["request"], each["request"].partition("/")[0])}
+    merged: JsonObject = {}
+    for each in sorted(devices.get("config") or (), key=lambda each: each["source"] != "FromClass"):
+        opaque = each.get("opaque") or {}
+        if opaque.get("driver") == entry["driver"] and requests.intersection(each.get("requests") or requests):
+            merged |= opaque["parameters"]
+    return merged | {"dhcp": values.BOOLEAN.normalise(merged.get("dhcp"))}
+
+
+def _link(data: JsonObject, config: JsonObject) -> Link | None:
     attributes = data.get("advertised", {}).get("attributes", {})
-    parents = (attributes[key]["string"] for key in ("parentIfName", "pfName") if key in attributes)
-    parent = str(next(parents, data.get("hostLink") or ""))
-    vlan = data.get("config", {}).get("vlan") or attributes.get("vlan", {}).get("int")
-    return f"{parent}, VLAN {vlan}" if parent and vlan else parent
+    named = (attributes[key]["string"] for key in ("parentIfName", "pfName") if key in attributes)
+    parent = next(filter(None, (*named, *data.get("dependsOn", ()), data.get("hostLink"))), None)
+    vlan = config.get("vlan") or attributes.get("vlan", {}).get("int") or 0
+    return Link(str(parent), int(vlan), data.get("manager") == "bridge") if parent else None
+
+
+def _node(claim: JsonObject, entry: JsonObject) -> str:
+    terms = (claim["status"].get("allocation") or {}).get("nodeSelector", {}).get("nodeSelectorTerms", ())
+    names = (name for term in terms for each in term.get("matchFields", ()) for name in each["values"])
+    return str(next(names, entry.get("pool", "")))

@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
+from dataclasses import asdict, dataclass
 
+from dragoman_addresses import ipset
 from dragoman_addresses.ipset import IpSet
 from dragoman_addresses.spec import Pool, RefusedPool
 from dragoman_hookspecs import JsonObject
@@ -12,29 +14,60 @@ LARGEST_COUNT = 2**53 - 1
 """Counts are capped at the largest integer that every JSON reader keeps exactly; an IPv6 /64 has more addresses."""
 _LOW = 8
 """A pool is low when less than one address in this many is outside all blocks."""
+_RESERVED = 4096
+"""The CRD's limit for ``status.reserved``."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Counts:
+    """The addresses of one IP family of a pool."""
+
+    size: int = 0
+    used: int = 0
+    free: int = 0
+    unclaimed: int = 0
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Occupancy:
+    """The addresses of all networks that claims hold, that blocks cover, and that are kept for stable owners."""
+
+    used: IpSet
+    blocks: IpSet
+    kept: IpSet
+
+    def counts(self, pool: Pool, reserved: IpSet) -> dict[int, Counts]:
+        """Count by IP family."""
+        counts = {}
+        for family, usable in pool.usable.items():
+            unused, available = usable - self.used, usable - reserved
+            free, unclaimed = available - self.used - self.kept, available - self.blocks
+            used = usable.size - unused.size
+            counts[family] = Counts(size=usable.size, used=used, free=free.size, unclaimed=unclaimed.size)
+        return counts
 
 
 def pool_status(
-    body: JsonObject, pool: Pool | RefusedPool, used: Collection[int], blocks: IpSet, now: str
+    body: JsonObject, pool: RefusedPool | Collection[Counts], reserved: Sequence[int], now: str
 ) -> JsonObject:
     """Return the status. A dual-stack pool shows the counts of the family that runs out first."""
     if isinstance(pool, RefusedPool):
-        counts = dict.fromkeys(("size", "used", "free", "unclaimed"), 0)
+        counts = Counts()
         conditions = [("Ready", False, pool.reason, pool.message)]
     else:
-        families = [_counts(usable, used, blocks) for usable in pool.usable.values()]
-        counts = min(families, key=lambda each: each["free"])
+        counts = min(pool, key=lambda each: each.free)
         low = ("Low", False, "Available", "")
-        if not counts["free"]:
+        if not counts.free:
             low = ("Low", True, "Exhausted", "every address is in use; add a range")
-        elif any(each["unclaimed"] * _LOW < each["size"] for each in families):
+        elif any(each.unclaimed * _LOW < each.size for each in pool):
             low = ("Low", True, "FewUnclaimed", "most addresses are in blocks, so nodes return free ones at once")
         conditions = [("Ready", True, "Valid", ""), low]
     before = (body.get("status") or {}).get("conditions") or ()
     since = {(each["type"], each["status"]): each["lastTransitionTime"] for each in before}
     return {
         "observedGeneration": body["metadata"].get("generation", 0),
-        **{name: min(count, LARGEST_COUNT) for name, count in counts.items()},
+        **{name: min(count, LARGEST_COUNT) for name, count in asdict(counts).items()},
+        **({"reserved": [str(ipset.ip(each)) for each in reserved[:_RESERVED]]} if reserved else {}),
         "conditions": [
             {
                 "type": type_,
@@ -46,8 +79,3 @@ def pool_status(
             for type_, status, reason, message in conditions
         ],
     }
-
-
-def _counts(usable: IpSet, used: Collection[int], blocks: IpSet) -> dict[str, int]:
-    count = sum(address in usable for address in used)
-    return {"size": usable.size, "used": count, "free": usable.size - count, "unclaimed": (usable - blocks).size}

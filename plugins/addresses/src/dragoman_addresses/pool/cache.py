@@ -5,10 +5,11 @@ from __future__ import annotations
 import queue
 from collections.abc import Callable
 from http import HTTPStatus
+from typing import Any
 
 from dragoman_addresses.ipset import IpSet
 from dragoman_addresses.pool.blocks import NodeBlocks
-from dragoman_addresses.spec import POOLS, Pool, RefusedPool, read_pools
+from dragoman_addresses.spec import POOLS, Pool, RefusedPool, StoredPool, compare_pools, read_pools
 from dragoman_hookspecs import ApiRefused, Cluster, DeviceError, JsonObject
 from dragoman_kit.controllers import Informer
 
@@ -26,9 +27,9 @@ class PoolCache:
         self._cluster = cluster
         self._blocks = blocks
         self._changed = changed
-        self._informers: list[Informer[JsonObject]] = []
+        self._informers: list[Informer[Any]] = []
         self._block_events: queue.SimpleQueue[tuple[str, JsonObject]] = queue.SimpleQueue()
-        self._objects: dict[str, JsonObject] = {}
+        self._pools_changed = False
         self._pools: dict[str, Pool | RefusedPool] = {}
         self.scarce = IpSet()
         """The addresses of all pools that are running low."""
@@ -45,8 +46,9 @@ class PoolCache:
             raise DeviceError(f"cannot read the address pools ({error}); {advice}") from error
         while not self._block_events.empty():
             self._blocks.observe(*self._block_events.get())
-        if (objects := self._informers[0].snapshot()) != self._objects:
-            self._objects, self._pools = objects, read_pools(objects.values())
+        if self._pools_changed:
+            self._pools_changed = False
+            self._pools = compare_pools(self._informers[0].snapshot().values())
             low = [pool for pool in self._pools.values() if isinstance(pool, Pool) and pool.low]
             self.scarce = IpSet(each for pool in low for usable in pool.usable.values() for each in usable.intervals)
 
@@ -82,8 +84,14 @@ class PoolCache:
                 events.put(("ADDED", new))
             self._changed()
 
+        def pool_changed(*_: object) -> None:
+            self._pools_changed = True
+            self._changed()
+
+        self._pools_changed = True
         self._informers = [
-            Informer(self._cluster, POOLS, transform=lambda body: body, on_change=lambda *_: self._changed()),
+            # Pools are parsed in the informer's thread, where no claim waits. A new count in the status is no change.
+            Informer(self._cluster, POOLS, transform=StoredPool.of, on_change=pool_changed),
             Informer(self._cluster, self._blocks.path, transform=lambda body: body, on_change=block_changed),
         ]
         for each in self._informers:

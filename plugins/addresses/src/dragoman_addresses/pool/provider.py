@@ -7,6 +7,7 @@ import time
 from http import HTTPStatus
 
 from dragoman_addresses import ipset
+from dragoman_addresses.pool import _known
 from dragoman_addresses.pool.allocator import NodeAllocator
 from dragoman_addresses.pool.blocks import NodeBlocks
 from dragoman_addresses.pool.cache import PoolCache
@@ -95,6 +96,7 @@ class _Session:
         with self._lock:
             self._cache.refresh()
             pool = self._cache.pool(request.lease.source, request.allocation.claim_namespace)
+            pool = pool.without(_known.held(request, pool)).without(_known.routers(request, pool))
             return pool.configuration(self._allocator.assign(request.lease.id, pool))
 
     def release(self, lease: str) -> None:

@@ -174,3 +174,11 @@ class AttachmentRow:
 def are_prepared(rows: Sequence[AllocationRow]) -> bool:
     """Return whether a claim, of which these are all rows, is prepared as a whole."""
     return bool(rows) and all(row.state is AllocationState.PREPARED for row in rows)
+
+
+def unleased_addresses(row: AllocationRow, attachment: AttachmentRow | None) -> set[str]:
+    """Return a device's addresses that are not in its provider's answer, and those that its link has on the host."""
+    seen = attachment.attached.ips if attachment and attachment.attached else ()
+    former = (attachment.snapshot or {}).get("addresses", ()) if attachment else ()
+    found = {*row.parameters.get("addresses", ()), *seen, *(each.get("local") or each["address"] for each in former)}
+    return found.difference(row.addresses.addresses if row.addresses else ())

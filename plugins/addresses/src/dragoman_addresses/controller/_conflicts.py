@@ -1,0 +1,121 @@
+"""Finds addresses that are in use twice on one network, and those that a pool must therefore not assign.
+
+An address from a pool names its network. Any other has only its link, and the same network can have other link names on
+other nodes. So such an address counts against every pool's network, unless something shows that it is on another.
+"""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Hashable, Iterable, Iterator, Mapping
+from dataclasses import dataclass
+
+from dragoman_addresses import ipset
+from dragoman_addresses.controller.claims import Link, Usage
+from dragoman_addresses.ipset import IpSet
+from dragoman_addresses.spec import Pool
+
+
+@dataclass(frozen=True, slots=True)
+class Duplicate:
+    """A pod's address that ``other`` has too: another pod, or the node of that name."""
+
+    usage: Usage
+    other: Usage | str
+
+    def for_pod(self) -> str:
+        """Return the text of the pod's event. It is readable in the pod's namespace, so it names no other tenant."""
+        usage, other = self.usage, self.other
+        if isinstance(other, str):
+            who = f"node {other}"
+        else:
+            who = f"pod {other.pod}" if other.namespace == usage.namespace else "a pod in another namespace"
+        what = f"address {ipset.ip(usage.address)} of claim {usage.claim} on {usage.link or f'pool {usage.pool}'}"
+        advice = "delete this pod to get another" if usage.pool else "use addressFrom to give each pod its own address"
+        return f"{what} is also used by {who}; {advice}"
+
+    def __str__(self) -> str:
+        return f"address {ipset.label(self.usage.address)} is used by {_holder(self.usage)} and {_holder(self.other)}"
+
+
+class Conflicts:
+    """Compares the addresses of claims, and of nodes (by name)."""
+
+    def __init__(self, usages: Iterable[Usage], nodes: Mapping[str, Iterable[int]]) -> None:
+        self._nodes = {address: name for name, addresses in nodes.items() for address in addresses}
+        self._pooled: defaultdict[int, list[Usage]] = defaultdict(list)
+        self._unpooled: defaultdict[int, list[Usage]] = defaultdict(list)
+        self._networks: defaultdict[tuple[str, Link], set[str]] = defaultdict(set)
+        """What each node's links are known to lead to."""
+        self._vlans: defaultdict[str, set[int]] = defaultdict(set)
+        self._seen_on: set[tuple[str, str]] = set()
+        for usage in usages:
+            if usage.pool:
+                self._pooled[usage.address].append(usage)
+                if usage.link:
+                    network = ipset.network_name(usage.address)
+                    self._networks[usage.node, usage.link].add(network)
+                    self._vlans[network].add(usage.link.vlan)
+                    self._seen_on.add((network, usage.node))
+            elif usage.link:
+                self._unpooled[usage.address].append(usage)
+        self._foreign = IpSet.of((*self._nodes, *self._unpooled))
+
+    def reserved(self, pool: Pool) -> list[int]:
+        """Return the pool's addresses that a node has, or a claim from another source."""
+        found = []
+        for bounds in (each.bounds for each in pool.subnets):
+            plain = range(ipset.on_network(bounds.start, ""), ipset.on_network(bounds.stop, ""))
+            for address in (each for interval in self._foreign.within(plain).intervals for each in interval):
+                users = self._unpooled.get(address, ())
+                if address in self._nodes or any(self._may_be_on(each, pool.network) for each in users):
+                    found.append(ipset.on_network(address, pool.network))
+        return sorted(filter(pool.assigns, found))
+
+    def duplicates(self) -> Iterator[Duplicate]:
+        """Yield each use of an address that someone else has on the same network; one use can come several times."""
+        for address, pooled in self._pooled.items():
+            yield from _among(pooled)
+            if address in self._nodes:
+                yield from (Duplicate(each, self._nodes[address]) for each in pooled if each.live and each.link)
+            for other in self._unpooled.get(ipset.on_network(address, ""), ()):
+                for usage in pooled:
+                    yield from _among([usage, other] if self._may_meet(usage, other) else [])
+        for unpooled in self._unpooled.values():
+            by_link: defaultdict[Hashable, list[Usage]] = defaultdict(list)
+            for usage in unpooled:
+                by_link[usage.link, usage.link and usage.link.local and usage.node].append(usage)
+            for group in by_link.values():
+                yield from _among(group)
+
+    def _may_meet(self, pooled: Usage, other: Usage) -> bool:
+        if not (pooled.link and other.link):
+            return False
+        if pooled.link.vlan and other.link.vlan and pooled.link.vlan != other.link.vlan:
+            return False
+        return self._may_be_on(other, ipset.network_name(pooled.address))
+
+    def _may_be_on(self, usage: Usage, network: str) -> bool:
+        if usage.link is None:
+            return False
+        if known := self._networks.get((usage.node, usage.link)):
+            return network in known
+        vlans = self._vlans.get(network, {0})
+        if usage.link.vlan and vlans.isdisjoint((0, usage.link.vlan)):
+            return False
+        # A named network that this node reaches through another link. The default one stands for many.
+        return not (network and (network, usage.node) in self._seen_on)
+
+
+def _among(usages: list[Usage]) -> Iterator[Duplicate]:
+    by_pod = {each.pod_uid: each for each in usages if each.live and each.pod_uid} if len(usages) > 1 else {}
+    for usage in by_pod.values():
+        if other := next((each for each in by_pod.values() if each is not usage), None):
+            yield Duplicate(usage, other)
+
+
+def _holder(holder: Usage | str) -> str:
+    if isinstance(holder, str):
+        return f"node {holder}"
+    source = f"pool {holder.pool}" if holder.pool else holder.source
+    return f"pod {holder.namespace}/{holder.pod} on {holder.node} ({source})"

@@ -1,0 +1,86 @@
+"""Reports duplicate addresses: an event for each pod, and a problem for each address."""
+
+from __future__ import annotations
+
+import hashlib
+import time
+from http import HTTPStatus
+
+from dragoman_addresses import ipset
+from dragoman_addresses.controller._conflicts import Conflicts, Duplicate
+from dragoman_addresses.controller._watches import BATCH_SECONDS, Watches
+from dragoman_addresses.controller.claims import Usage
+from dragoman_hookspecs import ApiRefused, Cluster, Context, JsonObject, Problem, api_path
+from dragoman_kit.controllers import WorkQueue
+from dragoman_kit.timestamps import format_time
+
+_REASON = "DuplicateAddress"
+_KEY = "duplicate addresses"
+_CONFIRM_SECONDS = 2.0
+"""How long a duplicate must last. When an address changes hands, the two claims' statuses arrive in any order."""
+_PROBLEMS = 5
+
+
+class Duplicates:
+    """A part of the controller."""
+
+    def __init__(self, cluster: Cluster, context: Context, watches: Watches) -> None:
+        self._cluster = cluster
+        self._context = context
+        self._watches = watches
+        self._search_queue: WorkQueue[str] = WorkQueue(self._search, context.logger)
+        self._event_queue: WorkQueue[Usage] = WorkQueue(self._write_event, context.logger)
+        self.queues = (self._search_queue, self._event_queue)
+        self._since: dict[Usage, float] = {}
+        self._confirmed: dict[Usage, Duplicate] = {}
+        watches.on_any_change(lambda: self._search_queue.add(_KEY, after=BATCH_SECONDS), watches.claims, watches.nodes)
+
+    def _search(self, _key: str) -> None:
+        conflicts, now = Conflicts(self._watches.usages(), self._watches.node_addresses()), time.monotonic()
+        found = {each.usage: each for each in conflicts.duplicates()}
+        self._since = {usage: self._since.get(usage, now) for usage in found}
+        known = self._confirmed
+        self._confirmed = {key: each for key, each in found.items() if now - self._since[key] >= _CONFIRM_SECONDS}
+        if len(self._confirmed) < len(found):
+            self._search_queue.add(_KEY, after=_CONFIRM_SECONDS)
+        for usage in self._confirmed.keys() - known.keys():
+            self._event_queue.add(usage)
+        self._context.report_problems(_problems(list(self._confirmed.values())))
+
+    def _write_event(self, usage: Usage) -> None:
+        if (duplicate := self._confirmed.get(usage)) is None:
+            return
+        try:
+            self._cluster.create(api_path("/api/v1/namespaces", usage.namespace, "events"), _event(duplicate))
+        except ApiRefused as error:
+            if error.status != HTTPStatus.CONFLICT:  # an earlier run wrote it
+                self._context.logger.warning("%s (no event could be written: %s)", duplicate, error)
+
+
+def _problems(duplicates: list[Duplicate]) -> list[Problem]:
+    """Return one problem for each IP address, but few enough to leave room in ``status`` for other kinds."""
+    by_address = {ipset.on_network(each.usage.address, ""): str(each) for each in sorted(duplicates, key=str)}
+    messages = [message for _, message in sorted(by_address.items())]
+    if len(messages) > _PROBLEMS:
+        messages[_PROBLEMS - 1 :] = [f"{len(messages) - _PROBLEMS + 1} more addresses are used twice"]
+    advice = "delete the pod that has it from a pool, or change a static address; `dragoman addresses` lists them"
+    return [Problem(reason=_REASON, message=message, advice=advice) for message in messages]
+
+
+def _event(duplicate: Duplicate) -> JsonObject:
+    usage, now = duplicate.usage, format_time(time.time())
+    digest = hashlib.sha256(f"{usage.pod_uid} {usage.claim_uid} {usage.address}".encode()).hexdigest()
+    pod = {"apiVersion": "v1", "kind": "Pod", "namespace": usage.namespace, "name": usage.pod, "uid": usage.pod_uid}
+    return {
+        "apiVersion": "v1",
+        "kind": "Event",
+        "metadata": {"name": f"duplicate-address.{digest[:20]}"},
+        "involvedObject": pod,
+        "type": "Warning",
+        "reason": _REASON,
+        "message": duplicate.for_pod(),
+        "source": {"component": "dragoman-controller"},
+        "count": 1,
+        "firstTimestamp": now,
+        "lastTimestamp": now,
+    }

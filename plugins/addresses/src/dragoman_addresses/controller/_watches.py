@@ -1,0 +1,120 @@
+"""The informers that all parts of the controller share, so that each kind is watched once."""
+
+from __future__ import annotations
+
+import logging
+from collections import defaultdict
+from collections.abc import Callable
+from dataclasses import dataclass
+from http import HTTPStatus
+from typing import Any, TypeVar
+
+from dragoman_addresses import ipset
+from dragoman_addresses.controller import claims
+from dragoman_addresses.pool.blocks import network_of
+from dragoman_addresses.spec import BLOCKS, POOLS, Pool, StoredPool
+from dragoman_hookspecs import Cluster, JsonObject, values
+from dragoman_kit.controllers import Informer
+
+_T = TypeVar("_T")
+BATCH_SECONDS = 1.0
+"""How long to collect changes before work that looks at all objects."""
+
+
+@dataclass(frozen=True, slots=True)
+class PoolRecord:
+    """An AddressPool object, and what it means."""
+
+    body: JsonObject
+    stored: StoredPool
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class BlockRecord:
+    """An AddressBlock. ``node`` is empty if it holds a stable address instead of belonging to a node."""
+
+    name: str
+    uid: str
+    network: range
+    node: str
+    metadata: JsonObject
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class NodeRecord:
+    """A Node. ``addresses`` are numbered on the default network."""
+
+    uid: str
+    addresses: tuple[int, ...]
+
+
+class Watches:
+    """``nodes`` is optional: it is empty, and not ``synced``, while the controller may not list them."""
+
+    def __init__(self, cluster: Cluster, logger: logging.Logger) -> None:
+        self._cluster = cluster
+        self._logger = logger
+        self._subscribers: defaultdict[Informer[Any], list[Callable[[str, Any, Any], object]]] = defaultdict(list)
+        self.informers: list[Informer[Any]] = []
+        self.pools = self.add(POOLS, transform=lambda body: PoolRecord(body, StoredPool.of(body)))
+        self.blocks = self.add(BLOCKS, transform=block_record)
+        self.claims = self.add(*claims.CLAIMS, transform=lambda body: claims.usages(body, self._network) or None)
+        self.nodes = self.add("/api/v1/nodes", transform=node_record, optional=True)
+
+    def add(self, *paths: str, transform: Callable[[JsonObject], _T | None], optional: bool = False) -> Informer[_T]:
+        """Watch one more kind. Unless it is ``optional``, the whole controller waits for its CRD and the right."""
+
+        def changed(key: str, old: _T | None, new: _T | None) -> None:
+            for each in self._subscribers[informer]:
+                each(key, old, new)
+
+        informer = Informer(
+            self._cluster,
+            *paths,
+            transform=transform,
+            on_change=changed,
+            tolerate={HTTPStatus.NOT_FOUND, HTTPStatus.FORBIDDEN},
+            on_refusal=lambda error: self._logger.info(
+                "waiting for the AddressPool CRDs and the right to read them: %s", error
+            ),
+            optional=optional,
+        )
+        self.informers.append(informer)
+        return informer
+
+    def subscribe(self, informer: Informer[_T], changed: Callable[[str, _T | None, _T | None], object]) -> None:
+        """Call ``changed(key, old, new)`` in the informer's thread. Subscribe before the informers start."""
+        self._subscribers[informer].append(changed)
+
+    def on_any_change(self, changed: Callable[[], object], *informers: Informer[Any]) -> None:
+        """Subscribe to several informers at once."""
+        for informer in informers:
+            self.subscribe(informer, lambda *_: changed())
+
+    def usages(self) -> list[claims.Usage]:
+        """Return the addresses of all claims."""
+        return [usage for claim in self.claims.snapshot().values() for usage in claim]
+
+    def node_addresses(self) -> dict[str, tuple[int, ...]]:
+        """Return the addresses of all nodes by name."""
+        return {name: node.addresses for name, node in self.nodes.snapshot().items()}
+
+    def _network(self, pool: str) -> str:
+        record = self.pools.get(pool)
+        return record.stored.pool.network if record and isinstance(record.stored.pool, Pool) else ""
+
+
+def block_record(body: JsonObject) -> BlockRecord:
+    """Read an AddressBlock object."""
+    metadata = {key: value for key, value in body["metadata"].items() if key != "managedFields"}
+    node = body.get("spec", {}).get("nodeName", "")
+    return BlockRecord(
+        name=metadata["name"], uid=metadata["uid"], network=network_of(body), node=node, metadata=metadata
+    )
+
+
+def node_record(body: JsonObject) -> NodeRecord:
+    """Read a Node object."""
+    texts = (each.get("address") for each in (body.get("status") or {}).get("addresses") or ())
+    addresses = {ipset.number(each) for each in texts if not values.IP_ADDRESS.error(each)}
+    return NodeRecord(uid=body["metadata"]["uid"], addresses=tuple(sorted(addresses)))
