@@ -54,6 +54,13 @@ rules:
   - apiGroups: [dragoman.dev]
     resources: [nodeconfigs]
     verbs: [get, list, watch, create, update, delete]
+  # endpoints: list the pods of annotated Services in EndpointSlices.
+  - apiGroups: [""]
+    resources: [services, pods]
+    verbs: [list, watch]
+  - apiGroups: [discovery.k8s.io]
+    resources: [endpointslices]
+    verbs: [list, watch, create, update, delete]
   # addresses: report the usage of pools, and keep the nodes' own addresses out of them.
   - apiGroups: [""]
     resources: [nodes]

@@ -41,6 +41,15 @@ rules:
     resources: [nodeconfigs]
     verbs: [get, list, watch, create, update, delete]
   {{- end }}
+  {{- if dig "endpoints" "enabled" true .Values.plugins }}
+  # endpoints: list the pods of annotated Services in EndpointSlices.
+  - apiGroups: [""]
+    resources: [services, pods]
+    verbs: [list, watch]
+  - apiGroups: [discovery.k8s.io]
+    resources: [endpointslices]
+    verbs: [list, watch, create, update, delete]
+  {{- end }}
   {{- if dig "addresses" "enabled" true .Values.plugins }}
   # addresses: report the usage of pools, and keep the nodes' own addresses out of them.
   - apiGroups: [""]

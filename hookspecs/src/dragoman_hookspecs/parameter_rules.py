@@ -36,7 +36,8 @@ def check_parameters(parameters: Parameters, *, complete: bool = False) -> list[
     ``complete``: no other config and no manager will add addresses, so a gateway without any is an error.
     """
     return check_values(parameters) or [
-        *_faults(_combinations(parameters, complete=complete)),
+        *_faults(_combinations(parameters)),
+        *_faults(_requests(parameters, complete=complete)),
         *_faults(_route_conflicts(parameters, complete=complete)),
     ]
 
@@ -148,11 +149,14 @@ def _unicast(text: str) -> str | None:
     return f"{text} is not a unicast address that a link can have" if unusable else None
 
 
-def _combinations(parameters: Parameters, *, complete: bool) -> _Findings:
+def _requests(parameters: Parameters, *, complete: bool) -> _Findings:
     if len(requested := parameters.requested_addresses) > len(_versions(requested)):
         yield "requestedAddresses", "takes at most one address of each IP family"
     if requested and complete and not parameters.address_from:
         yield "requestedAddresses", "needs addressFrom to name a pool; for static addresses, use addresses"
+
+
+def _combinations(parameters: Parameters) -> _Findings:
     if (count := len(set(parameters.addresses)) + parameters.dhcp) > MAX_ADDRESSES:
         yield "addresses", f"a link has at most {MAX_ADDRESSES} addresses (the limit of a claim's status), not {count}"
     if parameters.dhcp and 4 in _versions(parameters.addresses):

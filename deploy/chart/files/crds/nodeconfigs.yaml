@@ -775,6 +775,19 @@ spec:
                         description: '`false` turns it off. Devices in use keep working.'
                         nullable: true
                     nullable: true
+                  endpoints:
+                    type: object
+                    description: Settings of a plugin that has none.
+                    x-kubernetes-preserve-unknown-fields: true
+                    properties:
+                      enabled:
+                        pattern: ^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$
+                        minimum: 0
+                        maximum: 1
+                        x-kubernetes-preserve-unknown-fields: true
+                        description: '`false` turns it off. Devices in use keep working.'
+                        nullable: true
+                    nullable: true
                   metadata:
                     type: object
                     description: The device metadata files in containers.

@@ -21,6 +21,7 @@ PLUGIN_KEYS = (
     "addressPools",
     "clusterConfig",
     "cniIpam",
+    "endpoints",
     "explain",
     "metadata",
     "multusCommands",

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import threading
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from contextlib import ExitStack
 from typing import Any, Final
 
@@ -13,11 +13,18 @@ from dragoman_kit.controllers._work_queue import WorkQueue
 _POLL_SECONDS: Final = 0.25
 
 
-def run(stopped: threading.Event, informers: Sequence[Informer[Any]], queues: Sequence[WorkQueue[Any]] = ()) -> None:
+def run(
+    stopped: threading.Event,
+    informers: Sequence[Informer[Any]],
+    queues: Sequence[WorkQueue[Any]] = (),
+    *,
+    until: Callable[[], bool] = lambda: False,
+) -> None:
     """Start the informers, each once the one before has its list, then the queues. Return when ``stopped`` is set.
 
     The order bounds memory, and a missing CRD holds back the watches behind it. Raises the error that stops an
     informer or a queue; ``dragoman controller`` then reports it and calls the hook again.
+    ``until`` is polled once all run, and also ends the call: so costly watches need only run while there is work.
     """
 
     def raise_errors() -> None:
@@ -36,5 +43,5 @@ def run(stopped: threading.Event, informers: Sequence[Informer[Any]], queues: Se
         for queue in queues:
             running.callback(queue.stop)
             queue.start(stopped)
-        while not stopped.wait(_POLL_SECONDS):
+        while not until() and not stopped.wait(_POLL_SECONDS):
             raise_errors()

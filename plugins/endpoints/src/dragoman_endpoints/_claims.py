@@ -1,0 +1,114 @@
+"""The links that claims report, and which of their addresses may be published.
+
+Whoever can write an EndpointSlice can point an ingress or another client at any address (CVE-2021-25740). So nothing
+here trusts what a tenant can write: only the claim's status, with the class's config as the scheduler copied it.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import ipaddress
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
+from typing import Any
+
+from dragoman_hookspecs import JsonObject, values
+
+Address = ipaddress.IPv4Address | ipaddress.IPv6Address
+_STATUS_VERSION = "status.dragoman.dev/v1"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Link:
+    """A device in a pod. ``definition`` is ``namespace/name`` or empty. ``refused``: static and not allowed."""
+
+    pod_uid: str
+    device_class: str
+    definition: str
+    addresses: tuple[Address, ...]
+    refused: tuple[Address, ...]
+
+    def is_on(self, network: str, namespace: str) -> bool:
+        """Return whether a Service of the namespace means this link's network by that name."""
+        return network == self.device_class or self.definition in (network, f"{namespace}/{network}")
+
+
+def read_links(claim: JsonObject, driver: str) -> tuple[Link, ...] | None:
+    """Return the driver's devices that a pod has now, or None."""
+    links: list[Link] = []
+    for entry in (claim.get("status") or {}).get("devices") or ():
+        # The API server validates neither data nor parameters, and one malformed claim must not stop the controller.
+        with contextlib.suppress(KeyError, TypeError, ValueError, AttributeError, StopIteration):
+            if entry["driver"] == driver and entry["data"]["apiVersion"] == _STATUS_VERSION:
+                links += _links(claim, entry)
+    return tuple(links) or None
+
+
+def _links(claim: JsonObject, entry: JsonObject) -> list[Link]:
+    allocation, data = claim["status"]["allocation"]["devices"], entry["data"]
+    keys = ("driver", "pool", "device", "shareID")
+    result = next(each for each in allocation["results"] if all(each.get(key) == entry.get(key) for key in keys))
+    if result.get("adminAccess"):
+        return []
+    of_class, of_claim = (_configs(allocation, result, source) for source in ("FromClass", "FromClaim"))
+    present = [each for each in _hosts(entry["networkData"].get("ips")) if _is_routable(each)]
+    addresses, refused = _vetted(present, data.get("addresses") or {}, of_class, of_claim)
+    attached = (data.get("attachment") or {}).get("podUID")
+    # A vfio device is attached to no pod: every pod of the claim can open it.
+    pods = [attached] if attached else [each["uid"] for each in claim["status"]["reservedFor"]]
+    device_class = _device_class(claim, result["request"])
+    definition = str((_last(of_class, "reportAs") or {}).get("name", ""))
+    return [
+        Link(pod_uid=str(uid), device_class=device_class, definition=definition, addresses=addresses, refused=refused)
+        for uid in pods
+    ]
+
+
+def _vetted(
+    present: Sequence[Address], assigned: JsonObject, of_class: Sequence[JsonObject], of_claim: Sequence[JsonObject]
+) -> tuple[tuple[Address, ...], tuple[Address, ...]]:
+    """Return the addresses that may be published, and the static ones that may not."""
+    configs = [*of_class, *of_claim]
+    static = set(_hosts(_last(configs, "addresses")))
+    # The node has refused the claim unless its addresses keep the class's rule.
+    has_rule = any("addresses" in (each.get("allowed") or ()) for each in of_class)
+    trusted = {*_hosts(assigned.get("addresses")), *(static if has_rule else _hosts(_last(of_class, "addresses")))}
+    inherits = "addresses" in (str(each).lower() for each in _last(configs, "inherit") or ())
+    dhcp = values.BOOLEAN.normalise(_last(configs, "dhcp")) is True
+    for address in present:
+        if address not in static and (inherits or assigned.get("needs_link") or (dhcp and address.version == 4)):
+            trusted.add(address)
+    refused = static - trusted
+    return tuple(each for each in present if each in trusted), tuple(each for each in present if each in refused)
+
+
+def _configs(allocation: JsonObject, result: JsonObject, source: str) -> list[JsonObject]:
+    names = {result["request"], result["request"].partition("/")[0]}
+    return [
+        each["opaque"]["parameters"]
+        for each in allocation.get("config") or ()
+        if each["source"] == source and (each.get("opaque") or {}).get("driver") == result["driver"]
+        if not each.get("requests") or names.intersection(each["requests"])
+    ]
+
+
+def _last(configs: Sequence[JsonObject], key: str) -> Any:
+    return next((each[key] for each in reversed(configs) if key in each), None)
+
+
+def _device_class(claim: JsonObject, request: str) -> str:
+    name, _, subrequest = request.partition("/")
+    found = next(each for each in claim["spec"]["devices"]["requests"] if each["name"] == name)
+    if subrequest:
+        found = next(each for each in found["firstAvailable"] if each["name"] == subrequest)
+    return str(found.get("exactly", found)["deviceClassName"])  # v1beta1 has no "exactly"
+
+
+def _hosts(addresses: Iterable[str] | None) -> list[Address]:
+    return [ipaddress.ip_interface(each).ip for each in addresses or ()]
+
+
+def _is_routable(address: Address) -> bool:
+    """The API server refuses a whole EndpointSlice for one such address."""
+    mapped = isinstance(address, ipaddress.IPv6Address) and address.ipv4_mapped
+    return not (mapped or address.is_loopback or address.is_link_local or address.is_multicast or not int(address))

@@ -1,0 +1,135 @@
+"""The EndpointSlices that a Service should have. Pure."""
+
+from __future__ import annotations
+
+import hashlib
+import itertools
+import json
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+
+from dragoman_endpoints._claims import Link
+from dragoman_endpoints._objects import NETWORK, Pod, Service
+from dragoman_hookspecs import JsonObject
+
+SERVICE_LABEL = "kubernetes.io/service-name"
+MANAGED = {"endpointslice.kubernetes.io/managed-by": "endpoints.dragoman.dev"}
+MAX_ENDPOINTS = 100
+"""Per slice, like Kubernetes' own controller: every change sends the whole slice to all who watch."""
+
+
+@dataclass(frozen=True, slots=True)
+class Notice:
+    """A warning for the Service's owner."""
+
+    reason: str
+    message: str
+
+
+@dataclass(frozen=True, slots=True)
+class Plan:
+    """The slices by name, in the form of ``read_slice``, and what is wrong."""
+
+    slices: Mapping[str, JsonObject]
+    notices: tuple[Notice, ...] = ()
+
+
+def read_slice(body: JsonObject) -> JsonObject:
+    """Return the fields that this controller sets."""
+    metadata = {key: body["metadata"].get(key) for key in ("name", "labels", "ownerReferences")}
+    return {
+        "apiVersion": "discovery.k8s.io/v1",
+        "kind": "EndpointSlice",
+        "metadata": metadata,
+        "addressType": body["addressType"],
+        "ports": body.get("ports") or [],
+        "endpoints": body.get("endpoints") or [],
+    }
+
+
+def plan(service: Service, pods: Iterable[Pod], links: Iterable[Link], existing: Mapping[str, JsonObject]) -> Plan:
+    """Plan from the pods and links of the Service's namespace. An endpoint stays in its ``existing`` slice."""
+    if service.selector is None:
+        return Plan({}, (Notice("InvalidService", f"no endpoints are published: {service.error}"),))
+    selected = {pod.uid: pod for pod in pods if service.selector.matches(pod.labels)}
+    present = [(selected[link.pod_uid], link) for link in links if link.pod_uid in selected]
+    members = [(pod, link) for pod, link in present if link.is_on(service.network, service.namespace)]
+    # A slice has one IP family and one set of ports, and a named port can differ between pods.
+    groups: defaultdict[tuple[str, str], dict[str, JsonObject]] = defaultdict(dict)
+    for pod, link in sorted(members, key=lambda each: (not each[0].terminating, each[0].name)):
+        ports = json.dumps(list(_ports(service, pod)))
+        for address in link.addresses:
+            if (family := f"IPv{address.version}") in service.families:
+                groups[family, ports][str(address)] = _endpoint(service, pod, str(address))
+    slices: dict[str, JsonObject] = {}
+    for (family, ports), endpoints in groups.items():
+        prefix = f"{service.name}-{hashlib.sha256(f'{service.uid} {family} {ports}'.encode()).hexdigest()[:8]}-"
+        for name, addresses in _distribute(prefix, endpoints, existing).items():
+            content = {"addressType": family, "ports": json.loads(ports)}
+            content["endpoints"] = [endpoints[each] for each in sorted(addresses)]
+            slices[name] = read_slice({"metadata": _metadata(service, name), **content})
+    return Plan(slices, tuple(_notices(service, present, members)))
+
+
+def _distribute(
+    prefix: str, endpoints: Mapping[str, JsonObject], existing: Mapping[str, JsonObject]
+) -> dict[str, list[str]]:
+    """Return the addresses of each slice. Moving one between slices would hide it from DNS for a moment."""
+    homes = {
+        endpoint["addresses"][0]: name
+        for name, body in sorted(existing.items())
+        if name.startswith(prefix)
+        for endpoint in body["endpoints"][:MAX_ENDPOINTS]
+    }
+    slices: defaultdict[str, list[str]] = defaultdict(list)
+    for address in endpoints.keys() & homes.keys():
+        slices[homes[address]].append(address)
+    names = (f"{prefix}{index}" for index in itertools.count())
+    name = next(names)
+    for address in sorted(endpoints.keys() - homes.keys()):
+        while len(slices[name]) >= MAX_ENDPOINTS:
+            name = next(names)
+        slices[name].append(address)
+    return slices
+
+
+def _metadata(service: Service, name: str) -> JsonObject:
+    labels = {**service.labels, **MANAGED, SERVICE_LABEL: service.name, "service.kubernetes.io/headless": ""}
+    owner = {"apiVersion": "v1", "kind": "Service", "name": service.name, "uid": service.uid, "controller": True}
+    return {"name": name, "labels": labels, "ownerReferences": [owner]}
+
+
+def _ports(service: Service, pod: Pod) -> Iterator[JsonObject]:
+    for port in service.ports:
+        number = pod.ports.get((port.target, port.protocol)) if isinstance(port.target, str) else port.target
+        if number:
+            optional = {"appProtocol": port.app_protocol} if port.app_protocol else {}
+            yield {"name": port.name, "port": number, "protocol": port.protocol, **optional}
+
+
+def _endpoint(service: Service, pod: Pod, address: str) -> JsonObject:
+    ready = service.publish_not_ready or (pod.ready and not pod.terminating)
+    return {
+        "addresses": [address],
+        "conditions": {"ready": ready, "serving": pod.ready, "terminating": pod.terminating},
+        **({"hostname": pod.hostname} if pod.hostname else {}),
+        "nodeName": pod.node,
+        "targetRef": {"kind": "Pod", "namespace": service.namespace, "name": pod.name, "uid": pod.uid},
+    }
+
+
+def _notices(
+    service: Service, present: Sequence[tuple[Pod, Link]], members: Sequence[tuple[Pod, Link]]
+) -> Iterator[Notice]:
+    if not members and (others := sorted({link.definition or link.device_class for pod, link in present if pod.ready})):
+        found = f"no selected pod has a device of {service.network[:253]!r}; they have {', '.join(others[:5])}"
+        yield Notice("NetworkNotFound", f"{found}; correct the annotation {NETWORK}")
+    # One for all pods: a Deployment's pods would otherwise flood the namespace with events.
+    if refused := [(pod.name, link.device_class, str(ip)) for pod, link in members for ip in link.refused]:
+        name, device_class, address = min(refused)
+        yield Notice(
+            "AddressNotPublished",
+            f"the static address {address} of pod {name} is not published, because DeviceClass {device_class} neither "
+            "sets it nor lists addresses under allowed; use addressFrom, or have that rule added and recreate the pod",
+        )

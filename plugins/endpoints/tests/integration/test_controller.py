@@ -1,0 +1,73 @@
+"""The controller with the agent's client and the embedded API server."""
+
+import asyncio
+import threading
+
+import pytest
+
+from dragoman.aio.clock import SystemClock
+from dragoman.kube.client.access import Access
+from dragoman.kube.client.cluster import KubeCluster
+from dragoman.kube.client.rest import KubeClient
+from dragoman_endpoints import plugin
+from dragoman_hookspecs import Context, NoSettings, RunController
+from dragoman_testkit.sandbox.apiserver import ApiServer
+from dragoman_testkit.sandbox.apiserver.resources import Resource
+from plugins.endpoints.tests.objects import DRIVER, claim, pod, service
+
+KINDS = (
+    Resource(group="", plural="services", kind="Service"),
+    Resource(group="discovery.k8s.io", plural="endpointslices", kind="EndpointSlice"),
+)
+
+
+@pytest.fixture
+async def server(tmp_path):
+    context = Context(node_name="", driver_name=DRIVER, state_dir=tmp_path, cdi_dir=tmp_path)
+    stopped = threading.Event()
+    async with ApiServer(extra=KINDS) as server, KubeClient(Access(server=server.url), timeout=60) as client:
+        cluster = KubeCluster(client, SystemClock(), asyncio.get_running_loop(), manager="tests")
+        hook = plugin.create(context, NoSettings()).run_controller
+        running = asyncio.create_task(asyncio.to_thread(hook, RunController(cluster=cluster, stopped=stopped)))
+        yield server
+        stopped.set()
+        await running
+
+
+def start(server, body, address):
+    created = server.update_status(server.create(body) | {"status": body["status"]})
+    body = claim(created, address)
+    server.update_status(server.create(body) | {"status": body["status"]})
+
+
+def published(server):
+    return [each["addresses"][0] for body in server.list("endpointslices") for each in body["endpoints"]]
+
+
+async def test_slices_follow_pods_of_the_namespace_and_pods_are_watched_only_for_a_service(server):
+    start(server, pod("db-0"), "192.0.2.1/24")
+    start(server, pod("db-0", namespace="other"), "192.0.2.2/24")
+    plain = service()
+    server.create(plain | {"metadata": {"namespace": "shop", "name": "plain"}})
+    await server.until(lambda: sum("endpointslices" in path for _, path in server.requests) >= 2)
+    assert not [path for _, path in server.requests if "pods" in path or "resourceclaims" in path]
+
+    server.create(service())
+    await server.until(lambda: published(server) == ["192.0.2.1"])
+    (body,) = server.list("endpointslices")
+    server.update(body | {"endpoints": [{"addresses": ["10.0.0.1"]}]})
+    await server.until(lambda: published(server) == ["192.0.2.1"])
+    start(server, pod("db-1"), "192.0.2.3/24")
+    server.delete("pods", "db-0", "shop")
+    await server.until(lambda: published(server) == ["192.0.2.3"])
+
+    body = server.get("services", "db", "shop")
+    server.update(body | {"metadata": body["metadata"] | {"annotations": {}}})
+    await server.until(lambda: not server.list("endpointslices"))
+
+
+async def test_a_mistake_is_an_event_on_the_service(server):
+    uid = server.create(service(selector="app: db"))["metadata"]["uid"]
+    await server.until(lambda: server.list("events", "shop"))
+    (event,) = server.list("events", "shop")
+    assert (event["involvedObject"]["uid"], event["reason"]) == (uid, "InvalidService")
