@@ -18,7 +18,8 @@ import yaml
 
 from dragoman.model.claims.policy import Policy
 from dragoman_hookspecs import DeviceManager, Parameters, json_key, rules, values
-from dragoman_hookspecs.parameter_rules import MAX_ADDRESSES
+from dragoman_hookspecs.parameter_rules import MAX_ADDRESSES, MAX_RATE, MIN_RATE
+from dragoman_hookspecs.sysctl_rules import POD_SYSCTL
 from dragoman_kit.schema import annotations_at, field_types, format_of, types_at
 
 WORKSPACE = Path(__file__).resolve().parents[1]
@@ -53,6 +54,10 @@ _NAME = (
     f"an interface name of at most {rules.INTERFACE_NAME_BYTES} characters, without /, : and %, and not lo",
 )
 _SYSCTLS = ('@.all(k, k.matches("^[a-z0-9_]+$") && @[k] != "")', "a map from names such as arp_filter to numbers")
+_RATE = (
+    f"(type(@) == string || double(@) >= {MIN_RATE}.0 && double(@) <= {MAX_RATE}.0)",
+    "bits per second from 8k to 1P, such as 100M",
+)
 _VALUES: Mapping[str, Check] = {
     "podIfName": _NAME,
     "vlan": _between(0, 4094),
@@ -65,6 +70,12 @@ _VALUES: Mapping[str, Check] = {
     "vrf.name": _NAME,
     "namespaces[]": ('@.matches("^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$")', "the name of a namespace"),
     "txQueueLength": _between(0, 1_000_000),
+    "podSysctls": (
+        f'@.all(k, k.matches("^{POD_SYSCTL}$") && @[k] != "")',
+        "a map with keys such as net.core.somaxconn",
+    ),
+    **dict.fromkeys(["rateLimit.ingress", "rateLimit.egress"], _RATE),
+    **dict.fromkeys(["rateLimit.ingressBurst", "rateLimit.egressBurst"], _between(1, _U32)),
     **dict.fromkeys(["routes[].metric", "routes[].table", "rules[].priority"], _between(0, _U32)),
     **dict.fromkeys(["rules[].table", "vrf.table"], _between(1, _U32)),
     **dict.fromkeys(["gsoMaxSize", "groMaxSize", "gsoIPv4MaxSize", "groIPv4MaxSize"], _between(1, 8 * 65535)),

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from dragoman_hookspecs import DeviceError, Ethtool, Link, Neighbour, Parameters, Rings, Route, Rule
+from dragoman_hookspecs import DeviceError, Ethtool, Link, Neighbour, Parameters, RateLimit, Rings, Route, Rule
 from dragoman_kit.links import move_back, move_in, snapshot
 
 pytestmark = [pytest.mark.kernel, pytest.mark.usefixtures("nic")]
@@ -110,6 +110,36 @@ def test_a_conflict_names_the_address_and_the_other_mac(host, pod, taken):
     with pytest.raises(DeviceError, match=message):
         move_in(snapshot(NIC), Parameters(addresses=ADDRESSES, detect_conflicts=True), pod.netns)
     assert host.link("eth1")
+
+
+def test_flags_and_rate_limits_do_not_return_to_the_host(pod):
+    ip("link set eth1 allmulticast on")
+    before = ip("link show eth1")[0]
+    rates = RateLimit(ingress=8_000_000, egress=16_000_000, egress_burst=200_000)
+    with attached(pod, promiscuous=True, all_multicast=False, rate_limit=rates), pod.entered():
+        assert {"PROMISC", "ALLMULTI"} & set(ip("link show net1")[0]["flags"]) == {"PROMISC"}
+        qdiscs = json.loads(subprocess.check_output(["tc", "-json", "qdisc"]))
+        buckets = {each["dev"][:4]: each["options"] for each in qdiscs if each["kind"] == "tbf"}
+        assert {name: bucket["rate"] for name, bucket in buckets.items()} == {"ifb-": 10**6, "net1": 2 * 10**6}
+        assert buckets["net1"]["burst"] == pytest.approx(200_000, rel=0.01)
+    assert [ip("link show eth1")[0][key] for key in ("flags", "qdisc")] == [before["flags"], before["qdisc"]]
+    assert [link["ifname"] for link in ip("link", pod)] == ["lo"]
+
+
+def test_pod_sysctls_reach_only_the_pod_and_the_specific_one_wins(pod):
+    def read():
+        return [Path("/proc/sys/net", path).read_text().split() for path in ("ipv4/tcp_rmem", "ipv4/ip_forward")]
+
+    before = read()
+    sysctls = {
+        "net.ipv4.conf.IFNAME.forwarding": "0",
+        "net.ipv4.ip_forward": "1",
+        "net.ipv4.tcp_rmem": "4096 5000 6000",
+    }
+    with attached(pod, pod_sysctls=sysctls), pod.entered():
+        assert read() == [["4096", "5000", "6000"], ["1"]]
+        assert Path("/proc/sys/net/ipv4/conf/net1/forwarding").read_text() == "0\n"
+    assert read() == before
 
 
 def test_link_settings_are_applied_and_undone(pod):

@@ -71,7 +71,7 @@ from dragoman_hookspecs.errors import (
     LinkMissing,
 )
 from dragoman_hookspecs.hooks import PROJECT, hookimpl
-from dragoman_hookspecs.interface import Channels, Dns, Ethtool, Neighbour, ReportAs, Rings, Rule, Vrf
+from dragoman_hookspecs.interface import Channels, Dns, Ethtool, Neighbour, RateLimit, ReportAs, Rings, Rule, Vrf
 from dragoman_hookspecs.naming import json_key
 from dragoman_hookspecs.requests import (
     ApplySettings,
@@ -192,6 +192,7 @@ __all__ = [
     "Prepared",
     "Problem",
     "PruneMetadata",
+    "RateLimit",
     "Record",
     "RecoverAddresses",
     "RecoverDevices",

@@ -9,7 +9,7 @@ from dataclasses import dataclass, field
 from typing import Annotated, Any
 
 from dragoman_hookspecs.devices import AttributeValue, Device
-from dragoman_hookspecs.interface import Ethtool, Neighbour, ReportAs, Rule, Vrf
+from dragoman_hookspecs.interface import Ethtool, Neighbour, RateLimit, ReportAs, Rule, Vrf
 from dragoman_hookspecs.values import (
     HOST_ADDRESS,
     InterfaceAddress,
@@ -112,6 +112,12 @@ class Parameters:
     gso_ipv4_max_size: int | None = None
     gro_ipv4_max_size: int | None = None
     tx_queue_length: int | None = None
+    # A stacked link passes it on to its parent.
+    promiscuous: bool | None = field(default=None, metadata={"class_only": (True,)})
+    all_multicast: bool | None = None
+    rate_limit: RateLimit | None = None
+    # They pass by the kubelet's list of safe sysctls.
+    pod_sysctls: Mapping[str, SysctlValue] = field(default_factory=dict, metadata={"class_only": ("*",)})
     forwarding: bool | None = None
     dhcp: bool = False
     detect_conflicts: bool = False

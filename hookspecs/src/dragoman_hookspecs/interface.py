@@ -1,11 +1,11 @@
-"""The nested objects among the common parameters: policy rules, VRF, neighbours and ethtool settings."""
+"""The nested objects among the common parameters: policy rules, VRF, neighbours, rate limits and ethtool settings."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 
-from dragoman_hookspecs.values import IpAddress, LinkAddress, Network
+from dragoman_hookspecs.values import BitRate, IpAddress, LinkAddress, Network
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -35,6 +35,19 @@ class Neighbour:
 
     address: IpAddress
     mac: LinkAddress
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RateLimit:
+    """Bits per second that the pod may receive (``ingress``) and send (``egress``); None is no limit.
+
+    A burst is the number of bytes that may pass at once, by default those of 10 ms.
+    """
+
+    ingress: BitRate | None = None
+    egress: BitRate | None = None
+    ingress_burst: int | None = None
+    egress_burst: int | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

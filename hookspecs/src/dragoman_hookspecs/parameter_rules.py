@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import dataclasses
+import json
 import re
 from collections.abc import Callable, Iterable, Iterator
 from ipaddress import ip_address, ip_interface, ip_network
@@ -11,9 +12,9 @@ from typing import TypeVar
 from dragoman_hookspecs import rules, values
 from dragoman_hookspecs.allocations import INHERITED, SCOPES, Parameters, Route
 from dragoman_hookspecs.errors import Fault
-from dragoman_hookspecs.interface import Ethtool
+from dragoman_hookspecs.interface import Ethtool, RateLimit
 from dragoman_hookspecs.naming import json_key
-from dragoman_hookspecs.sysctl_rules import check_sysctl
+from dragoman_hookspecs.sysctl_rules import check_pod_sysctl, check_sysctl
 
 T = TypeVar("T")
 _Findings = Iterator[tuple[str, str | None]]
@@ -23,6 +24,9 @@ MAX_ADDRESSES = 16
 
 MAX_ENTRIES = 1024
 """Length of each list among the parameters."""
+
+MIN_RATE, MAX_RATE = 8000, 10**15
+"""Bits per second of ``rateLimit``. A smaller number was probably meant as Mbit/s."""
 
 _U32 = 0xFFFFFFFF
 _MAX_OFFLOAD_BYTES = 8 * 65535  # GSO_MAX_SIZE and GRO_MAX_SIZE in netdevice.h
@@ -93,6 +97,10 @@ def _values(parameters: Parameters) -> _Findings:
     for name in ("gso_max_size", "gro_max_size", "gso_ipv4_max_size", "gro_ipv4_max_size"):
         yield json_key(name), _between(getattr(parameters, name), 1, _MAX_OFFLOAD_BYTES)
     yield "txQueueLength", _between(parameters.tx_queue_length, 0, 1_000_000)
+    for name, value in parameters.pod_sysctls.items():
+        yield f"podSysctls[{json.dumps(name)}]", check_pod_sysctl(name, value)
+    if parameters.rate_limit:
+        yield from _rate_values(parameters.rate_limit)
     if parameters.ethtool:
         yield from _ethtool_values(parameters.ethtool)
 
@@ -123,6 +131,16 @@ def _routing_values(parameters: Parameters) -> _Findings:
         yield "vrf.table", _between(vrf.table, 1, _U32)
         if vrf.table in (253, 254, 255):
             yield "vrf.table", "tables 253–255 are the kernel's default, main and local tables"
+
+
+def _rate_values(limit: RateLimit) -> _Findings:
+    directions = (("ingress", limit.ingress, limit.ingress_burst), ("egress", limit.egress, limit.egress_burst))
+    for key, rate, burst in directions:
+        if _between(rate, MIN_RATE, MAX_RATE):
+            yield f"rateLimit.{key}", f"must be bits per second from 8k to 1P, such as 100M, not {rate}"
+        yield f"rateLimit.{key}Burst", _between(burst, 1, _U32)
+        if burst and rate is None:
+            yield f"rateLimit.{key}Burst", f"needs rateLimit.{key}"
 
 
 def _ethtool_values(ethtool: Ethtool) -> _Findings:

@@ -1,4 +1,4 @@
-"""Checks of interface sysctls that need no kernel."""
+"""Checks of sysctls that need no kernel."""
 
 from __future__ import annotations
 
@@ -34,6 +34,19 @@ _NAMES = {
 }
 KNOWN_SYSCTLS = {family: frozenset(names.split()) for family, names in _NAMES.items()}
 _INTEGER = re.compile(r" *-?([0-9]{1,10}|0[xX][0-9a-fA-F]{1,8}) *")
+
+POD_SYSCTL = "net([.][A-Za-z0-9_-]{1,64}){2,5}"
+"""The pattern of a name in ``podSysctls``. No part can leave ``/proc/sys/net``."""
+
+
+def check_pod_sysctl(name: str, value: str) -> str | None:
+    """Return what is wrong with one entry of ``podSysctls``, or None."""
+    if not re.fullmatch(POD_SYSCTL, name):
+        return "must be the name of a network sysctl with dots, such as net.core.somaxconn"
+    match name.split("."):
+        case ["net", "ipv4" | "ipv6" as family, "conf", _, leaf] if leaf in KNOWN_SYSCTLS[f"IPv{family[-1]}"]:
+            return check_sysctl(f"IPv{family[-1]}", leaf, value)
+    return rules.sysctl_value(value)
 
 
 def check_sysctl(family: str, name: str, value: str) -> str | None:

@@ -12,7 +12,7 @@ import json
 import math
 import re
 from collections.abc import Callable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from decimal import Decimal
 from typing import Annotated, Any, Generic, TypeVar
 
@@ -322,6 +322,8 @@ RATE = Format(
     advice=_rate_advice,
 )
 """Bits per second. The normal form is a Kubernetes quantity."""
+BIT_RATE = replace(RATE, convert=_bits)
+"""Bits per second as a number, so that a tenant rule can give a range."""
 MEGABITS = Format(
     expected="whole Mbit/s such as 500 or 10Gbit",
     pattern=f"{INTEGER.pattern}|{_DECIMAL} ?([kKMgGtT]{_BITS}?|m?{_BITS})",
@@ -363,5 +365,6 @@ RouteDestination = Annotated[str, ROUTE_DESTINATION]
 SysctlValue = Annotated[str, SYSCTL]
 Quantity = Annotated[str, QUANTITY]
 Rate = Annotated[str, RATE]
+BitRate = Annotated[int, BIT_RATE]
 Megabits = Annotated[int, MEGABITS]
 Seconds = Annotated[float, DURATION]

@@ -6,7 +6,7 @@ from dataclasses import replace
 
 import pytest
 
-from dragoman_hookspecs import CheckConfig, InvalidConfig, Parameters
+from dragoman_hookspecs import CheckConfig, InvalidConfig, Parameters, RateLimit
 from dragoman_kit.netlink import Netlink
 from dragoman_macvlan import plugin
 from dragoman_macvlan.settings import Iface, MacvlanSettings
@@ -68,6 +68,19 @@ def test_both_directions_are_limited_to_the_consumed_bandwidth(host, tmp_path, q
         bench.detach(record, pod.netns)
         with pod.entered():
             assert list(host_links()) == ["lo"]
+
+
+def test_a_rate_limit_lowers_the_reserved_bandwidth_but_cannot_raise_it(host, tmp_path):
+    bench = manager(tmp_path, shared=True, bandwidth="80M")
+    rates = RateLimit(ingress=8 * 10**6, egress=10**9, egress_burst=10**9)
+    with netns.pod() as pod:
+        parameters = Parameters(pod_if_name="net1", rate_limit=rates)
+        bench.attach(bench.prepare(allocate(bench.scan().devices[0], parameters)), pod.netns)
+        with pod.entered():
+            qdiscs = json.loads(subprocess.check_output(["tc", "-json", "qdisc"]))
+    buckets = {each["dev"][:4]: each["options"] for each in qdiscs if each["kind"] == "tbf"}
+    assert {name: bucket["rate"] for name, bucket in buckets.items()} == {"ifb-": 10**6, "net1": 10**7}
+    assert buckets["net1"]["burst"] == pytest.approx(10**7 / 100, rel=0.01)
 
 
 @pytest.mark.parametrize(

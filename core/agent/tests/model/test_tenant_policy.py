@@ -33,6 +33,8 @@ ROUTES = {"allowed": {"routes.destination": {"within": ["10.0.0.0/16"]}}}
 POOLS = {"allowed": {"addressFrom.pool": {"values": ["red"]}}}
 REQUESTS = {"addressFrom": {"pool": "red"}, "allowed": {"requestedAddresses": {"within": ["192.0.2.64/26"]}}}
 NO_FORWARDING = {V4: {"forwarding": "0"}, "locked": [f"{V4}.forwarding"]}
+SOMAXCONN = {"net.core.somaxconn": 500}
+RATES = {"allowed": {"rateLimit.egress": {"max": "1G", "required": True}}}
 ONLY = {"mtu": 9000, "locked": ["*"], "allowed": {"podIfName": {}, f"{V4}.arp_filter": {}}}
 
 
@@ -60,6 +62,10 @@ def faults(*entries, **options):
         (ONLY, {"podIfName": "net1", "mtu": 9000, V4: {"arp_filter": "1"}}),
         ({"locked": ["addresses"], "allowed": {"dhcp": {}}}, {"dhcp": True}),
         ({}, {"trust": False}),
+        ({"podSysctls": SOMAXCONN}, {"podSysctls": SOMAXCONN, "promiscuous": False}),
+        ({"locked": ["*"], "allowed": {"podSysctls": {}}}, {"podSysctls": SOMAXCONN}),
+        ({}, {"podSysctls": {}}),
+        (RATES, {"rateLimit": {"egress": "1Gbit"}}),
         (VLANS, {"vlan": "100"}),
         (ROUTES, {"routes": [{"destination": "10.0.5.1"}]}),
         (NO_FORWARDING, {V4: {"forwarding": 0}}),
@@ -92,6 +98,11 @@ def test_a_claim_within_the_rules_is_accepted(of_class, of_claim):
         (VLANS, {"vlan": None}, "vlan", "cannot be unset"),
         (VLANS, {"vlan": "200"}, "vlan", "300 or 100 to 199"),
         *(({}, {"trust": word}, "trust", "only if the device class") for word in ("true", "ON", 1, "1", 1.0)),
+        ({}, {"promiscuous": True}, "promiscuous", "only if the device class"),
+        ({}, {"podSysctls": SOMAXCONN}, "podSysctls", "only if the device class"),
+        ({"podSysctls": SOMAXCONN}, {"podSysctls": {"net.ipv4.ip_forward": 1}}, "podSysctls", "only if the device"),
+        (RATES, {"rateLimit": {"egress": "1001M"}}, "rateLimit.egress", "allows at most 1000000000"),
+        (RATES, {"rateLimit": None}, "rateLimit.egress", "is required"),
         ({}, {"detachEbpf": "yes"}, "detachEbpf", "only if the device class"),
         ({"allowed": {"rate": {"max": 1000}}}, {"rate": "2Gbit"}, "rate", "at most 1000"),
         (ROUTES, {"routes": [{"destination": "10.1.0.1"}]}, "routes[0].destination", "within"),
@@ -221,3 +232,28 @@ def test_a_managers_own_parameter_wins_over_a_newer_key_of_classes():
         OpaqueConfig(source=each, driver="d", parameters={"namespaces": 4}) for each in ("FromClass", "FromClaim")
     ]
     assert effective(configs, "d", "net", kind, namespace="red")[1].own == Older(namespaces=4)
+
+
+def test_an_own_parameter_needs_no_permission_because_a_later_common_one_has_its_name():
+    @dataclass(frozen=True, kw_only=True)
+    class Older:
+        promiscuous: bool = False
+
+    claim = OpaqueConfig(source="FromClaim", driver="d", parameters={"promiscuous": True})
+    _, parameters = effective([claim], "d", "net", Kind(type="tap", applies=frozenset(), own=Older))
+    assert (parameters.own.promiscuous, parameters.promiscuous) == (True, None)
+
+
+@pytest.mark.parametrize(
+    ("of_class", "message"),
+    [
+        ({"podSysctls": {"kernel.shmmax": 1}}, "name of a network sysctl"),
+        ({"podSysctls": {"net.core/../../kernel.shmmax": 1}}, "name of a network sysctl"),
+        ({"podSysctls": {"net.ipv4.conf.all.rp_filter": "strict"}}, "must be a whole number"),
+        ({"rateLimit": {"ingress": 100}}, "bits per second from 8k"),
+        ({"rateLimit": {"ingress": "1M", "egressBurst": 5000}}, "needs rateLimit.egress"),
+    ],
+)
+def test_not_even_a_class_can_set_invalid_sysctls_or_limits(of_class, message):
+    (found,) = faults(of_class, {}).values()
+    assert message in found

@@ -9,7 +9,19 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from dragoman_hookspecs import DeviceError, JsonObject, Netns, Parameters, json_key
-from dragoman_kit import _inherited, _lifetimes, configure, ebpf, ethtool, neighbours, netns, routing, sysctl, tags
+from dragoman_kit import (
+    _inherited,
+    _lifetimes,
+    configure,
+    ebpf,
+    ethtool,
+    neighbours,
+    netns,
+    routing,
+    shaping,
+    sysctl,
+    tags,
+)
 from dragoman_kit.configure import step
 from dragoman_kit.leases import LeasedLink, Leases
 from dragoman_kit.linkinfo import OFFLOAD_SIZES
@@ -17,6 +29,7 @@ from dragoman_kit.netlink import LinkInfo, Netlink
 from dragoman_kit.wire import Entry
 
 _NUD_PERMANENT = 0x80
+_IFF_PROMISC, _IFF_ALLMULTI = 0x100, 0x200
 
 
 @dataclass(slots=True)
@@ -40,6 +53,8 @@ class PodLink:
         addresses = [configure.address_entry(address) for address in self.parameters.addresses]
         inherited = self._inherited_addresses()
         self._set_link()
+        if self.parameters.rate_limit:
+            shaping.apply(self.netlink, self.link, self.former["identity"], self.parameters.rate_limit)
         # Only these steps run inside: a thread started there would keep the namespace alive.
         with netns.entered(self.handle):
             self._set_driver()
@@ -79,6 +94,10 @@ class PodLink:
                 change: JsonObject = {key: value}
                 with step(f"set {what} of link {link.name} to {value}"):
                     self.netlink.set_link(link.index, **change)
+        for key, flag in (("promiscuous", _IFF_PROMISC), ("all_multicast", _IFF_ALLMULTI)):
+            if (wanted := getattr(parameters, key)) is not None:
+                with step(f"set {json_key(key)} of link {link.name}"):
+                    self.netlink.set_link(link.index, flags=flag if wanted else 0, change=flag)
         for key in OFFLOAD_SIZES:
             if (size := getattr(parameters, key)) is None:
                 continue
@@ -124,6 +143,7 @@ class PodLink:
             ipv6 |= {leaf: value for leaf in ("forwarding", "force_forwarding") if (folder / leaf).exists()}
         sysctl.write(self.proc, "ipv4", name, {**ipv4, **parameters.interface_sysctl_ipv4})
         sysctl.write(self.proc, "ipv6", name, {**ipv6, **parameters.interface_sysctl_ipv6})
+        sysctl.write_named(self.proc, name, parameters.pod_sysctls)
 
     def _bring_up(self) -> None:
         with step(f"bring link {self.link.name} up"):

@@ -22,6 +22,7 @@ from dragoman_kit import (
     identity,
     netns,
     routing,
+    shaping,
     sysctl,
 )
 from dragoman_kit.configure import noting, step
@@ -89,6 +90,8 @@ def _fetch(outside: Netlink, former: JsonObject, target: Netns, parameters: Para
                 _delete_stacked(inside, link, links)
                 _driver_settings.restore_link_modes(inside, link, former)
                 _send_home(outside, inside, link, home, former)
+        if parameters and parameters.rate_limit:
+            shaping.undo(inside, former["identity"])
         if parameters:
             routing.undo(inside, parameters)
             routing.remove_rules(inside, _inherited.rules(former, parameters))

@@ -10,7 +10,7 @@ import contextlib
 import errno
 import socket
 
-from dragoman_hookspecs import Netns
+from dragoman_hookspecs import Netns, RateLimit
 from dragoman_kit import netns, rtnl, tags, wire
 from dragoman_kit.configure import step
 from dragoman_kit.genl import nested
@@ -27,37 +27,62 @@ _LINKLAYER_ETHERNET, _ACT_STOLEN, _EGRESS_REDIRECT = 1, 4, 1
 _ETH_P_ALL = 3
 
 
-def limit(target: Netns, name: str, key: str, bits_per_second: int) -> None:
-    """Limit the link ``name`` in a pod. ``key`` identifies the limit for ``remove``. Raises ``DeviceError``."""
-    what = f"limit the bandwidth of link {name} (with the modules sch_tbf, sch_ingress, cls_u32, act_mirred and ifb)"
-    with step(what), netns.opened(target) as handle, Netlink.inside(handle) as inside:
-        link = _require(inside, name)
+def apply(inside: Netlink, link: LinkInfo, key: str, rates: RateLimit) -> None:
+    """Limit a link in the namespace of ``inside``. ``key`` identifies the limit for ``undo``. Raises ``DeviceError``."""
+    modules = "the modules sch_tbf, sch_ingress, cls_u32, act_mirred and ifb" if rates.ingress else "the module sch_tbf"
+    with step(f"limit the bandwidth of link {link.name} (with {modules})"):
+        mtu = _require(inside, link.name).mtu
+        if rates.egress:
+            _add_bucket(inside, link.index, rates.egress, rates.egress_burst, mtu)
+        if not rates.ingress:
+            return
         with contextlib.suppress(FileExistsError):
-            inside.add_link(_ifb_name(key), "ifb", mtu=link.mtu)
+            inside.add_link(_ifb_name(key), "ifb", mtu=mtu)
         ifb = _require(inside, _ifb_name(key))
-        bucket = _token_bucket(bits_per_second // 8, link.mtu)
-        for index in (link.index, ifb.index):
-            _add(inside, _RTM_NEWQDISC, index=index, parent=_ROOT, kind="tbf", options=bucket)
+        _add_bucket(inside, ifb.index, rates.ingress, rates.ingress_burst, mtu)
         inside.set_link(ifb.index, up=True)
         _add(inside, _RTM_NEWQDISC, index=link.index, parent=_INGRESS, handle=_INGRESS_HANDLE, kind="ingress")
         place = {"index": link.index, "parent": _INGRESS_HANDLE, "info": 1 << 16 | socket.htons(_ETH_P_ALL)}
         _add(inside, _RTM_NEWTFILTER, **place, kind="u32", options=_redirect_all(ifb.index))
 
 
+def undo(inside: Netlink, key: str) -> None:
+    """Delete the ifb link of a limit, if it exists. Raises ``OSError``."""
+    if (ifb := inside.link(_ifb_name(key))) and ifb.kind == "ifb":
+        inside.delete_link(ifb.index)
+
+
+def capped(rates: RateLimit | None, bits_per_second: int) -> RateLimit:
+    """Return limits that stay within a reserved bandwidth. That includes the bursts, which pass at any rate."""
+    rates, burst = rates or RateLimit(), _default_burst(bits_per_second)
+    return RateLimit(
+        ingress=min(rates.ingress or bits_per_second, bits_per_second),
+        egress=min(rates.egress or bits_per_second, bits_per_second),
+        ingress_burst=rates.ingress_burst and min(rates.ingress_burst, burst),
+        egress_burst=rates.egress_burst and min(rates.egress_burst, burst),
+    )
+
+
+def limit(target: Netns, name: str, key: str, bits_per_second: int) -> None:
+    """Like ``apply``, for both directions of the link ``name`` in a pod."""
+    with step(f"limit the bandwidth of link {name}"), netns.opened(target) as handle, Netlink.inside(handle) as inside:
+        apply(inside, _require(inside, name), key, capped(None, bits_per_second))
+
+
 def remove(target: Netns, key: str) -> None:
-    """Delete the ifb link of a limit, if it and the pod still exist. Raises ``DeviceError``."""
+    """Like ``undo``, in a pod that may have ended. Raises ``DeviceError``."""
     with (
         step("remove a bandwidth limit"),
         contextlib.suppress(FileNotFoundError),
         netns.opened(target) as handle,
         Netlink.inside(handle) as inside,
     ):
-        if (ifb := inside.link(_ifb_name(key))) and ifb.kind == "ifb":
-            inside.delete_link(ifb.index)
+        undo(inside, key)
 
 
 def _ifb_name(key: str) -> str:
-    return f"ifb-{tags.digest(key, 8)}"
+    # A link's tag and its identity are the same key: running pods have ifb links that are named after the tag.
+    return f"ifb-{tags.digest(key.removeprefix('tag:'), 8)}"
 
 
 def _require(netlink: Netlink, name: str) -> LinkInfo:
@@ -70,9 +95,20 @@ def _add(netlink: Netlink, type_: int, **entry: object) -> None:
     netlink.request(wire.TRAFFIC_CONTROL, type_, entry, rtnl.NLM_F_CREATE | rtnl.NLM_F_REPLACE)
 
 
-def _token_bucket(rate: int, mtu: int) -> wire.Entry:
+def _default_burst(bits_per_second: int) -> int:
+    return int(bits_per_second // 8 * _BURST_SECONDS)
+
+
+def _add_bucket(netlink: Netlink, index: int, bits_per_second: int, burst: int | None, mtu: int) -> None:
+    # tbf drops every frame that is larger than its burst.
+    size = min(max(burst or _default_burst(bits_per_second), 2 * mtu), _U32)
+    _add(
+        netlink, _RTM_NEWQDISC, index=index, parent=_ROOT, kind="tbf", options=_token_bucket(bits_per_second // 8, size)
+    )
+
+
+def _token_bucket(rate: int, burst: int) -> wire.Entry:
     """Return the options of tbf for a rate in bytes per second."""
-    burst = min(max(int(rate * _BURST_SECONDS), 2 * mtu), _U32)
     queue = min(burst + max(int(rate * _QUEUE_SECONDS), _MIN_QUEUE_BYTES), _U32)
     # pyroute2 calls the link layer reserved. Without one, the kernel expects a table of transmission times.
     parameters = {"rate": min(rate, _U32), "rate___reserved": _LINKLAYER_ETHERNET, "limit": queue}

@@ -14,7 +14,7 @@ from pathlib import Path
 from stat import S_IWUSR
 
 from dragoman_hookspecs import DeviceError, rules
-from dragoman_hookspecs.sysctl_rules import KNOWN_SYSCTLS
+from dragoman_hookspecs.sysctl_rules import KNOWN_SYSCTLS, check_pod_sysctl
 
 _VALUE_BYTES = 4096
 _MEMO_SECONDS = 60  # How long a change of the namespace's defaults can go unnoticed.
@@ -32,6 +32,16 @@ def write(proc: Path, family: str, interface: str, leaves: Mapping[str, str]) ->
         if fault := rules.interface_name(interface) or rules.sysctl_leaf(leaf) or rules.sysctl_value(value):
             raise DeviceError(f"sysctl of {interface} is not written: {fault}")
         _write(f"{proc}/sys/net/{family}/conf/{interface}/{leaf}", f"net.{family}.conf.{interface}.{leaf}", value)
+
+
+def write_named(proc: Path, interface: str, sysctls: Mapping[str, str]) -> None:
+    """Write sysctls by their full names, in which ``IFNAME`` stands for the interface. Raises like ``write``."""
+    # Some sysctls of all interfaces overwrite those of each, so the more specific name comes later.
+    for name in sorted(sysctls, key=lambda name: (name.count("."), ".all." not in name, name)):
+        if fault := rules.interface_name(interface) or check_pod_sysctl(name, sysctls[name]):
+            raise DeviceError(f"sysctl {name} is not written: {fault}")
+        parts = (interface if part == "IFNAME" else part for part in name.split("."))
+        _write(f"{proc}/sys/{'/'.join(parts)}", name, sysctls[name])
 
 
 def differing(proc: Path, interface: str, fingerprint: Hashable = None) -> dict[str, dict[str, str]]:

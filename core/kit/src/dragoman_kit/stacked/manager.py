@@ -246,19 +246,12 @@ class StackedManager(NetdevManager[Settings[P]]):
     @hookimpl
     def attach_device(self, request: AttachDevice) -> Attached:
         """Attach the link and limit it to the bandwidth that its claim consumes."""
-        attached = super().attach_device(request)
-        allocation = request.record.allocation
-        if rate := _rate(allocation):
-            shaping.limit(request.netns, attached.interface, self._tag(allocation), rate)
-        return attached
+        return super().attach_device(replace(request, record=_within_reservation(request.record)))
 
     @hookimpl
     def detach_device(self, request: DetachDevice) -> JsonObject:
         """Return the link and remove its bandwidth limit."""
-        state = super().detach_device(request)
-        if request.netns and _rate(request.record.allocation):
-            shaping.remove(request.netns, self._tag(request.record.allocation))
-        return state
+        return super().detach_device(replace(request, record=_within_reservation(request.record)))
 
     @hookimpl
     def free_device(self, request: FreeDevice) -> None:
@@ -366,9 +359,14 @@ def _verified(reader: ParentReader, record: Record, result: Verified) -> Verifie
     return replace(result, drift=(*result.drift, *drift))
 
 
-def _rate(allocation: Allocation) -> int:
+def _within_reservation(record: Record) -> Record:
+    """Return the record with a ``rateLimit`` of at most the bandwidth that it consumes."""
+    allocation = record.allocation
     consumed = {name.rpartition("/")[2]: quantity for name, quantity in allocation.consumed_capacity.items()}
-    return bits_per_second(consumed.get(BANDWIDTH, ""))
+    if not (reserved := bits_per_second(consumed.get(BANDWIDTH, ""))):
+        return record
+    parameters = replace(allocation.parameters, rate_limit=shaping.capped(allocation.parameters.rate_limit, reserved))
+    return replace(record, allocation=replace(allocation, parameters=parameters))
 
 
 def _kernel_supports(kind: str) -> bool:

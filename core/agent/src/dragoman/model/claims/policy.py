@@ -122,11 +122,11 @@ def violations(policies: Sequence[Policy], of_class: JsonObject, merged: JsonObj
     faults += [Fault(name, reason) for name in unruled if (reason := _implied_lock(name, allowed | locked))]
     for name, limit in limits:
         faults += _outside(name, limit, _values(of_class, name), _values(merged, name))
-    for name, reserved in _class_only([Parameters, own], merged):
+    for name, reserved in _class_only([own, Parameters], merged):
         faults += [
             Fault(path, f"can be {json.dumps(value)} only if the device class sets it or lists {name} under allowed")
             for path, value in _values(merged, name).items()
-            if value in reserved or EVERYTHING in reserved
+            if value in reserved or (EVERYTHING in reserved and value != {})
             if name not in allowed and value not in _values(of_class, name).values()
         ]
     return faults
@@ -276,7 +276,8 @@ def _class_only(hints: Iterable[Any], merged: JsonObject, parent: str = "") -> I
     for cls in classes:
         for each in dataclasses.fields(cls):
             key = json_key(each.name)
-            if _values(merged, name := schema.below(parent, key)):
+            # A manager's own parameter hides the common one of that name.
+            if _values(merged, name := schema.below(parent, key)) and (parent or name not in nested):
                 if CLASS_ONLY in each.metadata:
                     yield name, [_normalise_item(cls, key, value) for value in each.metadata[CLASS_ONLY]]
                 nested[name] += [item for hint in schema.types_at(cls, [key]) for item in _items(hint)]
