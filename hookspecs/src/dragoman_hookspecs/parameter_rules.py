@@ -99,8 +99,7 @@ def _values(parameters: Parameters) -> _Findings:
     yield "txQueueLength", _between(parameters.tx_queue_length, 0, 1_000_000)
     for name, value in parameters.pod_sysctls.items():
         yield f"podSysctls[{json.dumps(name)}]", check_pod_sysctl(name, value)
-    if parameters.rate_limit:
-        yield from _rate_values(parameters.rate_limit)
+    yield from _rate_values(parameters.rate_limit or RateLimit())
     if parameters.ethtool:
         yield from _ethtool_values(parameters.ethtool)
 

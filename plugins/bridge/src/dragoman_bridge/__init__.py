@@ -1,0 +1,22 @@
+"""Device manager for veth links whose other end is a port of a bridge on the node."""
+
+from __future__ import annotations
+
+from dragoman_bridge._manager import Bridge
+from dragoman_bridge._parameters import BridgeParameters, check_parameters
+from dragoman_bridge._settings import BridgeEntry, BridgeSettings
+from dragoman_hookspecs import LINK_PARAMETERS, DeviceManager
+
+__all__ = ["BridgeEntry", "BridgeParameters", "BridgeSettings", "plugin"]
+
+plugin = DeviceManager(
+    type=Bridge.type,
+    settings_key="bridge",
+    settings=BridgeSettings,
+    create=Bridge,
+    applies=LINK_PARAMETERS | {"vlan"},
+    parameters=BridgeParameters,
+    check_parameters=check_parameters,
+    own_mac=lambda _: True,
+    concurrent=16,  # An attach may wait for DHCP.
+)

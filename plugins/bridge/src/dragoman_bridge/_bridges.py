@@ -1,0 +1,202 @@
+"""Connects ports to bridges, and creates and deletes what they share: a bridge, its gateways and their addresses.
+
+Nothing is counted or stored. The ports stay on the host, so the kernel always shows what is in use.
+"""
+
+from __future__ import annotations
+
+import functools
+import threading
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass
+from pathlib import Path
+
+from dragoman_bridge import _gateways, _kernel, _ports
+from dragoman_bridge._kernel import PROMISCUOUS, Filtering, Port
+from dragoman_bridge._ports import PortSpec
+from dragoman_hookspecs import DeviceError
+from dragoman_kit import identity, made, tags
+from dragoman_kit.configure import step
+from dragoman_kit.netlink import LinkInfo, Netlink
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Connection:
+    """What one allocation needs on the host. ``create``: the bridge may be created."""
+
+    bridge: str
+    create: bool
+    port: PortSpec
+    promiscuous: bool = False
+    gateways: tuple[str, ...] = ()
+
+    @property
+    def gateway_vlan(self) -> int:
+        """The VLAN whose own link has the gateway addresses, or 0 if the bridge has them."""
+        return self.port.vlan if self.gateways else 0
+
+
+class Reading:
+    """One reading of the host, for any number of connections. Each part is read when it is first needed."""
+
+    def __init__(self, netlink: Netlink) -> None:
+        self.netlink = netlink
+        self.link = functools.cache(netlink.link)
+        self.filtering = functools.cache(functools.partial(_kernel.filtering, netlink))
+
+    @functools.cached_property
+    def ports(self) -> dict[str, Port]:
+        """The ports of all bridges."""
+        return _kernel.ports(self.netlink)
+
+
+class Bridges:
+    """The bridges of one manager. Thread-safe; methods raise ``DeviceError``."""
+
+    def __init__(self, owner: str, proc: Path) -> None:
+        self._owner = f"{owner}-bridges"
+        self._proc = proc
+        self._lock = threading.Lock()
+
+    def is_ours(self, link: LinkInfo) -> bool:
+        """Return whether this manager created a bridge or a gateway link."""
+        return made.is_of(self._owner, link)
+
+    def find(self, netlink: Netlink, wanted: Connection) -> LinkInfo | None:
+        """Return the bridge, or None if it is still to be created. Raises an error if it cannot serve ``wanted``."""
+        bridge = netlink.link(wanted.bridge)
+        if bridge is None and not wanted.create:
+            raise DeviceError(f"bridge {wanted.bridge} does not exist; add it to the node")
+        if bridge and bridge.kind != "bridge":
+            raise DeviceError(f"link {wanted.bridge} is not a bridge; name another link in the bridge settings")
+        if bridge and wanted.port.has_vlans and (problem := self.vlan_problem(netlink, bridge)):
+            raise DeviceError(problem)
+        return bridge
+
+    def vlan_problem(self, netlink: Netlink, bridge: LinkInfo) -> str:
+        """Return why a bridge cannot have VLAN ports, or "". Turning filtering on could cut the node off."""
+        if self.is_ours(bridge) or _kernel.filtering(netlink, bridge.index).enabled:
+            return ""
+        return f"bridge {bridge.name} does not filter VLANs; turn on its vlan_filtering, or use no VLANs on it"
+
+    def differences(self, host: Reading, wanted: Connection) -> Iterator[str]:
+        """Yield how the host differs from ``wanted``. Raises ``OSError``."""
+        bridge = host.link(wanted.bridge)
+        if bridge is None or bridge.kind != "bridge":
+            yield f"bridge {wanted.bridge} does not exist"
+            return
+        filtering = host.filtering(bridge.index) if wanted.port.has_vlans else Filtering(False, 0)
+        if self.is_ours(bridge) and not bridge.up:
+            yield f"bridge {bridge.name} is down"
+        if wanted.port.has_vlans and not filtering.enabled:
+            yield f"bridge {bridge.name} does not filter VLANs"
+        if wanted.promiscuous and not bridge.flags & PROMISCUOUS:
+            yield f"bridge {bridge.name} is not promiscuous"
+        specs, gateway = [wanted.port], host.link(_gateway_name(wanted))
+        if wanted.gateway_vlan and gateway and self.is_ours(gateway):
+            specs.append(self._gateway_port(wanted.bridge, wanted.gateway_vlan))
+            if not gateway.up:
+                yield f"gateway link {gateway.name} is down"
+        for spec in specs:
+            yield from _ports.differences(host.netlink, spec, host.ports.get(spec.name), bridge, filtering.default_vlan)
+        for address in _gateways.missing(host.netlink, gateway, wanted.gateways):
+            yield f"link {_gateway_name(wanted)} lacks the gateway address {address}"
+
+    def connect(self, wanted: Connection) -> None:
+        """Complete or repair a connection. Nothing happens if its veth pair does not exist."""
+        with self._lock, step(f"connect port {wanted.port.name} to bridge {wanted.bridge}"), Netlink() as netlink:
+            if (port := netlink.link(wanted.port.name)) is None:
+                return
+            found = self.find(netlink, wanted)
+            _gateways.refuse_overlap(netlink, netlink.link(_gateway_name(wanted)), wanted.gateways)
+            bridge = found or self._create(netlink, wanted.bridge, port.mtu)
+            if self.is_ours(bridge):
+                if wanted.port.has_vlans:
+                    _kernel.enable_filtering(netlink, bridge.index)
+                self._bring_up(netlink, bridge)
+            if wanted.promiscuous and not bridge.flags & PROMISCUOUS:
+                netlink.set_link(bridge.index, flags=PROMISCUOUS, change=PROMISCUOUS)
+            gateway = self._vlan_gateway(netlink, wanted, bridge) if wanted.gateway_vlan else bridge
+            _gateways.add(netlink, self._proc, gateway, wanted.gateways)
+            _ports.connect(netlink, self._proc, wanted.port, port, bridge)
+
+    def release(self, wanted: Connection) -> None:
+        """Delete what no port needs any more, after the veth pair of ``wanted`` was deleted."""
+        with self._lock, step(f"clean up bridge {wanted.bridge}"), Netlink() as netlink:
+            # A crash before tagging leaves a link that only its name identifies.
+            for tag in (self._tag(wanted.bridge), self._tag(wanted.bridge, wanted.gateway_vlan)):
+                if link := netlink.link(tags.staging_name(tag)):
+                    netlink.delete_link(link.index)
+            self._remove_unused(netlink, wanted.bridge)
+
+    def remove_unused(self, names: Iterable[str]) -> None:
+        """Delete what no port needs, on these bridges and on all that have something of ours."""
+        with self._lock, step("clean up bridges"), Netlink() as netlink:
+            for name in {*names, *(bridge for bridge, _, _ in self._created(netlink))}:
+                self._remove_unused(netlink, name)
+
+    def _tag(self, bridge: str, vlan: int = 0) -> str:
+        return f"{self._owner}/{bridge}/{vlan}"
+
+    def _created(self, netlink: Netlink) -> Iterator[tuple[str, int, LinkInfo]]:
+        """Yield our links with the arguments of their tag: bridges have VLAN 0, gateway links their own."""
+        for link in filter(self.is_ours, netlink.links(mentioning=(self._owner,))):
+            _, bridge, vlan = (identity.tag_of(link) or "").split("/")
+            yield bridge, int(vlan), link
+
+    def _gateway_port(self, bridge: str, vlan: int) -> PortSpec:
+        return PortSpec(tag=self._tag(bridge, vlan), vlan=vlan)
+
+    def _create(self, netlink: Netlink, name: str, mtu: int) -> LinkInfo:
+        tag = self._tag(name)
+        made.ensure(name, tag, lambda netlink, staging: netlink.add_link(staging, "bridge", mtu=mtu))
+        return identity.require(netlink, identity.of_tag(tag), name)
+
+    def _vlan_gateway(self, netlink: Netlink, wanted: Connection, bridge: LinkInfo) -> LinkInfo:
+        """Return the node's link in a VLAN. That of an administrator or of the CNI bridge plugin is used as it is."""
+        name, spec = _gateway_name(wanted), self._gateway_port(wanted.bridge, wanted.gateway_vlan)
+        if (link := netlink.link(name)) is None:
+            mac = _ports.stable_mac(f"{spec.tag}/{bridge.mac}")
+            made.ensure(name, spec.tag, functools.partial(_add_pair, spec.tag, mac, bridge.mtu))
+            link = identity.require(netlink, identity.of_tag(spec.tag), name)
+        if self.is_ours(link) and (port := netlink.link(spec.name)):
+            self._bring_up(netlink, link)
+            _ports.connect(netlink, self._proc, spec, port, bridge)
+        return link
+
+    def _bring_up(self, netlink: Netlink, link: LinkInfo) -> None:
+        if not link.up:
+            # Pods must not find the node's other addresses by ARP, or become its IPv6 router.
+            _ports.write_sysctls(self._proc, "ipv4", link.name, {"arp_ignore": "1"})
+            _ports.write_sysctls(self._proc, "ipv6", link.name, {"accept_ra": "0"})
+            netlink.set_link(link.index, up=True)
+
+    def _remove_unused(self, netlink: Netlink, name: str) -> None:
+        bridge = netlink.link(name)
+        gateways = {vlan: link for of, vlan, link in self._created(netlink) if of == name and vlan}
+        ours = {self._gateway_port(name, vlan).name for vlan in gateways}
+        ports = {key: port for key, port in _kernel.ports(netlink).items() if bridge and port.bridge == bridge.index}
+        users = [port for key, port in ports.items() if _ports.serves_a_veth(key) and key not in ours]
+        in_use = {vlan.id for port in users for vlan in port.vlans if vlan.flags & _kernel.PVID}
+        for vlan in gateways.keys() - in_use:
+            netlink.delete_link(gateways[vlan].index)
+        if bridge is None or bridge.kind != "bridge" or users:
+            return
+        if self.is_ours(bridge) and ports.keys() <= ours and not _has_other_use(netlink, bridge):
+            netlink.delete_link(bridge.index)
+            return
+        for link in netlink.links(mentioning=(name,)):
+            if link.index == bridge.index or link.name.startswith(f"{name}."):
+                _gateways.remove(netlink, link)
+
+
+def _gateway_name(wanted: Connection) -> str:
+    return tags.fitting_name(wanted.bridge, f".{wanted.gateway_vlan}") if wanted.gateway_vlan else wanted.bridge
+
+
+def _add_pair(tag: str, mac: str, mtu: int, netlink: Netlink, name: str) -> None:
+    _ports.add_pair(netlink, name, tag, mac=mac, mtu=mtu)
+
+
+def _has_other_use(netlink: Netlink, bridge: LinkInfo) -> bool:
+    return any(_gateways.of_the_node(netlink, bridge)) or any(link.lower == bridge.index for link in netlink.links())

@@ -1,0 +1,83 @@
+"""The node's addresses in a pod network. Ours are marked with a protocol number, and no other is ever deleted."""
+
+from __future__ import annotations
+
+import contextlib
+import socket
+from collections.abc import Iterator, Sequence
+from ipaddress import IPv4Interface, IPv6Interface, ip_interface
+from pathlib import Path
+from uuid import uuid4
+
+from dragoman_bridge._ports import stable_mac, write_sysctls
+from dragoman_hookspecs import DeviceError
+from dragoman_kit import configure
+from dragoman_kit.netlink import LinkInfo, Netlink
+from dragoman_kit.wire import Entry
+
+_PROTOCOL = 215
+"""``IFA_PROTO``. Kernels before 5.18 drop it, so there our addresses count as the node's."""
+_IFA_F_NODAD = 0x02
+_SCOPE_LINK = 253
+_NO_MAC = "00:00:00:00:00:00"
+
+
+def missing(netlink: Netlink, link: LinkInfo | None, wanted: Sequence[str]) -> list[str]:
+    """Return the wanted addresses that a link lacks. Raises ``OSError``, like all functions here."""
+    present = set(map(_interface, netlink.addresses(link.index))) if link and wanted else set()
+    return [address for address in wanted if ip_interface(address) not in present]
+
+
+def refuse_overlap(netlink: Netlink, link: LinkInfo | None, wanted: Sequence[str]) -> None:
+    """Raise ``DeviceError`` if a new address would take over a network that the node is in, or its router's address."""
+    for address in map(ip_interface, missing(netlink, link, wanted)):
+        for entry in netlink.addresses(0):
+            other, is_here = _interface(entry), link is not None and entry["index"] == link.index
+            # A single address, like kube-proxy's for each Service, brings no route. Every link has a link-local one.
+            no_subnet = other.network.num_addresses == 1 or (other.version == 6 and other.is_link_local)
+            if no_subnet or (is_here and _is_ours(entry)) or not _overlap(address, other):
+                continue
+            where = f" on {holder.name}" if (holder := netlink.link_at(entry["index"])) else ""
+            advice = "use another subnet, or remove gatewayAddresses if that network has a router"
+            raise DeviceError(f"gateway address {address} overlaps the node's address {other}{where}; {advice}")
+
+
+def add(netlink: Netlink, proc: Path, link: LinkInfo, wanted: Sequence[str]) -> None:
+    """Add the addresses that are missing, and forward what arrives on the link."""
+    for entry in map(configure.address_entry, missing(netlink, link, wanted)):
+        if link.kind == "bridge":
+            # Setting the MAC fixes it. Otherwise it follows the ports, and the pods' ARP entries go stale.
+            netlink.set_link(link.index, address=stable_mac(str(uuid4())) if link.mac == _NO_MAC else link.mac)
+        is_ipv6 = entry["family"] == socket.AF_INET6
+        # Writing IPv6's sysctl forwarding would delete the default routes that the node has from router advertisements.
+        family, leaf = ("ipv6", "force_forwarding") if is_ipv6 else ("ipv4", "forwarding")
+        write_sysctls(proc, family, link.name, {leaf: "1"})
+        with contextlib.suppress(FileExistsError):
+            netlink.add_address(entry | {"index": link.index, "proto": _PROTOCOL, "flags": _IFA_F_NODAD * is_ipv6})
+
+
+def remove(netlink: Netlink, link: LinkInfo) -> None:
+    """Delete our addresses, except where the kernel would delete the node's secondary addresses with them."""
+    kept = list(of_the_node(netlink, link))
+    for entry in filter(_is_ours, netlink.addresses(link.index)):
+        if not any(_overlap(_interface(entry), other) for other in kept):
+            with contextlib.suppress(OSError):  # It was a secondary address of the one before.
+                netlink.delete_address(entry)
+
+
+def of_the_node(netlink: Netlink, link: LinkInfo) -> Iterator[IPv4Interface | IPv6Interface]:
+    """Yield the addresses that someone else gave to a link."""
+    entries = netlink.addresses(link.index)
+    return (_interface(entry) for entry in entries if not _is_ours(entry) and entry["scope"] != _SCOPE_LINK)
+
+
+def _is_ours(entry: Entry) -> bool:
+    return entry.get("proto") == _PROTOCOL
+
+
+def _interface(entry: Entry) -> IPv4Interface | IPv6Interface:
+    return ip_interface(f"{entry.get('local', entry['address'])}/{entry['prefixlen']}")
+
+
+def _overlap(one: IPv4Interface | IPv6Interface, other: IPv4Interface | IPv6Interface) -> bool:
+    return one.ip in other.network or other.ip in one.network

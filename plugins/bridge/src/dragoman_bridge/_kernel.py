@@ -1,0 +1,135 @@
+"""The rtnetlink requests for bridges and their ports (if_link.h, if_bridge.h). All raise ``OSError``."""
+
+from __future__ import annotations
+
+import errno
+import functools
+import itertools
+import os
+import socket
+import struct
+from collections.abc import Collection, Iterator
+from typing import NamedTuple
+
+from dragoman_kit import netns, nlattr, wire
+from dragoman_kit.genl import nested
+from dragoman_kit.netlink import Netlink
+
+PROMISCUOUS = 0x100
+PVID, UNTAGGED = 0x2, 0x4
+_RANGE_BEGIN, _RANGE_END = 0x8, 0x10
+
+_RTM_NEWLINK, _RTM_DELLINK, _RTM_GETLINK, _RTM_SETLINK = 16, 17, 18, 19
+_VLANS_AS_RANGES = 0x4
+_HEADER = struct.Struct("=16x4xiI4x")
+_IFF_UP = 0x1
+_IFNAME, _MASTER, _PROTINFO, _LINKINFO, _AF_SPEC = 3, 10, 12, 18, 26
+_INFO_SLAVE_DATA = 5
+_BRPORT_MODE, _BRPORT_ISOLATED = 4, 33
+_BRIDGE_VLAN_INFO = 2
+_VLAN_INFO = struct.Struct("=HH")
+
+
+class Vlan(NamedTuple):
+    """A port's membership in a VLAN. ``flags`` are ``PVID`` and ``UNTAGGED``."""
+
+    id: int
+    flags: int = 0
+
+
+class Port(NamedTuple):
+    """A port of the bridge with the index ``bridge``."""
+
+    index: int
+    bridge: int
+    up: bool
+    hairpin: bool
+    isolated: bool
+    vlans: frozenset[Vlan]
+
+
+class Filtering(NamedTuple):
+    """Whether a bridge filters VLANs, and the VLAN that new ports join; 0 is none."""
+
+    enabled: bool
+    default_vlan: int
+
+
+def ports(netlink: Netlink) -> dict[str, Port]:
+    """Return the ports of all bridges by name. This runs every few seconds, and pyroute2 needs 1 ms for a port."""
+    found = {}
+    for message in netlink.dump(wire.LINK, _RTM_GETLINK, {"family": socket.AF_BRIDGE, "ext_mask": _VLANS_AS_RANGES}):
+        (index, flags), attributes = _HEADER.unpack_from(message), dict(nlattr.split(message, _HEADER.size))
+        if _PROTINFO in attributes and _MASTER in attributes:  # Bridges and NICs with a switch are listed too.
+            options = dict(nlattr.split(attributes[_PROTINFO]))
+            found[os.fsdecode(attributes[_IFNAME].rstrip(b"\0"))] = Port(
+                index=index,
+                bridge=struct.unpack("=I", attributes[_MASTER])[0],
+                up=bool(flags & _IFF_UP),
+                hairpin=any(options.get(_BRPORT_MODE, b"")),
+                isolated=any(options.get(_BRPORT_ISOLATED, b"")),
+                vlans=_decode_vlans(attributes.get(_AF_SPEC, b"")),
+            )
+    return found
+
+
+@functools.lru_cache(maxsize=256)
+def _decode_vlans(data: bytes) -> frozenset[Vlan]:
+    found: list[Vlan] = []
+    for flags, id_ in (_VLAN_INFO.unpack(value) for type_, value in nlattr.split(data) if type_ == _BRIDGE_VLAN_INFO):
+        first = found[-1].id + 1 if flags & _RANGE_END else id_
+        found += (Vlan(each, flags & (PVID | UNTAGGED)) for each in range(first, id_ + 1))
+    return frozenset(found)
+
+
+def set_port_options(netlink: Netlink, index: int, *, hairpin: bool, isolated: bool) -> None:
+    """Set the options of a port."""
+    options = (nlattr.pack(_BRPORT_MODE, bytes([hairpin])), nlattr.pack(_BRPORT_ISOLATED, bytes([isolated])))
+    netlink.request(wire.LINK, _RTM_NEWLINK, {"index": index, "linkinfo": nlattr.pack(_INFO_SLAVE_DATA, *options)})
+
+
+def set_vlans(netlink: Netlink, port: Port, wanted: frozenset[Vlan]) -> None:
+    """Make a port a member of exactly these VLANs."""
+    ids = {vlan.id for vlan in wanted}
+    unwanted = [Vlan(vlan.id) for vlan in port.vlans if vlan.id not in ids]
+    for type_, vlans in ((_RTM_DELLINK, unwanted), (_RTM_SETLINK, wanted - port.vlans)):
+        if vlans:
+            spec = {"attrs": [["IFLA_BRIDGE_VLAN_INFO", {"vid": id_, "flags": flags}] for id_, flags in _ranges(vlans)]}
+            netlink.request(wire.LINK, type_, {"family": socket.AF_BRIDGE, "index": port.index, "af_spec": spec})
+
+
+def _ranges(vlans: Collection[Vlan]) -> Iterator[Vlan]:
+    for _, run in itertools.groupby(enumerate(sorted(vlans)), lambda item: (item[1].id - item[0], item[1].flags)):
+        first, *rest = (vlan for _, vlan in run)
+        if rest:
+            yield from (Vlan(first.id, first.flags | _RANGE_BEGIN), Vlan(rest[-1].id, first.flags | _RANGE_END))
+        else:
+            yield first
+
+
+def filtering(netlink: Netlink, index: int) -> Filtering:
+    """Return how a bridge treats VLANs."""
+    (message,) = netlink.request(wire.LINK, _RTM_GETLINK, {"index": index})
+    info = wire.decode_attribute(wire.LINK, _LINKINFO, dict(nlattr.split(message, _HEADER.size))[_LINKINFO])
+    return Filtering(bool(info.get(("data", "br_vlan_filtering"))), info.get(("data", "br_vlan_default_pvid")) or 0)
+
+
+def enable_filtering(netlink: Netlink, index: int) -> None:
+    """Make a bridge filter VLANs."""
+    info = nested(IFLA_INFO_KIND="bridge", IFLA_INFO_DATA=nested(IFLA_BR_VLAN_FILTERING=1))
+    netlink.request(wire.LINK, _RTM_NEWLINK, {"index": index, "linkinfo": info})
+
+
+def can_filter() -> bool:
+    """Return whether this kernel's bridges can filter VLANs, by trying it in a throwaway namespace."""
+    handle = netns.fresh()
+    try:
+        with Netlink.inside(handle) as netlink:
+            netlink.add_link("probe", "bridge", br_vlan_filtering=1)
+    except OSError as error:
+        if error.errno != errno.EOPNOTSUPP:
+            raise
+        return False
+    finally:
+        os.close(handle)
+    return True

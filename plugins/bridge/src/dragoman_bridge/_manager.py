@@ -1,0 +1,224 @@
+"""The bridge manager: its devices, and the hooks that keep each link's port connected."""
+
+from __future__ import annotations
+
+import contextlib
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+
+from dragoman_bridge import _kernel, _ports
+from dragoman_bridge._bridges import Bridges, Connection, Reading
+from dragoman_bridge._parameters import check_parameters, own
+from dragoman_bridge._settings import BridgeEntry, BridgeSettings
+from dragoman_hookspecs import (
+    Allocation,
+    AttachDevice,
+    Attached,
+    Capacity,
+    CheckConfig,
+    Context,
+    Device,
+    DeviceError,
+    Fault,
+    FreeDevice,
+    InvalidConfig,
+    Inventory,
+    Match,
+    Prepared,
+    Record,
+    RecoverDevices,
+    Recovered,
+    Recovery,
+    RequestPolicy,
+    SetupDevice,
+    Verified,
+    VerifyDevices,
+    WatchDevices,
+    hookimpl,
+)
+from dragoman_kit import made, netns, tags
+from dragoman_kit.configure import step
+from dragoman_kit.manager import NetdevManager
+from dragoman_kit.netlink import LinkInfo, Netlink
+from dragoman_kit.stacked.settings import LINKS, vlan_ids
+
+_DEFAULT_MTU = 1500
+
+
+class Bridge(NetdevManager[BridgeSettings]):
+    """The base class creates, moves and deletes the pod's end of a veth pair. This one adds the port."""
+
+    type = "bridge"
+
+    def __init__(self, context: Context, settings: BridgeSettings) -> None:
+        super().__init__(context, settings)
+        self._bridges = Bridges(self._owner, context.host.proc)
+        self._kernel_has_bridges = self._kernel_can_filter = False
+
+    def inventory(self) -> Inventory:
+        """Return a device for each entry whose bridge exists or may be created."""
+        devices, warnings = [], []
+        with step("look for bridges"), Netlink() as netlink:
+            for entry in (each for each in self.settings.bridges if each.count):
+                link = netlink.link(entry.bridge)
+                if link and link.kind != "bridge":
+                    warnings.append(f"bridge device {entry.name} is not offered: link {entry.bridge} is not a bridge")
+                elif link and not self._bridges.is_ours(link):
+                    problem = self._bridges.vlan_problem(netlink, link) if entry.vlans else ""
+                    devices.append(replace(_device(entry), depends_on=(entry.bridge,), unhealthy=problem))
+                elif link or entry.create:
+                    devices.append(replace(_device(entry), unhealthy=self._kernel_problem(entry)))
+                elif not entry.optional:
+                    missing = f"bridge {entry.bridge} does not exist; add it to the node, or set create: true"
+                    warnings.append(f"bridge device {entry.name} is not offered: {missing}")
+        return Inventory(devices=tuple(devices), warnings=tuple(warnings))
+
+    def _kernel_problem(self, entry: BridgeEntry) -> str:
+        """Only a success is remembered, because a module may get loaded."""
+        try:
+            if not self._kernel_has_bridges:
+                made.probe_kind("bridge")
+                self._kernel_has_bridges = True
+        except OSError as error:
+            return f"the kernel cannot create bridges ({error.strerror}); load its module bridge"
+        if entry.vlans and not self._kernel_can_filter:
+            self._kernel_can_filter = _kernel.can_filter()
+            if not self._kernel_can_filter:
+                return "this kernel's bridges cannot filter VLANs; it needs CONFIG_BRIDGE_VLAN_FILTERING"
+        return ""
+
+    def make_link(self, netlink: Netlink, name: str, allocation: Allocation) -> None:
+        """Create the veth pair, by default with the bridge's MTU."""
+        wanted = self._connection(Record(allocation=allocation))
+        bridge = self._bridges.find(netlink, wanted)
+        mtu = allocation.parameters.mtu or (bridge.mtu if bridge else _DEFAULT_MTU)
+        _ports.add_pair(netlink, name, wanted.port.tag, mac=_mac(allocation, wanted.port.tag), mtu=mtu)
+
+    @hookimpl
+    def watch_devices(self, request: WatchDevices) -> None:
+        """Watch links only if a bridge is configured."""
+        if self.settings.bridges:
+            super().watch_devices(request)
+        request.stopped.wait()
+
+    @hookimpl
+    def check_config(self, request: CheckConfig) -> InvalidConfig | None:
+        """Refuse VLANs that the settings do not offer."""
+        parameters, device = request.allocation.parameters, request.device
+        if error := super().check_config(request):
+            return error
+        faults, offered = list(check_parameters(parameters)), device.private.get("vlans", ())
+        for key, wanted in (("vlan", [parameters.vlan or 0]), ("vlanTrunk", own(parameters).vlan_trunk)):
+            if refused := set(vlan_ids(wanted)).difference(vlan_ids(offered)):
+                has = f"VLANs {', '.join(map(str, offered))}" if offered else "no VLANs"
+                advice = f"add it to vlans of {device.attributes['entry']} in the bridge settings"
+                faults.append(Fault(key, f"device {device.name} offers {has}; to use {min(refused)}, {advice}"))
+        return InvalidConfig(faults) if faults else None
+
+    @hookimpl
+    def setup_device(self, request: SetupDevice) -> Prepared:
+        """Create the veth pair and connect its port."""
+        prepared = super().setup_device(request)
+        self._bridges.connect(self._connection(Record(allocation=request.allocation)))
+        return prepared
+
+    @hookimpl
+    def attach_device(self, request: AttachDevice) -> Attached:
+        """Attach the link, but never with a port that is not as the parameters say."""
+        wanted = self._connection(request.record)
+        if any(self._drift([request.record])):
+            self._bridges.connect(wanted)
+        if not own(request.record.allocation.parameters).leave_down:
+            return super().attach_device(request)
+        with step(f"leave the link of port {wanted.port.name} down"), _without_carrier(wanted.port.name):
+            attached = super().attach_device(request)
+            with netns.opened(request.netns) as handle, Netlink.inside(handle) as inside:
+                _set_up(inside, inside.link(attached.interface), up=False)
+        return attached
+
+    @hookimpl
+    def free_device(self, request: FreeDevice) -> None:
+        """Delete the veth pair, and what only it needed."""
+        super().free_device(request)
+        self._bridges.release(self._connection(request.record))
+
+    @hookimpl
+    def recover_devices(self, request: RecoverDevices) -> Sequence[Recovered]:
+        """Recreate missing links, and repair the ports of all, also of those in pods."""
+        outcomes = list(super().recover_devices(request))
+        for index, (record, drift) in enumerate(zip(request.records, self._drift(request.records), strict=True)):
+            if drift and outcomes[index].outcome is not Recovery.LOST:
+                try:
+                    self._bridges.connect(self._connection(record))
+                except DeviceError as error:
+                    # A pod keeps its link, and the difference is reported until it can be repaired.
+                    self.context.logger.warning("device %s is not repaired: %s", record.allocation.device.name, error)
+                    if record.snapshot is None and record.attached is None:
+                        outcomes[index] = Recovered(outcome=Recovery.LOST, message=str(error))
+        if request.complete:
+            self._bridges.remove_unused(entry.bridge for entry in self.settings.bridges)
+        return outcomes
+
+    @hookimpl
+    def verify_devices(self, request: VerifyDevices) -> Sequence[Verified]:
+        """Also compare each port, its bridge and its gateway with the parameters."""
+        pairs = zip(super().verify_devices(request), self._drift(request.records), strict=True)
+        return [replace(result, drift=(*result.drift, *drift)) for result, drift in pairs]
+
+    def _drift(self, records: Sequence[Record]) -> list[tuple[str, ...]]:
+        with step("read the ports of bridges"), Netlink() as netlink:
+            host = Reading(netlink)
+            return [tuple(self._bridges.differences(host, self._connection(record))) for record in records]
+
+    def _connection(self, record: Record) -> Connection:
+        allocation, tag = record.allocation, tags.tag(self._owner, record.allocation)
+        device, ours = allocation.device, own(allocation.parameters)
+        # The node's own bridge may vanish for a moment while its network is reconfigured. Its name must stay free.
+        is_the_nodes = bool(device.depends_on) and record.attached is not None
+        return Connection(
+            bridge=str(device.attributes["parentIfName"]),
+            create=bool(device.private.get("create")) and not is_the_nodes,
+            promiscuous=ours.promiscuous_bridge,
+            gateways=ours.gateway_addresses,
+            port=_ports.PortSpec(
+                tag=tag,
+                vlan=allocation.parameters.vlan or 0,
+                trunk=ours.vlan_trunk,
+                keep_default_vlan=ours.preserve_default_vlan,
+                hairpin=ours.hairpin,
+                isolated=ours.port_isolation,
+                only_mac=_mac(allocation, tag) if ours.spoof_check else "",
+            ),
+        )
+
+
+def _device(entry: BridgeEntry) -> Device:
+    name = tags.device_name(entry.name, "-port")
+    return Device(
+        name=name,
+        identity=f"tag:{Bridge.type}/{name}",
+        attributes={"ifName": name, "parentIfName": entry.bridge, "entry": entry.name},
+        capacity={LINKS: Capacity(value=str(entry.count), policy=RequestPolicy(default="1", valid_values=("1",)))},
+        allow_multiple_allocations=True,
+        filter_values={"ifNames": name, "pfNames": Match.ALWAYS, "parentIfNames": entry.bridge},
+        private={"create": entry.create, "vlans": list(entry.vlans)},
+    )
+
+
+def _mac(allocation: Allocation, tag: str) -> str:
+    return allocation.parameters.mac or _ports.stable_mac(tag)
+
+
+@contextlib.contextmanager
+def _without_carrier(port: str) -> Iterator[None]:
+    """Keep a port down, so that no frame leaves its link while that is configured."""
+    with Netlink() as netlink:
+        link = netlink.link(port)
+        _set_up(netlink, link, up=False)
+        yield
+        _set_up(netlink, link, up=True)
+
+
+def _set_up(netlink: Netlink, link: LinkInfo | None, *, up: bool) -> None:
+    if link:
+        netlink.set_link(link.index, up=up)

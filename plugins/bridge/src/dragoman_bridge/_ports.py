@@ -1,0 +1,115 @@
+"""veth pairs of which one end, the port, is in a bridge. The other end serves a pod, or the node as a gateway.
+
+A port is found by its name, which is a hash of the other end's tag. The kernel deletes the two together.
+"""
+
+from __future__ import annotations
+
+import functools
+import re
+from collections.abc import Iterator
+from dataclasses import dataclass
+from pathlib import Path
+
+from dragoman_bridge import _kernel, _spoof_check
+from dragoman_bridge._kernel import PVID, UNTAGGED, Port, Vlan
+from dragoman_kit import sysctl, tags
+from dragoman_kit.netlink import LinkInfo, Netlink
+from dragoman_kit.stacked.settings import vlan_ids
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PortSpec:
+    """How the port of the link with ``tag`` must be. ``only_mac`` is the one source that it accepts; "" is any."""
+
+    tag: str
+    vlan: int = 0
+    trunk: tuple[int | str, ...] = ()
+    keep_default_vlan: bool = False
+    hairpin: bool = False
+    isolated: bool = False
+    only_mac: str = ""
+
+    @property
+    def name(self) -> str:
+        """The port's name."""
+        return port_name(self.tag)
+
+    @property
+    def has_vlans(self) -> bool:
+        """Whether the port needs a bridge that filters VLANs."""
+        return bool(self.vlan or self.trunk)
+
+    def vlans(self, default: int) -> frozenset[Vlan]:
+        """Return the port's VLANs on a bridge with this default VLAN."""
+        return _vlans(self.vlan or default, self.trunk, default if self.keep_default_vlan else 0)
+
+
+@functools.lru_cache(maxsize=256)
+def _vlans(native: int, trunk: tuple[int | str, ...], also_untagged: int) -> frozenset[Vlan]:
+    flags = {also_untagged: UNTAGGED} | dict.fromkeys(vlan_ids(trunk), 0) | {native: PVID | UNTAGGED}
+    return frozenset(Vlan(*item) for item in flags.items() if item[0])
+
+
+def port_name(tag: str) -> str:
+    """Return the name of the port of the link with this tag."""
+    return f"drp{tags.digest(tag, 12)}"
+
+
+def serves_a_veth(name: str) -> bool:
+    """Return whether a port is named like ours or like those of the CNI bridge plugin, which may share a bridge."""
+    return re.fullmatch("drp[0-9a-f]{12}|veth[0-9a-f]{8}", name) is not None
+
+
+def stable_mac(seed: str, prefix: str = "02") -> str:
+    """Return a locally administered MAC that is the same each time a link is recreated."""
+    digits = (prefix + tags.digest(f"mac/{seed}", 12))[:12]
+    return bytes.fromhex(digits).hex(":")
+
+
+def add_pair(netlink: Netlink, name: str, tag: str, *, mac: str, mtu: int) -> None:
+    """Create the link ``name`` and its port, both down. Raises ``OSError``."""
+    # A bridge without a fixed MAC takes the lowest of its ports. That would change the node's MAC.
+    port = {"ifname": port_name(tag), "address": stable_mac(tag, "feff"), "mtu": mtu}
+    netlink.add_link(name, "veth", address=mac, mtu=mtu, peer=port)
+
+
+def differences(
+    netlink: Netlink, spec: PortSpec, port: Port | None, bridge: LinkInfo, default_vlan: int
+) -> Iterator[str]:
+    """Yield how a port differs from ``spec``. Raises ``OSError``."""
+    if port is None or port.bridge != bridge.index:
+        yield f"port {spec.name} is not in bridge {bridge.name}"
+        return
+    if not port.up:
+        yield f"port {spec.name} is down"
+    for key, present, wanted in (("hairpin", port.hairpin, spec.hairpin), ("isolation", port.isolated, spec.isolated)):
+        if present != wanted:
+            yield f"{key} is {'on' if present else 'off'} for port {spec.name}"
+    if spec.has_vlans and port.vlans != spec.vlans(default_vlan):
+        yield f"port {spec.name} has other VLANs than the parameters name"
+    if spec.only_mac and not _spoof_check.is_installed(netlink, port.index, spec.only_mac):
+        yield f"port {spec.name} has no spoof check"
+
+
+def connect(netlink: Netlink, proc: Path, spec: PortSpec, link: LinkInfo, bridge: LinkInfo) -> None:
+    """Put the port ``link`` into the bridge, and configure it before it comes up. Raises ``OSError``."""
+    if link.master != bridge.index:
+        # A smaller MTU would lower the bridge's, and so the node's.
+        netlink.set_link(link.index, up=False, mtu=max(link.mtu, bridge.mtu))
+        write_sysctls(proc, "ipv6", link.name, {"disable_ipv6": "1"})
+        netlink.set_link(link.index, master=bridge.index)
+    _kernel.set_port_options(netlink, link.index, hairpin=spec.hairpin, isolated=spec.isolated)
+    if spec.has_vlans:
+        wanted = spec.vlans(_kernel.filtering(netlink, bridge.index).default_vlan)
+        if port := _kernel.ports(netlink).get(spec.name):
+            _kernel.set_vlans(netlink, port, wanted)
+    if spec.only_mac:
+        _spoof_check.install(netlink, link.index, spec.only_mac)
+    netlink.set_link(link.index, up=True)
+
+
+def write_sysctls(proc: Path, family: str, name: str, leaves: dict[str, str]) -> None:
+    """Write those sysctls that the link has: the kernel may be older than one, or have IPv6 turned off."""
+    folder = proc / "sys/net" / family / "conf" / name
+    sysctl.write(proc, family, name, {leaf: value for leaf, value in leaves.items() if (folder / leaf).exists()})

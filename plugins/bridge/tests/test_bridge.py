@@ -1,0 +1,297 @@
+"""The bridge manager against the kernel, inspected with iproute2. The lab tests VLANs, which many kernels lack."""
+
+import json
+import socket
+import subprocess
+from dataclasses import replace
+from pathlib import Path
+
+import pytest
+
+from dragoman_bridge import BridgeEntry, BridgeParameters, BridgeSettings, plugin
+from dragoman_hookspecs import CheckConfig, DeviceError, InvalidConfig, Parameters, Recovery
+from dragoman_testkit import netns
+from dragoman_testkit.bench import Bench, allocate, host_links
+from dragoman_testkit.contract import ManagerContract, reconfigure_link
+
+pytestmark = pytest.mark.kernel
+
+GATEWAYS = ("198.51.100.1/24", "2001:db8:1::1/64")
+ETHER_TYPE = 0x88B5
+
+
+def ip(arguments):
+    return json.loads(subprocess.check_output(["ip", "-json", "-details", *arguments.split()]) or "null")
+
+
+def port_of(record):
+    (port,) = [each for each in ip("link show type veth") if each["ifname"] == port_name(record)]
+    return port
+
+
+def port_name(record):
+    """The peer of the link, wherever that is."""
+    if record.attached is None:
+        return ip(f"link show {record.prepared.target.name}")[0]["link"]
+    command = ["nsenter", f"--net={record.netns.path}", "ip", "-json", "link", "show", "type", "veth"]
+    (link,) = json.loads(subprocess.check_output(command))
+    return socket.if_indextoname(link["link_index"])
+
+
+def addresses(name):
+    return [
+        f"{each['local']}/{each['prefixlen']}"
+        for each in ip(f"address show {name}")[0]["addr_info"]
+        if each["scope"] == "global"
+    ]
+
+
+class TestCreatedBridge(ManagerContract):
+    descriptor = plugin
+
+    def settings(self):
+        return BridgeSettings(bridges=(BridgeEntry(name="br0", create=True),))
+
+    def parameters(self):
+        own = BridgeParameters(spoof_check=True, hairpin=True, port_isolation=True, gateway_addresses=GATEWAYS)
+        return Parameters(pod_if_name="net1", own=own)
+
+    def simulate_reboot(self, record):
+        self.lose_link(record)
+        ip("link delete br0")
+
+    def simulate_loss(self, record, pod):
+        ip(f"link delete {port_name(record)}")
+
+    def simulate_drift(self, record):
+        ip(f"link set {port_name(record)} nomaster")
+
+    def simulate_workload(self, record, pod):
+        reconfigure_link(record, pod)
+
+
+@pytest.fixture
+def host():
+    with netns.private_host():
+        yield
+
+
+@pytest.fixture
+def node_bridge(host):
+    """The node's address and default route are on br0, whose MAC and MTU follow its ports."""
+    for command in (
+        "link add br0 up type bridge",
+        "link add eth1 address fe:54:00:00:00:01 mtu 9000 master br0 up type veth peer name switch mtu 9000",
+        "link set switch up",
+        "address add 192.0.2.10/24 dev br0",
+        "route add default via 192.0.2.1",
+    ):
+        ip(command)
+    Path("/proc/sys/net/ipv4/ip_forward").write_text("1")
+
+
+def manager(folder, **entry):
+    return Bench.of(plugin, BridgeSettings(bridges=(BridgeEntry(name="br0", **entry),)), folder, 30)
+
+
+def claim(bench, number=0, *, common=None, **own):
+    parameters = Parameters(pod_if_name="net1", own=BridgeParameters(**own), **(common or {}))
+    return allocate(bench.scan().devices[0], parameters, number)
+
+
+def packet_socket(pod, name="net1"):
+    with pod.entered():
+        opened = socket.socket(socket.AF_PACKET, socket.SOCK_RAW)
+        opened.bind((name, ETHER_TYPE))
+    opened.settimeout(30)
+    return opened
+
+
+def broadcast(source, text):
+    return b"\xff" * 6 + bytes.fromhex(source.replace(":", "")) + ETHER_TYPE.to_bytes(2) + text.ljust(46)
+
+
+def first_to_arrive(receiver, *frames):
+    """Send each frame over its socket until one arrives. A new port does not forward at once."""
+    receiver.settimeout(0.05)
+    for _ in range(600):
+        for sender, frame in frames:
+            sender.send(frame)
+        try:
+            return receiver.recv(100)[14:].strip()
+        except TimeoutError:
+            pass
+    return None
+
+
+def test_a_port_leaves_the_nodes_bridge_as_it_is(node_bridge, tmp_path):
+    before, bench = host_links(), manager(tmp_path, create=True)
+    small = bench.prepare(claim(bench, common={"mtu": 1400}))
+    usual = bench.prepare(claim(bench, 1))
+    assert host_links()["br0"] == before["br0"]
+    assert [ip(f"link show {each.prepared.target.name}")[0]["mtu"] for each in (small, usual)] == [1400, 9000]
+    assert [port_of(each)["master"] for each in (small, usual)] == ["br0"] * 2
+    for record in (small, usual):
+        bench.free(record)
+    assert host_links() == before
+
+
+def test_a_gateway_serves_pods_and_leaves_with_the_last_of_them(node_bridge, tmp_path):
+    bench = manager(tmp_path)
+    first = bench.prepare(claim(bench, gateway_addresses=GATEWAYS))
+    second = bench.prepare(claim(bench, 1, common={"addresses": ("198.51.100.2/24",)}, gateway_addresses=GATEWAYS))
+    bench.free(first)
+    with netns.pod() as pod, socket.create_server(("198.51.100.1", 80)) as server:
+        second = bench.attach(second, pod.netns)
+        with pod.entered(), socket.create_connection(server.getsockname(), 30):
+            pass
+        bench.free(bench.detach(second, pod.netns))
+    assert addresses("br0") == ["192.0.2.10/24"]
+
+
+def test_an_address_that_the_node_or_a_cni_pod_relies_on_stays(node_bridge, tmp_path):
+    bench = manager(tmp_path)
+    record = bench.prepare(claim(bench, gateway_addresses=("192.0.2.10/24", *GATEWAYS)))
+    ip("link add veth0123abcd master br0 type veth peer name inpod")
+    bench.free(record)
+    assert addresses("br0") == ["192.0.2.10/24", *GATEWAYS]
+    ip("link delete inpod")
+    ip("address add 198.51.100.7/24 dev br0")  # The kernel would delete it with the first of its subnet.
+    bench.recover(complete=True)
+    assert addresses("br0") == ["192.0.2.10/24", GATEWAYS[0], "198.51.100.7/24"]
+
+
+@pytest.mark.parametrize(
+    ("bridge", "gateway"), [("br0", "192.0.2.1/24"), ("br1", "192.0.2.129/25"), ("br1", "192.0.0.1/16")]
+)
+def test_a_gateway_in_a_network_of_the_node_is_refused(node_bridge, tmp_path, bridge, gateway):
+    before, bench = host_links(), manager(tmp_path, if_name=bridge, create=True)
+    with pytest.raises(DeviceError, match=r"overlaps the node's address 192\.0\.2\.10/24 on br0"):
+        bench.prepare(claim(bench, gateway_addresses=(gateway,)))
+    assert host_links()["br0"] == before["br0"]
+    assert "br1" not in host_links()
+
+
+@pytest.mark.parametrize("use", ["link add eth1 master br0 type veth", "address add 203.0.113.1/24 dev br0"])
+def test_a_created_bridge_stays_once_the_node_uses_it(host, tmp_path, use):
+    bench = manager(tmp_path, create=True)
+    record = bench.prepare(claim(bench, gateway_addresses=GATEWAYS))
+    ip(use)
+    bench.free(record)
+    assert not set(addresses("br0")) & set(GATEWAYS)
+
+
+def test_frames_from_another_mac_are_dropped_before_the_bridge_learns_it(host, tmp_path):
+    bench = manager(tmp_path, create=True)
+    with netns.pod() as one, netns.pod() as other:
+        mac = bench.attach(bench.prepare(claim(bench, spoof_check=True)), one.netns).attached.mac
+        bench.attach(bench.prepare(claim(bench, 1)), other.netns)
+        with packet_socket(one) as checked, packet_socket(other) as receiver:
+            forged = [f"06{mac[2:]}", f"{mac[:-2]}{int(mac[-2:], 16) ^ 1:02x}"]
+            frames = [*(broadcast(each, b"forged") for each in forged), broadcast(mac, b"honest")]
+            assert first_to_arrive(receiver, *((checked, frame) for frame in frames)) == b"honest"
+        assert not set(forged) & {each["mac"] for each in json.loads(subprocess.check_output(["bridge", "-j", "fdb"]))}
+
+
+@pytest.mark.parametrize(
+    ("damage", "drift"),
+    [
+        ("ip link delete br0", "bridge br0 does not exist"),
+        ("ip link set br0 down", "bridge br0 is down"),
+        ("ip link set br0 promisc off", "not promiscuous"),
+        (f"ip address delete {GATEWAYS[0]} dev br0", "lacks the gateway address"),
+        ("ip link set PORT down", "is down"),
+        ("bridge link set dev PORT isolated off", "isolation is off"),
+        ("bridge link set dev PORT hairpin on", "hairpin is on"),
+        ("tc qdisc delete dev PORT ingress", "no spoof check"),
+    ],
+)
+def test_drift_is_reported_and_repaired_under_the_pod(host, tmp_path, damage, drift):
+    bench = manager(tmp_path, create=True)
+    options = {"spoof_check": True, "port_isolation": True, "promiscuous_bridge": True, "gateway_addresses": GATEWAYS}
+    with netns.pod() as pod:
+        record = bench.attach(bench.prepare(claim(bench, **options)), pod.netns)
+        subprocess.run(damage.replace("PORT", port_name(record)).split(), check=True)
+        assert drift in bench.verify(record)[0].drift[0]
+        assert bench.recover(record)[0].outcome is Recovery.INTACT
+        assert bench.verify(record)[0].drift == ()
+        port = port_of(record)
+        assert (port["master"], port["linkinfo"]["info_slave_data"]["isolated"]) == ("br0", True)
+        assert ("PROMISC" in ip("link show br0")[0]["flags"], addresses("br0")) == (True, list(GATEWAYS))
+
+
+def test_the_nodes_bridge_is_not_replaced_and_its_ports_return_with_it(node_bridge, tmp_path):
+    bench = manager(tmp_path, create=True)
+    with netns.pod() as pod:
+        record = bench.attach(bench.prepare(claim(bench)), pod.netns)
+        ip("link delete br0")
+        assert bench.recover(record)[0].outcome is Recovery.INTACT
+        assert bench.verify(record)[0].drift == ("bridge br0 does not exist",)
+        ip("link add br0 up type bridge")
+        bench.recover(record)
+        assert port_of(record)["master"] == "br0"
+
+
+def test_a_link_that_is_left_down_has_never_had_carrier(host, tmp_path):
+    bench = manager(tmp_path, create=True)
+    with netns.pod() as pod:
+        record = bench.attach(bench.prepare(claim(bench, leave_down=True)), pod.netns)
+        with pod.entered():
+            (link,) = ip("-statistics -statistics link show net1")
+        assert ("UP" in link["flags"], link["stats64"]["tx"]["carrier_changes"]) == (False, 1)
+        assert bench.verify(record)[0].drift == ()
+
+
+def test_only_usable_bridges_are_offered_and_the_others_say_why(node_bridge, tmp_path):
+    entries = (
+        BridgeEntry(name="plain", if_name="br0"),
+        BridgeEntry(name="tagged", if_name="br0", vlans=(100,)),
+        BridgeEntry(name="eth1", create=True),
+        BridgeEntry(name="br1"),
+        BridgeEntry(name="br2", optional=True),
+    )
+    bench = Bench.of(plugin, BridgeSettings(bridges=entries), tmp_path, 30)
+    plain, tagged = (inventory := bench.scan()).devices
+    assert (plain.attributes["entry"], plain.depends_on, plain.unhealthy) == ("plain", ("br0",), "")
+    assert "br0 does not filter VLANs" in tagged.unhealthy
+    not_a_bridge, missing = inventory.warnings
+    assert "eth1 is not a bridge" in not_a_bridge
+    assert "br1 does not exist" in missing
+    with pytest.raises(DeviceError, match="does not filter VLANs"):
+        bench.prepare(allocate(tagged, Parameters(vlan=100)))
+
+
+@pytest.mark.parametrize(
+    ("common", "own", "message"),
+    [
+        ({"vlan": 100}, {"vlan_trunk": ("200-201", 100)}, None),
+        ({"vlan": 0}, {}, None),
+        ({"vlan": 101}, {}, "vlan: device br0-port offers VLANs 100, 200-299; to use 101"),
+        ({}, {"vlan_trunk": ("250-300",)}, "vlanTrunk: device br0-port offers VLANs 100, 200-299; to use 300"),
+        ({"dhcp": True}, {"leave_down": True}, "cannot be combined with dhcp"),
+        ({"addresses": GATEWAYS[:1]}, {"gateway_addresses": GATEWAYS}, "is also in gatewayAddresses"),
+    ],
+)
+def test_parameters_must_fit_the_device(host, tmp_path, common, own, message):
+    bench = manager(tmp_path, create=True, vlans=(100, "200-299"))
+    allocation = claim(bench, common=common, **own)
+    error = bench.call("check_config", CheckConfig(device=allocation.device, allocation=allocation))
+    assert message in str(error) if message else error is None
+
+
+@pytest.mark.parametrize(
+    ("valid", "change", "path"),
+    [
+        (BridgeEntry(name="br0"), {"name": "a" * 16}, "name"),
+        (BridgeEntry(name="br0"), {"if_name": "../all"}, "ifName"),
+        (BridgeEntry(name="br0"), {"count": 1024}, "count"),
+        (BridgeEntry(name="br0"), {"vlans": (4095,)}, "vlans[0]"),
+        (BridgeSettings(), {"bridges": (BridgeEntry(name="br0"),) * 2}, "bridges[1].name"),
+        (BridgeParameters(), {"vlan_trunk": (1, "9-3")}, "vlanTrunk[1]"),
+        (BridgeParameters(), {"gateway_addresses": ("224.0.0.1/24",)}, "gatewayAddresses[0]"),
+    ],
+)
+def test_invalid_values_are_refused(valid, change, path):
+    with pytest.raises(InvalidConfig) as refused:
+        replace(valid, **change)
+    assert [fault.path for fault in refused.value.faults] == [path]
