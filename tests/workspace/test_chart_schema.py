@@ -16,6 +16,7 @@ REFUSED_BY_TEMPLATES = ("driverName", "nodeName", "podUid", "paths")
 NUMBERS = [-1, 0, 0.001, 0.5, 1, 61, 601, 3601, 4095, 65536, 86401, 604801, 1000001]
 ITEMS = {
     "pools": {"name": "a"},
+    "bridges": {"name": "br0"},
     "networks": {"name": "a", "binary": "/a"},
     "selectors": {"drivers": ["ice"]},
     "rxQueue": {"ifName": "eth1"},

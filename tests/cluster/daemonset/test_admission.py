@@ -35,6 +35,7 @@ GOOD = {
     "allMulticast": [True, "off"],
     "rateLimit": [{"ingress": "100M", "egress": 8000, "egressBurst": 2**32 - 1}, {"egress": "10Gbit"}],
     "podSysctls": [{"net.core.somaxconn": 500, "net.ipv4.conf.IFNAME.arp_filter": "1"}],
+    "hairpin": [True],
     "trust": [False, "No", 0],
     "vlanProtocol": ["802.1q"],
     "maxTxRate": [100, "100", "10Gbit", "2.5G"],

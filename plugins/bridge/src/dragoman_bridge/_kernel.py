@@ -9,6 +9,7 @@ import os
 import socket
 import struct
 from collections.abc import Collection, Iterator
+from dataclasses import dataclass
 from typing import NamedTuple
 
 from dragoman_kit import netns, nlattr, wire
@@ -37,7 +38,8 @@ class Vlan(NamedTuple):
     flags: int = 0
 
 
-class Port(NamedTuple):
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Port:
     """A port of the bridge with the index ``bridge``."""
 
     index: int
