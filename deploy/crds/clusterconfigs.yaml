@@ -127,6 +127,61 @@ spec:
                       and ignored.
                     x-kubernetes-preserve-unknown-fields: true
                     properties:
+                      bridge:
+                        type: object
+                        description: Settings of the bridge manager.
+                        x-kubernetes-preserve-unknown-fields: true
+                        properties:
+                          enabled:
+                            pattern: ^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$
+                            minimum: 0
+                            maximum: 1
+                            x-kubernetes-preserve-unknown-fields: true
+                            description: '`false` turns it off. Devices in use keep working.'
+                            nullable: true
+                          bridges:
+                            type: array
+                            description: The devices, each with a name of its own.
+                            items:
+                              type: object
+                              description: One shared device, whose claims get ports of one bridge.
+                              x-kubernetes-preserve-unknown-fields: true
+                              properties:
+                                name:
+                                  type: string
+                                  description: Names the device, and is its attribute `entry`.
+                                  nullable: true
+                                ifName:
+                                  type: string
+                                  description: The bridge; by default `name`. Several entries may use one bridge.
+                                  nullable: true
+                                create:
+                                  pattern: ^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$
+                                  minimum: 0
+                                  maximum: 1
+                                  x-kubernetes-preserve-unknown-fields: true
+                                  description: Create the bridge for its first claim if it does not exist.
+                                  nullable: true
+                                count:
+                                  pattern: ^(-?(0|[1-9][0-9]{0,17}))$
+                                  x-kubernetes-int-or-string: true
+                                  description: How many claims the device serves.
+                                  nullable: true
+                                vlans:
+                                  type: array
+                                  description: The VLAN ids, or ranges such as "200-299", that claims may use.
+                                  items:
+                                    x-kubernetes-preserve-unknown-fields: true
+                                  nullable: true
+                                optional:
+                                  pattern: ^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$
+                                  minimum: 0
+                                  maximum: 1
+                                  x-kubernetes-preserve-unknown-fields: true
+                                  description: Do not warn on a node without the bridge.
+                                  nullable: true
+                            nullable: true
+                        nullable: true
                       dummy:
                         type: object
                         description: Settings of the dummy manager.

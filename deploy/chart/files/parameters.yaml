@@ -7,6 +7,10 @@ addresses:
   condition: (type(p["addresses"]) == list && p["addresses"].all(v0, type(v0) == string && isCIDR(v0))) && size(p["addresses"])
     <= 16
   expected: a list of at most 16 addresses such as 192.0.2.1/24
+allMulticast:
+  condition: p["allMulticast"] == null || (type(p["allMulticast"]) == bool || (type(p["allMulticast"]) == string
+    || type(p["allMulticast"]) == int) && string(p["allMulticast"]).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
+  expected: true or false
 allowed:
   condition: 'type(p["allowed"]) == map && p["allowed"].all(v0, type(p["allowed"][v0]) == map && p["allowed"][v0].all(k,
     k in ["values", "min", "max", "within", "required"]) && (!("values" in p["allowed"][v0]) || p["allowed"][v0]["values"]
@@ -80,6 +84,9 @@ forwarding:
   condition: p["forwarding"] == null || (type(p["forwarding"]) == bool || (type(p["forwarding"]) == string || type(p["forwarding"])
     == int) && string(p["forwarding"]).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
   expected: true or false
+gatewayAddresses:
+  condition: type(p["gatewayAddresses"]) == list && p["gatewayAddresses"].all(v0, type(v0) == string && isCIDR(v0))
+  expected: a list, each item an address with a prefix length
 groIPv4MaxSize:
   condition: p["groIPv4MaxSize"] == null || ((type(p["groIPv4MaxSize"]) == int || (type(p["groIPv4MaxSize"]) ==
     string || type(p["groIPv4MaxSize"]) == double) && string(p["groIPv4MaxSize"]).matches("^(-?(0|[1-9][0-9]{0,17}))$")))
@@ -103,6 +110,9 @@ gsoMaxSize:
 guid:
   condition: p["guid"] == null || (type(p["guid"]) == string) && string(p["guid"]).matches("^([0-9a-fA-F]{2}([:-][0-9a-fA-F]{2}){7}|[0-9a-fA-F]{4}([.:-][0-9a-fA-F]{4}){3}|(0x)?[0-9a-fA-F]{16})$")
   expected: a GUID of eight bytes such as 02:00:00:00:00:00:00:01
+hairpin:
+  condition: (type(p["hairpin"]) == bool || (type(p["hairpin"]) == string || type(p["hairpin"]) == int) && string(p["hairpin"]).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
+  expected: true or false
 inherit:
   condition: type(p["inherit"]) == list && p["inherit"].all(v0, type(v0) == string && ["addresses", "neighbours",
     "routes"].exists(c, c.lowerAscii() == v0.lowerAscii()))
@@ -120,6 +130,10 @@ interfaceSysctlIPv6:
 keepClusterRoutes:
   condition: (type(p["keepClusterRoutes"]) == bool || (type(p["keepClusterRoutes"]) == string || type(p["keepClusterRoutes"])
     == int) && string(p["keepClusterRoutes"]).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
+  expected: true or false
+leaveDown:
+  condition: (type(p["leaveDown"]) == bool || (type(p["leaveDown"]) == string || type(p["leaveDown"]) == int) &&
+    string(p["leaveDown"]).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
   expected: true or false
 linkState:
   condition: p["linkState"] == null || type(p["linkState"]) == string && ["auto", "enable", "disable"].exists(c,
@@ -165,6 +179,47 @@ podIfName:
   condition: p["podIfName"] == null || (type(p["podIfName"]) == string) && p["podIfName"].matches("^[!-~]{1,15}$")
     && !p["podIfName"].matches("[/:%]|^(lo|all|default|[.][.]?)$")
   expected: 'an interface name of at most 15 characters, without /, : and %, and not lo'
+podSysctls:
+  condition: (type(p["podSysctls"]) == map && p["podSysctls"].all(v0, (type(p["podSysctls"][v0]) == string || type(p["podSysctls"][v0])
+    == bool || type(p["podSysctls"][v0]) == int) && string(p["podSysctls"][v0]).matches("^([\\s\\S]*)$"))) && p["podSysctls"].all(k,
+    k.matches("^net([.][A-Za-z0-9_-]{1,64}){2,5}$") && p["podSysctls"][k] != "")
+  expected: a map with keys such as net.core.somaxconn
+portIsolation:
+  condition: (type(p["portIsolation"]) == bool || (type(p["portIsolation"]) == string || type(p["portIsolation"])
+    == int) && string(p["portIsolation"]).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
+  expected: true or false
+preserveDefaultVlan:
+  condition: (type(p["preserveDefaultVlan"]) == bool || (type(p["preserveDefaultVlan"]) == string || type(p["preserveDefaultVlan"])
+    == int) && string(p["preserveDefaultVlan"]).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
+  expected: true or false
+promiscuous:
+  condition: p["promiscuous"] == null || (type(p["promiscuous"]) == bool || (type(p["promiscuous"]) == string ||
+    type(p["promiscuous"]) == int) && string(p["promiscuous"]).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
+  expected: true or false
+promiscuousBridge:
+  condition: (type(p["promiscuousBridge"]) == bool || (type(p["promiscuousBridge"]) == string || type(p["promiscuousBridge"])
+    == int) && string(p["promiscuousBridge"]).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
+  expected: true or false
+rateLimit:
+  condition: p["rateLimit"] == null || type(p["rateLimit"]) == map && p["rateLimit"].all(k, k in ["ingress", "egress",
+    "ingressBurst", "egressBurst"]) && (!("ingress" in p["rateLimit"]) || p["rateLimit"]["ingress"] == null || ((type(p["rateLimit"]["ingress"])
+    == int || (type(p["rateLimit"]["ingress"]) == string || type(p["rateLimit"]["ingress"]) == double || type(p["rateLimit"]["ingress"])
+    == double) && string(p["rateLimit"]["ingress"]).matches("^([+]?([0-9]{1,20}([.][0-9]{0,20})?|[.][0-9]{1,20})([eE][-+]?[0-9]{1,2})?([nuPE]|[PE]i|
+    ?([kKmMgGtT]i?)?(([bB][iI][tT])[sS]?(/s)?|b(ps|/s)?)?))$"))) && (type(p["rateLimit"]["ingress"]) == string ||
+    double(p["rateLimit"]["ingress"]) >= 8000.0 && double(p["rateLimit"]["ingress"]) <= 1000000000000000.0)) &&
+    (!("egress" in p["rateLimit"]) || p["rateLimit"]["egress"] == null || ((type(p["rateLimit"]["egress"]) == int
+    || (type(p["rateLimit"]["egress"]) == string || type(p["rateLimit"]["egress"]) == double || type(p["rateLimit"]["egress"])
+    == double) && string(p["rateLimit"]["egress"]).matches("^([+]?([0-9]{1,20}([.][0-9]{0,20})?|[.][0-9]{1,20})([eE][-+]?[0-9]{1,2})?([nuPE]|[PE]i|
+    ?([kKmMgGtT]i?)?(([bB][iI][tT])[sS]?(/s)?|b(ps|/s)?)?))$"))) && (type(p["rateLimit"]["egress"]) == string ||
+    double(p["rateLimit"]["egress"]) >= 8000.0 && double(p["rateLimit"]["egress"]) <= 1000000000000000.0)) && (!("ingressBurst"
+    in p["rateLimit"]) || p["rateLimit"]["ingressBurst"] == null || ((type(p["rateLimit"]["ingressBurst"]) == int
+    || (type(p["rateLimit"]["ingressBurst"]) == string || type(p["rateLimit"]["ingressBurst"]) == double) && string(p["rateLimit"]["ingressBurst"]).matches("^(-?(0|[1-9][0-9]{0,17}))$")))
+    && int(p["rateLimit"]["ingressBurst"]) >= 1 && int(p["rateLimit"]["ingressBurst"]) <= 4294967295) && (!("egressBurst"
+    in p["rateLimit"]) || p["rateLimit"]["egressBurst"] == null || ((type(p["rateLimit"]["egressBurst"]) == int
+    || (type(p["rateLimit"]["egressBurst"]) == string || type(p["rateLimit"]["egressBurst"]) == double) && string(p["rateLimit"]["egressBurst"]).matches("^(-?(0|[1-9][0-9]{0,17}))$")))
+    && int(p["rateLimit"]["egressBurst"]) >= 1 && int(p["rateLimit"]["egressBurst"]) <= 4294967295)
+  expected: '{ingress: bits per second from 8k to 1P, such as 100M; egress: bits per second from 8k to 1P, such
+    as 100M; ingressBurst: an integer from 1 to 4294967295; egressBurst: an integer from 1 to 4294967295}'
 reportAs:
   condition: p["reportAs"] == null || type(p["reportAs"]) == map && p["reportAs"].all(k, k in ["name", "dns"]) &&
     (!("name" in p["reportAs"]) || type(p["reportAs"]["name"]) == string) && (!("dns" in p["reportAs"]) || p["reportAs"]["dns"]
@@ -248,6 +303,10 @@ vlanQos:
   condition: p["vlanQos"] == null || (type(p["vlanQos"]) == int || (type(p["vlanQos"]) == string || type(p["vlanQos"])
     == double) && string(p["vlanQos"]).matches("^(-?(0|[1-9][0-9]{0,17}))$"))
   expected: a whole number
+vlanTrunk:
+  condition: type(p["vlanTrunk"]) == list && p["vlanTrunk"].all(v0, (type(v0) == int || (type(v0) == string || type(v0)
+    == double) && string(v0).matches("^(-?(0|[1-9][0-9]{0,17}))$")) || type(v0) == string)
+  expected: a list, each item a whole number or a string
 vrf:
   condition: p["vrf"] == null || type(p["vrf"]) == map && p["vrf"].all(k, k in ["name", "table"]) && (!("name" in
     p["vrf"]) || (type(p["vrf"]["name"]) == string) && p["vrf"]["name"].matches("^[!-~]{1,15}$") && !p["vrf"]["name"].matches("[/:%]|^(lo|all|default|[.][.]?)$"))

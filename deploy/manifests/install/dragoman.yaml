@@ -367,6 +367,12 @@ spec:
       message: >-
         parameter addresses must be a list of at most 16 addresses such as 192.0.2.1/24
     - expression: >-
+        variables.parameters.all(p, !("allMulticast" in p) || p["allMulticast"] == null || (type(p["allMulticast"]) ==
+        bool || (type(p["allMulticast"]) == string || type(p["allMulticast"]) == int) &&
+        string(p["allMulticast"]).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$")))
+      message: >-
+        parameter allMulticast must be true or false
+    - expression: >-
         variables.parameters.all(p, !("allowed" in p) || type(p["allowed"]) == map && p["allowed"].all(v0,
         type(p["allowed"][v0]) == map && p["allowed"][v0].all(k, k in ["values", "min", "max", "within", "required"])
         && (!("values" in p["allowed"][v0]) || p["allowed"][v0]["values"] == null || type(p["allowed"][v0]["values"])
@@ -470,6 +476,11 @@ spec:
       message: >-
         parameter forwarding must be true or false
     - expression: >-
+        variables.parameters.all(p, !("gatewayAddresses" in p) || type(p["gatewayAddresses"]) == list &&
+        p["gatewayAddresses"].all(v0, type(v0) == string && isCIDR(v0)))
+      message: >-
+        parameter gatewayAddresses must be a list, each item an address with a prefix length
+    - expression: >-
         variables.parameters.all(p, !("groIPv4MaxSize" in p) || p["groIPv4MaxSize"] == null ||
         ((type(p["groIPv4MaxSize"]) == int || (type(p["groIPv4MaxSize"]) == string || type(p["groIPv4MaxSize"]) ==
         double) && string(p["groIPv4MaxSize"]).matches("^(-?(0|[1-9][0-9]{0,17}))$"))) && int(p["groIPv4MaxSize"]) >=
@@ -503,6 +514,12 @@ spec:
       message: >-
         parameter guid must be a GUID of eight bytes such as 02:00:00:00:00:00:00:01
     - expression: >-
+        variables.parameters.all(p, !("hairpin" in p) || (type(p["hairpin"]) == bool || (type(p["hairpin"]) == string
+        || type(p["hairpin"]) == int) &&
+        string(p["hairpin"]).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$")))
+      message: >-
+        parameter hairpin must be true or false
+    - expression: >-
         variables.parameters.all(p, !("inherit" in p) || type(p["inherit"]) == list && p["inherit"].all(v0, type(v0)
         == string && ["addresses", "neighbours", "routes"].exists(c, c.lowerAscii() == v0.lowerAscii())))
       message: >-
@@ -529,6 +546,12 @@ spec:
         string(p["keepClusterRoutes"]).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$")))
       message: >-
         parameter keepClusterRoutes must be true or false
+    - expression: >-
+        variables.parameters.all(p, !("leaveDown" in p) || (type(p["leaveDown"]) == bool || (type(p["leaveDown"]) ==
+        string || type(p["leaveDown"]) == int) &&
+        string(p["leaveDown"]).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$")))
+      message: >-
+        parameter leaveDown must be true or false
     - expression: >-
         variables.parameters.all(p, !("linkState" in p) || p["linkState"] == null || type(p["linkState"]) == string &&
         ["auto", "enable", "disable"].exists(c, c.lowerAscii() == p["linkState"].lowerAscii()))
@@ -596,6 +619,66 @@ spec:
         && p["podIfName"].matches("^[!-~]{1,15}$") && !p["podIfName"].matches("[/:%]|^(lo|all|default|[.][.]?)$"))
       message: >-
         parameter podIfName must be an interface name of at most 15 characters, without /, : and %, and not lo
+    - expression: >-
+        variables.parameters.all(p, !("podSysctls" in p) || (type(p["podSysctls"]) == map && p["podSysctls"].all(v0,
+        (type(p["podSysctls"][v0]) == string || type(p["podSysctls"][v0]) == bool || type(p["podSysctls"][v0]) == int)
+        && string(p["podSysctls"][v0]).matches("^([\\s\\S]*)$"))) && p["podSysctls"].all(k,
+        k.matches("^net([.][A-Za-z0-9_-]{1,64}){2,5}$") && p["podSysctls"][k] != ""))
+      message: >-
+        parameter podSysctls must be a map with keys such as net.core.somaxconn
+    - expression: >-
+        variables.parameters.all(p, !("portIsolation" in p) || (type(p["portIsolation"]) == bool ||
+        (type(p["portIsolation"]) == string || type(p["portIsolation"]) == int) &&
+        string(p["portIsolation"]).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$")))
+      message: >-
+        parameter portIsolation must be true or false
+    - expression: >-
+        variables.parameters.all(p, !("preserveDefaultVlan" in p) || (type(p["preserveDefaultVlan"]) == bool ||
+        (type(p["preserveDefaultVlan"]) == string || type(p["preserveDefaultVlan"]) == int) &&
+        string(p["preserveDefaultVlan"]).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$")))
+      message: >-
+        parameter preserveDefaultVlan must be true or false
+    - expression: >-
+        variables.parameters.all(p, !("promiscuous" in p) || p["promiscuous"] == null || (type(p["promiscuous"]) ==
+        bool || (type(p["promiscuous"]) == string || type(p["promiscuous"]) == int) &&
+        string(p["promiscuous"]).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$")))
+      message: >-
+        parameter promiscuous must be true or false
+    - expression: >-
+        variables.parameters.all(p, !("promiscuousBridge" in p) || (type(p["promiscuousBridge"]) == bool ||
+        (type(p["promiscuousBridge"]) == string || type(p["promiscuousBridge"]) == int) &&
+        string(p["promiscuousBridge"]).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$")))
+      message: >-
+        parameter promiscuousBridge must be true or false
+    - expression: >-
+        variables.parameters.all(p, !("rateLimit" in p) || p["rateLimit"] == null || type(p["rateLimit"]) == map &&
+        p["rateLimit"].all(k, k in ["ingress", "egress", "ingressBurst", "egressBurst"]) && (!("ingress" in
+        p["rateLimit"]) || p["rateLimit"]["ingress"] == null || ((type(p["rateLimit"]["ingress"]) == int ||
+        (type(p["rateLimit"]["ingress"]) == string || type(p["rateLimit"]["ingress"]) == double ||
+        type(p["rateLimit"]["ingress"]) == double) &&
+        string(p["rateLimit"]["ingress"]).matches("^([+]?([0-9]{1,20}([.][0-9]{0,20})?|[.][0-9]{1,20})([eE][-+]?[0-9]{1,2})?([nuPE]|[PE]i|
+        ?([kKmMgGtT]i?)?(([bB][iI][tT])[sS]?(/s)?|b(ps|/s)?)?))$"))) && (type(p["rateLimit"]["ingress"]) == string ||
+        double(p["rateLimit"]["ingress"]) >= 8000.0 && double(p["rateLimit"]["ingress"]) <= 1000000000000000.0)) &&
+        (!("egress" in p["rateLimit"]) || p["rateLimit"]["egress"] == null || ((type(p["rateLimit"]["egress"]) == int
+        || (type(p["rateLimit"]["egress"]) == string || type(p["rateLimit"]["egress"]) == double ||
+        type(p["rateLimit"]["egress"]) == double) &&
+        string(p["rateLimit"]["egress"]).matches("^([+]?([0-9]{1,20}([.][0-9]{0,20})?|[.][0-9]{1,20})([eE][-+]?[0-9]{1,2})?([nuPE]|[PE]i|
+        ?([kKmMgGtT]i?)?(([bB][iI][tT])[sS]?(/s)?|b(ps|/s)?)?))$"))) && (type(p["rateLimit"]["egress"]) == string ||
+        double(p["rateLimit"]["egress"]) >= 8000.0 && double(p["rateLimit"]["egress"]) <= 1000000000000000.0)) &&
+        (!("ingressBurst" in p["rateLimit"]) || p["rateLimit"]["ingressBurst"] == null ||
+        ((type(p["rateLimit"]["ingressBurst"]) == int || (type(p["rateLimit"]["ingressBurst"]) == string ||
+        type(p["rateLimit"]["ingressBurst"]) == double) &&
+        string(p["rateLimit"]["ingressBurst"]).matches("^(-?(0|[1-9][0-9]{0,17}))$"))) &&
+        int(p["rateLimit"]["ingressBurst"]) >= 1 && int(p["rateLimit"]["ingressBurst"]) <= 4294967295) &&
+        (!("egressBurst" in p["rateLimit"]) || p["rateLimit"]["egressBurst"] == null ||
+        ((type(p["rateLimit"]["egressBurst"]) == int || (type(p["rateLimit"]["egressBurst"]) == string ||
+        type(p["rateLimit"]["egressBurst"]) == double) &&
+        string(p["rateLimit"]["egressBurst"]).matches("^(-?(0|[1-9][0-9]{0,17}))$"))) &&
+        int(p["rateLimit"]["egressBurst"]) >= 1 && int(p["rateLimit"]["egressBurst"]) <= 4294967295))
+      message: >-
+        parameter rateLimit must be {ingress: bits per second from 8k to 1P, such as 100M; egress: bits per second
+        from 8k to 1P, such as 100M; ingressBurst: an integer from 1 to 4294967295; egressBurst: an integer from 1 to
+        4294967295}
     - expression: >-
         variables.parameters.all(p, !("reportAs" in p) || p["reportAs"] == null || type(p["reportAs"]) == map &&
         p["reportAs"].all(k, k in ["name", "dns"]) && (!("name" in p["reportAs"]) || type(p["reportAs"]["name"]) ==
@@ -707,6 +790,12 @@ spec:
       message: >-
         parameter vlanQos must be a whole number
     - expression: >-
+        variables.parameters.all(p, !("vlanTrunk" in p) || type(p["vlanTrunk"]) == list && p["vlanTrunk"].all(v0,
+        (type(v0) == int || (type(v0) == string || type(v0) == double) &&
+        string(v0).matches("^(-?(0|[1-9][0-9]{0,17}))$")) || type(v0) == string))
+      message: >-
+        parameter vlanTrunk must be a list, each item a whole number or a string
+    - expression: >-
         variables.parameters.all(p, !("vrf" in p) || p["vrf"] == null || type(p["vrf"]) == map && p["vrf"].all(k, k in
         ["name", "table"]) && (!("name" in p["vrf"]) || (type(p["vrf"]["name"]) == string) &&
         p["vrf"]["name"].matches("^[!-~]{1,15}$") && !p["vrf"]["name"].matches("[/:%]|^(lo|all|default|[.][.]?)$")) &&
@@ -752,12 +841,14 @@ spec:
         .map(c, c.opaque.parameters)
     - name: known
       expression: >-
-        ["addressFrom", "addresses", "allowed", "clusterNetworks", "detachEbpf", "detectConflicts", "dhcp", "driver",
-        "ethtool", "forwarding", "groIPv4MaxSize", "groMaxSize", "gsoIPv4MaxSize", "gsoMaxSize", "guid", "inherit",
-        "interfaceSysctlIPv4", "interfaceSysctlIPv6", "keepClusterRoutes", "linkState", "locked", "mac", "maxTxRate",
-        "minTxRate", "mtu", "namespaces", "needVhostNet", "neighbours", "parentRdma", "podIfName", "reportAs",
-        "requestedAddresses", "resourceName", "routes", "rules", "sourceRouting", "spoofCheck", "trust",
-        "txQueueLength", "vlan", "vlanProtocol", "vlanQos", "vrf"]
+        ["addressFrom", "addresses", "allMulticast", "allowed", "clusterNetworks", "detachEbpf", "detectConflicts",
+        "dhcp", "driver", "ethtool", "forwarding", "gatewayAddresses", "groIPv4MaxSize", "groMaxSize",
+        "gsoIPv4MaxSize", "gsoMaxSize", "guid", "hairpin", "inherit", "interfaceSysctlIPv4", "interfaceSysctlIPv6",
+        "keepClusterRoutes", "leaveDown", "linkState", "locked", "mac", "maxTxRate", "minTxRate", "mtu", "namespaces",
+        "needVhostNet", "neighbours", "parentRdma", "podIfName", "podSysctls", "portIsolation", "preserveDefaultVlan",
+        "promiscuous", "promiscuousBridge", "rateLimit", "reportAs", "requestedAddresses", "resourceName", "routes",
+        "rules", "sourceRouting", "spoofCheck", "trust", "txQueueLength", "vlan", "vlanProtocol", "vlanQos",
+        "vlanTrunk", "vrf"]
     - name: unknown
       expression: >-
         variables.parameters.map(p, (p.map(k, k) +
