@@ -78,6 +78,10 @@ rules:
   - apiGroups: [dragoman.dev]
     resources: [addressblocks]
     verbs: [get, list, watch, create, delete]
+  # For pools that share their ranges with whereabouts.
+  - apiGroups: [whereabouts.cni.cncf.io]
+    resources: [ippools]
+    verbs: [list, create, update]
 ---
 # Source: dragoman/templates/agent-access.yaml
 apiVersion: rbac.authorization.k8s.io/v1

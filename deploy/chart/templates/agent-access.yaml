@@ -61,6 +61,10 @@ rules:
   - apiGroups: [dragoman.dev]
     resources: [addressblocks]
     verbs: [get, list, watch, create, delete]
+  # For pools that share their ranges with whereabouts.
+  - apiGroups: [whereabouts.cni.cncf.io]
+    resources: [ippools]
+    verbs: [list, create, update]
   {{- end }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1

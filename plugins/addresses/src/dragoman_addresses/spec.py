@@ -82,6 +82,14 @@ class _RouteSpec:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class WhereaboutsSpec:
+    """``network_name`` is the one in whereabouts' configuration, and ``namespace`` that of its IPPool objects."""
+
+    network_name: str = ""
+    namespace: str = ""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class _PoolSpec:
     ranges: tuple[_RangeSpec, ...] = ()
     routes: tuple[_RouteSpec, ...] = ()
@@ -90,8 +98,11 @@ class _PoolSpec:
     network: str = ""
     allow_overlap: bool = False
     stable: bool = False
+    whereabouts: WhereaboutsSpec | None = None
 
     def __post_init__(self) -> None:
+        if self.stable and self.whereabouts:
+            raise InvalidConfig.at("stable", "cannot be combined with whereabouts, which would assign a kept address")
         if not self.ranges:
             raise InvalidConfig.at("ranges", "needs at least one range")
         bounds = [each.bounds() for each in self.ranges]
@@ -133,6 +144,7 @@ class Pool:
     detect_conflicts: bool
     allow_overlap: bool
     stable: bool
+    whereabouts: WhereaboutsSpec | None
     low: bool = False
     reserved: tuple[int, ...] = ()
 
@@ -257,6 +269,7 @@ def _pool(name: str, spec_json: str) -> Pool:
         detect_conflicts=spec.detect_conflicts,
         allow_overlap=spec.allow_overlap,
         stable=spec.stable,
+        whereabouts=spec.whereabouts,
     )
 
 

@@ -90,6 +90,8 @@ def pool(network: Network) -> JsonObject | None:
     spec: JsonObject = {"ranges": [_range(each, network) for each in ipam.ranges], "allowOverlap": True}
     if ipam.space:
         spec["network"] = label(ipam.space, ipam.plugin, shown=1)
+    if ipam.plugin == "whereabouts":
+        spec["whereabouts"] = {"networkName": ipam.space} if ipam.space else {}
     if routes := _addressing.pool_routes(network):
         spec["routes"] = routes
     metadata = {"name": pool_name(network.name)}

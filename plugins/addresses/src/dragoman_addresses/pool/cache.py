@@ -33,6 +33,8 @@ class PoolCache:
         self._pools: dict[str, Pool | RefusedPool] = {}
         self.scarce = IpSet()
         """The addresses of all pools that are running low."""
+        self.shared: list[Pool] = []
+        """The pools that share their ranges with whereabouts."""
 
     def refresh(self) -> None:
         """Start the informers if necessary, and apply their changes. Raises ``DragomanError``."""
@@ -49,6 +51,7 @@ class PoolCache:
         if self._pools_changed:
             self._pools_changed = False
             self._pools = compare_pools(self._informers[0].snapshot().values())
+            self.shared = [pool for pool in self._pools.values() if isinstance(pool, Pool) and pool.whereabouts]
             low = [pool for pool in self._pools.values() if isinstance(pool, Pool) and pool.low]
             self.scarce = IpSet(each for pool in low for usable in pool.usable.values() for each in usable.intervals)
 

@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+import functools
 import threading
 import time
 from http import HTTPStatus
 
 from dragoman_addresses import ipset
 from dragoman_addresses.pool import _known
+from dragoman_addresses.pool._whereabouts import Whereabouts
 from dragoman_addresses.pool.allocator import NodeAllocator
 from dragoman_addresses.pool.blocks import NodeBlocks
 from dragoman_addresses.pool.cache import PoolCache
@@ -88,6 +90,7 @@ class _Session:
         self._blocks = NodeBlocks(cluster, context.node_name, context.driver_name)
         self._allocator = NodeAllocator(self._blocks, leases, time.monotonic, known.unrecorded)
         self._cache = PoolCache(cluster, self._blocks, self._wakeup.set)
+        self._whereabouts = Whereabouts(cluster, context.node_name, context.driver_name, time.monotonic)
         if leases:
             self._wakeup.set()
         threading.Thread(target=self._run, name="dragoman address blocks", daemon=True).start()
@@ -97,11 +100,12 @@ class _Session:
             self._cache.refresh()
             pool = self._cache.pool(request.lease.source, request.allocation.claim_namespace)
             pool = pool.without(_known.held(request, pool)).without(_known.routers(request, pool))
-            return pool.configuration(self._allocator.assign(request.lease.id, pool))
+            allocate = functools.partial(self._allocator.assign, request.lease.id)
+            return pool.configuration(self._whereabouts.assign(pool, allocate))
 
     def release(self, lease: str) -> None:
         self._allocator.release(lease)
-        if self._cache.scarce:
+        if self._cache.scarce or self._whereabouts.has_entries:
             self._wakeup.set()
 
     def close(self) -> None:
@@ -151,3 +155,10 @@ class _Session:
             with self._lock:  # per block, so that a claim waits for one at most
                 if not self._closed.is_set() and self._blocks.blocks.get(block.uid) is block:
                     self._allocator.trim(block, self.idle, self._cache.scarce)
+        with self._lock:
+            if not self._closed.is_set():
+                for address in self._whereabouts.update(self._cache.shared, self._allocator.used):
+                    self._logger.error(
+                        "address %s is in use here, and whereabouts has assigned it too; delete one of the two pods",
+                        ipset.ip(address),
+                    )
