@@ -1,4 +1,4 @@
-"""Builds the CRDs of NodeConfig and ClusterConfig from the schema of the settings."""
+"""Builds the CRDs of NodeConfig, ClusterConfig and ConfigFragment from the schema of the settings."""
 
 from __future__ import annotations
 
@@ -8,6 +8,7 @@ import yaml
 from settings_schema import HOST_ONLY, schema_of, settings_schema, spellings
 
 from dragoman.builtin.check.cluster_config import ClusterConfigSpec
+from dragoman.builtin.fragments import fragment
 from dragoman.config.kinds import API_VERSION, CLUSTER_CONFIG, NODE_CONFIG
 from dragoman_hookspecs import JsonObject
 
@@ -36,6 +37,13 @@ def cluster_config() -> str:
     spec["properties"]["spec"] = settings_schema() | {"description": spec["properties"]["spec"]["description"]}
     columns = [("Nodes", "integer", ".status.nodes"), ("Applied", "integer", ".status.appliedNodes")]
     return _crd(CLUSTER_CONFIG, "dcc", spec["description"], spec, _typed("integer", "nodes appliedNodes"), columns)
+
+
+def config_fragment() -> str:
+    """Return ``deploy/crds/configfragments.yaml``. Each node judges a fragment for itself, so it has no status."""
+    spec = schema_of(fragment.FragmentSpec)
+    root = {"description": spec["description"]} | _object({"spec": _structural(spec)})
+    return _definition(fragment.KIND, "dcf", {"schema": {"openAPIV3Schema": root}})
 
 
 def _structural(schema: JsonObject) -> JsonObject:
@@ -72,7 +80,6 @@ def _scalar(schema: JsonObject) -> JsonObject:
 def _crd(
     kind: str, short: str, description: str, spec: JsonObject, status: JsonObject, columns: list[tuple[str, str, str]]
 ) -> str:
-    (group, version), plural = API_VERSION.split("/"), f"{kind.lower()}s"
     generation = _typed("integer", "observedGeneration")
     conditions = _list(_typed("string", "type status reason message lastTransitionTime") | generation)
     conditions["items"]["required"] = ["type", "status", "reason", "lastTransitionTime"]
@@ -86,13 +93,16 @@ def _crd(
         ("Message", "string", '.status.conditions[?(@.status=="False")].message'),
     ]
     served = {
-        "name": version,
-        "served": True,
-        "storage": True,
         "subresources": {"status": {}},
         "additionalPrinterColumns": [{"name": name, "type": type_, "jsonPath": path} for name, type_, path in columns],
         "schema": {"openAPIV3Schema": {"description": description} | root},
     }
+    return _definition(kind, short, served)
+
+
+def _definition(kind: str, short: str, content: JsonObject) -> str:
+    (group, version), plural = API_VERSION.split("/"), f"{kind.lower()}s"
+    served = {"name": version, "served": True, "storage": True} | content
     names = {
         "kind": kind,
         "plural": plural,

@@ -67,6 +67,10 @@ rules:
   - apiGroups: [dragoman.dev]
     resources: [nodeconfigs/status]
     verbs: [patch]
+  # Add the entries of the fragments that select the node.
+  - apiGroups: [dragoman.dev]
+    resources: [configfragments]
+    verbs: [list, watch]
   # Report the node's problems.
   - apiGroups: [dragoman.dev]
     resources: [nodereports]

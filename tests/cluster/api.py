@@ -42,6 +42,7 @@ _PLACES: dict[str, tuple[str, str, bool]] = {
     "DeviceClass": (_DRA, "deviceclasses", False),
     "NodeConfig": ("apis/dragoman.dev/v1alpha1", "nodeconfigs", False),
     "NodeReport": ("apis/dragoman.dev/v1alpha1", "nodereports", False),
+    "ConfigFragment": ("apis/dragoman.dev/v1alpha1", "configfragments", False),
     "ClusterConfig": ("apis/dragoman.dev/v1alpha1", "clusterconfigs", False),
     "AddressPool": ("apis/dragoman.dev/v1alpha1", "addresspools", False),
     "AddressBlock": ("apis/dragoman.dev/v1alpha1", "addressblocks", False),

@@ -143,6 +143,16 @@ async def agent_may_not_read_its_node_config(node):
     node.api.faults.clear()
 
 
+@fault("FragmentNotApplied", "is left out", naming=["ConfigFragment storage", "ifaces[0].count"])
+async def fragment_has_an_error(node):
+    entry = {"name": "storage", "parentIfName": "uplink0", "count": -1}
+    node.apply(
+        config("ConfigFragment", "storage", {"spec": {"deviceManagerConfigs": {"macvlan": {"ifaces": [entry]}}}})
+    )
+    yield
+    node.api.delete("configfragments", "storage")
+
+
 @fault(
     "NoLeaderElection",
     "running without leader election",

@@ -130,6 +130,16 @@ spec:
                   description: A StatefulSet's pod or a named claim keeps its address when it is recreated.
                   x-kubernetes-preserve-unknown-fields: true
                   enum: *booleans
+                whereabouts:
+                  description: Share the ranges with whereabouts, if that is installed, through its IPPool objects.
+                  type: object
+                  properties:
+                    networkName:
+                      description: The network_name in its configuration.
+                      type: string
+                    namespace:
+                      description: Where it runs. By default the namespace of its other IPPools, or kube-system.
+                      type: string
             status:
               type: object
               properties:

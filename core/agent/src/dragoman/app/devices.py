@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 
 from dragoman.app import wiring
 from dragoman.app.current_ledger import CurrentLedger
@@ -15,10 +15,11 @@ from dragoman.inventory.scanner import NodeInventory
 from dragoman.kube.client.versions import Api
 from dragoman.kube.node import NodeReader
 from dragoman.ledger.last_inventory import LastInventory
+from dragoman.model.devices.pools import PoolConfig
 from dragoman.model.devices.publication import Publishing
 from dragoman.model.errors import Unavailable
 from dragoman.model.slices.limits import Server
-from dragoman_hookspecs import Taint
+from dragoman_hookspecs import Device, Taint
 
 
 class NodeDevices:
@@ -36,6 +37,7 @@ class NodeDevices:
         self._live = live
         self._clients = clients
         self._server = Server()
+        self.own_pools: Callable[[Device, str], Sequence[PoolConfig]] | None = None
         self.inventory = NodeInventory(
             hooks=hooks,
             topology=clients.links.topology,
@@ -77,5 +79,7 @@ class NodeDevices:
         self.publisher.republish()
 
     def _rules(self) -> Publishing:
-        now, labels = self._live.now, self.facts.labels
-        return Publishing(node=now.node, driver=now.driver_name, pools=now.pools, server=self._server, labels=labels)
+        now, labels, own = self._live.now, self.facts.labels, self.own_pools
+        return Publishing(
+            node=now.node, driver=now.driver_name, pools=now.pools, server=self._server, labels=labels, own_pools=own
+        )

@@ -1,6 +1,6 @@
 """The hooks through which built-ins extend the running agent. All are called on the event loop.
 
-A built-in's ``agent`` module implements the first three. The object that its ``extend_agent`` returns has the others.
+A built-in's ``agent`` module implements the first four. The object that its ``extend_agent`` returns has the others.
 """
 
 # mypy: disable-error-code="empty-body"
@@ -8,12 +8,12 @@ A built-in's ``agent`` module implements the first three. The object that its ``
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import TYPE_CHECKING, Protocol
 
 from dragoman.aio.tasks import Background
 from dragoman.builtin_registry import hookspec
-from dragoman.config import Settings
+from dragoman.config import Loaded, Settings
 from dragoman.config.last_good import LocalLayers
 from dragoman.control.server import Handler
 from dragoman.handover.coordinator import LockRequester
@@ -22,6 +22,7 @@ from dragoman.kubelet import rpc
 from dragoman.model.claims.claim import Claim, ClaimRef
 from dragoman.model.claims.status import Event
 from dragoman.model.errors import Failure
+from dragoman.model.installed import Installed
 from dragoman.model.problems import Problem
 from dragoman.model.services import Claims, Sandboxes
 from dragoman_hookspecs import DragomanError, HealthReport, JsonObject, Taint
@@ -40,6 +41,11 @@ class Takeover(LockRequester, Protocol):
 @hookspec
 async def node_configs(settings: Settings, client: KubeClient) -> list[JsonObject | None]:
     """Return the NodeConfigs to try at start: the newest first, and last the one that the previous run applied."""
+
+
+@hookspec
+def settings_extension(settings: Settings, installed: Installed) -> Callable[[Settings], Settings]:
+    """Return the ``LiveSettings.extend`` to start with."""
 
 
 @hookspec
@@ -162,6 +168,11 @@ def problems_reported(problems: Sequence[Problem]) -> None:
 
 
 # --- queries, answered from memory -----------------------------------------------------------------------------------
+
+
+@hookspec
+def extended_settings() -> Loaded:
+    """Return the settings as the plugins get them, with the origins of what was added."""
 
 
 @hookspec

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 from collections.abc import Callable, Collection, Sequence
 
 from loguru import logger
@@ -32,6 +33,7 @@ class LiveSettings:
     ``node_config`` is the NodeConfig in force and ``observed`` the last one that was tried. ``file_error`` and
     ``node_config_error`` say why the newest version of each was rejected. ``need_restart`` lists the keys whose new
     value is accepted but not in force. A reload is up to whoever waits for ``requested``.
+    Plugins get the settings through ``extend``. Whoever passes them new ones holds ``changing``.
     """
 
     def __init__(self, source: Source, clock: Clock) -> None:
@@ -49,6 +51,8 @@ class LiveSettings:
         self.observed: JsonObject | None = None
         self.file_error = self.node_config_error = ""
         self.need_restart: tuple[str, ...] = ()
+        self.extend: Callable[[Settings], Settings] = lambda settings: settings
+        self.changing = asyncio.Lock()
         self.on_change: list[Callable[[], None]] = []
 
     @property

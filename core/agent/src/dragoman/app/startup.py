@@ -63,8 +63,12 @@ async def _run(source: Source, *, debug: bool) -> None:
     async with contextlib.aclosing(KubeClient(access, threads=2)) as client:
         if not await run_until(stopped, client.connect()):
             return
-        found = await load_builtins(live.now).call_async(hookspecs.node_configs, settings=live.now, client=client)
-        live.start_with(found[0] if found else [None], loader.plugins.installed, loader.accept)
+        builtins, installed = load_builtins(live.now), loader.plugins.installed
+        live.extend = (
+            builtins.first(hookspecs.settings_extension, settings=live.now, installed=installed) or live.extend
+        )
+        found = await builtins.call_async(hookspecs.node_configs, settings=live.now, client=client)
+        live.start_with(found[0] if found else [None], installed, loader.accept)
         plugins = loader.finish()
         configure_logs()
         try:
@@ -92,7 +96,7 @@ class _PluginLoader:
 
     def load(self, settings: Settings, removing: Iterable[str] = ()) -> None:
         """Create the plugins, unless they exist with these settings. Raises ``StartupRefused``."""
-        sections = self._live.kept.sections(settings, removing)
+        sections = self._live.kept.sections(self._live.extend(settings), removing)
         if self._loaded_for != (settings, sections):
             self.plugins = wiring.plugin_set(settings, settings.node, sections)
             self._loaded_for = settings, sections
@@ -100,7 +104,7 @@ class _PluginLoader:
     def accept(self, settings: Settings) -> None:
         """Create the plugins. Raises ``DragomanError`` if one that worked refuses its new section, as at a reload."""
         self.load(settings)
-        configured, working = wiring.sections(settings).configured, self._live.kept.working
+        configured, working = wiring.sections(self._live.extend(settings)).configured, self._live.kept.working
         reasons = {section_path(descriptor): status.reason for status, descriptor in self.plugins.refused}
         changed = [path for path in reasons if path in working and configured(path) != working[path]]
         if refused := [path for path in changed if not self._live.is_removal(path, configured(path))]:

@@ -20,6 +20,9 @@ from dragoman.model.devices.host_links import Topology, taken
 from dragoman.model.devices.inventory import MergedInventory, listing_error, merge, merge_one
 from dragoman_hookspecs import DragomanError, Inventory
 
+Adjust = Callable[[Mapping[str, Inventory], Sequence[AllocationRow], Topology | None], Mapping[str, Inventory]]
+"""Changes the managers' lists before they are merged. It is called often."""
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ScanTimes:
@@ -95,6 +98,7 @@ class NodeInventory:
         self._reconfigured = Wakeup()
         self._first_scans_done = asyncio.Event()
         self._listeners: list[Callable[[], None]] = []
+        self.adjust: Adjust = lambda lists, *_: lists
         hooks.on_change(self.hint)
 
     def on_change(self, callback: Callable[[], None]) -> None:
@@ -174,8 +178,9 @@ class NodeInventory:
         """Return the managers whose list may be stale."""
         return {type_: each.degraded for type_, each in self._managers.items() if each.degraded}
 
-    def _lists(self) -> dict[str, Inventory]:
-        return {type_: each.listing for type_, each in self._managers.items() if each.listing}
+    def _lists(self) -> Mapping[str, Inventory]:
+        lists = {type_: each.listing for type_, each in self._managers.items() if each.listing}
+        return self.adjust(lists, self._rows(), self._topology)
 
     def _load(self, type_: str) -> _Manager:
         listing = self._store.load(type_) if self._store else None

@@ -92,6 +92,8 @@ class Inspector:
     def device_problems(self, devices: Sequence[DeviceView]) -> list[Problem]:
         """Return what is wrong with the devices and pools."""
         known = [(each.device, each.manager) for each in self.agent.devices.inventory.merged().devices]
+        if own_pools := self.agent.devices.own_pools:
+            known = [each for each in known if not own_pools(*each)]
         return [*diagnosis.device_problems(devices), *diagnosis.pool_problems(self.agent.live.now.pools, known)]
 
     def claim_problems(self) -> list[Problem]:

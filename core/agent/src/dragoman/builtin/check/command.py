@@ -21,7 +21,7 @@ _INPUT = click.Path(exists=True, allow_dash=True, path_type=Path)
 @click.option("--driver", metavar="NAME", help="Driver whose parameters are checked. [default: from the settings]")
 @click.pass_context
 def check(ctx: click.Context, files: Sequence[Path], more: Sequence[Path], driver: str | None) -> None:
-    """Check settings, NodeConfigs, ClusterConfigs, claims, templates, classes and pods, without a cluster.
+    """Check settings, NodeConfigs, ClusterConfigs, ConfigFragments, claims, templates, classes and pods, offline.
 
     FILES are files, folders or - for standard input. Claims are checked against the classes and pods among them.
     Settings files are merged in order, with their conf.d and the environment, and each NodeConfig or ClusterConfig is

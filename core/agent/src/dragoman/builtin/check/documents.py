@@ -60,9 +60,7 @@ def check_document(document: Any, installed: Installed, on: tuple[Source, Files]
     if document["kind"] not in (NODE_CONFIG, CLUSTER_CONFIG):
         return Report([Fault("kind", f"must be {NODE_CONFIG} or {CLUSTER_CONFIG}, is {document['kind']!r}")])
     spec, prefix = {} if document.get("spec") is None else document["spec"], "spec"
-    faults = [Fault(key, unknown_key(key, _OBJECT_KEYS)) for key in document if key not in _OBJECT_KEYS]
-    if document.get("apiVersion") != API_VERSION:
-        faults.append(Fault("apiVersion", f"must be {API_VERSION}"))
+    faults = header_errors(document)
     if document["kind"] == CLUSTER_CONFIG:
         try:
             schema.decode(ClusterConfigSpec, spec, prefix)
@@ -73,6 +71,14 @@ def check_document(document: Any, installed: Installed, on: tuple[Source, Files]
     report = _check_spec(spec, installed, on, for_many_nodes=document["kind"] == CLUSTER_CONFIG)
     report.faults = faults + [Fault(below(prefix, fault.path), fault.message) for fault in report.faults]
     return report
+
+
+def header_errors(document: Mapping[str, Any]) -> list[Fault]:
+    """Return the errors in the top-level keys of one of our objects."""
+    faults = [Fault(key, unknown_key(key, _OBJECT_KEYS)) for key in document if key not in _OBJECT_KEYS]
+    if document.get("apiVersion") != API_VERSION:
+        faults.append(Fault("apiVersion", f"must be {API_VERSION}"))
+    return faults
 
 
 def _check_spec(spec: Any, installed: Installed, on: tuple[Source, Files] | None, *, for_many_nodes: bool) -> Report:

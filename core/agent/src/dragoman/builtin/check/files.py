@@ -16,6 +16,7 @@ from dragoman.builtin.check.parameters import Plugins
 from dragoman.builtin.check.plugin_kinds import PluginKinds
 from dragoman.builtin.check.results import Results
 from dragoman.builtin.check.settings import SettingsInputs
+from dragoman.builtin.fragments import fragment
 from dragoman.config import LayeredFault, Settings, SettingsError, files
 from dragoman.config.kinds import API_VERSION, CLUSTER_CONFIG, NODE_CONFIG
 from dragoman.model.installed import Installed
@@ -26,7 +27,7 @@ from dragoman_kit import manifests
 from dragoman_kit.manifests import title
 from dragoman_kit.schema import json_errors
 
-_CONFIG_KINDS: Final = (NODE_CONFIG, CLUSTER_CONFIG)
+_CONFIG_KINDS: Final = (NODE_CONFIG, CLUSTER_CONFIG, fragment.KIND)
 _KINDS: Final = frozenset({*DRA_KINDS, *POD_TEMPLATES, "Pod", *_CONFIG_KINDS})
 _SETTINGS_KEY: Final = re.compile(rb"^\[{0,2}(?:deviceManagerConfigs|pluginConfigs)[:.\]]", re.MULTILINE)
 

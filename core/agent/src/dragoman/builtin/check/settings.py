@@ -9,16 +9,19 @@ from pathlib import Path
 from typing import Any
 
 from dragoman.builtin._shared.blocked import ineffective_blocks
-from dragoman.builtin.check import values
+from dragoman.builtin.check import fragments, values
+from dragoman.builtin.check.cluster_config import ClusterConfigSpec
 from dragoman.builtin.check.documents import Report, check_document, check_files
 from dragoman.builtin.check.results import Results
-from dragoman.config import DEFAULT_FILE, SettingsError, Source, files
-from dragoman.config.kinds import NODE_CONFIG
+from dragoman.builtin.fragments import fragment
+from dragoman.config import DEFAULT_FILE, Settings, SettingsError, Source, files
+from dragoman.config.kinds import CLUSTER_CONFIG, NODE_CONFIG
 from dragoman.config.layers import Layer
 from dragoman.config.loading import Files, layer_name
 from dragoman.model.installed import Installed, section_schemas
 from dragoman_hookspecs import JsonObject
-from dragoman_kit import manifests
+from dragoman_kit import manifests, schema
+from dragoman_kit.labels import LabelSelector
 
 
 @dataclass(slots=True)
@@ -38,6 +41,7 @@ class SettingsInputs:
         self._source = Source(DEFAULT_FILE, environ=os.environ, sections=lambda: section_schemas(installed.descriptors))
         self._given: dict[Path, tuple[manifests.File, Any]] = {}
         self._objects: list[tuple[str, Any]] = []
+        self._fragments: list[tuple[str, Any]] = []
         self._found = Found()
 
     def add_file(self, file: manifests.File, document: Any) -> None:
@@ -45,21 +49,35 @@ class SettingsInputs:
         self._given[file.path.absolute()] = file, document
 
     def add_object(self, name: str, document: Any) -> None:
-        """Add a NodeConfig or ClusterConfig from the file of that name."""
-        self._objects.append((_place(name, document), document))
+        """Add a NodeConfig, ClusterConfig or ConfigFragment from the file of that name."""
+        is_fragment = document.get("kind") == fragment.KIND
+        (self._fragments if is_fragment else self._objects).append((_place(name, document), document))
 
     def check(self) -> Found:
         """Check each node's files. If all are those of one node, check each object merged over them instead."""
         nodes = [self._read(paths) for paths in self._stacks()]
         below = (self._source, nodes[0]) if len(nodes) == 1 else None
-        self._results.checked += len(self._objects)
+        self._results.checked += len(self._objects) + len(self._fragments)
         reports = [(place, check_document(each, self._installed, below)) for place, each in self._objects]
         if not (below and any(report.verdict.loaded for _, report in reports)):
             reports = [*(("", check_files(self._source, each, self._installed)) for each in nodes), *reports]
         for place, report in reports:
             self._add(place, report)
+        if self._fragments:
+            self._found.pools += fragments.check(self._fragments, self._bases(reports), self._installed, self._results)
         self._results.faults = list(dict.fromkeys(self._results.faults))
         return self._found
+
+    def _bases(self, reports: list[tuple[str, Report]]) -> list[tuple[LabelSelector, Settings]]:
+        """Return the valid settings, each with the nodes that it is for."""
+        documents, bases = dict(self._objects), []
+        for place, report in reports:
+            if report.verdict.loaded and not report.faults:
+                document, selector = documents.get(place, {}), None
+                if document.get("kind") == CLUSTER_CONFIG:
+                    selector = schema.decode(ClusterConfigSpec, document["spec"]).node_selector
+                bases.append((selector or LabelSelector(), report.verdict.loaded.settings))
+        return bases
 
     def _add(self, place: str, report: Report) -> None:
         self._results.add(place, report.faults)

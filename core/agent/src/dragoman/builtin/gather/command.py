@@ -15,6 +15,7 @@ import tarfile
 import time
 from collections.abc import Callable, Mapping, Sequence
 from functools import partial
+from http import HTTPStatus
 from importlib.metadata import distributions
 from typing import Any
 
@@ -27,7 +28,8 @@ from dragoman.builtin._shared.redaction import redact_settings
 from dragoman.builtin._shared.scope import Scope, scope_options
 from dragoman.cli import descriptors
 from dragoman.cli.main import Options
-from dragoman_hookspecs import Cluster, DragomanError, JsonObject, api_path
+from dragoman.config.kinds import API_VERSION
+from dragoman_hookspecs import ApiRefused, Cluster, Descriptor, DragomanError, JsonObject, api_path
 from dragoman_kit.netlink import Netlink
 from dragoman_kit.redaction import redact, redact_text
 from dragoman_kit.terminal import printable
@@ -99,10 +101,23 @@ def _cluster_parts(cluster: Cluster, driver: str) -> _Parts:
         "resourceclaims.json": lambda: _own_parameters(_trimmed(found.claims, "spec", "status"), driver),
         "nodeconfigs.json": partial(_trimmed, found.node_configs, "spec", "status"),
         "clusterconfigs.json": partial(_trimmed, found.cluster_configs, "spec", "status"),
+        "configfragments.json": partial(_fragments, cluster, installed),
         "nodereports.json": partial(_trimmed, found.reports, "spec", "status"),
         "pods.json": partial(_trimmed, found.pods, "status"),
         "events.json": partial(cluster.list, api_path("/api/v1/events", fields={"source": driver})),
     }
+
+
+def _fragments(cluster: Cluster, installed: Sequence[Descriptor]) -> list[JsonObject]:
+    try:
+        found = _trimmed(cluster.list(f"/apis/{API_VERSION}/configfragments"), "spec")
+    except ApiRefused as error:
+        if error.status != HTTPStatus.NOT_FOUND:
+            raise
+        return []
+    for holder in (each["spec"] or {} for each in found):
+        holder["spec"] = redact_settings(holder.get("spec") or {}, installed)
+    return found
 
 
 def _trimmed(objects: Sequence[JsonObject], *keys: str) -> list[JsonObject]:

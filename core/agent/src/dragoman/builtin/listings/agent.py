@@ -7,6 +7,7 @@ from collections.abc import Mapping
 
 from loguru import logger
 
+from dragoman.app import hookspecs
 from dragoman.app.components import Components
 from dragoman.builtin._shared.blocked import blocked_builtins, ineffective_blocks
 from dragoman.builtin._shared.inspector import Inspector, query
@@ -41,7 +42,7 @@ class _Listings:
         }
 
     async def _settings(self, call: Call) -> JsonObject:
-        loaded = self._agent.live.loaded
+        loaded = self._agent.builtins.first(hookspecs.extended_settings) or self._agent.live.loaded
         values = loaded.effective()
         if call.params.get("redact"):
             values = redact_settings(values, self._agent.plugins.descriptors)

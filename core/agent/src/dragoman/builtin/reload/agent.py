@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 import functools
 
 from dragoman.aio.tasks import Background
@@ -30,7 +31,8 @@ class _Reload:
             tasks.start(functools.partial(agent.recover_manager, manager))
 
         async def apply(new: Settings) -> None:
-            await apply_sections(agent.hooks, agent.plugins, agent.live, new, recover)
+            extended = await asyncio.to_thread(agent.live.extend, new)
+            await apply_sections(agent.hooks, agent.plugins, agent.live, extended, recover)
 
         reloader = Reloader(agent.live, agent.clock, self._find_plugins, apply)
         tasks.start(reloader.watch_files, reloader.run)

@@ -42,7 +42,7 @@ async def apply_sections(
         refused, _ = await apply(sections)
     if refused:
         tried = sections
-        sections = _disabling(live.kept.sections(live.now), _never_checked(plugins, live), tried)
+        sections = _disabling(live.kept.sections(live.extend(live.now)), _never_checked(plugins, live), tried)
         if stuck := (await apply(sections))[0]:
             # These plugins were created for the refused settings, and cannot run with the old ones.
             sections = _disabling(sections, stuck, tried)

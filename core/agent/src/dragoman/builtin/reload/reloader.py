@@ -44,7 +44,8 @@ class Reloader:
         live = self._live
         while True:
             await live.requested.wait(self._clock)
-            await self._reload(await asyncio.to_thread(self._find_plugins))
+            async with live.changing:
+                await self._reload(await asyncio.to_thread(self._find_plugins))
             for callback in live.on_change:
                 callback()
             if not live.file_error and not live.node_config_error:

@@ -93,6 +93,11 @@ class Policy:
     allowed: Mapping[str, Limit] = field(default_factory=dict)
     namespaces: tuple[str, ...] | None = None
 
+    def __post_init__(self) -> None:
+        errors = enumerate(map(dns_label, self.namespaces or ()))
+        if faults := [Fault(f"namespaces[{index}]", message) for index, message in errors if message]:
+            raise InvalidConfig(faults)
+
 
 def parse(entries: Iterable[Mapping[str, Any]], schemas: Sequence[type], keys: Collection[str] = KEYS) -> list[Policy]:
     """Read the rules in a class's entries; ``schemas`` define the parameters. Raises ``InvalidConfig``."""
@@ -224,9 +229,6 @@ def _covered(name: str, rules: Iterable[str]) -> bool:
 
 
 def _mistakes(policy: Policy, schemas: Sequence[type]) -> Iterator[Fault]:
-    for index, name in enumerate(policy.namespaces or ()):
-        if message := dns_label(name):
-            yield Fault(f"namespaces[{index}]", message)
     for index, name in enumerate(policy.locked):
         if name != EVERYTHING and isinstance(found := _resolve(name, schemas), str):
             yield Fault(f"locked[{index}]", found)

@@ -63,10 +63,14 @@ class LinkUsage:
         self._taken_by: dict[str, set[str]] = {}
         self._needed_by: dict[str, set[str]] = {}
         for device in in_use:
-            for name in _taken_over(device) if _name_was_reused(device, topology) else taken(device):
-                self._taken_by.setdefault(topology.primary_name(name), set()).add(device.name)
-            for name in topology.with_lower(_needed(device)):
-                self._needed_by.setdefault(name, set()).add(device.name)
+            self.add(device)
+
+    def add(self, device: Device) -> None:
+        """Count a device as in use."""
+        for name in _taken_over(device) if _name_was_reused(device, self._topology) else taken(device):
+            self._taken_by.setdefault(self._topology.primary_name(name), set()).add(device.name)
+        for name in self._topology.with_lower(_needed(device)):
+            self._needed_by.setdefault(name, set()).add(device.name)
 
     def conflict(self, device: Device) -> str:
         """Return why the device cannot be used now, or ""."""

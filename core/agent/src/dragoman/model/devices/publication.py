@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import partial
 
@@ -47,6 +47,12 @@ class Publishing:
     pools: Sequence[PoolConfig] = ()
     server: Server = field(default_factory=Server)
     labels: Mapping[str, str] = field(default_factory=dict)
+    own_pools: Callable[[Device, str], Sequence[PoolConfig]] | None = None
+    """Given a device and its manager, returns the pools that replace ``pools`` for it, if any."""
+
+    def pools_for(self, item: NodeDevice) -> Sequence[PoolConfig]:
+        """Return the pools that a device can be in."""
+        return (self.own_pools and self.own_pools(item.device, item.manager)) or self.pools
 
 
 DecisionCache = dict[str, tuple[object, Decision, Sequence[SliceWarning]]]
@@ -116,20 +122,20 @@ class _Build:
 
     def _is_offered(self, item: NodeDevice) -> bool:
         """Return whether the device would be published if it had no holder."""
-        return item.seen and not assign(item.device, item.manager, self._rules.pools).refusal
+        return item.seen and not assign(item.device, item.manager, self._rules.pools_for(item)).refusal
 
     def _decide(self, item: NodeDevice) -> Decision:
-        device, rules = item.device, self._rules
+        device, rules, pools = item.device, self._rules, self._rules.pools_for(item)
         if item.withheld:
             return self._refuse(item, item.withheld)
-        assignment = assign(device, item.manager, rules.pools, self._pinned.get(device.name, frozenset()))
+        assignment = assign(device, item.manager, pools, self._pinned.get(device.name, frozenset()))
         if assignment.ambiguity:
             self._warn(device.name, "pool", f"{assignment.ambiguity}; {assignment.pool or 'none'} is used")
         if assignment.refusal:
             # Matching no pool is not an error.
             conflict = bool(self._pinned.get(device.name))
             return self._refuse(item, assignment.refusal, warn=conflict)
-        pool = next((each for each in rules.pools if each.name == assignment.pool), PoolConfig(name=""))
+        pool = next((each for each in pools if each.name == assignment.pool), PoolConfig(name=""))
         warn = partial(self._warn, device.name)
         attributes = with_core_attributes(
             own_attributes(device), manager=item.manager, pool=assignment.pool, driver=rules.driver, warn=warn

@@ -76,6 +76,7 @@ RESOURCES = (
     Resource(group=OWN_GROUP, plural="nodeconfigs", kind="NodeConfig", namespaced=False, status=True),
     Resource(group=OWN_GROUP, plural="nodereports", kind="NodeReport", namespaced=False),
     Resource(group=OWN_GROUP, plural="clusterconfigs", kind="ClusterConfig", namespaced=False, status=True),
+    Resource(group=OWN_GROUP, plural="configfragments", kind="ConfigFragment", namespaced=False),
     Resource(group=OWN_GROUP, plural="addresspools", kind="AddressPool", namespaced=False, status=True),
     Resource(group=OWN_GROUP, plural="addressblocks", kind="AddressBlock", namespaced=False),
 )

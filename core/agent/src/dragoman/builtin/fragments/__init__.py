@@ -1,0 +1,1 @@
+"""The entries that ConfigFragments add to the settings of the device managers."""

@@ -1,0 +1,60 @@
+"""Watches the cluster's ConfigFragments."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from http import HTTPStatus
+from typing import Final
+
+from loguru import logger
+
+from dragoman.aio.backoff import Backoff
+from dragoman.aio.clock import Clock
+from dragoman.builtin.fragments.fragment import essentials
+from dragoman.config.kinds import API_VERSION
+from dragoman.kube.client.collection import SYNCED, follow
+from dragoman.kube.client.errors import ApiError
+from dragoman.kube.client.rest import KubeClient
+from dragoman_hookspecs import JsonObject
+
+PATH: Final = f"/apis/{API_VERSION}/configfragments"
+_FIRST_RETRY, _MAX_RETRY = 2.0, 60.0
+"""Seconds between attempts while the CRD or the permission is missing."""
+
+
+class FragmentClient:
+    """``current``: the essentials of all fragments by name, None until they are known. ``denied``: access is."""
+
+    def __init__(self, client: KubeClient, clock: Clock, changed: Callable[[], None]) -> None:
+        self._client = client
+        self._clock = clock
+        self._changed = changed
+        self._backoff = Backoff(_FIRST_RETRY, _MAX_RETRY)
+        self._listed: dict[str, JsonObject] = {}
+        self.current: dict[str, JsonObject] | None = None
+        self.denied = False
+
+    async def watch(self) -> None:
+        """Run until cancelled. A denied read is not a change: an API server that is starting denies everything."""
+        self.current = None
+        while True:
+            self._listed = {}
+            try:
+                await follow(self._client, self._clock, PATH, self._on_event)
+            except ApiError as error:
+                self.denied = error.status != HTTPStatus.NOT_FOUND
+                self.current = self.current if self.denied else {}
+                self._changed()
+                logger.trace("cannot read ConfigFragments: {}", error)
+                await self._clock.sleep(self._backoff.next())
+
+    def _on_event(self, type_: str, body: JsonObject) -> None:
+        if type_ == SYNCED:
+            self.current, self.denied = self._listed, False
+            self._backoff.reset()
+        elif type_ == "DELETED":
+            self._listed.pop(body["metadata"]["name"], None)
+        else:
+            self._listed[body["metadata"]["name"]] = essentials(body)
+        if self.current is self._listed:
+            self._changed()

@@ -1,0 +1,133 @@
+"""Appends fragments to a node's settings. One that does not fit is left out, and costs no other."""
+
+from __future__ import annotations
+
+import contextlib
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from typing import Any
+
+from dragoman.builtin.fragments.fragment import KIND, Entry, Fragment, as_added, entry_classes
+from dragoman.config import Settings
+from dragoman.model.devices.pools import PoolConfig
+from dragoman.model.installed import MANAGER_PART
+from dragoman.model.sections import decode_section, is_disabled
+from dragoman_hookspecs import DeviceManager, Fault, InvalidConfig
+from dragoman_kit import schema
+
+EntryKey = tuple[str, str]
+"""The type of a manager and the name of an entry."""
+
+_OWN = "the node's settings"
+
+
+@dataclass(slots=True)
+class Added:
+    """An entry that the node's own settings lack, and the fragments that have it, the oldest first."""
+
+    entry: Entry
+    fragments: list[Fragment]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Composition:
+    """The extended ``settings``, what was ``added`` in the order of precedence, and why fragments are ``left_out``."""
+
+    settings: Settings
+    added: Mapping[EntryKey, Added] = field(default_factory=dict)
+    left_out: Mapping[Fragment, Sequence[Fault]] = field(default_factory=dict)
+
+
+def compose(settings: Settings, fragments: Sequence[Fragment]) -> Composition:
+    """Add the fragments in order. Their entries for a manager that is disabled or misconfigured are ignored."""
+    managers = {entry.manager.type: entry.manager for each in fragments for entry in each.entries}
+    usable = {type_: own_entries(settings, each) for type_, each in managers.items() if _is_usable(settings, each)}
+    left_out: dict[Fragment, Sequence[Fault]] = {each: each.faults for each in fragments if each.faults}
+    accepted, result = list[Fragment](), Composition(settings=settings)
+    # A manager judges only a whole section. Halving finds the few bad fragments without decoding it once for each.
+    batches = [[each for each in fragments if not each.faults]]
+    while batches:
+        batch = batches.pop()
+        try:
+            result = _combine(settings, usable, [*accepted, *batch])
+            accepted += batch
+        except InvalidConfig as error:
+            if len(batch) > 1:
+                batches += [batch[len(batch) // 2 :], batch[: len(batch) // 2]]
+            else:
+                left_out[batch[0]] = error.faults
+    return replace(result, left_out=left_out)
+
+
+def own_entries(settings: Settings, manager: DeviceManager) -> dict[str, Any]:
+    """Return the named entries of a manager's section, decoded as those of a fragment are."""
+    section, found = settings.device_manager_configs.get(manager.settings_key) or {}, {}
+    for key, cls in entry_classes(manager).items():
+        items = section.get(key)
+        for item in items if isinstance(items, list | tuple) else ():
+            if isinstance(item, Mapping) and item.get("name"):
+                with contextlib.suppress(InvalidConfig):
+                    value: Any = schema.decode(cls, as_added(cls, dict(item)))
+                    found[str(value.name)] = value
+    return found
+
+
+def _is_usable(settings: Settings, manager: DeviceManager) -> bool:
+    if not (section := settings.device_manager_configs.get(manager.settings_key)):
+        return True
+    try:
+        return not is_disabled(section) and decode_section(manager.settings, section, "")[0]
+    except InvalidConfig:
+        return False
+
+
+def _combine(settings: Settings, usable: Mapping[str, Mapping[str, Any]], fragments: Sequence[Fragment]) -> Composition:
+    """Add all of the fragments. ``usable`` has the node's own entries by manager. Raises ``InvalidConfig``."""
+    added: dict[EntryKey, Added] = {}
+    pools: dict[str, tuple[PoolConfig | None, str]] = {pool.name: (None, _OWN) for pool in settings.pools}
+    for fragment in fragments:
+        if faults := [*_add_entries(added, usable, fragment), *_add_pools(pools, fragment)]:
+            raise InvalidConfig(faults)
+    sections = {key: dict(section) for key, section in settings.device_manager_configs.items()}
+    lists: dict[tuple[str, str], list[Entry]] = {}
+    for each in added.values():
+        lists.setdefault((each.entry.manager.settings_key, each.entry.key), []).append(each.entry)
+    for (manager, key), entries in lists.items():
+        section = sections.setdefault(manager, {})
+        section[key] = [*(section.get(key) or ()), *(entry.raw for entry in entries)]
+        try:
+            decode_section(entries[0].manager.settings, section, f"{MANAGER_PART}.{manager}")
+        except InvalidConfig as error:
+            first = len(section[key]) - len(entries)
+            raise InvalidConfig(_in_fragment(fault, key, first, entries) for fault in error.faults) from None
+    return Composition(settings=replace(settings, device_manager_configs=sections) if added else settings, added=added)
+
+
+def _add_entries(
+    added: dict[EntryKey, Added], usable: Mapping[str, Mapping[str, Any]], fragment: Fragment
+) -> Iterator[Fault]:
+    for entry in (each for each in fragment.entries if each.manager.type in usable):
+        if entry.name in (own := usable[entry.manager.type]):
+            other, source = own[entry.name], _OWN
+        else:
+            first = added.setdefault((entry.manager.type, entry.name), Added(entry, []))
+            first.fragments.append(fragment)
+            other, source = first.entry.value, f"{KIND} {first.fragments[0].name}"
+        if other != entry.value:
+            yield Fault(f"{entry.path}.name", f"{entry.name} is the name of a different entry in {source}")
+
+
+def _add_pools(pools: dict[str, tuple[PoolConfig | None, str]], fragment: Fragment) -> Iterator[Fault]:
+    for index, pool in enumerate(fragment.pools):
+        other, source = pools.setdefault(pool.name, (pool, f"{KIND} {fragment.name}"))
+        if other != pool:
+            yield Fault(f"spec.spec.pools[{index}].name", f"{pool.name} is the name of another pool in {source}")
+
+
+def _in_fragment(fault: Fault, key: str, first: int, entries: Sequence[Entry]) -> Fault:
+    """Turn a path in the combined list, whose added ``entries`` begin at index ``first``, into one in the fragment."""
+    found = re.search(rf"\.{re.escape(key)}\[(\d+)\](.*)", fault.path)
+    if found and 0 <= int(found[1]) - first < len(entries):
+        return Fault(entries[int(found[1]) - first].path + found[2], fault.message)
+    return fault

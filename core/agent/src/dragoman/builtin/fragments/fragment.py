@@ -1,0 +1,153 @@
+"""Reads one ConfigFragment, and finds the errors that it has on any node."""
+
+from __future__ import annotations
+
+import dataclasses
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass, field
+from typing import Any, Final, NamedTuple
+
+from dragoman.config import Settings, spelling
+from dragoman.config.host_only import host_only_paths
+from dragoman.model.devices.pools import PoolConfig
+from dragoman.model.installed import MANAGER_PART, Installed
+from dragoman_hookspecs import DeviceManager, Fault, InvalidConfig, JsonObject
+from dragoman_kit import schema
+from dragoman_kit.labels import LabelSelector
+
+KIND: Final = "ConfigFragment"
+MAX_DEVICES: Final = 4096
+"""Devices that one entry may ask for on each parent. Millions would exhaust the agent's memory."""
+_SECTIONS: Final = f"spec.spec.{MANAGER_PART}"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Additions:
+    """What a fragment adds."""
+
+    device_manager_configs: Mapping[str, Mapping[str, Any]] = field(default_factory=dict)
+    """By device manager: lists of entries, each with a `name`, that are appended to those of the node."""
+    pools: tuple[PoolConfig, ...] = ()
+    """Pools for the devices of these entries, and for no others."""
+
+    def __post_init__(self) -> None:
+        Settings(pools=self.pools)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class FragmentSpec:
+    """Devices that a group of nodes offers besides those of its settings."""
+
+    node_selector: LabelSelector | None = None
+    """The nodes to add them to. An empty or missing selector matches all nodes."""
+    spec: Additions
+
+
+class Entry(NamedTuple):
+    """An item of the list ``key`` in a manager's section. ``value`` is decoded, and ``path`` leads to it."""
+
+    manager: DeviceManager
+    key: str
+    name: str
+    raw: JsonObject
+    value: Any
+    path: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False)
+class Fragment:
+    """``source`` is the part of the object that matters. ``unknown``: sections that no installed manager reads."""
+
+    source: JsonObject
+    selector: LabelSelector = field(default_factory=LabelSelector)
+    entries: tuple[Entry, ...] = ()
+    pools: tuple[PoolConfig, ...] = ()
+    unknown: tuple[str, ...] = ()
+    faults: tuple[Fault, ...] = ()
+
+    @property
+    def name(self) -> str:
+        """The name of the object."""
+        return str(self.source["name"])
+
+    @property
+    def age(self) -> tuple[str, str]:
+        """Sorts the oldest first."""
+        return str(self.source["created"]), self.name
+
+
+def essentials(body: JsonObject) -> JsonObject:
+    """Return the ``source`` of a fragment, without the parts of its object whose change means nothing."""
+    metadata = found if isinstance(found := body.get("metadata"), Mapping) else {}
+    created = metadata.get("creationTimestamp") or ""
+    return {"name": metadata.get("name", ""), "created": created, "spec": body.get("spec") or {}}
+
+
+def parse(source: JsonObject, installed: Installed) -> Fragment:
+    """Decode a fragment. One whose selector cannot be read counts for all nodes, so that its errors show."""
+    spec = source["spec"]
+    try:
+        selector = spec.get("nodeSelector") if isinstance(spec, Mapping) else None
+        fragment = Fragment(source=source, selector=schema.decode(LabelSelector, selector or {}))
+    except InvalidConfig:
+        fragment = Fragment(source=source)
+    try:
+        additions = schema.decode(FragmentSpec, spec, "spec").spec
+    except InvalidConfig as error:
+        return dataclasses.replace(fragment, faults=tuple(error.faults))
+    managers = {each.settings_key: each for each in installed.descriptors if isinstance(each, DeviceManager)}
+    entries, faults, unknown = list[Entry](), list[Fault](), list[str]()
+    for key, section in additions.device_manager_configs.items():
+        if key in managers:
+            for each in _entries(managers[key], section):
+                entries.append(each) if isinstance(each, Entry) else faults.append(each)
+        elif fault := spelling.misspelt_section(MANAGER_PART, key, installed):
+            faults.append(Fault(f"spec.spec.{fault.path}", fault.message))
+        else:
+            unknown.append(key)
+    return dataclasses.replace(
+        fragment, entries=tuple(entries), pools=additions.pools, unknown=tuple(unknown), faults=tuple(faults)
+    )
+
+
+def entry_classes(manager: DeviceManager) -> dict[str, type]:
+    """Return the lists of named entries in a manager's section, by key."""
+    items = (
+        (key, each) for key in schema.keys(manager.settings) for each in schema.types_at(manager.settings, [key, 0])
+    )
+    return {key: each for key, each in items if isinstance(each, type) and "name" in schema.keys(each)}
+
+
+def as_added(cls: type, item: JsonObject) -> JsonObject:
+    """Return an entry as the manager gets it: a fragment is for many nodes, and some lack its link."""
+    return {**item, "optional": True} if "optional" in schema.keys(cls) else item
+
+
+def _entries(manager: DeviceManager, section: Mapping[str, Any]) -> Iterator[Entry | Fault]:
+    classes, base = entry_classes(manager), f"{_SECTIONS}.{manager.settings_key}"
+    for key, items in section.items():
+        if key not in classes:
+            can = f"only {' and '.join(classes)}" if classes else "nothing for this manager"
+            yield Fault(schema.below(base, key), f"cannot be in a fragment, which can add {can}")
+        elif not isinstance(items, list | tuple):
+            yield Fault(f"{base}.{key}", "must be a list")
+        else:
+            for index, item in enumerate(items):
+                try:
+                    yield _entry(manager, key, classes[key], item, f"{base}.{key}[{index}]")
+                except InvalidConfig as error:
+                    yield from error.faults
+
+
+def _entry(manager: DeviceManager, key: str, cls: type, item: Any, path: str) -> Entry:
+    if not isinstance(item, Mapping) or not item.get("name"):
+        raise InvalidConfig.at(path, "needs a name, by which its devices are known")
+    if paths := [schema.below(path, schema.dotted(each)) for each in host_only_paths(cls, item)]:
+        raise InvalidConfig(
+            Fault(each, "can only be set in the node's settings files or environment") for each in paths
+        )
+    raw = as_added(cls, dict(item))
+    value: Any = schema.decode(cls, raw, path)
+    if getattr(value, "link_count", 0) > MAX_DEVICES and not getattr(value, "shared", False):
+        raise InvalidConfig.at(path, f"asks for more than {MAX_DEVICES} devices; use shared: true")
+    return Entry(manager, key, str(value.name), raw, value, path)

@@ -1,0 +1,38 @@
+"""A copy of the fragments in force, with which the agent starts. It needs no API server to offer their devices."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Sequence
+from pathlib import Path
+
+from loguru import logger
+
+from dragoman.builtin.fragments.fragment import Fragment, parse
+from dragoman.model.installed import Installed
+from dragoman_kit.files import write_atomic
+
+FILE = "config-fragments.json"
+
+
+def read(state_dir: Path, installed: Installed) -> tuple[Fragment, ...]:
+    """Return the saved fragments; none if the file is missing or damaged."""
+    try:
+        saved = json.loads((state_dir / FILE).read_bytes())
+        return tuple(parse({key: each[key] for key in ("name", "created", "spec")}, installed) for each in saved)
+    except (FileNotFoundError, NotADirectoryError):
+        return ()
+    except (OSError, ValueError, KeyError, TypeError) as error:
+        logger.warning("ignoring the saved ConfigFragments {}: {!r}", state_dir / FILE, error)
+        return ()
+
+
+def write(state_dir: Path, fragments: Sequence[Fragment]) -> None:
+    """Replace the copy, or remove it. A failure is logged: the fragments are in force either way."""
+    try:
+        if fragments:
+            write_atomic(state_dir / FILE, json.dumps([each.source for each in fragments]).encode(), mode=0o600)
+        else:
+            (state_dir / FILE).unlink(missing_ok=True)
+    except OSError as error:
+        logger.warning("cannot save the ConfigFragments; a restart without the API server would lack them: {}", error)

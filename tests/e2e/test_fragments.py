@@ -1,0 +1,58 @@
+"""ConfigFragments with the whole agent and real links."""
+
+from tests.e2e import objects
+from tests.e2e.test_node_facts import change_node
+from tests.e2e.trial import UPLINK, eventually
+
+ATTRIBUTES = f'device.attributes["{objects.DRIVER}"]'
+
+
+def fragment(name, selector=None, parent=UPLINK, **more):
+    entry = {"name": name, "parentIfName": parent, "shared": True, "count": 4, **more}
+    spec = {"nodeSelector": selector or {}, "spec": {"deviceManagerConfigs": {"macvlan": {"ifaces": [entry]}}}}
+    return {"apiVersion": "dragoman.dev/v1alpha1", "kind": "ConfigFragment", "metadata": {"name": name}, "spec": spec}
+
+
+async def test_fragments_come_and_go_beside_the_nodes_own_devices_and_its_pods(make_trial):
+    trial = await make_trial(
+        deviceManagerConfigs={"macvlan": {"ifaces": [{"parentIfName": UPLINK}]}}, pools=[{"name": "own", "filter": {}}]
+    )
+    own, rack = f"{UPLINK}-mv0", {"matchLabels": {"rack": "1"}}
+    trial.apply(fragment("red"), fragment("far", parent="eth9"), fragment("bad", count=-1), fragment("rack", rack))
+    trial.apply(objects.device_class("red", f'has({ATTRIBUTES}.entry) && {ATTRIBUTES}.entry == "red"'))
+    await trial.start()
+    trial.start_pod("tenant", {"podIfName": "net1"}, objects.request("net", "red"))
+    await trial.running("tenant")
+    link = trial.pod_links("tenant")["net1"]
+    pools = {name: each["attributes"]["pool"]["string"] for name, each in trial.published().items()}
+    assert pools == {own: "own", "red-mv": "dragoman.dev/fragments"}
+    (problem,) = (await trial.agent.ask("status"))["problems"]
+    assert problem["message"].startswith("ConfigFragment bad is left out: spec.spec.deviceManagerConfigs.macvlan")
+    origins = (await trial.agent.ask("settings"))["origins"]
+    assert origins["deviceManagerConfigs.macvlan.ifaces"].endswith("red of ConfigFragment red")
+
+    # A NodeConfig that is rejected holds up no fragment.
+    trial.apply(fragment(trial.node.name) | {"kind": "NodeConfig", "spec": {"colour": "red"}})
+    change_node(trial, labels={"rack": "1"})
+    await trial.until(lambda: "rack-mv" in trial.published(), "the node matches another fragment")
+    trial.api.delete("nodeconfigs", trial.node.name)
+
+    await trial.settled()
+    versions = trial.slice_versions()
+    await trial.agent.kill()
+    await trial.api.stop()
+    await trial.agent.start()
+    assert {each["device"] for each in await trial.agent.ask("devices")} == {own, "red-mv", "rack-mv"}
+    await trial.api.start()
+    await trial.settled()
+    assert trial.slice_versions() == versions
+
+    for name in ("red", "rack", "bad"):
+        trial.api.delete("configfragments", name)
+    await trial.until(lambda: trial.published().keys() == {own}, "only the node's own device is left")
+    assert trial.pod_links("tenant")["net1"] == link
+
+    async def is_healthy():
+        return not (await trial.agent.ask("status"))["problems"]
+
+    await eventually(is_healthy, "no problem is left")
