@@ -88,6 +88,8 @@ _RULES: Mapping[str, JsonObject] = {
     "*.sriov.ifaces[].mtu": _between(68, 65535),
     "*.sriov.ifaces[].vfCount": _between(0, 65535),
     "*.addressPools.idleSeconds": _between(1, 86_400),
+    "*.addressPools.waitSeconds": _between(0, 20),
+    "*.addressController.*Seconds": {"minimum": 0},
     "*.poolStatus.graceSeconds": {"minimum": 0},
     "*.metadata.versions": {"uniqueItems": True, "contains": {"const": "v1beta1"}},
     "*.metadata.versions[]": {"enum": ["v1beta1", "v1alpha1"]},

@@ -774,7 +774,7 @@ spec:
                 properties:
                   addressController:
                     type: object
-                    description: Settings of a plugin that has none.
+                    description: The controller of address pools.
                     x-kubernetes-preserve-unknown-fields: true
                     properties:
                       enabled:
@@ -783,6 +783,18 @@ spec:
                         maximum: 1
                         x-kubernetes-preserve-unknown-fields: true
                         description: '`false` turns it off. Devices in use keep working.'
+                        nullable: true
+                      graceSeconds:
+                        pattern: ^(-?(0|[1-9][0-9]{0,17})([.][0-9]{1,20})?|([0-9]{1,20}([.][0-9]{1,20})? ?(ms|s|sec|m|min|h|d)
+                          ?){1,5})$
+                        x-kubernetes-preserve-unknown-fields: true
+                        description: How long a node keeps its addresses after its Node object was deleted.
+                        nullable: true
+                      retentionSeconds:
+                        pattern: ^(-?(0|[1-9][0-9]{0,17})([.][0-9]{1,20})?|([0-9]{1,20}([.][0-9]{1,20})? ?(ms|s|sec|m|min|h|d)
+                          ?){1,5})$
+                        x-kubernetes-preserve-unknown-fields: true
+                        description: How long the stable addresses of a deleted claim wait for a new claim of that name.
                         nullable: true
                     nullable: true
                   addressPools:
@@ -802,6 +814,13 @@ spec:
                           ?){1,5})$
                         x-kubernetes-preserve-unknown-fields: true
                         description: How long a node keeps a block in which no address is used.
+                        nullable: true
+                      waitSeconds:
+                        pattern: ^(-?(0|[1-9][0-9]{0,17})([.][0-9]{1,20})?|([0-9]{1,20}([.][0-9]{1,20})? ?(ms|s|sec|m|min|h|d)
+                          ?){1,5})$
+                        x-kubernetes-preserve-unknown-fields: true
+                        description: How long a claim waits for a stable or requested address to be released, before the kubelet
+                          has to retry.
                         nullable: true
                     nullable: true
                   clusterConfig:

@@ -81,7 +81,11 @@ rules:
     verbs: [get, list, watch]
   - apiGroups: [dragoman.dev]
     resources: [addressblocks]
-    verbs: [get, list, watch, create, delete]
+    verbs: [get, list, watch, create, update, delete]
+  # Hold and release stable addresses.
+  - apiGroups: [dragoman.dev]
+    resources: [addressreservations]
+    verbs: [get, list, watch, create, update]
   # For pools that share their ranges with whereabouts.
   - apiGroups: [whereabouts.cni.cncf.io]
     resources: [ippools]
@@ -118,16 +122,24 @@ spec:
       - apiGroups: [resource.k8s.io, dragoman.dev]
         apiVersions: ["*"]
         operations: [CREATE, UPDATE, DELETE]
-        resources: [resourceslices, addressblocks, nodereports, nodeconfigs/status]
+        resources: [resourceslices, addressblocks, addressreservations, nodereports, nodeconfigs/status]
   matchConditions:
     - name: is-the-agent
       expression: request.userInfo.username == "system:serviceaccount:dragoman:dragoman-agent"
     # A token from a Secret has no extra fields at all.
     - name: is-bound-to-a-node
       expression: has(request.userInfo.extra) && "authentication.kubernetes.io/node-name" in request.userInfo.extra
+  variables:
+    # A node asks another for a requested address by annotating its block, whose spec cannot change.
+    - name: annotatesBlock
+      expression: >-
+        request.resource.resource == "addressblocks" && request.operation == "UPDATE" &&
+        ["labels", "finalizers", "ownerReferences"].all(key, dyn(object).metadata[?key] == dyn(oldObject).metadata[?key])
   validations:
+    # The blocks of stable addresses, and reservations that are not in use, belong to no node.
     - expression: >-
-        [object, oldObject].all(o, o == null ||
+        variables.annotatesBlock || [object, oldObject].all(o, o == null ||
+        request.resource.resource.startsWith("address") && o.spec.?nodeName.orValue("") == "" ||
         (request.resource.resource == "nodeconfigs" ? request.name : o.spec.?nodeName.orValue(""))
         in request.userInfo.extra["authentication.kubernetes.io/node-name"])
       messageExpression: '"the agent of a node writes " + request.resource.resource + " of that node only"'

@@ -61,6 +61,25 @@ rules:
   - apiGroups: [dragoman.dev]
     resources: [addresspools/status]
     verbs: [patch, update]
+  # Free stable addresses whose owner or node is gone, and keep their blocks.
+  - apiGroups: [dragoman.dev]
+    resources: [addressreservations]
+    verbs: [get, list, watch, update, delete]
+  - apiGroups: [dragoman.dev]
+    resources: [addressblocks]
+    verbs: [create, delete]
+  - apiGroups: [""]
+    resources: [pods]
+    verbs: [list]
+  - apiGroups: [""]
+    resources: [nodes]
+    verbs: [get]
+  - apiGroups: [apps]
+    resources: [statefulsets]
+    verbs: [get]
+  - apiGroups: [resource.k8s.io]
+    resources: [resourceclaims]
+    verbs: [get]
   {{- end }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1

@@ -18,7 +18,9 @@ spec:
         - {name: Age, type: date, jsonPath: .metadata.creationTimestamp}
       schema:
         openAPIV3Schema:
-          description: Addresses that only one node may assign. Agents create and delete these objects.
+          description: >-
+            Addresses that only one node may assign, or with an empty nodeName the stable address of an AddressReservation.
+            Agents create and delete these objects.
           type: object
           required: [spec]
           properties:

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from pkgutil import resolve_name
 
-from dragoman_addresses.settings import CniSettings, PoolSettings, pool_name_error
+from dragoman_addresses.settings import CniSettings, ControllerSettings, PoolSettings, pool_name_error
 from dragoman_hookspecs import AddressProvider, Commands, Context, Controller, rules
 
 
@@ -24,6 +24,7 @@ pool_provider = AddressProvider(
     settings_key="addressPools",
     settings=PoolSettings,
     create=_lazy("pool.provider:PoolProvider"),
+    concurrent=8,  # A claim may wait for a stable or requested address.
     check_source=pool_name_error,
 )
 cni_provider = AddressProvider(
@@ -37,7 +38,9 @@ cni_provider = AddressProvider(
 plugin = (
     pool_provider,
     cni_provider,
-    Controller(settings_key="addressController", create=_lazy("controller.loop:AddressController")),
+    Controller(
+        settings_key="addressController", settings=ControllerSettings, create=_lazy("controller.loop:AddressController")
+    ),
     # It shares the section, so that no key is added to the settings.
-    Commands(settings_key="addressController", create=_lazy("_checks:AddressChecks")),
+    Commands(settings_key="addressController", settings=ControllerSettings, create=_lazy("_checks:AddressChecks")),
 )

@@ -1,4 +1,4 @@
-"""Settings of the two providers, and the names of pools."""
+"""Settings of the two providers and the controller, and the names of pools."""
 
 from __future__ import annotations
 
@@ -28,10 +28,29 @@ class PoolSettings:
 
     idle_seconds: Seconds = 60
     """How long a node keeps a block in which no address is used."""
+    wait_seconds: Seconds = 10
+    """How long a claim waits for a stable or requested address to be released, before the kubelet has to retry."""
 
     def __post_init__(self) -> None:
+        if not 0 <= self.wait_seconds <= 20:
+            raise InvalidConfig.at("waitSeconds", f"must be between 0 and 20, not {self.wait_seconds}")
         if not 1 <= self.idle_seconds <= 86400:
             raise InvalidConfig.at("idleSeconds", f"must be between 1 and 86400, not {self.idle_seconds}")
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ControllerSettings:
+    """The controller of address pools."""
+
+    grace_seconds: Seconds = 900
+    """How long a node keeps its addresses after its Node object was deleted."""
+    retention_seconds: Seconds = 600
+    """How long the stable addresses of a deleted claim wait for a new claim of that name."""
+
+    def __post_init__(self) -> None:
+        for key, seconds in (("graceSeconds", self.grace_seconds), ("retentionSeconds", self.retention_seconds)):
+            if seconds < 0:
+                raise InvalidConfig.at(key, f"must be 0 or more, not {seconds}")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

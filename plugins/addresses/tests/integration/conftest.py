@@ -9,6 +9,9 @@ from dragoman.kube.client.access import Access
 from dragoman.kube.client.cluster import KubeCluster
 from dragoman.kube.client.rest import KubeClient
 from dragoman_testkit.sandbox.apiserver import ApiServer
+from dragoman_testkit.sandbox.apiserver.resources import Resource
+
+SETS = Resource(group="apps", plural="statefulsets", kind="StatefulSet")
 
 
 @pytest.fixture
@@ -17,7 +20,7 @@ def api():
     started, finished = Future(), Future()
 
     async def serve():
-        async with ApiServer() as server, KubeClient(Access(server=server.url), timeout=60) as client:
+        async with ApiServer(extra=[SETS]) as server, KubeClient(Access(server=server.url), timeout=60) as client:
             started.set_result(KubeCluster(client, SystemClock(), asyncio.get_running_loop(), manager="tests"))
             await asyncio.wrap_future(finished)
 

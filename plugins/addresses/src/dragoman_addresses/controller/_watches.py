@@ -10,6 +10,7 @@ from http import HTTPStatus
 from typing import Any, TypeVar
 
 from dragoman_addresses import ipset
+from dragoman_addresses._reservations import is_out_of_service
 from dragoman_addresses.controller import claims
 from dragoman_addresses.pool.blocks import network_of
 from dragoman_addresses.spec import BLOCKS, POOLS, Pool, StoredPool
@@ -46,6 +47,7 @@ class NodeRecord:
 
     uid: str
     addresses: tuple[int, ...]
+    out_of_service: bool = False
 
 
 class Watches:
@@ -117,4 +119,6 @@ def node_record(body: JsonObject) -> NodeRecord:
     """Read a Node object."""
     texts = (each.get("address") for each in (body.get("status") or {}).get("addresses") or ())
     addresses = {ipset.number(each) for each in texts if not values.IP_ADDRESS.error(each)}
-    return NodeRecord(uid=body["metadata"]["uid"], addresses=tuple(sorted(addresses)))
+    return NodeRecord(
+        uid=body["metadata"]["uid"], addresses=tuple(sorted(addresses)), out_of_service=is_out_of_service(body)
+    )

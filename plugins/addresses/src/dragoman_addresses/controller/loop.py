@@ -9,7 +9,9 @@ from typing import Any, Protocol
 
 from dragoman_addresses.controller._accounting import Accounting
 from dragoman_addresses.controller._duplicates import Duplicates
+from dragoman_addresses.controller._stable import Reservations
 from dragoman_addresses.controller._watches import Watches
+from dragoman_addresses.settings import ControllerSettings
 from dragoman_hookspecs import Cluster, Context, Problem, RunController, hookimpl
 from dragoman_kit import controllers
 
@@ -25,8 +27,9 @@ _PARTS: Sequence[Callable[[Cluster, Context, Watches], _Part]] = (Duplicates,)
 class AddressController:
     """Nodes assign addresses correctly while it is down."""
 
-    def __init__(self, context: Context, settings: object) -> None:
+    def __init__(self, context: Context, settings: ControllerSettings | None) -> None:
         self._context = context
+        self._settings = settings or ControllerSettings()
         self._lock = threading.Lock()
         self._problems: dict[object, list[Problem]] = {}
 
@@ -37,6 +40,7 @@ class AddressController:
         accounting = Accounting(request.cluster, self._context_of(Accounting), watches)
         request.metrics(accounting.metrics)
         parts: list[_Part] = [accounting, *(each(request.cluster, self._context_of(each), watches) for each in _PARTS)]
+        parts.append(Reservations(request.cluster, self._context, watches, self._settings))
         controllers.run(request.stopped, watches.informers, [queue for part in parts for queue in part.queues])
 
     def _context_of(self, part: object) -> Context:

@@ -7,6 +7,7 @@ from collections.abc import Callable, Iterable, Mapping
 
 from dragoman_addresses import ipset
 from dragoman_addresses.ipset import IpSet
+from dragoman_addresses.pool._requested import Busy, obtain
 from dragoman_addresses.pool.blocks import Block, NodeBlocks, State
 from dragoman_addresses.spec import Pool
 from dragoman_hookspecs import DeviceError
@@ -36,10 +37,11 @@ class NodeAllocator:
         self._unrecorded = unrecorded
         self._released: dict[int, float] = {}
 
-    def assign(self, lease: str, pool: Pool) -> tuple[int, ...]:
-        """Assign one address per IP family of the pool. Raises ``DragomanError``."""
+    def assign(self, lease: str, pool: Pool, requested: Mapping[int, int] | None = None) -> tuple[int, ...]:
+        """Assign one address per IP family of the pool; ``requested`` is by family. Raises ``DragomanError``."""
         self.leases.pop(lease, None)
-        addresses = tuple(self._address(pool, family) for family in pool.usable)
+        named = {family: self._requested(pool, address) for family, address in (requested or {}).items()}
+        addresses = tuple(named.get(family) or self._address(pool, family) for family in pool.usable)
         self.leases[lease] = addresses
         return addresses
 
@@ -49,10 +51,10 @@ class NodeAllocator:
         self.leases.pop(lease, None)
 
     def trim(self, block: Block, idle: float, scarce: IpSet) -> None:
-        """Return a block that was unused for ``idle`` seconds; within ``scarce``, return every free address now."""
+        """Return a block that was unused for ``idle`` seconds; if it is scarce or wanted, its free addresses now."""
         used = self.used(ipset.network_name(block.network.start)).intersection(block.network)
         if block.state is not State.RETURNING:
-            if scarce.within(block.network):
+            if block.wanted or scarce.within(block.network):
                 if len(used) == len(block.network) or not all(map(self._hold_alone, used)):
                     return
             elif used or self._clock() - max(map(self._released_at, block.network), default=-math.inf) < idle:
@@ -78,9 +80,18 @@ class NodeAllocator:
         block = next(existing, None) or self.node.create(network)
         return block is not None and self._is_held(block)
 
+    def _requested(self, pool: Pool, address: int) -> int:
+        if address in self.used(pool.network) or address not in pool.usable[ipset.family(address)]:
+            raise Busy(
+                f"the requested address {ipset.ip(address)} is in use; end the pod that has it, or ask for another"
+            )
+        obtain(self.node, address)
+        return address
+
     def _address(self, pool: Pool, family: int) -> int:
         usable, used = pool.usable[family], self.used(pool.network)
-        free = {each: block for block in self.node.blocks.values() for each in block.network if each not in used}
+        kept = (block for block in self.node.blocks.values() if not block.wanted)
+        free = {each: block for block in kept for each in block.network if each not in used}
         # The address that was free the longest is least likely to be in a neighbour's cache or a connection table.
         for address in sorted(free, key=self._released_at):
             if address in usable and self._is_held(free[address]):

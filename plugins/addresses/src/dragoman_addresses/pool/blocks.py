@@ -5,7 +5,7 @@ different sizes can still overlap. A node therefore lists the neighbouring block
 only if no other node's block overlaps it. Lists are consistent reads: of two competitors, at least the later one sees
 the other. The guarantee does not depend on pools, so it holds while they are edited, deleted and recreated.
 
-A block has no owner reference, because pods can outlive their Node object. The controller frees such a node's blocks.
+A node's block has no owner reference, because pods can outlive their Node object. The controller frees such blocks.
 """
 
 from __future__ import annotations
@@ -25,6 +25,8 @@ from dragoman_hookspecs import ApiRefused, Cluster, DeviceError, JsonObject, api
 
 HOLDER_LABEL = "dragoman.dev/holder"
 SEGMENT_LABEL = "dragoman.dev/segment"
+WANTED = "dragoman.dev/wanted"
+"""Annotation by which a node asks another to return the free addresses of a block at once."""
 SEGMENT = 256
 """Addresses per segment. No block crosses a segment, so one short list shows all that could overlap a block."""
 _SHARE = 16
@@ -51,16 +53,20 @@ class Block:
     name: str
     network: range
     state: State = State.UNVERIFIED
+    wanted: bool = False
 
 
 class NodeBlocks:
-    """The blocks of one node, by UID. Not thread-safe. Methods that call the API server raise ``DragomanError``."""
+    """The blocks of one node, by UID. Not thread-safe. Methods that call the API server raise ``DragomanError``.
 
-    def __init__(self, cluster: Cluster, node: str, driver: str) -> None:
+    With a reference to an ``owner`` and an empty ``node``, they are the blocks of that object instead.
+    """
+
+    def __init__(self, cluster: Cluster, node: str, driver: str, owner: JsonObject | None = None) -> None:
         self._cluster = cluster
         self._node = node
-        # A node name can be longer than a label value, and two drivers on one node must not share blocks.
-        self._holder = hashlib.sha256(f"{driver}/{node}".encode()).hexdigest()[:32]
+        self._owner = owner
+        self._holder = holder_label(driver, owner["uid"] if owner else node)
         # The second is for named networks. After a rollback, an agent that cannot read such blocks would delete them.
         self._holders = (self._holder, f"{self._holder}.named")
         self._random = random.SystemRandom()
@@ -72,7 +78,8 @@ class NodeBlocks:
         """Apply a watch event of ``path``."""
         uid = body["metadata"]["uid"]
         if type_ != "DELETED":
-            self.blocks.setdefault(uid, Block(uid, body["metadata"]["name"], network_of(body)))
+            block = self.blocks.setdefault(uid, Block(uid, body["metadata"]["name"], network_of(body)))
+            block.wanted |= _is_wanted(body)
         else:
             self.blocks.pop(uid, None)
 
@@ -99,6 +106,7 @@ class NodeBlocks:
         metadata = {
             "name": _name(network),
             "labels": {HOLDER_LABEL: holder, SEGMENT_LABEL: segment_label(network.start)},
+            **({"ownerReferences": [self._owner]} if self._owner else {}),
         }
         spec = {"cidr": ipset.cidr(network), "nodeName": self._node}
         body = {"apiVersion": API_VERSION, "kind": "AddressBlock", "metadata": metadata, "spec": spec}
@@ -121,6 +129,31 @@ class NodeBlocks:
             block.state = State.HELD
         return block.state is State.HELD
 
+    def covering(self, address: int) -> tuple[list[Block], list[JsonObject]]:
+        """Read the blocks that contain an address now: this node's, and the objects of all others."""
+        ours, others = [], []
+        for each in self._segment(address):
+            if address not in network_of(each):
+                continue
+            if each["metadata"]["labels"].get(HOLDER_LABEL) in self._holders:
+                self.observe("ADDED", each)
+                ours.append(self.blocks[each["metadata"]["uid"]])
+            else:
+                others.append(each)
+        return ours, others
+
+    def ask_for(self, body: JsonObject) -> None:
+        """Ask another node to return the free addresses of its block. The request is lost if the block has changed."""
+        if _is_wanted(body):
+            return
+        metadata = body["metadata"] | {"annotations": (body["metadata"].get("annotations") or {}) | {WANTED: "true"}}
+        changed = body | {"apiVersion": API_VERSION, "kind": "AddressBlock", "metadata": metadata}
+        try:
+            self._cluster.update(api_path(BLOCKS, metadata["name"]), changed)
+        except ApiRefused as error:
+            if error.status not in (HTTPStatus.CONFLICT, HTTPStatus.NOT_FOUND):
+                raise
+
     def give_back(self, block: Block) -> None:
         """Delete a block."""
         block.state = State.RETURNING
@@ -133,6 +166,15 @@ class NodeBlocks:
 
     def _segment(self, address: int) -> Sequence[JsonObject]:
         return self._cluster.list(api_path(BLOCKS, labels={SEGMENT_LABEL: segment_label(address)}))
+
+
+def holder_label(driver: str, node: str) -> str:
+    """A node name can be longer than a label value, and two drivers on one node must not share blocks."""
+    return hashlib.sha256(f"{driver}/{node}".encode()).hexdigest()[:32]
+
+
+def _is_wanted(body: JsonObject) -> bool:
+    return WANTED in (body["metadata"].get("annotations") or ())
 
 
 def network_of(body: JsonObject) -> range:

@@ -2,13 +2,20 @@
 
 from __future__ import annotations
 
+import contextlib
 import functools
 import threading
 import time
+from collections.abc import Callable, Iterator
 from http import HTTPStatus
 
 from dragoman_addresses import ipset
+from dragoman_addresses._reservations import STATE_KEY, Reservation
+from dragoman_addresses.ipset import IpSet
 from dragoman_addresses.pool import _known
+from dragoman_addresses.pool._identity import identify
+from dragoman_addresses.pool._requested import Busy, requested
+from dragoman_addresses.pool._stable import Choices, StableAddresses
 from dragoman_addresses.pool._whereabouts import Whereabouts
 from dragoman_addresses.pool.allocator import NodeAllocator
 from dragoman_addresses.pool.blocks import NodeBlocks
@@ -31,6 +38,9 @@ from dragoman_hookspecs import (
 
 _PAUSE = 1.0
 """Least seconds between two maintenance passes."""
+_BUSY_POLL = 0.25
+_WAITERS = 4
+"""How many of the provider's threads may wait for an address. The others stay free for other claims."""
 
 
 class PoolProvider:
@@ -67,7 +77,7 @@ class PoolProvider:
         """Assign from a block of this node, and take another block if they are full."""
         if self._session is None:
             raise DeviceError(f"AddressPool {request.lease.source} cannot be read without an API server")
-        return self._session.assign(request)
+        return self._session.assign(request, self._settings.wait_seconds)
 
     @hookimpl
     def release_addresses(self, request: ReleaseAddresses) -> None:
@@ -80,10 +90,15 @@ class _Session:
     """The provider's state between recovery and stop. A node that uses no pool opens no watch."""
 
     def __init__(self, context: Context, cluster: Cluster, known: RecoverAddresses, idle: float) -> None:
-        leases = {each.id: addresses_of(each.assigned) for each in known.leases if each.assigned}
+        answers = {each.id: each.assigned for each in known.leases if each.assigned}
+        # Stable addresses are in blocks of their own.
+        leases = {lease: addresses_of(each) for lease, each in answers.items() if STATE_KEY not in each.state}
         self.idle = idle
         self._logger = context.logger
         self._cluster = cluster
+        self._driver = context.driver_name
+        self._stable = StableAddresses(context, cluster, known)
+        self._waiters = threading.Semaphore(_WAITERS)
         self._lock = threading.Lock()
         self._closed = threading.Event()
         self._wakeup = threading.Event()
@@ -95,21 +110,51 @@ class _Session:
             self._wakeup.set()
         threading.Thread(target=self._run, name="dragoman address blocks", daemon=True).start()
 
-    def assign(self, request: AssignAddresses) -> AssignedAddresses:
-        with self._lock:
+    def assign(self, request: AssignAddresses, timeout: float) -> AssignedAddresses:
+        """Wait a little for an address that is being released: after an error, the kubelet waits over a minute."""
+        deadline = time.monotonic() + timeout
+        identity = functools.cache(lambda: identify(self._cluster, request, self._driver))
+        while True:
+            try:
+                return self._assign(request, identity)
+            except Busy:
+                if time.monotonic() >= deadline or not self._waiters.acquire(blocking=False):
+                    raise
+            self._closed.wait(_BUSY_POLL)
+            self._waiters.release()
+
+    def _assign(self, request: AssignAddresses, identity: Callable[[], Reservation | None]) -> AssignedAddresses:
+        with self._open():
             self._cache.refresh()
             pool = self._cache.pool(request.lease.source, request.allocation.claim_namespace)
-            pool = pool.without(_known.held(request, pool)).without(_known.routers(request, pool))
-            allocate = functools.partial(self._allocator.assign, request.lease.id)
-            return pool.configuration(self._whereabouts.assign(pool, allocate))
+        held, routers = _known.held(request, pool), _known.routers(request, pool)
+        wanted = requested(request, pool, held)
+        routers -= IpSet.of(wanted.values())
+        if pool.stable and (blank := identity()):
+            used = IpSet.of(self._allocator.used(pool.network))
+            choices = Choices(requested=wanted, held=held, avoided=IpSet((*routers.intervals, *used.intervals)))
+            return self._stable.assign(request, blank, pool, choices)
+        with self._open():
+            allocate = functools.partial(self._allocator.assign, request.lease.id, requested=wanted)
+            return pool.configuration(self._whereabouts.assign(pool.without(held).without(routers), allocate))
+
+    @contextlib.contextmanager
+    def _open(self) -> Iterator[None]:
+        with self._lock:
+            if self._closed.is_set():
+                raise DeviceError("the address provider was stopped; the kubelet will retry")
+            yield
 
     def release(self, lease: str) -> None:
         self._allocator.release(lease)
-        if self._cache.scarce or self._whereabouts.has_entries:
+        self._stable.release(lease)
+        wanted = any(block.wanted for block in self._blocks.blocks.copy().values())
+        if wanted or self._cache.scarce or self._whereabouts.has_entries:
             self._wakeup.set()
 
     def close(self) -> None:
         self._closed.set()
+        self._stable.close()
         self._wakeup.set()
         with self._lock:  # waits for a request in flight
             self._cache.close()

@@ -79,6 +79,7 @@ RESOURCES = (
     Resource(group=OWN_GROUP, plural="configfragments", kind="ConfigFragment", namespaced=False),
     Resource(group=OWN_GROUP, plural="addresspools", kind="AddressPool", namespaced=False, status=True),
     Resource(group=OWN_GROUP, plural="addressblocks", kind="AddressBlock", namespaced=False),
+    Resource(group=OWN_GROUP, plural="addressreservations", kind="AddressReservation", namespaced=False),
 )
 
 

@@ -116,6 +116,7 @@ _VIEWS: Mapping[str, View] = {
     "deployments": _fields("spec.replicas"),
     "addresspools": _with_conditions("status.size", "status.used", "status.free"),
     "addressblocks": _fields("spec.cidr", "spec.nodeName"),
+    "addressreservations": _fields("spec.pool", "spec.addresses", "spec.nodeName"),
     "nodeconfigs": _with_conditions(),
     "nodereports": _with_conditions(),
     "clusterconfigs": _with_conditions(),

@@ -1,0 +1,194 @@
+"""The AddressReservation object: the stable addresses of one device of one owner, and the node that uses them now.
+
+Its name follows from the owner, so the API server keeps it unique. A node becomes its holder by an update that names
+the version it read, so at most one node has the addresses. Each address is also an AddressBlock that belongs to the
+reservation instead of a node, which keeps every other agent, of any release, from assigning it.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import secrets
+from dataclasses import dataclass
+from http import HTTPStatus
+
+from dragoman_addresses import ipset
+from dragoman_addresses.pool.blocks import HOLDER_LABEL, NodeBlocks
+from dragoman_addresses.spec import API_VERSION
+from dragoman_hookspecs import ApiRefused, Cluster, JsonObject, api_path
+
+KIND = "AddressReservation"
+RESERVATIONS = f"/apis/{API_VERSION}/addressreservations"
+STATE_KEY = "reservation"
+"""Key of the reservation's name in the state of a lease."""
+OUT_OF_SERVICE = "node.kubernetes.io/out-of-service"
+_FINALIZER = "dragoman.dev/address-in-use"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Holder:
+    """The lease that has the addresses. ``pod`` is the first pod of its claim, or empty."""
+
+    node: str
+    lease: str
+    pod: str
+    pod_uid: str
+
+
+@dataclass(frozen=True, slots=True)
+class Reservation:
+    """Reads the object, and returns changed copies. The CRD's schema guarantees the required fields."""
+
+    body: JsonObject
+
+    @property
+    def name(self) -> str:
+        return str(self.body["metadata"]["name"])
+
+    @property
+    def uid(self) -> str:
+        return str(self.body["metadata"]["uid"])
+
+    @property
+    def deleted(self) -> bool:
+        return "deletionTimestamp" in self.body["metadata"]
+
+    @property
+    def namespace(self) -> str:
+        return str(self.body["spec"]["namespace"])
+
+    @property
+    def owner(self) -> Owner:
+        owner = self.body["spec"]["owner"]
+        return Owner(kind=owner["kind"], name=owner["name"], ordinal=owner.get("ordinal"))
+
+    @property
+    def mac(self) -> str:
+        return str(self.body["spec"]["mac"])
+
+    @property
+    def addresses(self) -> tuple[int, ...]:
+        found = []
+        for text in self.body["spec"].get("addresses") or ():
+            with contextlib.suppress(ValueError):
+                found.append(ipset.parse(text).start)
+        return tuple(found)
+
+    @property
+    def holder(self) -> Holder | None:
+        spec = self.body["spec"]
+        if not spec.get("nodeName"):
+            return None
+        pod, pod_uid = spec.get("podName", ""), spec.get("podUID", "")
+        return Holder(node=spec["nodeName"], lease=spec.get("lease", ""), pod=pod, pod_uid=pod_uid)
+
+    def held_by(self, holder: Holder, label: str) -> Reservation:
+        """Return it with a holder. While it has one, deleting it only marks it."""
+        metadata = self.body["metadata"]
+        metadata = metadata | {
+            "labels": (metadata.get("labels") or {}) | {HOLDER_LABEL: label},
+            "finalizers": list(dict.fromkeys([*(metadata.get("finalizers") or ()), _FINALIZER])),
+        }
+        # An update that changed nothing would keep the version, and a release still under way could then succeed.
+        spec = {"nodeName": holder.node, "lease": holder.lease, "nonce": secrets.token_hex(8)}
+        spec |= {"podName": holder.pod, "podUID": holder.pod_uid}
+        return Reservation(self.body | {"metadata": metadata, "spec": self.body["spec"] | spec})
+
+    def released(self) -> Reservation:
+        """Return it without a holder."""
+        metadata = self.body["metadata"]
+        metadata = metadata | {
+            "labels": {key: value for key, value in (metadata.get("labels") or {}).items() if key != HOLDER_LABEL},
+            "finalizers": [each for each in metadata.get("finalizers") or () if each != _FINALIZER],
+        }
+        held = ("nodeName", "lease", "nonce", "podName", "podUID")
+        spec = {key: value for key, value in self.body["spec"].items() if key not in held}
+        return Reservation(self.body | {"metadata": metadata, "spec": spec})
+
+    def with_addresses(self, addresses: tuple[int, ...]) -> Reservation:
+        """Return it with other addresses."""
+        return Reservation(self.body | {"spec": self.body["spec"] | {"addresses": list(map(ipset.label, addresses))}})
+
+    def blocks(self, cluster: Cluster) -> NodeBlocks:
+        """Return access to its AddressBlocks, of which none is known yet."""
+        owner = {"apiVersion": API_VERSION, "kind": KIND, "name": self.name, "uid": self.uid}
+        return NodeBlocks(cluster, "", "", owner)
+
+    def write(self, cluster: Cluster) -> Reservation | None:
+        """Create or update the object. Returns None if another writer came first. Raises ``DragomanError``."""
+        body = self.body | {"apiVersion": API_VERSION, "kind": KIND}
+        is_new = "uid" not in body["metadata"]
+        try:
+            if is_new:
+                return Reservation(cluster.create(RESERVATIONS, body))
+            return Reservation(cluster.update(api_path(RESERVATIONS, self.name), body))
+        except ApiRefused as error:
+            if error.status == HTTPStatus.CONFLICT or (error.status == HTTPStatus.NOT_FOUND and not is_new):
+                return None
+            raise
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Owner:
+    """A ``ResourceClaim``, or one ordinal of a ``StatefulSet``. Names count, not UIDs: owners are recreated."""
+
+    kind: str
+    name: str
+    ordinal: int | None = None
+
+    @property
+    def instance(self) -> str:
+        """The name of the pod or the claim."""
+        return self.name if self.ordinal is None else f"{self.name}-{self.ordinal}"
+
+    def __str__(self) -> str:
+        return f"{'claim' if self.ordinal is None else 'pod'} {self.instance}"
+
+
+def new_reservation(name: str, pool: str, namespace: str, owner: Owner, device: str) -> Reservation:
+    """Return a reservation that is not stored yet, with a random, locally administered MAC."""
+    mac = bytes([secrets.randbits(6) << 2 | 0b10]) + secrets.token_bytes(5)
+    of_owner = {"kind": owner.kind, "name": owner.name} | ({} if owner.ordinal is None else {"ordinal": owner.ordinal})
+    spec = {"pool": pool, "namespace": namespace, "owner": of_owner, "device": device, "mac": mac.hex(":")}
+    return Reservation({"metadata": {"name": name}, "spec": spec})
+
+
+def read_reservation(cluster: Cluster, name: str) -> Reservation | None:
+    """Read the current version. Raises ``DragomanError``."""
+    body = find(cluster, api_path(RESERVATIONS, name))
+    return None if body is None else Reservation(body)
+
+
+def find(cluster: Cluster, path: str) -> JsonObject | None:
+    """Return an object, or None if it does not exist. Raises ``DragomanError``."""
+    try:
+        return cluster.get(path)
+    except ApiRefused as error:
+        if error.status != HTTPStatus.NOT_FOUND:
+            raise
+    return None
+
+
+def find_claim(cluster: Cluster, namespace: str, name: str) -> JsonObject | None:
+    """Return a ResourceClaim in whichever version is served. Raises ``DragomanError``."""
+    bases = (f"/apis/resource.k8s.io/{version}/namespaces" for version in ("v1", "v1beta2", "v1beta1"))
+    found = (find(cluster, api_path(each, namespace, "resourceclaims", name)) for each in bases)
+    return next(filter(None, found), None)
+
+
+def find_pod(cluster: Cluster, namespace: str, name: str) -> JsonObject | None:
+    """Return a pod that has not ended. It is listed, because agents may not get pods. Raises ``DragomanError``."""
+    path = api_path("/api/v1/namespaces", namespace, "pods", fields={"metadata.name": name})
+    pods = cluster.list(path) if name else ()
+    return next((each for each in pods if (each.get("status") or {}).get("phase") not in ("Succeeded", "Failed")), None)
+
+
+def has_pod(cluster: Cluster, namespace: str, holder: Holder) -> bool:
+    """Return whether the holder's pod still exists, so that its kubelet may run it. Raises ``DragomanError``."""
+    pod = find_pod(cluster, namespace, holder.pod)
+    return pod is not None and pod["metadata"]["uid"] == holder.pod_uid
+
+
+def is_out_of_service(node: JsonObject) -> bool:
+    """Return whether an administrator has declared that the node is shut down."""
+    return any(each.get("key") == OUT_OF_SERVICE for each in (node.get("spec") or {}).get("taints") or ())

@@ -1,0 +1,152 @@
+"""Frees stable addresses whose owner is gone, takes them from nodes that are shut down, and keeps their blocks.
+
+The caches only say where to look. Whatever would free an address is first confirmed with the API server.
+"""
+
+from __future__ import annotations
+
+import time
+from collections import defaultdict
+
+from dragoman_addresses import ipset
+from dragoman_addresses._reservations import (
+    KIND,
+    RESERVATIONS,
+    Holder,
+    Reservation,
+    find,
+    find_claim,
+    find_pod,
+    has_pod,
+    is_out_of_service,
+    read_reservation,
+)
+from dragoman_addresses.controller._watches import BATCH_SECONDS, BlockRecord, NodeRecord, Watches
+from dragoman_addresses.settings import ControllerSettings
+from dragoman_addresses.spec import BLOCKS
+from dragoman_hookspecs import Cluster, Context, api_path
+from dragoman_kit.controllers import WorkQueue
+
+_POD_SECONDS = 3.0
+_OWNER_SECONDS = 30.0
+"""Between two looks at the owner of an unused reservation. Those are few, so their kinds are not worth a watch."""
+
+
+class Reservations:
+    """Times count from when this process saw something missing, so a restart makes them longer, never shorter."""
+
+    def __init__(self, cluster: Cluster, context: Context, watches: Watches, settings: ControllerSettings) -> None:
+        self._cluster = cluster
+        self._logger = context.logger
+        self._settings = settings
+        self._nodes = watches.nodes
+        self._reservations = watches.add(RESERVATIONS, transform=Reservation, optional=True)
+        self._blocks: defaultdict[str, dict[str, BlockRecord]] = defaultdict(dict)
+        self._missing: dict[str, tuple[str, float]] = {}
+        """By reservation: its version, and since when the node or owner of that version has been missing."""
+        self._queue = WorkQueue(self._reconcile, context.logger, workers=2)
+        self.queues = [self._queue]
+        watches.subscribe(self._reservations, lambda name, *_: self._queue.add(name))
+        watches.subscribe(watches.blocks, self._block_changed)
+        watches.subscribe(watches.nodes, self._node_changed)
+
+    def _block_changed(self, key: str, old: BlockRecord | None, new: BlockRecord | None) -> None:
+        if old and (owner := _owner(old)):
+            self._blocks[name := owner[0]].pop(key, None)
+            if not self._blocks[name]:
+                del self._blocks[name]
+            self._queue.add(name)
+        if new and (owner := _owner(new)):
+            self._blocks[owner[0]][key] = new
+            self._queue.add(owner[0], after=BATCH_SECONDS)
+
+    def _node_changed(self, node: str, old: NodeRecord | None, new: NodeRecord | None) -> None:
+        # A Node that comes back needs no look now: each reservation has its next one queued.
+        if new is None or new.out_of_service:
+            for name, each in self._reservations.snapshot().items():
+                if each.holder and each.holder.node == node:
+                    self._queue.add(name)
+
+    def _reconcile(self, name: str) -> None:
+        reservation, blocks = self._reservations.get(name), list(self._blocks.get(name, {}).copy().values())
+        self._match_blocks(name, reservation, blocks)
+        former = self._missing.pop(name, None)
+        if reservation is None:
+            return
+        version, holder = reservation.body["metadata"]["resourceVersion"], reservation.holder
+        if not holder and "lease" in reservation.body["spec"]:  # an administrator removed nodeName
+            reservation.released().write(self._cluster)
+            return
+        since = former[1] if former and former[0] == version else time.monotonic()
+        waited = time.monotonic() - since
+        if self._check_holder(reservation, holder, waited) if holder else self._check_owner(reservation, waited):
+            self._missing[name] = version, since
+
+    def _match_blocks(self, name: str, cached: Reservation | None, blocks: list[BlockRecord]) -> None:
+        """Delete the blocks of a deleted reservation, and recreate those that a reservation has lost."""
+        if not any(_differences(cached, blocks)):
+            return
+        # Each block is older than this read, and its reservation older still.
+        reservation = read_reservation(self._cluster, name)
+        orphans, uncovered = _differences(reservation, blocks)
+        for block in orphans:
+            self._cluster.delete(api_path(BLOCKS, block.name), uid=block.uid)
+        for address in uncovered:
+            if reservation and reservation.blocks(self._cluster).create(ipset.enclosing(address, 1)):
+                self._logger.warning("recreated the AddressBlock of the stable address %s", ipset.label(address))
+
+    def _check_holder(self, reservation: Reservation, holder: Holder, waited: float) -> bool:
+        """Release it from a node that is shut down. Returns whether the Node object is missing."""
+        cached = self._nodes.get(holder.node)
+        if cached and not cached.out_of_service:
+            return False
+        node = find(self._cluster, api_path("/api/v1/nodes", holder.node))
+        grace = self._settings.grace_seconds
+        if node is None and waited < grace:
+            self._queue.add(reservation.name, after=min(grace - waited, _OWNER_SECONDS))
+        elif node is None or is_out_of_service(node):
+            # A node that starts again runs the pods that still exist, without asking for their addresses.
+            if has_pod(self._cluster, reservation.namespace, holder):
+                self._queue.add(reservation.name, after=_POD_SECONDS)
+            elif reservation.released().write(self._cluster):
+                self._logger.warning("took %s from node %s, which counts as shut down", reservation.name, holder.node)
+        return node is None
+
+    def _check_owner(self, reservation: Reservation, waited: float) -> bool:
+        """Delete an unused reservation that nobody will ask for. Returns whether the retention time is running."""
+        owner, namespace, retention = reservation.owner, reservation.namespace, self._settings.retention_seconds
+        if owner.ordinal is None:
+            unwanted = find_claim(self._cluster, namespace, owner.name) is None
+        elif self._has_ordinal(namespace, owner.name, owner.ordinal):
+            # A pod that runs without it has another template or pool by now.
+            pod = find_pod(self._cluster, namespace, owner.instance) or {}
+            unwanted = (pod.get("status") or {}).get("phase") == "Running"
+        else:
+            unwanted, retention = True, 0
+        if not unwanted or waited < retention:
+            self._queue.add(reservation.name, after=min(max(retention, 1), _OWNER_SECONDS))
+        elif (current := read_reservation(self._cluster, reservation.name)) and not current.holder:
+            # If a node takes it just now, its finalizer keeps it until that pod ends.
+            self._cluster.delete(api_path(RESERVATIONS, reservation.name), uid=reservation.uid)
+        return unwanted
+
+    def _has_ordinal(self, namespace: str, name: str, ordinal: int) -> bool:
+        body = find(self._cluster, api_path("/apis/apps/v1/namespaces", namespace, "statefulsets", name))
+        if body is None or "deletionTimestamp" in body["metadata"]:
+            return False
+        start: int = (body["spec"].get("ordinals") or {}).get("start", 0)
+        return ordinal in range(start, start + body["spec"].get("replicas", 1))
+
+
+def _owner(block: BlockRecord) -> tuple[str, str] | None:
+    """Return the name and UID of the reservation that a block belongs to."""
+    owners = block.metadata.get("ownerReferences") or ()
+    return next(((each["name"], each["uid"]) for each in owners if each["kind"] == KIND), None)
+
+
+def _differences(reservation: Reservation | None, blocks: list[BlockRecord]) -> tuple[list[BlockRecord], set[int]]:
+    """Return the blocks of an earlier reservation of that name, and the addresses without a block."""
+    if reservation is None:
+        return blocks, set()
+    orphans = [each for each in blocks if _owner(each) != (reservation.name, reservation.uid)]
+    return orphans, set(reservation.addresses) - {each.network.start for each in blocks if each not in orphans}

@@ -1,0 +1,64 @@
+"""Which reservation a device belongs to: what stays the same when its pod and claim are recreated."""
+
+from __future__ import annotations
+
+import hashlib
+import re
+
+from dragoman_addresses._reservations import Owner, Reservation, find_claim, find_pod, new_reservation
+from dragoman_hookspecs import Allocation, AssignAddresses, Cluster, DeviceError, JsonObject
+
+_POD_CLAIM_NAME = "resource.kubernetes.io/pod-claim-name"
+
+
+def identify(cluster: Cluster, request: AssignAddresses, driver: str) -> Reservation | None:
+    """Return the device's reservation as it would be created, or None if it has no lasting identity."""
+    allocation = request.allocation
+    namespace = allocation.claim_namespace
+    claim = find_claim(cluster, namespace, allocation.claim_name)
+    if claim is None or claim["metadata"]["uid"] != allocation.claim_uid:
+        raise DeviceError(f"claim {namespace}/{allocation.claim_name} was deleted while it was prepared")
+    metadata, device = claim["metadata"], _device(claim, allocation, driver)
+    if not (metadata.get("generateName") or any(each["kind"] == "Pod" for each in _owners(claim))):
+        owner = Owner(kind="ResourceClaim", name=allocation.claim_name)
+    elif (pod := find_pod(cluster, namespace, request.pod_name)) and (member := _member(pod)):
+        owner, device = member, f"{_pod_claim_name(pod, claim)}/{device}"
+    else:
+        return None
+    pool = request.lease.source
+    digest = hashlib.sha256(repr((driver, pool, namespace, owner.kind, owner.instance, device)).encode()).hexdigest()
+    name = f"{namespace}.{owner.instance[:150].rstrip('.-')}.{digest[:12]}"
+    return new_reservation(name, pool, namespace, owner, device)
+
+
+def _owners(body: JsonObject) -> list[JsonObject]:
+    return body["metadata"].get("ownerReferences") or []
+
+
+def _member(pod: JsonObject) -> Owner | None:
+    for each in _owners(pod):
+        ordinal = re.fullmatch(rf"{re.escape(each['name'])}-(0|[1-9][0-9]{{0,9}})", pod["metadata"]["name"])
+        if ordinal and (each["apiVersion"], each["kind"]) == ("apps/v1", "StatefulSet"):
+            return Owner(kind="StatefulSet", name=each["name"], ordinal=int(ordinal[1]))
+    return None
+
+
+def _pod_claim_name(pod: JsonObject, claim: JsonObject) -> str:
+    """Return the claim's name in the pod; empty for the one that the scheduler creates for extended resources."""
+    entries, metadata = pod["spec"].get("resourceClaims") or (), claim["metadata"]
+    named = (each["name"] for each in entries if each.get("resourceClaimName") == metadata["name"])
+    return str(next(named, (metadata.get("annotations") or {}).get(_POD_CLAIM_NAME, "")))
+
+
+def _device(claim: JsonObject, allocation: Allocation, driver: str) -> str:
+    """Return the request and the position in it. Device names and the chosen subrequest differ between nodes."""
+    request = allocation.request.partition("/")[0]
+    results = (((claim.get("status") or {}).get("allocation") or {}).get("devices") or {}).get("results") or ()
+    devices = [
+        (each["driver"], each["pool"], each["device"], each.get("shareID"))
+        for each in results
+        if each["request"].partition("/")[0] == request
+    ]
+    if (ours := (driver, allocation.pool, allocation.device.name, allocation.share_id)) not in devices:
+        raise DeviceError(f"claim {allocation.claim_name} no longer has device {allocation.device.name}")
+    return f"{request}/{devices.index(ours)}"

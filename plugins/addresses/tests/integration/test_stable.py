@@ -1,0 +1,301 @@
+"""Stable and requested addresses: the providers of several nodes and the controller on the embedded API server."""
+
+import itertools
+import threading
+from concurrent.futures import ThreadPoolExecutor
+from dataclasses import replace
+
+import pytest
+
+from dragoman_addresses import pool_provider
+from dragoman_addresses._reservations import OUT_OF_SERVICE, RESERVATIONS
+from dragoman_addresses.controller.loop import AddressController
+from dragoman_addresses.settings import ControllerSettings, PoolSettings
+from dragoman_addresses.spec import BLOCKS, POOLS
+from dragoman_hookspecs import (
+    AddressLease,
+    Allocation,
+    AssignAddresses,
+    Context,
+    Device,
+    DeviceError,
+    DragomanError,
+    Parameters,
+    RecoverAddresses,
+    RunController,
+)
+from dragoman_testkit.contract.addresses import RunningProvider
+from tests.addresses.objects import NODES, address_pool, node_object
+from tests.cluster.waiting import until
+
+DRIVER = "net.dragoman.dev"
+PODS = "/api/v1/namespaces/shop/pods"
+CLAIMS = "/apis/resource.k8s.io/v1/namespaces/shop/resourceclaims"
+SETS = "/apis/apps/v1/namespaces/shop/statefulsets"
+OWNER = {"apiVersion": "apps/v1", "kind": "StatefulSet", "name": "db", "uid": "any"}
+
+
+class World:
+    """Plays the scheduler and the kubelets."""
+
+    def __init__(self, api, folder):
+        self.api, self.folder, self.providers, self.stopped = api, folder, [], threading.Event()
+        self._numbers = itertools.count()
+        for name in "abc":
+            api.create(NODES, node_object(name))
+        pool = address_pool("stable", "192.0.2.0/28", "2001:db8::/64")
+        api.create(POOLS, pool | {"spec": pool["spec"] | {"stable": True}})
+        api.create(POOLS, address_pool("plain", "198.51.100.0/24"))
+        api.create(SETS, {"metadata": {"name": "db"}, "spec": {"replicas": 2}})
+
+    def context(self, node):
+        return Context(node_name=node, driver_name=DRIVER, state_dir=self.folder, cdi_dir=self.folder)
+
+    def agent(self, node, *leases, wait=0, cluster=None, **known):
+        provider = RunningProvider(pool_provider, self.context(node), PoolSettings(wait_seconds=wait), "stable")
+        provider.call("recover_addresses", RecoverAddresses(leases=leases, cluster=cluster or self.api, **known))
+        self.providers.append(provider)
+        return provider
+
+    def controller(self, **settings):
+        controller = AddressController(self.context(""), ControllerSettings(**settings))
+        request = RunController(cluster=self.api, stopped=self.stopped)
+        threading.Thread(target=controller.run_controller, args=(request,), daemon=True).start()
+
+    def schedule(self, pod, node, *, claim=None, count=1, owner=OWNER, pool="stable", requested=()):
+        """Replace the pod, as a forced deletion does, and return the request for each of its devices."""
+        self.api.delete(f"{PODS}/{pod}")
+        uid = self.api.create(PODS, {"metadata": {"name": pod, "ownerReferences": [owner]}, "spec": {}})
+        uid = uid["metadata"]["uid"]
+        generated = {"generateName": f"{pod}-", "annotations": {"resource.kubernetes.io/pod-claim-name": "nic"}}
+        if claim:
+            self.api.delete(f"{CLAIMS}/{claim}")
+        spec = {"devices": {"requests": [{"name": "net", "exactly": {"deviceClassName": "lan", "count": count}}]}}
+        body = self.api.create(CLAIMS, {"metadata": {"name": claim} if claim else generated, "spec": spec})
+        devices = [f"mv{next(self._numbers)}" for _ in range(count)]
+        results = [{"request": "net", "driver": DRIVER, "pool": node, "device": each} for each in devices]
+        status = {"allocation": {"devices": {"results": results}}}
+        self.api.update(f"{CLAIMS}/{body['metadata']['name']}/status", body | {"status": status})
+        allocations = [
+            Allocation(
+                claim_uid=body["metadata"]["uid"],
+                claim_namespace="shop",
+                claim_name=body["metadata"]["name"],
+                request="net",
+                pool=node,
+                device=Device(name=each, identity=f"tag:{each}"),
+                parameters=Parameters(address_from={"pool": pool}, requested_addresses=requested),
+            )
+            for each in devices
+        ]
+        return [AssignAddresses(lease=AddressLease.of(a), allocation=a, pod_name=pod, pod_uid=uid) for a in allocations]
+
+    def holders(self):
+        return [each["spec"].get("nodeName") for each in self.api.list(RESERVATIONS)]
+
+    def cidrs(self):
+        return {each["spec"]["cidr"] for each in self.api.list(BLOCKS)}
+
+    def edit(self, path, **spec):
+        body = self.api.get(path)
+        self.api.update(path, body | {"spec": body.get("spec", {}) | spec})
+
+
+@pytest.fixture
+def world(api, tmp_path):
+    world = World(api, tmp_path)
+    yield world
+    world.stopped.set()
+    for provider in world.providers:
+        provider.call("stop")
+
+
+def identity(lease):
+    return lease.assigned.addresses, lease.assigned.mac
+
+
+@pytest.mark.parametrize("claim", [None, "uplink"])
+def test_each_device_keeps_its_addresses_and_mac_on_another_node(world, claim):
+    a, b = world.agent("a"), world.agent("b", wait=20)
+    first = [a.assign(each) for each in world.schedule("db-0", "a", claim=claim, count=2)]
+    other = a.assign(*world.schedule("db-1", "a"))
+    assert len({part for each in (*first, other) for part in (*each.assigned.addresses, each.assigned.mac)}) == 9
+    for lease in first:
+        a.release(lease)
+    second = [
+        b.assign(each) for each in reversed(world.schedule("web" if claim else "db-0", "b", claim=claim, count=2))
+    ]
+    assert list(map(identity, reversed(second))) == list(map(identity, first))
+
+
+def test_a_pod_without_an_identity_gets_an_ordinary_address_that_is_not_reserved(world):
+    a, b = world.agent("a"), world.agent("b")
+    kept = a.assign(*world.schedule("db-0", "a"))
+    a.release(kept)
+    owner = OWNER | {"kind": "ReplicaSet"}
+    leases = [b.assign(*world.schedule("db-7", "b", owner=owner)) for _ in range(13)]
+    assert len({each.assigned.addresses[0] for each in (kept, *leases)}) == 14
+    assert {each.assigned.mac for each in leases} == {None}
+    assert len(world.holders()) == 1
+
+
+def test_after_a_forced_deletion_the_pod_waits_until_the_node_is_out_of_service(world, caplog):
+    world.controller()
+    a, b = world.agent("a"), world.agent("b")
+    old = a.assign(*world.schedule("db-0", "a"))
+    a.call("stop")
+    (request,) = world.schedule("db-0", "b")
+    with pytest.raises(
+        DeviceError, match=f"pod db-0 may still be in use by an earlier pod on node a.*{OUT_OF_SERVICE}"
+    ):
+        b.assign(request)
+    b.call("stop")
+
+    world.edit(f"{NODES}/a", taints=[{"key": OUT_OF_SERVICE, "effect": "NoExecute"}])
+    assert identity(world.agent("b", wait=20).assign(request)) == identity(old)
+
+    returned = world.agent("a", old)
+    until(lambda: "was taken from this node" in caplog.text, "the old node notices")
+    returned.release(old)
+    with pytest.raises(DeviceError, match="earlier pod on node b"):
+        world.agent("c").assign(*world.schedule("db-0", "c"))
+
+
+def test_a_deleted_node_loses_only_the_addresses_of_pods_that_are_gone(world):
+    a = world.agent("a")
+    for pod in ("db-0", "db-1"):
+        a.assign(*world.schedule(pod, "a"))
+    a.call("stop")
+    world.api.delete(f"{NODES}/a")
+    world.api.delete(f"{PODS}/db-1")
+    world.controller(grace_seconds=0.2)
+    until(lambda: world.holders() == ["a", None], "the second is released")
+
+
+def test_a_node_whose_reservation_was_released_by_mistake_holds_it_again(world):
+    world.agent("a").assign(*world.schedule("db-0", "a"))
+    (body,) = world.api.list(RESERVATIONS)
+    world.api.update(
+        f"{RESERVATIONS}/{body['metadata']['name']}",
+        body | {"metadata": body["metadata"] | {"labels": {}}, "spec": body["spec"] | {"nodeName": ""}},
+    )
+    until(lambda: world.holders() == ["a"], "the node has noticed")
+
+
+def test_after_a_lost_ledger_only_addresses_that_no_pod_can_have_are_released(world):
+    a = world.agent("a")
+    leases = [a.assign(*world.schedule(f"db-{number}", "a")) for number in range(3)]
+    a.call("stop")
+    for name in ("db-1", "db-2"):
+        world.api.delete(f"{PODS}/{name}")
+    a = world.agent("a", unrecorded=lambda: [leases[1].assigned.addresses[0].partition("/")[0]])
+    until(lambda: world.holders() == ["a", "a", None], "the last is released")
+    assert identity(a.assign(*world.schedule("db-2", "a"))) == identity(leases[2])
+    assert world.holders() == ["a"] * 3
+
+
+class Crashing:
+    """A connection that carries out so many writes, loses the answer to the last, and is dead from then on."""
+
+    def __init__(self, api, writes):
+        self._api, self.writes = api, writes
+
+    def __getattr__(self, verb):
+        def call(*arguments, **options):
+            answer = getattr(self._api, verb)(*arguments, **options) if self.writes > 0 else None
+            self.writes -= verb in ("create", "update", "delete")
+            if self.writes <= 0:
+                raise DragomanError("no answer")
+            return answer
+
+        return getattr(self._api, verb) if verb == "watch" else call
+
+
+@pytest.mark.parametrize("writes", [1, 2, 3, 4])
+def test_an_agent_that_dies_at_any_write_leaks_nothing(world, writes):
+    (request,) = world.schedule("db-0", "a")
+    dying = world.agent("a", cluster=Crashing(world.api, writes))
+    with pytest.raises(DragomanError, match="no answer"):
+        dying.assign(request)
+    dying.call("stop")
+    (request_on_b,) = world.schedule("db-0", "b")
+    world.agent("a", request.lease).release(request.lease)
+    lease = world.agent("b", wait=20).assign(request_on_b)
+    assert {each.partition("/")[0] for each in world.cidrs()} == {
+        each.partition("/")[0] for each in lease.assigned.addresses
+    }
+
+
+def test_of_nodes_that_race_for_one_owner_only_one_wins(world):
+    attempts = [(world.agent(node), *world.schedule("db-0", node)) for node in "abc"]
+    with ThreadPoolExecutor(3) as threads:
+        results = [threads.submit(provider.assign, request) for provider, request in attempts]
+    assert sorted(type(each.exception()).__name__ for each in results) == ["Busy", "Busy", "NoneType"]
+
+
+def test_addresses_are_freed_when_their_owner_is_scaled_down_or_gone_but_not_while_in_use(world):
+    world.controller(retention_seconds=0)
+    a = world.agent("a")
+    leases = [a.assign(*world.schedule(f"db-{number}", "a")) for number in range(3)]
+    named = a.assign(*world.schedule("web", "a", claim="uplink"))
+    world.edit(f"{SETS}/db", replicas=1)
+    for lease in (named, *leases[:2]):
+        a.release(lease)
+    until(lambda: world.holders() == [None, "a", None] and len(world.cidrs()) == 6, "db-1 is freed")
+    world.api.delete(f"{SETS}/db")
+    world.api.delete(f"{CLAIMS}/uplink")
+    a.release(leases[2])
+    until(lambda: not world.holders() and not world.cidrs(), "all are freed")
+
+
+def test_a_claim_that_returns_within_the_retention_time_keeps_its_address_even_if_blocks_were_deleted(world):
+    a = world.agent("a", wait=20)
+    first = a.assign(*world.schedule("web", "a", claim="uplink"))
+    world.api.delete(f"{CLAIMS}/uplink")
+    a.release(first)
+    until(lambda: world.holders() == [None], "it is released")
+    before = world.cidrs()
+    for block in world.api.list(BLOCKS):
+        world.api.delete(f"{BLOCKS}/{block['metadata']['name']}")
+    world.controller()
+    until(lambda: world.cidrs() == before, "the blocks are back")
+    assert identity(a.assign(*world.schedule("web", "a", claim="uplink"))) == identity(first)
+
+
+def test_an_excluded_or_newly_requested_address_replaces_the_kept_one(world):
+    a = world.agent("a", wait=20)
+    first = a.assign(*world.schedule("db-0", "a", requested=("192.0.2.5", "2001:db8::5")))
+    assert first.assigned.addresses == ("192.0.2.5/28", "2001:db8::5/64")
+    with pytest.raises(DeviceError, match=r"192\.0\.2\.5 is the stable address of another"):
+        world.agent("b").assign(*world.schedule("db-1", "b", requested=("192.0.2.5",)))
+    a.release(first)
+    ranges = [{"cidr": "192.0.2.0/28", "start": "192.0.2.9", "end": "192.0.2.9"}, {"cidr": "2001:db8::/64"}]
+    world.edit(f"{POOLS}/stable", ranges=ranges)
+    second = world.agent("c", wait=20).assign(*world.schedule("db-0", "c", requested=("2001:db8::6",)))
+    assert identity(second) == (("192.0.2.9/28", "2001:db8::6/64"), first.assigned.mac)
+    assert world.cidrs() == {"192.0.2.9/32", "2001:db8::6/128"}
+
+
+def test_a_requested_address_is_taken_from_another_nodes_block_once_it_is_free(world):
+    a, b = world.agent("a"), world.agent("b", wait=20)
+    leases = [a.assign(*world.schedule(f"web-{number}", "a", pool="plain")) for number in range(2)]
+    assert len(world.cidrs()) == 1
+    (request,) = world.schedule("web", "b", pool="plain", requested=(leases[0].assigned.addresses[0].split("/")[0],))
+    for node, message in ((a, "is in use; end the pod"), (world.agent("c"), "is in use on node a")):
+        with pytest.raises(DeviceError, match=message):
+            node.assign(request)
+    a.release(leases[0])
+    assert b.assign(request).assigned.addresses == leases[0].assigned.addresses
+    assert {each["spec"]["cidr"]: each["spec"]["nodeName"] for each in world.api.list(BLOCKS)} == {
+        lease.assigned.addresses[0].replace("/24", "/32"): node for lease, node in zip(leases, "ba", strict=True)
+    }
+
+
+@pytest.mark.parametrize(
+    ("address", "message"),
+    [("198.51.100.255", "is excluded from"), ("2001:db8::1", "is in no range of"), ("198.51.100.9", "static address")],
+)
+def test_an_address_that_the_pool_cannot_assign_is_refused(world, address, message):
+    (request,) = world.schedule("web", "a", pool="plain", requested=(address,))
+    with pytest.raises(DeviceError, match=message):
+        world.agent("a").assign(replace(request, in_use=("198.51.100.9/24",)))
