@@ -65,7 +65,7 @@ def test_slices_of_other_nodes_are_not_for_the_account_on_this_one(case: Case) -
 
 REQUESTS: dict[str, Callable[[Api], object]] = {
     "list all claims": lambda account: account.list("ResourceClaim", everywhere=True),
-    "list nodes": lambda account: account.list("Node"),
+    "change a node": lambda account: account.patch("Node", files.NODE, {"metadata": {"labels": {"a": "b"}}}),
     "get a pod": lambda account: account.get("Pod", "nic"),
     "delete a pod": lambda account: account.delete("Pod", "nic"),
     "change a claim": lambda account: account.patch("ResourceClaim", "nic", {"metadata": {"labels": {"a": "b"}}}),

@@ -30,6 +30,13 @@ rules:
   - apiGroups: [""]
     resources: [nodes]
     verbs: [get, watch]
+  # keepClusterRoutes: find the ranges of pods and Services.
+  - apiGroups: [""]
+    resources: [nodes]
+    verbs: [list]
+  - apiGroups: [networking.k8s.io]
+    resources: [servicecidrs]
+    verbs: [list]
   # The link with the route to the API servers stays too.
   - apiGroups: [discovery.k8s.io]
     resources: [endpointslices]

@@ -228,7 +228,7 @@ class AssignedAddresses:
     routes: tuple[Route, ...] = ()
     detect_conflicts: bool = False
     needs_link: bool = False
-    gateways: tuple[str, ...] = ()
+    gateways: tuple[IpAddress, ...] = ()
     state: JsonObject = field(default_factory=dict)
     mac: str | None = None
 

@@ -178,11 +178,7 @@ def _combinations(parameters: Parameters) -> _Findings:
         yield "addresses", f"a link has at most {MAX_ADDRESSES} addresses (the limit of a claim's status), not {count}"
     if parameters.dhcp and 4 in _versions(parameters.addresses):
         yield "dhcp", "cannot be combined with IPv4 addresses; remove one of them"
-    if parameters.vrf and parameters.vrf.name == parameters.pod_if_name:
-        yield "vrf.name", "must differ from podIfName"
-    if parameters.vrf and (parameters.source_routing or parameters.keep_cluster_routes):
-        key = "sourceRouting" if parameters.source_routing else "keepClusterRoutes"
-        yield key, "cannot be combined with vrf, which already keeps the link's routes apart; remove one of them"
+    yield from _vrf_conflicts(parameters)
     for index, rule in enumerate(parameters.rules):
         if len(_versions((rule.source, rule.destination))) > 1:
             yield f"rules[{index}]", "mixes IPv4 and IPv6"
@@ -191,6 +187,16 @@ def _combinations(parameters: Parameters) -> _Findings:
         if macs.setdefault(ip_address(neighbour.address), neighbour.mac.lower()) != neighbour.mac.lower():
             yield f"neighbours[{index}]", f"{neighbour.address} is listed before with another MAC"
     yield from _sysctl_conflicts(parameters)
+
+
+def _vrf_conflicts(parameters: Parameters) -> _Findings:
+    if parameters.vrf is None:
+        return
+    if parameters.vrf.name == parameters.pod_if_name:
+        yield "vrf.name", "must differ from podIfName"
+    if parameters.source_routing or parameters.keep_cluster_routes:
+        key = "sourceRouting" if parameters.source_routing else "keepClusterRoutes"
+        yield key, "cannot be combined with vrf, which already keeps the link's routes apart; remove one of them"
 
 
 def _versions(texts: Iterable[str | None]) -> set[int]:
@@ -230,6 +236,8 @@ def _route_conflicts(parameters: Parameters, *, complete: bool) -> _Findings:
             continue
         if gateways.setdefault((route.network, route.table, route.metric), route.gateway) != route.gateway:
             yield f"routes[{index}]", f"the link already has another route to {route.network}; set a different metric"
+        elif (route.mtu or route.advmss) and not route.table and route.network in subnets:
+            yield f"routes[{index}]", f"the kernel's route to {route.network} comes first; set the link's mtu instead"
         if not subnets_known or route.gateway is None:
             continue
         gateway = ip_address(route.gateway)

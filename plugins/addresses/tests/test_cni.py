@@ -66,6 +66,17 @@ def test_del_gets_what_add_got_after_new_settings_or_a_lost_state_folder(tmp_pat
 
     add, delete = (tmp_path / "ipam.log").read_text().splitlines()
     assert "K8S_POD_NAMESPACE=default;K8S_POD_NAME=pod-of-claim-" in add
+    (_, *added), (command, *deleted) = add.split(" ", 2), delete.split(" ", 2)
+    result = {"cniVersion": "1.0.0", "ips": [{"address": "192.0.2.9/24"}]}
+    assert (command, deleted[0]) == ("DEL", added[0])
+    assert json.loads(deleted[1]) == json.loads(added[1]) | {"prevResult": result}
+
+
+def test_del_has_no_previous_result_before_version_0_4(tmp_path):
+    running = provider(tmp_path, LOGGING, cni_version="0.3.1")
+    running.release(running.assign())
+
+    add, delete = (tmp_path / "ipam.log").read_text().splitlines()
     assert delete == add.replace("ADD", "DEL")
 
 
@@ -79,8 +90,9 @@ def test_a_refused_claim_never_reaches_the_plugin(tmp_path):
     assert not (tmp_path / "ipam.log").exists()
 
 
-def test_a_route_without_a_gateway_uses_that_of_its_family():
+def test_a_route_without_a_gateway_uses_the_first_of_its_family():
     ips = [{"address": "192.0.2.9/24", "gateway": "192.0.2.1"}, {"address": "2001:db8::9/64"}]
+    ips.append({"address": "198.51.100.9/24", "gateway": "198.51.100.1"})
     routes = [{"dst": "0.0.0.0/0", "priority": 7}, {"dst": "::/0"}, {"dst": "203.0.113.0/24", "gw": "0.0.0.0"}]
 
     assert parse_result(json.dumps({"ips": ips, "routes": routes}).encode()).routes == (
@@ -90,8 +102,29 @@ def test_a_route_without_a_gateway_uses_that_of_its_family():
     )
 
 
+def test_a_route_keeps_its_attributes_and_one_on_the_link_gets_no_gateway():
+    ips = [{"address": "192.0.2.9/24", "gateway": "192.0.2.1"}]
+    routes = [{"dst": "10.1.2.3/16", "mtu": 1400, "advmss": 1360, "table": 7}, {"dst": "10.2.0.0/16", "scope": 253}]
+
+    assigned = parse_result(json.dumps({"ips": ips, "routes": routes}).encode())
+    assert assigned.routes == (
+        Route(destination="10.1.0.0/16", gateway="192.0.2.1", mtu=1400, advmss=1360, table=7),
+        Route(destination="10.2.0.0/16", scope="link"),
+    )
+    assert assigned.gateways == ("192.0.2.1",)
+
+
+@pytest.mark.parametrize(("attribute", "message"), [({"scope": 200}, "has scope 200"), ({"mtu": 5}, "an MTU is 68")])
+def test_a_route_attribute_that_cannot_be_applied_is_refused(attribute, message):
+    result = {"ips": [{"address": "192.0.2.9/24"}], "routes": [{"dst": "10.2.0.0/16"} | attribute]}
+    with pytest.raises(ValueError, match=message):
+        parse_result(json.dumps(result).encode())
+
+
 VALUES = st.sampled_from([None, 1, 1e999, "", [1], {}, "192.0.2.9/24", "192.0.2.1"])
-ENTRIES = VALUES | st.lists(VALUES | st.dictionaries(st.sampled_from(["address", "dst", "gw", "table"]), VALUES))
+ENTRIES = VALUES | st.lists(
+    VALUES | st.dictionaries(st.sampled_from(["address", "dst", "gw", "table", "scope", "mtu"]), VALUES)
+)
 
 
 @given(ENTRIES | st.just([{"address": "192.0.2.9/24"}]), ENTRIES)

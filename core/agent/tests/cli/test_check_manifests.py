@@ -70,14 +70,20 @@ def faults(folder, objects):
     return [str(each) for each in files.check_paths([folder], Installed(INSTALLED), None).faults]
 
 
-NET1 = entry(podIfName="net1")
+NET1, NUMBERED = entry(podIfName="net1"), entry(podIfName="net{n}")
 REFUSED = {
     "did you mean opaque?": [template({"Opaque": NET1["opaque"]})],
     "did you mean ResourceClaim?": [dra("resourceclaim", "a", {})],
     "it belongs at spec.devices.config": [dra("ResourceClaim", "a", {"config": [NET1]})],
     'config[0].requests[0]: Invalid value: "typo"': [template(entry("typo", mtu=1400))],
     "parameters.addresses: ": [template(entry(addresses=[f"192.0.2.{n}/24" for n in range(1, 18)]))],
-    "all 2 devices of request r would be net1": [template(NET1, requests=[request(count=2)])],
+    "would be fifteen-letters1, which is too long": [
+        template(entry(podIfName="fifteen-letters"), requests=[request(count=2)])
+    ],
+    "requests a and b would both be net2": [
+        template(NET1, entry("b", podIfName="net2"), requests=[request("a", count=2), request("b")])
+    ],
+    "podIfName net{n} of claim c1 can become net1": [template(NET1), template(NUMBERED, name="b"), pod("a", "b")],
     "requests a and b would both be net1": [device_class(NET1), template(requests=[request("a"), request("b")])],
     "claims c0 and c1 both set podIfName net1": [template(NET1), pod("a", "a")],
     "already has an interface eth0": [template(entry(podIfName="eth0"))],
@@ -97,6 +103,8 @@ REFUSED = {
 }
 ALTERNATIVES = {"name": "r", "firstAvailable": [{"name": name, "deviceClassName": "net"} for name in "ab"]}
 ACCEPTED = {
+    "counted up": [template(NET1, requests=[request(count=2)])],
+    "numbered": [template(NUMBERED, requests=[request("a", count=16), request("b")]), pod("a", "a")],
     "alternatives": [template(NET1, requests=[ALTERNATIVES])],
     "name overridden": [template(NET1, entry("b", podIfName="net2"), requests=[request("a"), request("b")])],
     "beside GPUs": [device_class(), template(NET1, requests=[request(), request("gpu", "gpu", count=2)])],

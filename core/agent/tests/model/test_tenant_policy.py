@@ -257,3 +257,31 @@ def test_an_own_parameter_needs_no_permission_because_a_later_common_one_has_its
 def test_not_even_a_class_can_set_invalid_sysctls_or_limits(of_class, message):
     (found,) = faults(of_class, {}).values()
     assert message in found
+
+
+VIA = {"destination": "default", "gateway": "192.0.2.1"}
+LINKED = {"addresses": ["192.0.2.9/24", "2001:db8::9/64"]}
+
+
+@pytest.mark.parametrize(
+    ("of_class", "route"),
+    [
+        ({"routes": [VIA], "locked": ["routes"]}, VIA | {"destination": "0.0.0.0/0", "table": 254, "metric": 0}),
+        ({"routes": [{"destination": "::/0"}], "locked": ["*"]}, {"destination": "default", "gateway": "::"}),
+        ({"allowed": {"routes.destination": {"within": ["0.0.0.0/0"]}}}, VIA),
+        ({"allowed": {"routes.destination": {"values": ["0.0.0.0/0"]}}}, VIA),
+        ({"allowed": {"routes.destination": {"values": ["default"]}}}, {"destination": "::/0"}),
+    ],
+)
+def test_rules_compare_routes_by_meaning(of_class, route):
+    assert faults(LINKED | of_class, {"routes": [route]}) == {}
+    assert faults(LINKED | of_class, {"routes": [{"destination": "fd00:9::/64"}]})
+
+
+@pytest.mark.parametrize(
+    "of_claim", [{"sourceRouting": True}, {"keepClusterRoutes": True}, {"clusterNetworks": ["0.0.0.0/1"]}]
+)
+def test_a_rule_for_routes_locks_what_derives_routes(of_claim):
+    (key,) = of_claim
+    assert "restricts routes" in faults({"locked": ["routes"]}, of_claim)[key]
+    assert faults({"locked": ["routes"], "allowed": {key: {}}}, of_claim) == {}

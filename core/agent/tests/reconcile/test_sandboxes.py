@@ -8,7 +8,7 @@ from dragoman.model.allocations.states import AttachmentState
 from dragoman.model.claims.sandboxes import Sandbox
 from dragoman_hookspecs import Device, DeviceError, Inventory, LinkMissing
 from dragoman_testkit.fakes.hooks import FakeManager
-from dragoman_testkit.fakes.node import FakeNode, opaque
+from dragoman_testkit.fakes.node import FakeNode, opaque, pod_consumer
 
 from .sandboxworld import BUDGET, gate, prepared, run
 
@@ -108,6 +108,15 @@ async def test_two_devices_of_a_pod_cannot_have_one_name(node: FakeNode) -> None
     await run(node, node.sandbox(claim))
     assert node.hooks.called("attach_device") == []
     assert "net1" in node.events.events[0].message
+
+
+async def test_numbered_names_are_unique_among_the_claims_of_a_pod(node: FakeNode) -> None:
+    config, pod = (opaque({"podIfName": "net{n}"}),), (pod_consumer("app"),)
+    await prepared(node, "a", "dummy0", config=config, reserved_for=pod)
+    await prepared(node, "b", "dummy1", config=config, reserved_for=pod)
+    await prepared(node, "c", "dummy2", config=config)
+    names = {row.key.device: row.interface for row in node.ledger.allocations()}
+    assert names == {"dummy0": "net1", "dummy1": "net2", "dummy2": "net1"}
 
 
 async def test_a_host_network_pod_is_reported_and_its_guard_stays_closed(node: FakeNode) -> None:

@@ -72,6 +72,7 @@ class Link(ifinfbase, nlmsg):
         ("IFLA_GRO_IPV4_MAX_SIZE", "uint32"),
     )
     l2addr = _HardwareAddress
+    af_spec = _or_packed(ifinfbase.af_spec)
     ifinfo, vflist, xdp = _or_packed(ifinfbase.ifinfo), _or_packed(_Vfs), _or_packed(ifinfbase.xdp)
 
 

@@ -12,7 +12,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 from dragoman_hookspecs import DeviceError, Netns, Route
-from dragoman_kit import _lease_file, configure, dhcp, files, neighbours, netns, routing
+from dragoman_kit import _lease_file, configure, dhcp, files, neighbours, netns, routing, source_routing
 from dragoman_kit._lease_file import LeasedLink, StoredLease
 from dragoman_kit.dhcp import Lease, LeaseRefused
 from dragoman_kit.netlink import LinkInfo, Netlink
@@ -24,7 +24,7 @@ ACQUIRE_SECONDS = 10.0
 _RENEW_SECONDS = 3.0
 _MIN_DELAY, _MAX_DELAY = 1.0, 60.0
 _DECLINE_DELAY = 10.0  # RFC 2131, section 3.1
-_PROTO_DHCP, _ON_LINK = 16, 0x4
+_PROTO_STATIC, _PROTO_DHCP, _ON_LINK = 4, 16, 0x4
 _NO_ANSWER = (
     "no DHCP server answered yet; the link stays up and the client keeps trying. A spanning-tree port forwards after "
     "30 to 50 s; if it takes longer, check the cable, the VLAN and the server"
@@ -144,6 +144,7 @@ class Renewal(threading.Thread):
         self._remove_address(inside, lease)
         # The kernel keeps the routes if the link has another IPv4 address.
         self._remove_routes(inside, keep=[])
+        self._update_source_routing(inside)
 
     def _bind(self, inside: Netlink, link: LinkInfo, client: dhcp.Client, new: Lease) -> None:
         """Put an address on the link that it does not have now."""
@@ -231,6 +232,14 @@ class Renewal(threading.Thread):
                 except OSError as error:
                     route = configure.describe_route(entry)
                     self._logger.warning("route %s cannot be added with DHCP address %s: %s", route, lease.ip, error)
+        self._update_source_routing(inside)
+
+    def _update_source_routing(self, inside: Netlink) -> None:
+        written = [entry for entry in self.link.routes if entry["proto"] == _PROTO_STATIC]
+        try:
+            source_routing.update(inside, self.link.index, routes=written)
+        except OSError as error:
+            self._logger.warning("source routing cannot follow the DHCP lease of %s: %s", self.link.identity, error)
 
     def _remove_routes(self, inside: Netlink, *, keep: list[Entry]) -> None:
         """Remove the routes that any lease of this link has brought, except those in ``keep``."""

@@ -9,7 +9,7 @@ from __future__ import annotations
 import contextlib
 import ipaddress
 import time
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from dragoman_hookspecs import (
@@ -45,11 +45,12 @@ def move_in(
     *,
     host: HostPaths | None = None,
     leases: Leases | None = None,
+    gateways: Sequence[str] = (),
 ) -> Attached:
     """Move a link into a namespace under its final name and apply the parameters.
 
     ``former`` is the result of ``snapshot``. The parameter ``dhcp`` needs ``leases``. Only that parameter and
-    ``detect_conflicts`` wait for the network.
+    ``detect_conflicts`` wait for the network. ``gateways`` are those of ``AssignedAddresses``.
 
     Raises ``LinkMissing``, ``ForeignLink``, or ``DeviceError`` with the step that failed. After a failure the link is
     restored on the host; if that fails too, the error has a note.
@@ -68,7 +69,8 @@ def move_in(
         inside = stack.enter_context(Netlink.inside(handle))
 
         def in_pod(probe_on: int | None) -> PodLink:
-            return PodLink(inside, _in_pod(inside, name), former, parameters, target, handle, host.proc, probe_on)
+            link = _in_pod(inside, name)
+            return PodLink(inside, link, former, parameters, target, handle, host.proc, probe_on, gateways)
 
         if parameters.dhcp and leases and (waiting := leases.pending(former["identity"], target)):
             with _undone_on_error(former, parameters, target, host, leases):

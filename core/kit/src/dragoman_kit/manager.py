@@ -142,7 +142,8 @@ class NetdevManager(Generic[S]):
         former = record.snapshot or links.snapshot(prepared.target, host=self.context.host)
         host, companions = self.context.host, Companions(self.context.host, self.__movers)
         former = companions.before_move_in(record, former, request.netns)
-        attached = links.move_in(former, record.allocation.parameters, request.netns, host=host, leases=self.__leases)
+        parameters, gateways = record.allocation.parameters, record.addresses.gateways if record.addresses else ()
+        attached = links.move_in(former, parameters, request.netns, host=host, leases=self.__leases, gateways=gateways)
         return replace(attached, state=prepared.state | companions.move_in(record, request.netns))
 
     @hookimpl

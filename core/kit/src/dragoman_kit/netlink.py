@@ -105,7 +105,7 @@ class Netlink(rtnl.Rtnl):
         self.request(wire.LINK, _RTM_DELLINKPROP, _altname(index, name))
 
     def addresses(self, index: int) -> list[Entry]:
-        """List the addresses of a link."""
+        """List the addresses of a link; with index 0, those of all links."""
         return self._entries(wire.ADDRESS, _RTM_ADDRESS, {"index": index})
 
     def add_address(self, entry: Entry, *, replace: bool = False) -> None:

@@ -10,8 +10,10 @@ from pathlib import Path
 
 from dragoman_hookspecs import DeviceError, JsonObject, Netns, Parameters, json_key
 from dragoman_kit import (
+    _cluster_routes,
     _inherited,
     _lifetimes,
+    _shared_subnets,
     configure,
     ebpf,
     ethtool,
@@ -19,6 +21,7 @@ from dragoman_kit import (
     netns,
     routing,
     shaping,
+    source_routing,
     sysctl,
     tags,
 )
@@ -36,7 +39,8 @@ _IFF_PROMISC, _IFF_ALLMULTI = 0x100, 0x200
 class PodLink:
     """A link that is still down. ``netlink``, ``target`` and the descriptor ``handle`` are the pod's namespace.
 
-    ``probe_on`` is the index of a host link that sends the conflict probes in this link's place.
+    ``probe_on`` is the index of a host link that sends the conflict probes in this link's place. ``gateways`` are
+    those of the address provider.
     """
 
     netlink: Netlink
@@ -47,6 +51,7 @@ class PodLink:
     handle: int
     proc: Path
     probe_on: int | None
+    gateways: Sequence[str] = ()
 
     def configure(self, leases: Leases | None) -> LinkInfo:
         """Apply all parameters and return the link as it is then. Raises ``DeviceError`` with the failed step."""
@@ -63,6 +68,7 @@ class PodLink:
         # The kernel announces the addresses that a link has when it comes up. Those to be probed must wait.
         probing = bool(addresses) and self.parameters.detect_conflicts
         self._add_addresses([] if probing else addresses)
+        self._separate_arp()
         self._bring_up()
         if probing:
             with step(f"detect address conflicts on link {self.link.name}"):
@@ -76,7 +82,11 @@ class PodLink:
         routes = self._routes(table)
         if self.parameters.dhcp:
             self._acquire_lease(leases, table, routes)
+        if self.parameters.keep_cluster_routes:  # before the default route changes, for a pod that already runs
+            with step(f"keep the cluster's routes on {routing.CLUSTER_LINK}"):
+                _cluster_routes.keep(self.netlink, self.link.index, self.parameters.cluster_networks)
         self._add_routing(routes)
+        self._route_by_source()
         addresses = [configure.address_entry(address) for address in self.parameters.addresses]
         self._announce(
             [*addresses, *self._inherited_addresses()], now=bool(addresses) and self.parameters.detect_conflicts
@@ -145,6 +155,12 @@ class PodLink:
         sysctl.write(self.proc, "ipv6", name, {**ipv6, **parameters.interface_sysctl_ipv6})
         sysctl.write_named(self.proc, name, parameters.pod_sysctls)
 
+    def _separate_arp(self) -> None:
+        """Before the link announces its addresses, other links of its subnet must stop answering for them."""
+        with step(f"read the addresses of the pod of link {self.link.name}"):
+            if not self.parameters.vrf and (peers := _shared_subnets.peers(self.netlink, self.link.index)):
+                _shared_subnets.separate_arp(self.netlink, [self.link.index, *peers])
+
     def _bring_up(self) -> None:
         with step(f"bring link {self.link.name} up"):
             self.netlink.set_link(self.link.index, up=True)
@@ -165,8 +181,17 @@ class PodLink:
             with step(f"add address {entry['local']}/{entry['prefixlen']} to link {self.link.name}"):
                 configure.add_address(self.netlink, self.link.index, entry, detect_duplicates=False)
 
-    def _routes(self, table: int) -> list[Entry]:
+    def _written_routes(self) -> list[Entry]:
+        """With source routing alone, a default route without a metric serves only the link's own addresses."""
         routes = [configure.route_entry(route) for route in self.parameters.routes]
+        if self.parameters.source_routing and not self.parameters.keep_cluster_routes:
+            for route, entry in zip(self.parameters.routes, routes, strict=True):
+                if not entry["dst_len"] and not route.metric and entry["table"] == routing.MAIN_TABLE:
+                    entry["table"] = source_routing.table_of(self.link.index)
+        return routes
+
+    def _routes(self, table: int) -> list[Entry]:
+        routes = self._written_routes()
         if inherited := self._inherited("routes"):
             local = {entry.get("local") or entry["address"] for entry in self.netlink.addresses(self.link.index)}
             routes += [_inherited.route(entry, self.former["ifindex"], local) for entry in inherited]
@@ -209,6 +234,13 @@ class PodLink:
         for entry in (*self._inherited("neighbours"), *written):
             with step(f"add neighbour {entry['dst']} on link {self.link.name}"):
                 configure.add_neighbour(self.netlink, self.link.index, entry)
+
+    def _route_by_source(self) -> None:
+        """Comes after the written rules, which therefore win over the derived ones of the same priority."""
+        with step(f"set up source routing for link {self.link.name}"):
+            if self.parameters.source_routing or self.parameters.keep_cluster_routes:
+                source_routing.enable(self.netlink, self.link)
+            source_routing.update(self.netlink, self.link.index, gateways=self.gateways, routes=self._written_routes())
 
     def _announce(self, addresses: Sequence[Entry], *, now: bool) -> None:
         """Announce where the kernel could not: after a probe, and on hardware, which comes up without carrier."""

@@ -11,6 +11,7 @@ from typing import Any
 
 from dragoman_hookspecs import DeviceError, ForeignLink, HostPaths, JsonObject, Netns, Parameters
 from dragoman_kit import (
+    _cluster_routes,
     _driver_settings,
     _host_routes,
     _inherited,
@@ -23,6 +24,7 @@ from dragoman_kit import (
     netns,
     routing,
     shaping,
+    source_routing,
     sysctl,
 )
 from dragoman_kit.configure import noting, step
@@ -95,6 +97,10 @@ def _fetch(outside: Netlink, former: JsonObject, target: Netns, parameters: Para
         if parameters:
             routing.undo(inside, parameters)
             routing.remove_rules(inside, _inherited.rules(former, parameters))
+            with contextlib.suppress(OSError):  # as in ``undo``
+                source_routing.prune(inside)
+                if parameters.keep_cluster_routes:
+                    _cluster_routes.prune(inside)
 
 
 def _delete_stacked(inside: Netlink, link: LinkInfo, links: Iterable[LinkInfo]) -> None:

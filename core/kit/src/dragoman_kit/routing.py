@@ -5,17 +5,25 @@ from __future__ import annotations
 import contextlib
 import errno
 import ipaddress
+import itertools
 import socket
+import threading
 import zlib
 from collections.abc import Iterable, Iterator
 
 from dragoman_hookspecs import DeviceError, Parameters, Rule, Vrf
-from dragoman_kit import configure
+from dragoman_kit import _prefilters, _shared_subnets, configure
 from dragoman_kit.configure import step
 from dragoman_kit.netlink import Netlink
 from dragoman_kit.wire import Entry
 
 MAIN_TABLE = 254
+
+CLUSTER_LINK = "eth0"
+"""The name that container runtimes give a pod's link to the cluster network."""
+
+LOCK = threading.RLock()
+"""Held from reading a pod's routes to changing them: its links may be attached at the same time."""
 
 DEMOTION = 100_000
 """Added to the metric of a default route that makes way. It can be undone without a record of what was done."""
@@ -31,16 +39,36 @@ _IPV6_METRIC = 1024
 def add_route(inside: Netlink, index: int, entry: Entry, former_index: int | None = None) -> None:
     """Add a route in a pod. A default route without a metric takes precedence over those of other links.
 
-    Raises ``OSError``.
+    Any other route that another link already has is added behind that one. Raises ``OSError``.
     """
-    if not entry["dst_len"]:
-        entry = _take_precedence(inside, index, entry)
     # Several links can inherit one subnet route, such as fe80::/64, or a hop of one route.
     shared = entry.get("proto") == _PROTO_KERNEL or "multipath" in entry
-    try:
-        configure.add_route(inside, index, entry, former_index, append=shared)
-    except FileExistsError:
-        raise OSError(errno.EEXIST, "the pod already has a route there; set a different metric or table") from None
+    with LOCK:
+        if not entry["dst_len"]:
+            entry = _take_precedence(inside, index, entry)
+        try:
+            configure.add_route(inside, index, entry, former_index, append=shared)
+        except FileExistsError:
+            _add_behind(inside, index, entry)
+
+
+def _add_behind(inside: Netlink, index: int, entry: Entry) -> None:
+    """Add a route with the next free metric, so that it serves sockets bound to its link, and as a fallback."""
+    listed = inside.table(entry["table"], family=entry["family"], where=_prefilters.may_share_destination(entry))
+    rivals = {_metric(other): other for other in listed if other.get("dst") == entry.get("dst")}
+    if any((other.get("oif"), other.get("gateway")) == (index, entry.get("gateway")) for other in rivals.values()):
+        return
+    wanted = _metric(entry) or (_IPV6_METRIC if entry["family"] == socket.AF_INET6 else 0)
+    # Behind a route of the same link or of the cluster's, it would silently never be used.
+    if rivals.get(wanted, {}).get("oif") in (None, index, _cluster_index(inside)):
+        raise OSError(errno.EEXIST, "the pod already has a route there; set a different metric or table")
+    metric = next(each for each in itertools.count(wanted) if each not in rivals)
+    configure.add_route(inside, index, entry | {"priority": metric})
+
+
+def _cluster_index(inside: Netlink) -> int | None:
+    link = inside.link(CLUSTER_LINK)
+    return link.index if link else None
 
 
 def _take_precedence(inside: Netlink, index: int, entry: Entry) -> Entry:
@@ -51,6 +79,8 @@ def _take_precedence(inside: Netlink, index: int, entry: Entry) -> Entry:
     others = [other for other in _defaults(inside).get(_key(entry), ()) if other.get("oif") != index]
     if not others:
         return entry
+    if _metric(entry) in (0, _metric(others[0])) and _is_peer(inside, index, others[0].get("oif")):
+        return entry | {"priority": _metric(others[0])}  # Of the links of one network, the first keeps the route.
     if _metric(entry):
         in_the_way = _metric(entry) in map(_metric, others)
     elif entry["family"] == socket.AF_INET6:
@@ -62,6 +92,10 @@ def _take_precedence(inside: Netlink, index: int, entry: Entry) -> Entry:
         if _metric(other) >= _metric(entry):
             _shift(inside, other, DEMOTION)
     return entry
+
+
+def _is_peer(inside: Netlink, index: int, other: int | None) -> bool:
+    return other != _cluster_index(inside) and other in _shared_subnets.peers(inside, index)
 
 
 def _defaults(inside: Netlink) -> dict[tuple[int, int], list[Entry]]:
@@ -92,12 +126,16 @@ def add_rule(inside: Netlink, rule: Rule) -> None:
     """Add a policy rule unless it exists. Raises ``DeviceError``."""
     with step(f"add the rule of priority {rule.priority} to table {rule.table}"):
         for entry in _rule_entries(rule):
-            try:
-                configure.add_rule(inside, entry)
-            except OSError as error:
-                # A rule for both families is fine on a kernel without IPv6.
-                if error.errno != errno.EAFNOSUPPORT or rule.source or rule.destination:
-                    raise
+            add_rule_entry(inside, entry)
+
+
+def add_rule_entry(inside: Netlink, entry: Entry) -> None:
+    """Add a rule unless it exists. One without addresses is skipped if the kernel lacks IPv6. Raises ``OSError``."""
+    try:
+        configure.add_rule(inside, entry)
+    except OSError as error:
+        if error.errno != errno.EAFNOSUPPORT or entry.keys() & {"src", "dst"}:
+            raise
 
 
 def _rule_entries(rule: Rule) -> Iterator[Entry]:
@@ -142,7 +180,7 @@ def undo(inside: Netlink, parameters: Parameters) -> None:
         if vrf and vrf.kind == "vrf" and all(link.master != vrf.index for link in inside.links()):
             inside.delete_link(vrf.index)
     if "routes" in parameters.inherit or any(not route.network.prefixlen for route in parameters.routes):
-        with contextlib.suppress(OSError):
+        with contextlib.suppress(OSError), LOCK:
             _promote_defaults(inside)
 
 

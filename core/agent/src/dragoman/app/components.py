@@ -121,6 +121,7 @@ class Components:
             on_late_attach=lambda names: builtins.notify(hookspecs.devices_attached_late, devices=names),
             on_lost=lambda lost: builtins.notify(hookspecs.devices_lost, lost=lost),
             resync_runtime=self.nri.resync,
+            complete_parameters=builtins.first(hookspecs.parameter_completer),
         )
         self.hooks.set_records(context.records)
         engine = Engine(context, orphan_grace=settings.orphans.grace_time)

@@ -8,7 +8,7 @@ A built-in's ``agent`` module implements the first four. The object that its ``e
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
 from typing import TYPE_CHECKING, Protocol
 
 from dragoman.aio.tasks import Background
@@ -79,6 +79,11 @@ def wrap_claims(claims: Claims) -> Claims:
 @hookspec
 def wrap_sandboxes(sandboxes: Sandboxes) -> Sandboxes:
     """Wrap the service that the runtime calls."""
+
+
+@hookspec
+def parameter_completer() -> Callable[[JsonObject], Awaitable[JsonObject]]:
+    """Return a function that adds what only the cluster knows to a device's parameters. Its errors fail the prepare."""
 
 
 @hookspec

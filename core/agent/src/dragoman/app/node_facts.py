@@ -37,6 +37,11 @@ class NodeFactsTracker:
         """The node's labels, as last read or saved."""
         return self._applied.labels
 
+    @property
+    def current(self) -> NodeFacts:
+        """All facts, as last read or saved."""
+        return self._applied
+
     def on_change(self, callback: Callable[[], None]) -> None:
         """Call back on the event loop when the labels change."""
         self._listeners.append(callback)

@@ -6,7 +6,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
 from dragoman.hooks import LazyRecords, PluginMissing
-from dragoman.model.allocations.plan import Planned, UnusableClaim, check_held, plan_claim
+from dragoman.model.allocations.plan import Planned, UnusableClaim, check_held, plan_claim, with_numbered_names
 from dragoman.model.allocations.records import AllocationKey, AllocationRow, unleased_addresses
 from dragoman.model.allocations.states import AllocationState
 from dragoman.model.claims.claim import Claim
@@ -22,6 +22,8 @@ async def prepare(context: EngineContext, claim: Claim) -> Mapping[str, tuple[st
     planned = plan_claim(claim, context.driver, context.pool, context.find, installed)
     for each in planned:
         await _check_config(context, each)
+    if complete := context.complete_parameters:
+        planned = [replace(each, parameters_json=await complete(each.parameters_json)) for each in planned]
     managers = {each.known.kind.type for each in planned}
     async with context.managers.shared(managers):
         # Before the lock, so that the claims of pods that start together share one reading.
@@ -31,7 +33,8 @@ async def prepare(context: EngineContext, claim: Claim) -> Mapping[str, tuple[st
             rows = await _plan(context, claim, planned)
             # Last, so that no other manager's rows can appear between this check and the write.
             await context.check_host_links(devices, topology)
-            context.ledger.put_allocations(rows)
+            beside = [row for each in claim.reserved_for for row in context.ledger.of_pod(each.uid)]
+            context.ledger.put_allocations(with_numbered_names(rows, beside))
         context.on_rows_changed()
         await context.ledger.flush()
         rows = list(context.ledger.of_claim(claim.uid))

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 
 from dragoman.aio.clock import Clock
@@ -18,7 +18,7 @@ from dragoman.model.claims.sandboxes import Sandbox
 from dragoman.model.devices.host_links import Topology, conflict, needs_topology
 from dragoman.reconcile.ports import CdiFiles, ClaimSource, EventSink, Links, NodeClaims, PodResources
 from dragoman.reconcile.status_queue import StatusQueue
-from dragoman_hookspecs import Device, DeviceError, Record
+from dragoman_hookspecs import Device, DeviceError, JsonObject, Record
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -46,6 +46,7 @@ class EngineContext:
     on_lost: Callable[[Mapping[str, str]], None] = lambda _: None
     """Gets all lost devices, each with the reason."""
     resync_runtime: Callable[[], None] = lambda: None
+    complete_parameters: Callable[[JsonObject], Awaitable[JsonObject]] | None = None
 
     sandboxes: SandboxTable = field(default_factory=SandboxTable)
     freed: Changes = field(default_factory=Changes)

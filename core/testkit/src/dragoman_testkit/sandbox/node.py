@@ -23,6 +23,12 @@ from dragoman_testkit.sandbox.pods import Components, Pauses, PodManager, PodSta
 from dragoman_testkit.sandbox.runtime import FakeRuntime, NriOptions
 
 DRIVER = "net.dragoman.dev"
+_SERVICE_CIDR: JsonObject = {
+    "apiVersion": "networking.k8s.io/v1",
+    "kind": "ServiceCIDR",
+    "metadata": {"name": "kubernetes"},
+    "spec": {"cidrs": ["10.96.0.0/12"]},
+}
 
 
 class WaitTimeout(DragomanError):
@@ -165,6 +171,8 @@ class SandboxNode:
             folder.mkdir(parents=True, exist_ok=True)
         await self.api.start()
         self.api.create({"apiVersion": "v1", "kind": "Node", "metadata": {"name": self.name}})
+        if not self.api.list("servicecidrs"):  # nodes may share a server
+            self.api.create(_SERVICE_CIDR)
         await self.runtime.start()
         await self.kubelet.start()
         self._pod_task = asyncio.create_task(self.pods.run())

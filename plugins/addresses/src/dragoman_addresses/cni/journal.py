@@ -38,9 +38,11 @@ class Journal:
         with self._locked(invocation) as lock:
             output = invocation.run("ADD", netns, lock, cancelled)
         try:
-            return parse_result(output)
+            assigned = parse_result(output)
         except ValueError as error:
             raise DeviceError(f"{invocation} returned an unusable result: {error}") from None
+        self.record(invocation.after(json.loads(output)))
+        return assigned
 
     def delete(self, lease: str, netns: str = "") -> None:
         """Run DEL if the lease is recorded, then forget it."""

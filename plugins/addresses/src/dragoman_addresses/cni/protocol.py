@@ -9,16 +9,19 @@ import os
 import subprocess
 import threading
 import time
-from dataclasses import dataclass
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
 from pathlib import Path
 from subprocess import PIPE
 
-from dragoman_hookspecs import AssignedAddresses, DeviceError, JsonObject, Route
+from dragoman_hookspecs import AssignedAddresses, DeviceError, JsonObject, Parameters, Route
+from dragoman_hookspecs.parameter_rules import check_values
 
 NO_NETNS = os.devnull
 """CNI_NETNS must be set even before a sandbox exists. The agent's own namespace would invite changes to the host."""
 _LONGEST_MESSAGE = 500
 _POLL_SECONDS = 0.1
+_SCOPES = {0: "global", 253: "link", 254: "host"}
 _ON_LINK_SECONDS = 300.0
 """The daemon of the plugin ``dhcp`` goes on when the plugin is killed, so an earlier retry would get a second lease."""
 
@@ -36,6 +39,12 @@ class Invocation:
 
     def __str__(self) -> str:
         return f"CNI plugin {self.binary} of network {self.config['name']}"
+
+    def after(self, result: JsonObject) -> Invocation:
+        """Return the invocation for the DEL that follows this result of ADD."""
+        if self.config["cniVersion"].startswith("0.3."):  # DEL has prevResult from 0.4.0
+            return self
+        return replace(self, config=self.config | {"prevResult": {"cniVersion": self.config["cniVersion"]} | result})
 
     def run(self, command: str, netns: str, lock: int, cancelled: threading.Event | None = None) -> bytes:
         """Run ADD or DEL and return the output. The plugin inherits the descriptor ``lock``. Raises ``DeviceError``.
@@ -85,12 +94,12 @@ class Invocation:
 
 
 def parse_result(output: bytes) -> AssignedAddresses:
-    """Read the result of ADD. A route without a gateway uses that of its family's address. Raises ``ValueError``."""
+    """Read the result of ADD. A route without a gateway uses the first one of its family. Raises ``ValueError``."""
     try:
         result = json.loads(output)
         addresses = [ipaddress.ip_interface(str(entry["address"])) for entry in result["ips"]]
-        pairs = zip(addresses, result["ips"], strict=True)
-        gateways = {int(address.version): entry["gateway"] for address, entry in pairs if entry.get("gateway")}
+        named = [_gateway(entry.get("gateway")) for entry in result["ips"]]
+        gateways = tuple(dict.fromkeys(filter(None, named)))
         routes = tuple(_route(entry, gateways) for entry in result.get("routes") or ())
     except KeyError as error:
         raise ValueError(f"the field {error} is missing") from None
@@ -98,18 +107,27 @@ def parse_result(output: bytes) -> AssignedAddresses:
         raise ValueError(f"a field has the wrong type ({error})") from None
     if not addresses:
         raise ValueError("it has no address")
-    return AssignedAddresses(addresses=tuple(map(str, addresses)), routes=routes)
+    if faults := check_values(Parameters(routes=routes)):
+        raise ValueError(str(faults[0]))
+    return AssignedAddresses(addresses=tuple(map(str, addresses)), routes=routes, gateways=gateways)
 
 
-def _route(entry: JsonObject, gateways: dict[int, str]) -> Route:
+def _gateway(value: object) -> str | None:
+    address = ipaddress.ip_address(str(value)) if value else None
+    return None if address is None or address.is_unspecified else str(address)
+
+
+def _route(entry: JsonObject, gateways: Sequence[str]) -> Route:
     destination = ipaddress.ip_network(str(entry["dst"]), strict=False)
-    named = entry.get("gw") or gateways.get(destination.version)
-    gateway = ipaddress.ip_address(str(named)) if named else None
+    if entry.get("scope") not in (None, *_SCOPES):
+        raise ValueError(f"the route to {destination} has scope {entry['scope']!r}, which is not 0, 253 or 254")
+    scope = _SCOPES.get(entry.get("scope", -1))
+    # The kernel refuses a gateway for a destination that is on the link.
+    implied = [each for each in gateways if (":" in each) == (destination.version == 6) and scope in (None, "global")]
+    metric, table, mtu, advmss = (int(entry.get(key) or 0) or None for key in ("priority", "table", "mtu", "advmss"))
+    gateway = _gateway(entry.get("gw") or next(iter(implied), None))
     return Route(
-        destination=str(destination),
-        gateway=None if gateway is None or gateway.is_unspecified else str(gateway),
-        metric=int(entry["priority"]) if entry.get("priority") else None,
-        table=int(entry["table"]) if entry.get("table") else None,
+        destination=str(destination), gateway=gateway, metric=metric, table=table, scope=scope, mtu=mtu, advmss=advmss
     )
 
 

@@ -21,7 +21,7 @@ from dragoman_hookspecs import (
     ReleaseAddresses,
     hookimpl,
 )
-from dragoman_kit import configure, neighbours, netns, routing
+from dragoman_kit import configure, neighbours, netns, routing, source_routing
 from dragoman_kit.netlink import Netlink
 
 _WAIT_SECONDS = 1.0
@@ -51,7 +51,9 @@ class CniProvider:
             self._try_delete(orphan)
         for lease in request.leases:
             if lease.id not in recorded and lease.assigned and lease.source in self._networks:
-                self._journal.record(self._invocation(lease, **lease.assigned.state))
+                invocation = self._invocation(lease, **lease.assigned.state)
+                ips = [{"address": address} for address in lease.assigned.addresses]
+                self._journal.record(invocation.after({"ips": ips}) if ips else invocation)
 
     @hookimpl
     def assign_addresses(self, request: AssignAddresses) -> AssignedAddresses:
@@ -86,7 +88,9 @@ class CniProvider:
                 configure.add_address(netlink, link.index, configure.address_entry(address), detect_duplicates=False)
             for entry in configure.in_order(map(configure.route_entry, assigned.routes)):
                 # A default route learnt from the wire must not take the pod off the cluster network unasked.
-                configure.add_route(netlink, link.index, {"priority": routing.FALLBACK_METRIC + link.index} | entry)
+                fallback = {"priority": routing.FALLBACK_METRIC + link.index}
+                configure.add_route(netlink, link.index, fallback | entry, append=True)
+            source_routing.update(netlink, link.index, gateways=assigned.gateways)
             neighbours.announce(request.netns, link, [address.partition("/")[0] for address in assigned.addresses])
         return assigned
 

@@ -112,9 +112,6 @@ class Objects:
             return pods.Claim(requested, ())
         found = list(requests.resolve(claim.devices, list(entries.values()), classes, driver, plugins))
         self._results.add(claim.place, requests.check(found, entries, plugins, claim.metadata.namespace), claim.path)
-        for each in found:
-            if each.new_interface and not each.count:
-                self._results.note(claim.place, f"podIfName works only if request {each.name} matches a single device")
         return pods.Claim(requested, found)
 
     def _entries(

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import itertools
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
@@ -14,7 +15,7 @@ from dragoman_allocator.decode import decode
 from dragoman_allocator.objects import Pod
 from dragoman_allocator.objects.pods import PodClaim, PodSpec
 from dragoman_allocator.validation.manifests import pod_of
-from dragoman_hookspecs import Fault, JsonObject
+from dragoman_hookspecs import Fault, JsonObject, link_names
 
 Key: TypeAlias = tuple[str, str, str]
 """Kind, namespace and name."""
@@ -77,8 +78,15 @@ def _unknown_requests(spec: PodSpec, keys: Mapping[str, Key], claims: Mapping[Ke
 def _name_clashes(keys: Mapping[str, Key], claims: Mapping[Key, Claim]) -> Iterator[Fault]:
     owners: dict[str, str] = {}
     for name, key in keys.items():
-        for interface in filter(None, (each.new_interface for each in claims[key].ours)):
+        for interface in (interface for each in claims[key].ours for interface in each.interfaces):
             other = owners.setdefault(interface, name)
             # A template that is named twice generates two claims; a claim that is named twice is one.
             if other != name and not (key[0] == "ResourceClaim" and keys[other] == key):
                 yield Fault("resourceClaims", f"claims {other} and {name} both set podIfName {interface}")
+    # Claims are prepared in any order, so a number may be given out before the claim that names it is known.
+    for name, key in keys.items():
+        patterns = [each.new_interface for each in claims[key].ours]
+        for pattern, (interface, other) in itertools.product(patterns, owners.items()):
+            if keys[other] != key and link_names.may_become(pattern, interface):
+                text = f"podIfName {pattern} of claim {name} can become {interface}, which claim {other} sets"
+                yield Fault("resourceClaims", text)

@@ -11,10 +11,13 @@ from dragoman.builtin.check.parameters import Plugins, request_errors, required_
 from dragoman.model.claims.claim import OpaqueConfig, base_request
 from dragoman.model.claims.parameters import Kind, covers, key_of, merge
 from dragoman_allocator.objects import ClaimDevices, DeviceSelector, DeviceSubRequest, ExactRequest
-from dragoman_hookspecs import Fault, JsonObject
+from dragoman_hookspecs import Fault, JsonObject, link_names
+from dragoman_hookspecs.rules import INTERFACE_NAME_BYTES
 from dragoman_kit.schema import below
 
 _POD_INTERFACES: Final = ("lo", "eth0")
+_MAX_DEVICES: Final = 32
+"""The limit of one claim."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -38,6 +41,13 @@ class Request:
     kinds: Sequence[Kind]
     new_interface: str
     """The name that its link gets in the pod; empty if none is set or no link is added."""
+
+    @property
+    def interfaces(self) -> list[str]:
+        """The names of its links, as far as the text decides them."""
+        if not self.new_interface or link_names.NUMBER in self.new_interface:
+            return []
+        return link_names.series(self.new_interface, min(max(self.count, 1), _MAX_DEVICES))
 
 
 def resolve(
@@ -132,11 +142,14 @@ def _letters(name: str) -> str:
 
 
 def _name_errors(request: Request, earlier: Sequence[Request]) -> Iterator[Fault]:
-    name = request.new_interface
-    if name in _POD_INTERFACES:
-        yield Fault("podIfName", f"the pod already has an interface {name}; choose another name, such as net1")
-    elif name and request.count > 1:
-        advice = "use one request for each device, or leave the name out"
-        yield Fault("podIfName", f"all {request.count} devices of request {request.name} would be {name}; {advice}")
-    elif name and (other := next((each for each in earlier if each.new_interface == name), None)):
-        yield Fault("podIfName", f"requests {other.name} and {request.name} would both be {name}; give each its own")
+    for name in request.interfaces:
+        if name in _POD_INTERFACES:
+            yield Fault("podIfName", f"the pod already has an interface {name}; choose another name, such as net1")
+        elif name != request.new_interface and len(name) > INTERFACE_NAME_BYTES:
+            yield Fault("podIfName", f"a device of request {request.name} would be {name}, which is too long a name")
+        elif other := next((each for each in earlier if name in each.interfaces), None):
+            advice = "give each its own, or write {n} for a number"
+            yield Fault("podIfName", f"requests {other.name} and {request.name} would both be {name}; {advice}")
+        else:
+            continue
+        return

@@ -6,13 +6,23 @@ Nothing here touches the node; everything that can be refused without looking at
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from dragoman.model.allocations.records import AllocationKey, AllocationRow
 from dragoman.model.allocations.states import AllocationState
 from dragoman.model.claims.claim import AllocationResult, Claim
 from dragoman.model.claims.parameters import Kind, effective
-from dragoman_hookspecs import Allocation, Device, DragomanError, InvalidConfig, JsonObject, Parameters, rules
+from dragoman_hookspecs import (
+    Allocation,
+    Device,
+    DragomanError,
+    InvalidConfig,
+    JsonObject,
+    LinkSource,
+    Parameters,
+    link_names,
+    rules,
+)
 
 
 class UnusableClaim(DragomanError):
@@ -168,6 +178,22 @@ def _named(error: InvalidConfig, claim: Claim, result: AllocationResult) -> Unus
     return UnusableClaim(
         f"the parameters of request {result.request} of {claim.ref} do not fit device {result.device}: {error}"
     )
+
+
+def with_numbered_names(rows: Sequence[AllocationRow], beside: Sequence[AllocationRow]) -> list[AllocationRow]:
+    """Return a claim's rows with the final ``podIfName``. ``beside`` are the rows of its pods' other claims."""
+    named = {row.key: (row.key.request, row.interface) for row in rows if _names_a_new_link(row)}
+    names = dict(zip(named, link_names.resolve([*named.values()], [row.interface for row in beside]), strict=True))
+    return [
+        replace(row, parameters=row.parameters | {"podIfName": names[row.key]}) if row.key in names else row
+        for row in rows
+    ]
+
+
+def _names_a_new_link(row: AllocationRow) -> bool:
+    """Devices without a link of their own may all name one that the pod has."""
+    name = row.parameters.get("podIfName") or ""
+    return link_names.NUMBER in name or (bool(name) and row.device.effective_link_source is not LinkSource.NONE)
 
 
 def check_held(planned: Planned, others: Sequence[AllocationRow]) -> None:

@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 
 from dragoman.model.allocations import envelope
 from dragoman.model.allocations.envelope import BadEnvelope, Envelope
-from dragoman.model.allocations.plan import Known
+from dragoman.model.allocations.plan import Known, with_numbered_names
 from dragoman.model.allocations.records import AllocationRow, AttachmentRow
 from dragoman.model.claims.claim import AllocationResult, Claim, StatusEntry
 from dragoman.model.claims.parameters import Kind, applicable, merge
@@ -66,6 +66,8 @@ def rebuild_claim(claim: Claim, node: Node) -> RebuiltClaim:
             devices.append(_rebuild_device(claim, result, position, entry, node))
         except BadEnvelope as error:
             problems.append(f"{claim.ref}: {error}")
+    rows = with_numbered_names([each.row for each in devices], ())
+    devices = [replace(each, row=row) for each, row in zip(devices, rows, strict=True)]
     return RebuiltClaim(devices=tuple(devices), problems=tuple(problems))
 
 
@@ -82,6 +84,8 @@ def _rebuild_device(
     row = stored.row
     if "config" in stored.cut:
         row = replace(row, parameters=_parameters(claim, result, node.kind(row.manager)))
+        if row.parameters.get("podIfName") and stored.attachment and stored.attachment.interface:  # it may be numbered
+            row = replace(row, parameters=row.parameters | {"podIfName": stored.attachment.interface})
     if "advertised" in stored.cut:
         row = replace(row, device=_device(row.device, node.find(result.device)))
     if result.admin_access:  # nothing is set up for it, and the entry may be that of a result that holds the device

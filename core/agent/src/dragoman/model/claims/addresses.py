@@ -3,19 +3,31 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from ipaddress import ip_interface
 
-from dragoman_hookspecs import AssignedAddresses, Parameters
+from dragoman_hookspecs import AssignedAddresses, Parameters, Route, rules
 
 
 def with_addresses(parameters: Parameters, assigned: AssignedAddresses | None) -> Parameters:
     """Return the parameters that a device manager sees: the written addresses and routes, plus the provider's.
 
-    A written route replaces the provider's route to the same destination in the same table.
+    A written route replaces the provider's route to the same destination in the same table, however they are spelt.
     """
     if assigned is None:
         return parameters
-    written = {(route.destination, route.table) for route in parameters.routes}
-    routes = [route for route in assigned.routes if (route.destination, route.table) not in written]
+    written = {(route.network, route.table) for route in map(Route.normalised, parameters.routes)}
+    # As with CNI's plugins, the first of equal routes counts, and the kernel's route to a subnet precedes them all.
+    subnets = [
+        ip_interface(each).network
+        for each in assigned.addresses
+        if assigned.routes and not rules.interface_address(each)
+    ]
+    taken: set[object] = {(subnet, None, None) for subnet in subnets if subnet.num_addresses > 1}
+    routes = []
+    for route, normal in ((each, each.normalised()) for each in assigned.routes):
+        if (key := (normal.network, normal.table, normal.metric)) not in taken and key[:2] not in written:
+            taken.add(key)
+            routes.append(route)
     return replace(
         parameters,
         addresses=tuple(dict.fromkeys((*assigned.addresses, *parameters.addresses))),

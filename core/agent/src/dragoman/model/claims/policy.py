@@ -16,7 +16,7 @@ from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
-from dragoman_hookspecs import Fault, InvalidConfig, JsonObject, Parameters, json_key
+from dragoman_hookspecs import Fault, InvalidConfig, JsonObject, Parameters, Route, json_key
 from dragoman_hookspecs.rules import dns_label
 from dragoman_hookspecs.sysctl_rules import check_sysctl_name
 from dragoman_hookspecs.values import IP_ADDRESS, Network
@@ -39,6 +39,8 @@ _ALTERNATIVES = (
     ("ethtool.features",),  # a feature has several names
 )
 """Parameters with the same effect. A rule for one locks the other, unless that has a rule of its own."""
+_DERIVE_ROUTES = ("sourceRouting", "keepClusterRoutes", "clusterNetworks")
+"""A rule for ``routes`` or ``rules`` locks these in the same way, but not the reverse."""
 _SYSCTLS = {"interfaceSysctlIPv4": "IPv4", "interfaceSysctlIPv6": "IPv6"}
 _LOCKED = "is locked by the device class and cannot be changed by the claim"
 
@@ -118,6 +120,20 @@ def violations(policies: Sequence[Policy], of_class: JsonObject, merged: JsonObj
 
     ``of_class`` and ``merged`` are the normalised parameters without and with the claim.
     """
+    faults = _violations(policies, of_class, merged, own)
+    return faults and _violations(policies, _by_meaning(of_class), _by_meaning(merged), own)
+
+
+def _by_meaning(parameters: JsonObject) -> JsonObject:
+    """The normal form of a route depends on several of its values. Invalid routes are left for validation."""
+    try:
+        routes = [schema.encode(schema.decode(Route, each).normalised()) for each in parameters["routes"]]
+    except (KeyError, TypeError, InvalidConfig):
+        return parameters
+    return parameters | {"routes": routes}
+
+
+def _violations(policies: Sequence[Policy], of_class: JsonObject, merged: JsonObject, own: type | None) -> list[Fault]:
     limits = [item for policy in policies for item in policy.allowed.items()]
     locked = {name for policy in policies for name in policy.locked}
     allowed = {name for name, _ in limits}
@@ -158,6 +174,8 @@ def _normalise_limit(name: str, limit: Any, schemas: Sequence[type]) -> Any:
     if isinstance(values := limit.get("values"), list):
         # For addresses, a class may list hosts without a prefix length.
         normal["values"] = [normalise(IP_ADDRESS.normalise(each) if name == "addresses" else each) for each in values]
+        if name == "routes.destination" and "default" in normal["values"]:
+            normal["values"] += ["0.0.0.0/0", "::/0"]
     return normal
 
 
@@ -174,7 +192,7 @@ def _normalise_item(cls: type, name: str, value: Any) -> Any:
 def _implied_lock(name: str, ruled: Collection[str]) -> str | None:
     if EVERYTHING in ruled:
         return _LOCKED
-    for group in _ALTERNATIVES:
+    for group in [("routes", "rules", name)] if name in _DERIVE_ROUTES else _ALTERNATIVES:
         rules = sorted(rule for rule in ruled if _covered(rule, group) or any(_covered(each, [rule]) for each in group))
         if rules and _covered(name, group):
             return f"is locked because the device class restricts {rules[0]}; the class can list it under allowed"

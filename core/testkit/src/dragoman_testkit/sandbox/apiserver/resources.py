@@ -72,6 +72,7 @@ RESOURCES = (
     CLAIMS,
     Resource(group=RESOURCE_GROUP, plural="resourceclaimtemplates", kind="ResourceClaimTemplate"),
     Resource(group=RESOURCE_GROUP, plural="deviceclasses", kind="DeviceClass", namespaced=False),
+    Resource(group="networking.k8s.io", plural="servicecidrs", kind="ServiceCIDR", namespaced=False),
     Resource(group="coordination.k8s.io", plural="leases", kind="Lease"),
     Resource(group=OWN_GROUP, plural="nodeconfigs", kind="NodeConfig", namespaced=False, status=True),
     Resource(group=OWN_GROUP, plural="nodereports", kind="NodeReport", namespaced=False),

@@ -1,0 +1,1 @@
+"""Finds the networks that ``keepClusterRoutes`` keeps on the cluster's link."""

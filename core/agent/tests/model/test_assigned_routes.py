@@ -1,0 +1,44 @@
+"""A provider's routes and the written ones are compared by meaning."""
+
+import pytest
+
+from dragoman.model.claims.addresses import with_addresses
+from dragoman_hookspecs import AssignedAddresses, Parameters, Route
+
+ADDRESSES = ("192.0.2.9/24", "2001:db8::9/64")
+
+
+def route(destination, gateway="192.0.2.1", **fields):
+    return Route(destination=destination, gateway=gateway, **fields)
+
+
+def merged(assigned, *written):
+    return with_addresses(Parameters(routes=written), AssignedAddresses(addresses=ADDRESSES, routes=assigned)).routes
+
+
+@pytest.mark.parametrize(
+    ("assigned", "written"),
+    [
+        (route("0.0.0.0/0"), route("default", "192.0.2.2")),
+        (route("::/0", "2001:db8::1"), route("default", "2001:db8::2")),
+        (route("FD00:0:0::/64", "2001:db8::1"), route("fd00::/64", None)),
+        (route("10.0.0.0/8", table=254), route("10.0.0.0/8", metric=5)),
+        (route("10.0.0.0/8"), route("10.0.0.0/8", table=0)),
+    ],
+)
+def test_a_written_route_replaces_the_same_one_in_another_spelling(assigned, written):
+    assert merged((assigned,), written) == (written,)
+
+
+@pytest.mark.parametrize(
+    ("assigned", "written"),
+    [(route("default", "2001:db8::1"), route("default")), (route("default", table=7), route("default"))],
+)
+def test_a_route_of_another_family_or_table_stays(assigned, written):
+    assert merged((assigned,), written) == (assigned, written)
+
+
+def test_a_route_to_the_own_subnet_and_a_repeated_one_are_dropped():
+    first, fallback = route("default"), route("default", "192.0.2.3", metric=9)
+    own = route("192.0.2.0/24"), route("2001:db8::/64", "2001:db8::1")
+    assert merged((*own, first, route("0.0.0.0/0", "192.0.2.2", metric=0), fallback)) == (first, fallback)
