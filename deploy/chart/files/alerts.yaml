@@ -117,3 +117,26 @@ groups:
         annotations:
           summary: A ClusterConfig is {{ $labels.state }}
           description: Run `kubectl describe clusterconfigs`.
+      - alert: DragomanAddressPoolLow
+        expr: >-
+          max by (pool, family) (dragoman_address_pool_free > 0)
+          / max by (pool, family) (dragoman_address_pool_size) < 0.15
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: AddressPool {{ $labels.pool }} has only {{ $value | humanizePercentage }} of its addresses left
+          description: Add an {{ $labels.family }} range. `dragoman addresses --pool {{ $labels.pool }}` lists the holders.
+      - alert: DragomanAddressPoolExhausted
+        expr: max by (pool, family) (dragoman_address_pool_free) == 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: AddressPool {{ $labels.pool }} has no {{ $labels.family }} address left
+          description: New pods wait. Add a range, or delete pods that use the pool.
+      - alert: DragomanDuplicateAddress
+        expr: max(dragoman_duplicate_addresses) > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: Two holders share an IP address ({{ $value }} in all)
+          description: Run `dragoman status --cluster`, which names the pods.

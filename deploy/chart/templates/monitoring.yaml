@@ -76,7 +76,7 @@ data:
   {{- range .targets }}
   {{- $_ := set . "expr" (replace "daemonset=\"dragoman-agent\"" $daemonSet .expr) }}
   {{- end }}
-  {{- if or $hasController (ne .title "Controller") }}
+  {{- if or $hasController (not (or (eq .title "Controller") (hasPrefix "Address pools" .title))) }}
   {{- $panels = append $panels . }}
   {{- end }}
   {{- end }}

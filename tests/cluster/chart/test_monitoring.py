@@ -6,6 +6,7 @@ import re
 import pytest
 from prometheus_client.parser import text_string_to_metric_families
 
+from tests.addresses.objects import address_pool
 from tests.cluster import configs, controller, helm, objects, prometheus
 
 MONITORED = {f"monitoring.{name}.enabled": True for name in ("serviceMonitor", "alerts", "dashboard")}
@@ -30,6 +31,11 @@ def leader(values):
     return {f"up{{{CONTROLLER}}}": values, f"dragoman_controller_leader{{{CONTROLLER}}}": values}
 
 
+def lan_pool(free):
+    gauges = {"size": 100, "free": free}
+    return {f'dragoman_address_pool_{name}{{pool="lan",family="IPv4"}}': f"{n}+0x200" for name, n in gauges.items()}
+
+
 def nodes(a=ONE):
     return {'kube_node_info{node="a"}': a, 'kube_node_info{node="b"}': ONE}
 
@@ -38,6 +44,8 @@ HEALTHY = {
     **agent("a"),
     **agent("b"),
     **leader(ONE),
+    **lan_pool(15),
+    "dragoman_duplicate_addresses": ZERO,
     **of_agent("plugin_up", ONE, 'plugin="macvlan"'),
     **of_agent("devices", ONE, 'pool="lan",manager="macvlan",health="Healthy"'),
     **of_agent("devices", ZERO, 'pool="lan",manager="macvlan",health="Unhealthy"'),
@@ -85,6 +93,9 @@ SITUATIONS = {
         {"OperationsFailing": ONLY_A | {"operation": "attach"}},
         {},
     ),
+    "pool low": (lan_pool(14), {"AddressPoolLow": {"pool": "lan", "family": "IPv4"}}, {}),
+    "pool exhausted": (lan_pool(0), {"AddressPoolExhausted": {"pool": "lan", "family": "IPv4"}}, {}),
+    "duplicate": ({"dragoman_duplicate_addresses": ONE}, {"DuplicateAddress": {}}, {}),
     "invalid": (
         {'dragoman_cluster_configs{state="invalid"}': ONE},
         {"ClusterConfigNotApplied": {"state": "invalid"}},
@@ -192,15 +203,18 @@ def test_every_graph_shows_its_quantity(chart, tmp_path):
     }
     checks = [check(chart.query(title), samples) for title, samples in expected.items()]
     checks += [check(chart.query(title, "b"), {}) for title in expected]
+    pools = {"Address pools: taken, top 10": 0.75, "Address pools: free addresses, bottom 10": 25}
+    checks += [check(chart.query(title), {'{pool="lan",family="IPv4"}': value}) for title, value in pools.items()]
 
-    prometheus.run_tests(tmp_path, [], [scenario("graphs", series, checks)])
+    prometheus.run_tests(tmp_path, [], [scenario("graphs", series | lan_pool(25), checks)])
 
-    assert {*expected, *chart.tiles} == set(chart.panels)
+    assert {*expected, *pools, "Address pools", *chart.tiles} == set(chart.panels)
 
 
 def test_a_release_without_a_controller_does_not_miss_it():
     chart = Monitoring({"controller.enabled": False})
     assert "controller" not in json.dumps([chart.groups, chart.dashboard]).lower()
+    assert "dragoman_address_pool" not in json.dumps([chart.groups, chart.dashboard])
     assert chart.objects["ServiceMonitor/dragoman-agent"]["spec"]["serviceDiscoveryRole"] == "EndpointSlice"
 
 
@@ -218,6 +232,10 @@ def test_real_processes_export_every_metric_and_label_that_is_used(chart, case, 
     case.agent.restart()
     case.create(objects.claim("nic", objects.request("net", "shared")), objects.pod("red", objects.of_claim("nic")))
     configs.install(case.node)
+    crds = [f"--filename={path}" for path in (helm.DEPLOY / "crds").glob("address*.yaml")]
+    case.node.kubectl("apply", "--server-side", "--force-conflicts", *crds)
+    case.node.kubectl("wait", "--for=condition=Established", "--timeout=100s", *crds)
+    case.node.kubectl("apply", "--filename=-", stdin=json.dumps(address_pool("monitored", "198.18.0.0/24")))
     running = controller.Controller(case.node)
     # A problem's series exists only while there is one.
     running.part.env["DRAGOMAN_PLUGIN_CONFIGS__POOL_STATUS__GRACE_SECONDS"] = "-1"
@@ -225,10 +243,12 @@ def test_real_processes_export_every_metric_and_label_that_is_used(chart, case, 
         running.start()
         case.running("red")
         case.until(lambda: "dragoman_cluster_configs" in str(running.metrics()), "the controller leads")
+        case.until(lambda: "dragoman_address_pool_free" in str(running.metrics()), "the pool is counted")
         exported = "".join(f"{name} {value}\n" for name, value in running.metrics().items())
     finally:
         running.terminate()
         del case.node.parts["controller"]
+        case.node.kubectl("delete", "addresspools", "monitored")
         for plural in ("nodeconfigs", "clusterconfigs"):
             case.api.delete("CustomResourceDefinition", f"{plural}.dragoman.dev")
     families = text_string_to_metric_families(case.agent.ask("metrics") + exported)

@@ -42,5 +42,5 @@ plugin = (
         settings_key="addressController", settings=ControllerSettings, create=_lazy("controller.loop:AddressController")
     ),
     # It shares the section, so that no key is added to the settings.
-    Commands(settings_key="addressController", settings=ControllerSettings, create=_lazy("_checks:AddressChecks")),
+    Commands(settings_key="addressController", settings=ControllerSettings, create=_lazy("_command:AddressCommands")),
 )

@@ -6,46 +6,31 @@ from collections.abc import Iterator, Sequence
 
 from dragoman_addresses import ipset
 from dragoman_addresses.settings import pool_name_error
-from dragoman_addresses.spec import API_VERSION, Pool, RefusedPool, read_pool, read_pools
-from dragoman_hookspecs import (
-    ConfigWarning,
-    Context,
-    Fault,
-    InvalidConfig,
-    JsonObject,
-    NoSettings,
-    RegisterChecks,
-    hookimpl,
-)
+from dragoman_addresses.spec import Pool, RefusedPool, StoredPool, compare_pools, read_pool
+from dragoman_hookspecs import ConfigWarning, Fault, InvalidConfig, JsonObject
 from dragoman_kit.schema import unknown_key
 
+LIMITS = {"ranges": 64, "exclude": 256, "routes": 32, "namespaces": 1024}
+"""The longest lists that the CRD accepts."""
 _OBJECT_KEYS = ("apiVersion", "kind", "metadata", "spec", "status")
 _NOT_CREATED = "9999-12-31T23:59:59Z"
 """A pool that is not in the cluster yet will be newer than those of a dump."""
 
 
-class AddressChecks:
-    """Adds the check."""
-
-    def __init__(self, context: Context, settings: NoSettings) -> None:
-        pass
-
-    @hookimpl
-    def register_checks(self, request: RegisterChecks) -> None:
-        """Register the check of AddressPools."""
-        request.add(API_VERSION, "AddressPool", check_pools)
-
-
 def check_pools(objects: Sequence[JsonObject]) -> list[list[Fault]]:
     """Return each pool's errors and warnings. Of several versions of a pool, the last is compared with the others."""
-    pools = [_as_stored(each) for each in objects]
-    faults = [_errors(body, pool) for body, pool in zip(objects, pools, strict=True)]
-    valid = {pool["metadata"]["name"]: index for index, pool in enumerate(pools) if not faults[index]}
-    for name, result in read_pools(pools[index] for index in valid.values()).items():
+    faults: list[list[Fault]] = []
+    valid: dict[str, tuple[int, StoredPool]] = {}
+    for body in objects:
+        faults.append(_errors(body, pool := _as_stored(body)))
+        if not faults[-1]:
+            valid[pool["metadata"]["name"]] = len(faults) - 1, StoredPool.of(pool)
+    for name, result in compare_pools(stored for _, stored in valid.values()).items():
+        index = valid[name][0]
         if isinstance(result, RefusedPool):
-            faults[valid[name]].append(Fault("spec.ranges", result.message))
+            faults[index].append(Fault("spec.ranges", result.message))
         else:
-            faults[valid[name]] += _warnings(result)
+            faults[index] += _warnings(result)
     return faults
 
 
@@ -66,6 +51,8 @@ def _errors(body: JsonObject, pool: JsonObject) -> list[Fault]:
         faults.append(Fault("metadata.name", "is required, and must be a string"))
     elif message := pool_name_error(name if body["metadata"].get("name") else f"{name}x"):
         faults.append(Fault("metadata.name", message))
+    if too_long := list(_too_long(pool["spec"], "spec")):
+        return faults + too_long
     try:
         read_pool(pool)
     except InvalidConfig as error:
@@ -73,11 +60,21 @@ def _errors(body: JsonObject, pool: JsonObject) -> list[Fault]:
     return faults
 
 
+def _too_long(part: object, path: str) -> Iterator[Fault]:
+    for key, items in part.items() if isinstance(part, dict) else ():
+        if key in LIMITS and isinstance(items, list):
+            if len(items) > LIMITS[key]:
+                yield Fault(f"{path}.{key}", f"has {len(items)} entries; the API server accepts at most {LIMITS[key]}")
+            elif f"{path}.{key}" == "spec.ranges":
+                for index, each in enumerate(items):
+                    yield from _too_long(each, f"spec.ranges[{index}]")
+
+
 def _warnings(pool: Pool) -> Iterator[ConfigWarning]:
     for index, subnet in enumerate(pool.subnets):
         path, network = f"spec.ranges[{index}]", subnet.network
         if not subnet.usable.intervals:
-            yield ConfigWarning(path, "has no address left for pods; widen the cidr or exclude less")
+            yield ConfigWarning(path, "has no address left for pods; widen it or exclude less")
         # A /31 has neither of the two (RFC 3021). In IPv6 the first address is the routers' anycast address.
         if subnet.gateway and ipset.family(network.start) == 4 and len(network) > 2:
             reserved = {network[0]: "network", network[-1]: "broadcast"}

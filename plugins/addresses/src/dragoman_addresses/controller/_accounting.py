@@ -6,7 +6,7 @@ import time
 from collections.abc import Iterator
 from http import HTTPStatus
 
-from prometheus_client import Metric, generate_latest
+from prometheus_client import Metric
 from prometheus_client.core import GaugeMetricFamily
 
 from dragoman_addresses.controller._conflicts import Conflicts
@@ -41,10 +41,6 @@ class Accounting:
         """Pools with the status that they should have."""
         inputs = (watches.pools, watches.blocks, watches.claims, watches.nodes)
         watches.on_any_change(lambda: self._count_queue.add("address usage", after=BATCH_SECONDS), *inputs)
-
-    def metrics(self) -> str:
-        """Return the counts in the Prometheus text format."""
-        return generate_latest(self).decode()
 
     def collect(self) -> Iterator[Metric]:
         """Yield one gauge for each count."""

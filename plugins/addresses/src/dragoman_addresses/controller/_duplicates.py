@@ -4,7 +4,11 @@ from __future__ import annotations
 
 import hashlib
 import time
+from collections.abc import Iterator
 from http import HTTPStatus
+
+from prometheus_client import Metric
+from prometheus_client.core import GaugeMetricFamily
 
 from dragoman_addresses import ipset
 from dragoman_addresses.controller._conflicts import Conflicts, Duplicate
@@ -34,6 +38,11 @@ class Duplicates:
         self._since: dict[Usage, float] = {}
         self._confirmed: dict[Usage, Duplicate] = {}
         watches.on_any_change(lambda: self._search_queue.add(_KEY, after=BATCH_SECONDS), watches.claims, watches.nodes)
+
+    def collect(self) -> Iterator[Metric]:
+        """Yield the gauge that the alert watches."""
+        count = len({ipset.on_network(each.address, "") for each in self._confirmed})
+        yield GaugeMetricFamily("dragoman_duplicate_addresses", "IP addresses that are used twice on a network.", count)
 
     def _search(self, _key: str) -> None:
         conflicts, now = Conflicts(self._watches.usages(), self._watches.node_addresses()), time.monotonic()

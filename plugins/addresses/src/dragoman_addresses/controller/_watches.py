@@ -18,6 +18,7 @@ from dragoman_hookspecs import Cluster, JsonObject, values
 from dragoman_kit.controllers import Informer
 
 _T = TypeVar("_T")
+NODES = "/api/v1/nodes"
 BATCH_SECONDS = 1.0
 """How long to collect changes before work that looks at all objects."""
 
@@ -61,7 +62,7 @@ class Watches:
         self.pools = self.add(POOLS, transform=lambda body: PoolRecord(body, StoredPool.of(body)))
         self.blocks = self.add(BLOCKS, transform=block_record)
         self.claims = self.add(*claims.CLAIMS, transform=lambda body: claims.usages(body, self._network) or None)
-        self.nodes = self.add("/api/v1/nodes", transform=node_record, optional=True)
+        self.nodes = self.add(NODES, transform=node_record, optional=True)
 
     def add(self, *paths: str, transform: Callable[[JsonObject], _T | None], optional: bool = False) -> Informer[_T]:
         """Watch one more kind. Unless it is ``optional``, the whole controller waits for its CRD and the right."""
@@ -117,8 +118,10 @@ def block_record(body: JsonObject) -> BlockRecord:
 
 def node_record(body: JsonObject) -> NodeRecord:
     """Read a Node object."""
+    return NodeRecord(uid=body["metadata"]["uid"], addresses=node_addresses(body), out_of_service=is_out_of_service(body))
+
+
+def node_addresses(body: JsonObject) -> tuple[int, ...]:
+    """Return the IP addresses in a Node's status."""
     texts = (each.get("address") for each in (body.get("status") or {}).get("addresses") or ())
-    addresses = {ipset.number(each) for each in texts if not values.IP_ADDRESS.error(each)}
-    return NodeRecord(
-        uid=body["metadata"]["uid"], addresses=tuple(sorted(addresses)), out_of_service=is_out_of_service(body)
-    )
+    return tuple(sorted({ipset.number(each) for each in texts if not values.IP_ADDRESS.error(each)}))

@@ -7,6 +7,8 @@ from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace
 from typing import Any, Protocol
 
+from prometheus_client import generate_latest
+
 from dragoman_addresses.controller._accounting import Accounting
 from dragoman_addresses.controller._duplicates import Duplicates
 from dragoman_addresses.controller._stable import Reservations
@@ -37,10 +39,10 @@ class AddressController:
     def run_controller(self, request: RunController) -> None:
         """Run until stopped. In a cluster that is not set up for pools it waits, and does not affect readiness."""
         watches = Watches(request.cluster, self._context.logger)
-        accounting = Accounting(request.cluster, self._context_of(Accounting), watches)
-        request.metrics(accounting.metrics)
-        parts: list[_Part] = [accounting, *(each(request.cluster, self._context_of(each), watches) for each in _PARTS)]
+        parts = [each(request.cluster, self._context_of(each), watches) for each in (Accounting, *_PARTS)]
         parts.append(Reservations(request.cluster, self._context, watches, self._settings))
+        collectors = [part for part in parts if isinstance(part, Accounting | Duplicates)]
+        request.metrics(lambda: b"".join(map(generate_latest, collectors)).decode())
         controllers.run(request.stopped, watches.informers, [queue for part in parts for queue in part.queues])
 
     def _context_of(self, part: object) -> Context:

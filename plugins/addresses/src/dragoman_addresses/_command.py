@@ -1,0 +1,109 @@
+"""The options of ``dragoman addresses``. Every command imports this module, so the work is imported on use."""
+
+from __future__ import annotations
+
+import ipaddress
+from pathlib import Path
+from typing import Any
+
+import click
+
+from dragoman_addresses import ipset
+from dragoman_hookspecs import Connect, Context, RegisterChecks, RegisterCommands, hookimpl, rules
+
+
+class AddressCommands:
+    """Adds the command and the check."""
+
+    def __init__(self, context: Context, settings: object) -> None:
+        pass
+
+    @hookimpl
+    def register_commands(self, request: RegisterCommands) -> None:
+        """Register ``dragoman addresses``."""
+        request.add(command(request.connect))
+
+    @hookimpl
+    def register_checks(self, request: RegisterChecks) -> None:
+        """Register the check of AddressPools."""
+        from dragoman_addresses import _checks, spec  # noqa: PLC0415 - too slow for --help
+
+        request.add(spec.API_VERSION, "AddressPool", _checks.check_pools)
+
+
+def command(connect: Connect) -> click.Command:
+    """Build the command; ``connect`` connects to a cluster."""
+
+    @click.command("addresses")
+    @click.argument("address", required=False, callback=_addresses)
+    @click.option("--pool", metavar="NAME", help="Only addresses from this AddressPool.")
+    @click.option("--network", metavar="NAME", help="Only addresses from pools of this network.")
+    @click.option("-n", "--namespace", metavar="NAME", callback=_namespace, help="Only this namespace. [default: all]")
+    @click.option("--node", metavar="NAME", help="Only this node.")
+    @click.option(
+        "-f",
+        "--filename",
+        "files",
+        multiple=True,
+        type=click.Path(path_type=Path, exists=True, allow_dash=True),
+        metavar="FILE",
+        help="Read a file, a folder or - (standard input) instead of a cluster. May be repeated.",
+    )
+    @click.option(
+        "--kubeconfig",
+        type=click.Path(path_type=Path, exists=True, dir_okay=False),
+        metavar="FILE",
+        help="The cluster's kubeconfig. [default: from the settings, the environment or the pod]",
+    )
+    @click.option("--context", help="A context of the kubeconfig.")
+    @click.option(
+        "--request-timeout",
+        callback=_duration,
+        metavar="TIME",
+        help="Timeout of one API request, such as 30s or 2m. [default: 60s]",
+    )
+    @click.option(
+        "-o",
+        "--output",
+        type=click.Choice(["table", "json", "yaml", "wide"]),
+        default="table",
+        show_default=True,
+        help="Output format.",
+    )
+    def addresses(output: str, **given: Any) -> None:
+        """Show who has which IP address, or who has ADDRESS: one address, a subnet, or a range FIRST-LAST."""
+        from dragoman_addresses import _listing  # noqa: PLC0415 - too slow for --help
+
+        report = _listing.report(_listing.Query(**given), connect)
+        click.echo(report.text(output))
+        if report.note:
+            click.echo(f"Note: {report.note}", err=True)
+
+    return addresses
+
+
+def _addresses(_ctx: click.Context, _parameter: click.Parameter, value: str | None) -> range | None:
+    if value is None:
+        return None
+    try:
+        if "/" in value and (given := ipaddress.ip_interface(value)).ip != given.network.network_address:
+            value = str(given.ip)  # copied from `ip address`, with its prefix length
+        return ipset.parse(value)
+    except ValueError:
+        message = f"{value!r} is not an IP address, a subnet or a range; select a pool with --pool"
+        raise click.BadParameter(message) from None
+
+
+def _namespace(_ctx: click.Context, _parameter: click.Parameter, value: str | None) -> str | None:
+    if value is not None and (message := rules.dns_label(value)):
+        raise click.BadParameter(message)
+    return value
+
+
+def _duration(_ctx: click.Context, _parameter: click.Parameter, value: str | None) -> float | None:
+    from dragoman_kit import durations  # noqa: PLC0415 - too slow for --help
+
+    try:
+        return None if value is None else durations.seconds(value)
+    except ValueError as error:
+        raise click.BadParameter(str(error)) from error

@@ -1,0 +1,188 @@
+"""What ``dragoman addresses`` shows, from a cluster or from manifests."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Callable, Iterable, Sequence
+from dataclasses import dataclass
+from http import HTTPStatus
+from pathlib import Path
+from typing import NamedTuple
+
+from dragoman_addresses import ipset
+from dragoman_addresses.controller._conflicts import Conflicts
+from dragoman_addresses.controller._watches import NODES, node_addresses
+from dragoman_addresses.controller.claims import CLAIMS, Usage, usages
+from dragoman_addresses.spec import POOLS, Pool, StoredPool, read_pools
+from dragoman_hookspecs import ApiRefused, Cluster, Connect, JsonObject, api_path
+from dragoman_kit import manifests
+from dragoman_kit.documents import to_yaml
+from dragoman_kit.terminal import printable, table
+
+_READERS: dict[str, Callable[[JsonObject], object]] = {
+    "ResourceClaim": usages,
+    "AddressPool": StoredPool.of,
+    "Node": node_addresses,
+}
+_KINDS = tuple(_READERS)
+_WIDE_ONLY = ("claim", "link")
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Query:
+    """The options of the command."""
+
+    address: range | None = None
+    pool: str | None = None
+    network: str | None = None
+    namespace: str | None = None
+    node: str | None = None
+    files: Sequence[Path] = ()
+    kubeconfig: Path | None = None
+    context: str | None = None
+    request_timeout: float | None = None
+
+    def selects(self, usage: Usage) -> bool:
+        """Return whether the address is asked for."""
+        network = ipset.network_name(usage.address)
+        pairs = ((self.pool, usage.pool), (self.network, network), (self.namespace, usage.namespace))
+        return all(wanted in (None, value) for wanted, value in (*pairs, (self.node, usage.node))) and (
+            self.address is None or usage.address in self.address or ipset.on_network(usage.address, "") in self.address
+        )
+
+
+class Row(NamedTuple):
+    """One holder of one address. The names are the keys in JSON."""
+
+    address: str
+    network: str | None
+    source: str
+    pool: str | None
+    namespace: str | None
+    pod: str | None
+    interface: str | None
+    node: str | None
+    state: str
+    claim: str | None
+    link: str | None
+
+
+@dataclass(frozen=True, slots=True)
+class Report:
+    """``note`` explains an empty result."""
+
+    rows: Sequence[Row]
+    note: str = ""
+
+    def text(self, output: str) -> str:
+        """Return the rows as ``table``, ``wide``, ``json`` or ``yaml``."""
+        if output in ("json", "yaml"):
+            rows = [row._asdict() for row in self.rows]
+            return json.dumps(rows, indent=2) if output == "json" else to_yaml(rows).rstrip()
+        columns = [each for each in Row._fields if output == "wide" or each not in _WIDE_ONLY]
+        cells = ([getattr(row, each) for each in columns] for row in self.rows)
+        return "\n".join(table(columns, cells, omit_empty=True))
+
+
+def report(query: Query, connect: Connect) -> Report:
+    """Read the objects and list the addresses in ascending order. Raises ``DragomanError``."""
+    objects = _read_files(query.files) if query.files else _read_cluster(query, connect)
+    pools = {name: pool for name, pool in read_pools(objects["AddressPool"]).items() if isinstance(pool, Pool)}
+    networks = {name: pool.network for name, pool in pools.items()}
+    found = [usage for claim in objects["ResourceClaim"] for usage in usages(claim, lambda n: networks.get(n, ""))]
+    nodes = {each["metadata"]["name"]: node_addresses(each) for each in objects["Node"]}
+    duplicates = {each.usage for each in Conflicts(found, nodes).duplicates()}
+    if query.address:
+        found += (Usage(address=each, source="node", node=name) for name, own in nodes.items() for each in own)
+    selected = sorted(filter(query.selects, found), key=_order)
+    rows = [_row(each, duplicate=each in duplicates) for each in selected]
+    return Report(rows, "" if rows else printable(_note(query, pools.values())))
+
+
+def _order(usage: Usage) -> tuple[object, ...]:
+    return ipset.family(usage.address), ipset.on_network(usage.address, ""), usage.address, usage.namespace, usage.pod
+
+
+def _row(usage: Usage, *, duplicate: bool) -> Row:
+    return Row(
+        address=str(ipset.ip(usage.address)),
+        network=ipset.network_name(usage.address) or None,
+        source=usage.source,
+        pool=usage.pool or None,
+        namespace=usage.namespace or None,
+        pod=usage.pod or None,
+        interface=usage.interface or None,
+        node=usage.node or None,
+        state="Duplicate" if duplicate else "InUse" if usage.live else "Assigned",
+        claim=usage.claim or None,
+        link=str(usage.link) if usage.link else None,
+    )
+
+
+def _note(query: Query, pools: Iterable[Pool]) -> str:
+    by_name = {pool.name: pool for pool in pools}
+    if query.pool is not None and by_name and query.pool not in by_name:
+        return f"there is no valid AddressPool {query.pool}"
+    if query.address is None or query.address.stop - query.address.start > 1:
+        return "no claim has such an address"
+    address = query.address.start
+    names = sorted(name for name, pool in by_name.items() if pool.assigns(ipset.on_network(address, pool.network)))
+    what = f"no claim{f' in namespace {query.namespace}' if query.namespace else ''} has {ipset.label(address)}"
+    return f"{what}; it belongs to AddressPool {', '.join(names)}" if names else what
+
+
+def _read_cluster(query: Query, connect: Connect) -> dict[str, Sequence[JsonObject]]:
+    with manifests.or_files(lambda: connect(query.kubeconfig, query.context, query.request_timeout)) as cluster:
+        return {
+            "ResourceClaim": _claims(cluster, query.namespace),
+            "AddressPool": _if_readable(cluster, POOLS),
+            "Node": _if_readable(cluster, NODES),
+        }
+
+
+def _claims(cluster: Cluster, namespace: str | None) -> Sequence[JsonObject]:
+    scope = ("namespaces", namespace) if namespace else ()
+    *newer, oldest = (api_path(each.removesuffix("/resourceclaims"), *scope, "resourceclaims") for each in CLAIMS)
+    for path in newer:
+        try:
+            return cluster.list(path)
+        except ApiRefused as error:
+            if error.status != HTTPStatus.NOT_FOUND:
+                raise
+    return cluster.list(oldest)
+
+
+def _if_readable(cluster: Cluster, path: str) -> Sequence[JsonObject]:
+    """Return nothing to a tenant, who may list only the claims of a namespace."""
+    try:
+        return cluster.list(path)
+    except ApiRefused as error:
+        if error.status not in (HTTPStatus.FORBIDDEN, HTTPStatus.NOT_FOUND):
+            raise
+        return ()
+
+
+def _read_files(files: Sequence[Path]) -> dict[str, Sequence[JsonObject]]:
+    objects: dict[str, list[JsonObject]] = {kind: [] for kind in _KINDS}
+    seen = set()
+    for each in manifests.unique(manifests.read(files, _KINDS)):
+        seen.add(kind := str(each.body.get("kind", "documents without a kind")))
+        if kind in objects:
+            objects[kind].append(_checked(each))
+    if not objects["ResourceClaim"]:
+        raise manifests.none_of(files, _KINDS[:1], seen)
+    return dict(objects)
+
+
+def _checked(manifest: manifests.Manifest) -> JsonObject:
+    """Return the object with the metadata that the API server guarantees. Raises ``Unreadable``."""
+    body = manifest.body
+    try:
+        metadata = {"namespace": "default", **body["metadata"]}
+        metadata |= {key: str(metadata[key]) for key in ("name", "namespace")}
+        body = body | {"metadata": metadata | {"creationTimestamp": str(metadata.get("creationTimestamp", ""))}}
+        _READERS[body["kind"]](body)
+    except (KeyError, TypeError, AttributeError) as error:
+        where = f"{manifest.source}: {manifests.title(body)}"
+        raise manifests.Unreadable(f"{where} is malformed; give it as kubectl get -o yaml writes it") from error
+    return body
