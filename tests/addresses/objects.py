@@ -12,3 +12,34 @@ def address_pool(name, *ranges, **spec):
 
 def node_object(name):
     return {"apiVersion": "v1", "kind": "Node", "metadata": {"name": name}}
+
+
+def claim(pod, address, *, pool="", network="", parent="eth1", attached=True, also=None, **more):
+    """Return a claim with the status that an agent writes. ``more``: namespace, node, manager, or parameters."""
+    namespace, node, manager = (more.pop(*each) for each in (("namespace", "default"), ("node", "a"), ("manager", "x")))
+    static = [each for each in (also, None if pool or more.get("dhcp") else address) if each]
+    config = more | {"addresses": static} | ({"addressFrom": {"pool": pool}} if pool else {})
+    data = {"apiVersion": "status.dragoman.dev/v1", "manager": manager, "config": config}
+    if parent:
+        data |= {"dependsOn": [parent], "advertised": {"attributes": {"parentIfName": {"string": parent}}}}
+    if pool:
+        data["addresses"] = {
+            "addresses": [address],
+            "state": {"pool": pool} | ({"network": network} if network else {}),
+        }
+    device = {"driver": "net.dragoman.dev", "pool": node, "device": "link0"}
+    entry = device | {"data": data}
+    if attached:
+        data["attachment"] = {"podName": pod, "podUID": f"uid-{pod}"}
+        entry["networkData"] = {"interfaceName": "net1", "ips": sorted({address, *static})}
+    opaque = {"source": "FromClass", "opaque": {"driver": device["driver"], "parameters": config}}
+    return {
+        "apiVersion": "resource.k8s.io/v1",
+        "kind": "ResourceClaim",
+        "metadata": {"name": f"{pod}-nic", "namespace": namespace},
+        "status": {
+            "allocation": {"devices": {"results": [device | {"request": "net"}], "config": [opaque]}},
+            "reservedFor": [{"resource": "pods", "name": pod, "uid": f"uid-{pod}"}],
+            "devices": [entry],
+        },
+    }

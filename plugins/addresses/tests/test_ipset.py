@@ -20,6 +20,7 @@ def test_it_behaves_like_a_set(first, second, window, size):
     aligned = [range(start, start + size) for start in range(0, 48, size)]
 
     assert members(IpSet(first) - IpSet(second)) == sorted(plain.difference(*second))
+    assert members(IpSet(first) & IpSet(second)) == sorted(plain & set().union(*second))
     assert members(IpSet(first).within(window)) == sorted(plain.intersection(window))
     assert {each for each in range(42) if each in IpSet(first)} == plain
     assert list(IpSet(first).networks(size)) == [each for each in aligned if plain.issuperset(each)]
@@ -38,3 +39,12 @@ def test_the_families_do_not_meet():
 def test_the_first_and_last_address_of_each_family_keep_their_family(address, family):
     number = ipset.number(address)
     assert (ipset.family(number), str(ipset.ip(number))) == (family, address)
+
+
+@given(st.ip_addresses(), st.sampled_from(["", "a", "blue-1", "z" * 63]))
+def test_an_address_keeps_its_network_and_differs_from_that_of_another(address, network):
+    number = ipset.number(str(address), network)
+
+    assert (ipset.ip(number), ipset.family(number), ipset.network_name(number)) == (address, address.version, network)
+    assert ipset.parse(ipset.cidr(ipset.enclosing(number, 4))) == ipset.enclosing(number, 4)
+    assert ipset.on_network(number, "red") == ipset.number(str(address), "red") != number

@@ -20,6 +20,11 @@ def body(*ranges, name="storage", created="2026-01-01T00:00:00Z", **spec):
         ({"cidr": "192.0.2.0/29", "gateway": "192.0.2.1", "exclude": ["192.0.2.2"]}, "192.0.2.3", 4),
         ({"cidr": "192.0.2.0/31", "exclude": None}, "192.0.2.0", 2),
         ({"cidr": "2001:DB8::/64", "gateway": "fe80::1"}, "2001:db8::1", 2**64 - 1),
+        ({"cidr": "192.0.2.77/24", "start": "192.0.2.30", "end": "192.0.2.70"}, "192.0.2.30", 41),
+        ({"cidr": "192.0.2.0/24", "start": "192.0.2.0", "end": "192.0.2.255"}, "192.0.2.1", 254),
+        ({"cidr": "192.0.2.0/24", "end": "192.0.2.9", "exclude": ["192.0.2.1 - 192.0.2.7"]}, "192.0.2.8", 2),
+        ({"cidr": "192.0.2.0/28", "exclude": ["192.0.2.5/29", "192.0.2.9-192.0.3.0"]}, "192.0.2.8", 1),
+        ({"cidr": "2001:db8::/64", "start": "2001:DB8::a", "exclude": ["2001:db8::b-2001:db9::"]}, "2001:db8::a", 1),
     ],
 )
 def test_reserved_addresses_are_not_usable(entry, first, size):
@@ -58,6 +63,14 @@ def test_routes_use_the_gateway_of_the_range_that_the_address_is_in():
         (body({"cidr": "192.0.2.0"}), "spec.ranges[0].cidr"),
         (body(STORAGE | {"gateway": "198.51.100.1"}), "spec.ranges[0].gateway"),
         (body(STORAGE | {"exclude": ["198.51.100.0/28"]}), "spec.ranges[0].exclude[0]"),
+        (body(STORAGE | {"exclude": ["192.0.2.9-192.0.2.1"]}), "spec.ranges[0].exclude[0]"),
+        (body(STORAGE | {"exclude": ["2001:db8::-192.0.2.1"]}), "spec.ranges[0].exclude[0]"),
+        (body(STORAGE | {"exclude": ["192.0.2.1-9"]}), "spec.ranges[0].exclude[0]"),
+        (body(STORAGE | {"exclude": ["192.0.2.1@blue"]}), "spec.ranges[0].exclude[0]"),
+        (body(STORAGE | {"start": "192.0.3.1"}), "spec.ranges[0].start"),
+        (body(STORAGE | {"start": "192.0.2.9", "end": "192.0.2.8"}), "spec.ranges[0].end"),
+        (body(STORAGE | {"end": "192.0.2.9"}, STORAGE | {"start": "192.0.2.9"}), "spec.ranges[1].cidr"),
+        (body(STORAGE, network="VLAN 5"), "spec.network"),
         (body(STORAGE | {"excludes": []}), "spec.ranges[0].excludes"),
         (body(STORAGE, {"cidr": "192.0.2.128/25"}), "spec.ranges[1].cidr"),
         (body(STORAGE, routes=[{"destination": "2001:db8::/32"}]), "spec.routes[0]"),
@@ -75,8 +88,8 @@ def test_an_invalid_field_is_named(pool, path):
     assert refused.value.faults[0].path == path
 
 
-KEYS = st.sampled_from(["cidr", "gateway", "exclude", "destination", "metric"])
-SCALARS = st.sampled_from([None, 1, True, "", "default", "192.0.2.0/24", "192.0.2.1", "::/0", "fe80::1%x"])
+KEYS = st.sampled_from(["cidr", "start", "end", "gateway", "exclude", "destination", "metric"])
+SCALARS = st.sampled_from([None, 1, True, "", "default", "192.0.2.0/24", "192.0.2.1", "::/0", "fe80::1%x", "::-::1"])
 ENTRIES = st.dictionaries(KEYS, SCALARS | st.lists(SCALARS, max_size=2), max_size=2)
 
 
@@ -95,3 +108,49 @@ def test_the_newer_of_two_overlapping_pools_is_refused():
 
     assert {name: type(pool) for name, pool in pools.items()} == {"storage": Pool, "a": RefusedPool, "b": Pool}
     assert "older pool storage at 192.0.2.129" in pools["a"].message
+
+
+def hosts(pool):
+    return {ipset.ip(each).packed[-1] for usable in pool.usable.values() for part in usable.intervals for each in part}
+
+
+def between(first, last, **more):
+    return {"cidr": "192.0.2.0/24", "start": f"192.0.2.{first}", "end": f"192.0.2.{last}", **more}
+
+
+def test_ranges_of_one_subnet_have_their_own_gateways_and_skip_all_of_them():
+    ranges = between(1, 3, gateway="192.0.2.11"), between(10, 12, gateway="192.0.2.2")
+    routes = [{"destination": "default"}, {"destination": "10.0.0.0/8", "gateway": "192.0.2.12"}]
+    pool = read_pool(body(*ranges, routes=routes, network="blue"))
+
+    assigned = pool.configuration([ipset.number("192.0.2.10", "blue")])
+
+    assert hosts(pool) == {1, 3, 10}
+    assert (assigned.addresses, assigned.gateways) == (("192.0.2.10/24",), ("192.0.2.2",))
+    assert [route.gateway for route in assigned.routes] == ["192.0.2.2", "192.0.2.12"]
+
+
+def test_no_pool_assigns_the_gateway_of_another_on_its_network():
+    routed = body(between(10, 20, gateway="192.0.2.1"))
+
+    pools = read_pools([routed, body(between(1, 2), name="same"), body(between(1, 2), name="other", network="red")])
+
+    assert (hosts(pools["same"]), hosts(pools["other"])) == ({2}, {1, 2})
+
+
+HOST = st.integers(1, 12)
+SMALL_POOLS = st.tuples(HOST, HOST, st.sets(HOST, max_size=4), st.sampled_from(["", "blue"]), st.booleans())
+
+
+@given(st.lists(SMALL_POOLS, max_size=6))
+def test_a_pool_is_refused_exactly_if_it_shares_an_address_without_both_allowing_it(drawn):
+    bodies, accepted = [], {}
+    for index, (one, other, excluded, network, shares) in enumerate(drawn):
+        first, last = sorted((one, other))
+        entry = between(first, last, exclude=[f"192.0.2.{each}" for each in excluded])
+        bodies.append(body(entry, name=f"p{index}", network=network, allowOverlap=shares))
+        own = {(network, each) for each in range(first, last + 1) if each not in excluded}
+        if not any(own & older and not (shares and too) for older, too in accepted.values()):
+            accepted[f"p{index}"] = own, shares
+
+    assert {name for name, pool in read_pools(bodies).items() if isinstance(pool, Pool)} == accepted.keys()

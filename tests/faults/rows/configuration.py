@@ -3,6 +3,7 @@
 import asyncio
 
 from dragoman.builtin.controller.leader_election import Lease
+from tests.e2e.trial import UPLINK
 from tests.faults.fault import fault
 from tests.faults.own_pods import run_in_pod
 from tests.faults.signals import AGENT_PORT
@@ -183,6 +184,23 @@ async def address_pools_overlap(node):
         node.apply(config("AddressPool", name, {"ranges": [{"cidr": cidr}]}))
     yield
     node.api.delete("addresspools", "wide")
+
+
+@fault(
+    "DuplicateAddress",
+    naming=["192.0.2.5", "default/left", "default/right"],
+    metric='dragoman_controller_problems{reason="DuplicateAddress"}',
+    instead=CLUSTER_WIDE,
+)
+async def two_pods_have_one_address(node):
+    await node.controller().launch()
+    await applied(node, "all")
+    node.managers(macvlan={"ifaces": [{"parentIfName": UPLINK, "count": 2}]})
+    await node.until(lambda: sum(UPLINK in name for name in node.published()) == 2, "two links are offered")
+    for pod in ("left", "right"):
+        await node.running_pod(pod, "macvlan", addresses=["192.0.2.5/24"])
+    yield
+    node.delete_pod("right")
 
 
 @fault(

@@ -122,6 +122,11 @@ class IpSet:
     def __sub__(self, other: IpSet) -> IpSet:
         return IpSet(piece for each in self.intervals for piece in other._gaps(each))
 
+    def __and__(self, other: IpSet) -> IpSet:
+        """Return the intersection. Its cost grows with the part of ``other`` that this set spans."""
+        span = range(self.intervals[0].start, self.intervals[-1].stop) if self else range(0)
+        return IpSet(piece for each in other._touching(span) for piece in self.within(each).intervals)
+
     def within(self, network: range) -> IpSet:
         """Return the addresses that are also in ``network``."""
         touching = self._touching(network)

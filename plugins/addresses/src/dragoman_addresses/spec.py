@@ -150,8 +150,7 @@ class Pool:
 
     def without(self, addresses: IpSet) -> Pool:
         """Return the pool with further addresses excluded."""
-        inside = (each for subnet in self.subnets for each in addresses.within(subnet.bounds).intervals)
-        if not any(self.usable[ipset.family(each.start)].within(each) for each in inside):
+        if not any(usable & addresses for usable in self.usable.values()):
             return self
         return replace(self, usable={family: usable - addresses for family, usable in self.usable.items()})
 

@@ -2,10 +2,8 @@
 
 from __future__ import annotations
 
-import hashlib
 import time
 from collections.abc import Iterator
-from http import HTTPStatus
 
 from prometheus_client import Metric
 from prometheus_client.core import GaugeMetricFamily
@@ -14,9 +12,8 @@ from dragoman_addresses import ipset
 from dragoman_addresses.controller._conflicts import Conflicts, Duplicate
 from dragoman_addresses.controller._watches import BATCH_SECONDS, Watches
 from dragoman_addresses.controller.claims import Usage
-from dragoman_hookspecs import ApiRefused, Cluster, Context, JsonObject, Problem, api_path
-from dragoman_kit.controllers import WorkQueue
-from dragoman_kit.timestamps import format_time
+from dragoman_hookspecs import ApiRefused, Cluster, Context, Problem
+from dragoman_kit.controllers import WorkQueue, warn
 
 _REASON = "DuplicateAddress"
 _KEY = "duplicate addresses"
@@ -59,11 +56,11 @@ class Duplicates:
     def _write_event(self, usage: Usage) -> None:
         if (duplicate := self._confirmed.get(usage)) is None:
             return
+        pod = {"apiVersion": "v1", "kind": "Pod", "namespace": usage.namespace, "name": usage.pod, "uid": usage.pod_uid}
         try:
-            self._cluster.create(api_path("/api/v1/namespaces", usage.namespace, "events"), _event(duplicate))
+            warn(self._cluster, pod, _REASON, duplicate.for_pod())
         except ApiRefused as error:
-            if error.status != HTTPStatus.CONFLICT:  # an earlier run wrote it
-                self._context.logger.warning("%s (no event could be written: %s)", duplicate, error)
+            self._context.logger.warning("%s (no event could be written: %s)", duplicate, error)
 
 
 def _problems(duplicates: list[Duplicate]) -> list[Problem]:
@@ -74,22 +71,3 @@ def _problems(duplicates: list[Duplicate]) -> list[Problem]:
         messages[_PROBLEMS - 1 :] = [f"{len(messages) - _PROBLEMS + 1} more addresses are used twice"]
     advice = "delete the pod that has it from a pool, or change a static address; `dragoman addresses` lists them"
     return [Problem(reason=_REASON, message=message, advice=advice) for message in messages]
-
-
-def _event(duplicate: Duplicate) -> JsonObject:
-    usage, now = duplicate.usage, format_time(time.time())
-    digest = hashlib.sha256(f"{usage.pod_uid} {usage.claim_uid} {usage.address}".encode()).hexdigest()
-    pod = {"apiVersion": "v1", "kind": "Pod", "namespace": usage.namespace, "name": usage.pod, "uid": usage.pod_uid}
-    return {
-        "apiVersion": "v1",
-        "kind": "Event",
-        "metadata": {"name": f"duplicate-address.{digest[:20]}"},
-        "involvedObject": pod,
-        "type": "Warning",
-        "reason": _REASON,
-        "message": duplicate.for_pod(),
-        "source": {"component": "dragoman-controller"},
-        "count": 1,
-        "firstTimestamp": now,
-        "lastTimestamp": now,
-    }

@@ -40,10 +40,11 @@ class Occupancy:
         """Count by IP family."""
         counts = {}
         for family, usable in pool.usable.items():
-            unused, available = usable - self.used, usable - reserved
-            free, unclaimed = available - self.used - self.kept, available - self.blocks
-            used = usable.size - unused.size
-            counts[family] = Counts(size=usable.size, used=used, free=free.size, unclaimed=unclaimed.size)
+            used, skipped = usable & self.used, (usable & reserved).intervals
+            taken = IpSet((*used.intervals, *(usable & self.kept).intervals, *skipped))
+            claimed = IpSet((*(usable & self.blocks).intervals, *skipped))
+            size = usable.size
+            counts[family] = Counts(size=size, used=used.size, free=size - taken.size, unclaimed=size - claimed.size)
         return counts
 
 

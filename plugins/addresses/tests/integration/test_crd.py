@@ -1,0 +1,39 @@
+"""The hand-written CRD agrees with the code that reads AddressPools."""
+
+from pathlib import Path
+
+import jsonschema
+import pytest
+import yaml
+
+from dragoman_addresses import ipset
+from dragoman_addresses._checks import LIMITS
+from dragoman_addresses.spec import _PoolSpec, _RangeSpec, _RouteSpec
+from dragoman_kit import schema
+
+CRDS = Path(__file__).parents[4] / "deploy" / "crds"
+
+
+def spec_of(plural):
+    (version,) = yaml.safe_load((CRDS / f"{plural}.yaml").read_text())["spec"]["versions"]
+    return version["schema"]["openAPIV3Schema"]["properties"]["spec"]
+
+
+POOL = spec_of("addresspools")["properties"]
+RANGE, ROUTE = (POOL[key]["items"]["properties"] for key in ("ranges", "routes"))
+
+
+@pytest.mark.parametrize(("fields", "model"), [(POOL, _PoolSpec), (RANGE, _RangeSpec), (ROUTE, _RouteSpec)])
+def test_it_has_the_same_fields_and_no_default_that_older_agents_would_refuse(fields, model):
+    assert set(fields) == set(schema.keys(model))
+    assert not [name for name, each in fields.items() if "default" in each]
+
+
+def test_config_check_knows_its_limits():
+    assert {name: each["maxItems"] for name, each in (POOL | RANGE).items() if "maxItems" in each} == LIMITS
+
+
+def test_the_longest_block_fits():
+    longest = ipset.cidr(ipset.parse(":".join(["ffff"] * 8), "n" * 63))
+
+    assert jsonschema.Draft4Validator(spec_of("addressblocks")).is_valid({"cidr": longest, "nodeName": "a"})

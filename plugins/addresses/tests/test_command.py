@@ -1,0 +1,90 @@
+"""``dragoman addresses``."""
+
+import contextlib
+import json
+
+import pytest
+from click.testing import CliRunner
+
+from dragoman_addresses._command import command
+from dragoman_hookspecs import ApiRefused, DragomanError
+from tests.addresses.objects import address_pool, claim
+
+NODE = {"kind": "Node", "metadata": {"name": "a"}, "status": {"addresses": [{"address": "10.0.0.1"}, {"address": "a"}]}}
+CLAIMS = [
+    claim("v6", "2001:db8::1/64"),
+    claim("db", "192.0.2.10/24", pool="lan", namespace="shop"),
+    claim("copy", "192.0.2.10/24", node="b"),
+    claim("web", "192.0.2.9/24", pool="tenant", network="blue", parent="eth2", attached=False),
+]
+DUMP = json.dumps([NODE, address_pool("lan", "192.0.2.0/24"), *CLAIMS])
+
+
+def run(*arguments, dump=DUMP):
+    return CliRunner().invoke(command(None), ["-f", "-", *arguments], input=dump)
+
+
+def test_the_table_lists_every_address_in_order():
+    assert [line.split() for line in run().stdout.splitlines()] == [
+        ["ADDRESS", "NETWORK", "SOURCE", "POOL", "NAMESPACE", "POD", "INTERFACE", "NODE", "STATE"],
+        ["192.0.2.9", "blue", "pool", "tenant", "default", "web", "-", "a", "Assigned"],
+        ["192.0.2.10", "-", "static", "-", "default", "copy", "net1", "b", "Duplicate"],
+        ["192.0.2.10", "-", "pool", "lan", "shop", "db", "net1", "a", "Duplicate"],
+        ["2001:db8::1", "-", "static", "-", "default", "v6", "net1", "a", "InUse"],
+    ]
+
+
+@pytest.mark.parametrize(
+    ("arguments", "holders"),
+    [
+        ("192.0.2.10", ["copy", "db"]),
+        ("192.0.2.9/24", ["web"]),
+        ("192.0.2.0/24", ["web", "copy", "db"]),
+        ("192.0.2.1-192.0.2.9", ["web"]),
+        ("192.0.2.9@red", []),
+        ("2001:DB8:0::1", ["v6"]),
+        ("10.0.0.1", ["a"]),
+        ("--pool lan", ["db"]),
+        ("--network blue", ["web"]),
+        ("-n shop", ["db"]),
+        ("--node b", ["copy"]),
+    ],
+)
+def test_it_selects(arguments, holders):
+    assert [row["pod"] or row["node"] for row in json.loads(run("-o", "json", *arguments.split()).stdout)] == holders
+
+
+@pytest.mark.parametrize(
+    ("arguments", "code", "words"),
+    [
+        ("192.0.2.77", 0, "no claim has 192.0.2.77; it belongs to AddressPool lan"),
+        ("--pool lna", 0, "there is no valid AddressPool lna"),
+        ("lan", 2, "select a pool with --pool"),
+        ("-n ../x", 2, "--namespace"),
+    ],
+)
+def test_an_empty_result_or_a_wrong_argument_is_explained(arguments, code, words):
+    result = run(*arguments.split())
+
+    assert (result.exit_code, words in result.stderr) == (code, True)
+
+
+@pytest.mark.parametrize("body", [NODE, CLAIMS[0] | {"metadata": None}, CLAIMS[0] | {"status": "x"}])
+def test_a_dump_without_a_readable_claim_is_refused(body):
+    assert isinstance(run(dump=json.dumps(body)).exception, DragomanError)
+
+
+class TenantView:
+    """A cluster of Kubernetes 1.33 in which only one namespace's claims may be listed."""
+
+    def list(self, path):
+        if path == "/apis/resource.k8s.io/v1beta2/namespaces/shop/resourceclaims":
+            return [CLAIMS[1]]
+        raise ApiRefused("refused", status=404 if "resource.k8s.io/v1/" in path else 403)
+
+
+def test_a_tenant_needs_only_the_claims_of_its_namespace():
+    addresses = command(lambda *_: contextlib.nullcontext(TenantView()))
+
+    assert "192.0.2.10" in CliRunner().invoke(addresses, ["-n", "shop"]).stdout
+    assert CliRunner().invoke(addresses, []).exception.status == 403

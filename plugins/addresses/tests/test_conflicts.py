@@ -1,0 +1,137 @@
+"""Which addresses the controller counts as duplicates, and which it keeps out of a pool."""
+
+import pytest
+
+from dragoman_addresses import ipset
+from dragoman_addresses.controller._conflicts import Conflicts
+from dragoman_addresses.controller.claims import usages
+from dragoman_addresses.controller.status import Counts, Occupancy, pool_status
+from dragoman_addresses.ipset import IpSet
+from dragoman_addresses.spec import read_pool
+from tests.addresses.objects import address_pool, claim
+
+IP = "192.0.2.5"
+
+
+def static(pod, **where):
+    return claim(pod, where.pop("address", f"{IP}/24"), **where)
+
+
+def pooled(pod, **where):
+    return static(pod, pool="lan", **where)
+
+
+def conflicts(*claims, nodes=()):
+    return Conflicts([usage for each in claims for usage in usages(each)], dict.fromkeys(nodes, (ipset.number(IP),)))
+
+
+ONE, TWO = {"node": "a", "parent": "eth1"}, {"node": "b", "parent": "ens7"}
+BYSTANDER = {"address": "192.0.2.6/24", **TWO}
+DUPLICATES = {
+    "static, other spelling": [static("x", address="2001:db8::1/64"), static("y", address="2001:DB8:0::1/48")],
+    "static, same link on two nodes": [static("x", vlan=5), static("y", vlan=5, node="b")],
+    "static on one bridge": [static("x", manager="bridge"), static("y", manager="bridge")],
+    "pooled": [pooled("x", network="blue", **ONE), pooled("y", network="blue", **TWO)],
+    "pooled and static, other link names": [pooled("x", **ONE), static("y", **TWO)],
+    "named network and static": [pooled("x", network="blue", vlan=5, **ONE), static("y", **TWO)],
+    "pooled and DHCP": [pooled("x", **ONE), static("y", dhcp=True, **TWO)],
+}
+NO_DUPLICATES = {
+    "other address": [static("x"), static("y", address="192.0.2.6/24")],
+    "other VLAN": [static("x", vlan=5), static("y", vlan=6)],
+    "other parent": [static("x"), static("y", parent="eth2")],
+    "bridges of two nodes": [static("x", manager="bridge"), static("y", manager="bridge", node="b")],
+    "links that lead nowhere": [pooled("x"), static("y", parent=None), static("z", parent=None)],
+    "link-local": [static("x", address="fe80::1/64", dhcp=True), static("y", address="fe80::1/64", dhcp=True)],
+    "no pod has it": [static("x"), static("y", attached=False)],
+    "other networks": [pooled("x", network="blue"), pooled("y", network="red"), pooled("z")],
+    "pooled and static on another VLAN": [pooled("x", vlan=5, **ONE), static("y", vlan=6, **TWO)],
+    "static on another link of the node": [pooled("x", network="blue"), static("y", parent="eth2")],
+    "static on a link to another network": [
+        pooled("x", network="blue", **ONE),
+        static("y", **TWO),
+        pooled("z", network="red", **BYSTANDER),
+    ],
+}
+
+
+@pytest.mark.parametrize("claims", DUPLICATES.values(), ids=DUPLICATES)
+def test_both_pods_of_a_duplicate_are_found(claims):
+    assert {(each.usage.pod, each.other.pod) for each in conflicts(*claims).duplicates()} == {("x", "y"), ("y", "x")}
+
+
+@pytest.mark.parametrize("claims", NO_DUPLICATES.values(), ids=NO_DUPLICATES)
+def test_no_duplicate(claims):
+    assert list(conflicts(*claims).duplicates()) == []
+
+
+def test_a_pod_with_a_nodes_address_is_found_unless_it_is_on_a_named_network():
+    (found,) = conflicts(pooled("x"), pooled("y", network="blue"), nodes=["c"]).duplicates()
+
+    assert str(found) == f"address {IP} is used by pod default/x on a (pool lan) and node c"
+
+
+def test_an_event_names_no_pod_of_another_tenant():
+    found = {each.usage.pod: each for each in conflicts(static("x"), static("secret", namespace="b")).duplicates()}
+
+    assert "secret" not in found["x"].for_pod()
+    assert "b/secret" in str(found["x"])
+
+
+@pytest.mark.parametrize(
+    ("found", "reserved"),
+    [
+        (conflicts(static("x"), static("y", address="192.0.2.9/24")), [IP]),
+        (conflicts(static("x", attached=False)), [IP]),
+        (conflicts(nodes=["a"]), [IP]),
+        (conflicts(pooled("x"), pooled("y", network="blue")), []),
+        (conflicts(static("x", parent=None)), []),
+        (conflicts(static("x", address="192.0.2.1/24")), []),
+        (conflicts(static("x", vlan=6), pooled("y", network="blue", vlan=5, **BYSTANDER)), []),
+    ],
+    ids=["static", "not attached yet", "node", "pooled", "leads nowhere", "gateway", "other VLAN"],
+)
+def test_what_a_pool_must_skip(found, reserved):
+    pool = read_pool(address_pool("lan", {"cidr": "192.0.2.0/29", "gateway": "192.0.2.1"}, network="blue"))
+
+    assert found.reserved(pool) == [ipset.number(each, "blue") for each in reserved]
+
+
+def test_status_counts_the_scarcer_family_and_is_stable():
+    body = address_pool("lan", "192.0.2.0/28", "2001:db8::/64")
+    used = IpSet(map(ipset.parse, ("192.0.2.2", "2001:db8::2", "198.51.100.1", "192.0.2.3@blue")))
+    kept, reserved = IpSet([ipset.parse("192.0.2.9")]), [ipset.number("192.0.2.2"), ipset.number("192.0.2.14")]
+    occupancy = Occupancy(used=used, blocks=IpSet([ipset.parse("192.0.2.0/30"), *kept.intervals]), kept=kept)
+    counts = occupancy.counts(read_pool(body), IpSet.of(reserved)).values()
+
+    status = pool_status(body, counts, reserved, "then")
+
+    assert [status[key] for key in ("size", "used", "free", "unclaimed")] == [14, 1, 11, 9]
+    assert status["reserved"] == ["192.0.2.2", "192.0.2.14"]
+    assert pool_status(body | {"status": status}, counts, reserved, "now") == status
+
+
+@pytest.mark.parametrize(("unclaimed", "low"), [(10, False), (9, True)])
+def test_nodes_learn_from_the_status_that_a_pool_is_low(unclaimed, low):
+    body = address_pool("lan", "192.0.2.0/24")
+
+    status = pool_status(body, [Counts(size=80, free=80, unclaimed=unclaimed)], (), "now")
+
+    assert read_pool(body | {"status": status}).low is low
+
+
+@pytest.mark.parametrize(
+    "cut", [(), ("config",), ("config", "advertised"), ("config", "advertised", "addresses", "attachment")]
+)
+def test_truncated_data_changes_nothing(cut):
+    whole, short = (claim("x", f"{IP}/24", pool="lan", network="blue", vlan=5, also="10.0.0.1/8") for _ in range(2))
+    for part in cut:
+        del short["status"]["devices"][0]["data"][part]
+    short["status"]["devices"] += [{"data": None}, {"data": {"apiVersion": "other/v1"}}, {}]
+
+    def facts(body):
+        found = usages(body, lambda _: "blue")
+        return {ipset.label(each.address): (each.source, each.pool, str(each.link), each.pod) for each in found}
+
+    expected = {f"{IP}@blue": ("pool", "lan", "eth1, VLAN 5", "x"), "10.0.0.1": ("static", "", "eth1, VLAN 5", "x")}
+    assert facts(short) == facts(whole) == expected
