@@ -1,10 +1,13 @@
 """Benchmarks of address pools: ``tox run -e bench-addresses``.
 
 ``blocks``: simulated nodes take and return blocks on a real API server. ``cpu``: what a pooled address costs the agent.
+``scale``: what ten times as many pools cost the agent, the controller and ``config check``.
 """
 
 import argparse
 import asyncio
+import ipaddress
+import json
 import statistics
 import sys
 import threading
@@ -12,7 +15,10 @@ import time
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
+from click.testing import CliRunner
+
 from dragoman.aio.clock import SystemClock
+from dragoman.cli.main import main as dragoman
 from dragoman.kube.client.access import Access
 from dragoman.kube.client.cluster import KubeCluster
 from dragoman.kube.client.rest import KubeClient
@@ -21,6 +27,7 @@ from dragoman_addresses.ipset import IpSet
 from dragoman_addresses.pool.allocator import NodeAllocator
 from dragoman_addresses.pool.blocks import NodeBlocks, network_of
 from dragoman_addresses.spec import BLOCKS, read_pool
+from dragoman_testkit.sandbox.agent_process import spawn
 from tests.addresses.objects import NODES, address_pool, node_object
 from tests.bench.process import cpu_seconds
 from tests.cluster.node import fresh
@@ -30,7 +37,7 @@ from tests.e2e.workplace import workplace
 
 CRD = Path(__file__).parents[2] / "deploy" / "crds" / "addressblocks.yaml"
 AT_ONCE, PODS = 64, 16
-CPU_TARGET = 1.10
+CPU_TARGET, SCALE_TARGET = 1.10, 12
 
 
 def report(line):
@@ -120,16 +127,74 @@ async def bench_cpu(rounds):
     return pooled / static <= CPU_TARGET
 
 
+def large_pools(count):
+    """Return pools with 200 exclusions each. Every two share a subnet, so their exclusions have to be compared."""
+    pools = []
+    for number in range(count):
+        subnet = ipaddress.ip_network((0x0A000000 + number // 2 * 1024, 22))
+        excluded = [str(subnet[2 + 3 * each]) for each in range(200)]
+        entry = {"cidr": str(subnet), "gateway": str(subnet[1]), "exclude": excluded}
+        pools.append(address_pool(f"site-{number}-of-{count}", entry, allowOverlap=True))
+    return pools
+
+
+async def cost_of_pools(count):
+    """Return the CPU seconds from the creation of the pools until all are counted and a pod of the last one runs."""
+    async with workplace() as make:
+        trial = await make(logging={"level": "info"})
+        arguments = ["controller", "--listen", "off", "--no-leader-elect"]
+        controller = await spawn(sys.executable, trial.node.settings_file, arguments, trial.node.folder / "log", {})
+
+        async def serve(*pools):
+            trial.apply(*pools)
+            names = [each["metadata"]["name"] for each in pools]
+            await trial.until(lambda: "status" in trial.api.get("addresspools", names[-1]), "it is counted", 600)
+            await trial.until(lambda: all("status" in each for each in trial.api.list("addresspools")), "all are", 600)
+            trial.start_pod(names[-1], {"addressFrom": {"pool": names[-1]}})
+            await trial.running(names[-1])
+            return cpu_seconds(trial.agent.pid), cpu_seconds(controller.pid)
+
+        try:
+            await trial.start()
+            before = await serve(address_pool("first", "192.0.2.0/24"))  # pays for imports
+            after = await serve(*large_pools(count))
+        finally:
+            controller.kill()
+            await controller.wait()
+        (file := trial.node.folder / "pools.json").write_text(json.dumps(large_pools(count)))
+        return after[0] - before[0], after[1] - before[1], cost_of_check(file)
+
+
+def cost_of_check(file):
+    before = time.process_time()
+    result = CliRunner().invoke(dragoman, ["config", "check", str(file)])
+    assert result.exit_code == 0, result.output
+    return time.process_time() - before
+
+
+async def bench_scale(count):
+    await cost_of_pools(1)  # the check pays for imports
+    few, many = await cost_of_pools(count), await cost_of_pools(10 * count)
+    for name, one, ten in zip(("agent", "controller", "config check"), few, many, strict=True):
+        report(f"{name}: {one:.2f} s of CPU for {count} pools, {ten:.2f} s for ten times as many: {ten / one:.1f}")
+    return all(ten <= SCALE_TARGET * one for one, ten in zip(few, many, strict=True))
+
+
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--only", choices=["blocks", "cpu"])
+    parser.add_argument("--only", choices=["blocks", "cpu", "scale"])
+    parser.add_argument("--pools", type=int, default=100)
     parser.add_argument("--nodes", type=int, default=1000)
     parser.add_argument("--rounds", type=int, default=20)
     options = parser.parse_args()
     prepare_environment()
-    blocks = options.only == "cpu" or bench_blocks(options.nodes)
-    cpu = options.only == "blocks" or asyncio.run(bench_cpu(options.rounds))
-    return 0 if blocks and cpu else 1
+    benchmarks = {
+        "blocks": lambda: bench_blocks(options.nodes),
+        "cpu": lambda: asyncio.run(bench_cpu(options.rounds)),
+        "scale": lambda: asyncio.run(bench_scale(options.pools)),
+    }
+    passed = [run() for name, run in benchmarks.items() if options.only in (None, name)]
+    return 0 if all(passed) else 1
 
 
 if __name__ == "__main__":

@@ -5,10 +5,12 @@ import time
 from pathlib import Path
 
 import pytest
+from click.testing import CliRunner
 
+from dragoman.cli.main import main
 from dragoman_addresses import ipset
 from dragoman_addresses.pool.blocks import NodeBlocks
-from dragoman_addresses.spec import BLOCKS
+from dragoman_addresses.spec import BLOCKS, POOLS
 from tests.addresses.objects import address_pool, node_object
 from tests.cluster import controller, files, objects
 from tests.cluster.agent import DRIVER
@@ -112,13 +114,40 @@ def test_a_deployment_scales_while_the_agent_is_killed(case):
 
 
 def test_mistakes_in_a_pool_are_reported_on_the_pool(case):
-    with pytest.raises(Failed, match=r"spec.ranges\[0\].cidr.*without host bits"):
-        apply(case, address_pool("typo", "198.51.100.7/24"))
+    with pytest.raises(Failed, match=r"spec.ranges\[0\].cidr.*must be a subnet"):
+        apply(case, address_pool("typo", "198.51.100.7"))
     apply(case, address_pool("first", "198.51.100.0/24"))
     apply(case, address_pool("second", "198.51.100.0/25"))
 
     case.until(lambda: "overlaps the older pool first" in " ".join(row(case, "second")), "the overlap is shown")
     assert row(case, "second")[3] == "False"
+
+
+def test_a_named_network_skips_a_static_address_and_the_command_finds_both_holders(case):
+    excluded = ["198.18.1.32-198.18.1.39"]
+    two = {"cidr": "198.18.1.7/24", "start": "198.18.1.30", "end": "198.18.1.39", "exclude": excluded}
+    apply(case, address_pool("blue", two, network="blue", allowOverlap=True))
+
+    def start(pod, parameters):
+        claim = objects.claim(pod, objects.request("net", "shared"), config=[objects.config(parameters)])
+        case.create(claim, objects.pod(pod, objects.of_claim(pod)))
+        case.running(pod)
+
+    try:
+        start("static", {"addresses": ["198.18.1.30/24"]})
+        start("pooled", {"podIfName": "net1", "addressFrom": {"pool": "blue"}})
+
+        assert "198.18.1.31/24" in case.exec("pooled", "ip", "address", "show", "net1")
+        case.until(lambda: row(case, "blue")[:4] == ["2", "1", "0", "True"], "the pool is full")
+        assert case.api.request("GET", f"{POOLS}/blue")["status"]["reserved"] == ["198.18.1.30"]
+        dump = case.node.kubectl("get", "resourceclaims,addresspools,nodes", "--all-namespaces", "--output=json")
+        listed = CliRunner().invoke(main, ["addresses", "198.18.1.0/24", "-f", "-", "-o", "json"], input=dump)
+        assert [(each["pod"], each["source"], each["network"], each["node"]) for each in json.loads(listed.stdout)] == [
+            ("static", "static", None, files.NODE),
+            ("pooled", "pool", "blue", files.NODE),
+        ]
+    finally:
+        case.node.kubectl("delete", "addresspools", "blue")
 
 
 def test_pods_with_the_same_static_address_are_warned(case):

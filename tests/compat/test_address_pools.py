@@ -18,6 +18,7 @@ from dragoman_testkit.contract.addresses import RunningProvider
 from plugins.addresses.tests.pool.cluster import MemoryCluster
 from tests.addresses.objects import NODES, address_pool, node_object
 
+ROOT = Path(__file__).parents[2]
 SOURCES = "14ee1fc4c994bae3991938d48b713a6ad16801ea:plugins/addresses/src/dragoman_addresses"
 SUBNET, ALL = "192.0.2.0/29", [f"192.0.2.{host}/29" for host in range(1, 7)]
 
@@ -25,9 +26,7 @@ SUBNET, ALL = "192.0.2.0/29", [f"192.0.2.{host}/29" for host in range(1, 7)]
 @pytest.fixture(scope="module")
 def released(tmp_path_factory):
     """The released package, under another name."""
-    archive = subprocess.run(
-        ["git", "archive", SOURCES], cwd=Path(__file__).parents[2], capture_output=True, check=False
-    )
+    archive = subprocess.run(["git", "archive", SOURCES], cwd=ROOT, capture_output=True, check=False)
     if archive.returncode:
         (pytest.fail if os.environ.get("CI") else pytest.skip)("the release is not in this checkout's history")
     folder = tmp_path_factory.mktemp("released")

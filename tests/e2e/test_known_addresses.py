@@ -7,8 +7,7 @@ from tests.addresses.objects import address_pool
 POOLED = {"podIfName": "net1", "addressFrom": {"pool": "lan"}}
 
 
-async def test_a_pod_gets_the_one_address_that_nothing_else_has(make_trial):
-    trial = await make_trial()
+def add_host_address_and_router():
     commands = [
         "link add known up type veth peer name known-wire",
         "link set known-wire up",
@@ -16,6 +15,11 @@ async def test_a_pod_gets_the_one_address_that_nothing_else_has(make_trial):
         "route add default via 192.0.2.2 metric 9999",
     ]
     subprocess.run(["ip", "-batch", "-"], input="\n".join(commands), text=True, check=True)
+
+
+async def test_a_pod_gets_the_one_address_that_nothing_else_has(make_trial):
+    trial = await make_trial()
+    add_host_address_and_router()
     trial.apply(*(address_pool(name, "192.0.2.0/29", network=name) for name in ("lan", "other")))
     await trial.start()
     routes = [{"destination": "198.51.100.0/24", "gateway": "192.0.2.4"}]
