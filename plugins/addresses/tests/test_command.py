@@ -17,7 +17,16 @@ CLAIMS = [
     claim("copy", "192.0.2.10/24", node="b"),
     claim("web", "192.0.2.9/24", pool="tenant", network="blue", parent="eth2", attached=False),
 ]
-DUMP = json.dumps([NODE, address_pool("lan", "192.0.2.0/24"), *CLAIMS])
+
+
+def reservation(ordinal, address):
+    owner = {"kind": "StatefulSet", "name": "db", "ordinal": ordinal}
+    spec = {"pool": "lan", "namespace": "old", "owner": owner, "addresses": [address]}
+    return {"kind": "AddressReservation", "metadata": {"name": f"db-{ordinal}"}, "spec": spec}
+
+
+KEPT = [reservation(0, "192.0.2.10"), reservation(1, "192.0.2.200")]
+DUMP = json.dumps([NODE, address_pool("lan", "192.0.2.0/24"), *CLAIMS, *KEPT])
 
 
 def run(*arguments, dump=DUMP):
@@ -30,6 +39,7 @@ def test_the_table_lists_every_address_in_order():
         ["192.0.2.9", "blue", "pool", "tenant", "default", "web", "-", "a", "Assigned"],
         ["192.0.2.10", "-", "static", "-", "default", "copy", "net1", "b", "Duplicate"],
         ["192.0.2.10", "-", "pool", "lan", "shop", "db", "net1", "a", "Duplicate"],
+        ["192.0.2.200", "-", "pool", "lan", "old", "db-1", "-", "-", "Kept"],
         ["2001:db8::1", "-", "static", "-", "default", "v6", "net1", "a", "InUse"],
     ]
 
@@ -39,12 +49,12 @@ def test_the_table_lists_every_address_in_order():
     [
         ("192.0.2.10", ["copy", "db"]),
         ("192.0.2.9/24", ["web"]),
-        ("192.0.2.0/24", ["web", "copy", "db"]),
+        ("192.0.2.0/25", ["web", "copy", "db"]),
         ("192.0.2.1-192.0.2.9", ["web"]),
         ("192.0.2.9@red", []),
         ("2001:DB8:0::1", ["v6"]),
         ("10.0.0.1", ["a"]),
-        ("--pool lan", ["db"]),
+        ("--pool lan", ["db", "db-1"]),
         ("--network blue", ["web"]),
         ("-n shop", ["db"]),
         ("--node b", ["copy"]),
@@ -69,7 +79,7 @@ def test_an_empty_result_or_a_wrong_argument_is_explained(arguments, code, words
     assert (result.exit_code, words in result.stderr) == (code, True)
 
 
-@pytest.mark.parametrize("body", [NODE, CLAIMS[0] | {"metadata": None}, CLAIMS[0] | {"status": "x"}])
+@pytest.mark.parametrize("body", [NODE | {"kind": "Pod"}, CLAIMS[0] | {"metadata": None}, CLAIMS[0] | {"status": "x"}])
 def test_a_dump_without_a_readable_claim_is_refused(body):
     assert isinstance(run(dump=json.dumps(body)).exception, DragomanError)
 

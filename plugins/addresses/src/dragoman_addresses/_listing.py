@@ -10,6 +10,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from dragoman_addresses import ipset
+from dragoman_addresses._reservations import RESERVATIONS, Reservation
 from dragoman_addresses.controller._conflicts import Conflicts
 from dragoman_addresses.controller._watches import NODES, node_addresses
 from dragoman_addresses.controller.claims import CLAIMS, Usage, usages
@@ -19,9 +20,19 @@ from dragoman_kit import manifests
 from dragoman_kit.documents import to_yaml
 from dragoman_kit.terminal import printable, table
 
+
+def _kept(body: JsonObject) -> list[Usage]:
+    reservation = Reservation(body)
+    owner, holder = reservation.owner, reservation.holder
+    pod, claim = ("", owner.name) if owner.ordinal is None else (owner.instance, "")
+    common = {"pool": body["spec"]["pool"], "namespace": reservation.namespace, "node": holder.node if holder else ""}
+    return [Usage(address=each, source="pool", pod=pod, claim=claim, **common) for each in reservation.addresses]
+
+
 _READERS: dict[str, Callable[[JsonObject], object]] = {
     "ResourceClaim": usages,
     "AddressPool": StoredPool.of,
+    "AddressReservation": _kept,
     "Node": node_addresses,
 }
 _KINDS = tuple(_READERS)
@@ -91,11 +102,14 @@ def report(query: Query, connect: Connect) -> Report:
     networks = {name: pool.network for name, pool in pools.items()}
     found = [usage for claim in objects["ResourceClaim"] for usage in usages(claim, lambda n: networks.get(n, ""))]
     nodes = {each["metadata"]["name"]: node_addresses(each) for each in objects["Node"]}
-    duplicates = {each.usage for each in Conflicts(found, nodes).duplicates()}
+    states = {each.usage: "Duplicate" for each in Conflicts(found, nodes).duplicates()}
+    held = {each.address for each in found if each.pool}
+    kept = [each for body in objects["AddressReservation"] for each in _kept(body) if each.address not in held]
+    found, states = found + kept, states | dict.fromkeys(kept, "Kept")
     if query.address:
         found += (Usage(address=each, source="node", node=name) for name, own in nodes.items() for each in own)
     selected = sorted(filter(query.selects, found), key=_order)
-    rows = [_row(each, duplicate=each in duplicates) for each in selected]
+    rows = [_row(each, states.get(each, "InUse" if each.live else "Assigned")) for each in selected]
     return Report(rows, "" if rows else printable(_note(query, pools.values())))
 
 
@@ -103,7 +117,7 @@ def _order(usage: Usage) -> tuple[object, ...]:
     return ipset.family(usage.address), ipset.on_network(usage.address, ""), usage.address, usage.namespace, usage.pod
 
 
-def _row(usage: Usage, *, duplicate: bool) -> Row:
+def _row(usage: Usage, state: str) -> Row:
     return Row(
         address=str(ipset.ip(usage.address)),
         network=ipset.network_name(usage.address) or None,
@@ -113,7 +127,7 @@ def _row(usage: Usage, *, duplicate: bool) -> Row:
         pod=usage.pod or None,
         interface=usage.interface or None,
         node=usage.node or None,
-        state="Duplicate" if duplicate else "InUse" if usage.live else "Assigned",
+        state=state,
         claim=usage.claim or None,
         link=str(usage.link) if usage.link else None,
     )
@@ -136,6 +150,7 @@ def _read_cluster(query: Query, connect: Connect) -> dict[str, Sequence[JsonObje
         return {
             "ResourceClaim": _claims(cluster, query.namespace),
             "AddressPool": _if_readable(cluster, POOLS),
+            "AddressReservation": _if_readable(cluster, RESERVATIONS),
             "Node": _if_readable(cluster, NODES),
         }
 
@@ -169,8 +184,8 @@ def _read_files(files: Sequence[Path]) -> dict[str, Sequence[JsonObject]]:
         seen.add(kind := str(each.body.get("kind", "documents without a kind")))
         if kind in objects:
             objects[kind].append(_checked(each))
-    if not objects["ResourceClaim"]:
-        raise manifests.none_of(files, _KINDS[:1], seen)
+    if not any(objects.values()):
+        raise manifests.none_of(files, _KINDS, seen)
     return dict(objects)
 
 

@@ -113,6 +113,11 @@ class IpSet:
         """Return the set of single addresses."""
         return cls(range(each, each + 1) for each in addresses)
 
+    @property
+    def span(self) -> range:
+        """The interval from the first address to the last."""
+        return range(self.intervals[0].start, self.intervals[-1].stop) if self else range(0)
+
     def __bool__(self) -> bool:
         return bool(self.intervals)
 
@@ -124,8 +129,7 @@ class IpSet:
 
     def __and__(self, other: IpSet) -> IpSet:
         """Return the intersection. Its cost grows with the part of ``other`` that this set spans."""
-        span = range(self.intervals[0].start, self.intervals[-1].stop) if self else range(0)
-        return IpSet(piece for each in other._touching(span) for piece in self.within(each).intervals)
+        return IpSet(piece for each in other._touching(self.span) for piece in self.within(each).intervals)
 
     def within(self, network: range) -> IpSet:
         """Return the addresses that are also in ``network``."""

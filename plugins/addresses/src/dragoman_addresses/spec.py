@@ -2,16 +2,16 @@
 
 from __future__ import annotations
 
-import bisect
 import contextlib
 import functools
 import ipaddress
 import json
 from collections.abc import Iterable, Mapping
 from dataclasses import asdict, dataclass, replace
-from typing import Annotated, NamedTuple
+from typing import Annotated
 
 from dragoman_addresses import ipset
+from dragoman_addresses._overlap import Footprint, overlaps
 from dragoman_addresses.ipset import IpSet
 from dragoman_hookspecs import AssignedAddresses, InvalidConfig, JsonObject, Route, rules, values
 from dragoman_kit import schema
@@ -223,8 +223,8 @@ def compare_pools(stored: Iterable[StoredPool]) -> dict[str, Pool | RefusedPool]
     """
     pools = {each.name: each.pool for each in sorted(stored, key=lambda each: (each.age, each.name))}
     valid = {name: pool for name, pool in pools.items() if isinstance(pool, Pool)}
-    owners, close = _Owners(), _with_overlapping_bounds(valid.values())
-    refused = {name: refusal for name, pool in valid.items() if name in close and (refusal := owners.add(pool))}
+    found = overlaps([_footprint(pool) for pool in valid.values()])
+    refused = {name: RefusedPool("Overlap", message) for name, message in found.items()}
     gateways = IpSet.of(each for name, pool in valid.items() if name not in refused for each in pool.gateways)
     return pools | {name: refused.get(name) or pool.without(gateways) for name, pool in valid.items()}
 
@@ -272,50 +272,8 @@ def _pool(name: str, spec_json: str) -> Pool:
     )
 
 
-def _with_overlapping_bounds(pools: Iterable[Pool]) -> set[str]:
-    """Return the names of the only pools whose exclusions have to be compared."""
-    found: set[str] = set()
-    reach, farthest = 0, ""
-    for start, stop, name in sorted((s.bounds.start, s.bounds.stop, pool.name) for pool in pools for s in pool.subnets):
-        if start < reach:
-            found |= {name, farthest}
-        reach, farthest = max((reach, farthest), (stop, name))
-    return found
-
-
-class _Piece(NamedTuple):
-    start: int
-    stop: int
-    pool: Pool
-
-
-class _Owners:
-    """The oldest pool of every address, as sorted intervals, so that a pool is only compared with its neighbours."""
-
-    def __init__(self) -> None:
-        self._pieces: list[_Piece] = []
-
-    def add(self, pool: Pool) -> RefusedPool | None:
-        subnets = [each.usable for each in pool.subnets if each.usable]
-        for usable in subnets:
-            for piece in self._pieces[self._around(usable)]:
-                shared = pool.allow_overlap and piece.pool.allow_overlap
-                if not shared and (common := usable.within(range(piece.start, piece.stop))):
-                    return RefusedPool(
-                        "Overlap",
-                        f"it overlaps the older pool {piece.pool.name} at {ipset.ip(common.nth(0))}; change a range, "
-                        "name another network, or set allowOverlap in both",
-                    )
-        for usable in subnets:
-            older = self._pieces[around := self._around(usable)]
-            new = usable - IpSet(range(each.start, each.stop) for each in older)
-            added = (_Piece(each.start, each.stop, pool) for each in new.intervals)
-            self._pieces[around] = sorted((*older, *added), key=ipset.START)
-        return None
-
-    def _around(self, usable: IpSet) -> slice:
-        first = bisect.bisect_right(self._pieces, usable.intervals[0].start, key=ipset.STOP)
-        return slice(first, bisect.bisect_left(self._pieces, usable.intervals[-1].stop, first, key=ipset.START))
+def _footprint(pool: Pool) -> Footprint:
+    return Footprint(pool.name, tuple(each.usable for each in pool.subnets if each.usable), pool.allow_overlap)
 
 
 def _applies(route: Route, subnet: Subnet) -> bool:

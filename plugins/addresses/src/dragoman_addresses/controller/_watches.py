@@ -118,7 +118,9 @@ def block_record(body: JsonObject) -> BlockRecord:
 
 def node_record(body: JsonObject) -> NodeRecord:
     """Read a Node object."""
-    return NodeRecord(uid=body["metadata"]["uid"], addresses=node_addresses(body), out_of_service=is_out_of_service(body))
+    return NodeRecord(
+        uid=body["metadata"]["uid"], addresses=node_addresses(body), out_of_service=is_out_of_service(body)
+    )
 
 
 def node_addresses(body: JsonObject) -> tuple[int, ...]:

@@ -1,0 +1,84 @@
+"""Finds the pools that overlap an older one, without comparing every pool with every other."""
+
+from __future__ import annotations
+
+import bisect
+import functools
+from collections import defaultdict
+from collections.abc import Iterable, Mapping, Sequence
+from typing import NamedTuple
+
+from dragoman_addresses import ipset
+from dragoman_addresses.ipset import IpSet
+
+
+class Footprint(NamedTuple):
+    """A pool's name, the usable addresses of each range that has some, and whether it allows an overlap."""
+
+    name: str
+    ranges: tuple[IpSet, ...]
+    shared: bool
+
+
+class _Piece(NamedTuple):
+    start: int
+    stop: int
+    owner: Footprint
+
+
+def overlaps(pools: Sequence[Footprint]) -> dict[str, str]:
+    """Return why pools are refused, by name. ``pools`` come oldest first, and a refused one displaces no other."""
+    return {name: why for group in _groups(pools) if len(group) > 1 for name, why in _refusals(tuple(group)).items()}
+
+
+def _groups(pools: Sequence[Footprint]) -> Iterable[list[Footprint]]:
+    """Group the pools whose ranges reach into each other, directly or through others. The order is kept."""
+    parents = list(range(len(pools)))
+
+    def root(index: int) -> int:
+        while parents[index] != index:
+            parents[index] = parents[parents[index]]
+            index = parents[index]
+        return index
+
+    spans = ((each.span.start, each.span.stop, index) for index, pool in enumerate(pools) for each in pool.ranges)
+    reach, farthest = 0, 0
+    for start, stop, index in sorted(spans):
+        if start < reach:
+            parents[root(index)] = root(farthest)
+        reach, farthest = max((reach, farthest), (stop, index))
+    groups = defaultdict(list)
+    for index, pool in enumerate(pools):
+        groups[root(index)].append(pool)
+    return groups.values()
+
+
+@functools.lru_cache(maxsize=1024)
+def _refusals(group: tuple[Footprint, ...]) -> Mapping[str, str]:
+    """Cached, so that a change of one pool has only its own group's exclusions compared again."""
+    refusals: dict[str, str] = {}
+    pieces: list[_Piece] = []  # the oldest pool of every address, in ascending order
+    for pool in group:
+        if why := _conflict(pool, pieces):
+            refusals[pool.name] = why
+            continue
+        for usable in pool.ranges:
+            older = pieces[around := _around(usable, pieces)]
+            new = usable - IpSet(range(each.start, each.stop) for each in older)
+            added = (_Piece(each.start, each.stop, pool) for each in new.intervals)
+            pieces[around] = sorted((*older, *added), key=ipset.START)
+    return refusals
+
+
+def _conflict(pool: Footprint, pieces: list[_Piece]) -> str:
+    for usable in pool.ranges:
+        for start, stop, owner in pieces[_around(usable, pieces)]:
+            if not (pool.shared and owner.shared) and (common := usable.within(range(start, stop))):
+                where = f"it overlaps the older pool {owner.name} at {ipset.ip(common.nth(0))}"
+                return f"{where}; change a range, name another network, or set allowOverlap in both"
+    return ""
+
+
+def _around(usable: IpSet, pieces: list[_Piece]) -> slice:
+    first = bisect.bisect_right(pieces, usable.span.start, key=ipset.STOP)
+    return slice(first, bisect.bisect_left(pieces, usable.span.stop, first, key=ipset.START))
