@@ -79,6 +79,8 @@ def add_nic(tmp_path):
         ({"vendor_ids": ("15b3",), "device_ids": ("0x1021",)}, []),
         ({"if_names": ("ens1", "eni7"), "vendor_ids": ("8086",)}, []),
         ({"pci_addrs": ("0000:3b:00.1",)}, []),
+        ({"macs": (MAC.upper(),)}, ["ens1"]),
+        ({"macs": ("02:00:00:00:00:02",)}, ["eni7"]),
     ],
 )
 def test_selectors(tmp_path, add_nic, fields, selected):
@@ -94,6 +96,23 @@ def test_selectors(tmp_path, add_nic, fields, selected):
 def test_an_empty_or_misspelt_selector_is_refused(fields, message):
     with pytest.raises(InvalidConfig, match=message):
         Selector(**fields)
+
+
+@pytest.mark.parametrize(
+    ("fields", "selected"),
+    [
+        ({"standalone": True}, ["plain"]),
+        ({"rdma": True}, []),
+        ({"link_layer": "Ethernet"}, ["plain", "pf", "vf"]),
+        ({"link_layer": "InfiniBand"}, []),
+    ],
+)
+def test_a_selector_can_ask_for_a_kind_of_function(tmp_path, add_nic, fields, selected):
+    links = [add_nic(name, f"0000:3b:00.{n}", f"02:00:00:00:01:0{n}") for n, name in enumerate(("plain", "pf", "vf"))]
+    (tmp_path / "bus/pci/devices/0000:3b:00.1/virtfn0").symlink_to("../0000:3b:00.2")
+    (tmp_path / "bus/pci/devices/0000:3b:00.2/physfn").symlink_to("../0000:3b:00.1")
+    devices, _ = discover(tmp_path, [NamedSelector(vendor_ids=("15b3",), **fields)], links)
+    assert [device.link for device in devices] == selected
 
 
 def test_an_unplugged_cable_makes_the_nic_unhealthy_and_its_speed_unknown(tmp_path, add_nic):

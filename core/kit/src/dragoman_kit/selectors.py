@@ -9,7 +9,7 @@ from fnmatch import fnmatchcase
 from pathlib import Path
 
 from dragoman_hookspecs import Fault, InvalidConfig
-from dragoman_hookspecs.values import PCI_ADDRESS, PCI_ID, PciAddress, PciId
+from dragoman_hookspecs.values import MAC, PCI_ADDRESS, PCI_ID, MacAddress, PciAddress, PciId
 from dragoman_kit import hardware, identity, pci, tags
 from dragoman_kit.linkinfo import LinkInfo
 
@@ -31,6 +31,8 @@ class Selector:
     """PCI device IDs in quotes, such as `"0x1021"`."""
     pci_addrs: tuple[PciAddress, ...] = ()
     """PCI addresses, such as `0000:3b:00.1`."""
+    macs: tuple[MacAddress, ...] = ()
+    """MAC addresses, current or permanent."""
     default_route: bool = False
     """Only the link of the node's default route."""
 
@@ -38,8 +40,15 @@ class Selector:
         if faults := tuple(self._faults()):
             raise InvalidConfig(faults)
 
+    @property
+    def needs_link(self) -> bool:
+        """Whether it has fields that a device without an interface cannot match."""
+        return bool(self.if_names or self.macs)
+
     def matches_name(self, link: LinkInfo) -> bool:
-        """Return whether the link passes ``ifNames``, which needs no look at sysfs."""
+        """Return whether the link passes ``ifNames`` and ``macs``, which need no look at sysfs."""
+        if self.macs and not self._has_mac(link):
+            return False
         names = (link.name, *link.altnames)
         return not self.if_names or any(fnmatchcase(name, pattern) for pattern in self.if_names for name in names)
 
@@ -60,18 +69,26 @@ class Selector:
         return self.default_route or bool(self.if_names and self.drivers) or self.names_exactly(link, None)
 
     def names_exactly(self, link: LinkInfo, function: pci.PciDevice | None) -> bool:
-        """Return whether the selector spells out the link's name or PCI address, without a wildcard."""
+        """Return whether the selector spells out the link's name, MAC or PCI address, without a wildcard."""
         if function is not None and function.address in map(PCI_ADDRESS.parse, self.pci_addrs):
             return True
-        return not {link.name, *link.altnames}.isdisjoint(self.if_names)
+        return self._has_mac(link) or not {link.name, *link.altnames}.isdisjoint(self.if_names)
+
+    def _has_mac(self, link: LinkInfo) -> bool:
+        # A VLAN or ipvlan link has its parent's MAC.
+        is_own = link.kind not in ("vlan", "ipvlan")
+        return is_own and any(mac in (link.mac, link.permanent_mac) for mac in map(MAC.parse, self.macs))
 
     def _faults(self) -> Iterator[Fault]:
         if not any(getattr(self, each.name) for each in fields(Selector)):
-            yield Fault("", "needs at least one of ifNames, drivers, vendorIDs, deviceIDs, pciAddrs and defaultRoute")
+            yield Fault(
+                "", "needs at least one of ifNames, drivers, vendorIDs, deviceIDs, pciAddrs, macs and defaultRoute"
+            )
         for key, texts, format_ in (
             ("vendorIDs", self.vendor_ids, PCI_ID),
             ("deviceIDs", self.device_ids, PCI_ID),
             ("pciAddrs", self.pci_addrs, PCI_ADDRESS),
+            ("macs", self.macs, MAC),
         ):
             for index, text in enumerate(texts):
                 if message := format_.error(text):

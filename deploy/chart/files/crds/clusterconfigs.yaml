@@ -267,6 +267,12 @@ spec:
                                         items:
                                           type: string
                                         nullable: true
+                                      macs:
+                                        type: array
+                                        description: MAC addresses, current or permanent.
+                                        items:
+                                          type: string
+                                        nullable: true
                                       defaultRoute:
                                         pattern: ^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$
                                         minimum: 0
@@ -392,6 +398,12 @@ spec:
                                         items:
                                           type: string
                                         nullable: true
+                                      macs:
+                                        type: array
+                                        description: MAC addresses, current or permanent.
+                                        items:
+                                          type: string
+                                        nullable: true
                                       defaultRoute:
                                         pattern: ^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$
                                         minimum: 0
@@ -512,6 +524,12 @@ spec:
                                   items:
                                     type: string
                                   nullable: true
+                                macs:
+                                  type: array
+                                  description: MAC addresses, current or permanent.
+                                  items:
+                                    type: string
+                                  nullable: true
                                 defaultRoute:
                                   pattern: ^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$
                                   minimum: 0
@@ -523,6 +541,32 @@ spec:
                                   type: string
                                   description: The attribute `entry` of its devices. One that an unnamed or earlier selector
                                     matches too belongs to that.
+                                  nullable: true
+                                standalone:
+                                  pattern: ^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$
+                                  minimum: 0
+                                  maximum: 1
+                                  x-kubernetes-preserve-unknown-fields: true
+                                  description: Only PCI functions that have neither VFs nor a PF on the node.
+                                  nullable: true
+                                rdma:
+                                  pattern: ^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$
+                                  minimum: 0
+                                  maximum: 1
+                                  x-kubernetes-preserve-unknown-fields: true
+                                  description: Only PCI functions with an RDMA device.
+                                  nullable: true
+                                linkLayer:
+                                  type: string
+                                  enum:
+                                  - Ethernet
+                                  - InfiniBand
+                                  - ethernet
+                                  - infiniband
+                                  - ETHERNET
+                                  - INFINIBAND
+                                  - Infiniband
+                                  description: Only PCI functions of this kind.
                                   nullable: true
                             nullable: true
                         nullable: true
@@ -590,6 +634,12 @@ spec:
                                         items:
                                           type: string
                                         nullable: true
+                                      macs:
+                                        type: array
+                                        description: MAC addresses, current or permanent.
+                                        items:
+                                          type: string
+                                        nullable: true
                                       defaultRoute:
                                         pattern: ^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$
                                         minimum: 0
@@ -607,7 +657,7 @@ spec:
                         nullable: true
                       sriov:
                         type: object
-                        description: SR-IOV virtual functions (VFs). Nothing is offered without `ifaces` or `offer`.
+                        description: SR-IOV virtual functions (VFs). Nothing is offered without `ifaces`, `groups` or `offer`.
                         x-kubernetes-preserve-unknown-fields: true
                         properties:
                           enabled:
@@ -668,6 +718,12 @@ spec:
                                         items:
                                           type: string
                                         nullable: true
+                                      macs:
+                                        type: array
+                                        description: MAC addresses, current or permanent.
+                                        items:
+                                          type: string
+                                        nullable: true
                                       defaultRoute:
                                         pattern: ^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$
                                         minimum: 0
@@ -711,6 +767,191 @@ spec:
                             x-kubernetes-preserve-unknown-fields: true
                             description: Also change an existing VF count to `vfCount`, as soon as no VF of that PF is in
                               use.
+                            nullable: true
+                          groups:
+                            type: array
+                            description: Named groups of VFs. They are offered whatever `ifaces` and `offer` say.
+                            items:
+                              type: object
+                              description: The VFs that match every field given. A VF belongs to one group.
+                              x-kubernetes-preserve-unknown-fields: true
+                              properties:
+                                name:
+                                  type: string
+                                  description: The attribute `entry` of its VFs.
+                                  nullable: true
+                                pfs:
+                                  type: array
+                                  description: Only VFs of a PF that one of these matches.
+                                  items:
+                                    type: object
+                                    description: Selects the interfaces that match one value of every field given.
+                                    x-kubernetes-preserve-unknown-fields: true
+                                    properties:
+                                      ifNames:
+                                        type: array
+                                        description: Names or alternative names, with the wildcards `*`, `?` and `[...]`.
+                                        items:
+                                          type: string
+                                        nullable: true
+                                      drivers:
+                                        type: array
+                                        description: Kernel drivers such as `mlx5_core`; for a virtual link its type, such
+                                          as `veth`.
+                                        items:
+                                          type: string
+                                        nullable: true
+                                      vendorIDs:
+                                        type: array
+                                        description: PCI vendor IDs in quotes, such as `"0x15b3"`.
+                                        items:
+                                          type: string
+                                        nullable: true
+                                      deviceIDs:
+                                        type: array
+                                        description: PCI device IDs in quotes, such as `"0x1021"`.
+                                        items:
+                                          type: string
+                                        nullable: true
+                                      pciAddrs:
+                                        type: array
+                                        description: PCI addresses, such as `0000:3b:00.1`.
+                                        items:
+                                          type: string
+                                        nullable: true
+                                      macs:
+                                        type: array
+                                        description: MAC addresses, current or permanent.
+                                        items:
+                                          type: string
+                                        nullable: true
+                                      defaultRoute:
+                                        pattern: ^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$
+                                        minimum: 0
+                                        maximum: 1
+                                        x-kubernetes-preserve-unknown-fields: true
+                                        description: Only the link of the node's default route.
+                                        nullable: true
+                                  nullable: true
+                                indexes:
+                                  type: array
+                                  description: Only VFs with these numbers, or in ranges such as "0-3".
+                                  items:
+                                    x-kubernetes-preserve-unknown-fields: true
+                                  nullable: true
+                                selectors:
+                                  type: array
+                                  description: Only VFs that one of these matches by `drivers`, `vendorIDs`, `deviceIDs` and
+                                    `pciAddrs`.
+                                  items:
+                                    type: object
+                                    description: Selects the interfaces that match one value of every field given.
+                                    x-kubernetes-preserve-unknown-fields: true
+                                    properties:
+                                      ifNames:
+                                        type: array
+                                        description: Names or alternative names, with the wildcards `*`, `?` and `[...]`.
+                                        items:
+                                          type: string
+                                        nullable: true
+                                      drivers:
+                                        type: array
+                                        description: Kernel drivers such as `mlx5_core`; for a virtual link its type, such
+                                          as `veth`.
+                                        items:
+                                          type: string
+                                        nullable: true
+                                      vendorIDs:
+                                        type: array
+                                        description: PCI vendor IDs in quotes, such as `"0x15b3"`.
+                                        items:
+                                          type: string
+                                        nullable: true
+                                      deviceIDs:
+                                        type: array
+                                        description: PCI device IDs in quotes, such as `"0x1021"`.
+                                        items:
+                                          type: string
+                                        nullable: true
+                                      pciAddrs:
+                                        type: array
+                                        description: PCI addresses, such as `0000:3b:00.1`.
+                                        items:
+                                          type: string
+                                        nullable: true
+                                      macs:
+                                        type: array
+                                        description: MAC addresses, current or permanent.
+                                        items:
+                                          type: string
+                                        nullable: true
+                                      defaultRoute:
+                                        pattern: ^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$
+                                        minimum: 0
+                                        maximum: 1
+                                        x-kubernetes-preserve-unknown-fields: true
+                                        description: Only the link of the node's default route.
+                                        nullable: true
+                                  nullable: true
+                                linkLayer:
+                                  type: string
+                                  enum:
+                                  - Ethernet
+                                  - InfiniBand
+                                  - ethernet
+                                  - infiniband
+                                  - ETHERNET
+                                  - INFINIBAND
+                                  - Infiniband
+                                  description: Only VFs of this kind of PF.
+                                  nullable: true
+                                rdma:
+                                  pattern: ^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$
+                                  minimum: 0
+                                  maximum: 1
+                                  x-kubernetes-preserve-unknown-fields: true
+                                  description: Only VFs with an RDMA device.
+                                  nullable: true
+                                priority:
+                                  pattern: ^(-?(0|[1-9][0-9]{0,17}))$
+                                  x-kubernetes-int-or-string: true
+                                  description: Of several groups that match a VF, the lowest number wins, and then the first.
+                                  nullable: true
+                                vfCount:
+                                  pattern: ^(-?(0|[1-9][0-9]{0,17}))$
+                                  x-kubernetes-int-or-string: true
+                                  description: As in `ifaces`, for the PFs of `pfs`; the highest of all that ask wins.
+                                  nullable: true
+                                mtu:
+                                  pattern: ^(-?(0|[1-9][0-9]{0,17}))$
+                                  x-kubernetes-int-or-string: true
+                                  description: The MTU of a claim that sets none. That of the PFs of `pfs` is raised to it.
+                                  nullable: true
+                                driver:
+                                  type: string
+                                  enum:
+                                  - kernel
+                                  - vfio-pci
+                                  - KERNEL
+                                  - VFIO-PCI
+                                  - Kernel
+                                  - Vfio-pci
+                                  description: The driver of a claim that sets none.
+                                  nullable: true
+                                needVhostNet:
+                                  pattern: ^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$
+                                  minimum: 0
+                                  maximum: 1
+                                  x-kubernetes-preserve-unknown-fields: true
+                                  description: The default of the parameter `needVhostNet`.
+                                  nullable: true
+                                optional:
+                                  pattern: ^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$
+                                  minimum: 0
+                                  maximum: 1
+                                  x-kubernetes-preserve-unknown-fields: true
+                                  description: Do not report it if `pfs` matches no PF.
+                                  nullable: true
                             nullable: true
                         nullable: true
                       vlan:
@@ -773,6 +1014,12 @@ spec:
                                       pciAddrs:
                                         type: array
                                         description: PCI addresses, such as `0000:3b:00.1`.
+                                        items:
+                                          type: string
+                                        nullable: true
+                                      macs:
+                                        type: array
+                                        description: MAC addresses, current or permanent.
                                         items:
                                           type: string
                                         nullable: true

@@ -6,15 +6,17 @@ This module is imported whenever plugins are loaded, so heavy imports are deferr
 from __future__ import annotations
 
 from dragoman_hookspecs import Commands, Context, NoSettings, RegisterCommands, hookimpl
+from dragoman_multus._command import command
 
 
 class _Commands:
     def __init__(self, context: Context, settings: NoSettings) -> None:
-        self._driver = context.driver_name
+        pass
 
     @hookimpl
     def register_commands(self, request: RegisterCommands) -> None:
         """Register ``dragoman multus``."""
+        request.add(command(request.connect))
 
 
 plugin = (Commands(settings_key="multusCommands", create=_Commands),)

@@ -112,6 +112,7 @@ def _rdma(plugin: Fields, network: Network) -> Network:
 
 READERS: Mapping[str, Callable[[Fields, Network], Network]] = {
     "tuning": _tuning,
+    "cnv-tuning": _tuning,
     "sbr": _sbr,
     "vrf": _vrf,
     "bandwidth": _bandwidth,

@@ -224,9 +224,10 @@ class Fields:
 
     def finish(self, reader: str) -> None:
         """Note the keys that nobody asked for, here and below. ``reader`` names the program that ignores them."""
+        known = list(self._asked.values())
         for folded, spellings in self._spellings.items():
             if folded not in self._asked:
-                close = close_keys(key := max(spellings), list(self._asked.values()))
+                close = close_keys(key := max(spellings), known)
                 self.note(key, f"ignored, as by {reader}" + (f"; did you mean {close[0]}?" if close else ""))
                 self._asked[folded] = key
         for child in self._children.values():

@@ -175,8 +175,8 @@ def _vf(plugin: Fields, kind: str, resource: str, vlans: tuple[range, ...] = ())
     address = plugin.parsed("deviceID", plugin.text("deviceID"), values.PCI_ADDRESS.parse, "a PCI address") or ""
     if not plugin.raw("deviceID"):
         plugin.error("", f"needs the annotation {RESOURCE_ANNOTATION}, which names the pool of VFs")
-    entry = {"vfSelectors": [{"pciAddrs": [address]}]}
-    attributes, settings = _offered("sriov", "ifaces", entry, f"vf-{address}")
+    entry = {"selectors": [{"pciAddrs": [address]}]}
+    attributes, settings = _offered("sriov", "groups", entry, f"vf-{address}")
     attributes["deviceManager"] = "sr-iov"
     return Link(plugin=kind, attributes=attributes, parent=address, vlans=vlans, settings=settings)
 
@@ -214,10 +214,12 @@ def _ib_sriov(plugin: Fields, resource: str) -> Main:
     plugin.refuse("ib-kubernetes passes GUIDs through Multus; set them with infiniband-guid", "ibKubernetesEnabled")
     plugin.drop("only read by ib-kubernetes; the subnet manager assigns partitions by GUID", "pkey")
     plugin.drop("not needed: in exclusive mode the RDMA device always moves with its link", "rdmaIsolation")
+    arguments = plugin.section("args").section("cni")
     parameters = {
         "resourceName": resource or None,
         "linkState": plugin.choice("link_state", "auto", "enable", "disable") or None,
         "driver": "vfio-pci" if plugin.flag("vfioPciMode") else None,
+        "guid": arguments.parsed("guid", arguments.text("guid"), values.GUID.parse, values.GUID.expected),
     }
     return Main(link=_vf(plugin, "ib-sriov", resource), parameters=parameters)
 
@@ -227,6 +229,7 @@ READERS: Mapping[str, Callable[[Fields, str], Main]] = {
     "ipvlan": _ipvlan,
     "vlan": _vlan,
     "bridge": _bridge,
+    "cnv-bridge": _bridge,  # the same program, as OpenShift Virtualization installs it
     "host-device": _host_device,
     "sriov": _sriov,
     "ib-sriov": _ib_sriov,

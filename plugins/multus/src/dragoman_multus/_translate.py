@@ -59,7 +59,9 @@ def translate(definition: JsonObject, namespace: str = "default") -> Network:
     network = _main(main, name, resource.strip(), config.text("name") or name.name)
     for plugin in chained:
         kind = plugin.text("type")
-        network = replace(_chained.READERS[kind](plugin, network), chained=(*network.chained, kind))
+        network = replace(
+            _chained.READERS[kind](plugin, network), chained=(*network.chained, kind.removeprefix("cnv-"))
+        )
     for plugin in (main, *chained):
         plugin.skip("cniVersion", "cniVersions", "name", "capabilities")
         plugin.refuse("is set by the runtime; write the values into the plugin's own keys", "runtimeConfig")

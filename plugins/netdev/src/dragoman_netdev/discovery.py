@@ -12,7 +12,7 @@ from dragoman_kit.netlink import LinkInfo
 from dragoman_kit.rdma_only import Facts
 from dragoman_kit.selectors import Selected, Selector, select
 from dragoman_netdev import functions
-from dragoman_netdev.settings import by_entry, with_entry
+from dragoman_netdev.settings import by_entry, fitting, with_entry
 
 _IMMOVABLE = frozenset({"bond", "bridge", "openvswitch", "team", "vrf"})
 
@@ -64,7 +64,7 @@ def discover(sys: Path, selectors: Sequence[Selector], links: Sequence[LinkInfo]
         by_mac.setdefault(_mac(link), []).append(link)
     for link in links:
         try:
-            matches = ((entry, found) for entry, group in groups.items() if (found := select(sys, group, link)))
+            matches = ((entry, found) for entry, group in groups.items() if (found := _select(sys, group, link)))
             if match := next(matches, None):
                 entry, selected = match
                 multiport = selected.device is not None and hardware.link_count(sys, selected.device) > 1
@@ -75,6 +75,13 @@ def discover(sys: Path, selectors: Sequence[Selector], links: Sequence[LinkInfo]
         except (OSError, DeviceError) as error:
             problems.append(f"link {link.name} is not offered: {error}")
     return devices, problems
+
+
+def _select(sys: Path, selectors: Sequence[Selector], link: LinkInfo) -> Selected | None:
+    found = select(sys, selectors, link)
+    if found and len(narrowed := fitting(sys, selectors, found.function)) < len(selectors):
+        return select(sys, narrowed, link)
+    return found
 
 
 def _is_offered(sys: Path, selectors: Sequence[Selector], nic: _Nic) -> bool:

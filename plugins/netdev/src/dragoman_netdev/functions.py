@@ -11,7 +11,7 @@ from dragoman_hookspecs import Device, DeviceError, FilterValue, LinkSource
 from dragoman_kit import hardware, pci, pci_drivers, rdma, selectors, vfio
 from dragoman_kit.rdma_only import Facts
 from dragoman_kit.selectors import Selector
-from dragoman_netdev.settings import by_entry, with_entry
+from dragoman_netdev.settings import by_entry, fitting, with_entry
 
 _NETWORK_CLASS = "0x02"
 
@@ -68,13 +68,13 @@ def discover(sys: Path, selecting: Sequence[Selector], held: Container[str]) -> 
 
     ``held`` has the addresses of those that claims have under vfio. Core keeps publishing them as they were.
     """
-    selecting = [selector for selector in selecting if not selector.if_names]
+    selecting = [selector for selector in selecting if not selector.needs_link]
     devices, problems = [], []
 
     def add(address: str, describe: Callable[[Path, Sequence[Selector], pci.PciDevice], Device | None]) -> None:
         try:
             if device := describe(sys, selecting, function := pci.read(sys, address)):
-                entry = next(name for name, group in by_entry(selecting).items() if _is_selected(group, function))
+                entry = next(name for name, group in by_entry(selecting).items() if _is_selected(sys, group, function))
                 devices.append(with_entry(device, entry))
         except (OSError, DeviceError) as error:
             problems.append(f"{address} is not offered: {error}")
@@ -96,7 +96,7 @@ def _rdma_without_link(sys: Path) -> list[str]:
 
 
 def _rdma_device(sys: Path, selecting: Sequence[Selector], function: pci.PciDevice) -> Device | None:
-    if not _is_selected(selecting, function) or not (names := rdma.names_of(sys, function.address)):
+    if not _is_selected(sys, selecting, function) or not (names := rdma.names_of(sys, function.address)):
         return None
     facts = Facts.read(sys, names[0])
     if facts.link_layer == "Ethernet":  # RoCE needs a link, which its driver is about to create.
@@ -107,7 +107,7 @@ def _rdma_device(sys: Path, selecting: Sequence[Selector], function: pci.PciDevi
 
 def _vfio_device(sys: Path, selecting: Sequence[Selector], function: pci.PciDevice) -> Device | None:
     # Where the PF is visible, the sriov manager binds VFs to vfio and back at any time.
-    if function.physical_function or not _is_selected(selecting, function):
+    if function.physical_function or not _is_selected(sys, selecting, function):
         return None
     if not (pci.device_path(sys, function.address) / "class").read_text().startswith(_NETWORK_CLASS):
         return None
@@ -117,8 +117,9 @@ def _vfio_device(sys: Path, selecting: Sequence[Selector], function: pci.PciDevi
     return _device(sys, function)
 
 
-def _is_selected(selecting: Sequence[Selector], function: pci.PciDevice) -> bool:
-    return any(selector.matches_hardware(function.driver, function) for selector in selecting)
+def _is_selected(sys: Path, selecting: Sequence[Selector], function: pci.PciDevice) -> bool:
+    matching = [selector for selector in selecting if selector.matches_hardware(function.driver, function)]
+    return bool(fitting(sys, matching, function))
 
 
 def _device(sys: Path, function: pci.PciDevice) -> Device:

@@ -64,6 +64,6 @@ def check_for_device(allocation: Allocation) -> Iterator[Fault]:
 
 
 def _vfio_faults(common: Parameters) -> Iterator[Fault]:
-    return vfio.parameter_faults(
-        common, _UNDER_VFIO, "needs a network interface, which vfio-pci lacks; set driver: kernel"
-    )
+    # A class that leaves the driver to the node serves NICs with an interface too, so it may have routes.
+    usable = _UNDER_VFIO if own(common).driver else _UNDER_VFIO | {"routes"}
+    return vfio.parameter_faults(common, usable, "needs a network interface, which vfio-pci lacks; set driver: kernel")

@@ -4,9 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
+from pathlib import Path
+from typing import Literal
 
 from dragoman_hookspecs import Device, Fault, InvalidConfig
-from dragoman_kit import entries
+from dragoman_kit import entries, pci, rdma
+from dragoman_kit.rdma_only import Facts
 from dragoman_kit.selectors import Selector
 
 __all__ = ["NamedSelector", "NetdevSettings", "Selector"]
@@ -18,6 +21,12 @@ class NamedSelector(Selector):
 
     name: str = ""
     """The attribute `entry` of its devices. One that an unnamed or earlier selector matches too belongs to that."""
+    standalone: bool = False
+    """Only PCI functions that have neither VFs nor a PF on the node."""
+    rdma: bool = False
+    """Only PCI functions with an RDMA device."""
+    link_layer: Literal["Ethernet", "InfiniBand"] | None = None
+    """Only PCI functions of this kind."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -44,6 +53,28 @@ def by_entry(selectors: Sequence[Selector]) -> dict[str, list[Selector]]:
     for each in selectors:
         groups.setdefault(_name(each), []).append(each)
     return groups
+
+
+def fitting(sys: Path, selectors: Sequence[Selector], function: pci.PciDevice | None) -> list[Selector]:
+    """Return the selectors whose ``standalone``, ``rdma`` and ``linkLayer`` a device meets."""
+    return [each for each in selectors if not isinstance(each, NamedSelector) or _fits(sys, each, function)]
+
+
+def _fits(sys: Path, selector: NamedSelector, function: pci.PciDevice | None) -> bool:
+    if not (selector.standalone or selector.rdma or selector.link_layer):
+        return True
+    if function is None:
+        return False
+    if selector.standalone and (
+        function.physical_function or (pci.device_path(sys, function.address) / "virtfn0").exists()
+    ):
+        return False
+    names = rdma.names_of(sys, function.address)
+    is_infiniband = bool(names) and Facts.read(sys, names[0]).link_layer == "InfiniBand"
+    return (bool(names) or not selector.rdma) and selector.link_layer in (
+        None,
+        "InfiniBand" if is_infiniband else "Ethernet",
+    )
 
 
 def with_entry(device: Device, name: str) -> Device:

@@ -9,11 +9,12 @@ from functools import cached_property
 from pathlib import Path
 
 from dragoman_hookspecs import AttributeValue, Device, FilterValue, LinkSource, Match
-from dragoman_kit import pci, rdma
+from dragoman_kit import entries, pci, rdma
 from dragoman_kit.configure import step
 from dragoman_kit.pci_drivers import is_vfio
 from dragoman_kit.rdma_only import Facts
 from dragoman_sriov import bandwidth, sysfs
+from dragoman_sriov._groups import DEFAULTS, Group
 from dragoman_sriov.holdings import Holding, Holdings
 from dragoman_sriov.settings import Iface, SriovSettings
 from dragoman_sriov.sysfs import Pf, Vf
@@ -22,10 +23,18 @@ from dragoman_sriov.sysfs import Pf, Vf
 class Scan:
     """One reading of the node. ``warnings`` names what had to be left out."""
 
-    def __init__(self, sys: Path, settings: SriovSettings, holdings: Holdings, ifaces: Mapping[str, Iface]) -> None:
+    def __init__(
+        self,
+        sys: Path,
+        settings: SriovSettings,
+        holdings: Holdings,
+        ifaces: Mapping[str, Iface],
+        groups: Mapping[str, Sequence[Group]] | None = None,
+    ) -> None:
         self.warnings: list[str] = []
         self._settings = settings
         self._ifaces = ifaces
+        self._groups = groups or {}
         held_before = holdings.snapshot()
         self._pfs = {pf: pf.vfs(self.warnings.append) for pf in sysfs.physical_functions(sys)}
         self._rdma = {device.parent: device.name for device in rdma.devices(sys)}
@@ -46,10 +55,10 @@ class Scan:
 
     def _devices_of(self, pf: Pf, vfs: Sequence[Vf]) -> Iterator[Device]:
         iface = self._ifaces.get(pf.address)
-        if not self._settings.configured or (iface is None and self._settings.offer == "listed"):
-            return
         # Most claims that a pool of Ethernet VFs serves would fail on an InfiniBand VF.
-        if iface is None and pf.has_infiniband_class:
+        offers_all = iface is not None or (self._settings.offers_unlisted and not pf.has_infiniband_class)
+        groups = self._groups.get(pf.address, ())
+        if not offers_all and not groups:
             return
         attributes: dict[str, AttributeValue] = {"pfName": pf.name or "", "pfPciBusID": pf.address}
         attributes |= {"linkLayer": "InfiniBand"} if pf.is_infiniband else {}
@@ -60,8 +69,15 @@ class Scan:
         vfs = list(self._before_claims(vfs, shared=total is not None))
         if total is None:
             problem = pf.problem or self._port_problem(pf)
-            yield from (self._dedicated(pf, vf, attributes, problem) for vf in vfs)
+            for vf in vfs:
+                group = next(
+                    (each for each in groups if each.has(vf.index, vf.function, rdma=self._has_rdma(vf))), None
+                )
+                if group or offers_all:
+                    yield _in_group(self._dedicated(pf, vf, attributes, problem), group)
             return
+        if named := [group.name for group in groups if group.pfs]:
+            self.warnings.append(f"PF {pf.label}: it has bandwidth, so group {named[0]} gets none of its VFs")
         if usable := [vf for vf in vfs if not vf.unavailable and vf.link not in self._used]:
             yield self._shared(pf, usable, total, attributes)
 
@@ -123,6 +139,13 @@ class Scan:
     def _has_rdma(self, vf: Vf) -> bool:
         held = self._held.get(vf.function.address)
         return held.plan.rdma if held else vf.function.address in self._rdma
+
+
+def _in_group(device: Device, group: Group | None) -> Device:
+    if group is None:
+        return device
+    attributes = {**device.attributes, entries.ATTRIBUTE: group.name}
+    return replace(device, attributes=attributes, private={**device.private, DEFAULTS: group.defaults})
 
 
 def _loss(held: Holding, vf: Vf | None) -> str:

@@ -41,7 +41,7 @@ from dragoman_kit import pci, rdma
 from dragoman_kit.manager import NetdevManager
 from dragoman_kit.rdma_only import RdmaOnly
 from dragoman_kit.sriov_kernel import LinuxKernel, SriovKernel
-from dragoman_sriov import addressing, events, parameters, plan, sysfs, workload
+from dragoman_sriov import _groups, addressing, events, parameters, plan, sysfs, workload
 from dragoman_sriov.configure import VfConfigurator
 from dragoman_sriov.holdings import Holding, Holdings
 from dragoman_sriov.inventory import Scan
@@ -84,7 +84,8 @@ class Sriov(NetdevManager[SriovSettings]):
         """Scan sysfs."""
         if self._is_idle():
             return Inventory(devices=())
-        scan = Scan(self._kernel.sys, self.settings, self._holdings, self._provisioner.resolver.resolve().ifaces)
+        selection = self._provisioner.resolver.resolve()
+        scan = Scan(self._kernel.sys, self.settings, self._holdings, selection.ifaces, selection.groups)
         return Inventory(devices=scan.devices(), warnings=(*self._provisioning_problems, *scan.warnings))
 
     @hookimpl
@@ -126,7 +127,7 @@ class Sriov(NetdevManager[SriovSettings]):
         record = replace(request.record, prepared=prepared)
         if prepared and isinstance(prepared.target, InPlace):
             return self._rdma_only.attach(record, request.netns)
-        return super().attach_device(replace(request, record=record))
+        return super().attach_device(replace(request, record=_with_default_mtu(record)))
 
     @hookimpl
     def detach_device(self, request: DetachDevice) -> JsonObject:
@@ -243,6 +244,12 @@ class Sriov(NetdevManager[SriovSettings]):
 
     def _is_idle(self) -> bool:
         return not self.settings.configured and not self._holdings.snapshot()
+
+
+def _with_default_mtu(record: Record) -> Record:
+    common = record.allocation.parameters
+    common = replace(common, mtu=common.mtu or _groups.defaults(record.allocation).get("mtu"))
+    return replace(record, allocation=replace(record.allocation, parameters=common))
 
 
 def _has_link(record: Record) -> bool:

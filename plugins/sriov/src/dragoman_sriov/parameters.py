@@ -98,7 +98,8 @@ def check(common: Parameters) -> Iterator[Fault]:
 def vfio_faults(common: Parameters) -> Iterator[Fault]:
     """Yield the parameters that cannot be applied to a VF under vfio."""
     message = "needs a network interface, which vfio-pci lacks; set driver: kernel"
-    return vfio.parameter_faults(common, _WITHOUT_LINK, message)
+    # A class that leaves the driver to the node serves VFs with an interface too, so it may have routes.
+    return vfio.parameter_faults(common, _WITHOUT_LINK if own(common).driver else _WITHOUT_LINK | {"routes"}, message)
 
 
 def rdma_only_faults(common: Parameters) -> Iterator[Fault]:

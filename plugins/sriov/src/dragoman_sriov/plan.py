@@ -12,7 +12,7 @@ from dragoman_kit.configure import step
 from dragoman_kit.pci_drivers import VFIO_PCI, Binding, is_vfio
 from dragoman_kit.sriov_kernel import SriovKernel
 from dragoman_kit.vf_settings import NO_MAC, VfSettings
-from dragoman_sriov import addressing, parameters, sysfs
+from dragoman_sriov import _groups, addressing, parameters, sysfs
 from dragoman_sriov.access import VfAccess
 from dragoman_sriov.sysfs import Pf, Vf
 
@@ -84,7 +84,8 @@ def create(kernel: SriovKernel, host: HostPaths, allocation: Allocation, taken: 
         access = VfAccess(kernel=kernel, pf_address=pf.address, index=vf.index, address=vf.function.address)
         access.require_unused()
         # A share can be any VF, so what the pod gets must not depend on how that one happens to be bound.
-        vfio = is_vfio(parameters.own(allocation.parameters).driver or (None if index is None else vf.function.driver))
+        driver = parameters.own(allocation.parameters).driver or _groups.defaults(allocation).get("driver")
+        vfio = is_vfio(driver or (None if index is None else vf.function.driver))
         plan = _record(access, host, allocation, model=_model(vf), vfio=vfio)
         _check(pf, plan, allocation)
     return plan

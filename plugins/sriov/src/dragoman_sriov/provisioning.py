@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import contextlib
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 from typing import NamedTuple
@@ -13,6 +13,7 @@ from dragoman_hookspecs import DeviceError
 from dragoman_kit.configure import step
 from dragoman_kit.netlink import Netlink
 from dragoman_sriov import sysfs
+from dragoman_sriov._groups import Group
 from dragoman_sriov.holdings import Holdings
 from dragoman_sriov.selection import PfResolver
 from dragoman_sriov.settings import Iface, SriovSettings
@@ -74,16 +75,27 @@ class Provisioner:
             if entry in selection.problems:
                 problems.append(selection.problems[entry])
             for address in (address for address, owner in selection.ifaces.items() if owner is iface):
-                problems += self._provision(Pf.at(self._sys, address), iface)
-        return problems
+                problems += self._provision(address, [iface, *selection.groups.get(address, ())])
+        for address, groups in selection.groups.items():
+            if address not in selection.ifaces:
+                problems += self._provision(address, groups)
+        matched = {group.name for groups in selection.groups.values() for group in groups}
+        return problems + [
+            f"group {group.name}: it matches no card with SR-IOV"
+            for group in self._settings.groups
+            if not group.optional and group.name not in matched
+        ]
 
     def is_due(self) -> bool:
         """Return whether the time to retry a failed change has come since the last ``run``."""
         return any(self._last_run < failure.retry_at <= self._clock() for failure in self._failures.values())
 
-    def _provision(self, pf: Pf, iface: Iface) -> Iterator[str]:
+    def _provision(self, address: str, entries: Sequence[Iface | Group]) -> Iterator[str]:
+        pf, entries = Pf.at(self._sys, address), [each for each in entries if isinstance(each, Iface) or each.pfs]
+        mtu = max((each.mtu for each in entries if each.mtu is not None), default=None)
+        count = max((each.vf_count for each in entries if each.vf_count is not None), default=None)
         # The MTU comes first, so that no claim gets a VF whose PF is still to be reset for it.
-        for provide, wanted in ((self._raise_mtu, iface.mtu), (self._provide_vfs, iface.vf_count)):
+        for provide, wanted in ((self._raise_mtu, mtu), (self._provide_vfs, count)):
             try:
                 if wanted is not None:
                     with step("read its state"):

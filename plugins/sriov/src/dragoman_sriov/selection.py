@@ -5,8 +5,8 @@ Selectors are applied to the PCI functions that support SR-IOV, so a VF, a repre
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Mapping
-from dataclasses import dataclass
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
 from pathlib import Path
 
 from dragoman_hookspecs import DeviceError
@@ -15,6 +15,7 @@ from dragoman_kit.configure import step
 from dragoman_kit.netlink import LinkInfo, Netlink
 from dragoman_kit.pci_drivers import is_vfio
 from dragoman_kit.selectors import Selector
+from dragoman_sriov._groups import Group
 from dragoman_sriov.settings import Iface, SriovSettings
 from dragoman_sriov.sysfs import Pf
 
@@ -23,10 +24,14 @@ _INFINIBAND_CLASS = "0x0207"
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Selection:
-    """The entry of each listed PF by PCI address, and by index why an entry has no PF."""
+    """The entry of each listed PF by PCI address, and by index why an entry has no PF.
+
+    ``groups`` has the groups that may take VFs of each PF, in the order of precedence.
+    """
 
     ifaces: Mapping[str, Iface]
     problems: Mapping[int, str]
+    groups: Mapping[str, Sequence[Group]] = field(default_factory=dict)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -39,7 +44,7 @@ class _Candidate:
 
     def matches(self, selector: Selector) -> bool:
         return (
-            (selector.matches_name(self.link) if self.link else not selector.if_names)
+            (selector.matches_name(self.link) if self.link else not selector.needs_link)
             and (self.has_default_route or not selector.default_route)
             and selector.matches_hardware(self.function.driver, self.function)
         )
@@ -51,12 +56,14 @@ class PfResolver:
     def __init__(self, sys: Path, settings: SriovSettings) -> None:
         self._sys = sys
         self._ifaces = settings.ifaces
-        self.default_route = parents.DefaultRoute(sys, [iface.choice for iface in settings.ifaces], physical=True)
+        self._groups = sorted(settings.groups, key=lambda group: group.priority)
+        choices = [*(iface.choice for iface in settings.ifaces), *(group.pfs for group in settings.groups)]
+        self.default_route = parents.DefaultRoute(sys, choices, physical=True)
 
     def resolve(self) -> Selection:
         """Read the node. Raises ``DeviceError`` if its links cannot be listed."""
         owners, problems = dict[str, int](), dict[int, str]()
-        candidates = self._candidates() if any(iface.selectors for iface in self._ifaces) else []
+        candidates = self._candidates() if self._groups or any(iface.selectors for iface in self._ifaces) else []
         for entry, iface in sorted(enumerate(self._ifaces), key=lambda item: bool(item[1].selectors)):
             try:
                 matches = self._matching(iface, candidates) if iface.selectors else [self._named(iface.if_name)]
@@ -66,7 +73,13 @@ class PfResolver:
             except DeviceError as error:
                 problems[entry] = f"PF {parents.label(entry, iface.choice)}: {error}"
         ifaces = {address: self._ifaces[entry] for address, entry in owners.items()}
-        return Selection(ifaces=ifaces, problems=problems)
+        groups = {each.function.address: found for each in candidates if (found := self._groups_of(each))}
+        return Selection(ifaces=ifaces, problems=problems, groups=groups)
+
+    def _groups_of(self, pf: _Candidate) -> list[Group]:
+        matching = [group for group in self._groups if not group.pfs or any(map(pf.matches, group.pfs))]
+        layer = "InfiniBand" if matching and Pf.at(self._sys, pf.function.address).is_infiniband else "Ethernet"
+        return [group for group in matching if group.link_layer in (None, layer)]
 
     def _named(self, name: str) -> str:
         with step("read it"):

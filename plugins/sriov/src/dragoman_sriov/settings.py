@@ -8,9 +8,11 @@ from typing import Literal
 
 from dragoman_hookspecs import Fault, InvalidConfig
 from dragoman_hookspecs.values import Rate
+from dragoman_kit.entries import name_faults
 from dragoman_kit.parents import Choice, check_choices, choice_faults
 from dragoman_kit.selectors import Selector
 from dragoman_sriov import bandwidth
+from dragoman_sriov._groups import Group
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -49,7 +51,7 @@ class Iface:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SriovSettings:
-    """SR-IOV virtual functions (VFs). Nothing is offered without ``ifaces`` or ``offer``."""
+    """SR-IOV virtual functions (VFs). Nothing is offered without ``ifaces``, ``groups`` or ``offer``."""
 
     ifaces: tuple[Iface, ...] = ()
     """The PFs to manage."""
@@ -57,14 +59,23 @@ class SriovSettings:
     """Whose VFs are offered: those of ``all`` PFs (the default once ``ifaces`` is set) or of the ``listed`` ones."""
     reconcile_vfs: bool = False
     """Also change an existing VF count to ``vfCount``, as soon as no VF of that PF is in use."""
+    groups: tuple[Group, ...] = ()
+    """Named groups of VFs. They are offered whatever ``ifaces`` and ``offer`` say."""
 
     def __post_init__(self) -> None:
         check_choices("ifName", [iface.choice for iface in self.ifaces])
+        if faults := tuple(name_faults("groups", [group.name for group in self.groups])):
+            raise InvalidConfig(faults)
 
     @property
     def configured(self) -> bool:
         """Whether any VF can be offered."""
-        return bool(self.ifaces) or self.offer == "all"
+        return bool(self.groups) or self.offers_unlisted or bool(self.ifaces)
+
+    @property
+    def offers_unlisted(self) -> bool:
+        """Whether VFs are offered that neither ``ifaces`` nor ``groups`` has."""
+        return self.offer == "all" or (self.offer is None and bool(self.ifaces))
 
     def iface(self, name: str | None) -> Iface | None:
         """Return the entry that has this ``ifName``."""

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Sequence
 
 from dragoman_hookspecs import AttributeValue, ContainerEdits, Context, Link, Metadata, NetworkData
 from dragoman_kit import pci, rdma, vfio
-from dragoman_sriov import parameters
+from dragoman_sriov import _groups, parameters
 from dragoman_sriov.holdings import Holding
 
 
@@ -42,11 +42,12 @@ def metadata(context: Context, held: Holding) -> Metadata:
 
 def _function(held: Holding, known: Sequence[rdma.Instance]) -> vfio.Function:
     own = parameters.own(held.allocation.parameters)
+    by_default = own.need_vhost_net is None and _groups.defaults(held.allocation).get("needVhostNet")
     return vfio.Function(
         allocation=held.allocation,
         address=held.plan.address,
         resource_name=own.resource_name,
         group_node=held.state.vfio_group,
         rdma_devices=tuple(each.name for each in known if held.has_rdma and each.parent == held.plan.address),
-        vhost_net=bool(own.need_vhost_net),
+        vhost_net=bool(own.need_vhost_net or by_default),
     )

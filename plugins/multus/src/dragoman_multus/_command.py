@@ -1,0 +1,88 @@
+"""The options of ``dragoman multus convert``."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from pathlib import Path
+
+import click
+
+from dragoman_hookspecs import Connect
+from dragoman_hookspecs.rules import dns_label
+
+
+def command(connect: Connect) -> click.Command:
+    """Build the group of commands; ``connect`` connects to a cluster."""
+
+    @click.group("multus")
+    def multus() -> None:
+        """Move from Multus to Dragoman."""
+
+    @multus.command("convert")
+    @click.option(
+        "-f",
+        "--filename",
+        "files",
+        multiple=True,
+        type=click.Path(path_type=Path, exists=True, allow_dash=True),
+        metavar="FILE",
+        help="Convert a file, a folder or - (standard input). May be repeated.",
+    )
+    @click.option(
+        "-n",
+        "--namespace",
+        callback=_namespace,
+        help="With -f, the namespace of objects that name none [default: default]. Else report only this one.",
+    )
+    @click.option(
+        "--driver",
+        default="net.dragoman.dev",
+        show_default=True,
+        envvar="DRAGOMAN_DRIVER_NAME",
+        help="Dragoman's driver name.",
+    )
+    @click.option("--resource-prefix", metavar="DOMAIN", help="The prefix of the SR-IOV operator's resources.")
+    @click.option(
+        "--kubeconfig",
+        type=click.Path(path_type=Path, exists=True, dir_okay=False),
+        metavar="FILE",
+        help="The cluster's kubeconfig. [default: from the settings, the environment or the pod]",
+    )
+    @click.option("--context", help="A context of the kubeconfig.")
+    @click.option("-o", "--output", type=click.Choice(["yaml", "json"]), help="[default: yaml with -f, else a table]")
+    def convert(
+        *,
+        files: Sequence[Path],
+        namespace: str | None,
+        driver: str,
+        resource_prefix: str | None,
+        kubeconfig: Path | None,
+        context: str | None,
+        output: str | None,
+    ) -> None:
+        """Print native manifests for Multus networks, annotated workloads and SR-IOV objects.
+
+        Without -f, report what in the cluster can move, and what blocks the rest. Exits with 1 unless all can.
+        """
+        from dragoman_kit.manifests import or_files  # noqa: PLC0415 - not for every start of dragoman
+        from dragoman_multus import _convert, _output  # noqa: PLC0415 - as above
+
+        options = _convert.Options(driver=driver, namespace=namespace or "default", resource_prefix=resource_prefix)
+        if files:
+            printed = _output.of_files(files, options, output)
+        else:
+            with or_files(lambda: connect(kubeconfig, context)) as cluster:
+                printed = _output.of_cluster(cluster, options, output, namespace)
+        click.echo(printed.text.encode(errors="backslashreplace"))
+        for message in printed.messages:
+            click.echo(message, err=True)
+        if not printed.complete:
+            raise click.exceptions.Exit(1)
+
+    return multus
+
+
+def _namespace(_ctx: click.Context, _parameter: click.Parameter, value: str | None) -> str | None:
+    if value is not None and (message := dns_label(value)):
+        raise click.BadParameter(message)
+    return value

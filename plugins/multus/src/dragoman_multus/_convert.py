@@ -1,0 +1,137 @@
+"""Convert a set of manifests: networks and resources first, then the workloads that use them."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass, replace
+from functools import partial
+
+from dragoman_hookspecs import Fault, InvalidConfig, JsonObject
+from dragoman_kit.manifests import Manifest, same
+from dragoman_multus import _objects, _resources, _sriov_networks, _workloads
+from dragoman_multus._go_json import Fields, Findings
+from dragoman_multus._network import Network, NetworkName
+from dragoman_multus._translate import name_of, translate
+
+DEFINITION, POLICY = "NetworkAttachmentDefinition", "SriovNetworkNodePolicy"
+KINDS = (DEFINITION, *_sriov_networks.PLUGINS, POLICY)
+"""The kinds that are converted, besides ConfigMaps and whatever has pods."""
+
+DEFAULT_PREFIX = "openshift.io"
+_GENERATORS = ("MacvlanNetwork", "HostDeviceNetwork", "IPoIBNetwork", "OVSNetwork", "SpiderMultusConfig")
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Options:
+    """``namespace`` is that of objects that name none. ``resource_prefix`` is the SR-IOV operator's, if known."""
+
+    driver: str
+    namespace: str = "default"
+    resource_prefix: str | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Result:
+    """What became of one object. One that has errors or does not concern Multus stays as it is in ``objects``."""
+
+    manifest: Manifest
+    objects: Sequence[JsonObject]
+    concerns_multus: bool = True
+    errors: Sequence[Fault] = ()
+    notes: Sequence[Fault] = ()
+
+
+_Step = Callable[[JsonObject, Findings], Sequence[JsonObject]]
+
+
+def convert(manifests: Sequence[Manifest], options: Options) -> list[Result]:
+    """Return a result for each manifest, in their order."""
+    converter, results = _Converter(manifests, options), {}
+    # A definition goes before the SriovNetwork that generated it, because it has the resource's full name.
+    order = {kind: rank for rank, kind in enumerate((POLICY, "ConfigMap", DEFINITION, *_sriov_networks.PLUGINS))}
+    for index, manifest in sorted(enumerate(manifests), key=lambda item: order.get(_kind(item[1].body), len(order))):
+        results[index] = _run(converter.step(manifest.body), manifest)
+    return [results[index] for index in sorted(results)]
+
+
+def _kind(body: JsonObject) -> str:
+    kind = Fields(body, Findings()).text("kind").strip()
+    return next((known for known in KINDS if known.lower() == kind.lower()), kind)
+
+
+def _run(step: _Step | None, manifest: Manifest) -> Result:
+    if step is None:
+        return Result(manifest=manifest, objects=[manifest.body], concerns_multus=False)
+    findings = Findings()
+    try:
+        return Result(manifest=manifest, objects=step(manifest.body, findings), notes=findings.check())
+    except InvalidConfig as error:
+        return Result(manifest=manifest, objects=[manifest.body], errors=error.faults)
+
+
+class _Converter:
+    def __init__(self, manifests: Sequence[Manifest], options: Options) -> None:
+        self._options = options
+        self._networks: dict[NetworkName, Network] = {}
+        self._blocked: dict[NetworkName, str] = {}
+        self._fragments: dict[str, JsonObject] = {}
+        self._resources: set[str] = set()
+        self._limits = {name for manifest in manifests for name in _workloads.limits(manifest.body)}
+        self._workloads = _workloads.Workloads(self._networks, self._blocked, options.driver, options.namespace)
+
+    def step(self, body: JsonObject) -> _Step | None:
+        kind = _kind(body)
+        if kind in _sriov_networks.PLUGINS:
+            return partial(self._sriov_network, _sriov_networks.PLUGINS[kind])
+        if kind == POLICY or (kind == "ConfigMap" and _resources.is_device_plugin_config(body)):
+            return partial(self._resource, _resources.of_policy if kind == POLICY else _resources.of_config_map)
+        if kind == DEFINITION:
+            return self._definition
+        if kind in _GENERATORS or any(_kind(each) in KINDS for each in _workloads.nested(body)):
+            return _refuse_generator
+        return self._workloads.convert if _workloads.mentions_multus(body) else None
+
+    def _definition(self, body: JsonObject, findings: Findings) -> Sequence[JsonObject]:
+        name = name_of(body, self._options.namespace)
+        self._blocked.setdefault(name, "cannot be translated")
+        network = translate(body, self._options.namespace)
+        if replace(self._networks.setdefault(name, network), notes=()) != replace(network, notes=()):
+            raise InvalidConfig.at("", f"{name} is defined twice, differently; convert the two separately")
+        findings.notes += network.notes
+        if (resource := network.link.resource_name) and self._resources.isdisjoint((resource, _bare(resource))):
+            advice = "convert its node policy or the device plugin's ConfigMap too"
+            findings.notes.append(Fault("", f"nothing here defines the devices of {resource}; {advice}"))
+        return _objects.objects(network, self._options.driver)
+
+    def _sriov_network(self, plugin: str, body: JsonObject, findings: Findings) -> Sequence[JsonObject]:
+        fields = Fields(body, findings)
+        resource = fields.section("spec").text("resourceName")
+        used = {name.rpartition("/")[0] for name in self._limits if "/" in name and _bare(name) == resource}
+        prefix = self._options.resource_prefix or (used.pop() if len(used) == 1 else None)
+        definition = _sriov_networks.definition(fields, plugin, prefix or DEFAULT_PREFIX)
+        known = self._networks.get(name_of(definition, self._options.namespace))
+        if known and known.link.resource_name and _bare(known.link.resource_name) == resource and not prefix:
+            prefix = known.link.resource_name.rpartition("/")[0]
+            definition = _sriov_networks.definition(fields, plugin, prefix)
+        if not prefix:
+            message = f"taken to be {DEFAULT_PREFIX}/{resource}; --resource-prefix sets the operator's own prefix"
+            findings.notes.append(Fault("spec.resourceName", message))
+        return self._definition(definition, findings)
+
+    def _resource(
+        self, read: Callable[[Fields], Sequence[_resources.Resource]], body: JsonObject, findings: Findings
+    ) -> Sequence[JsonObject]:
+        resources = read(Fields(body, findings))
+        for each in resources:
+            if not same(self._fragments.setdefault(each.fragment["metadata"]["name"], each.fragment), each.fragment):
+                raise InvalidConfig.at("", f"{each.name} is defined twice, differently; convert the two separately")
+        self._resources.update(each.name for each in resources)
+        return [each.fragment for each in resources]
+
+
+def _bare(resource: str) -> str:
+    return resource.rpartition("/")[2]
+
+
+def _refuse_generator(_body: JsonObject, _findings: Findings) -> Sequence[JsonObject]:
+    raise InvalidConfig.at("", "generates networks; convert what it generates, as kubectl get -o yaml shows it")

@@ -1,0 +1,186 @@
+"""Replace the annotation by a claim, in every pod or pod template of an object."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Any
+
+from dragoman_hookspecs import Fault, InvalidConfig, JsonObject
+from dragoman_multus._annotation import parse_annotation
+from dragoman_multus._claims import claim_spec
+from dragoman_multus._go_json import Findings, shown
+from dragoman_multus._names import NETWORKS_ANNOTATION, label
+from dragoman_multus._network import Network, NetworkName
+from dragoman_multus._objects import DRA_VERSION
+
+_DEFAULT_NETWORK = "v1.multus-cni.io/default-network"
+_STATUS = ("k8s.v1.cni.cncf.io/network-status", "k8s.v1.cni.cncf.io/networks-status")
+_CLAIM = "networks"
+
+
+def mentions_multus(body: JsonObject) -> bool:
+    """Return whether an object asks for Multus networks in any way."""
+    return any(_is_request(value) for _, value in _objects(body, ""))
+
+
+def limits(body: JsonObject) -> Iterator[str]:
+    """Yield the names of the resources that the object's containers have limits for."""
+    for path, value in _objects(body, ""):
+        if path.endswith("resources.limits."):
+            yield from value
+
+
+def nested(body: JsonObject) -> Iterator[JsonObject]:
+    """Yield the manifests inside an object, such as those of an OpenShift Template."""
+    return (value for path, value in _objects(body, "") if path and {"kind", "metadata", "spec"} <= set(value))
+
+
+def _is_request(value: JsonObject) -> bool:
+    keys = (NETWORKS_ANNOTATION, _DEFAULT_NETWORK)
+    return any(value.get(key) for key in keys) or bool(_part(value, "multus").get("networkName"))
+
+
+def _objects(value: Any, path: str) -> Iterator[tuple[str, JsonObject]]:
+    if isinstance(value, dict):
+        yield path, value
+        for key, child in value.items():
+            yield from _objects(child, f"{path}{key}.")
+    elif isinstance(value, list):
+        for index, child in enumerate(value):
+            yield from _objects(child, f"{path[:-1]}[{index}].")
+
+
+def _part(value: JsonObject, *keys: str) -> JsonObject:
+    for key in keys:
+        value = child if isinstance(child := value.get(key), dict) else {}
+    return value
+
+
+class Workloads:
+    """Converts objects that use ``networks``. ``blocked`` has the definitions that could not be translated."""
+
+    def __init__(
+        self, networks: Mapping[NetworkName, Network], blocked: Mapping[NetworkName, str], driver: str, namespace: str
+    ) -> None:
+        self._networks, self._blocked, self._driver, self._namespace = networks, blocked, driver, namespace
+
+    def convert(self, original: JsonObject, findings: Findings) -> list[JsonObject]:
+        """Return the claim templates, and then a changed copy of the object. Raises ``InvalidConfig``."""
+        body = json.loads(json.dumps(original))  # Unlike deepcopy, this separates what YAML anchors share.
+        pods = [(path, each) for path, each in _objects(body, "") if "containers" in _part(each, "spec")]
+        templates = [self._pod(body, pod, findings) for _, pod in pods]
+        of_pods = {f"{path}metadata.annotations." for path, _ in pods}
+        for path, value in _objects(body, ""):
+            if not _is_request(value) or path in of_pods:
+                continue
+            if path == "metadata.annotations." and pods:
+                findings.notes.append(Fault(path + NETWORKS_ANNOTATION, "ignored, as by Multus: it is not on the pod"))
+            else:
+                reason = "its controller annotates the pods itself; let Dragoman's controller serve the namespace"
+                findings.errors.append(Fault(path.rstrip("."), reason))
+        findings.check()
+        return [*filter(None, templates), body]
+
+    def _pod(self, body: JsonObject, pod: JsonObject, findings: Findings) -> JsonObject | None:
+        annotations, spec, metadata = _part(pod, "metadata", "annotations"), pod["spec"], _part(body, "metadata")
+        if annotations.get(_DEFAULT_NETWORK):
+            raise InvalidConfig.at(_DEFAULT_NETWORK, "Dragoman adds links, and cannot replace the pod's eth0")
+        if not isinstance(text := annotations.get(NETWORKS_ANNOTATION) or "", str):
+            raise InvalidConfig.at(NETWORKS_ANNOTATION, f"must be a string, not {shown(text)}; put it in quotes")
+        if not (attachments := parse_annotation(text, str(metadata.get("namespace") or self._namespace))):
+            return None
+        if spec.get("hostNetwork") is True:
+            findings.notes.append(Fault(NETWORKS_ANNOTATION, "ignored, as by Multus, because of hostNetwork"))
+            return None
+        if missing := [each.network for each in attachments if each.network not in self._networks]:
+            unknown = "is not among the definitions; add its file, or check the namespace"
+            raise InvalidConfig(
+                Fault("", f"{name} {self._blocked.get(name, unknown)}") for name in dict.fromkeys(missing)
+            )
+        claim = claim_spec(attachments, self._networks, self._driver)
+        findings.notes += claim.notes
+        # A template's spec is immutable, so another spec needs another name.
+        owner = str(metadata.get("name") or metadata.get("generateName") or "pod")
+        name = label(owner, json.dumps(claim.spec), shown=1)
+        requests = zip(claim.spec["devices"]["requests"], attachments, strict=True)
+        resources = {request["name"]: self._networks[each.network].link.resource_name for request, each in requests}
+        _attach(spec, name, resources, findings)
+        for key in (NETWORKS_ANNOTATION, *_STATUS):
+            annotations.pop(key, None)
+        if not annotations:
+            del pod["metadata"]["annotations"]
+        names = {"name": name} | ({"namespace": metadata["namespace"]} if metadata.get("namespace") else {})
+        kind = {"apiVersion": DRA_VERSION, "kind": "ResourceClaimTemplate"}
+        return kind | {"metadata": names, "spec": {"spec": claim.spec}}
+
+
+def _attach(spec: JsonObject, template: str, resources: Mapping[str, str], findings: Findings) -> None:
+    """Add the claim to a pod's spec. ``resources`` has the extended resource of each request, or ""."""
+    claims = _list(spec, "resourceClaims")
+    taken = [each.get("name") for each in claims]
+    name = next(each for n in range(len(taken) + 1) if (each := f"{_CLAIM}-{n + 1}" if n else _CLAIM) not in taken)
+    claims.append({"name": name, "resourceClaimTemplateName": template})
+    containers = [*_list(spec, "containers"), *(_list(spec, "initContainers") if spec.get("initContainers") else ())]
+    holders = _holders(containers, resources, findings)
+    for index, container in enumerate(containers):
+        requests = [request for request in resources if index in holders.get(request, [index])]
+        entries = [{"name": name, "request": each} for each in requests]
+        if requests:
+            _list(_object(container, "resources"), "claims").extend(
+                [{"name": name}] if len(requests) == len(resources) else entries
+            )
+    if node := spec.pop("nodeName", None):
+        _require_node(spec, node)
+        findings.notes.append(Fault("nodeName", "became a node affinity, because only the scheduler allocates claims"))
+
+
+def _holders(
+    containers: Sequence[JsonObject], resources: Mapping[str, str], findings: Findings
+) -> dict[str, list[int]]:
+    """Remove the old limits, and return which containers had each device. The others do not get its device nodes."""
+    holders: dict[str, list[int]] = {}
+    for resource in filter(None, dict.fromkeys(resources.values())):
+        requests = [request for request, own in resources.items() if own == resource]
+        counts = [min(_take_limit(container, resource), len(requests) + 1) for container in containers]
+        slots = [index for index, count in enumerate(counts) for _ in range(count)]
+        if len(slots) > len(requests):
+            findings.notes.append(Fault(resource, f"the pod gets one device for each attachment: {len(requests)}"))
+        for position, index in enumerate(slots):
+            holders.setdefault(requests[position % len(requests)], []).append(index)
+    return holders
+
+
+def _take_limit(container: JsonObject, resource: str) -> int:
+    count = 0
+    for key in ("requests", "limits"):
+        if resource in (amounts := _part(container, "resources", key)):
+            amount = str(amounts.pop(resource))
+            count = int(amount) if amount.isdecimal() and len(amount) < 10 else 1
+            if not amounts:
+                del container["resources"][key]
+    return count
+
+
+def _require_node(spec: JsonObject, node: object) -> None:
+    required = _object(
+        _object(_object(spec, "affinity"), "nodeAffinity"), "requiredDuringSchedulingIgnoredDuringExecution"
+    )
+    terms = _list(required, "nodeSelectorTerms")
+    terms += [] if terms else [{}]
+    for term in terms:
+        _list(term, "matchFields").append({"key": "metadata.name", "operator": "In", "values": [node]})
+
+
+def _list(parent: JsonObject, key: str) -> list[JsonObject]:
+    found = parent[key] = parent.get(key) or []
+    if not isinstance(found, list) or not all(isinstance(each, dict) for each in found):
+        raise InvalidConfig.at(key, "must be a list of objects")
+    return found
+
+
+def _object(parent: JsonObject, key: str) -> JsonObject:
+    found = parent[key] = parent.get(key) or {}
+    if not isinstance(found, dict):
+        raise InvalidConfig.at(key, f"must be an object, not {shown(found)}")
+    return found

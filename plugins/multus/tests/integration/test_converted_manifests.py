@@ -1,0 +1,57 @@
+"""What the command prints must be acceptable to the agent and the other plugins."""
+
+import json
+import subprocess
+import sys
+
+from dragoman_kit.manifests import Manifest
+from dragoman_multus._convert import Options, convert
+
+POOLED = {"type": "whereabouts", "range": "192.0.2.0/24", "gateway": "192.0.2.1", "routes": [{"dst": "0.0.0.0/0"}]}
+LOCAL = {"type": "host-local", "ranges": [[{"subnet": "192.0.2.0/24"}], [{"subnet": "2001:db8::/64"}]]}
+TUNING = {"type": "tuning", "promisc": True, "sysctl": {"net.ipv4.conf.all.arp_ignore": "1"}}
+LIMIT = {"type": "bandwidth", "capabilities": {"bandwidth": True}}
+MAC, IPS = "02:00:00:00:00:07", ["192.0.2.9/24"]
+TRUNK = {"vlan": 5, "vlanTrunk": [{"id": 9}], "preserveDefaultVlan": True, "promiscMode": True, "isGateway": True}
+ATTACHMENTS = [
+    ([{"type": "macvlan", "ipam": POOLED}, {"type": "sbr"}], {"default-route": ["192.0.2.1"], "ips": IPS, "mac": MAC}),
+    ([{"type": "ipvlan", "master": "eth2", "ipam": POOLED}, LIMIT], {"bandwidth": {"egressRate": 10**6}}),
+    ([{"type": "vlan", "master": "eth1", "vlanId": 7, "ipam": {"type": "dhcp"}}, TUNING], {"mac": MAC}),
+    ([{"type": "bridge", "ipam": LOCAL, **TRUNK}, {"type": "vrf", "vrfname": "red"}], {"ips": IPS}),
+    ([{"type": "host-device", "hwaddr": MAC, "ipam": {"type": "static"}}, {"type": "sbr", "table": 9}], {"ips": IPS}),
+    ([{"type": "sriov", "vlan": 9, "trust": "on", "spoofchk": "off"}, {"type": "rdma"}], {"mac": MAC}),
+    ([{"type": "ib-sriov", "capabilities": {"infinibandGUID": True}}], {"infiniband-guid": f"{MAC}:00:01"}),
+]
+
+
+def manifests():
+    resource = {"k8s.v1.cni.cncf.io/resourceName": "example.com/fast"}
+    for number, (plugins, _) in enumerate(ATTACHMENTS):
+        metadata = {"name": f"n{number}", "annotations": resource}
+        yield {
+            "kind": "NetworkAttachmentDefinition",
+            "metadata": metadata,
+            "spec": {"config": json.dumps({"plugins": plugins})},
+        }
+    entries = [{"name": f"n{number}", **keys} for number, (_, keys) in enumerate(ATTACHMENTS)]
+    metadata = {"name": "web", "annotations": {"k8s.v1.cni.cncf.io/networks": json.dumps(entries)}}
+    yield {"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": {"containers": [{"name": "app"}]}}
+    spec = {"resourceName": "fast", "numVfs": 4, "mtu": 9000, "linkType": "ib", "nicSelector": {"pfNames": ["ib0#0-1"]}}
+    yield {"kind": "SriovNetworkNodePolicy", "metadata": {"name": "fast"}, "spec": spec | {"nodeSelector": {"a": "b"}}}
+    resources = [{"resourceName": "rdma", "selectors": {"vendors": ["15b3"], "isRdma": True, "linkTypes": ["ether"]}}]
+    yield {
+        "kind": "ConfigMap",
+        "metadata": {"name": "dp"},
+        "data": {"config.json": json.dumps({"resourceList": resources})},
+    }
+
+
+def test_the_output_for_every_plugin_passes_config_check(tmp_path):
+    results = convert([Manifest("file", body) for body in manifests()], Options(driver="net.dragoman.dev"))
+    assert [fault for result in results for fault in result.errors] == []
+    items = [body for result in results for body in result.objects]
+    (file := tmp_path / "native.json").write_text(json.dumps({"apiVersion": "v1", "kind": "List", "items": items}))
+    done = subprocess.run(
+        [sys.executable, "-m", "dragoman", "config", "check", file], capture_output=True, text=True, check=False
+    )
+    assert (done.stdout + done.stderr, done.returncode) == (f"{len(items)} checked, 0 faults\n", 0)

@@ -1,0 +1,43 @@
+"""Definitions to translate, and the parts of the result that tests look at."""
+
+import json
+
+from dragoman_multus._names import RESOURCE_ANNOTATION
+from dragoman_multus._objects import device_class
+from dragoman_multus._translate import translate
+
+DRIVER = "net.dragoman.dev"
+MACVLAN = {"type": "macvlan", "master": "eth1"}
+MAC = "02:00:00:00:00:07"
+
+
+def definition(*plugins, name="blue", namespace="apps", resource=None):
+    config = plugins[0] if len(plugins) == 1 else {"cniVersion": "1.0.0", "plugins": plugins}
+    annotations = {RESOURCE_ANNOTATION: resource} if resource else None
+    return {
+        "apiVersion": "k8s.cni.cncf.io/v1",
+        "kind": "NetworkAttachmentDefinition",
+        "metadata": {"name": name, "namespace": namespace, "annotations": annotations},
+        "spec": {"config": config if isinstance(config, str) else json.dumps(config)},
+    }
+
+
+def network(*plugins, **metadata):
+    return translate(definition(*plugins, **metadata))
+
+
+def ipam(plugin, **keys):
+    return MACVLAN | {"ipam": {"type": plugin, **keys}}
+
+
+def class_config(translated):
+    return device_class(translated, DRIVER)["spec"]["config"][0]["opaque"]["parameters"]
+
+
+def parameters(translated):
+    common = ("locked", "allowed", "reportAs", "addressFrom")
+    return {key: value for key, value in class_config(translated).items() if key not in common}
+
+
+def paths(faults):
+    return [fault.path for fault in faults]

@@ -1,0 +1,239 @@
+import contextlib
+import copy
+import json
+
+import pytest
+from click.testing import CliRunner
+
+from dragoman_hookspecs import ApiRefused, DragomanError
+from dragoman_kit import documents
+from dragoman_kit.manifests import Manifest
+from dragoman_multus._command import command
+from dragoman_multus._convert import Options, convert
+from dragoman_multus._names import NETWORKS_ANNOTATION
+
+from .definitions import DRIVER, MACVLAN, definition, paths
+
+BLUE, OVERLAY = definition(MACVLAN), definition({"type": "flannel"}, name="overlay")
+FAST = definition({"type": "sriov"}, name="fast", resource="example.com/fast")
+SERVICE = {"apiVersion": "v1", "kind": "Service", "metadata": {"name": "web"}, "spec": {"clusterIP": "None"}}
+
+
+def template(networks, *containers, **spec):
+    containers = copy.deepcopy(containers) or [{"name": "app"}]
+    return {
+        "metadata": {"annotations": {NETWORKS_ANNOTATION: networks}},
+        "spec": {"containers": list(containers), **spec},
+    }
+
+
+def manifest(kind, name="web", namespace="apps", **rest):
+    return {
+        "apiVersion": "v1",
+        "kind": kind,
+        **rest,
+        "metadata": rest.get("metadata", {}) | {"name": name, "namespace": namespace},
+    }
+
+
+def pod(networks, *containers, **spec):
+    return manifest("Pod", **template(networks, *containers, **spec))
+
+
+def last(*bodies, **options):
+    return convert([Manifest("file", body) for body in bodies], Options(driver=DRIVER, **options))[-1]
+
+
+@pytest.mark.parametrize(
+    "path", [(), ("spec", "template"), ("spec", "jobTemplate", "spec", "template"), ("spec", "workers", "template")]
+)
+def test_a_pod_template_at_any_depth_gets_a_claim_in_place_of_the_annotation(path):
+    body = template("blue", initContainers=[{"name": "init"}], resourceClaims=[{"name": "networks"}])
+    for key in reversed(path):
+        body = {key: body}
+    claim_template, converted = last(BLUE, manifest("Workload", **body)).objects
+    for key in path:
+        converted = converted[key]
+    spec, name = converted["spec"], claim_template["metadata"]["name"]
+    assert (claim_template["kind"], claim_template["metadata"]["namespace"]) == ("ResourceClaimTemplate", "apps")
+    assert spec["resourceClaims"] == [{"name": "networks"}, {"name": "networks-2", "resourceClaimTemplateName": name}]
+    for container in (*spec["containers"], *spec["initContainers"]):
+        assert container["resources"] == {"claims": [{"name": "networks-2"}]}
+    assert "annotations" not in converted["metadata"]
+
+
+def test_a_changed_annotation_gets_a_new_template():
+    first, again, other = (last(BLUE, pod(text)).objects[0]["metadata"] for text in ("blue", "apps/blue", "blue@data"))
+    assert first == again != other
+
+
+def test_old_limits_go_and_each_vf_stays_with_the_container_that_had_its_limit():
+    amounts = {"example.com/fast": "1", "cpu": "1"}
+    worker = {"name": "worker", "resources": {"limits": amounts, "requests": {"example.com/fast": 1}}}
+    containers = last(BLUE, FAST, pod("fast,blue,fast", {"name": "log"}, worker, worker)).objects[1]["spec"][
+        "containers"
+    ]
+    requests = [[each["request"] for each in container["resources"].pop("claims")] for container in containers]
+    assert requests == [["net2"], ["net1", "net2"], ["net2", "net3"]]
+    assert [each["resources"] for each in containers] == [{}, {"limits": {"cpu": "1"}}, {"limits": {"cpu": "1"}}]
+
+
+def test_a_pod_that_names_its_node_goes_through_the_scheduler():
+    spec = last(BLUE, pod("blue", nodeName="n1")).objects[1]["spec"]
+    [term] = spec["affinity"]["nodeAffinity"]["requiredDuringSchedulingIgnoredDuringExecution"]["nodeSelectorTerms"]
+    assert term == {"matchFields": [{"key": "metadata.name", "operator": "In", "values": ["n1"]}]}
+    assert "nodeName" not in spec
+
+
+@pytest.mark.parametrize(
+    ("body", "message"),
+    [
+        (pod("blue,overlay"), "apps/overlay cannot be translated"),
+        (pod("other/blue"), "other/blue is not among the definitions"),
+        (pod(["blue"]), "must be a string"),
+        (pod("blue", resourceClaims="none"), "resourceClaims: must be a list"),
+        (manifest("VirtualMachine", spec={"networks": [{"multus": {"networkName": "blue"}}]}), "annotates the pods"),
+        (manifest("Template", objects=[BLUE]), "generates networks"),
+        (definition(MACVLAN | {"mtu": 1400}), "defined twice"),
+    ],
+)
+def test_what_cannot_move_stays_unchanged_and_names_its_reason(body, message):
+    before = copy.deepcopy(body)
+    result = last(BLUE, OVERLAY, body)
+    assert message in str(result.errors[0])
+    assert result.objects == [before]
+
+
+@pytest.mark.parametrize(
+    "body",
+    [pod("blue", hostNetwork=True), manifest("Deployment", **template("blue") | {"spec": {"template": template("")}})],
+)
+def test_an_annotation_that_multus_does_not_act_on_gets_a_note(body):
+    result = last(BLUE, body)
+    assert (result.objects, result.errors, len(result.notes)) == ([body], (), 1)
+
+
+def settings_of(fragment):
+    managers = fragment["spec"]["spec"]["deviceManagerConfigs"]
+    entries = {manager: entries for manager, lists in managers.items() for entries in lists.values()}
+    return {
+        manager: [{key: value for key, value in each.items() if key != "name"} for each in listed]
+        for manager, listed in entries.items()
+    }
+
+
+def policy(**spec):
+    spec = {"resourceName": "fast", "numVfs": 8, "nicSelector": {"vendor": 8086}} | spec
+    return manifest("SriovNetworkNodePolicy", spec=spec)
+
+
+def config_map(*resources):
+    return manifest("ConfigMap", data={"config.json": json.dumps({"resourceList": resources})})
+
+
+def test_a_node_policy_becomes_groups_of_vfs_on_its_nodes():
+    nic = {"vendor": "15b3", "pfNames": ["ens1#0-3", "ens2#0-3", "ens3"]}
+    [fragment] = last(policy(nicSelector=nic, nodeSelector={"rack": "7"}, mtu=9000, deviceType="vfio-pci")).objects
+    common, vendor = {"vfCount": 8, "mtu": 9000, "driver": "vfio-pci"}, {"vendorIDs": ["0x15b3"]}
+    assert settings_of(fragment)["sriov"] == [
+        common | {"pfs": [vendor | {"ifNames": ["ens1", "ens2"]}], "indexes": ["0-3"]},
+        common | {"pfs": [vendor | {"ifNames": ["ens3"]}]},
+    ]
+    assert fragment["spec"]["nodeSelector"] == {"matchLabels": {"rack": "7"}}
+    assert fragment["spec"]["spec"]["pools"][0]["attributes"] == {"resourceName": {"value": "fast"}}
+
+
+def test_externally_managed_vfs_are_not_created():
+    [group] = settings_of(last(policy(externallyManaged=True, isRdma=True)).objects[0])["sriov"]
+    assert group == {"pfs": [{"vendorIDs": ["0x8086"]}], "rdma": True, "driver": "kernel"}
+
+
+def test_the_device_plugin_s_resources_keep_their_order_and_take_nics_without_a_pf():
+    first = {"resourceName": "a", "selectors": [{"rootDevices": ["3b:00.0#1,4-5"]}]}
+    second = {"resourceName": "b", "resourcePrefix": "example.com", "selectors": {"drivers": ["ena"]}}
+    one, two = last(config_map(first, second)).objects
+    assert settings_of(one) == {"sriov": [{"pfs": [{"pciAddrs": ["0000:3b:00.0"]}], "indexes": ["1", "4-5"]}]}
+    assert settings_of(two) == {
+        "sriov": [{"selectors": [{"drivers": ["ena"]}], "priority": 1}],
+        "netdev": [{"drivers": ["ena"], "standalone": True}],
+    }
+    assert two["spec"]["spec"]["pools"][0]["attributes"]["resourcePrefix"] == {"value": "example.com"}
+
+
+@pytest.mark.parametrize(
+    ("body", "expected"),
+    [
+        (policy(eSwitchMode="switchdev", vdpaType="vhost"), ["spec.eSwitchMode", "spec.vdpaType"]),
+        (policy(nicSelector={"pfNames": ["ens1#3-1"]}), ["spec.nicSelector.pfNames", "spec.nicSelector"]),
+        (policy(nodeSelector={"capable": True}), ["spec.nodeSelector"]),
+        (config_map({"resourceName": "a", "deviceType": "accelerator"}), ["resourceList[0].deviceType"]),
+        (
+            config_map({"resourceName": "a", "selectors": {"drivers": ["igb_uio"]}}),
+            ["resourceList[0].selectors.drivers"],
+        ),
+    ],
+)
+def test_a_resource_that_cannot_be_translated_names_the_key(body, expected):
+    assert paths(last(body).errors) == expected
+
+
+def test_an_sriov_network_becomes_the_class_of_its_namespace_with_the_prefix_that_pods_use():
+    spec = {"resourceName": "fast", "networkNamespace": "apps", "trust": True}
+    spec["metaPlugins"] = '{"type": "rdma"}, {"type": "tuning", "mtu": 4000}'
+    user = pod("vfs", {"name": "app", "resources": {"limits": {"nvidia.com/fast": 1}}})
+    [found] = last(user, manifest("SriovNetwork", "vfs", "operator", spec=spec)).objects
+    expected = {"resourceName": "nvidia.com/fast", "vlan": 0, "trust": True, "mtu": 4000}
+    assert found["metadata"]["name"] == "multus.apps.vfs"
+    assert found["spec"]["config"][0]["opaque"]["parameters"].items() >= expected.items()
+
+
+def run(*arguments, given=(), collections=None):
+    class Cluster:
+        def list(self, path):
+            found = collections.get(path.partition("?")[0].rpartition("/")[2], 404)
+            if isinstance(found, int):
+                raise ApiRefused("refused", status=found)
+            return found
+
+    group = command(lambda *_: contextlib.nullcontext(Cluster()))
+    text = "\n---\n".join(map(json.dumps, given))
+    return CliRunner().invoke(group, ["convert", *arguments], input=text, catch_exceptions=False)
+
+
+@pytest.mark.parametrize(("extra", "code"), [([BLUE], 0), ([OVERLAY], 1)])
+def test_the_command_prints_every_object_once_and_fails_unless_all_are_translated(extra, code):
+    result = run("-f", "-", given=[pod("blue"), SERVICE, BLUE, *extra])
+    printed = list(documents.parse(result.stdout_bytes))
+    kinds = ["ResourceClaimTemplate", "Pod", "Service", "ConfigFragment", "DeviceClass"]
+    assert [each["kind"] for each in printed[:5]] == kinds
+    assert (printed[2], printed[5:], result.exit_code) == (SERVICE, [OVERLAY] * code, code)
+    assert ("apps/overlay: type: flannel" in result.stderr) == bool(code)
+
+
+def test_input_without_anything_of_multus_is_an_error():
+    with pytest.raises(DragomanError, match="only Service"):
+        run("-f", "-", given=[SERVICE])
+
+
+def test_the_report_on_a_cluster_lists_each_workload_once_with_what_blocks_it():
+    owned = manifest("Pod", "web-1", **template("blue"))
+    owned["metadata"]["ownerReferences"] = [{"kind": "ReplicaSet"}]
+    collections = {
+        "network-attachment-definitions": [BLUE, OVERLAY],
+        "deployments": [manifest("Deployment", spec={"template": template("blue")})],
+        "pods": [owned, pod("overlay"), manifest("Pod", "plain", spec={"containers": []})],
+        "jobs": 403,
+    }
+    result = run("-o", "json", collections=collections)
+    assert [(row["kind"], row["name"], row["canMove"]) for row in json.loads(result.stdout)] == [
+        ("NetworkAttachmentDefinition", "blue", True),
+        ("NetworkAttachmentDefinition", "overlay", False),
+        ("Deployment", "web", True),
+        ("Pod", "web", False),
+    ]
+    assert (result.exit_code, result.stderr) == (
+        1,
+        "Error: you may not list Job objects, so the report is incomplete\n",
+    )
+    assert "2 of 4 objects can move" in run(collections=collections).stdout
+    assert run("-n", "other", collections={"network-attachment-definitions": [OVERLAY]}).exit_code == 0

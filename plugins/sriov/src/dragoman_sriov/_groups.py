@@ -1,0 +1,91 @@
+"""Named groups of VFs, and the defaults that their claims get."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from dataclasses import dataclass
+from typing import Literal
+
+from dragoman_hookspecs import Allocation, Fault, InvalidConfig, JsonObject
+from dragoman_kit import pci
+from dragoman_kit.selectors import Selector
+
+DEFAULTS = "defaults"
+"""The key of a group's defaults in a device's private data."""
+
+_RANGE = re.compile(r"([0-9]{1,5})(?: ?- ?([0-9]{1,5}))?")
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Group:
+    """The VFs that match every field given. A VF belongs to one group."""
+
+    name: str
+    """The attribute `entry` of its VFs."""
+    pfs: tuple[Selector, ...] = ()
+    """Only VFs of a PF that one of these matches."""
+    indexes: tuple[int | str, ...] = ()
+    """Only VFs with these numbers, or in ranges such as "0-3"."""
+    selectors: tuple[Selector, ...] = ()
+    """Only VFs that one of these matches by `drivers`, `vendorIDs`, `deviceIDs` and `pciAddrs`."""
+    link_layer: Literal["Ethernet", "InfiniBand"] | None = None
+    """Only VFs of this kind of PF."""
+    rdma: bool = False
+    """Only VFs with an RDMA device."""
+    priority: int = 0
+    """Of several groups that match a VF, the lowest number wins, and then the first."""
+    vf_count: int | None = None
+    """As in `ifaces`, for the PFs of `pfs`; the highest of all that ask wins."""
+    mtu: int | None = None
+    """The MTU of a claim that sets none. That of the PFs of `pfs` is raised to it."""
+    driver: Literal["kernel", "vfio-pci"] | None = None
+    """The driver of a claim that sets none."""
+    need_vhost_net: bool = False
+    """The default of the parameter `needVhostNet`."""
+    optional: bool = False
+    """Do not report it if `pfs` matches no PF."""
+
+    def __post_init__(self) -> None:
+        if faults := tuple(self._faults()):
+            raise InvalidConfig(faults)
+
+    @property
+    def defaults(self) -> JsonObject:
+        """The parameters that a claim gets unless it sets them."""
+        found = {"mtu": self.mtu, "driver": self.driver, "needVhostNet": self.need_vhost_net}
+        return {key: value for key, value in found.items() if value}
+
+    def has(self, index: int, function: pci.PciDevice, *, rdma: bool) -> bool:
+        """Return whether a VF of one of the group's PFs matches."""
+        return (
+            (not self.indexes or any(index in _range(each) for each in self.indexes))
+            and (not self.selectors or any(each.matches_hardware(function.driver, function) for each in self.selectors))
+            and (rdma or not self.rdma)
+        )
+
+    def _faults(self) -> Iterator[Fault]:
+        if not self.name:
+            yield Fault("name", "must not be empty")
+        for index, item in enumerate(self.indexes):
+            if not _range(item):
+                yield Fault(f"indexes[{index}]", f"must be the number of a VF or a range such as 0-3, not {item!r}")
+        for index, selector in enumerate(self.selectors):
+            if selector.needs_link or selector.default_route:
+                yield Fault(f"selectors[{index}]", "a VF has no lasting interface; choose its PF with pfs")
+        if self.vf_count is not None and not self.pfs:
+            yield Fault("vfCount", "needs pfs")
+        for key, value, lowest in (("vfCount", self.vf_count, 0), ("mtu", self.mtu, 68)):
+            if value is not None and not lowest <= value <= 65535:
+                yield Fault(key, f"must be between {lowest} and 65535, not {value}")
+
+
+def defaults(allocation: Allocation) -> JsonObject:
+    """Return the defaults of the group that the VF was in when its claim was prepared."""
+    found: JsonObject = allocation.device.private.get(DEFAULTS, {})
+    return found
+
+
+def _range(item: int | str) -> range:
+    match = _RANGE.fullmatch(str(item))
+    return range(int(match[1]), int(match[2] or match[1]) + 1) if match else range(0)

@@ -1,0 +1,41 @@
+import pytest
+
+from dragoman_hookspecs import InvalidConfig, Route
+from dragoman_kit import schema
+from dragoman_kit.netlink import Netlink
+from dragoman_sriov import SriovSettings
+from dragoman_testkit import netns
+from dragoman_testkit.bench import Bench
+
+pytestmark = pytest.mark.kernel
+
+ROUTES = (Route(destination="198.51.100.0/24"),)
+
+
+def start(node, **keys):
+    settings = schema.decode(SriovSettings, {"groups": [{"name": "fast", "pfs": [{"ifNames": ["pf0"]}], **keys}]})
+    node.bench = Bench.of(node.descriptor, settings, node.folder, 60, host=node.paths)
+
+
+def test_a_claim_gets_its_group_s_driver_and_nodes_unless_it_sets_its_own(node):
+    start(node, driver="vfio-pci", needVhostNet=True)
+    records = node.prepare(0, routes=ROUTES), node.prepare(1, driver="kernel", need_vhost_net=False)
+    nodes = [{each.path for each in node.bench.describe("container_edits", record).device_nodes} for record in records]
+    assert (node.driver(0), node.driver(1)) == ("vfio-pci", "igbvf")
+    assert ["/dev/vhost-net" in each for each in nodes] == [True, False]
+
+
+def test_a_claim_that_asks_for_vfio_itself_cannot_have_routes(node):
+    with pytest.raises(InvalidConfig, match="routes: needs a network interface"):
+        node.prepare(driver="vfio-pci", routes=ROUTES)
+
+
+def test_a_vf_has_its_group_s_mtu_only_in_the_pod(node):
+    start(node, mtu=1400)
+    before = node.state()
+    with netns.pod() as pod:
+        record = node.bench.attach(node.prepare(pod_if_name="net1"), pod.netns)
+        with pod.entered(), Netlink() as netlink:
+            assert netlink.link("net1").mtu == 1400
+        node.bench.free(node.bench.detach(record, pod.netns))
+    assert node.state() == before
