@@ -53,7 +53,7 @@ class Components:
         self.clock = SystemClock()
         self.clients = wiring.Clients.build(live.now, live.now.node, self.clock)
         self.hooks = Hooks(plugins, wiring.limits(live.now), cluster=self._plugin_cluster)
-        self.ledger = CurrentLedger()
+        self.ledger = CurrentLedger(live.now)
         self.current = CurrentEngine()
         self.gate = Gate()
         self.problems = ReportedProblems(lambda new: builtins.call(hookspecs.problems_reported, problems=new))

@@ -4,9 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from loguru import logger
+
 from dragoman.app import wiring
 from dragoman.app.live_settings import KEPT_LAYER
-from dragoman.config import Loaded
+from dragoman.config import Loaded, Settings
 from dragoman.host.cdi import CdiFolder
 from dragoman.ledger.ledger import Ledger
 from dragoman.model.allocations.records import AllocationRow
@@ -30,18 +32,24 @@ class DriverChanged(DragomanError):
 
 
 class CurrentLedger:
-    """While ``opened`` is None, it has no rows and stores nothing."""
+    """While ``opened`` is None, it has no rows and stores nothing. Create it before the node lock is taken."""
 
-    def __init__(self) -> None:
+    def __init__(self, settings: Settings) -> None:
+        self._ran_before = wiring.driver_lock(settings).exists()
         self.opened: Ledger | None = None
 
     async def open(self, loaded: Loaded, cdi: CdiFolder) -> Ledger:
         """Open the ledger for the driver of these settings. Raises ``DriverChanged`` or ``LedgerTooNew``."""
-        settings, expected = loaded.settings, await _has_specs(cdi)
+        settings, specs = loaded.settings, await _specs(cdi)
+        expected = self._ran_before or specs != set()
         ledger = self.opened = Ledger.open(settings.paths.state_dir, wiring.boot_id(settings), expected=expected)
         previous = ledger.meta(DRIVER_KEY)
         if previous not in {None, settings.driver_name} and ledger.allocations():
             raise DriverChanged(settings.driver_name, str(previous), ledger.meta(DRIVER_ORIGIN_KEY) or "")
+        known = (cdi.file_names(row.key) for row in ledger.allocations())
+        if specs and not ledger.rebuilt and specs.difference(*known):
+            logger.warning("CDI specs name devices that the ledger does not have, so it is out of date")
+            ledger.begin_rebuild()
         ledger.set_meta(DRIVER_KEY, settings.driver_name)
         if (origin := loaded.origin("driverName")) not in {KEPT_LAYER, ledger.meta(DRIVER_ORIGIN_KEY)}:
             ledger.set_meta(DRIVER_ORIGIN_KEY, origin)
@@ -67,9 +75,9 @@ class CurrentLedger:
             self.opened.set_meta(key, value)
 
 
-async def _has_specs(cdi: CdiFolder) -> bool:
-    """Return whether devices may be prepared: each has a CDI spec until it is freed or the host reboots."""
+async def _specs(cdi: CdiFolder) -> set[str] | None:
+    """Return the CDI specs. A prepared device has one until it is freed or the host reboots."""
     try:
-        return bool(await cdi.present())
+        return set(await cdi.present())
     except DragomanError:
-        return True  # an unreadable folder is no proof that the node is fresh
+        return None  # an unreadable folder is no proof that the node is fresh

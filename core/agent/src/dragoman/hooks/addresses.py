@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 import contextlib
 from collections import defaultdict
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Collection, Iterable, Sequence
 from dataclasses import replace
 from typing import Any
 
@@ -41,6 +41,8 @@ class AddressHooks:
         self._cluster = cluster
         self._leases: dict[str, AddressLease] = {}
         self._complete = False
+        self.unrecorded: Callable[[], Collection[str]] | None = tuple
+        """See ``RecoverAddresses``. While it is None, the leases count as incomplete."""
         self._released: set[str] = set()
         """Leases released during a rebuild of the ledger. Their rows may still exist when the rebuild ends."""
         self._recovered: dict[str, object] = {}
@@ -51,7 +53,8 @@ class AddressHooks:
         """Show every provider its leases. ``complete`` is false while a lost ledger is being rebuilt. Never raises."""
         leases = [_lease(record) for record in records if record.allocation.parameters.address_from]
         leases = [each for each in leases if each.id not in self._released]
-        self.forget_releases()
+        if complete := complete and self.unrecorded is not None:
+            self.forget_releases()
         # An assignment in progress has its answer here before it is in the ledger.
         self._leases = {each.id: each if each.assigned else self._leases.get(each.id, each) for each in leases}
         self._complete = complete
@@ -126,7 +129,8 @@ class AddressHooks:
         async with self._recovering[type_]:
             if self._recovered.get(type_) is not (instance := calls.plugin.relay):
                 leases = tuple(lease for lease in self._leases.values() if lease.provider == type_)
-                await calls.call("recover_addresses", RecoverAddresses(leases=leases, cluster=self._cluster()))
+                request = RecoverAddresses(leases=leases, cluster=self._cluster(), unrecorded=self.unrecorded or tuple)
+                await calls.call("recover_addresses", request)
                 self._recovered[type_] = instance
 
     def _providers(self) -> dict[str, PluginCalls]:

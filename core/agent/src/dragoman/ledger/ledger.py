@@ -63,7 +63,7 @@ class Ledger:
             path = folder / _FILE
             if not path.exists():
                 if expected:
-                    logger.error("ledger {} is gone although devices were prepared here; creating an empty one", path)
+                    logger.error("ledger {} is gone although an agent has run here; creating an empty one", path)
                 _create(path, on_commit, lost=expected)
             try:
                 return cls(path, boot_id, on_commit)
@@ -157,8 +157,17 @@ class Ledger:
                 self._path,
                 each,
             )
-        lost = {each.allocation for each in damaged}
-        claims = {each.claim_uid for each in damaged} | _claims_in(self._meta.get(_REBUILDING, ""))
+        self._drop({each.allocation for each in damaged}, {each.claim_uid for each in damaged})
+
+    def begin_rebuild(self, outdated: Sequence[AllocationKey] = ()) -> None:
+        """Record that rows are missing, and drop those that are known to be out of date, with their attachments."""
+        self._check_open()
+        self._drop(set(map(as_bytes, outdated)), {key.claim_uid for key in outdated})
+        self.rebuilt, self._partial = True, _claims_in(self._meta[_REBUILDING])
+        self._sorted, self._freed_while_rebuilding = None, set()
+
+    def _drop(self, lost: set[tuple[bytes, ...]], claims: set[str]) -> None:
+        claims |= _claims_in(self._meta.get(_REBUILDING, ""))
         rebuilding = msgspec.json.encode(sorted(claims)).decode()
         with self._database.transaction("part with damaged rows"):
             for key in lost:

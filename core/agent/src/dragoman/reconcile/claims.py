@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Awaitable, Callable, Mapping, Sequence
 from dataclasses import dataclass
 
 from loguru import logger
@@ -54,6 +54,7 @@ class ClaimService:
         self._context = context
         self._workers = workers
         self._rebuild = rebuild
+        self.before_prepare: Callable[[Claim], Awaitable[None]] | None = None
         self.on_prepared: Callable[[ClaimRef, Claim | None, Failure | None], None] = lambda *_: None
         self.on_unprepare: Callable[[ClaimRef], None] = lambda _: None
 
@@ -116,6 +117,8 @@ class ClaimService:
         allocated_keys(claim, self._context.driver)  # refuses a claim that is not allocated
         if own_entries(claim, self._context.driver):
             await self._rebuild.wait_for(ref)
+        if self.before_prepare:
+            await self.before_prepare(claim)
         return claim
 
     async def _until_prepared(self, ref: ClaimRef, claim: Claim | None) -> Outcome:

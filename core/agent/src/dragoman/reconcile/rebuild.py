@@ -31,7 +31,7 @@ RUNTIME_TIMEOUT = 30.0
 """Seconds to wait for the runtime's sandboxes. Without them, devices are looked for where claim status has them."""
 CALL_TIMEOUT = 10.0
 """Seconds that a kubelet call waits for its claim to be restored; a handover has to outwait such calls."""
-_REASON = "the ledger was lost, or a part of it, and is being rebuilt"
+REASON = "the ledger was lost, or a part of it, and is being rebuilt"
 
 
 class LedgerRebuild:
@@ -43,7 +43,7 @@ class LedgerRebuild:
         self._recovery = recovery
         self._problems = LogOnce(logger.error)
         self._progress = Changes()
-        self.reason = _REASON if context.ledger.rebuilt else ""
+        self.reason = REASON if context.ledger.rebuilt else ""
 
     async def done(self) -> None:
         """Wait until the rebuild has finished."""
@@ -74,7 +74,7 @@ class LedgerRebuild:
             try:
                 await self._rebuild()
             except DragomanError as error:
-                if self.reason != (reason := f"{_REASON}: {error}"):
+                if self.reason != (reason := f"{REASON}: {error}"):
                     logger.error("{}", reason)
                 self.reason = reason
                 await clock.sleep(backoff.next())

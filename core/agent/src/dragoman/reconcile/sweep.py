@@ -33,8 +33,8 @@ class Sweeper:
             await self._context.clock.sleep(min(MAX_INTERVAL, max(self._grace, MIN_INTERVAL)))
             await self.sweep()
 
-    async def sweep(self) -> None:
-        """Reconcile every idle claim, and free the orphans."""
+    async def sweep(self, *, at_once: bool = False) -> None:
+        """Reconcile every idle claim, and free the orphans; ``at_once`` without the grace time."""
         ledger, clock = self._context.ledger, self._context.clock
         before, self._orphaned_since = self._orphaned_since, {}
         for claim in dict.fromkeys(row.claim for row in ledger.allocations()):
@@ -46,7 +46,7 @@ class Sweeper:
             if not await self._is_orphan(rows) or worker.passes or tuple(ledger.of_claim(claim.uid)) != rows:
                 continue
             since = self._orphaned_since[claim.uid] = before.get(claim.uid, clock.monotonic())
-            if clock.monotonic() - since >= self._grace:
+            if at_once or clock.monotonic() - since >= self._grace:
                 outcome = await asyncio.shield(self._workers[claim.uid].request(Request(Goal.FREE_IF_UNUSED)))
                 if not outcome.rows:
                     bound = logger.bind(claim=claim.label)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import asyncio
 from collections import ChainMap
-from collections.abc import Iterator
+from collections.abc import Container, Iterator
 from typing import TypeAlias
 
 import msgspec
@@ -132,12 +132,12 @@ class NodeClaimReader:
                 logger.debug("each pod is looked up with a request: {}", error)
                 await self._clock.sleep(_FORBIDDEN_RETRY)
 
-    async def of_node(self) -> NodeClaimsRead:
+    async def of_node(self, skip: Container[Name] = ()) -> NodeClaimsRead:
         """Read the claims of all pods on the node, including finished pods, whose devices may not be freed yet.
 
-        Deleted claims are skipped. Raises ``Unavailable``, or ``Refused`` if listing pods is forbidden.
+        Deleted claims are skipped too. Raises ``Unavailable``, or ``Refused`` if listing pods is forbidden.
         """
-        found = await asyncio.gather(*map(self._read, await self._names()))
+        found = await asyncio.gather(*(self._read(name) for name in await self._names() if name not in skip))
         return NodeClaimsRead(
             claims=tuple(each for each in found if isinstance(each, Claim)),
             unreadable=tuple(each for each in found if isinstance(each, str)),

@@ -1,0 +1,135 @@
+"""The order of the check, and the prepare calls that have to wait for it."""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+from collections.abc import Awaitable, Callable, Container, Sequence
+
+from loguru import logger
+
+from dragoman.aio.backoff import Backoff
+from dragoman.aio.clock import wait_for
+from dragoman.aio.wakeup import LogOnce
+from dragoman.builtin.ledger_check.pods import ReadAddresses, UnrecordedAddresses
+from dragoman.builtin.ledger_check.rows import Rows, has_other_consumers
+from dragoman.model.allocations.rebuild import own_entries
+from dragoman.model.claims.claim import Claim, NodeClaimsRead
+from dragoman.model.claims.sandboxes import Sandbox
+from dragoman.model.claims.status import Event
+from dragoman.model.errors import Refused, Unavailable
+from dragoman.model.problems import Problem, some
+from dragoman.reconcile.decide import Goal
+from dragoman.reconcile.engine import Engine
+from dragoman.reconcile.rebuild import CALL_TIMEOUT
+from dragoman.reconcile.worker import Request
+from dragoman_hookspecs import DragomanError
+
+ReadClaims = Callable[[Container[tuple[str, str]]], Awaitable[NodeClaimsRead]]
+"""Reads the claims of the node's pods, except those with the given namespaces and names."""
+
+_FIRST_RETRY, _LAST_RETRY = 0.5, 4.0
+"""Short, because a pod whose prepare times out waits a minute for the kubelet's next attempt."""
+_SWEEP_TIMEOUT = 5.0
+_REASON, _ADVICE = "DeviceNotRecorded", "recreate the pod; until then its addresses stay reserved"
+
+
+class LedgerCheck:
+    """Create it after the recovery, and before the runtime's sandboxes are reconciled."""
+
+    def __init__(self, engine: Engine, read_claims: ReadClaims, read_addresses: ReadAddresses) -> None:
+        self._engine = engine
+        self._context = context = engine.context
+        self._read_claims = read_claims
+        self._rows = Rows(engine)
+        self._addresses = UnrecordedAddresses(context, read_addresses)
+        self._attached = list(context.ledger.attachments())
+        self._inherited: set[str] = set()
+        """The claims whose addresses an earlier run has assigned."""
+        self._was_outdated = context.ledger.rebuilt
+        self._unrecorded: dict[str, Sandbox] = {}
+        self._waits_for = "the runtime to list its sandboxes"
+        self._done = asyncio.Event()
+
+    async def run(self) -> None:
+        """Retry until the ledger is checked, then recover the address providers."""
+        context, backoff, errors = self._context, Backoff(_FIRST_RETRY, _LAST_RETRY), LogOnce(logger.warning)
+        await self._engine.sandboxes.synchronized.wait()
+        while not context.sandboxes.complete:  # after a handover that was called off
+            await context.clock.sleep(_FIRST_RETRY)
+        self._waits_for = "the claims of the node's pods"
+        await self._engine.rebuild.done()
+        while True:
+            try:
+                await self._compare()
+                break
+            except DragomanError as error:
+                errors.update([f"no address is assigned until the ledger is compared with the node's pods: {error}"])
+                await context.clock.sleep(backoff.next())
+        await self._addresses.scan(self._engine.sandboxes.running())
+        context.hooks.addresses.unrecorded = self._addresses.current
+        rows = [row for row in context.held() if "addressFrom" in row.parameters]
+        self._inherited = {row.claim.uid for row in rows}
+        self._done.set()  # an assignment waits for its own provider only
+        await context.hooks.addresses.recover([context.record(row) for row in rows], complete=True)
+
+    async def before_prepare(self, claim: Claim) -> None:
+        """Wait if the check can change what is to be done for the claim. Raises ``Unavailable``."""
+        context, ledger = self._context, self._context.ledger
+        rows = ledger.of_claim(claim.uid)
+        assigns = any(each.driver == context.driver and "addressFrom" in each.parameters for each in claim.config)
+        restorable = own_entries(claim, context.driver) and (not rows or has_other_consumers(claim, rows))
+        in_pod = any(ledger.attached(row.key) for row in rows) and not has_other_consumers(claim, rows)
+        if not self._done.is_set() and (assigns or restorable) and not in_pod:
+            with contextlib.suppress(TimeoutError):
+                await wait_for(context.clock, CALL_TIMEOUT, self._done.wait())
+            if assigns and not self._done.is_set():
+                raise Unavailable(
+                    f"no address is assigned until the ledger is compared with the node's pods, which waits for "
+                    f"{self._waits_for}; the kubelet will retry"
+                )
+        if claim.uid in self._inherited and (
+            self._was_outdated or has_other_consumers(claim, ledger.of_claim(claim.uid))
+        ):
+            # The claim may have been freed since its rows were written, and another pod may have its addresses.
+            self._inherited.remove(claim.uid)
+            await asyncio.shield(self._engine.workers[claim.uid].request(Request(Goal.FREE_IF_UNUSED)))
+
+    def problem(self) -> Problem | None:
+        """Return the running pods whose devices could not be restored."""
+        pods = sorted(each.label for id_, each in self._unrecorded.items() if id_ in self._context.sandboxes.running)
+        message = f"neither the ledger nor a claim's status records the devices of pod {some(pods)}"
+        return Problem(reason=_REASON, message=message, advice=_ADVICE) if pods else None
+
+    async def _compare(self) -> None:
+        claims = await self._unconfirmed_claims()
+        self._was_outdated |= await self._rows.replace_outdated(claims)
+        if self._was_outdated:
+            await self._rows.drop_displaced()
+            with contextlib.suppress(TimeoutError):
+                await wait_for(self._context.clock, _SWEEP_TIMEOUT, self._engine.sweeper.sweep(at_once=True))
+        for claim in claims:
+            self._report_unrecorded(claim)
+
+    async def _unconfirmed_claims(self) -> Sequence[Claim]:
+        """Read the claims, except those that the ledger had in a sandbox which still runs."""
+        ledger, running = self._context.ledger, self._context.sandboxes.running
+        rows = (ledger.allocation(each.key.allocation) for each in self._attached if each.key.sandbox_id in running)
+        try:
+            read = await self._read_claims({(row.claim.namespace, row.claim.name) for row in rows if row})
+        except Refused as error:
+            read = NodeClaimsRead(unreadable=(str(error),))
+        for reason in read.unreadable:  # one claim must not stop all others, and the kernel still shows its addresses
+            logger.warning("the ledger is compared with the pods' links only: {}", reason)
+        return read.claims
+
+    def _report_unrecorded(self, claim: Claim) -> None:
+        context = self._context
+        here = [each for each in claim.results or () if (each.driver, each.pool) == (context.driver, context.pool)]
+        devices = {each.device for each in here if not each.admin_access}
+        if missing := ", ".join(sorted(devices - {row.key.device for row in context.ledger.of_claim(claim.uid)})):
+            for sandbox in self._rows.sandboxes_of(claim):
+                self._unrecorded[sandbox.id] = sandbox
+                message = f"neither the ledger nor the status of {claim.ref} records device {missing}; {_ADVICE}"
+                logger.bind(pod=sandbox.label).warning("{}: {}", sandbox, message)
+                context.events.enqueue(Event.on_pod(sandbox, _REASON, message))

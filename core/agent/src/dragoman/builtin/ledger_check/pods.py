@@ -1,0 +1,102 @@
+"""The addresses that the kernel shows in the node's pods, and that the ledger does not explain."""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import ipaddress
+from collections.abc import Awaitable, Callable, Collection, Iterable
+from dataclasses import dataclass
+
+from loguru import logger
+
+from dragoman.model.claims.sandboxes import Sandbox
+from dragoman.reconcile.context import EngineContext
+from dragoman_hookspecs import DeviceError, Netns
+from dragoman_kit import netns
+from dragoman_kit.configure import step
+from dragoman_kit.netlink import Netlink
+
+ReadAddresses = Callable[[Netns], Awaitable[Collection[str]]]
+
+_ALL_LINKS, _LOOPBACK = 0, 1
+_SCOPE_LINK = 253
+
+
+@dataclass(frozen=True, slots=True)
+class _Found:
+    sandbox_id: str
+    namespace: Netns
+    addresses: frozenset[str]
+
+
+class UnrecordedAddresses:
+    """Only pods that ran before this agent started can have any, so one scan is enough."""
+
+    def __init__(self, context: EngineContext, read: ReadAddresses) -> None:
+        self._context = context
+        self._read = read
+        self._found: list[_Found] = []
+
+    async def scan(self, sandboxes: Iterable[Sandbox]) -> None:
+        """Read the namespaces. One that cannot be read is logged, so that it does not stop all other pods."""
+        found = []
+        for sandbox in sandboxes:
+            try:
+                if namespace := namespace_of(self._context, sandbox):
+                    addresses = hosts(await self._read(namespace)) - self._explained(sandbox)
+                    found += [_Found(sandbox.id, namespace, addresses)] if addresses else []
+            except DeviceError as error:
+                logger.bind(pod=sandbox.label).warning("cannot read the addresses of {}: {}", sandbox, error)
+        self._found = found
+
+    def current(self) -> set[str]:
+        """Return those whose pods still exist. Any thread may call this."""
+        self._found = found = [each for each in self._found if self._exists(each)]
+        return {address for each in found for address in each.addresses}
+
+    def _explained(self, sandbox: Sandbox) -> frozenset[str]:
+        ledger = self._context.ledger
+        rows = (ledger.allocation(each.key.allocation) for each in ledger.attachments_in(sandbox.id))
+        leased = (address for row in rows if row and row.addresses for address in row.addresses.addresses)
+        return hosts((*sandbox.ips, *leased))
+
+    def _exists(self, found: _Found) -> bool:
+        # A link keeps its addresses from the runtime's stop event until the namespace is removed.
+        with contextlib.suppress(DeviceError):
+            running = found.sandbox_id in self._context.sandboxes.running
+            return running or self._context.links.find_netns(found.namespace.path) == found.namespace
+        return True
+
+
+def namespace_of(context: EngineContext, sandbox: Sandbox) -> Netns | None:
+    """Return the network namespace of a pod that has its own. Raises ``DeviceError``."""
+    namespace = context.links.find_netns(sandbox.netns_path) if sandbox.netns_path else None
+    return None if namespace is None or context.links.is_host(namespace) else namespace
+
+
+def hosts(addresses: Iterable[str]) -> frozenset[str]:
+    """Return addresses in canonical form and without prefix lengths."""
+    found = set()
+    for address in addresses:
+        with contextlib.suppress(ValueError):
+            found.add(str(ipaddress.ip_interface(address).ip))
+    return frozenset(found)
+
+
+async def read_addresses(namespace: Netns) -> list[str]:
+    """List the global addresses in a namespace; none if it is gone. Raises ``DeviceError``."""
+
+    def read() -> list[str]:
+        with (
+            step(f"list the addresses in {namespace.path}"),
+            contextlib.suppress(FileNotFoundError),
+            netns.opened(namespace) as handle,
+            Netlink.inside(handle) as inside,
+        ):
+            entries = inside.addresses(_ALL_LINKS)
+            wanted = (each for each in entries if each["index"] != _LOOPBACK and each["scope"] < _SCOPE_LINK)
+            return [each.get("local", each["address"]) for each in wanted]
+        return []
+
+    return await asyncio.to_thread(read)

@@ -1,0 +1,120 @@
+"""Finds the rows that claims and pods contradict, and has the engine's rebuild replace them.
+
+The ledger is normally newer than a claim's status, and a status outlives its claim's rows. So a status alone proves
+nothing: it takes a running pod, or a reservation for other pods than the rows know.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+from collections.abc import Collection, Iterable, Sequence
+from dataclasses import replace
+
+from loguru import logger
+
+from dragoman.builtin.ledger_check.pods import hosts, namespace_of
+from dragoman.model.allocations.rebuild import Node, rebuild_claim
+from dragoman.model.allocations.records import AllocationKey, AllocationRow
+from dragoman.model.claims.claim import Claim
+from dragoman.model.claims.sandboxes import Sandbox
+from dragoman.reconcile import rebuild
+from dragoman.reconcile.decide import Goal
+from dragoman.reconcile.engine import Engine
+from dragoman.reconcile.worker import Request
+from dragoman_hookspecs import DeviceError, Link
+
+
+def has_other_consumers(claim: Claim, rows: Sequence[AllocationRow]) -> bool:
+    """Return whether the claim has rows, and none of the consumers that they were prepared for."""
+    consumers = {each.uid for each in claim.reserved_for}
+    return bool(rows) and consumers.isdisjoint(each.uid for each in rows[0].reserved_for)
+
+
+class Rows:
+    """Methods raise ``DragomanError`` if the ledger cannot be written."""
+
+    def __init__(self, engine: Engine) -> None:
+        self._engine = engine
+        self._context = engine.context
+        self._ledger = engine.context.ledger
+
+    def sandboxes_of(self, claim: Claim) -> list[Sandbox]:
+        """Return the running sandboxes of the pods that the claim is reserved for."""
+        pods = {each.uid for each in claim.reserved_for}
+        return [each for each in self._engine.sandboxes.running() if each.pod_uid in pods]
+
+    async def replace_outdated(self, claims: Iterable[Claim]) -> bool:
+        """Restore the claims whose rows are missing or outdated, and return whether there were any."""
+        outdated = [claim for claim in claims if await self._is_outdated(claim)]
+        for claim in outdated:
+            logger.bind(claim=claim.ref.label).warning("the ledger is out of date: it does not match {}", claim.ref)
+            rows = self._ledger.of_claim(claim.uid)
+            if has_other_consumers(claim, rows) and any(self._ledger.attached(row.key) for row in rows):
+                # The new pod has just been given the device of an earlier one.
+                await asyncio.shield(self._engine.workers[claim.uid].request(Request(Goal.FREE)))
+        if outdated:
+            await self._rebuild({claim.uid for claim in outdated})
+            self._take_addresses_from_pods(row for claim in outdated for row in self._ledger.of_claim(claim.uid))
+        return bool(outdated)
+
+    async def drop_displaced(self) -> None:
+        """Drop the rows of devices that another claim has in a pod. Freeing them would reset the device there."""
+        exclusive = [row for row in self._context.held() if not row.key.share_id]
+        in_use = {row.key for row in exclusive if self._is_in_use(row)}
+        devices = {key.device for key in in_use}
+        if displaced := {row.key for row in exclusive if row.key.device in devices} - in_use:
+            await self._rebuild({key.claim_uid for key in displaced}, only=displaced)
+
+    def _is_in_use(self, row: AllocationRow) -> bool:
+        return any(each.id in self._context.sandboxes.running for each in self._context.users(row))
+
+    async def _is_outdated(self, claim: Claim) -> bool:
+        context, ledger = self._context, self._ledger
+        node = Node(
+            driver=context.driver, pool=context.pool, boot_id=ledger.boot_id, find=context.find, kind=context.kind
+        )
+        reported = [each.row for each in rebuild_claim(claim, node).devices]
+        rows, sandboxes = ledger.of_claim(claim.uid), self.sandboxes_of(claim)
+        moved_on = has_other_consumers(claim, rows)
+        for each in reported:
+            row = ledger.allocation(each.key)
+            if (sandboxes or moved_on) if row is None else (moved_on and row.addresses != each.addresses):
+                return True
+        return any([await self._has_unrecorded_link(sandbox, row) for sandbox in sandboxes for row in rows])
+
+    async def _has_unrecorded_link(self, sandbox: Sandbox, row: AllocationRow) -> bool:
+        def is_recorded() -> bool:
+            return any(each.key.allocation == row.key for each in self._ledger.attachments_in(sandbox.id))
+
+        with contextlib.suppress(DeviceError):
+            namespace = namespace_of(self._context, sandbox)
+            if namespace and isinstance(row.target, Link) and not is_recorded():
+                found = await self._context.links.find_inside(row.target, namespace)
+                # It may have been attached, or the pod may have stopped, while the kernel was asked.
+                return found is not None and not is_recorded() and sandbox.id in self._context.sandboxes.running
+        return False
+
+    async def _rebuild(self, uids: Collection[str], only: Collection[AllocationKey] = ()) -> None:
+        engine, context = self._engine, self._context
+        while passes := [task for uid in uids if uid in engine.workers for task in engine.workers[uid].passes]:
+            await asyncio.wait(passes)
+        self._ledger.begin_rebuild([*only] or [row.key for uid in uids for row in self._ledger.of_claim(uid)])
+        engine.rebuild.reason = rebuild.REASON
+        context.hooks.addresses.forget_releases()
+        for uid in uids:
+            context.status.forget(uid)
+        await asyncio.wait(engine.workers.request(uids))  # a worker without rows ends, and its cache with it
+        await engine.rebuild.run()
+
+    def _take_addresses_from_pods(self, rows: Iterable[AllocationRow]) -> None:
+        """Correct rows that were restored from a status which this agent had already written from the old rows."""
+        for row in rows:
+            attachment = self._ledger.attached(row.key)
+            if row.addresses is None or attachment is None or attachment.attached is None:
+                continue
+            static = hosts(row.parameters.get("addresses", ()))
+            found = tuple(each for each in attachment.attached.ips if not hosts([each]) <= static)
+            if found and row.addresses.addresses and not hosts(row.addresses.addresses) <= hosts(found):
+                self._ledger.put_allocations([replace(row, addresses=replace(row.addresses, addresses=found))])
+                self._engine.workers.request([row.claim.uid])
