@@ -1,6 +1,7 @@
 """Pooled addresses through the whole agent."""
 
 import ipaddress
+import shutil
 
 from tests.addresses.objects import address_pool
 from tests.e2e.trial import eventually
@@ -62,3 +63,34 @@ async def test_addresses_stay_unique_across_a_kill_a_lost_ledger_and_a_deleted_p
 
     await trial.clean()
     await eventually(lambda: not trial.api.list("addressblocks"), "all blocks are back")
+
+
+async def test_an_old_copy_of_the_state_folder_frees_no_address_that_a_pod_has(make_trial, tmp_path):
+    trial = await make_trial()
+    trial.apply(address_pool("storage", "192.0.2.0/30"))
+    await trial.start()
+    shutil.copytree(trial.node.state_dir, tmp_path / "copy")
+    trial.start_pod("reported", POOLED)
+    await trial.running("reported")
+    await trial.attached("reported")
+    for verb in ("update", "patch", "apply"):
+        trial.api.faults.forbid("resourceclaims", verb=verb)
+    trial.start_pod("unreported", POOLED)
+    await trial.running("unreported")
+    restored = trial.claim_of("reported")["metadata"]["uid"]
+    await trial.agent.kill()
+    trial.api.faults.clear()
+    shutil.rmtree(trial.node.state_dir)
+    shutil.copytree(tmp_path / "copy", trial.node.state_dir)
+
+    trial.start_pod("new", POOLED)
+    await trial.start()
+
+    await refused(trial, "new", "AddressPool storage is exhausted")
+    await refused(trial, "unreported", "neither the ledger nor the status of claim")
+    assert [row["uid"] for row in await trial.agent.ask("allocations") if row["attachment"]] == [restored]
+    freed = addresses(trial, "unreported")
+    trial.delete_pod("unreported")
+    await trial.running("new")
+    assert addresses(trial, "new") == freed
+    await trial.clean()

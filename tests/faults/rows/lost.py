@@ -1,5 +1,6 @@
 """A device is lost or not released."""
 
+import shutil
 import uuid
 
 from dragoman_kit.vf_settings import VfSettings
@@ -52,6 +53,20 @@ async def claim_status_is_refused(node):
     node.pod("app", "dummy")
     yield
     node.api.faults.clear()
+
+
+@fault("DeviceNotRecorded", naming=["default/app"])
+async def state_is_lost_before_the_status_is_written(node):
+    for verb in ("update", "patch", "apply"):
+        node.api.faults.forbid("resourceclaims", verb=verb)
+    node.pod("app", "dummy")
+    await node.running("app")
+    await node.agent.kill()
+    node.api.faults.clear()
+    shutil.rmtree(node.node.state_dir)
+    await node.agent.launch()
+    yield
+    await node.recreate("app", "dummy")
 
 
 @fault("ClaimFailing", "is not loaded", naming=["manager odd"], events=["has not recovered it since"])

@@ -43,7 +43,7 @@ class ControllerSettings:
     """The controller of address pools."""
 
     grace_seconds: Seconds = 900
-    """How long a node keeps its addresses after its Node object was deleted."""
+    """How long a node keeps its addresses after its Node object, and the claims that hold them, are gone."""
     retention_seconds: Seconds = 600
     """How long the stable addresses of a deleted claim wait for a new claim of that name."""
 

@@ -10,9 +10,11 @@ from dragoman.kube.client.access import Access
 from dragoman.kube.client.cluster import KubeCluster
 from dragoman.kube.client.rest import KubeClient
 from dragoman_addresses.controller.loop import AddressController
+from dragoman_addresses.settings import ControllerSettings
+from dragoman_addresses.spec import API_VERSION
 from dragoman_hookspecs import Context, RunController
 from dragoman_testkit.sandbox.apiserver import ApiServer
-from tests.addresses.objects import address_pool
+from tests.addresses.objects import address_pool, node_object
 
 
 @pytest.mark.parametrize("status", [422, 500])
@@ -64,6 +66,28 @@ async def test_a_refused_pool_is_a_problem_until_it_is_deleted(tmp_path):
                 server.delete("addresspools", "wide")
                 while await problems.get():
                     pass
+        finally:
+            request.stopped.set()
+            await running
+
+
+async def test_a_block_of_an_earlier_release_loses_its_owner_and_is_freed_some_time_after_its_node(tmp_path):
+    context = Context(node_name="", driver_name="net.dragoman.dev", state_dir=tmp_path, cdi_dir=tmp_path)
+    async with ApiServer() as server, KubeClient(Access(server=server.url), timeout=60) as client:
+        uid = server.create(node_object("one"))["metadata"]["uid"]
+        owners = [{"apiVersion": "v1", "kind": "Node", "name": "one", "uid": uid}]
+        block = {"apiVersion": API_VERSION, "kind": "AddressBlock", "spec": {"cidr": "192.0.2.2/31", "nodeName": "one"}}
+        server.create(block | {"metadata": {"name": "192.0.2.2-31", "ownerReferences": owners}})
+        cluster = KubeCluster(client, SystemClock(), asyncio.get_running_loop(), manager="tests")
+        request = RunController(cluster=cluster, stopped=threading.Event())
+        controller = AddressController(context, ControllerSettings(grace_seconds=1))
+        running = asyncio.create_task(asyncio.to_thread(controller.run_controller, request))
+        try:
+            async with asyncio.timeout(60):
+                await server.until(lambda: not server.list("addressblocks")[0]["metadata"].get("ownerReferences"))
+                server.delete("nodes", "one")
+                assert server.list("addressblocks")
+                await server.until(lambda: not server.list("addressblocks"))
         finally:
             request.stopped.set()
             await running

@@ -11,6 +11,7 @@ from prometheus_client import generate_latest
 
 from dragoman_addresses.controller._accounting import Accounting
 from dragoman_addresses.controller._duplicates import Duplicates
+from dragoman_addresses.controller._missing_nodes import MissingNodes
 from dragoman_addresses.controller._stable import Reservations
 from dragoman_addresses.controller._watches import Watches
 from dragoman_addresses.settings import ControllerSettings
@@ -41,6 +42,7 @@ class AddressController:
         watches = Watches(request.cluster, self._context.logger)
         parts = [each(request.cluster, self._context_of(each), watches) for each in (Accounting, *_PARTS)]
         parts.append(Reservations(request.cluster, self._context, watches, self._settings))
+        parts.append(MissingNodes(request.cluster, self._context, watches, self._settings.grace_seconds))
         collectors = [part for part in parts if isinstance(part, Accounting | Duplicates)]
         request.metrics(lambda: b"".join(map(generate_latest, collectors)).decode())
         controllers.run(request.stopped, watches.informers, [queue for part in parts for queue in part.queues])

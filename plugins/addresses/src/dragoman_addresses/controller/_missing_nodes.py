@@ -1,0 +1,135 @@
+"""Frees the blocks of nodes whose Node object is gone.
+
+Such a node may still run its pods, and Kubernetes deletes their objects and claims within a minute. So a block stays
+while a claim holds one of its addresses, and for a grace period after that. The period is measured in memory: a
+controller that is down frees nothing, and one that restarts waits longer.
+"""
+
+from __future__ import annotations
+
+import time
+from collections import defaultdict
+from collections.abc import Callable
+from http import HTTPStatus
+
+from dragoman_addresses import ipset
+from dragoman_addresses.controller import claims
+from dragoman_addresses.controller._watches import BATCH_SECONDS, BlockRecord, Watches
+from dragoman_addresses.spec import BLOCKS
+from dragoman_hookspecs import ApiRefused, Cluster, Context, JsonObject, api_path
+from dragoman_kit.controllers import WorkQueue
+
+_ALL = "the blocks of missing nodes"
+
+
+class MissingNodes:
+    """``grace`` and ``clock`` are in seconds."""
+
+    def __init__(
+        self,
+        cluster: Cluster,
+        context: Context,
+        watches: Watches,
+        grace: float,
+        clock: Callable[[], float] = time.monotonic,
+    ) -> None:
+        self._cluster = cluster
+        self._logger = context.logger
+        self._watches = watches
+        self._grace = grace
+        self._clock = clock
+        self._unused_since: dict[str, float] = {}
+        """By block UID."""
+        self._expiry = WorkQueue[str](lambda _: self.free_expired(), context.logger)
+        self._owned = WorkQueue(self._remove_owner, context.logger, workers=2)
+        self.queues = (self._expiry, self._owned)
+        self._unreported = watches.add(*claims.CLAIMS, transform=_nodes_with_unreported_addresses)
+        self._sources = (watches.nodes, watches.claims, self._unreported)
+        watches.on_any_change(lambda: self._expiry.add(_ALL, BATCH_SECONDS), *self._sources)
+        watches.subscribe(watches.blocks, self._block_changed)
+
+    def free_expired(self) -> None:
+        """Delete the blocks whose grace period has ended. Raises ``DragomanError``."""
+        now, unused = self._clock(), self._unused()
+        since = self._unused_since = {each.uid: self._unused_since.get(each.uid, now) for each in unused}
+        expired = [each for each in unused if now - since[each.uid] >= self._grace]
+        for block in expired:
+            if self._exists(block.node):  # the cache may lag
+                since[block.uid] = now
+            else:
+                self._free(block)
+                del since[block.uid]
+        if since:
+            self._expiry.add(_ALL, max(min(since.values()) + self._grace - now, BATCH_SECONDS))
+
+    def _block_changed(self, name: str, _old: BlockRecord | None, new: BlockRecord | None) -> None:
+        if new and _node_owners(new.metadata):
+            self._owned.add(name)
+        self._expiry.add(_ALL, BATCH_SECONDS)
+
+    def _unused(self) -> list[BlockRecord]:
+        watches = self._watches
+        if not all(each.synced and not each.refusal for each in self._sources):
+            return []
+        keeping = set(watches.nodes.snapshot()).union(*self._unreported.snapshot().values())
+        missing = [each for each in watches.blocks.snapshot().values() if each.node and each.node not in keeping]
+        # Without networks, because that of a truncated status is only a guess.
+        held: defaultdict[str, set[int]] = defaultdict(set)
+        for usage in watches.usages() if missing else ():
+            if usage.pool:
+                held[usage.node].add(ipset.on_network(usage.address, ""))
+        return [each for each in missing if held[each.node].isdisjoint(ipset.on_network(n, "") for n in each.network)]
+
+    def _exists(self, node: str) -> bool:
+        return bool(self._cluster.list(api_path("/api/v1/nodes", fields={"metadata.name": node})))
+
+    def _free(self, block: BlockRecord) -> None:
+        try:
+            self._cluster.delete(api_path(BLOCKS, block.name), uid=block.uid)
+        except ApiRefused as error:
+            if error.status != HTTPStatus.CONFLICT:  # another UID: the name was taken again
+                raise
+        else:
+            self._logger.info("freed AddressBlock %s of the deleted node %s", block.name, block.node)
+
+    def _remove_owner(self, name: str) -> None:
+        """Agents of 0.1.0 make the Node a block's owner, and the garbage collector would delete both together."""
+        try:
+            body = self._cluster.get(api_path(BLOCKS, name))
+            if nodes := _node_owners(body["metadata"]):
+                others = [each for each in body["metadata"]["ownerReferences"] if each not in nodes]
+                metadata = body["metadata"] | {"ownerReferences": others}
+                self._cluster.update(api_path(BLOCKS, name), body | {"metadata": metadata})
+        except ApiRefused as error:
+            if error.status != HTTPStatus.NOT_FOUND:
+                raise
+
+
+def _nodes_with_unreported_addresses(claim: JsonObject) -> frozenset[str] | None:
+    """Return the node of a claim that uses a pool, unless its status shows the addresses of every device."""
+    status = claim.get("status") or {}
+    devices = (status.get("allocation") or {}).get("devices") or {}
+    configs = (each.get("opaque") or {} for each in devices.get("config") or ())
+    drivers = {each["driver"] for each in configs if _names_pool(each.get("parameters"))}
+    reported = {_device(each) for each in status.get("devices") or () if _shows_addresses(each)}
+    results = (each for each in devices.get("results") or () if each["driver"] in drivers)
+    # An agent names the pool of its ResourceSlices after the node.
+    return frozenset(each["pool"] for each in results if _device(each) not in reported) or None
+
+
+def _node_owners(metadata: JsonObject) -> list[JsonObject]:
+    return [each for each in metadata.get("ownerReferences") or () if each["kind"] == "Node"]
+
+
+def _device(entry: JsonObject) -> tuple[object, ...]:
+    return tuple(entry.get(key) for key in ("driver", "pool", "device", "shareID"))
+
+
+def _names_pool(parameters: object) -> bool:
+    source = parameters.get("addressFrom") if isinstance(parameters, dict) else None
+    return isinstance(source, dict) and "pool" in source
+
+
+def _shows_addresses(entry: JsonObject) -> bool:
+    data = entry.get("data")
+    return isinstance(data, dict) and "addresses" not in (data.get("truncated") or ())

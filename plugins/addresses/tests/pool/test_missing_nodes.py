@@ -1,0 +1,234 @@
+"""The life time of a block whose Node object is deleted."""
+
+import contextlib
+import random
+from collections import Counter
+from urllib.parse import parse_qs, urlsplit
+
+import pytest
+
+from dragoman_addresses import ipset
+from dragoman_addresses.controller._missing_nodes import MissingNodes
+from dragoman_addresses.controller._watches import Watches
+from dragoman_addresses.controller.claims import CLAIMS
+from dragoman_addresses.spec import BLOCKS, read_pool
+from dragoman_hookspecs import ApiRefused, DragomanError
+from dragoman_testkit.bench import context
+from tests.addresses.objects import NODES, address_pool, node_object
+
+from .cluster import MemoryCluster, Observed
+from .test_allocator import join, restart, trim
+
+GRACE = 100
+POOL = read_pool(address_pool("lan", "192.0.2.0/28"))
+
+
+class SelectingCluster(MemoryCluster):
+    """Also selects by name."""
+
+    def list(self, path):
+        name = parse_qs(urlsplit(path).query).get("fieldSelector", ["="])[0].partition("=")[2]
+        return [each for each in super().list(path) if name in ("", each["metadata"]["name"])]
+
+
+class Controller:
+    """The part on real informers, with a clock of its own. The test runs its passes."""
+
+    def __init__(self, api, folder):
+        self.now, self._api, self._context, self.watches = 0, api, context(folder), None
+        self.restart()
+
+    def restart(self, between=lambda: None):
+        self.close()
+        self.watches = Watches(self._api, self._context.logger)
+        self.part = MissingNodes(Observed(self._api, between), self._context, self.watches, GRACE, lambda: self.now)
+        for each in self.watches.informers:
+            each.start()
+            assert each.wait(20)
+
+    def after(self, seconds):
+        """Return the blocks that are left."""
+        self.part.free_expired()
+        self.now += seconds
+        self.part.free_expired()
+        return self._api.cidrs()
+
+    def close(self):
+        for each in self.watches.informers if self.watches else ():
+            each.stop()
+
+
+@pytest.fixture
+def api():
+    return SelectingCluster()
+
+
+@pytest.fixture
+def controller(api, tmp_path):
+    with contextlib.closing(Controller(api, tmp_path)) as made:
+        yield made
+
+
+def claim(name, node, address, status="written"):
+    device = {"driver": "net.example.com", "pool": node, "device": "macvlan0"}
+    parameters, text = {"addressFrom": {"pool": "lan"}}, f"{ipset.ip(address)}/28"
+    config = [{"source": "FromClass", "opaque": {"driver": device["driver"], "parameters": parameters}}]
+    data = {"apiVersion": "status.dragoman.dev/v1", "config": parameters, "addresses": {"addresses": [text]}}
+    if status == "truncated":
+        data = {"apiVersion": data["apiVersion"], "truncated": ["config", "addresses"]}
+    allocation = {"devices": {"results": [device | {"request": "net"}], "config": config}}
+    entries = [] if status == "not written" else [device | {"data": data}]
+    metadata = {"name": name, "namespace": "default"}
+    return {"metadata": metadata, "status": {"allocation": allocation, "devices": entries}}
+
+
+def node_with_blocks(api, name, *cidrs):
+    blocks = join(api, name).node
+    for cidr in cidrs:
+        blocks.create(ipset.parse(cidr))
+
+
+def test_only_the_blocks_of_a_deleted_node_are_freed_and_only_after_the_grace_period(api, controller):
+    node_with_blocks(api, "gone", "192.0.2.2/31", "192.0.2.2/31@blue")
+    node_with_blocks(api, "here", "192.0.2.4/31")
+    api.put(BLOCKS, {"metadata": {"name": "stable"}, "spec": {"cidr": "192.0.2.6/32", "nodeName": ""}})
+    everything = controller.after(10 * GRACE)
+    api.delete(f"{NODES}/gone")
+
+    assert (len(everything), controller.after(GRACE - 1)) == (4, everything)
+    assert controller.after(1) == {"192.0.2.4/31", "192.0.2.6/32"}
+
+
+@pytest.mark.parametrize("event", ["the node returns", "the controller restarts"])
+def test_the_grace_period_begins_again(api, controller, event):
+    node_with_blocks(api, "one", "192.0.2.2/31")
+    api.delete(f"{NODES}/one")
+    controller.after(GRACE - 1)
+    if event == "the node returns":
+        api.put(NODES, node_object("one"))
+        controller.after(0)
+        api.delete(f"{NODES}/one")
+    else:
+        controller.restart()
+
+    assert (controller.after(GRACE - 1), controller.after(1)) == ({"192.0.2.2/31"}, set())
+
+
+@pytest.mark.parametrize(("status", "kept"), [("written", 1), ("truncated", 2), ("not written", 2)])
+def test_a_claim_keeps_its_block_or_all_of_its_node_if_the_address_is_unknown(api, controller, status, kept):
+    node_with_blocks(api, "one", "192.0.2.2/31", "192.0.2.4/31")
+    api.put(CLAIMS[0], claim("elsewhere", "two", ipset.number("192.0.2.4"), status))
+    api.put(CLAIMS[0], claim("here", "one", ipset.number("192.0.2.3"), status))
+    api.delete(f"{NODES}/one")
+
+    assert sorted(controller.after(10 * GRACE)) == ["192.0.2.2/31", "192.0.2.4/31"][:kept]
+    api.delete(f"{CLAIMS[0]}/here")
+    assert (len(controller.after(GRACE - 1)), controller.after(1)) == (kept, set())
+
+
+def test_a_node_that_the_cache_does_not_have_yet_keeps_its_blocks(api, controller):
+    controller.watches.nodes.stop()
+    node_with_blocks(api, "one", "192.0.2.2/31")
+    assert controller.after(GRACE) == {"192.0.2.2/31"}
+
+
+def test_a_controller_that_may_not_list_nodes_frees_nothing(api, tmp_path):
+    node_with_blocks(api, "one", "192.0.2.2/31")
+    api.delete(f"{NODES}/one")
+    api.errors[f"watch {NODES}"] = ApiRefused("forbidden", status=403)
+    with contextlib.closing(Controller(api, tmp_path)) as controller:
+        assert controller.after(GRACE) == {"192.0.2.2/31"}
+
+
+class Simulation:
+    """Nodes, their Node objects and claims, and the controller act in any order, also in the middle of a request.
+
+    A pod whose claim was garbage-collected is assumed to end within the grace period.
+    """
+
+    def __init__(self, api, controller, seed):
+        self.api, self.controller, self.dice = api, controller, random.Random(seed)
+        self.busy, self.missing, self.collected = set(), set(), set()
+        self.nodes = {name: join(api, name, between=self.between) for name in "abc"}
+        self.pods = {}
+        controller.restart(self.between)
+
+    def between(self):
+        if self.dice.random() < 0.03:
+            raise DragomanError("the connection broke")
+        if self.dice.random() < 0.15:
+            self.act()
+
+    def act(self, name=None):
+        name = name or self.dice.choice([*self.nodes, "controller"])
+        if name not in self.busy:
+            self.busy.add(name)
+            of_node = [self.start] * 4 + [self.stop, self.trim, self.lose_state, self.delete_or_register, self.collect]
+            with contextlib.suppress(DragomanError):
+                self.wait() if name == "controller" else self.dice.choice(of_node)(name)
+            self.busy.remove(name)
+            assert set(Counter(self.pods.values()).values()) <= {1}
+
+    def start(self, node):
+        if node not in self.missing:
+            pod = f"{node}{self.dice.random()}"
+            (self.pods[pod],) = self.nodes[node].assign(pod, POOL)
+            status = self.dice.choice(["written", "truncated", "not written"])
+            self.api.put(CLAIMS[0], claim(pod, node, self.pods[pod], status))
+
+    def of(self, node):
+        return [pod for pod in self.pods if pod.startswith(node)]
+
+    def stop(self, node, count=1):
+        for pod in self.of(node)[:count]:
+            del self.pods[pod]
+            self.nodes[node].release(pod)
+            self.api.delete(f"{CLAIMS[0]}/{pod}")
+
+    def trim(self, node):
+        trim(self.nodes[node], 0, self.dice.choice([None, POOL.usable[4]]))
+
+    def lose_state(self, node):
+        self.nodes[node] = restart(self.api, node, {}, self.between, unrecorded=lambda: self.in_kernel(node))
+
+    def in_kernel(self, node):
+        return [str(ipset.ip(self.pods[pod])) for pod in self.of(node)]
+
+    def delete_or_register(self, node):
+        if "controller" in self.busy and node in self.missing:
+            return  # no node registers and starts a pod between two of the controller's requests
+        if node in self.missing:
+            self.api.put(NODES, node_object(node))
+            self.lose_state(node)  # a new agent, which lists its blocks
+            self.missing.remove(node)
+            self.act("controller")  # it looks within a second of each change
+        else:
+            self.api.delete(f"{NODES}/{node}")
+            self.missing.add(node)
+
+    def collect(self, node):
+        if node in self.missing:
+            self.collected.add(node)
+            for pod in self.of(node):
+                self.api.delete(f"{CLAIMS[0]}/{pod}")
+
+    def wait(self):
+        while self.collected:
+            self.stop(self.collected.pop(), len(self.pods))
+        if self.dice.random() < 0.2:
+            self.controller.restart(self.between)
+        self.controller.after(self.dice.choice([GRACE / 2, GRACE]))
+
+
+@pytest.mark.parametrize("seed", range(5))
+def test_no_address_is_doubled_and_no_block_is_left_when_nodes_are_deleted_and_lose_their_state(api, controller, seed):
+    simulation = Simulation(api, controller, seed)
+    for _ in range(150):
+        simulation.act()
+
+    controller.restart()
+    for node in simulation.nodes:
+        simulation.stop(node, len(simulation.pods))
+        if node not in simulation.missing:
+            trim(restart(api, node, {}), 0)
+    assert controller.after(GRACE) == set()
