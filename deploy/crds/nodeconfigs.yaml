@@ -1034,7 +1034,8 @@ spec:
                         pattern: ^(-?(0|[1-9][0-9]{0,17})([.][0-9]{1,20})?|([0-9]{1,20}([.][0-9]{1,20})? ?(ms|s|sec|m|min|h|d)
                           ?){1,5})$
                         x-kubernetes-preserve-unknown-fields: true
-                        description: How long a node keeps its addresses after its Node object was deleted.
+                        description: How long a node keeps its addresses after its Node object, and the claims that hold them,
+                          are gone.
                         nullable: true
                       retentionSeconds:
                         pattern: ^(-?(0|[1-9][0-9]{0,17})([.][0-9]{1,20})?|([0-9]{1,20}([.][0-9]{1,20})? ?(ms|s|sec|m|min|h|d)

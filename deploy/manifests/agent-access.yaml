@@ -44,7 +44,7 @@ rules:
     resources: [resourceclaims/driver]
     resourceNames: ["net.dragoman.dev"]
     verbs: ["associated-node:patch", "associated-node:update"]
-  # The Node owns its slices and address blocks. Its labels become attributes, and the links with its addresses stay.
+  # The Node owns its slices. Its labels become attributes, and the links with its addresses stay.
   - apiGroups: [""]
     resources: [nodes]
     verbs: [get, watch]

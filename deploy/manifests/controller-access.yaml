@@ -71,13 +71,17 @@ rules:
   - apiGroups: [dragoman.dev]
     resources: [addresspools/status]
     verbs: [patch, update]
+  # Keep the blocks of a deleted Node from the garbage collector, and free them later.
+  - apiGroups: [dragoman.dev]
+    resources: [addressblocks]
+    verbs: [get, update, delete]
   # Free stable addresses whose owner or node is gone, and keep their blocks.
   - apiGroups: [dragoman.dev]
     resources: [addressreservations]
     verbs: [get, list, watch, update, delete]
   - apiGroups: [dragoman.dev]
     resources: [addressblocks]
-    verbs: [create, delete]
+    verbs: [create]
   - apiGroups: [""]
     resources: [pods]
     verbs: [list]

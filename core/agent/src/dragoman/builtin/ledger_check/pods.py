@@ -96,7 +96,7 @@ async def read_addresses(namespace: Netns) -> list[str]:
         ):
             entries = inside.addresses(_ALL_LINKS)
             wanted = (each for each in entries if each["index"] != _LOOPBACK and each["scope"] < _SCOPE_LINK)
-            return [each.get("local", each["address"]) for each in wanted]
+            return [each.get("local") or each["address"] for each in wanted]
         return []
 
     return await asyncio.to_thread(read)
