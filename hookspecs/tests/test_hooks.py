@@ -60,7 +60,7 @@ def test_pluggy_takes_all_hooks() -> None:
 def test_every_request_belongs_to_a_hook() -> None:
     named = {name for name, value in vars(requests).items() if dataclasses.is_dataclass(value)}
     own = {name for name in named if vars(requests)[name].__module__ == requests.__name__}
-    assert own - {"MetadataClaim", "MetadataDevice"} == {
+    assert own - {"MetadataClaim", "MetadataDevice", "PodDevice"} == {
         request_of(name) for name, spec in SPECS.items() if inspect.signature(spec).parameters
     }
 

@@ -26,7 +26,7 @@ async def test_fragments_come_and_go_beside_the_nodes_own_devices_and_its_pods(m
     link = trial.pod_links("tenant")["net1"]
     pools = {name: each["attributes"]["pool"]["string"] for name, each in trial.published().items()}
     assert pools == {own: "own", "red-mv": "dragoman.dev/fragments"}
-    (problem,) = (await trial.agent.ask("status"))["problems"]
+    (problem,) = (await trial.agent.ask("overview"))["problems"]
     assert problem["message"].startswith("ConfigFragment bad is left out: spec.spec.deviceManagerConfigs.macvlan")
     origins = (await trial.agent.ask("settings"))["origins"]
     assert origins["deviceManagerConfigs.macvlan.ifaces"].endswith("red of ConfigFragment red")
@@ -53,6 +53,6 @@ async def test_fragments_come_and_go_beside_the_nodes_own_devices_and_its_pods(m
     assert trial.pod_links("tenant")["net1"] == link
 
     async def is_healthy():
-        return not (await trial.agent.ask("status"))["problems"]
+        return not (await trial.agent.ask("overview"))["problems"]
 
     await eventually(is_healthy, "no problem is left")

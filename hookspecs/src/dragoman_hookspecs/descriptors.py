@@ -143,7 +143,12 @@ class AddressProvider(Descriptor):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Writer(Descriptor):
-    """Descriptor of a plugin that writes something for each prepared claim, such as metadata files."""
+    """Descriptor of a plugin that writes something for each prepared claim or pod, such as metadata files.
+
+    ``concurrent``: how many calls for different claims or pods may overlap.
+    """
+
+    concurrent: int = 1
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

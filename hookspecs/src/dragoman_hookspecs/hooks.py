@@ -336,6 +336,18 @@ def prune_metadata(request: req.PruneMetadata) -> None:
 
 
 @hookspec
+def report_pod(request: req.ReportPod) -> None:
+    """Publish a pod's networks, for example on its object. Optional; a writer may have this hook alone.
+
+    When: a sandbox has all its devices with the parameter ``reportAs``, whenever they change, and at start.
+    How often: any number of times, but one call at a time for a sandbox. The pod's first container waits for success.
+    May already be true: the same was reported before, or the pod is deleted.
+    Never: change the pod's links.
+    Raises: any error is shown by ``dragoman status``, and the call is repeated with backoff.
+    """
+
+
+@hookspec
 def run_controller(request: req.RunController) -> None:
     """Run a cluster controller until ``request.stopped``.
 

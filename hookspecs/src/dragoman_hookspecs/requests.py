@@ -213,6 +213,29 @@ class Cluster(Protocol):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class PodDevice:
+    """A device of a pod: its record, and what ``write_metadata`` gets for it."""
+
+    record: Record
+    metadata: MetadataDevice
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ReportPod:
+    """A pod and those of its devices that have the parameter ``reportAs``, by claim name and then as allocated.
+
+    ``netns`` is None if the runtime reports none. ``cluster`` has the agent's rights.
+    """
+
+    namespace: str
+    name: str
+    uid: str
+    netns: Netns | None
+    devices: Sequence[PodDevice]
+    cluster: Cluster
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class RecoverAddresses:
     """All leases of this provider on this node. ``cluster`` has the agent's rights; None without an API server.
 

@@ -47,6 +47,15 @@ async def parameter_is_locked(node):
     await node.recreate("app", "strict")
 
 
+@fault("PodNotReported", naming=["default/app"], also=WAITING)
+async def annotation_cannot_be_written(node):
+    node.apply(objects.device_class("reported", objects.manager_is("dummy"), {"reportAs": {"name": "default/lan"}}))
+    node.api.faults.fail(503, verb="apply", path="/pods/", count=10**6)
+    node.pod("app", "reported")
+    yield
+    node.api.faults.clear()
+
+
 @fault("ParametersIgnored", naming=["net.dragoman.io", "default/app"])
 async def driver_of_the_parameters_is_misspelt(node):
     config = {"opaque": {"driver": "net.dragoman.io", "parameters": {"mtu": 1400}}}

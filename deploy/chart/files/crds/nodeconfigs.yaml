@@ -1129,6 +1129,26 @@ spec:
                           type: string
                         nullable: true
                     nullable: true
+                  multusStatus:
+                    type: object
+                    description: The annotation with a pod's networks.
+                    x-kubernetes-preserve-unknown-fields: true
+                    properties:
+                      enabled:
+                        pattern: ^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$
+                        minimum: 0
+                        maximum: 1
+                        x-kubernetes-preserve-unknown-fields: true
+                        description: '`false` turns it off. Devices in use keep working.'
+                        nullable: true
+                      required:
+                        pattern: ^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$
+                        minimum: 0
+                        maximum: 1
+                        x-kubernetes-preserve-unknown-fields: true
+                        description: Hold pods back while the agent may not write it. Otherwise they start without it then.
+                        nullable: true
+                    nullable: true
                   poolStatus:
                     type: object
                     description: The controller that answers pool status requests.
@@ -1424,6 +1444,11 @@ spec:
                     x-kubernetes-preserve-unknown-fields: true
                     nullable: true
                   pruneMetadata:
+                    pattern: ^(-?(0|[1-9][0-9]{0,17})([.][0-9]{1,20})?|([0-9]{1,20}([.][0-9]{1,20})? ?(ms|s|sec|m|min|h|d)
+                      ?){1,5})$
+                    x-kubernetes-preserve-unknown-fields: true
+                    nullable: true
+                  reportPod:
                     pattern: ^(-?(0|[1-9][0-9]{0,17})([.][0-9]{1,20})?|([0-9]{1,20}([.][0-9]{1,20})? ?(ms|s|sec|m|min|h|d)
                       ?){1,5})$
                     x-kubernetes-preserve-unknown-fields: true

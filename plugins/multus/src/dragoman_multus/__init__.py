@@ -6,6 +6,7 @@ This module is imported whenever plugins are loaded, so heavy imports are deferr
 from __future__ import annotations
 
 from dragoman_hookspecs import Commands, Context, NoSettings, RegisterCommands, hookimpl
+from dragoman_multus import _status
 from dragoman_multus._command import command
 
 
@@ -19,4 +20,7 @@ class _Commands:
         request.add(command(request.connect))
 
 
-plugin = (Commands(settings_key="multusCommands", create=_Commands),)
+plugin = (
+    Commands(settings_key="multusCommands", create=_Commands),
+    _status.writer,
+)

@@ -120,6 +120,8 @@ class Components:
             on_freed=devices.inventory.returned,
             on_late_attach=lambda names: builtins.notify(hookspecs.devices_attached_late, devices=names),
             on_lost=lambda lost: builtins.notify(hookspecs.devices_lost, lost=lost),
+            on_reconciled=lambda uid: builtins.notify(hookspecs.claim_reconciled, uid=uid),
+            holds=lambda sandbox, seconds: builtins.call_async(hookspecs.hold_pod, sandbox=sandbox, seconds=seconds),
             resync_runtime=self.nri.resync,
             complete_parameters=builtins.first(hookspecs.parameter_completer),
         )

@@ -96,6 +96,7 @@ class Limits:
     write_metadata: Seconds = 10
     remove_metadata: Seconds = 10
     prune_metadata: Seconds = 60
+    report_pod: Seconds = 30
     register_commands: Seconds = 5
 
     def __post_init__(self) -> None:

@@ -12,10 +12,10 @@ from loguru import logger
 from dragoman.hooks.results import result_errors, without_secrets
 from dragoman.hooks.workers import Call, Inline, NotStarted, Runner, StillRunning, TimedOut, Worker
 from dragoman.plugins import LoadedPlugin
-from dragoman_hookspecs import AddressProvider, Allocation, AttachPending, DeviceManager, DragomanError, InvalidConfig
+from dragoman_hookspecs import Allocation, AttachPending, DragomanError, InvalidConfig
 from dragoman_kit.redaction import described
 
-_HARMLESS = frozenset({"stop", "check_config", "plan_device", "device_metadata", "container_edits"})
+_HARMLESS = frozenset({"stop", "check_config", "plan_device", "device_metadata", "container_edits", "report_pod"})
 """Hooks that change no device or file, however late they return."""
 
 
@@ -58,6 +58,7 @@ class Limits:
     write_metadata: float = 10.0
     remove_metadata: float = 10.0
     prune_metadata: float = 60.0
+    report_pod: float = 30.0
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -95,7 +96,7 @@ class PluginCalls:
         self.plugin = plugin
         self.down = ""
         self._limits = limits
-        threads = plugin.descriptor.concurrent if isinstance(plugin.descriptor, DeviceManager | AddressProvider) else 1
+        threads = getattr(plugin.descriptor, "concurrent", 1)
         self._worker = _runner(plugin.status.name, threads, inline=inline)
         self._readers = {
             "discover_devices": _runner(f"{plugin.status.name}-scan", 1, inline=inline),

@@ -40,6 +40,7 @@ from dragoman_hookspecs import (
     RecoverDevices,
     Recovered,
     RemoveMetadata,
+    ReportPod,
     SetupDevice,
     Verified,
     VerifyDevices,
@@ -279,6 +280,12 @@ class Hooks:
         for calls in self._writers():
             if calls.plugin.has("prune_metadata"):
                 await calls.call("prune_metadata", PruneMetadata(keep=frozenset(keep())))
+
+    async def report_pod(self, request: ReportPod) -> None:
+        """Ask every enabled writer that has the hook; raises the first failure."""
+        for calls in self._life.served:
+            if calls.plugin.has("report_pod") and calls.plugin.enabled:
+                await calls.call("report_pod", request, about=About(key=request.uid), wait_for_abandoned=True)
 
     def _writers(self) -> list[PluginCalls]:
         return [calls for calls in self._life.served if calls.plugin.has("write_metadata")]

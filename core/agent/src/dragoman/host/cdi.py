@@ -73,6 +73,10 @@ class CdiFolder:
         target = self.guard_mount(key)
         self._write("guard", key, ContainerEdits(mounts=(Mount(host_path=netns.path, container_path=target),)))
 
+    def is_guard_open(self, key: AllocationKey) -> bool:
+        """Return whether the guard's spec exists."""
+        return self._path("guard", key).exists()
+
     async def close_guard(self, key: AllocationKey) -> None:
         """Remove the guard's spec; absent is success."""
         self._remove(self._path("guard", key))

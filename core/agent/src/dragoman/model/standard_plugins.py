@@ -26,6 +26,7 @@ PLUGIN_KEYS = (
     "explain",
     "metadata",
     "multusCommands",
+    "multusStatus",
     "poolStatus",
     "pools",
     "sandbox",

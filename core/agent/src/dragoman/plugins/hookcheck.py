@@ -21,7 +21,7 @@ SPECS: Mapping[str, Callable[..., Any]] = {
 
 _COMMON = frozenset({"start", "stop", "apply_settings", "register_commands"})
 _WRITER = frozenset({"write_metadata", "remove_metadata"})
-_WRITER_OPTIONAL = frozenset({"prune_metadata"})
+_WRITER_OPTIONAL = frozenset({"prune_metadata", "report_pod"})
 _PROVIDER = frozenset({"recover_addresses", "assign_addresses", "release_addresses"})
 _PROVIDER_OPTIONAL = frozenset({"attach_addresses", "detach_addresses"})
 _CONTROLLER = frozenset({"run_controller"})
@@ -61,8 +61,8 @@ def hook_errors(plugin: object, kind: str) -> Sequence[str]:
         for name in sorted(specs.RESERVED_NAMES)
         if name not in marked and inspect.isroutine(inspect.getattr_static(plugin, name, None))
     ]
-    only_checks = kind == "commands" and hooks >= _CHECKS
-    if not only_checks and (missing := sorted(REQUIRED[kind] - hooks)):
+    suffices = (kind == "commands" and hooks >= _CHECKS) or (kind == "writer" and hooks - _COMMON == {"report_pod"})
+    if not suffices and (missing := sorted(REQUIRED[kind] - hooks)):
         errors.append(f"lacks {', '.join(missing)}, which a {kind} must have")
     if hooks & _TOGETHER and not hooks >= _TOGETHER:
         errors.append(f"has {', '.join(hooks & _TOGETHER)} without {', '.join(_TOGETHER - hooks)}")

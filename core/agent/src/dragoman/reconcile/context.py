@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 
@@ -45,6 +46,9 @@ class EngineContext:
     """Gets the devices whose containers may have been refused and can start now."""
     on_lost: Callable[[Mapping[str, str]], None] = lambda _: None
     """Gets all lost devices, each with the reason."""
+    on_reconciled: Callable[[str], None] = lambda _: None
+    holds: Callable[[Sandbox, float], Awaitable[Sequence[str]]] = lambda *_: asyncio.sleep(0, ())
+    """Returns, within so many seconds, what a pod's containers wait for besides its devices."""
     resync_runtime: Callable[[], None] = lambda: None
     complete_parameters: Callable[[JsonObject], Awaitable[JsonObject]] | None = None
 

@@ -59,7 +59,7 @@ class Action(enum.StrEnum):
     WRITE_FILES = "write files"
     """Write the metadata, and the CDI specs of the devices that are not lost."""
     OPEN_GUARD = "open guard"
-    """Write the CDI spec that lets containers start."""
+    """Wait for `report_pod` if that is due, and write the CDI spec that lets containers start."""
     CLOSE_GUARD = "close guard"
     """Remove that spec."""
 

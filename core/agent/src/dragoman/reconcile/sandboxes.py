@@ -100,8 +100,10 @@ class SandboxService:
         inside = {
             each.key.allocation for each in ledger.attachments_in(sandbox.id) if ledger.attached(each.key.allocation)
         }
-        if missing := sorted(row.key.device for row in self._rows(sandbox) if row.target and row.key not in inside):
+        if missing := sorted(row.key.device for row in self.rows(sandbox) if row.target and row.key not in inside):
             return f"{waits} {', '.join(missing)}: {self.waiting().get(sandbox.id, 'attaching has not finished')}"
+        if holds := await self._context.holds(sandbox, deadline - self._context.clock.monotonic()):
+            return f"{waits} {holds[0]}"
         if running:
             running.has_containers = True
         return None
@@ -137,7 +139,7 @@ class SandboxService:
 
         A driver reload gives their nodes to other devices, possibly before the periodic verification notices.
         """
-        rows = [row for row in self._rows(sandbox) if row.nodes_only]
+        rows = [row for row in self.rows(sandbox) if row.nodes_only]
         if not self._workers.draining:
             for row in rows:
                 self._workers[row.claim.uid].observer.mark_suspect(row.key)
@@ -156,7 +158,7 @@ class SandboxService:
     def _warn_if_started(self, sandbox: Sandbox) -> None:
         """Report the devices that a pod with containers has not received. A lost one has been reported as such."""
         inside = {each.key.allocation for each in self._context.ledger.attachments_in(sandbox.id)}
-        missing = [row for row in self._rows(sandbox) if row.target and row.key not in inside and not row.failure]
+        missing = [row for row in self.rows(sandbox) if row.target and row.key not in inside and not row.failure]
         if missing:
             message = (
                 f"containers have started without {', '.join(f'device {r.key.device} of {r.claim}' for r in missing)}, "
@@ -189,14 +191,15 @@ class SandboxService:
             return any(self._context.links.find_netns(each.netns_path) == each.netns for each in attachments)
         return True
 
-    def _rows(self, sandbox: Sandbox) -> list[AllocationRow]:
+    def rows(self, sandbox: Sandbox) -> list[AllocationRow]:
+        """Return the prepared devices that the sandbox should have."""
         ledger, running = self._context.ledger, self._table.running.get(sandbox.id)
         named = [row for uid in running.claims for row in ledger.of_claim(uid)] if running else []
         return [row for row in (*ledger.of_pod(sandbox.pod_uid), *named) if row.serves_pods]
 
     def _claims(self, sandbox: Sandbox) -> list[str]:
         attached = [each.key.allocation.claim_uid for each in self._context.ledger.attachments_in(sandbox.id)]
-        return [*attached, *(row.claim.uid for row in self._rows(sandbox))]
+        return [*attached, *(row.claim.uid for row in self.rows(sandbox))]
 
     def _passes(self, sandbox: Sandbox) -> list[asyncio.Task[Any]]:
         return [task for uid in self._claims(sandbox) for task in self._workers[uid].passes]

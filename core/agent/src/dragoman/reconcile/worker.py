@@ -23,6 +23,7 @@ FIRST_RETRY, LAST_RETRY = 0.5, 10.0
 """Seconds until a pass with failed steps is repeated; the delay doubles from the first to the last."""
 PENDING_RETRY = 1.0
 """Seconds until an attach that waits for the network is continued."""
+HOLD_TIMEOUT = 2.0
 
 
 @dataclass(frozen=True, slots=True)
@@ -103,6 +104,7 @@ class Worker:
                 outcome.failed[step] = Failure(error, step.device.device if step.device else "")
         outcome.rows, outcome.files = tuple(context.ledger.of_claim(self._uid)), self.observer.files
         self.reporter.report(self.observer.sandbox, outcome.failed, self.observer.drift.keys())
+        context.on_reconciled(self._uid)
 
     async def _claim_step(self, action: Action, state: ClaimState, request: Request, outcome: Outcome) -> None:
         context, ledger = self._context, self._context.ledger
@@ -155,14 +157,20 @@ class Worker:
             case Action.REPAIR, _:
                 await self._repair(row)
             case Action.OPEN_GUARD, AttachmentRow():
-                await context.cdi.open_guard(key, attachment.netns)
-                observer.record_guard(key, is_open=True)
-                running = context.sandboxes.running.get(attachment.key.sandbox_id)
-                if running is not None and not running.runtime_waits:
-                    context.on_late_attach([key.device])
+                await self._open_guard(key, attachment)
             case Action.CLOSE_GUARD, None:
                 await (context.cdi.close_guard(key) if row.target else context.cdi.remove_device(key))
                 observer.record_guard(key, is_open=False)
+
+    async def _open_guard(self, key: AllocationKey, attachment: AttachmentRow) -> None:
+        context = self._context
+        if holds := await context.holds(attachment.sandbox, HOLD_TIMEOUT):
+            raise AttachPending(f"{attachment.sandbox} waits for {holds[0]}")
+        await context.cdi.open_guard(key, attachment.netns)
+        self.observer.record_guard(key, is_open=True)
+        running = context.sandboxes.running.get(attachment.key.sandbox_id)
+        if running is not None and not running.runtime_waits:
+            context.on_late_attach([key.device])
 
     async def _attach(self, row: AllocationRow, pending: AttachmentRow | None, outcome: Outcome) -> None:
         observer = self.observer

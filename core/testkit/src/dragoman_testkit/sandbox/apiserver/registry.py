@@ -82,7 +82,10 @@ class Registry:
         old = self.get(resource, namespace, name)
         self._check_patched(resource, old, patch.get("metadata") or {})
         patched = apply.merge_patch(old, patch)
-        return self._replace(resource, old, self._merged(old, patched, resource, status=status))
+        new = self._merged(old, patched, resource, status=status)
+        if status and resource.plural == "pods" and "annotations" in patched["metadata"]:  # as Multus writes them
+            new["metadata"] = {**new["metadata"], "annotations": patched["metadata"]["annotations"]}
+        return self._replace(resource, old, new)
 
     def delete(
         self,

@@ -1,0 +1,147 @@
+"""Reports each pod whose devices have ``reportAs``: before its first container, and whenever they change."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Sequence
+from dataclasses import dataclass, field
+
+from loguru import logger
+
+from dragoman.aio.backoff import Backoff
+from dragoman.aio.clock import finished
+from dragoman.app.components import Components
+from dragoman.builtin_registry import hookimpl
+from dragoman.kube.client.cluster import KubeCluster
+from dragoman.model.allocations.descriptions import is_available, metadata_device
+from dragoman.model.allocations.records import AllocationRow, AttachmentRow
+from dragoman.model.claims.sandboxes import Sandbox
+from dragoman.model.errors import Failure
+from dragoman.model.problems import Problem, some
+from dragoman_hookspecs import PodDevice, ReportPod
+
+FIRST_RETRY, LAST_RETRY = 0.5, 5.0
+"""Seconds until a failed report is repeated."""
+
+Devices = Sequence[tuple[AllocationRow, AttachmentRow | None]]
+
+
+@hookimpl
+def extend_agent(agent: Components) -> object:
+    return _PodReports(agent)
+
+
+@dataclass(slots=True)
+class _Pod:
+    """``task`` runs until the ``devices`` are reported as they are. ``error`` is that of its last attempt."""
+
+    sandbox: Sandbox
+    devices: Devices = ()
+    task: asyncio.Task[None] | None = None
+    error: str = ""
+    attempted: asyncio.Event = field(default_factory=asyncio.Event)
+
+
+class _PodReports:
+    def __init__(self, agent: Components) -> None:
+        self._agent = agent
+        self._pods: dict[str, _Pod] = {}
+        """By sandbox id."""
+
+    @hookimpl
+    def claim_reconciled(self, uid: str) -> None:
+        context = self._agent.current.engine.context
+        rows = filter(_is_reported, context.ledger.of_claim(uid))
+        users = {sandbox.id: sandbox for row in rows for sandbox in context.users(row)}
+        for id_, pod in list(self._pods.items()):
+            if id_ not in users and any(row.claim.uid == uid for row, _ in pod.devices):
+                self._forget(id_)
+        for sandbox in users.values():
+            self._update(sandbox)
+
+    @hookimpl
+    async def hold_pod(self, sandbox: Sandbox, seconds: float) -> str | None:
+        running = self._agent.current.engine.context.sandboxes.running.get(sandbox.id)
+        if (running and running.has_containers) or (pod := self._update(sandbox)) is None:
+            return None
+        # Guards outlive the agent, so after a restart they show that the pod has been reported.
+        guarded = [row.key for row, _ in pod.devices if row.target]
+        if guarded and all(map(self._agent.clients.cdi.is_guard_open, guarded)):
+            return None
+        if pod.attempted.is_set() or await finished(self._agent.clock, seconds, pod.attempted.wait()):
+            return f"its networks to be reported: {pod.error}" if pod.error else None
+        return "its networks to be reported"
+
+    @hookimpl
+    def deactivating(self) -> None:
+        for id_ in list(self._pods):
+            self._forget(id_)
+
+    @hookimpl
+    def own_problem(self) -> Problem | None:
+        if not (failing := [pod for pod in self._pods.values() if pod.error]):
+            return None
+        message = f"the networks of pod {some([pod.sandbox.label for pod in failing])} are not reported"
+        advice = "it is retried; check the API server and the agent's permissions"
+        return Problem(reason="PodNotReported", message=f"{message}: {failing[0].error}", advice=advice)
+
+    def _update(self, sandbox: Sandbox) -> _Pod | None:
+        """Start a report if one is due. Return None if the pod has nothing to report, or lacks a device."""
+        engine = self._agent.current.engine
+        rows = {row.key: row for row in engine.sandboxes.rows(sandbox) if _is_reported(row)}.values()
+        ordered = sorted(rows, key=lambda row: (row.pod_claim_name or row.claim.name, row.position))
+        devices = [(row, engine.context.ledger.attached(row.key)) for row in ordered]
+        here = (is_available(row, at) and (at is None or at.key.sandbox_id == sandbox.id) for row, at in devices)
+        if not devices or not all(here) or engine.workers.draining:
+            return None
+        pod = self._pods.setdefault(sandbox.id, _Pod(sandbox))
+        if devices != pod.devices:
+            pod.devices = devices
+            if pod.task is None or pod.task.done():
+                pod.attempted.clear()
+                pod.task = asyncio.create_task(self._report(pod), name=f"report {sandbox}")
+        return pod
+
+    def _forget(self, sandbox_id: str) -> None:
+        if task := self._pods.pop(sandbox_id).task:
+            task.cancel()
+
+    async def _report(self, pod: _Pod) -> None:
+        backoff = Backoff(FIRST_RETRY, LAST_RETRY)
+        while True:
+            devices = pod.devices
+            try:
+                await self._agent.hooks.report_pod(await self._request(pod.sandbox, devices))
+            except Exception as error:  # noqa: BLE001 - without its task the pod would wait for good
+                failure = Failure(error)
+                if failure.is_bug and failure.reason != pod.error:
+                    logger.opt(exception=error).error("cannot report {}", pod.sandbox)
+                pod.error = failure.reason
+                pod.attempted.set()
+                await self._agent.clock.sleep(backoff.next())
+            else:
+                if devices is pod.devices:
+                    logger.bind(pod=pod.sandbox.label).debug("the networks of {} are reported", pod.sandbox)
+                    pod.error = ""
+                    pod.attempted.set()
+                    return
+
+    async def _request(self, sandbox: Sandbox, devices: Devices) -> ReportPod:
+        agent, context, described = self._agent, self._agent.current.engine.context, []
+        for row, attachment in devices:
+            record = context.record(row, attachment)
+            metadata = await agent.hooks.device_metadata(row.manager, record)
+            described.append(PodDevice(record=record, metadata=metadata_device(row, attachment, metadata)))
+        loop = asyncio.get_running_loop()
+        return ReportPod(
+            namespace=sandbox.pod_namespace,
+            name=sandbox.pod_name,
+            uid=sandbox.pod_uid,
+            netns=context.links.find_netns(sandbox.netns_path) if sandbox.netns_path else None,
+            devices=tuple(described),
+            cluster=KubeCluster(agent.clients.kube.client, agent.clock, loop, manager="dragoman-agent"),
+        )
+
+
+def _is_reported(row: AllocationRow) -> bool:
+    return "reportAs" in row.parameters

@@ -1,0 +1,31 @@
+"""Writes a pod's annotation ``k8s.v1.cni.cncf.io/network-status`` on its node."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from dragoman_hookspecs import Context, ReportPod, Writer, hookimpl
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class StatusSettings:
+    """The annotation with a pod's networks."""
+
+    required: bool = False
+    """Hold pods back while the agent may not write it. Otherwise they start without it then."""
+
+
+class _NetworkStatus:
+    def __init__(self, context: Context, settings: StatusSettings) -> None:
+        self._logger = context.logger
+        self._required = settings.required
+
+    @hookimpl
+    def report_pod(self, request: ReportPod) -> None:
+        """Write the annotation."""
+        from dragoman_multus._status import annotation  # noqa: PLC0415 - netlink is slow to import
+
+        annotation.write(request, required=self._required, logger=self._logger)
+
+
+writer = Writer(settings_key="multusStatus", settings=StatusSettings, create=_NetworkStatus, concurrent=4)

@@ -1,0 +1,58 @@
+"""Puts a pod's entries into its annotation, in one request that replaces the whole value."""
+
+from __future__ import annotations
+
+import json
+import logging
+from collections.abc import Collection
+from http import HTTPStatus
+from typing import Final
+
+from dragoman_hookspecs import ApiRefused, JsonObject, ReportPod, api_path
+from dragoman_multus._status import entries
+
+KEY: Final = "k8s.v1.cni.cncf.io/network-status"
+DIVERTED: Final = "multus.dragoman.dev/default-network-status"
+"""Where the chart's admission policy puts what Multus writes to a converted pod."""
+
+
+def write(request: ReportPod, *, required: bool, logger: logging.Logger) -> None:
+    """Write the annotation, unless the pod is gone. Raises ``DragomanError``."""
+    found, others = entries.of_pod(request)
+    if not found:
+        return
+    path = api_path("/api/v1/namespaces", request.namespace, "pods", request.name, "status")
+    try:
+        if others:
+            found += _of_multus(request.cluster.get(path), others)
+        annotations = {KEY: json.dumps(found, indent=4)}
+        # The UID keeps a late write from a new pod of the same name.
+        metadata = {
+            "name": request.name,
+            "namespace": request.namespace,
+            "uid": request.uid,
+            "annotations": annotations,
+        }
+        request.cluster.apply(path, {"apiVersion": "v1", "kind": "Pod", "metadata": metadata})
+    except ApiRefused as error:
+        if error.status == HTTPStatus.FORBIDDEN and not required:
+            pod = f"{request.namespace}/{request.name}"
+            logger.warning("pod %s gets no %s; set the chart's multus.namespaces to allow it: %s", pod, KEY, error)
+        elif not _is_gone(error):
+            raise
+
+
+def _is_gone(error: ApiRefused) -> bool:
+    replaced = error.status == HTTPStatus.UNPROCESSABLE_ENTITY and "metadata.uid" in str(error)
+    return replaced or error.status in (HTTPStatus.NOT_FOUND, HTTPStatus.CONFLICT)
+
+
+def _of_multus(pod: JsonObject, interfaces: Collection[str]) -> list[JsonObject]:
+    """Return the entries that Multus has written for these links."""
+    annotations = pod["metadata"].get("annotations") or {}
+    try:
+        theirs = json.loads(annotations.get(DIVERTED) or annotations.get(KEY) or "[]")
+    except (ValueError, RecursionError):
+        return []
+    listed = (each for each in theirs if isinstance(each, dict)) if isinstance(theirs, list) else ()
+    return [each for each in listed if str(each.get("interface")) in interfaces]
