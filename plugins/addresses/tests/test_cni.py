@@ -21,6 +21,8 @@ from dragoman_hookspecs import (
     Route,
     rules,
 )
+from dragoman_kit import netns as kit_netns
+from dragoman_kit import source_routing
 from dragoman_kit.netlink import Netlink
 from dragoman_testkit import netns
 from dragoman_testkit.contract.addresses import RunningProvider
@@ -171,6 +173,21 @@ def test_an_add_on_the_link_that_fails_is_pending_until_it_succeeds(tmp_path, on
     assert any("failed ADD: no more tries" in answer for answer in answers(*on_link))
     (tmp_path / "ipam.fails").unlink()
     assert next(answer for answer in answers(*on_link) if not isinstance(answer, str)).addresses == ("192.0.2.9/24",)
+
+
+@pytest.mark.kernel
+def test_source_routing_covers_an_address_that_arrives_on_the_link(tmp_path, on_link):
+    running, request = on_link
+    result = {"ips": [{"address": "192.0.2.9/24", "gateway": "192.0.2.1"}]}
+    (tmp_path / "ipam").write_text(f"#!/bin/sh\necho '{json.dumps(result)}'")
+    with kit_netns.opened(request.netns) as handle, Netlink.inside(handle) as netlink:
+        link = netlink.link("net1")
+        source_routing.enable(netlink, link)
+        next(answer for answer in answers(running, request) if not isinstance(answer, str))
+
+        (table,) = (rule["table"] for rule in netlink.rules() if rule.get("src") == "192.0.2.9")
+        routes = {(route.get("dst"), route.get("gateway")) for route in netlink.table(table)}
+    assert routes == {("192.0.2.0", None), (None, "192.0.2.1")}
 
 
 @pytest.mark.kernel

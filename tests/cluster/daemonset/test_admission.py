@@ -15,17 +15,19 @@ from tests.cluster.waiting import until
 
 SIXTEEN = [f"192.0.2.{host}/24" for host in range(1, 17)]
 GOOD = {
-    "podIfName": ["net1", "a" * 15, "x.1", None],
+    "podIfName": ["net1", "a" * 15, "x.1", "net{n}", None],
     "mtu": [68, 65536, "1500", 1500.0],
     "vlan": [0, 4094],
     "mac": ["02:00:00:00:00:01", "0A:BB:CC:DD:EE:FF", "02-00-00-00-00-01", "0200.0000.0001", "020000000001"],
     "addresses": [[], ["2001:DB8::1/64"], SIXTEEN],
     "routes": [
         [{"destination": "default", "gateway": "192.0.2.1"}],
-        [{"destination": "10.0.0.0/8", "metric": 5}],
+        [{"destination": "10.0.0.0/8", "metric": 5, "mtu": "1400", "advmss": 1360}],
         [{"destination": "10.0.0.1", "metric": "5", "scope": "LINK"}, {"destination": "Default"}],
     ],
     "rules": [[{"table": 7, "source": "10.0.0.0/8"}], [{"table": "7", "source": "2001:db8::1"}]],
+    "sourceRouting": [True],
+    "clusterNetworks": [["10.96.0.0/12", "fd00::a"]],
     "interfaceSysctlIPv4": [{"arp_filter": "1"}, {"arp_filter": 1}, {"arp_filter": True}],
     "ethtool": [{"features": {"rx-gro": False}, "rings": {"rx": 512}}, {"features": {"rx-gro": "off"}}],
     "vrf": [{"name": "red", "table": 2**32 - 1}],
@@ -50,10 +52,12 @@ BAD = {
     "routes": [
         [{}],
         ["default"],
+        [{"destination": "default", "mtu": 67}],
         [{"destination": "10.0.0.1/8"}],
         [{"destination": "0.0.0.0"}],
         [{"destination": "default", "via": "192.0.2.1"}],
     ],
+    "clusterNetworks": [["10.96.0.1/12"]],
     "rules": [[{"table": 0}], [{"source": "10.0.0.0/8"}]],
     "interfaceSysctlIPv4": [{"arp_filter": 1.5}, {"net.ipv4.forwarding": "1"}, {"arp_filter": ""}],
     "ethtool": [{"features": {"rx-gro": "fixed"}}, {"ring": {}}],

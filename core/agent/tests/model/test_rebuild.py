@@ -130,6 +130,14 @@ def test_parameters_that_were_cut_are_those_of_the_claim_that_apply() -> None:
     assert found.devices[0].row.parameters == {"mtu": 9000}
 
 
+def test_a_name_that_was_cut_is_numbered_again() -> None:
+    config = (OpaqueConfig(source="FromClaim", driver=DRIVER, parameters={"podIfName": "net{n}"}),)
+    entries = tuple(entry(row(name), data=cut(envelope.encode(row(name)), "config")) for name in "ab")
+    unknown_kind = replace(node(), kind=lambda _: None)
+    found = rebuild_claim(claim(result("a"), result("b"), entries=entries, config=config), unknown_kind)
+    assert [each.row.interface for each in found.devices] == ["net1", "net2"]
+
+
 def test_what_was_cut_of_a_device_is_what_is_seen_of_it_now() -> None:
     seen = Device(name="a", identity="mac:a", attributes={"speed": 25})
     known = Known(device=seen, kind=Kind(type="host-device", applies=frozenset()), distribution="d", version="2")

@@ -166,7 +166,7 @@ def _rules(inside: Netlink, index: int | None = None) -> list[Entry]:
 
 
 def _set_rules(inside: Netlink, index: int, addresses: Iterable[Entry]) -> None:
-    wanted = {each.get("local", each["address"]): each for each in addresses if _shared_subnets.is_routable(each)}
+    wanted = {each.get("local") or each["address"]: each for each in addresses if _shared_subnets.is_routable(each)}
     for rule in _rules(inside, index):
         if "src" in rule and wanted.pop(rule["src"], None) is None:
             inside.delete_rule(rule)

@@ -1,0 +1,41 @@
+"""Source routing for pooled addresses through the whole agent. The kit's tests send the packets."""
+
+import subprocess
+
+from dragoman_kit import netns
+from tests.addresses.objects import address_pool
+from tests.e2e import objects
+from tests.e2e.trial import eventually
+
+
+def ip(trial, arguments):
+    with trial.node.pods.netns("job").open() as handle, netns.entered(handle.fileno()):
+        return subprocess.run(["ip", *arguments.split()], capture_output=True, text=True, check=False).stdout
+
+
+def routed_by_source(trial):
+    """Return the links over which their own address reaches a remote host by the pool's gateway."""
+    return {
+        name
+        for name, link in trial.pod_links("job").items()
+        for address in link.addresses
+        if f"via 192.0.2.1 dev {name} " in ip(trial, f"route get 203.0.113.1 from {address.partition('/')[0]}")
+    }
+
+
+async def test_two_links_of_a_pool_are_numbered_and_routed_again_after_a_loss(make_trial):
+    trial = await make_trial()
+    lan = {"cidr": "192.0.2.0/24", "gateway": "192.0.2.1"}
+    trial.apply(address_pool("lan", lan, routes=[{"destination": "198.51.100.0/24"}]))
+    await trial.start()
+    parameters = {"podIfName": "rail0", "addressFrom": {"pool": "lan"}, "sourceRouting": True}
+    trial.start_pod("job", parameters, objects.request(count=2))
+    await trial.running("job")
+    assert routed_by_source(trial) == {"rail0", "rail1"}
+    assert "rail" not in ip(trial, "route show default")
+    rules = len(ip(trial, "rule").splitlines())
+
+    ip(trial, "link delete rail0")
+    await eventually(lambda: routed_by_source(trial) == {"rail0", "rail1"}, "the link is back")
+    await eventually(lambda: len(ip(trial, "rule").splitlines()) == rules, "only the new link has rules")
+    await trial.clean()
