@@ -1,15 +1,18 @@
 """Pods on different nodes share the uplinks' network, whatever happens to a node's way to the API server."""
 
 import ipaddress
+import os
 
 import pytest
 
 from tests.addresses.objects import address_pool
 from tests.cluster import files, helm, objects
 from tests.cluster.agent import DRIVER
+from tests.cluster.part import Part
 from tests.cluster.waiting import until
 
 RANGE = "198.18.0.0/24"
+COREDNS = os.environ.get("DRAGOMAN_COREDNS")
 VALUES = {
     "settings": {
         "deviceManagerConfigs": {"macvlan": {"ifaces": [{"parentIfName": "uplink0", "count": 4}]}},
@@ -104,3 +107,150 @@ def test_a_node_that_registers_again_publishes_its_devices_again(cluster, case):
     new = {cluster.api.get("Node", node.name)["metadata"]["uid"]}
     assert new != old
     case.until(lambda: owners() == new, "the slices belong to the new Node object")
+
+
+def on(node):
+    return {"nodeSelector": {"kubernetes.io/hostname": node.name}}
+
+
+def move(case, node):
+    """The StatefulSet's next pod goes to that node."""
+    case.api.patch("StatefulSet", "db", {"spec": {"template": {"spec": on(node)}}})
+
+
+def runs_on(case, node):
+    def look():
+        pod = case.api.get("Pod", "db-0")
+        return pod and pod["spec"].get("nodeName") == node.name and pod["status"]["phase"] == "Running"
+
+    case.until(look, f"db-0 runs on {node.name}")
+
+
+def identity(case):
+    return address(case, "db-0"), case.exec("db-0", "cat", "/sys/class/net/net1/address")
+
+
+def endpoints(case):
+    return {
+        (*each["addresses"], each["hostname"], each["nodeName"], each["conditions"]["ready"])
+        for body in case.api.list("EndpointSlice", labelSelector="kubernetes.io/service-name=db")
+        for each in body["endpoints"] or ()
+        if body["addressType"] == "IPv4"
+    }
+
+
+@pytest.fixture
+def database(_release, cluster, case):
+    """A StatefulSet with a stable address on the first node, its Service, and a peer on the last node."""
+    pool = address_pool("stable", "198.18.1.0/24", "2001:db8:1::/64")
+    cluster.api.apply(pool | {"spec": pool["spec"] | {"stable": True}})
+    config = objects.config({"addressFrom": {"pool": "stable"}})
+    pod = objects.pod("db", objects.of_template("stable"), labels={"app": "db"}, **on(cluster.nodes[0]))
+    template = {"metadata": {"labels": {"app": "db"}}, "spec": pod["spec"]}
+    spec = {"selector": {"matchLabels": {"app": "db"}}, "template": template, "updateStrategy": {"type": "OnDelete"}}
+    service = {"name": "db", "annotations": {"dragoman.dev/network": "lan", "dragoman.dev/selector": "app=db"}}
+    ports = [{"name": "sql", "port": 5432}]
+    case.create(
+        objects.template("stable", objects.request("net", "lan"), config=[config]),
+        {"apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": {"name": "db"}, "spec": spec},
+        {"apiVersion": "v1", "kind": "Service", "metadata": service, "spec": {"clusterIP": "None", "ports": ports}},
+        objects.pod("peer", objects.of_template("stable"), **on(cluster.nodes[2])),
+    )
+    runs_on(case, cluster.nodes[0])
+    case.running("peer")
+    yield
+    cluster.repair()
+    case.api.delete("StatefulSet", "db")
+    case.delete("db-0", "peer")
+
+    def reserved():
+        blocks = [each for each in cluster.api.list("AddressBlock") if not each["spec"]["nodeName"]]
+        return blocks or cluster.api.list("AddressReservation")
+
+    case.until(lambda: not reserved(), "the stable addresses are freed")
+    cluster.api.patch("AddressPool", "stable", {"metadata": {"annotations": {"dragoman.dev/allow-delete": "true"}}})
+    cluster.api.delete("AddressPool", "stable")
+
+
+@pytest.mark.usefixtures("database")
+def test_a_stateful_pod_moves_with_its_address_and_mac_and_its_endpoint_follows(cluster, case):
+    ip, _ = before = identity(case)
+    ping(case, "peer", ip)
+    case.until(lambda: endpoints(case) == {(str(ip), "db-0", cluster.nodes[0].name, True)}, "it is published")
+
+    move(case, cluster.nodes[1])
+    case.api.delete("Pod", "db-0")
+    runs_on(case, cluster.nodes[1])
+    assert identity(case) == before
+    ping(case, "peer", ip)
+    case.until(lambda: endpoints(case) == {(str(ip), "db-0", cluster.nodes[1].name, True)}, "the endpoint follows")
+
+
+@pytest.mark.extended
+@pytest.mark.usefixtures("database")
+@pytest.mark.parametrize("outcome", ["returns", "is shut down"])
+def test_after_a_forced_deletion_the_pod_waits_for_the_unreachable_node(cluster, case, outcome):
+    old, new = cluster.nodes[:2]
+    before = identity(case)
+    old.partition()
+    move(case, new)
+    case.api.delete("Pod", "db-0", grace=0)
+    case.event("db-0", "FailedPrepareDynamicResources", f"in use by an earlier pod on node {old.name}")
+    assert case.pod("db-0")["status"]["phase"] == "Pending"
+    ping(case, "peer", before[0])  # the old pod still answers
+
+    taint = "node.kubernetes.io/out-of-service=nodeshutdown:NoExecute"
+    try:
+        if outcome == "returns":
+            old.reconnect()
+        else:
+            old.power_off()
+            cluster.kubectl("taint", "node", old.name, taint)
+        case.until(lambda: cluster.api.list("AddressReservation")[0]["spec"].get("nodeName") != old.name, "it is free")
+        case.api.patch("Pod", "db-0", {"metadata": {"labels": {"retry": "now"}}})  # spares the kubelet's delay
+        runs_on(case, new)
+    finally:
+        if outcome != "returns":
+            cluster.kubectl("taint", "node", old.name, f"{taint}-")
+    cluster.repair()
+    assert identity(case) == before
+    ping(case, "peer", before[0])
+    assert [each["spec"]["nodeName"] for each in cluster.api.list("AddressReservation")] == [new.name]
+
+
+@pytest.mark.extended
+@pytest.mark.usefixtures("database")
+def test_a_claim_gets_a_requested_address_that_another_node_had(cluster, case):
+    wanted = address(case, "peer")
+    case.delete("peer")
+    config = objects.config({"addressFrom": {"pool": "stable"}, "requestedAddresses": [str(wanted)]})
+    allowed = {"addressFrom": {}, "requestedAddresses": {"within": ["198.18.1.0/24"]}}
+    cluster.api.apply(objects.device_class("lan", {"podIfName": "net1", "allowed": allowed}, name="chosen"))
+    case.create(objects.template("chosen", objects.request("net", "chosen"), config=[config]))
+    case.create(objects.pod("peer", objects.of_template("chosen"), **on(cluster.nodes[1])))
+    case.running("peer")
+    cluster.api.delete("DeviceClass", "chosen")
+    assert address(case, "peer") == wanted
+
+
+@pytest.mark.extended
+@pytest.mark.skipif(not COREDNS, reason="DRAGOMAN_COREDNS does not name the program")
+@pytest.mark.usefixtures("database")
+def test_coredns_resolves_the_pods_name_in_both_families(cluster, case):
+    machine = cluster.control_plane
+    plugin = f"kubernetes cluster.local {{\nkubeconfig {machine.disk / 'admin.kubeconfig'}\n}}"
+    (corefile := machine.disk / "Corefile").write_text(f".:53 {{\nbind {files.ADDRESS}\nerrors\n{plugin}\n}}\n")
+    server = Part("coredns", [COREDNS, "-conf", corefile], log=machine.disk / "logs" / "coredns.log")
+    (reservation,) = cluster.api.list("AddressReservation")
+    addresses = set(reservation["spec"]["addresses"])
+    assert len(addresses) == 2
+
+    def resolved(name):
+        script = f"nslookup {name}.{case.namespace}.svc.cluster.local {files.ADDRESS}; true"
+        return set(case.exec("peer", "sh", "-c", script).split())
+
+    server.launch(machine.spaces)
+    try:
+        case.until(lambda: resolved("db-0.db") >= addresses and resolved("db") >= addresses, "both names resolve")
+    finally:
+        server.stop()
