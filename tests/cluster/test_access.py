@@ -10,6 +10,7 @@ from tests.cluster import agent as agents
 from tests.cluster import build, files
 from tests.cluster.api import Api, ApiError, Object
 from tests.cluster.case import Case
+from tests.cluster.helm import DEPLOY
 from tests.cluster.objects import claim, of_claim, pod, request
 from tests.cluster.shared.wire import slice_of
 
@@ -61,6 +62,35 @@ def test_slices_of_other_nodes_are_not_for_the_account_on_this_one(case: Case) -
         account.delete("ResourceSlice", f"of-{files.NODE}")
     finally:
         case.api.delete("ResourceSlice", "of-elsewhere")
+
+
+@pytest.mark.extended
+def test_the_account_cannot_take_a_stable_address_or_a_block_from_another_node(case: Case) -> None:
+    crds = [f"--filename={DEPLOY / 'crds' / name}.yaml" for name in ("addressblocks", "addressreservations")]
+    case.node.kubectl("apply", "--server-side", "--force-conflicts", *crds)
+    case.node.kubectl("wait", "--for=condition=Established", *crds)
+    account = case.api.bearing(agents.request_token(case.node))
+    head = {"apiVersion": "dragoman.dev/v1alpha1", "metadata": {"name": "theirs"}}
+    spec = {"pool": "p", "namespace": "n", "owner": {"kind": "ResourceClaim", "name": "c"}, "device": "net/0"}
+    spec |= {"mac": "02:00:00:00:00:01", "nodeName": "elsewhere"}
+    reservation = case.api.create(head | {"kind": "AddressReservation", "spec": spec})
+    block = case.api.create(head | {"kind": "AddressBlock", "spec": {"cidr": "192.0.2.0/30", "nodeName": "elsewhere"}})
+
+    def put(body: Object, part: str, **fields: object) -> None:
+        account.request("PUT", account.path(body["kind"], "theirs"), body | {part: body[part] | fields})
+
+    try:
+        for write in (
+            lambda: put(reservation, "spec", nodeName=files.NODE),
+            lambda: put(reservation, "spec", nodeName=""),
+            lambda: put(block, "metadata", labels={"dragoman.dev/holder": "ours"}),
+            lambda: account.delete("AddressBlock", "theirs"),
+        ):
+            with pytest.raises(ApiError, match="of that node only"):
+                write()
+        put(block, "metadata", annotations={"dragoman.dev/wanted": "true"})
+    finally:
+        case.node.kubectl("delete", "addressblock/theirs", "addressreservation/theirs")
 
 
 REQUESTS: dict[str, Callable[[Api], object]] = {

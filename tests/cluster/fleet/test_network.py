@@ -117,6 +117,12 @@ def move(case, node):
     """The StatefulSet's next pod goes to that node."""
     case.api.patch("StatefulSet", "db", {"spec": {"template": {"spec": on(node)}}})
 
+    def observed():
+        body = case.api.get("StatefulSet", "db")
+        return body["status"].get("observedGeneration") == body["metadata"]["generation"]
+
+    case.until(observed, "its controller knows")
+
 
 def runs_on(case, node):
     def look():
@@ -140,12 +146,21 @@ def endpoints(case):
 
 
 @pytest.fixture
-def database(_release, cluster, case):
+def nodes(_release, cluster):
+    """The nodes, with the controller's last, so that the others can fail."""
+    pods = cluster.api.within(helm.NAME).list("Pod")
+    hosts = {pod["spec"].get("nodeName") for pod in pods if "controller" in pod["metadata"]["name"]}
+    return sorted(cluster.nodes, key=lambda node: node.name in hosts)
+
+
+@pytest.fixture
+def database(cluster, case, nodes):
     """A StatefulSet with a stable address on the first node, its Service, and a peer on the last node."""
+    cluster.kubectl("wait", "--for=condition=Established", "crd/addressreservations.dragoman.dev")
     pool = address_pool("stable", "198.18.1.0/24", "2001:db8:1::/64")
     cluster.api.apply(pool | {"spec": pool["spec"] | {"stable": True}})
     config = objects.config({"addressFrom": {"pool": "stable"}})
-    pod = objects.pod("db", objects.of_template("stable"), labels={"app": "db"}, **on(cluster.nodes[0]))
+    pod = objects.pod("db", objects.of_template("stable"), labels={"app": "db"}, **on(nodes[0]))
     template = {"metadata": {"labels": {"app": "db"}}, "spec": pod["spec"]}
     spec = {"selector": {"matchLabels": {"app": "db"}}, "template": template, "updateStrategy": {"type": "OnDelete"}}
     service = {"name": "db", "annotations": {"dragoman.dev/network": "lan", "dragoman.dev/selector": "app=db"}}
@@ -154,9 +169,9 @@ def database(_release, cluster, case):
         objects.template("stable", objects.request("net", "lan"), config=[config]),
         {"apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": {"name": "db"}, "spec": spec},
         {"apiVersion": "v1", "kind": "Service", "metadata": service, "spec": {"clusterIP": "None", "ports": ports}},
-        objects.pod("peer", objects.of_template("stable"), **on(cluster.nodes[2])),
+        objects.pod("peer", objects.of_template("stable"), **on(nodes[2])),
     )
-    runs_on(case, cluster.nodes[0])
+    runs_on(case, nodes[0])
     case.running("peer")
     yield
     cluster.repair()
@@ -173,24 +188,24 @@ def database(_release, cluster, case):
 
 
 @pytest.mark.usefixtures("database")
-def test_a_stateful_pod_moves_with_its_address_and_mac_and_its_endpoint_follows(cluster, case):
+def test_a_stateful_pod_moves_with_its_address_and_mac_and_its_endpoint_follows(case, nodes):
     ip, _ = before = identity(case)
     ping(case, "peer", ip)
-    case.until(lambda: endpoints(case) == {(str(ip), "db-0", cluster.nodes[0].name, True)}, "it is published")
+    case.until(lambda: endpoints(case) == {(str(ip), "db-0", nodes[0].name, True)}, "it is published")
 
-    move(case, cluster.nodes[1])
+    move(case, nodes[1])
     case.api.delete("Pod", "db-0")
-    runs_on(case, cluster.nodes[1])
+    runs_on(case, nodes[1])
     assert identity(case) == before
     ping(case, "peer", ip)
-    case.until(lambda: endpoints(case) == {(str(ip), "db-0", cluster.nodes[1].name, True)}, "the endpoint follows")
+    case.until(lambda: endpoints(case) == {(str(ip), "db-0", nodes[1].name, True)}, "the endpoint follows")
 
 
 @pytest.mark.extended
 @pytest.mark.usefixtures("database")
 @pytest.mark.parametrize("outcome", ["returns", "is shut down"])
-def test_after_a_forced_deletion_the_pod_waits_for_the_unreachable_node(cluster, case, outcome):
-    old, new = cluster.nodes[:2]
+def test_after_a_forced_deletion_the_pod_waits_for_the_unreachable_node(cluster, case, nodes, outcome):
+    old, new = nodes[:2]
     before = identity(case)
     old.partition()
     move(case, new)
@@ -220,14 +235,14 @@ def test_after_a_forced_deletion_the_pod_waits_for_the_unreachable_node(cluster,
 
 @pytest.mark.extended
 @pytest.mark.usefixtures("database")
-def test_a_claim_gets_a_requested_address_that_another_node_had(cluster, case):
+def test_a_claim_gets_a_requested_address_that_another_node_had(cluster, case, nodes):
     wanted = address(case, "peer")
     case.delete("peer")
     config = objects.config({"addressFrom": {"pool": "stable"}, "requestedAddresses": [str(wanted)]})
     allowed = {"addressFrom": {}, "requestedAddresses": {"within": ["198.18.1.0/24"]}}
     cluster.api.apply(objects.device_class("lan", {"podIfName": "net1", "allowed": allowed}, name="chosen"))
     case.create(objects.template("chosen", objects.request("net", "chosen"), config=[config]))
-    case.create(objects.pod("peer", objects.of_template("chosen"), **on(cluster.nodes[1])))
+    case.create(objects.pod("peer", objects.of_template("chosen"), **on(nodes[1])))
     case.running("peer")
     cluster.api.delete("DeviceClass", "chosen")
     assert address(case, "peer") == wanted
@@ -253,4 +268,4 @@ def test_coredns_resolves_the_pods_name_in_both_families(cluster, case):
     try:
         case.until(lambda: resolved("db-0.db") >= addresses and resolved("db") >= addresses, "both names resolve")
     finally:
-        server.stop()
+        server.end()

@@ -86,6 +86,9 @@ async def _assign_addresses(context: EngineContext, row: AllocationRow) -> Alloc
     )
     if assigned and not (own_mac and own_mac(allocation)):
         assigned = replace(assigned, mac=None)
+    elif assigned and assigned.mac:  # free_device must know it after a crash, or a VF could keep it
+        context.ledger.put_allocations([replace(row, addresses=assigned)])
+        await context.ledger.flush()
     return replace(row, addresses=assigned)
 
 

@@ -74,6 +74,7 @@ class FakeManager:
     health: bool = False
     inventory: Inventory = field(default_factory=lambda: Inventory(devices=()))
     answers: dict[str, Callable[..., object]] = field(default_factory=dict)
+    own_mac: bool = False
 
     def info(self) -> ManagerInfo:
         """Describe it as the facade does."""
@@ -84,6 +85,7 @@ class FakeManager:
             applies=self.applies,
             parameters=self.parameters,
             enabled=self.enabled,
+            own_mac=lambda _: self.own_mac,
         )
 
 
