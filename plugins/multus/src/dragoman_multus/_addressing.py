@@ -70,10 +70,11 @@ def _follows_range(network: Network, route: Route) -> bool:
 def _routes(network: Network) -> list[Route]:
     # CNI puts each route in front of an equal one, so the last counts.
     kept: dict[object, Route] = {}
+    gateways = {version: _first_gateway(network, version) for version in DEFAULT}
     for route in (*_implied_defaults(network), *network.ipam.routes):
         is_direct = route.options.get("scope") in ("link", "host")
-        inherited = _first_gateway(network, route.destination.version)
-        gateway = route.gateway or (DEFAULT[route.destination.version][0] if is_direct else inherited)
+        version = route.destination.version
+        gateway = route.gateway or (DEFAULT[version][0] if is_direct else gateways[version])
         key = (route.destination, route.options.get("table"), route.options.get("metric"))
         kept[key] = replace(route, gateway=gateway)
     routes = list(kept.values())

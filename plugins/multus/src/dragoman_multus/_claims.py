@@ -48,11 +48,11 @@ def _parameters(entry: Fields, attachment: Attachment, network: Network, *, move
     if attachment.ips and network.ipam.plugin == "host-local":
         found["requestedAddresses"] = _requested(entry, attachment, network)
     of_class = class_parameters(network)
-    own = _addressing.parameters(_with_ips(entry, attachment, network))
+    own = {"routes": []} | _addressing.parameters(_with_ips(entry, attachment, network))
     if moves_default:
         own |= _default_route(own, attachment)
     changed = {key: value for key, value in own.items() if value != of_class.get(key, [])}
-    if changed.pop("gatewayAddresses", None):
+    if not set(changed.pop("gatewayAddresses", ())) <= set(of_class.get("gatewayAddresses", ())):
         entry.error("ips", f"would add a gateway address to the node's bridge; list the subnet in {network.name}")
     found |= changed
     if not entry.findings.errors:

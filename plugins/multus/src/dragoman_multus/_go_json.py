@@ -14,6 +14,7 @@ from dataclasses import dataclass, field
 from typing import Any, NoReturn, TypeAlias, TypeVar
 
 from dragoman_hookspecs import Fault, InvalidConfig, JsonObject, rules, values
+from dragoman_hookspecs.parameter_rules import MAX_ENTRIES
 from dragoman_kit.schema import close_keys
 
 Ip: TypeAlias = ipaddress.IPv4Address | ipaddress.IPv6Address
@@ -24,6 +25,7 @@ MAX_LENGTH = 256 * 1024
 """Characters of one JSON text; Kubernetes has the same limit for all annotations of an object."""
 
 _T = TypeVar("_T")
+_SUGGESTIONS = 20  # They are slow to find.
 _TYPE_NAMES = {str: "a string", bool: "true or false", int: "a whole number", list: "a list", dict: "an object"}
 
 
@@ -220,6 +222,9 @@ class Fields:
         if not isinstance(value, list) or not all(isinstance(item, dict) for item in value):
             self.findings.errors.append(Fault(path, "must be a list of objects"))
             return []
+        if len(value) > MAX_ENTRIES:
+            self.findings.errors.append(Fault(path, f"has {len(value)} entries; the limit is {MAX_ENTRIES}"))
+            return []
         return [self._child(item, f"{path}[{index}]") for index, item in enumerate(value)]
 
     def finish(self, reader: str) -> None:
@@ -227,7 +232,8 @@ class Fields:
         known = list(self._asked.values())
         for folded, spellings in self._spellings.items():
             if folded not in self._asked:
-                close = close_keys(key := max(spellings), known)
+                key = max(spellings)
+                close = close_keys(key[:64], known) if len(self.findings.notes) < _SUGGESTIONS else []
                 self.note(key, f"ignored, as by {reader}" + (f"; did you mean {close[0]}?" if close else ""))
                 self._asked[folded] = key
         for child in self._children.values():

@@ -53,9 +53,8 @@ def _route(entry: Fields) -> Route | None:
     options: dict[str, int | str | None] = {
         "metric": entry.number("priority", 0, _U32),
         "table": entry.number("table", 0, _U32),
-        "mtu": entry.number("mtu", 0, 65535),
-        "advmss": entry.number("advmss", 0, 65535),
     }
+    entry.drop("ignored, as by the CNI plugins; a native class can set it", "mtu", "advmss")
     if scope := entry.number("scope", 0, 255):
         options["scope"] = _SCOPES.get(scope)
         if scope not in _SCOPES:
@@ -230,6 +229,7 @@ def _has_addresses(span: Range) -> bool:
 
 
 def _dhcp(section: Fields, _network: str) -> Ipam:
+    section.note("type", "eth0 keeps the default route; default-route in a pod's annotation moves it")
     section.drop("not needed: the agent is the DHCP client", "daemonSocketPath")
     section.refuse("the agent's DHCP client sends no extra options", "provide")
     section.refuse("the agent's DHCP client chooses the metric of its routes", "priority")

@@ -62,6 +62,12 @@ def test_the_short_form_means_the_same_as_json(entries):
             {"addresses": IPS, "routes": [{"destination": "10.0.0.0/8"}]},
             [],
         ),
+        (
+            [STATIC | {"capabilities": {"ips": True}, "ipam": STATIC["ipam"] | {"routes": []}}, {"type": "sbr"}],
+            {"ips": ["198.51.100.9/24"]},
+            {"addresses": ["198.51.100.9/24"], "routes": []},
+            [],
+        ),
         ([ipam("static")], {"cni-args": {"ips": IPS}}, {"addresses": IPS}, []),
         ([LOCAL], {"ips": IPS}, {"requestedAddresses": ["192.0.2.9"]}, []),
         ([ipam("whereabouts", range="192.0.2.0/24")], {"ips": IPS}, {"addresses": IPS}, ["ips"]),

@@ -224,6 +224,7 @@ def test_each_key_that_cni_ignores_gets_a_note():
         ),
         ([MACVLAN | {"master": 'a" || true || "', "mode": "l2"}], ["master", "mode"]),
         ([BRIDGE | {"ipMasq": True, "vlanTrunk": [{"minID": 3}]}], ["ipMasq", "vlanTrunk[0]"]),
+        ([ipam("static", routes=[{"dst": DEFAULT}] * 1025)], ["ipam.routes"]),
         ([{"type": "vlan"}], ["master", "vlanId"]),
         ([SRIOV | {"vlanQoS": 3}], ["", "vlanQoS"]),
         ([ipam("dhcp", provide=[{"option": "host-name"}])], ["ipam.provide"]),
