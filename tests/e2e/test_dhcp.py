@@ -51,7 +51,7 @@ async def test_a_nic_waits_for_its_lease_without_a_flap_and_every_view_follows_t
     with switch() as (server, flaps):
         netdev = {"selectors": [{"ifNames": ["data0", "data1"]}]}
         trial.configure(deviceManagerConfigs={**trial.settings()["deviceManagerConfigs"], "netdev": netdev})
-        trial.apply(objects.device_class("nic", objects.manager_is("netdev")))
+        trial.apply(objects.device_class("nic", objects.manager_is("netdev"), {"reportAs": {"name": "a/lan"}}))
         await trial.start()
         connected, before = (await trial.agent.ask("status"))["nri"]["since"], flaps()
 
@@ -77,6 +77,8 @@ async def test_a_nic_waits_for_its_lease_without_a_flap_and_every_view_follows_t
                 return await reported(trial, "app") == [[address]] * 3
 
             await eventually(everywhere, f"the link, the status and the metadata have {address}")
+            quoted = json.dumps(address.partition("/")[0])
+            await trial.until(lambda: quoted in str(trial.api.get("pods", "app", "default")), "the annotation has it")
 
         server.change(address="192.0.2.60/24", refuses_others=False)
         await shows("192.0.2.60/24")
