@@ -37,6 +37,7 @@ def _name_or_selectors(key: str) -> JsonObject:
 
 
 _DNS_LABEL = {"pattern": "^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$"}
+_NAMESPACES = {"pattern": "^([*]|[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?)$"}
 _INTERFACE = {"pattern": "^[^/:% ]*$", "maxLength": rules.INTERFACE_NAME_BYTES}
 _PATH = {"pattern": "^/"}
 _PARENTS = ("*.macvlan.ifaces[]", "*.ipvlan.ifaces[]", "*.vlan.ifaces[]")
@@ -90,6 +91,12 @@ _RULES: Mapping[str, JsonObject] = {
     "*.addressPools.idleSeconds": _between(1, 86_400),
     "*.addressPools.waitSeconds": _between(0, 20),
     "*.addressController.*Seconds": {"minimum": 0},
+    "*.multus.*Seconds": _between(0.1, 86_400),
+    "*.multus.rules": {"propertyNames": _NAMESPACES},
+    "*.multus.namespaces[]": _NAMESPACES,
+    "*.multus.rules.{}.usableBy[]": _NAMESPACES,
+    "*.multus.rules.{}.vlans[]": _between(0, 4094) | {"pattern": "^[0-9]{1,4}( ?- ?[0-9]{1,4})?$"},
+    "*.multus.rules.{}.subnets[]": {"pattern": "^[0-9a-fA-F.:]+/[0-9]{1,3}$"},
     "*.poolStatus.graceSeconds": {"minimum": 0},
     "*.metadata.versions": {"uniqueItems": True, "contains": {"const": "v1beta1"}},
     "*.metadata.versions[]": {"enum": ["v1beta1", "v1alpha1"]},
@@ -114,6 +121,8 @@ def files(generated: Mapping[Path, str]) -> dict[Path, str]:
 def _values_schema() -> str:
     schema = _closed(yaml.safe_load((WORKSPACE / "tools" / "chart_values.yaml").read_text("utf-8")))
     schema["properties"]["settings"] = _settings(settings_schema(), "")
+    multus = schema["properties"]["settings"]["properties"]["pluginConfigs"]["properties"]["multus"]
+    schema["properties"]["multus"]["properties"]["rules"] = multus["properties"]["rules"]
     head = {"$schema": "http://json-schema.org/draft-07/schema#", "$comment": _NOTE}
     return json.dumps(head | schema, indent=1) + "\n"
 

@@ -26,6 +26,13 @@ properties:
         selectors: {type: array, items: *text}
         parameters: {type: object}
         extendedResourceName: *text
+  # tools/docs.py adds `rules`, from the plugin's settings.
+  multus:
+    properties:
+      namespaces: {type: [array, "null"], items: {type: string, pattern: "^([*]|[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?)$"}}
+      coexist: *flag
+      leftToMultus: {type: array, items: {type: string, pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"}}
+      resources: {type: array, items: {type: string, pattern: "^[a-z0-9][-a-z0-9.]*/[A-Za-z0-9][-A-Za-z0-9_.]*$"}}
   plugins:
     type: object
     propertyNames: {pattern: "^[a-z0-9][-a-z0-9]*$"}

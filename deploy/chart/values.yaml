@@ -33,6 +33,20 @@ thirdPartyNames: []
 #   storage: {pool: storage, parameters: {mtu: 9000, locked: [mtu]}}
 deviceClasses: {}
 
+# Runs Multus's NetworkAttachmentDefinitions and pod annotations (docs/multus.md). Needs Kubernetes 1.36.
+multus:
+  # The namespaces whose pods Dragoman serves, or ["*"]. Null is off. [] serves none, and cleans up what is unused.
+  namespaces: null
+  # Multus may still run, so converted pods hide their annotation from it. Set false once Multus is gone.
+  coexist: true
+  # Names of definitions, such as overlays. A pod that asks for one gets all its networks from Multus.
+  leftToMultus: []
+  # Device plugin resources that Dragoman replaces. Their limits are removed from converted pods.
+  resources: []
+  # What each namespace may define. Without an entry, only default and kube-system may, and all may use theirs.
+  #   team-a: {parents: [eth1], vlans: ["100-199"], usableBy: [team-b]}
+  rules: {}
+
 # Host access by plugin. `enabled: false` blocks dragoman-<name> and removes its access. A plugin that is not listed
 # runs with the agent's own access. Add an entry for a third-party plugin that needs more.
 plugins:

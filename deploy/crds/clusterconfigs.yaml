@@ -1185,6 +1185,19 @@ spec:
                               type: string
                             nullable: true
                         nullable: true
+                      multus:
+                        type: object
+                        description: Runs Multus's definitions and annotations.
+                        x-kubernetes-preserve-unknown-fields: true
+                        properties:
+                          enabled:
+                            pattern: ^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$
+                            minimum: 0
+                            maximum: 1
+                            x-kubernetes-preserve-unknown-fields: true
+                            description: '`false` turns it off. Devices in use keep working.'
+                            nullable: true
+                        nullable: true
                       multusStatus:
                         type: object
                         description: The annotation with a pod's networks.

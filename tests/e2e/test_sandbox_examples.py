@@ -90,12 +90,18 @@ def node(running):
     """The shared node, from which a test's objects are removed again, so that no example depends on another."""
     classes = {each["metadata"]["name"] for each in running.items("classes")}
     yield running
-    kinds = ("deployments", "pods", "claims", "templates", "classes", "addresspools", "clusterconfigs", "poolstatus")
-    for kind in kinds:
-        for metadata in (each["metadata"] for each in running.items(kind)):
+    kinds = ("nad", "deployments", "pods", "claims", "templates", "classes", "addresspools", "clusterconfigs")
+    for kind in (*kinds, "poolstatus"):
+        for metadata in (each["metadata"] for each in running.items(kind) if not is_generated(each)):
             if "deletionTimestamp" not in metadata and (kind != "classes" or metadata["name"] not in classes):
                 running.run("delete", kind, metadata["name"], "-n", metadata.get("namespace", "default"))
         running.until(lambda: not any("deletionTimestamp" in pod["metadata"] for pod in running.items("pods")))
+    generated = ("templates", "classes", "addresspools", "configfragments")
+    running.until(lambda: not any(is_generated(each) for kind in generated for each in running.items(kind)))
+
+
+def is_generated(obj):
+    return "multus.dragoman.dev/driver" in obj["metadata"].get("labels", {})
 
 
 @pytest.mark.parametrize("example", EXAMPLES, ids=lambda path: path.name)
@@ -114,6 +120,21 @@ def test_get_pods_reports_why_scheduling_prepare_or_attach_fails(node, pool, par
     node.apply(samples.template("nic", pool, parameters), samples.pod("web", "nic"))
     node.until(lambda: reason in node.run("get", "pods"))
     assert node.phases() == ["Pending"]
+
+
+def test_an_annotated_pod_waits_for_its_definition_and_then_has_the_link(node):
+    pod = {"apiVersion": "v1", "kind": "Pod", "spec": {"containers": [{"name": "app", "image": "busybox"}]}}
+    pod["metadata"] = {"name": "web", "namespace": "team", "annotations": {"k8s.v1.cni.cncf.io/networks": "lan@san0"}}
+    node.apply(pod)
+    node.until(lambda: "NetworkAttachmentDefinition team/lan does not exist" in node.run("get", "pods"))
+    config = {"type": "macvlan", "master": "uplink0", "ipam": {"type": "host-local", "subnet": "203.0.113.0/24"}}
+    definition = {"apiVersion": "k8s.cni.cncf.io/v1", "kind": "NetworkAttachmentDefinition"}
+    node.apply(definition | {"metadata": {"name": "lan", "namespace": "team"}, "spec": {"config": json.dumps(config)}})
+    node.until(lambda: node.phases() == ["Running"] and "networkData" in str(node.items("claims")))
+    (device,) = node.items("claims")[0]["status"]["devices"]
+    assert (device["networkData"]["interfaceName"], device["networkData"]["ips"][0][:10]) == ("san0", "203.0.113.")
+    with pytest.raises(DragomanError, match="does not replace eth0"):
+        node.apply(pod | {"metadata": {"name": "other", "annotations": {"v1.multus-cni.io/default-network": "lan"}}})
 
 
 def test_a_deployment_scales_and_the_controller_counts_its_addresses(node):

@@ -28,6 +28,9 @@ from tests.faults.signals import CONTROLLER_PORT
 API_BACKEND = "198.51.100.10"
 """What the cluster lists as the API server's endpoint. The agent only looks up the route to it."""
 _ENDPOINT_SLICES = Resource(group="discovery.k8s.io", plural="endpointslices", kind="EndpointSlice")
+_DEFINITIONS = Resource(
+    group="k8s.cni.cncf.io", plural="network-attachment-definitions", kind="NetworkAttachmentDefinition"
+)
 _TIMINGS = Timings(reconcile=0.2, dial=60, get_info=60, notify=60, wipe=600)
 
 
@@ -117,10 +120,10 @@ class Node(Trial):
         """Return the agent of an update, not started."""
         return self._daemon("new", ("agent",), self.settings() | changes)
 
-    def controller(self) -> Daemon:
+    def controller(self, **settings: Any) -> Daemon:
         """Return a controller, not started."""
         arguments = ("controller", "--listen", f"127.0.0.1:{CONTROLLER_PORT}")
-        return self._daemon("controller", arguments, {"kubernetes": {"server": self.api.url}})
+        return self._daemon("controller", arguments, {"kubernetes": {"server": self.api.url}} | settings)
 
     def forbid(self, plural: str) -> None:
         """Deny the agent and the controller all requests for a kind. Unlike the operator, they send no token."""
@@ -196,7 +199,7 @@ async def running_node(forks: ForkServer) -> AsyncIterator[Node]:
     """Yield a node with a ready agent and without a NodeConfig, in a network namespace of its own."""
     async with private_host() as link_kind, AsyncExitStack() as stack:
         stack.callback(remove_folder, folder := make_folder())
-        api, nri = ApiServer(extra=[_ENDPOINT_SLICES]), NriOptions(request_timeout=10.0)
+        api, nri = ApiServer(extra=[_ENDPOINT_SLICES, _DEFINITIONS]), NriOptions(request_timeout=10.0)
         sandbox = SandboxNode(folder, settings={"limits": LIMITS}, timings=_TIMINGS, nri=nri, api=api)
         node = Node(await stack.enter_async_context(sandbox), link_kind, forks)
         stack.push_async_callback(node.close)

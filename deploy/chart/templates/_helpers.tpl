@@ -170,5 +170,8 @@ microk8s:
 {{- end }}
 {{- end }}
 {{- $own := dict "paths" $paths "blockedPlugins" $blocked "monitoring" (dict "listen" (include "dragoman.listen" .)) }}
+{{- if include "dragoman.multusEnabled" . }}
+{{- $_ := set $own "pluginConfigs" (dict "multus" (pick .Values.multus "namespaces" "leftToMultus" "resources" "rules")) }}
+{{- end }}
 {{- toYaml (mergeOverwrite (deepCopy .Values.settings) $own) }}
 {{- end }}

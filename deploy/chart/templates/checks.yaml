@@ -37,6 +37,21 @@
 {{- $errors = append $errors (printf "Prometheus cannot reach settings.monitoring.listen %s: remove it, or disable monitoring.serviceMonitor" $listen) }}
 {{- end }}
 
+{{- range $key, $_ := pick (($settings.pluginConfigs).multus | default dict) "namespaces" "leftToMultus" "resources" "rules" }}
+{{- $errors = append $errors (printf "settings.pluginConfigs.multus.%s is set by the chart: use the value multus.%s" $key $key) }}
+{{- end }}
+{{- if include "dragoman.multusEnabled" . }}
+{{- if semverCompare "<1.36.0-0" .Capabilities.KubeVersion.Version }}
+{{- $errors = append $errors (printf "multus.namespaces needs MutatingAdmissionPolicy, so Kubernetes 1.36 or newer, not %s; `dragoman multus convert` works on any version" .Capabilities.KubeVersion.Version) }}
+{{- end }}
+{{- if not (and .Values.controller.enabled (dig "multus" "enabled" true .Values.plugins)) }}
+{{- $errors = append $errors "multus.namespaces needs controller.enabled and plugins.multus.enabled" }}
+{{- end }}
+{{- if and .Values.multus.leftToMultus (not (include "dragoman.multusCoexists" .)) }}
+{{- $errors = append $errors "multus.leftToMultus needs multus.coexist: without Multus, such pods would start without their networks" }}
+{{- end }}
+{{- end }}
+
 {{- /* Names: (list WHERE NAME KNOWN) for each. The first three are kinds of link in their own right. */}}
 {{- $thirdParty := concat (list "vxlan" "pvlan" "wlan") (.Values.thirdPartyNames | default list) }}
 {{- $names := list }}

@@ -85,6 +85,21 @@ rules:
     resources: [resourceclaims]
     verbs: [get]
   {{- end }}
+  {{- if include "dragoman.multusEnabled" . }}
+  # multus: translate definitions and annotate them with the result, and create the templates that converted pods name.
+  - apiGroups: [k8s.cni.cncf.io]
+    resources: [network-attachment-definitions]
+    verbs: [list, watch, update]
+  - apiGroups: [""]
+    resources: [pods]
+    verbs: [list, watch]
+  - apiGroups: [resource.k8s.io]
+    resources: [deviceclasses, resourceclaimtemplates]
+    verbs: [get, list, watch, create, update, delete]
+  - apiGroups: [dragoman.dev]
+    resources: [configfragments, addresspools]
+    verbs: [get, list, watch, create, update, delete]
+  {{- end }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding

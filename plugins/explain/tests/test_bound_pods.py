@@ -71,6 +71,17 @@ def test_past_and_unrelated_failures_do_not_count(case, tmp_path):
     assert (report["state"], code) == ("allocated", 0)
 
 
+def test_a_missing_template_comes_with_the_warning_of_whoever_should_create_it(tmp_path):
+    waits = pod("web", {"name": "a", "resourceClaimTemplateName": "generated"})
+    warnings = [event("NetworkUnavailable", "lan does not exist"), event("FailedResourceClaimCreation", minute=1)]
+    objects = [waits, *(each | {"type": "Warning"} for each in warnings), event("Note", minute=2)]
+    report, code = explained(tmp_path, "pod/web", *CLUSTER, *objects)
+    assert (code, report["blockedBy"][0]["text"].rpartition("; ")[2]) == (
+        3,
+        "the pod's last warning is NetworkUnavailable: lan does not exist",
+    )
+
+
 def test_a_claim_shows_the_failure_of_its_pod_with_the_subject_apart(tmp_path):
     report, code = explained(tmp_path, "claim/mine", *CLUSTER, web(), HELD, EXHAUSTED)
     (reason,) = report["blockedBy"]

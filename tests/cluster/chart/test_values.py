@@ -38,6 +38,9 @@ TEXTS = {
     **{f"host.{key}Dir": "/@" for key in ("cdi", "netns", "state", "run")},
     **{f"monitoring.{key}.labels": {"a": "@"} for key in ("serviceMonitor", "alerts", "dashboard")},
     **{f"{part}.{key}": value for part in ("agent", "controller") for key, value in POD.items()},
+    **{f"multus.{key}": ["@"] for key in ("namespaces", "leftToMultus")},
+    "multus.resources": ["example.com/@"],
+    "multus.rules": {"a": {"parents": ["@"]}},
     "imagePullSecrets": [{"name": "@"}],
     "deviceClasses.x.selectors": ["@"],
     "deviceClasses.x.parameters": {"podIfName": "@"},
@@ -93,6 +96,7 @@ def test_every_text_and_number_reaches_the_output():
 
 def test_every_switch_changes_the_output_or_is_refused():
     base = MONITORED | {"plugins.sriov.writableSysfs": False, "plugins.x": {"enabled": True, "writableSysfs": False}}
+    base |= {"multus.namespaces": ["a"]}
     current = base | {"plugins.x.enabled": True, "plugins.x.writableSysfs": False}
     changes = []
     for path, schema in leaves(SCHEMA):
@@ -113,7 +117,8 @@ def test_every_switch_changes_the_output_or_is_refused():
 
     assert [change for change, text in zip(changes, changed, strict=True) if text == unchanged] == []
     assert [change for change, text in zip(changes, changed, strict=True) if "exit code" in text] == [
-        {"enabled": False}
+        {"enabled": False},
+        {"controller.enabled": False},
     ]
 
 
@@ -135,6 +140,25 @@ def test_values_that_the_chart_would_drop_are_refused():
         *("settings.nodeName", "Prometheus cannot reach"),
     ):
         assert words in message
+
+
+def test_multus_support_is_refused_where_pods_would_start_without_their_networks():
+    values = {"multus": {"namespaces": ["a"], "coexist": False, "leftToMultus": ["b"]}, "plugins.multus.enabled": False}
+    with pytest.raises(Failed) as refused:
+        helm.template(values | {"settings.pluginConfigs.multus.namespaces": ["c"]}, "--kube-version=1.35.4")
+    for words in ("1.36 or newer", "plugins.multus.enabled", "needs multus.coexist", "use the value multus.namespaces"):
+        assert words in str(refused.value)
+    assert "'parent' not allowed" in mistakes({"multus.rules.a.parent": ["eth1"]})
+
+
+def test_the_crd_of_definitions_is_installed_only_where_it_is_missing():
+    crd, values = "network-attachment-definitions.k8s.cni.cncf.io", {"multus.namespaces": ["a"]}
+    assert (
+        render(values)[f"CustomResourceDefinition/{crd}"]["metadata"]["annotations"]["helm.sh/resource-policy"]
+        == "keep"
+    )
+    assert crd not in helm.template(values, "--api-versions=k8s.cni.cncf.io/v1/NetworkAttachmentDefinition")
+    assert "k8s.cni.cncf.io" not in helm.template({})
 
 
 def test_mistakes_in_the_settings_are_refused():

@@ -204,6 +204,22 @@ async def two_pods_have_one_address(node):
 
 
 @fault(
+    "NetworkRefused",
+    naming=["NetworkAttachmentDefinition team/lan", "multus.rules.team.parents"],
+    metric='dragoman_controller_problems{reason="NetworkRefused"}',
+    instead=CLUSTER_WIDE,
+)
+async def a_namespace_may_not_define_networks(node):
+    await node.controller(pluginConfigs={"multus": {"namespaces": ["team"]}}).launch()
+    await applied(node, "all")
+    head = {"apiVersion": "k8s.cni.cncf.io/v1", "kind": "NetworkAttachmentDefinition"}
+    spec = {"config": '{"type": "macvlan", "master": "eth1"}'}
+    node.api.create(head | {"metadata": {"namespace": "team", "name": "lan"}, "spec": spec})
+    yield
+    node.api.delete("network-attachment-definitions", "lan", "team")
+
+
+@fault(
     "NoController",
     naming=["no controller runs"],
     metric='up{job="controller"} 0',

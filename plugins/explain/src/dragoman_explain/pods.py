@@ -93,6 +93,7 @@ class Event(Struct):
     """An event of either core/v1 or events.k8s.io/v1, which name the same fields differently."""
 
     metadata: Metadata = Metadata()
+    type: str = ""
     reason: str = ""
     involved_object: Reference | None = None
     regarding: Reference = Reference()

@@ -204,7 +204,7 @@ def _from_template(found: Subject, world: World, pod: Pod, wanted: PodClaim, *, 
         found.cannot_read(template)
         return None
     if template not in world.templates:
-        found.stop(Reason(f"{cannot}: {template} does not exist{world.store.suggestion(template)}"))
+        found.stop(Reason(f"{cannot}: {template} does not exist{_why_missing(found, world, template)}"))
         return None
     if refusal := _refusal(found, world, template):
         found.stop(Reason(f"{cannot} from template {template.name}: {refusal[0]}"))
@@ -218,6 +218,15 @@ def _from_template(found: Subject, world: World, pod: Pod, wanted: PodClaim, *, 
     metadata = Metadata(name=name, namespace=template.namespace, uid=f"made {name}", owner_references=[owner])
     _generate(found, world, template, metadata)
     return name
+
+
+def _why_missing(found: Subject, world: World, template: Key) -> str:
+    """A controller that creates templates for pods reports on the pod why it does not."""
+    of_kubernetes = ("FailedResourceClaimCreation", "FailedScheduling")
+    events = world.events_of(world.details(found.key))
+    if warnings := [each for each in events if each.type == "Warning" and each.reason not in of_kubernetes]:
+        return f"; the pod's last warning is {warnings[-1].reason}: {' '.join(warnings[-1].text.split())}"
+    return world.store.suggestion(template)
 
 
 def _unknown_requests(pod: Pod, claims: list[ResourceClaim]) -> Iterator[str]:

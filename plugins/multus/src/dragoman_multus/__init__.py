@@ -5,9 +5,10 @@ This module is imported whenever plugins are loaded, so heavy imports are deferr
 
 from __future__ import annotations
 
-from dragoman_hookspecs import Commands, Context, NoSettings, RegisterCommands, hookimpl
+from dragoman_hookspecs import Commands, Context, Controller, NoSettings, RegisterCommands, RunController, hookimpl
 from dragoman_multus import _status
 from dragoman_multus._command import command
+from dragoman_multus._controller.settings import MultusSettings
 
 
 class _Commands:
@@ -20,7 +21,24 @@ class _Commands:
         request.add(command(request.connect))
 
 
+class _Controller:
+    def __init__(self, context: Context, settings: MultusSettings) -> None:
+        self._context = context
+        self._settings = settings
+
+    @hookimpl
+    def run_controller(self, request: RunController) -> None:
+        """Run until stopped. Without ``namespaces`` it has no rights, and does nothing."""
+        if self._settings.namespaces is None:
+            request.stopped.wait()
+            return
+        from dragoman_multus._controller import loop  # noqa: PLC0415
+
+        loop.run(request, self._context, self._settings)
+
+
 plugin = (
     Commands(settings_key="multusCommands", create=_Commands),
+    Controller(settings_key="multus", settings=MultusSettings, create=_Controller),
     _status.writer,
 )

@@ -25,6 +25,7 @@ PLUGIN_KEYS = (
     "endpoints",
     "explain",
     "metadata",
+    "multus",
     "multusCommands",
     "multusStatus",
     "poolStatus",
@@ -35,6 +36,7 @@ PLUGIN_KEYS = (
 
 COMMAND_PACKAGES: Mapping[str, str] = {
     "explain": "dragoman-explain",
+    "multus": "dragoman-multus",
     "pools": "dragoman-pool-status",
     "sandbox": "dragoman-testkit[sandbox]",
 }

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import hashlib
 import json
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from typing import Final
 
 from dragoman_hookspecs import JsonObject
@@ -17,15 +17,19 @@ MAX_REPLICAS: Final = 110
 _REVISION: Final = "sandbox.dragoman.dev/template-hash"
 
 
-async def run(api: ApiServer) -> None:
+def _unchanged(pod: JsonObject) -> JsonObject:
+    return pod
+
+
+async def run(api: ApiServer, admit: Callable[[JsonObject], JsonObject] = _unchanged) -> None:
     """Reconcile after every change, until cancelled."""
     while True:
-        reconcile(api)
+        reconcile(api, admit)
         await api.changed(api.version)
 
 
-def reconcile(api: ApiServer) -> None:
-    """Delete the pods that no Deployment wants any more, and create the missing ones."""
+def reconcile(api: ApiServer, admit: Callable[[JsonObject], JsonObject] = _unchanged) -> None:
+    """Delete the pods that no Deployment wants any more, and create the missing ones as ``admit`` returns them."""
     wanted = {_key(pod): pod for each in api.list(RESOURCE.plural) for pod in _pods(each)}
     for pod in api.list("pods"):
         outdated = _revision(pod) not in (None, _revision(wanted.get(_key(pod), {})))
@@ -34,7 +38,7 @@ def reconcile(api: ApiServer) -> None:
     existing = set(map(_key, api.list("pods")))
     for key, pod in wanted.items():
         if key not in existing:
-            api.create(pod)
+            api.create(admit(pod))
 
 
 def replicas(deployment: JsonObject) -> int:

@@ -8,8 +8,14 @@ from dragoman_hookspecs import DragomanError, JsonObject
 from dragoman_testkit.sandbox import deployments
 from dragoman_testkit.sandbox.apiserver._pool_status import POOL_STATUS_REQUESTS
 from dragoman_testkit.sandbox.apiserver.resources import RESOURCES, Resource
+from dragoman_testkit.sandbox.command import _extensions
 
-EXTRA_KINDS: Final = (deployments.RESOURCE, *POOL_STATUS_REQUESTS)
+_OF_PLUGINS: Final = {
+    Resource(**{key: value for key, value in kind.items() if key != "short_names"}): tuple(kind.get("short_names", ()))
+    for extension in _extensions.installed()
+    for kind in extension.KINDS
+}
+EXTRA_KINDS: Final = (deployments.RESOURCE, *POOL_STATUS_REQUESTS, *_OF_PLUGINS)
 """Those that the fake API server does not serve by default."""
 KINDS: Final = (*RESOURCES, *EXTRA_KINDS)
 _SHORT_NAMES: Final = {
@@ -21,6 +27,7 @@ _SHORT_NAMES: Final = {
     "namespaces": ("ns",),
     "deployments": ("deploy",),
     "resourcepoolstatusrequests": ("poolstatus",),
+    **{kind.plural: names for kind, names in _OF_PLUGINS.items()},
 }
 
 

@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 
 from dragoman.control.server import Call, Handler
-from dragoman_allocator.validation.manifests import header_problem
-from dragoman_hookspecs import JsonObject
+from dragoman_allocator.validation.manifests import header_problem, pod_of
+from dragoman_hookspecs import DragomanError, JsonObject
 from dragoman_testkit.sandbox.apiserver import StatusError
 from dragoman_testkit.sandbox.command import _admission
 from dragoman_testkit.sandbox.command._apply import Applier
@@ -16,10 +16,11 @@ from dragoman_testkit.sandbox.node import SandboxNode
 
 
 class Requests:
-    """Answers what the command asks."""
+    """Answers what the command asks. ``admit`` returns a pod as it is to be stored, or raises ``DragomanError``."""
 
-    def __init__(self, node: SandboxNode) -> None:
+    def __init__(self, node: SandboxNode, admit: Callable[[JsonObject], JsonObject] = lambda pod: pod) -> None:
         self._node = node
+        self._admit = admit
         self._applier = Applier(node.api)
 
     def handlers(self) -> Mapping[str, Handler]:
@@ -38,7 +39,7 @@ class Requests:
         skipped = [obj for obj in objects if call.params.get("skip_unknown") and _is_unrelated(obj)]
         objects = [obj for obj in objects if obj not in skipped]
         for obj in objects:
-            if errors := _admission.errors(obj):
+            if errors := _admission.errors(obj) or self._pod_errors(obj):
                 raise RequestFailed(f"{_admission.describe(obj)} is refused: {'; '.join(errors)}")
         return [
             *map(self._put, objects),
@@ -93,7 +94,19 @@ class Requests:
             return "the agent is gone"
         return f"the agent exited with code {await agent.terminate()}"
 
+    def _pod_errors(self, obj: JsonObject) -> Sequence[str]:
+        """Refuse a Deployment whose pods would be refused, because nothing would show that later."""
+        _, pod = pod_of(obj) or ("", None)
+        try:
+            if pod is not None:
+                metadata = (pod.get("metadata") or {}) | {"namespace": obj["metadata"].get("namespace")}
+                self._admit({**pod, "metadata": metadata})
+        except DragomanError as error:
+            return [str(error)]
+        return []
+
     def _put(self, obj: JsonObject) -> str:
+        obj = self._admit(obj) if obj["kind"] == "Pod" else obj
         metadata, kind = obj["metadata"], of_object(obj)
         assert kind is not None, "admission refuses unknown kinds"
         namespace = (metadata.get("namespace") or "default") if kind.namespaced else ""

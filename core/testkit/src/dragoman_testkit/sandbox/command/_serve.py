@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
+import functools
 import os
 import signal
 import sys
@@ -16,11 +17,12 @@ import yaml
 
 from dragoman.control.server import ControlServer
 from dragoman.kubelet.environment import prepare_environment
+from dragoman_hookspecs import JsonObject
 from dragoman_kit.documents import to_yaml
 from dragoman_testkit.sandbox import deployments, kernel, samples
 from dragoman_testkit.sandbox.agent_process import spawn
 from dragoman_testkit.sandbox.apiserver import ApiServer
-from dragoman_testkit.sandbox.command import _settings
+from dragoman_testkit.sandbox.command import _extensions, _settings
 from dragoman_testkit.sandbox.command._kinds import EXTRA_KINDS
 from dragoman_testkit.sandbox.command._requests import Requests
 from dragoman_testkit.sandbox.node import SandboxNode, make_folder, remove_folder
@@ -71,10 +73,11 @@ async def _run_node(settings: _settings.SandboxSettings) -> None:
         for name in dict.fromkeys(classes):
             node.api.create(samples.device_class(name))
         (folder / "example.yaml").write_text(_example(classes[0]))
-        server = ControlServer(folder / "sandbox.sock", Requests(node).handlers())
+        admit = functools.partial(_extensions.admit_pod, settings.main)
+        server = ControlServer(folder / "sandbox.sock", Requests(node, admit).handlers())
         await server.publish()
         stack.push_async_callback(server.close)
-        await _first_completed(stopped.wait(), node.run(), _run_processes(node))
+        await _first_completed(stopped.wait(), node.run(), _run_processes(node, admit))
         click.echo("\nstopping the pods and the agent …")
         if node.agent.pid is None and node.api.list("pods"):
             await node.agent.start()
@@ -96,7 +99,7 @@ def _on_signals(stop: Callable[[], None]) -> None:
         loop.add_signal_handler(signal.SIGHUP, hang_up)
 
 
-async def _run_processes(node: SandboxNode) -> None:
+async def _run_processes(node: SandboxNode, admit: Callable[[JsonObject], JsonObject]) -> None:
     click.echo(f"starting the agent (log: {node.agent.log}) …")
     await node.agent.start()
     # Without a controller plugin it exits at once, which does no harm.
@@ -107,7 +110,7 @@ async def _run_processes(node: SandboxNode) -> None:
         for status in await node.agent.ask("plugins"):
             if status["state"] not in _NORMAL_STATES:
                 click.echo(f"\nPlugin {status['name']} is {status['state']}: {status['reason']}")
-        await deployments.run(node.api)
+        await deployments.run(node.api, admit)
     finally:
         with contextlib.suppress(ProcessLookupError):
             controller.kill()

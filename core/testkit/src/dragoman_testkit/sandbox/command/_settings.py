@@ -12,6 +12,7 @@ from dragoman.config.layers import Layer
 from dragoman.config.loading import Source, check, merged
 from dragoman_hookspecs import DragomanError, JsonObject
 from dragoman_testkit.sandbox import samples
+from dragoman_testkit.sandbox.command import _extensions
 
 EXAMPLE_UPLINKS = ("eth1", "eth2")
 """The links that ``deploy/settings.yaml`` and ``deploy/examples`` expect."""
@@ -78,4 +79,5 @@ def _with_defaults(settings: Mapping[str, object]) -> JsonObject:
     if find_spec("dragoman_pool_status"):
         # There is no kube-controller-manager whose answer it should wait for.
         defaults["pluginConfigs"] = {"poolStatus": {"graceSeconds": 0}}
-    return merged([Layer("sandbox", defaults), Layer("main", dict(settings))])
+    of_plugins = [Layer("sandbox", each.SETTINGS) for each in _extensions.installed()]
+    return merged([Layer("sandbox", defaults), *of_plugins, Layer("main", dict(settings))])

@@ -1,0 +1,35 @@
+"""What plugins add to ``dragoman sandbox`` in place of their part of the chart: kinds, settings and admission."""
+
+from __future__ import annotations
+
+import functools
+from collections.abc import Mapping, Sequence
+from importlib.metadata import entry_points
+from typing import Any, Protocol
+
+from dragoman_hookspecs import JsonObject
+
+
+class Extension(Protocol):
+    """The module that an entry point of the group ``dragoman.sandbox`` names."""
+
+    KINDS: Sequence[Mapping[str, Any]]
+    """Each has ``group``, ``version``, ``kind`` and ``plural``, and may have ``namespaced`` and ``short_names``."""
+    SETTINGS: JsonObject
+    """Defaults below the sandbox's settings."""
+
+    def admit_pod(self, pod: JsonObject, settings: JsonObject) -> JsonObject:
+        """Return the pod to store, without changing the argument. Raises ``DragomanError`` to refuse it."""
+
+
+@functools.cache
+def installed() -> Sequence[Extension]:
+    """Return the extensions of the installed plugins."""
+    return [each.load() for each in sorted(entry_points(group="dragoman.sandbox"), key=lambda each: each.name)]
+
+
+def admit_pod(settings: JsonObject, pod: JsonObject) -> JsonObject:
+    """Pass a new pod through all extensions. Raises ``DragomanError``."""
+    for extension in installed():
+        pod = extension.admit_pod(pod, settings)
+    return pod

@@ -1,0 +1,209 @@
+{{- if include "dragoman.multusEnabled" . }}
+{{- $coexists := include "dragoman.multusCoexists" . }}
+{{- $maxLength := 8192 }}
+{{- if .Values.multus.namespaces }}
+# Gives a pod with Multus's annotation a claim, whose template the controller creates. Applying it twice changes nothing.
+# dragoman_multus/_admission.py does the same in the sandbox, and names templates alike.
+apiVersion: admissionregistration.k8s.io/v1
+kind: MutatingAdmissionPolicy
+metadata:
+  {{- include "dragoman.clusterMetadata" (list . "multus-convert") | nindent 2 }}
+spec:
+  {{- include "dragoman.multusNewPods" . | nindent 2 }}
+  failurePolicy: Fail
+  # Webhooks run later, and add annotations, limits and containers.
+  reinvocationPolicy: IfNeeded
+  matchConditions:
+    {{- include "dragoman.multusConditions" . | nindent 4 }}
+    # The validating policy refuses the others with a message.
+    - name: is-not-too-long
+      expression: >-
+        ["k8s.v1.cni.cncf.io/networks", "multus.dragoman.dev/networks"].all(key,
+        size(object.metadata.?annotations[?key].orValue("")) <= {{ $maxLength }})
+    {{- if $coexists }}
+    # A webhook that writes the annotation after it has moved does not know the networks that it would replace.
+    - name: has-one-request
+      expression: >-
+        ["k8s.v1.cni.cncf.io/networks", "multus.dragoman.dev/networks"].map(key,
+        object.metadata.?annotations[?key].orValue("")).filter(text, text != "").distinct().size() <= 1
+    {{- end }}
+  variables:
+    {{- include "dragoman.multusVariables" . | nindent 4 }}
+    - name: text
+      expression: 'variables.theirs != "" ? variables.theirs : variables.ours'
+    # CEL has no hash function. Each character and its position give a pseudo-random term of 50 bits.
+    - name: template
+      expression: |-
+        "multus-" + string(variables.text.split("").transformList(position, character,
+          (position * 128 + 2 + r'''"{}[],:/@ .-_0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ\+=*;'''
+          .indexOf(character)) * 1583458089 % 2147483647
+        ).map(x, x * x % 2147483629).map(x, x * x % 999999999999989).sum())
+    # The index of the claim that an earlier conversion added.
+    - name: copied
+      expression: >-
+        object.spec.?resourceClaims.orValue([]).transformList(index, claim,
+        claim.name == "multus" && claim.?resourceClaimTemplateName.orValue("").startsWith("multus-"), index)
+    - name: terms
+      expression: object.spec.?affinity.?nodeAffinity.?requiredDuringSchedulingIgnoredDuringExecution.?nodeSelectorTerms.orValue([])
+  mutations:
+    - patchType: JSONPatch
+      jsonPatch:
+        expression: >-
+          (size(object.metadata.?labels.orValue({})) > 0 ? [] : [JSONPatch{op: "add", path: "/metadata/labels", value: {}}]) +
+          [JSONPatch{op: "add", path: "/metadata/labels/multus.dragoman.dev~1converted", value: "true"},
+           JSONPatch{op: "add", path: "/metadata/annotations/multus.dragoman.dev~1networks", value: variables.text}] +
+          (size(variables.limits) == 0 ? [] : [JSONPatch{
+            op: "add", path: "/metadata/annotations/multus.dragoman.dev~1replaced-limits", value: variables.limits.join(",")
+          }]) +
+          [{{ if $coexists }}"k8s.v1.cni.cncf.io/networks", {{ end }}"k8s.v1.cni.cncf.io/network-status",
+           "multus.dragoman.dev/default-network-status"].filter(key, key in variables.annotations).map(key,
+            JSONPatch{op: "remove", path: "/metadata/annotations/" + jsonpatch.escapeKey(key)})
+    - patchType: JSONPatch
+      jsonPatch:
+        expression: >-
+          size(variables.copied) > 0 ? variables.copied.map(index, JSONPatch{
+            op: "replace", path: "/spec/resourceClaims/" + string(index) + "/resourceClaimTemplateName", value: variables.template
+          }) : [{{ include "dragoman.celAppend" (list `"/spec/resourceClaims"` "object.spec.?resourceClaims"
+            `{"name": "multus", "resourceClaimTemplateName": variables.template}`) }}]
+    # Only a container that references the claim is held back until the links are there.
+    - patchType: JSONPatch
+      jsonPatch:
+        expression: >-
+          variables.containers.filter(each, !each.resources.?claims.orValue([]).exists(claim, claim.name == "multus")).map(each,
+            {{ include "dragoman.celAppend" (list `each.path + "/claims"` "each.resources.?claims" `{"name": "multus"}`) }})
+    {{- include "dragoman.multusRemoveLimits" . | nindent 4 }}
+    # Only the scheduler allocates claims. So nodeName, which Longhorn sets, becomes an affinity with the same effect.
+    {{- $required := "/spec/affinity/nodeAffinity/requiredDuringSchedulingIgnoredDuringExecution" }}
+    - patchType: JSONPatch
+      jsonPatch:
+        expression: >-
+          !has(object.spec.nodeName) ? [] :
+          (has(object.spec.affinity) ? [] : [JSONPatch{op: "add", path: "/spec/affinity", value: {}}]) +
+          (object.spec.?affinity.?nodeAffinity.hasValue() ? [] :
+            [JSONPatch{op: "add", path: "/spec/affinity/nodeAffinity", value: {}}]) +
+          (size(variables.terms) > 0 ? [] : [JSONPatch{op: "add", path: "{{ $required }}", value: {"nodeSelectorTerms": [{}]}}]) +
+          (size(variables.terms) > 0 ? variables.terms : dyn([{}])).transformList(index, term,
+            {{ include "dragoman.celAppend" (list (printf `"%s/nodeSelectorTerms/" + string(index) + "/matchFields"` $required) "term.?matchFields"
+              `{"key": dyn("metadata.name"), "operator": dyn("In"), "values": dyn([object.spec.nodeName])}`) }}) +
+          [{{ include "dragoman.celAppend" (list `"/spec/tolerations"` "object.spec.?tolerations" `{"operator": "Exists", "effect": "NoSchedule"}`) }},
+           JSONPatch{op: "remove", path: "/spec/nodeName"}]
+---
+{{ include "dragoman.multusBinding" (list . "multus-convert" "Mutating") }}
+---
+# Refuses what could not be converted, or what a webhook has changed since.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  {{- include "dragoman.clusterMetadata" (list . "multus-convert") | nindent 2 }}
+spec:
+  {{- include "dragoman.multusNewPods" . | nindent 2 }}
+  matchConditions:
+    {{- include "dragoman.multusConditions" . | nindent 4 }}
+  variables:
+    {{- include "dragoman.multusVariables" . | nindent 4 }}
+  validations:
+    - expression: size(variables.theirs) <= {{ $maxLength }} && size(variables.ours) <= {{ $maxLength }}
+      message: the annotation k8s.v1.cni.cncf.io/networks is longer than {{ $maxLength }} characters
+    - expression: variables.theirs == "" || variables.ours in ["", variables.theirs]
+      message: >-
+        the annotations k8s.v1.cni.cncf.io/networks and multus.dragoman.dev/networks differ: remove the second from a
+        copied pod, or have the webhook that adds a network leave this pod out
+    - expression: >-
+        variables.ours != "" && {{ if $coexists }}variables.theirs == "" && {{ end }}size(variables.limits) == 0 &&
+        !has(object.spec.nodeName) && object.metadata.?labels[?"multus.dragoman.dev/converted"].orValue("") == "true" &&
+        variables.containers.all(each, each.resources.?claims.orValue([]).exists(claim, claim.name == "multus"))
+      message: >-
+        the pod would start without its networks, or get them twice: a webhook changed it after
+        k8s.v1.cni.cncf.io/networks was turned into a claim. Set that webhook's reinvocationPolicy to Never
+---
+{{ include "dragoman.multusBinding" (list . "multus-convert" "Validating") }}
+{{- if not $coexists }}
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  {{- include "dragoman.clusterMetadata" (list . "multus-default") | nindent 2 }}
+spec:
+  {{- include "dragoman.multusNewPods" . | nindent 2 }}
+  validations:
+    - expression: >-
+        object.spec.?hostNetwork.orValue(false) ||
+        object.metadata.?annotations[?"v1.multus-cni.io/default-network"].orValue("") == ""
+      message: v1.multus-cni.io/default-network needs Multus, because Dragoman does not replace eth0
+---
+{{ include "dragoman.multusBinding" (list . "multus-default" "Validating") }}
+{{- end }}
+{{- end }}
+---
+# `kubectl apply` of an unchanged manifest brings back what the conversion removed.
+apiVersion: admissionregistration.k8s.io/v1
+kind: MutatingAdmissionPolicy
+metadata:
+  {{- include "dragoman.clusterMetadata" (list . "multus-update") | nindent 2 }}
+spec:
+  {{- include "dragoman.multusChangedPods" "pods" | nindent 2 }}
+  failurePolicy: Ignore
+  reinvocationPolicy: Never
+  variables:
+    {{- include "dragoman.multusVariables" . | nindent 4 }}
+  mutations:
+    {{- include "dragoman.multusRemoveLimits" . | nindent 4 }}
+    {{- if $coexists }}
+    - patchType: JSONPatch
+      jsonPatch:
+        expression: >-
+          variables.theirs != "" && variables.theirs == variables.ours ?
+          [JSONPatch{op: "remove", path: "/metadata/annotations/k8s.v1.cni.cncf.io~1networks"}] : []
+    {{- end }}
+---
+{{ include "dragoman.multusBinding" (list . "multus-update" "Mutating") }}
+---
+# Multus would attach a changed annotation at the pod's next sandbox, beside the links of the claim.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  {{- include "dragoman.clusterMetadata" (list . "multus-update") | nindent 2 }}
+spec:
+  {{- include "dragoman.multusChangedPods" "pods" | nindent 2 }}
+  validations:
+    - expression: >-
+        object.metadata.?annotations[?"k8s.v1.cni.cncf.io/networks"].orValue("") in
+        ["", oldObject.metadata.?annotations[?"k8s.v1.cni.cncf.io/networks"].orValue("")] &&
+        object.metadata.?annotations[?"multus.dragoman.dev/networks"] ==
+        oldObject.metadata.?annotations[?"multus.dragoman.dev/networks"] &&
+        object.metadata.?labels[?"multus.dragoman.dev/converted"] == oldObject.metadata.?labels[?"multus.dragoman.dev/converted"]
+      message: >-
+        the networks of a pod cannot change: recreate the pod. Its label multus.dragoman.dev/converted and its annotation
+        multus.dragoman.dev/networks must stay too
+---
+{{ include "dragoman.multusBinding" (list . "multus-update" "Validating") }}
+{{- if $coexists }}
+---
+# Multus writes a network-status with only the default network, and Rook reads the first one that appears.
+apiVersion: admissionregistration.k8s.io/v1
+kind: MutatingAdmissionPolicy
+metadata:
+  {{- include "dragoman.clusterMetadata" (list . "multus-divert") | nindent 2 }}
+spec:
+  {{- include "dragoman.multusChangedPods" "pods/status" | nindent 2 }}
+  failurePolicy: Ignore
+  reinvocationPolicy: Never
+  matchConditions:
+    - name: writes-network-status
+      expression: >-
+        !(object.metadata.?annotations[?"k8s.v1.cni.cncf.io/network-status"].orValue("") in
+        ["", oldObject.metadata.?annotations[?"k8s.v1.cni.cncf.io/network-status"].orValue("")])
+    - name: is-not-the-agent
+      expression: request.userInfo.username != "system:serviceaccount:{{ .Release.Namespace }}:{{ include "dragoman.name" . }}-agent"
+  mutations:
+    - patchType: JSONPatch
+      jsonPatch:
+        expression: >-
+          [JSONPatch{op: "move", from: "/metadata/annotations/k8s.v1.cni.cncf.io~1network-status",
+                     path: "/metadata/annotations/multus.dragoman.dev~1default-network-status"}] +
+          oldObject.metadata.?annotations[?"k8s.v1.cni.cncf.io/network-status"].optMap(kept,
+            [JSONPatch{op: "add", path: "/metadata/annotations/k8s.v1.cni.cncf.io~1network-status", value: kept}]).orValue([])
+---
+{{ include "dragoman.multusBinding" (list . "multus-divert" "Mutating") }}
+{{- end }}
+{{- end }}

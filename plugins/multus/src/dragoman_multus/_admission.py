@@ -1,0 +1,98 @@
+"""What the chart's admission policy does to a pod, for the controller and the sandbox.
+
+The policy is in ``deploy/chart/templates/multus-admission.yaml``. tests/cluster/test_multus_admission.py compares them.
+"""
+
+from __future__ import annotations
+
+import copy
+import re
+import string
+from collections.abc import Collection
+from typing import Final
+
+from dragoman_hookspecs import DragomanError, JsonObject
+from dragoman_multus._names import NETWORKS_ANNOTATION
+
+CONVERTED_LABEL: Final = "multus.dragoman.dev/converted"
+REQUEST_ANNOTATION: Final = "multus.dragoman.dev/networks"
+"""The text of Multus's annotation when the pod was created."""
+LIMITS_ANNOTATION: Final = "multus.dragoman.dev/replaced-limits"
+POD_CLAIM: Final = "multus"
+MAX_LENGTH: Final = 8192
+"""Of the annotation, in characters. The policy's hash must fit into 63 bits and into CEL's cost limit."""
+
+_ALPHABET: Final = '"{}[],:/@ .-_' + string.digits + string.ascii_letters + r"\+=*;"
+_NO_NETWORKS: Final = re.compile(r"[\t\n\f\r ]*(\[[\t\n\f\r ]*\]|null)?[\t\n\f\r ]*")
+_STATUS_ANNOTATIONS: Final = ("k8s.v1.cni.cncf.io/network-status", "multus.dragoman.dev/default-network-status")
+
+
+def template_name(text: str) -> str:
+    """Return the name of the ResourceClaimTemplate for an annotation. Running pods depend on this function."""
+    spread = ((at * 128 + 2 + _ALPHABET.find(each)) * 1583458089 % 2147483647 for at, each in enumerate(text))
+    return f"multus-{sum((x * x % 2147483629) ** 2 % 999999999999989 for x in spread)}"
+
+
+def admit(pod: JsonObject, resources: Collection[str]) -> JsonObject:
+    """Return a new pod as a cluster without Multus stores it. Raises ``DragomanError`` if the policies refuse it."""
+    annotations = pod["metadata"].get("annotations") or {}
+    if pod["spec"].get("hostNetwork"):
+        return pod
+    if annotations.get("v1.multus-cni.io/default-network"):
+        raise DragomanError("v1.multus-cni.io/default-network needs Multus, because Dragoman does not replace eth0")
+    texts = [annotations.get(key) or "" for key in (NETWORKS_ANNOTATION, REQUEST_ANNOTATION)]
+    if not all(isinstance(text, str) for text in texts):
+        raise DragomanError(f"the annotation {NETWORKS_ANNOTATION} must be a string: put JSON in quotes")
+    if max(map(len, texts)) > MAX_LENGTH and any(text.strip() for text in texts):
+        raise DragomanError(f"the annotation {NETWORKS_ANNOTATION} is longer than {MAX_LENGTH} characters")
+    if all(map(_NO_NETWORKS.fullmatch, texts)) or "kubernetes.io/config.mirror" in annotations:
+        return pod
+    pod, text = copy.deepcopy(pod), texts[0] or texts[1]
+    metadata = pod["metadata"]
+    metadata["labels"] = (metadata.get("labels") or {}) | {CONVERTED_LABEL: "true"}
+    metadata["annotations"] = {key: value for key, value in annotations.items() if key not in _STATUS_ANNOTATIONS}
+    metadata["annotations"][REQUEST_ANNOTATION] = text
+    if removed := _replace_limits(pod["spec"], resources):
+        metadata["annotations"][LIMITS_ANNOTATION] = ",".join(removed)
+    others = [claim for claim in pod["spec"].get("resourceClaims") or () if not named_template(claim)]
+    pod["spec"]["resourceClaims"] = [*others, {"name": POD_CLAIM, "resourceClaimTemplateName": template_name(text)}]
+    if node := pod["spec"].pop("nodeName", ""):
+        _require_node(pod["spec"], node)
+    return pod
+
+
+def named_template(claim: JsonObject) -> str:
+    """Return the template in an entry of ``spec.resourceClaims`` that the policy added, and "" for other entries."""
+    template: str = claim.get("resourceClaimTemplateName") or ""
+    return template if claim.get("name") == POD_CLAIM and template.startswith("multus-") else ""
+
+
+def _replace_limits(spec: JsonObject, resources: Collection[str]) -> list[str]:
+    """Let every container reference the claim instead of these resources. Return those that had a limit."""
+    containers = [*(spec.get("initContainers") or ()), *spec["containers"]]
+    for container in containers:
+        container["resources"] = container.get("resources") or {}
+    sections = [container["resources"] for container in containers]
+    removed = [name for name in resources if any(name in (each.get("limits") or {}) for each in sections)]
+    for section in sections:
+        for part in ("limits", "requests"):
+            if kept := {name: value for name, value in (section.pop(part, None) or {}).items() if name not in removed}:
+                section[part] = kept
+        claims = section.get("claims") or []
+        if all(claim["name"] != POD_CLAIM for claim in claims):
+            section["claims"] = [*claims, {"name": POD_CLAIM}]
+    return removed
+
+
+def _require_node(spec: JsonObject, node: str) -> None:
+    """Only the scheduler allocates claims, so it must bind the pod."""
+    required = spec
+    for key in ("affinity", "nodeAffinity", "requiredDuringSchedulingIgnoredDuringExecution"):
+        required[key] = required.get(key) or {}
+        required = required[key]
+    field = {"key": "metadata.name", "operator": "In", "values": [node]}
+    terms = required.get("nodeSelectorTerms") or [{}]
+    required["nodeSelectorTerms"] = [
+        term | {"matchFields": [*(term.get("matchFields") or ()), field]} for term in terms
+    ]
+    spec["tolerations"] = [*(spec.get("tolerations") or ()), {"operator": "Exists", "effect": "NoSchedule"}]

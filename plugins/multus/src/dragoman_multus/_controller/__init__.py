@@ -1,0 +1,1 @@
+"""The controller, which keeps Dragoman's objects in step with definitions and converted pods."""

@@ -1,0 +1,67 @@
+"""Decides what a definition leads to. Nothing here talks to a cluster."""
+
+from __future__ import annotations
+
+import json
+from dataclasses import dataclass
+from typing import Final
+
+from dragoman_hookspecs import InvalidConfig, JsonObject
+from dragoman_multus import _objects
+from dragoman_multus._controller.rules import violations
+from dragoman_multus._controller.settings import ALL, MultusSettings
+from dragoman_multus._names import label
+from dragoman_multus._network import Network, NetworkName, StaysWithMultus
+from dragoman_multus._translate import translate
+
+DRIVER_LABEL: Final = "multus.dragoman.dev/driver"
+"""Marks generated objects. Its value keeps the objects of two releases apart."""
+DEFINITION_ANNOTATION: Final = "multus.dragoman.dev/definition"
+STATUS_ANNOTATION: Final = "multus.dragoman.dev/status"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Definition:
+    """A definition and its translation. Without ``network``, it is refused, ``foreign`` or of no served namespace.
+
+    ``objects`` are in the order of their creation: a class allocates only once its devices and addresses exist.
+    """
+
+    name: NetworkName
+    body: JsonObject
+    network: Network | None = None
+    objects: tuple[JsonObject, ...] = ()
+    refusal: str = ""
+    foreign: bool = False
+
+
+def evaluate(body: JsonObject, settings: MultusSettings, driver: str) -> Definition:
+    """Translate a stored definition, and apply the rules."""
+    name = NetworkName(body["metadata"]["namespace"], body["metadata"]["name"])
+    if not (users := settings.users(name.namespace)):
+        return Definition(name=name, body=body)
+    if name.name in settings.left_to_multus:
+        return Definition(name=name, body=body, refusal="it is listed in multus.leftToMultus", foreign=True)
+    try:
+        network = translate(body)
+    except InvalidConfig as error:
+        return Definition(name=name, body=body, refusal=str(error), foreign=isinstance(error, StaysWithMultus))
+    if refusal := "; ".join(violations(network, settings)):
+        return Definition(name=name, body=body, refusal=refusal)
+    return Definition(name=name, body=body, network=network, objects=_generate(network, users, driver))
+
+
+def _generate(network: Network, users: tuple[str, ...], driver: str) -> tuple[JsonObject, ...]:
+    pool, fragment = _objects.pool(network), _objects.fragment(network)
+    device_class = _objects.device_class(network, driver)
+    # A tenant can write its own claims, so the class and the pool enforce who uses them.
+    if users != (ALL,):
+        device_class["spec"]["config"][0]["opaque"]["parameters"]["namespaces"] = list(users)
+        if pool:
+            pool["spec"]["namespaces"] = list(users)
+    # Running pods need their devices after a reboot, so a changed fragment is a new object beside the old one.
+    if fragment:
+        revision = json.dumps(fragment["spec"], sort_keys=True)
+        fragment["metadata"]["name"] = f"multus.{label(network.name.namespace, network.name.name, revision)}"
+    marks = {"labels": {DRIVER_LABEL: driver}, "annotations": {DEFINITION_ANNOTATION: str(network.name)}}
+    return tuple(each | {"metadata": each["metadata"] | marks} for each in (pool, fragment, device_class) if each)

@@ -1,0 +1,25 @@
+"""The controller's entry point."""
+
+from __future__ import annotations
+
+from dragoman_hookspecs import Context, RunController
+from dragoman_kit import controllers
+from dragoman_multus._controller.networks import Networks
+from dragoman_multus._controller.settings import MultusSettings
+from dragoman_multus._controller.templates import Templates
+from dragoman_multus._controller.watches import Watches
+
+
+def run(request: RunController, context: Context, settings: MultusSettings) -> None:
+    """Run until stopped. While no controller runs, pods start if their template exists, and the others wait."""
+    watches = Watches(request.cluster, context, settings)
+    networks = Networks(request.cluster, context, settings, watches)
+    templates = Templates(request.cluster, context, settings, watches, networks)
+    informers = watches.informers()
+
+    def unready() -> str:
+        waiting = next((each for each in informers if not each.synced), None)
+        return f"waiting for {waiting.paths[0]}: {waiting.refusal or 'not listed yet'}" if waiting else ""
+
+    request.ready(unready)
+    controllers.run(request.stopped, informers, (*networks.queues, templates.queue))

@@ -1,0 +1,123 @@
+"""The controller's settings. The chart writes them from its values under ``multus``."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from typing import Final, Literal
+
+from dragoman_hookspecs import HOST_ONLY, InvalidConfig, rules
+from dragoman_hookspecs.values import Seconds
+
+ALL: Final = "*"
+
+Privilege = Literal[
+    "*",
+    "driver",
+    "gatewayAddresses",
+    "passthru",
+    "podSysctls",
+    "preserveDefaultVlan",
+    "promiscuous",
+    "promiscuousBridge",
+    "spoofCheck",
+    "trust",
+    "vlanProtocol",
+]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class NamespaceRule:
+    """What the definitions of a namespace may use. Names may have the wildcards `*` and `?`."""
+
+    parents: tuple[str, ...] = ()
+    """The `master` of macvlan, ipvlan and vlan. Only `*` allows a definition without one."""
+    bridges: tuple[str, ...] = ()
+    """The bridges to join or create."""
+    devices: tuple[str, ...] = ()
+    """The names, MACs or PCI addresses of the NICs and VFs that a definition names itself."""
+    resources: tuple[str, ...] = ()
+    """The values of the annotation `k8s.v1.cni.cncf.io/resourceName`."""
+    vlans: tuple[int | str, ...] = (0,)
+    """VLAN IDs and ranges such as `100-199`, also for trunks; 0 is the untagged network."""
+    subnets: tuple[str, ...] = ("0.0.0.0/0", "::/0")
+    """The networks in which address ranges must lie."""
+    privileged: tuple[Privilege, ...] = ()
+    """The settings that weaken isolation or change the node."""
+    usable_by: tuple[str, ...] = ()
+    """The other namespaces whose pods may use these definitions, or `*`."""
+
+    def __post_init__(self) -> None:
+        self.vlan_ranges()
+        _check_namespaces("usableBy", self.usable_by)
+        for index, subnet in enumerate(self.subnets):
+            if message := rules.interface_address(subnet):
+                raise InvalidConfig.at(f"subnets[{index}]", message)
+
+    def vlan_ranges(self) -> list[range]:
+        """Return ``vlans`` as ranges. Raises ``InvalidConfig``."""
+        found = []
+        for index, item in enumerate(self.vlans):
+            match = re.fullmatch("([0-9]{1,4})(?: ?- ?([0-9]{1,4}))?", str(item))
+            if not match or not int(match[1]) <= int(match[2] or match[1]) <= 4094:
+                raise InvalidConfig.at(f"vlans[{index}]", f"must be 0 to 4094, or a range such as 100-199, not {item}")
+            found.append(range(int(match[1]), int(match[2] or match[1]) + 1))
+        return found
+
+
+def _check_namespaces(path: str, names: tuple[str, ...]) -> None:
+    for index, name in enumerate(names):
+        if name != ALL and (message := rules.dns_label(name)):
+            raise InvalidConfig.at(f"{path}[{index}]", message)
+
+
+def _shared(*privileged: Privilege) -> NamespaceRule:
+    lists = dict.fromkeys(("parents", "bridges", "devices", "resources", "usable_by"), (ALL,))
+    return NamespaceRule(**lists, vlans=("0-4094",), privileged=privileged)
+
+
+_DEFAULT_RULES: Final = {"default": _shared(), "kube-system": _shared(ALL)}
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MultusSettings:
+    """Runs Multus's definitions and annotations."""
+
+    namespaces: tuple[str, ...] | None = field(default=None, metadata=HOST_ONLY)
+    """The namespaces whose pods are served, or `*`. Unset, the controller does nothing."""
+    left_to_multus: tuple[str, ...] = field(default=(), metadata=HOST_ONLY)
+    """The names of definitions that are not translated."""
+    resources: tuple[str, ...] = field(default=(), metadata=HOST_ONLY)
+    """The extended resources whose limits are removed from converted pods."""
+    rules: Mapping[str, NamespaceRule] = field(default_factory=dict, metadata=HOST_ONLY)
+    """By namespace, or `*` for all others. An entry for `default` or `kube-system` replaces its built-in rule."""
+    grace_seconds: Seconds = field(default=5, metadata=HOST_ONLY)
+    """How long an outdated fragment or pool waits for allocations that are under way."""
+    idle_seconds: Seconds = field(default=300, metadata=HOST_ONLY)
+    """How long a claim template is kept after its last pod."""
+
+    def __post_init__(self) -> None:
+        _check_namespaces("namespaces", self.namespaces or ())
+        for name in self.rules:
+            if name != ALL and (message := rules.dns_label(name)):
+                raise InvalidConfig.at(f"rules.{name}", message)
+        for key, seconds in (("graceSeconds", self.grace_seconds), ("idleSeconds", self.idle_seconds)):
+            if not 0.1 <= seconds <= 86400:
+                raise InvalidConfig.at(key, f"must be between 0.1 and 86400, not {seconds}")
+
+    def serves(self, namespace: str) -> bool:
+        """Return whether the pods of a namespace are converted."""
+        return not {ALL, namespace}.isdisjoint(self.namespaces or ())
+
+    def rule(self, namespace: str) -> NamespaceRule | None:
+        """Return the rule for a namespace's definitions, or None if it may have none."""
+        return self.rules.get(namespace) or _DEFAULT_RULES.get(namespace) or self.rules.get(ALL)
+
+    def users(self, namespace: str) -> tuple[str, ...]:
+        """Return the served namespaces that may use a namespace's definitions; ``*`` alone is all."""
+        rule = self.rule(namespace)
+        allowed = {namespace, *(rule.usable_by if rule else ())}
+        if ALL not in allowed:
+            return tuple(sorted(filter(self.serves, allowed)))
+        return (ALL,) if self.serves(ALL) else tuple(sorted(set(self.namespaces or ())))

@@ -1,0 +1,89 @@
+"""The administrator's rules for definitions."""
+
+import json
+
+import pytest
+
+from dragoman_hookspecs import InvalidConfig
+from dragoman_kit.schema import decode
+from dragoman_multus._controller.definitions import evaluate
+from dragoman_multus._controller.settings import MultusSettings
+
+VF = "example.com/vf"
+MACVLAN, BRIDGE, SRIOV = {"type": "macvlan", "master": "eth1"}, {"type": "bridge", "bridge": "br0"}, {"type": "sriov"}
+RULE = {"parents": ["eth1"], "bridges": ["br?"], "resources": [VF], "vlans": [0, "100-199"], "subnets": ["10.1.0.0/16"]}
+
+
+def refusal(config, namespace="team", rule=RULE, resources=(VF,)):
+    annotations = {"k8s.v1.cni.cncf.io/resourceName": VF} if config.get("type") == "sriov" else {}
+    metadata = {"name": "net", "namespace": namespace, "annotations": annotations}
+    settings = decode(MultusSettings, {"namespaces": ["*"], "resources": list(resources), "rules": {"team": rule}})
+    found = evaluate({"metadata": metadata, "spec": {"config": json.dumps(config)}}, settings, "net.dragoman.dev")
+    assert bool(found.objects) is not bool(found.refusal)
+    return found.refusal
+
+
+def tuned(**keys):
+    return {"plugins": [MACVLAN, {"type": "tuning", **keys}]}
+
+
+@pytest.mark.parametrize(
+    ("config", "words", "change"),
+    [
+        (MACVLAN | {"master": "eth10"}, "parent eth10", {"parents": ["eth1*"]}),
+        (MACVLAN | {"master": "eth1.300"}, "parent eth1.300", {"parents": ["eth1.300"]}),
+        ({"type": "ipvlan"}, "the link of the default route", {"parents": ["*"]}),
+        (BRIDGE | {"bridge": "cni0"}, "bridge cni0", {"bridges": ["cni0"]}),
+        ({"type": "host-device", "device": "eth1"}, "device eth1", {"devices": ["eth1"]}),
+        ({"type": "host-device", "pciBusID": "0000:3b:00.1"}, "device 0000:3b:00.1", {"devices": ["0000:3B:*"]}),
+        ({"type": "vlan", "master": "eth1", "vlanId": 200}, "VLAN 200", {"vlans": [200]}),
+        (SRIOV | {"vlan": 99}, "VLAN 99", {"vlans": ["1-99"]}),
+        (BRIDGE | {"vlanTrunk": [{"minID": 190, "maxID": 210}]}, "VLAN 200 and 10 more", {"vlans": ["1-210"]}),
+        (MACVLAN | {"ipam": {"type": "whereabouts", "range": "10.0.0.0/8"}}, "10.0.0.0/8", {"subnets": ["0.0.0.0/0"]}),
+        (MACVLAN | {"ipam": {"type": "host-local", "subnet": "fd00::/64"}}, "fd00::/64", {"subnets": ["fd00::/8"]}),
+        (MACVLAN | {"mode": "passthru"}, "passthru", {"privileged": ["passthru"]}),
+        (SRIOV | {"trust": "on"}, "trust", {"privileged": ["trust"]}),
+        (SRIOV | {"spoofchk": "off"}, "spoofCheck", {"privileged": ["spoofCheck"]}),
+        (BRIDGE | {"promiscMode": True}, "promiscuousBridge", {"privileged": ["*"]}),
+        (BRIDGE | {"vlan": 100, "preserveDefaultVlan": True}, "preserveDefaultVlan", {"privileged": ["*"]}),
+        (
+            BRIDGE | {"isGateway": True, "ipam": {"type": "host-local", "subnet": "10.1.1.0/24"}},
+            "gatewayAddresses",
+            {"privileged": ["gatewayAddresses"]},
+        ),
+        (tuned(promisc=True), "promiscuous", {"privileged": ["promiscuous"]}),
+        (tuned(sysctl={"net.core.somaxconn": "500"}), "podSysctls", {"privileged": ["podSysctls"]}),
+    ],
+)
+def test_a_refusal_names_the_value_that_allows_the_definition(config, words, change):
+    assert words in refusal(config)
+    assert f"multus.rules.team.{next(iter(change))}" in refusal(config)
+    assert refusal(config, rule=RULE | change) == ""
+    assert refusal(config, "kube-system") == ""
+    assert bool(refusal(config, "default")) is ("privileged" in change)
+
+
+@pytest.mark.parametrize("config", [MACVLAN, BRIDGE, SRIOV | {"spoofchk": "on", "trust": "off"}])
+def test_the_untagged_network_needs_permission_too(config):
+    assert refusal(config) == ""
+    assert "untagged" in refusal(config, rule=RULE | {"vlans": [100]})
+    assert "namespace other may not define networks" in refusal(config, "other")
+
+
+def test_a_resource_whose_limit_would_stay_is_refused():
+    assert "add it to the chart value multus.resources" in refusal(SRIOV, "kube-system", resources=())
+
+
+def test_a_definition_serves_its_own_namespace_and_those_of_its_rule():
+    rules = {"a": {"usableBy": ["b", "c"]}, "infra": {"usableBy": ["b"]}, "kube-system": {}}
+    settings = decode(MultusSettings, {"namespaces": ["a", "b"], "rules": rules})
+    found = {name: settings.users(name) for name in ("a", "b", "c", "infra", "default", "kube-system")}
+    assert found == {"a": ("a", "b"), "b": ("b",), "c": (), "infra": ("b",), "default": ("a", "b"), "kube-system": ()}
+
+
+@pytest.mark.parametrize(
+    "rule", [{"vlans": ["200-100"]}, {"vlans": [4095]}, {"subnets": ["10.0.0.1"]}, {"usableBy": ["team-*"]}]
+)
+def test_an_invalid_rule_is_refused_with_its_path(rule):
+    with pytest.raises(InvalidConfig, match=rf"rules\.team\.{next(iter(rule))}\[0\]"):
+        decode(MultusSettings, {"rules": {"team": rule}})

@@ -1,0 +1,159 @@
+"""Multus's definitions and annotations on three nodes, with nothing but the chart value ``multus.namespaces``."""
+
+import itertools
+import json
+import sys
+
+import pytest
+import yaml
+
+from tests.cluster import helm, image, multus, objects
+from tests.cluster.multus import NETWORKS, STATUS, annotated, definition
+
+pytestmark = multus.NEEDS_MUTATING_POLICIES
+
+VALUES = {"multus.namespaces": ["*"]}
+LAN = {"type": "macvlan", "master": "uplink0", "ipam": {"type": "whereabouts", "range": "198.18.0.0/24"}}
+
+
+@pytest.fixture(scope="module", autouse=True)
+def _release(session_cluster):
+    session_cluster.repair()
+    with multus.installed(session_cluster, VALUES):
+        multus.wait_for_policies(session_cluster.api)
+        yield
+
+
+@pytest.fixture
+def _eth1(cluster):
+    """Give the example's parent to the first two nodes."""
+
+    def rename(old, new):
+        for node in cluster.nodes[:2]:
+            node.ip(f"link set {old} down", f"link set {old} name {new}", f"link set {new} up")
+
+    rename("uplink1", "eth1")
+    yield
+    rename("eth1", "uplink1")
+
+
+def link(case, pod, name="net1"):
+    """Return the MAC and the IPv4 address that the pod's kernel has."""
+    words = case.exec(pod, "ip", "address", "show", name).split()
+    return words[words.index("link/ether") + 1], words[words.index("inet") + 1].partition("/")[0]
+
+
+def ping(case, pod, target):
+    case.exec(pod, "ping", "-c", "1", "-W", "30", "-I", "net1", target)
+
+
+def status(case, pod):
+    return json.loads(case.until(lambda: case.pod(pod)["metadata"]["annotations"].get(STATUS), f"{pod} has a status"))
+
+
+def delete_link(cluster, case, pod):
+    found = case.pod(pod)
+    node = cluster.node(found["spec"]["nodeName"])
+    pid = node.runtime.cri.inspect(found["status"]["containerStatuses"][0]["containerID"].partition("//")[2])["pid"]
+    node.run("nsenter", f"--target={pid}", "--net", "ip", "link", "delete", "net1")
+
+
+@pytest.mark.usefixtures("_eth1")
+def test_the_example_runs_where_the_parent_is_and_gets_a_lost_link_back(cluster, case):
+    network, deployment = yaml.safe_load_all((helm.DEPLOY / "examples" / "multus.yaml").read_text())
+    template = deployment["spec"]["template"]
+    template["metadata"]["annotations"][NETWORKS] = "default/storage"
+    template["spec"]["containers"][0] |= {"image": image.BUSYBOX, "command": ["sh", "-c", objects.FOREVER]}
+    first, second, third = (node.name for node in cluster.nodes)
+    cluster.api.create(network)
+    case.create(deployment, *(annotated(name, "default/storage", nodeName=name) for name in (first, second, third)))
+
+    case.until(lambda: len(case.api.list("Pod")) == 6, "the replicas exist")
+    pods = [name for pod in case.api.list("Pod") if (name := pod["metadata"]["name"]) != third]
+    case.running(*pods)
+    nodes = {pod: case.pod(pod)["spec"]["nodeName"] for pod in pods}
+    assert (set(nodes.values()), nodes[first], nodes[second]) == ({first, second}, first, second)
+    case.event(third, "FailedScheduling", "cannot allocate all claims")
+    assert len(case.api.list("ResourceClaimTemplate")) == 1
+
+    links = {pod: link(case, pod) for pod in pods}
+    assert len({address for _, address in links.values()}) == len(pods)
+    for pod in pods:
+        ping(case, pod, links[second if nodes[pod] == first else first][1])
+        default, extra = status(case, pod)
+        assert (default["default"], default["interface"]) == (True, "eth0")
+        assert default["ips"] == [case.pod(pod)["status"]["podIP"]]
+        assert (extra["name"], extra["interface"], extra["mac"], *extra["ips"]) == (
+            "default/storage",
+            "net1",
+            *links[pod],
+        )
+
+    delete_link(cluster, case, first)
+    case.until(lambda: links[first][1] in case.exec(first, "ip", "address"), "the link is back")
+    ping(case, first, links[second][1])
+    case.api.delete("Deployment", "backup")
+    cluster.api.delete("NetworkAttachmentDefinition", "storage")
+
+
+@pytest.mark.extended
+def test_the_json_form_sets_names_addresses_macs_and_the_default_route(cluster, case):
+    static = LAN | {"capabilities": {"ips": True, "mac": True}, "ipam": {"type": "static"}}
+    entries = [
+        {"interface": "san0", "ips": ["198.18.1.5/24"], "mac": "02:00:00:00:01:05", "default-route": ["198.18.1.1"]},
+        {"ips": ["198.18.2.5/24"]},
+    ]
+    case.create(annotated("web", json.dumps([{"name": "static", "namespace": "default"} | each for each in entries])))
+    case.event("web", "NetworkUnavailable", "default/static does not exist")
+    kubeconfig = f"--kubeconfig={cluster.control_plane.disk / 'admin.kubeconfig'}"
+    command = (sys.executable, "-m", "dragoman", "explain", kubeconfig, f"pod/{case.namespace}/web")
+    explained = cluster.control_plane.run(*command, check=False)
+    assert "default/static does not exist" in explained
+
+    cluster.api.create(definition("static", static))
+    case.running("web")
+    assert (link(case, "web", "san0"), link(case, "web", "net2")[1]) == (
+        ("02:00:00:00:01:05", "198.18.1.5"),
+        "198.18.2.5",
+    )
+    assert "via 198.18.1.1 dev san0" in case.exec("web", "ip", "route", "get", "203.0.113.1")
+    assert [each["interface"] for each in status(case, "web")] == ["eth0", "san0", "net2"]
+    cluster.api.delete("NetworkAttachmentDefinition", "static")
+
+
+@pytest.mark.extended
+def test_pods_outlive_their_definition_their_namespaces_entry_and_a_reboot(cluster, case):
+    first, second, third = (node.name for node in cluster.nodes)
+    cluster.api.create(definition("lan", LAN))
+    case.create(*(annotated(name, "default/lan", nodeName=name) for name in (first, second)))
+    case.running(first, second)
+    before = {pod: link(case, pod)[1] for pod in (first, second)}
+
+    def kept():
+        found = itertools.chain(cluster.api.list("ConfigFragment"), cluster.api.list("AddressPool"))
+        return [each["kind"] for each in found if "kept-for-claims" in str(each["metadata"]["annotations"])]
+
+    cluster.api.apply(definition("lan", LAN | {"master": "uplink1"}))
+    case.until(lambda: kept() == ["ConfigFragment"], "the old fragment is kept")
+    case.create(annotated(third, "default/lan", nodeName=third))
+    case.running(third)
+    assert link(case, third)[1] not in before.values()
+
+    multus.upgrade(cluster, {"multus.namespaces": ["other"]})
+    multus.wait_for_policies(case.api, convert=False)
+    cluster.api.delete("NetworkAttachmentDefinition", "lan")
+    case.until(lambda: len(kept()) == 3 and not case.api.list("ResourceClaimTemplate"), "all objects are outdated")
+    cluster.nodes[1].reboot()
+
+    def restarted():
+        container = case.pod(second)["status"]["containerStatuses"][0]
+        return container["restartCount"] and "running" in container["state"]
+
+    case.until(restarted, "the pod runs again")
+    assert {pod: link(case, pod)[1] for pod in before} == before
+    ping(case, second, before[first])
+
+    case.delete(first, second, third)
+    case.until(lambda: not cluster.api.list("ConfigFragment") + cluster.api.list("AddressPool"), "nothing is left")
+    multus.upgrade(cluster, VALUES)
+    multus.wait_for_policies(case.api)

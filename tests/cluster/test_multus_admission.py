@@ -1,0 +1,131 @@
+"""The chart's policies for Multus's annotation on a real API server, and the sandbox's imitation of them."""
+
+import contextlib
+import copy
+import json
+
+import pytest
+
+from dragoman_multus._admission import MAX_LENGTH, admit
+from tests.cluster import helm, multus, objects
+from tests.cluster.agent import request_token
+from tests.cluster.api import ApiError
+from tests.cluster.multus import NETWORKS, STATUS, annotated
+from tests.cluster.waiting import until
+
+pytestmark = multus.NEEDS_MUTATING_POLICIES
+
+OURS, DIVERTED = "multus.dragoman.dev/networks", "multus.dragoman.dev/default-network-status"
+VF, GPU = "example.com/vf", "example.com/gpu"
+UNSCHEDULABLE = {"nodeSelector": {"none": "true"}}
+
+
+@contextlib.contextmanager
+def policies(node, namespace, **values):
+    """Yield the API in a new namespace that the policies cover."""
+    node.repair()
+    api = node.api.within(namespace)
+    node.api.create({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": namespace}})
+    api.apply({"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default"}})
+    values = {"multus": {"namespaces": [namespace], "resources": [VF], **values}}
+    manifests = helm.objects(helm.template(values, "--show-only=templates/multus-admission.yaml")).values()
+    try:
+        for manifest in manifests:
+            node.api.apply(manifest)
+        multus.wait_for_policies(api)
+        yield api
+    finally:
+        for manifest in manifests:
+            node.api.delete(manifest["kind"], manifest["metadata"]["name"])
+        api.request("DELETE", api.path("Pod"))
+        node.api.delete("Namespace", namespace)
+
+
+def stored(api, pod):
+    """Return what would be stored, without the fields that differ each time."""
+    found = api.request("POST", api.path("Pod"), pod, query={"dryRun": "All"})
+    found["spec"]["tolerations"].sort(key=json.dumps)
+    return {key: found["metadata"].get(key) for key in ("labels", "annotations")} | found["spec"]
+
+
+def with_limits(pod):
+    pod["spec"]["containers"][0]["resources"]["limits"] = {VF: "2", GPU: "1"}
+    pod["spec"]["containers"].append(objects.container("sidecar"))
+    pod["spec"]["initContainers"] = [objects.container("init") | {"resources": {"limits": {VF: "1"}}}]
+    return pod
+
+
+def test_without_multus_the_policy_and_the_sandbox_convert_alike(node):
+    terms = [{"matchExpressions": [{"key": "zone", "operator": "In", "values": [each]}]} for each in "ab"]
+    affinity = {"nodeAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": {"nodeSelectorTerms": terms}}}
+    stale = annotated("copy", "lan", objects.of_template("multus-1", "multus"))
+    stale["metadata"]["annotations"] |= {OURS: "old", STATUS: "[]"}
+    converted = [
+        annotated("short", "lan, other/storage@san0,lan"),
+        annotated("json", json.dumps([{"name": "lan", "ips": ["2001:DB8::1/64"], "x": "é\\😀'"}], indent=2)),
+        annotated("unicode", "é😀\t" + "".join(map(chr, range(32, 127)))),
+        annotated("long", "z" * MAX_LENGTH),
+        annotated("own-claim", "lan", objects.of_claim("gpu")),
+        with_limits(annotated("limits", "lan")),
+        annotated("bound", "lan", nodeName="node-2"),
+        annotated("bound-in-a-zone", "lan", nodeName="node-2", affinity=affinity),
+        stale,
+    ]
+    untouched = [annotated("empty", text) for text in ("", " \n", "[ ]", "null")]
+    untouched += [with_limits(objects.pod("plain")), annotated("host", "lan", hostNetwork=True)]
+    with policies(node, "multus-gone", coexist=False) as api:
+        for pod in (*converted, *untouched):
+            assert stored(api, pod) == stored(node.api, admit(pod, [VF])), pod["metadata"]["name"]
+            assert (stored(api, pod) == stored(node.api, pod)) is (pod in untouched)
+        pod = objects.pod("default")
+        pod["metadata"]["annotations"] = {"v1.multus-cni.io/default-network": "calico"}
+        with pytest.raises(ApiError, match="does not replace eth0"):
+            until(lambda: not stored(api, pod), "the pod is refused")
+
+
+def test_beside_multus_a_pod_gets_its_networks_from_exactly_one_of_them(node):
+    with policies(node, "multus-runs", leftToMultus=["ovn.blue"]) as api:
+        manifest = with_limits(annotated("web", "lan", **UNSCHEDULABLE))
+        pod = api.apply(manifest)
+        assert (pod["metadata"]["annotations"][OURS], NETWORKS in pod["metadata"]["annotations"]) == ("lan", False)
+        for container in (*pod["spec"]["initContainers"], *pod["spec"]["containers"]):
+            assert container["resources"]["claims"] == [{"name": "multus"}]
+        assert VF not in json.dumps(pod["spec"])
+        assert pod["spec"]["containers"][0]["resources"]["limits"] == {GPU: "1"}
+
+        again = api.apply(manifest)
+        assert (again["spec"], again["metadata"]["annotations"]) == (pod["spec"], pod["metadata"]["annotations"])
+        with pytest.raises(ApiError, match="recreate the pod"):
+            api.patch("Pod", "web", {"metadata": {"annotations": {NETWORKS: "lan,lan"}}})
+
+        twin = copy.deepcopy(pod) | {"metadata": {"name": "twin", "annotations": pod["metadata"]["annotations"]}}
+        assert stored(api, twin)["resourceClaims"] == pod["spec"]["resourceClaims"]
+        twin["metadata"]["annotations"] = {OURS: "lan", NETWORKS: "mesh"}
+        with pytest.raises(ApiError, match="differ"):
+            stored(api, twin)
+        with pytest.raises(ApiError, match="longer than 8192 characters"):
+            stored(api, annotated("long", "a" * (MAX_LENGTH + 1)))
+
+        for text in ("lan, infra/ovn.blue@net7", '[{"name": "lan"}, {"name":"ovn.blue"}]'):
+            assert stored(api, annotated("mixed", text)) == stored(node.api, annotated("mixed", text))
+        assert OURS in stored(api, annotated("similar", "ovn-blue,ovn.blue2"))["annotations"]
+
+
+def test_the_status_that_multus_writes_is_kept_apart(node):
+    def write(api, text):
+        found = api.patch("Pod", "web", {"metadata": {"annotations": {STATUS: text}}}, "status")["metadata"]
+        return found["annotations"].get(STATUS), found["annotations"].get(DIVERTED)
+
+    rbac = {"apiVersion": "rbac.authorization.k8s.io/v1", "metadata": {"name": "status"}}
+    rules = [{"apiGroups": [""], "resources": ["pods/status"], "verbs": ["patch"]}]
+    subjects = [{"kind": "ServiceAccount", "name": "dragoman-agent", "namespace": helm.NAME}]
+    with policies(node, "multus-status", resources=[]) as api:
+        api.create(rbac | {"kind": "Role", "rules": rules})
+        api.create(rbac | {"kind": "RoleBinding", "roleRef": {"kind": "Role", "name": "status"}, "subjects": subjects})
+        api.create(annotated("web", "lan", **UNSCHEDULABLE))
+        assert write(api, "default only") == (None, "default only")
+
+        agent = api.bearing(request_token(node))
+        until(lambda: multus.is_allowed(agent, "patch", "pods", "status"), "the role is in force")
+        assert write(agent, "complete") == ("complete", "default only")
+        assert write(api, "new sandbox") == ("complete", "new sandbox")
