@@ -171,7 +171,7 @@ microk8s:
 {{- end }}
 {{- $own := dict "paths" $paths "blockedPlugins" $blocked "monitoring" (dict "listen" (include "dragoman.listen" .)) }}
 {{- if include "dragoman.multusEnabled" . }}
-{{- $_ := set $own "pluginConfigs" (dict "multus" (pick .Values.multus "namespaces" "leftToMultus" "resources" "rules")) }}
+{{- $_ := set $own "pluginConfigs" (dict "multus" (pick .Values.multus "namespaces" "leftToMultus" "resources" "rules") "multusStatus" (dict "required" true)) }}
 {{- end }}
 {{- toYaml (mergeOverwrite (deepCopy .Values.settings) $own) }}
 {{- end }}
