@@ -19,6 +19,8 @@ ITEMS = {
     "bridges": {"name": "br0"},
     "networks": {"name": "a", "binary": "/a"},
     "selectors": {"drivers": ["ice"]},
+    "pfs": {"drivers": ["ice"]},
+    "groups": {"name": "a", "pfs": [{"drivers": ["ice"]}]},
     "rxQueue": {"ifName": "eth1"},
     "sriov": {"ifName": "eth1"},
     "vlan": {"parentIfName": "eth1", "vlans": [1]},

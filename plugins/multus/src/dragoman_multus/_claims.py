@@ -48,7 +48,7 @@ def _parameters(entry: Fields, attachment: Attachment, network: Network, *, move
     if attachment.ips and network.ipam.plugin == "host-local":
         found["requestedAddresses"] = _requested(entry, attachment, network)
     of_class = class_parameters(network)
-    own = {"routes": []} | _addressing.parameters(_with_ips(entry, attachment, network))
+    own: JsonObject = {"routes": []} | _addressing.parameters(_with_ips(entry, attachment, network))
     if moves_default:
         own |= _default_route(own, attachment)
     changed = {key: value for key, value in own.items() if value != of_class.get(key, [])}
