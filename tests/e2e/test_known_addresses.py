@@ -37,3 +37,6 @@ async def test_a_pod_gets_the_one_address_that_nothing_else_has(make_trial):
     assert "192.0.2.6/29" in trial.pod_links("second")["net1"].addresses
     trial.start_pod("third", POOLED)
     await trial.until(lambda: "is exhausted" in str(trial.events("third")), "the third pod finds no address")
+    await trial.attached("first", "second")
+    holders = await trial.show("addresses", "192.0.2.6")
+    assert [(each["network"], each["pod"]) for each in holders] == [("lan", "first"), ("other", "second")]
