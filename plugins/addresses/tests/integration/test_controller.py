@@ -91,3 +91,47 @@ async def test_a_block_of_an_earlier_release_loses_its_owner_and_is_freed_some_t
         finally:
             request.stopped.set()
             await running
+
+
+async def test_a_nodes_address_is_reserved_and_a_pod_that_has_it_is_reported_until_it_is_gone(tmp_path):
+    problems, metrics, loop = asyncio.Queue(), [], asyncio.get_running_loop()
+    context = Context(
+        node_name="",
+        driver_name="net.dragoman.dev",
+        state_dir=tmp_path,
+        cdi_dir=tmp_path,
+        report_problems=lambda found: loop.call_soon_threadsafe(problems.put_nowait, list(found)),
+    )
+    async with ApiServer() as server, KubeClient(Access(server=server.url), timeout=60) as client:
+        server.create(address_pool("lan", "192.0.2.0/29"))
+        node = server.create(node_object("b"))
+        server.update_status(node | {"status": {"addresses": [{"type": "InternalIP", "address": "192.0.2.5"}]}})
+        body = claim("db", "192.0.2.5/29", pool="lan")
+        spec = {"devices": {"requests": [{"name": "net", "exactly": {"deviceClassName": "any"}}]}}
+        server.update_status(server.create(body | {"spec": spec}) | {"status": body["status"]})
+        cluster = KubeCluster(client, SystemClock(), loop, manager="tests")
+        request = RunController(cluster=cluster, stopped=threading.Event(), metrics=metrics.append)
+        controller = AddressController(context, ControllerSettings())
+        running = asyncio.create_task(asyncio.to_thread(controller.run_controller, request))
+
+        def status():
+            return server.get("addresspools", "lan").get("status", {})
+
+        try:
+            async with asyncio.timeout(60):
+                while not (found := await problems.get()):
+                    pass
+                await server.until(lambda: server.list("events") and status())
+                assert [(each.reason, "default/db" in each.message) for each in found] == [("DuplicateAddress", True)]
+                assert "also used by node b" in server.list("events")[0]["message"]
+                assert (status()["reserved"], status()["used"]) == (["192.0.2.5"], 1)
+                lines = {"dragoman_duplicate_addresses 1.0", 'dragoman_address_pool_free{family="IPv4",pool="lan"} 5.0'}
+                assert lines <= set(metrics[0]().splitlines())
+
+                server.delete("resourceclaims", "db-nic", "default")
+                await server.until(lambda: status()["used"] == 0)
+                while await problems.get():
+                    pass
+        finally:
+            request.stopped.set()
+            await running

@@ -10,7 +10,7 @@ from prometheus_client import Metric
 from prometheus_client.core import GaugeMetricFamily
 
 from dragoman_addresses.controller._conflicts import Conflicts
-from dragoman_addresses.controller._watches import BATCH_SECONDS, Watches
+from dragoman_addresses.controller._watches import BATCH_SECONDS, PoolRecord, Watches
 from dragoman_addresses.controller.status import Counts, Occupancy, pool_status
 from dragoman_addresses.ipset import IpSet
 from dragoman_addresses.spec import API_VERSION, POOLS, RefusedPool, compare_pools
@@ -39,8 +39,9 @@ class Accounting:
         self._counts: dict[str, dict[int, Counts]] = {}
         self._outdated: dict[str, JsonObject] = {}
         """Pools with the status that they should have."""
-        inputs = (watches.pools, watches.blocks, watches.claims, watches.nodes)
-        watches.on_any_change(lambda: self._count_queue.add("address usage", after=BATCH_SECONDS), *inputs)
+        self._statuses: dict[str, JsonObject] = {}
+        watches.subscribe(watches.pools, self._pool_changed)
+        watches.on_any_change(self._count_soon, watches.blocks, watches.claims, watches.nodes)
 
     def collect(self) -> Iterator[Metric]:
         """Yield one gauge for each count."""
@@ -51,6 +52,15 @@ class Accounting:
                     gauge.add_metric([pool, f"IPv{family}"], getattr(counts, name))
             yield gauge
 
+    def _count_soon(self) -> None:
+        self._count_queue.add("address usage", after=BATCH_SECONDS)
+
+    def _pool_changed(self, name: str, old: PoolRecord | None, new: PoolRecord | None) -> None:
+        # Counting all pools again for each status written here would make the cost quadratic.
+        same_spec = old and new and old.body.get("spec") == new.body.get("spec")
+        if not (same_spec and new and new.body.get("status", {}) == self._statuses.get(name)):
+            self._count_soon()
+
     def _count(self, _key: str) -> None:
         records, usages = self._watches.pools.snapshot(), self._watches.usages()
         blocks = self._watches.blocks.snapshot().values()
@@ -60,7 +70,7 @@ class Accounting:
             blocks=IpSet(each.network for each in blocks),
             kept=IpSet(each.network for each in blocks if not each.node),
         )
-        counts, outdated, problems, now = {}, {}, [], format_time(time.time())
+        counts, statuses, outdated, problems, now = {}, {}, {}, [], format_time(time.time())
         for name, pool in compare_pools(each.stored for each in records.values()).items():
             body = records[name].body
             if isinstance(pool, RefusedPool):
@@ -70,9 +80,10 @@ class Accounting:
                 reserved = conflicts.reserved(pool)
                 counts[name] = occupancy.counts(pool, IpSet.of(reserved))
                 status = pool_status(body, counts[name].values(), reserved, now)
+            statuses[name] = status
             if status != body.get("status"):
                 outdated[name] = body | {"apiVersion": API_VERSION, "kind": "AddressPool", "status": status}
-        self._counts, self._outdated = counts, outdated
+        self._counts, self._statuses, self._outdated = counts, statuses, outdated
         self._report_problems(problems)
         for name in outdated:
             self._status_queue.add(name)
