@@ -105,10 +105,10 @@ async def measure(nodes: int, folder: Path) -> list[Figure]:
             api.create(DRAGOMAN | {"kind": "ClusterConfig", "metadata": {"name": "all"}, "spec": {"spec": SETTINGS}})
             await phase("configured", "RSS with a NodeConfig for each", lambda: count("create", "nodeconfigs") >= nodes)
             watches = count("watch", "nodes")
-            api.faults.fail(410, verb="watch", path="/nodes")
+            api.faults.fail(410, verb="watch", path="/nodes", count=2)  # two controllers watch them
             api.faults.fail(410, verb="watch", path="/nodeconfigs")
             api.faults.cut_watches()
-            await phase("relisted", "RSS after listing again", lambda: count("watch", "nodes") >= watches + 2)
+            await phase("relisted", "RSS after listing again", lambda: count("watch", "nodes") >= watches + 4)
             figures.append(Figure(key="peak", name="peak RSS", value=peak(process.pid), unit="MB"))
         finally:
             if process.returncode is None:
