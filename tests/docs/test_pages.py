@@ -143,6 +143,12 @@ def test_the_first_claim_is_the_one_that_runs_on_a_real_node():
     assert blocks(FIRST_CLAIM, "yaml") == [(WORKSPACE / file).read_text("utf-8") for file in files]
 
 
+def test_the_readmes_example_is_the_one_that_runs_on_real_nodes():
+    _comment, _, example = (WORKSPACE / "deploy/examples/multus.yaml").read_text("utf-8").partition("\n")
+
+    assert blocks("README.md", "yaml") == [example]
+
+
 def test_every_command_and_option_on_a_page_exists(program):
     unknown = {(page, word) for page in TEXT for each in commands(page) if (word := unknown_word(program, each))}
 

@@ -16,8 +16,8 @@ KINDS = (
         "short_names": ("nad", "net-attach-def"),
     },
 )
-_SECTION = {"namespaces": ["*"], "rules": {"*": _ANY | {"vlans": ["0-4094"]}}, "graceSeconds": 0.5}
-SETTINGS = {"pluginConfigs": {"multus": _SECTION}}
+_RULES = {namespace: _ANY | {"vlans": ["0-4094"]} for namespace in ("default", "*")}
+SETTINGS = {"pluginConfigs": {"multus": {"namespaces": ["*"], "rules": _RULES, "graceSeconds": 0.5}}}
 
 
 def admit_pod(pod: JsonObject, settings: JsonObject) -> JsonObject:
