@@ -21,16 +21,16 @@ UNSCHEDULABLE = {"nodeSelector": {"none": "true"}}
 
 
 @contextlib.contextmanager
-def policies(node, namespace, **values):
-    """Yield the API in a new namespace that the policies cover."""
+def policies(node, namespace, *others, **values):
+    """Yield the API in a new namespace that the chart's policies cover, with ``others`` applied too."""
     node.repair()
     api = node.api.within(namespace)
     node.api.create({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": namespace}})
     api.apply({"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default"}})
     values = {"multus": {"namespaces": [namespace], "resources": [VF], **values}}
-    manifests = helm.objects(helm.template(values, "--show-only=templates/multus-admission.yaml")).values()
+    manifests = [*helm.objects(helm.template(values, "--show-only=templates/multus-admission.yaml")).values(), *others]
     try:
-        for manifest in manifests:
+        for manifest in reversed(manifests):  # those that wait_for_policies sees come last
             node.api.apply(manifest)
         multus.wait_for_policies(api)
         yield api
@@ -109,6 +109,25 @@ def test_beside_multus_a_pod_gets_its_networks_from_exactly_one_of_them(node):
         for text in ("lan, infra/ovn.blue@net7", '[{"name": "lan"}, {"name":"ovn.blue"}]'):
             assert stored(api, annotated("mixed", text)) == stored(node.api, annotated("mixed", text))
         assert OURS in stored(api, annotated("similar", "ovn-blue,ovn.blue2"))["annotations"]
+
+
+@pytest.mark.extended
+def test_a_sidecar_that_is_injected_later_waits_for_the_links_too(node):
+    sidecar = f'{{"name": dyn("late"), "image": dyn("a"), "resources": dyn({{"limits": {{"{VF}": "1"}}}})}}'
+    patch = {"expression": f'[JSONPatch{{op: "add", path: "/spec/containers/-", value: {sidecar}}}]'}
+    rule = {"apiGroups": [""], "apiVersions": ["v1"], "operations": ["CREATE"], "resources": ["pods"]}
+    spec = {"matchConstraints": {"resourceRules": [rule], "objectSelector": {"matchLabels": {"inject": "true"}}}}
+    spec |= {"reinvocationPolicy": "Never", "mutations": [{"patchType": "JSONPatch", "jsonPatch": patch}]}
+    spec["matchConditions"] = [{"name": "once", "expression": "size(object.spec.containers) == 1"}]
+    head = {"apiVersion": "admissionregistration.k8s.io/v1", "metadata": {"name": "later"}}
+    injector = [
+        head | {"kind": "MutatingAdmissionPolicy", "spec": spec},
+        head | {"kind": "MutatingAdmissionPolicyBinding", "spec": {"policyName": "later"}},
+    ]
+    with policies(node, "multus-sidecar", *injector) as api:
+        pod = annotated("web", "lan", labels={"inject": "true"})
+        (late,) = until(lambda: stored(api, pod)["containers"][1:], "the sidecar is injected")
+        assert late["resources"] == {"claims": [{"name": "multus"}]}
 
 
 def test_the_status_that_multus_writes_is_kept_apart(node):

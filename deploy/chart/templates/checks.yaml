@@ -47,6 +47,9 @@
 {{- if not (and .Values.controller.enabled (dig "multus" "enabled" true .Values.plugins)) }}
 {{- $errors = append $errors "multus.namespaces needs controller.enabled and plugins.multus.enabled" }}
 {{- end }}
+{{- if eq (toString (($settings.pluginConfigs).multusStatus).required) "false" }}
+{{- $errors = append $errors "settings.pluginConfigs.multusStatus.required is set by the chart, because of multus.namespaces" }}
+{{- end }}
 {{- if and .Values.multus.leftToMultus (not (include "dragoman.multusCoexists" .)) }}
 {{- $errors = append $errors "multus.leftToMultus needs multus.coexist: without Multus, such pods would start without their networks" }}
 {{- end }}

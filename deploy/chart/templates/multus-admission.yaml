@@ -113,8 +113,9 @@ spec:
         !has(object.spec.nodeName) && object.metadata.?labels[?"multus.dragoman.dev/converted"].orValue("") == "true" &&
         variables.containers.all(each, each.resources.?claims.orValue([]).exists(claim, claim.name == "multus"))
       message: >-
-        the pod would start without its networks, or get them twice: a webhook changed it after
-        k8s.v1.cni.cncf.io/networks was turned into a claim. Set that webhook's reinvocationPolicy to Never
+        the pod would start without its networks or get them twice, because a webhook added the annotation
+        k8s.v1.cni.cncf.io/networks or changed the pod after its conversion. Write the annotation into the manifest,
+        or list the network in the chart value multus.leftToMultus
 ---
 {{ include "dragoman.multusBinding" (list . "multus-convert" "Validating") }}
 {{- if not $coexists }}

@@ -92,6 +92,7 @@ def test_the_example_runs_where_the_parent_is_and_gets_a_lost_link_back(cluster,
     delete_link(cluster, case, first)
     case.until(lambda: links[first][1] in case.exec(first, "ip", "address"), "the link is back")
     ping(case, first, links[second][1])
+    assert "nodeName" not in case.pod(third)["spec"]
     case.api.delete("Deployment", "backup")
     cluster.api.delete("NetworkAttachmentDefinition", "storage")
 
@@ -125,8 +126,14 @@ def test_the_json_form_sets_names_addresses_macs_and_the_default_route(cluster, 
 def test_pods_outlive_their_definition_their_namespaces_entry_and_a_reboot(cluster, case):
     first, second, third = (node.name for node in cluster.nodes)
     cluster.api.create(definition("lan", LAN))
-    case.create(*(annotated(name, "default/lan", nodeName=name) for name in (first, second)))
-    case.running(first, second)
+    case.create(annotated(first, "default/lan", nodeName=first))
+    case.running(first)
+    release = cluster.api.within(helm.NAME)
+    release.patch("Deployment", "dragoman-controller", {"spec": {"replicas": 0}})
+    case.until(lambda: not release.list("Pod", labelSelector="app.kubernetes.io/component=controller"), "it is down")
+    case.create(annotated(second, "default/lan", nodeName=second))
+    case.running(second)
+    release.patch("Deployment", "dragoman-controller", {"spec": {"replicas": 1}})
     before = {pod: link(case, pod)[1] for pod in (first, second)}
 
     def kept():

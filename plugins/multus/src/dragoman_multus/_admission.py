@@ -13,6 +13,7 @@ from typing import Final
 
 from dragoman_hookspecs import DragomanError, JsonObject
 from dragoman_multus._names import NETWORKS_ANNOTATION
+from dragoman_multus._workloads import require_node
 
 CONVERTED_LABEL: Final = "multus.dragoman.dev/converted"
 REQUEST_ANNOTATION: Final = "multus.dragoman.dev/networks"
@@ -23,6 +24,7 @@ MAX_LENGTH: Final = 8192
 """Of the annotation, in characters. The policy's hash must fit into 63 bits and into CEL's cost limit."""
 
 _ALPHABET: Final = '"{}[],:/@ .-_' + string.digits + string.ascii_letters + r"\+=*;"
+_ANY_TAINT: Final = {"operator": "Exists", "effect": "NoSchedule"}
 _NO_NETWORKS: Final = re.compile(r"[\t\n\f\r ]*(\[[\t\n\f\r ]*\]|null)?[\t\n\f\r ]*")
 _STATUS_ANNOTATIONS: Final = ("k8s.v1.cni.cncf.io/network-status", "multus.dragoman.dev/default-network-status")
 
@@ -57,7 +59,8 @@ def admit(pod: JsonObject, resources: Collection[str]) -> JsonObject:
     others = [claim for claim in pod["spec"].get("resourceClaims") or () if not named_template(claim)]
     pod["spec"]["resourceClaims"] = [*others, {"name": POD_CLAIM, "resourceClaimTemplateName": template_name(text)}]
     if node := pod["spec"].pop("nodeName", ""):
-        _require_node(pod["spec"], node)
+        require_node(pod["spec"], node)
+        pod["spec"]["tolerations"] = [*(pod["spec"].get("tolerations") or ()), dict(_ANY_TAINT)]
     return pod
 
 
@@ -82,17 +85,3 @@ def _replace_limits(spec: JsonObject, resources: Collection[str]) -> list[str]:
         if all(claim["name"] != POD_CLAIM for claim in claims):
             section["claims"] = [*claims, {"name": POD_CLAIM}]
     return removed
-
-
-def _require_node(spec: JsonObject, node: str) -> None:
-    """Only the scheduler allocates claims, so it must bind the pod."""
-    required = spec
-    for key in ("affinity", "nodeAffinity", "requiredDuringSchedulingIgnoredDuringExecution"):
-        required[key] = required.get(key) or {}
-        required = required[key]
-    field = {"key": "metadata.name", "operator": "In", "values": [node]}
-    terms = required.get("nodeSelectorTerms") or [{}]
-    required["nodeSelectorTerms"] = [
-        term | {"matchFields": [*(term.get("matchFields") or ()), field]} for term in terms
-    ]
-    spec["tolerations"] = [*(spec.get("tolerations") or ()), {"operator": "Exists", "effect": "NoSchedule"}]

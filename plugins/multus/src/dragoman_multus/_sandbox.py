@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from dragoman_hookspecs import JsonObject
-from dragoman_multus import _admission
 
 _ANY = {key: ["*"] for key in ("parents", "bridges", "devices", "resources", "privileged", "usableBy")}
 
@@ -22,6 +21,8 @@ SETTINGS = {"pluginConfigs": {"multus": {"namespaces": ["*"], "rules": _RULES, "
 
 def admit_pod(pod: JsonObject, settings: JsonObject) -> JsonObject:
     """Return the pod as the chart's policies would store it. Raises ``DragomanError``."""
+    from dragoman_multus import _admission  # noqa: PLC0415  # each sandbox command imports this module
+
     section = (settings.get("pluginConfigs") or {}).get("multus") or {}
     if {"*", pod["metadata"].get("namespace") or "default"}.isdisjoint(section.get("namespaces") or ()):
         return pod

@@ -131,7 +131,7 @@ def _attach(spec: JsonObject, template: str, resources: Mapping[str, str], findi
                 [{"name": name}] if len(requests) == len(resources) else entries
             )
     if node := spec.pop("nodeName", None):
-        _require_node(spec, node)
+        require_node(spec, node)
         findings.notes.append(Fault("nodeName", "became a node affinity, because only the scheduler allocates claims"))
 
 
@@ -162,7 +162,8 @@ def _take_limit(container: JsonObject, resource: str) -> int:
     return count
 
 
-def _require_node(spec: JsonObject, node: object) -> None:
+def require_node(spec: JsonObject, node: object) -> None:
+    """Add an affinity for one node to a pod's spec. Raises ``InvalidConfig``."""
     required = _object(
         _object(_object(spec, "affinity"), "nodeAffinity"), "requiredDuringSchedulingIgnoredDuringExecution"
     )

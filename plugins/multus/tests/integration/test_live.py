@@ -173,10 +173,25 @@ async def test_generated_objects_are_repaired_and_those_of_others_left_alone(wor
 
         (original,) = world.api.list("deviceclasses")
         world.api.update(original | {"metadata": original["metadata"] | {"labels": {}}, "spec": {}})
+        (fragment,) = world.api.list("configfragments")
+        world.api.update(fragment | {"metadata": fragment["metadata"] | {"annotations": {}}, "spec": {}})
         world.api.delete("addresspools", world.names("addresspools")[0])
         world.api.delete(TEMPLATES, template, "a")
         await world.until(lambda: world.api.list("deviceclasses")[0]["spec"] == original["spec"])
+        await world.until(lambda: [each["spec"] for each in world.api.list("configfragments")] == [fragment["spec"]])
         await world.until(lambda: world.counts() == [1, 1, 1] and world.names(TEMPLATES))
+
+
+async def test_a_network_whose_pool_is_refused_takes_no_new_pods(world):
+    world.define(LAN)
+    world.pod("web", "default/lan")
+    async with world.controller():
+        await world.until(lambda: world.names(TEMPLATES))
+        condition = {"type": "Ready", "status": "False", "reason": "Overlap", "message": "it overlaps pool office"}
+        pool = world.api.update_status(world.api.list("addresspools")[0] | {"status": {"conditions": [condition]}})
+        await world.until(lambda: "overlaps pool office" in world.status() and not world.names(TEMPLATES))
+        world.api.update_status(pool | {"status": {"conditions": [condition | {"status": "True"}]}})
+        await world.until(lambda: world.status() == "Ready" and world.names(TEMPLATES))
 
 
 async def test_only_permitted_namespaces_define_and_use_networks(world):

@@ -5,18 +5,17 @@ from __future__ import annotations
 import dataclasses
 import time
 from collections.abc import Callable, Iterator
+from dataclasses import dataclass
 from http import HTTPStatus
-from typing import Final, TypeVar
+from typing import Final
 
 from dragoman_hookspecs import ApiRefused, Cluster, Context, DragomanError, JsonObject, Problem, api_path
 from dragoman_kit.controllers import WorkQueue
 from dragoman_multus._controller import events
-from dragoman_multus._controller.definitions import DEFINITION_ANNOTATION, STATUS_ANNOTATION, Definition
+from dragoman_multus._controller.definitions import DEFINITION_ANNOTATION, DRIVER_LABEL, STATUS_ANNOTATION, Definition
 from dragoman_multus._controller.settings import ALL, MultusSettings
 from dragoman_multus._controller.watches import COLLECTIONS, Watches, annotation
 from dragoman_multus._network import Network, NetworkName
-
-T = TypeVar("T")
 
 _API_VERSION: Final = "k8s.cni.cncf.io/v1"
 _LAST_CLAIM: Final = "multus.dragoman.dev/kept-for-claims-until"
@@ -31,6 +30,15 @@ class _NameTaken(DragomanError):
     """An object that somebody else created has the name of a generated one."""
 
 
+@dataclass(frozen=True, slots=True, kw_only=True)
+class _Outcome:
+    """``network`` is set once its objects exist. ``refusal`` says why they do not; ``foreign``: that is no error."""
+
+    network: Network | None = None
+    refusal: str = ""
+    foreign: bool = False
+
+
 class Networks:
     """Reconciles by the name of a definition. ``listeners`` get the name when ``find`` may have a new answer."""
 
@@ -41,9 +49,7 @@ class Networks:
         self._context = context
         self._settings = settings
         self._watches = watches
-        self._ready: dict[NetworkName, Network] = {}
-        self._errors: dict[NetworkName, str] = {}
-        self._problems: dict[NetworkName, Problem] = {}
+        self._outcomes: dict[NetworkName, _Outcome] = {}
         self._outdated: dict[NetworkName, dict[str, float]] = {}
         """When each object, by its UID, was first seen to be outdated."""
         self._problem_queue = WorkQueue(self._report_problems, context.logger)
@@ -58,16 +64,17 @@ class Networks:
         if {ALL, namespace}.isdisjoint(self._settings.users(name.namespace)):
             value = f"multus.rules.{name.namespace}.usableBy"
             raise Unavailable(f"namespace {namespace} may not use network {name} (chart value {value})")
-        if (definition := self._watches.definitions.first(name)) is None:
+        if self._watches.definitions.first(name) is None and name not in self._outcomes:
             raise Unavailable(f"NetworkAttachmentDefinition {name} does not exist")
-        if definition.foreign:
+        outcome = self._outcomes.get(name, _Outcome())
+        if outcome.foreign:
             raise Unavailable(
-                f"network {name} needs Multus: {definition.refusal}. Once the chart value multus.leftToMultus lists "
+                f"network {name} needs Multus: {outcome.refusal}. Once the chart value multus.leftToMultus lists "
                 f"{name.name}, a new pod gets all its networks from Multus"
             )
-        if error := definition.refusal or self._errors.get(name):
-            raise Unavailable(f"network {name} is refused: {error}")
-        return definition.network if self._ready.get(name) == definition.network else None
+        if outcome.refusal:
+            raise Unavailable(f"network {name} is refused: {outcome.refusal}")
+        return outcome.network
 
     def _claims_changed(self, name: NetworkName) -> None:
         if name in self._outdated:
@@ -86,11 +93,13 @@ class Networks:
                 self._write(body, stored.get(key))
         except (ApiRefused, _NameTaken) as error:
             if isinstance(error, _NameTaken) or not _is_transient(error):
-                self._conclude(name, definition, str(error))
+                self._record(name, definition, str(error))
+                self._annotate(definition)
             raise
         refusals = (each for key in wanted.keys() & stored.keys() for each in _refusals(stored[key], wanted[key]))
+        self._record(name, definition, next(refusals, ""))
         self._remove(name, {key: body for key, body in stored.items() if key not in wanted})
-        self._conclude(name, definition, next(refusals, ""))
+        self._annotate(definition)
 
     def _write(self, body: JsonObject, stored: JsonObject | None) -> None:
         collection, metadata = COLLECTIONS[body["kind"]], body["metadata"]
@@ -104,10 +113,13 @@ class Networks:
             else:
                 return
             stored = self._cluster.get(path)
-            if annotation(stored, DEFINITION_ANNOTATION) != annotation(body, DEFINITION_ANNOTATION):
+            if annotation(stored, DEFINITION_ANNOTATION) != annotation(body, DEFINITION_ANNOTATION) and (
+                (stored["metadata"].get("labels") or {}).get(DRIVER_LABEL) != self._context.driver_name
+            ):
                 raise _NameTaken(f"{body['kind']} {metadata['name']} exists and was not generated: delete it")
         repaired = _annotated(stored, _LAST_CLAIM, "") | {"spec": body["spec"]}
-        repaired["metadata"]["labels"] = (stored["metadata"].get("labels") or {}) | metadata["labels"]
+        for part in ("labels", "annotations"):
+            repaired["metadata"][part] = (repaired["metadata"].get(part) or {}) | metadata[part]
         if repaired != stored:
             self._cluster.update(path, body | repaired)
 
@@ -132,28 +144,36 @@ class Networks:
             elif not last:
                 self._cluster.update(path, _annotated(body, _LAST_CLAIM, max(claims)))
 
-    def _conclude(self, name: NetworkName, definition: Definition | None, error: str) -> None:
-        """Record and report the outcome. ``error`` is about the generated objects."""
-        _put(self._errors, name, error)
-        _put(self._ready, name, definition.network if definition and not error else None)
+    def _record(self, name: NetworkName, definition: Definition | None, error: str) -> None:
+        """``error`` is about the generated objects. A busy pool's status causes many passes that change nothing."""
+        if definition is None:
+            self._outcomes.pop(name, None)
+        else:
+            network, refusal = None if error else definition.network, events.shortened(error or definition.refusal)
+            outcome = _Outcome(network=network, refusal=refusal, foreign=definition.foreign)
+            if outcome == self._outcomes.get(name):
+                return
+            self._outcomes[name] = outcome
+        self._problem_queue.add("problems", after=0.2)
         for listener in self.listeners:
             listener(name)
-        refusal = events.shortened(error or (definition.refusal if definition and not definition.foreign else ""))
-        message = f"NetworkAttachmentDefinition {name} is refused: {refusal}"
-        advice = "correct or delete it, or list it in the chart value multus.leftToMultus"
-        _put(
-            self._problems, name, Problem(reason="NetworkRefused", message=message, advice=advice) if refusal else None
-        )
-        self._problem_queue.add("problems", after=0.2)
-        if definition:
-            self._annotate(definition, refusal)
 
     def _report_problems(self, _key: str) -> None:
-        self._context.report_problems(problem for _, problem in sorted(self._problems.copy().items()))
+        self._context.report_problems(
+            Problem(
+                reason="NetworkRefused",
+                message=f"NetworkAttachmentDefinition {name} is refused: {outcome.refusal}",
+                advice="correct or delete it, or list it in the chart value multus.leftToMultus",
+            )
+            for name, outcome in sorted(self._outcomes.copy().items())
+            if outcome.refusal and not outcome.foreign
+        )
 
-    def _annotate(self, definition: Definition, refusal: str) -> None:
-        status, reason = _status(definition, refusal)
+    def _annotate(self, definition: Definition | None) -> None:
+        if definition is None:
+            return
         body, name = definition.body, definition.name
+        status, reason = _status(self._outcomes[name])
         if status == annotation(body, STATUS_ANNOTATION):
             return
         if reason:
@@ -171,15 +191,15 @@ class Networks:
                 raise
 
 
-def _status(definition: Definition, refusal: str) -> tuple[str, str]:
+def _status(outcome: _Outcome) -> tuple[str, str]:
     """Return the text of the annotation, and the reason of an event if it deserves one."""
-    if refusal:
-        return f"Refused: {refusal}", "NetworkRefused"
-    if definition.foreign:
-        return events.shortened(f"Left to Multus: {definition.refusal}"), "LeftToMultus"
-    if definition.network and definition.network.notes:
-        return events.shortened("; ".join(["Ready", *map(str, definition.network.notes)])), "NetworkKeysIgnored"
-    return "Ready" if definition.network else "", ""
+    if outcome.foreign:
+        return f"Left to Multus: {outcome.refusal}", "LeftToMultus"
+    if outcome.refusal:
+        return f"Refused: {outcome.refusal}", "NetworkRefused"
+    if outcome.network and outcome.network.notes:
+        return events.shortened("; ".join(["Ready", *map(str, outcome.network.notes)])), "NetworkKeysIgnored"
+    return "Ready" if outcome.network else "", ""
 
 
 def _refusals(stored: JsonObject, wanted: JsonObject) -> Iterator[str]:
@@ -199,10 +219,3 @@ def _annotated(body: JsonObject, key: str, value: str) -> JsonObject:
 def _is_transient(error: ApiRefused) -> bool:
     passing = (HTTPStatus.CONFLICT, HTTPStatus.NOT_FOUND, HTTPStatus.TOO_MANY_REQUESTS)
     return error.status in passing or error.status >= HTTPStatus.INTERNAL_SERVER_ERROR
-
-
-def _put(values: dict[NetworkName, T], name: NetworkName, value: T | None) -> None:
-    if value:
-        values[name] = value
-    else:
-        values.pop(name, None)
