@@ -43,7 +43,9 @@ def main() -> None:
     words.add_parser("down", help="end it; nothing is left")
     words.add_parser("record", help="write the golden files of the tests of the wire anew, from a node of its own")
     bench = words.add_parser("bench", help="measure the agent on a node of its own")
-    bench.add_argument("--dranet", type=Path, metavar="BINARY", help="compare it with this dranet instead")
+    peer = bench.add_mutually_exclusive_group()
+    peer.add_argument("--dranet", type=Path, metavar="BINARY", help="compare it with this dranet instead")
+    peer.add_argument("--multus", type=Path, metavar="FOLDER", help="or with the Multus and whereabouts in this folder")
     for name, what in _FORWARDED.items():
         words.add_parser(name, help=what)
     # What follows these words is for the program, also its --help and --.
@@ -77,8 +79,10 @@ def _do(given: argparse.Namespace, rest: Sequence[str]) -> int:
             record.record()
         case "bench":
             _quietly()
-            from tests.cluster import bench, dranet_bench  # noqa: PLC0415  # see _quietly
+            from tests.cluster import bench, dranet_bench, multus_bench  # noqa: PLC0415  # see _quietly
 
+            if given.multus:
+                return multus_bench.bench(given.multus)
             return dranet_bench.bench(given.dranet) if given.dranet else bench.bench()
         case _:
             return _forward(given.word, rest)

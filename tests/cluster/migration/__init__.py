@@ -1,0 +1,1 @@
+"""The migration from real Multus and whereabouts."""

@@ -1,0 +1,139 @@
+"""Dragoman beside Multus with whereabouts: 100 annotated pods at once on one macvlan network with one pool.
+
+Each runs on a node of its own, after as many plain pods. CPU time is that of the whole machine, so that it includes
+the control plane and short-lived CNI programs: nothing else may run.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import json
+import os
+import re
+import sys
+import time
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import dataclass
+from pathlib import Path
+
+from tests.bench.figures import Figure, middle, write_table
+from tests.cluster import agent_image, multus, objects
+from tests.cluster.api import Object
+from tests.cluster.case import Case
+from tests.cluster.cluster import Cluster
+from tests.cluster.machine import fresh_disk
+from tests.cluster.real_multus import PROGRAMS, RealMultus
+from tests.cluster.tools import Failed
+
+PODS, WAVES = 100, 2
+_RANGE = "198.18.0.0/24"
+_COMPONENTS = frozenset({"dragoman", "macvlan", *PROGRAMS})
+_POLL_SECONDS, _TIMEOUT = 0.5, 600.0
+
+
+@dataclass(frozen=True, slots=True)
+class Wave:
+    """From the first pod's creation until all run. ``memory`` is the components' peak, in resident MB."""
+
+    seconds: float
+    cpu: float
+    requests: float
+    memory: float
+
+    def __str__(self) -> str:
+        return f"{self.seconds:.1f} s, CPU {self.cpu:.1f} s, {self.requests:.0f} requests, {self.memory:.0f} MB"
+
+
+def bench(folder: Path) -> int:
+    """Measure both and print the figures. Raises ``Failed`` if a pod lacks an address of its own."""
+    with _cluster() as cluster:
+        plain = _waves(cluster, "plain", objects.pod)
+        real = RealMultus(cluster.control_plane, folder)
+        real.start()
+        theirs = _network_waves(cluster, "multus", real.ipam(range=_RANGE))
+    with _cluster() as cluster:
+        cluster.install({"multus": {"namespaces": ["dragoman-pods"], "coexist": False}}, "--wait")
+        ours = _network_waves(cluster, "dragoman-pods", {"type": "whereabouts", "range": _RANGE})
+    write_table(sys.stdout, _figures(ours, theirs, plain))
+    return 0
+
+
+@contextlib.contextmanager
+def _cluster() -> Iterator[Cluster]:
+    with fresh_disk() as disk:
+        cluster = Cluster(disk, 1, all_in_one=True)
+        try:
+            cluster.start(images=[agent_image.archives() / f"{agent_image.STANDARD}.tar"])
+            yield cluster
+        finally:
+            cluster.stop()
+
+
+def _network_waves(cluster: Cluster, namespace: str, ipam: Object) -> list[Wave]:
+    cluster.api.create(multus.definition("lan", {"type": "macvlan", "master": "uplink0", "ipam": ipam}))
+    return _waves(cluster, namespace, lambda name, **spec: multus.annotated(name, "default/lan", **spec))
+
+
+def _waves(cluster: Cluster, namespace: str, pod: Callable[..., Object]) -> list[Wave]:
+    case = Case(cluster.control_plane, None, namespace)
+    case.open()
+    waves = []
+    for count in (2, *[PODS] * WAVES):  # the first warms up
+        waves.append(_wave(case, [pod(f"pod-{number}", dnsPolicy="Default") for number in range(count)]))
+        sys.stderr.write(f"{namespace}, {count} pods: {waves[-1]}\n")
+        case.api.request("DELETE", case.api.path("Pod"))
+        case.until(lambda: not case.api.list("Pod") and not case.api.list("ResourceClaim"), "pods are gone", _TIMEOUT)
+        time.sleep(5)  # for the garbage collection of sandboxes
+    return waves[1:]
+
+
+def _wave(case: Case, pods: Sequence[Object]) -> Wave:
+    requests, polls, memory = _requests(case), 0, 0.0
+    cpu, began = _cpu_seconds(), time.perf_counter()
+    case.create(*pods)
+    while (polls := polls + 1) and case.api.list("Pod", fieldSelector="status.phase!=Running", limit="1"):
+        if time.perf_counter() - began > _TIMEOUT:
+            raise Failed(f"not all pods in {case.namespace} run after {_TIMEOUT:g} s")
+        memory = max(memory, _memory(case))
+        time.sleep(_POLL_SECONDS)
+    wave = Wave(time.perf_counter() - began, _cpu_seconds() - cpu, _requests(case) - requests - polls, memory)
+    if "annotations" in pods[0]["metadata"]:
+        statuses = (json.loads(each["metadata"]["annotations"][multus.STATUS]) for each in case.api.list("Pod"))
+        if len({status[1]["ips"][0] for status in statuses}) != len(pods):
+            raise Failed(f"pods in {case.namespace} share an address")
+    return wave
+
+
+def _requests(case: Case) -> float:
+    counts = re.findall(r"^apiserver_request_total\{.*\} (\S+)$", case.api.raw("GET", "/metrics"), re.MULTILINE)
+    return sum(map(float, counts))
+
+
+def _cpu_seconds() -> float:
+    """Return the machine's busy time without that of this process."""
+    user, nice, system, _, _, hard, soft = map(int, Path("/proc/stat").read_text().split()[1:8])
+    return (user + nice + system + hard + soft) / os.sysconf("SC_CLK_TCK") - time.process_time()
+
+
+def _memory(case: Case) -> float:
+    pages = 0
+    for process in case.node.spaces.path("/proc").glob("[0-9]*"):
+        with contextlib.suppress(OSError):
+            if (process / "comm").read_text().strip() in _COMPONENTS:
+                pages += int((process / "statm").read_text().split()[1])
+    return pages * os.sysconf("SC_PAGE_SIZE") / 1e6
+
+
+def _figures(*sides: Sequence[Wave]) -> Iterator[Figure]:
+    for key, name, unit, goal in (
+        ("seconds", f"time until {PODS} pods run", "s", 0.8),
+        ("cpu", "CPU time of the machine", "s", None),
+        ("requests", "API requests", "requests", None),
+        ("memory", "peak memory of the components", "MB", None),
+    ):
+        ours, theirs, plain = (middle([getattr(wave, key) for wave in waves]) for waves in sides)
+        note = f"{ours:.1f} against {theirs:.1f} {unit}; plain pods {plain:.1f}"
+        yield Figure(key=key, name=f"{name}, against Multus", value=ours / theirs, unit="x", goal=goal, note=note)
+        if key == "cpu":
+            added = (ours - plain) / (theirs - plain)
+            yield Figure(key="added", name="CPU time added to plain pods", value=added, unit="x", goal=0.5)
