@@ -10,10 +10,10 @@ from pathlib import Path
 from typing import NamedTuple
 
 from dragoman_addresses import ipset
-from dragoman_addresses._reservations import RESERVATIONS, Reservation
 from dragoman_addresses.controller._conflicts import Conflicts
 from dragoman_addresses.controller._watches import NODES, node_addresses
 from dragoman_addresses.controller.claims import CLAIMS, Usage, usages
+from dragoman_addresses.pool._reservations import RESERVATIONS, Reservation
 from dragoman_addresses.spec import POOLS, Pool, StoredPool, read_pools
 from dragoman_hookspecs import ApiRefused, Cluster, Connect, JsonObject, api_path
 from dragoman_kit import manifests

@@ -8,8 +8,8 @@ from dataclasses import replace
 import pytest
 
 from dragoman_addresses import pool_provider
-from dragoman_addresses._reservations import OUT_OF_SERVICE, RESERVATIONS
 from dragoman_addresses.controller.loop import AddressController
+from dragoman_addresses.pool._reservations import OUT_OF_SERVICE, RESERVATIONS
 from dragoman_addresses.settings import ControllerSettings, PoolSettings
 from dragoman_addresses.spec import BLOCKS, POOLS
 from dragoman_hookspecs import (

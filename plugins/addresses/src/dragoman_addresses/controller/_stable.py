@@ -9,7 +9,8 @@ import time
 from collections import defaultdict
 
 from dragoman_addresses import ipset
-from dragoman_addresses._reservations import (
+from dragoman_addresses.controller._watches import BATCH_SECONDS, BlockRecord, NodeRecord, Watches
+from dragoman_addresses.pool._reservations import (
     KIND,
     RESERVATIONS,
     Holder,
@@ -21,7 +22,6 @@ from dragoman_addresses._reservations import (
     is_out_of_service,
     read_reservation,
 )
-from dragoman_addresses.controller._watches import BATCH_SECONDS, BlockRecord, NodeRecord, Watches
 from dragoman_addresses.settings import ControllerSettings
 from dragoman_addresses.spec import BLOCKS
 from dragoman_hookspecs import Cluster, Context, api_path

@@ -10,8 +10,8 @@ from http import HTTPStatus
 from typing import Any, TypeVar
 
 from dragoman_addresses import ipset
-from dragoman_addresses._reservations import is_out_of_service
 from dragoman_addresses.controller import claims
+from dragoman_addresses.pool._reservations import is_out_of_service
 from dragoman_addresses.pool.blocks import network_of
 from dragoman_addresses.spec import BLOCKS, POOLS, Pool, StoredPool
 from dragoman_hookspecs import Cluster, JsonObject, values

@@ -5,7 +5,7 @@ from __future__ import annotations
 import hashlib
 import re
 
-from dragoman_addresses._reservations import Owner, Reservation, find_claim, find_pod, new_reservation
+from dragoman_addresses.pool._reservations import Owner, Reservation, find_claim, find_pod, new_reservation
 from dragoman_hookspecs import Allocation, AssignAddresses, Cluster, DeviceError, JsonObject
 
 _POD_CLAIM_NAME = "resource.kubernetes.io/pod-claim-name"

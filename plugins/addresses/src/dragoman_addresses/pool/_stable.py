@@ -8,7 +8,9 @@ from dataclasses import dataclass, replace
 from http import HTTPStatus
 
 from dragoman_addresses import ipset
-from dragoman_addresses._reservations import (
+from dragoman_addresses.ipset import IpSet
+from dragoman_addresses.pool._requested import Busy, obtain
+from dragoman_addresses.pool._reservations import (
     OUT_OF_SERVICE,
     RESERVATIONS,
     STATE_KEY,
@@ -19,8 +21,6 @@ from dragoman_addresses._reservations import (
     is_out_of_service,
     read_reservation,
 )
-from dragoman_addresses.ipset import IpSet
-from dragoman_addresses.pool._requested import Busy, obtain
 from dragoman_addresses.pool.blocks import HOLDER_LABEL, State, holder_label
 from dragoman_addresses.spec import Pool
 from dragoman_hookspecs import (

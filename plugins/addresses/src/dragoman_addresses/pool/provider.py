@@ -10,11 +10,11 @@ from collections.abc import Callable, Iterator
 from http import HTTPStatus
 
 from dragoman_addresses import ipset
-from dragoman_addresses._reservations import STATE_KEY, Reservation
 from dragoman_addresses.ipset import IpSet
 from dragoman_addresses.pool import _known
 from dragoman_addresses.pool._identity import identify
 from dragoman_addresses.pool._requested import Busy, requested
+from dragoman_addresses.pool._reservations import STATE_KEY, Reservation
 from dragoman_addresses.pool._stable import Choices, StableAddresses
 from dragoman_addresses.pool._whereabouts import Whereabouts
 from dragoman_addresses.pool.allocator import NodeAllocator
