@@ -77,7 +77,7 @@ _RULES: Mapping[str, JsonObject] = {
     "*.selectors[]": {"minProperties": 1},
     "*.netdev.selectors[].defaultRoute": {"not": {"anyOf": _TRUE}},
     "*.count": {"minimum": 0},
-    "*.bridges[].name": {"minLength": 1},
+    "*.bridges[].name": _DNS_LABEL,
     "*.bridges[].ifName": _INTERFACE,
     "*.bridges[].count": _between(0, 1023),
     "*.rxQueue.ifaces[].count": {"minimum": 1},

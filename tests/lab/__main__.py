@@ -14,7 +14,7 @@ import sysconfig
 from collections.abc import Sequence
 from concurrent.futures import ThreadPoolExecutor
 
-from tests.cluster import cache
+from tests.cluster import cache, runtime
 from tests.cluster.tools import Failed, run
 from tests.lab.vm import build, qemu
 
@@ -41,9 +41,9 @@ def main(arguments: Sequence[str]) -> int | str | None:
             # Collecting on the host compiles what the guest will import, and finds mistakes without a boot.
             with ThreadPoolExecutor() as pool:
                 collect = pool.submit(run, [*session, "--collect-only"], env=os.environ | _ENVIRONMENT)
-                for job in (pool.submit(build.tools), pool.submit(build.kernel), collect):
+                for job in (*map(pool.submit, (build.tools, build.kernel, runtime.installed)), collect):
                     job.result()
-            return qemu.run(session, _ENVIRONMENT, _TIMEOUT)
+            return qemu.run(session, _ENVIRONMENT | {"CNI_PATH": str(runtime.installed() / "cni")}, _TIMEOUT)
         case ["exec", *command] if command:
             return qemu.run(command, _ENVIRONMENT, _TIMEOUT)
     return __doc__

@@ -55,8 +55,8 @@
 {{- end }}
 {{- end }}
 
-{{- /* Names: (list WHERE NAME KNOWN) for each. The first three are kinds of link in their own right. */}}
-{{- $thirdParty := concat (list "vxlan" "pvlan" "wlan") (.Values.thirdPartyNames | default list) }}
+{{- /* Names: (list WHERE NAME KNOWN) for each. The first four are kinds of link in their own right. */}}
+{{- $thirdParty := concat (list "vxlan" "pvlan" "wlan" "bridged") (.Values.thirdPartyNames | default list) }}
 {{- $names := list }}
 {{- range $name, $plugin := .Values.plugins }}
 {{- if hasPrefix "dragoman-" $name }}

@@ -174,7 +174,7 @@ def test_mistakes_in_the_settings_are_refused():
 
 
 def test_sections_of_third_parties_and_nulls_reach_the_agent():
-    managers = {name: {"links": [1]} for name in ("macvtap", "vxlan", "wireguard", "netdev2")}
+    managers = {name: {"links": [1]} for name in ("bridged", "macvtap", "vxlan", "wireguard", "netdev2")}
     settings = {"deviceManagerConfigs": managers, "monitoring": {"listen": "127.0.0.1:9000"}}
     settings["pools"] = [{"name": "a", "filter": {"deviceManagers": ["vxlan", "netdev2", "sr-iov"]}}]
     settings |= {"inventory": {"interval": None}, "blockedPlugins": ["Dragoman_Pool.Status"]}

@@ -5,7 +5,7 @@ import pytest
 
 from dragoman.model.spelling import near_miss
 
-KNOWN = ["dummy", "ipvlan", "macvlan", "rxQueue", "sriov", "vlan", "clusterConfig", "net.dragoman.dev"]
+KNOWN = ["bridge", "dummy", "ipvlan", "macvlan", "rxQueue", "sriov", "vlan", "clusterConfig", "net.dragoman.dev"]
 
 
 @pytest.mark.parametrize(
@@ -29,7 +29,9 @@ def test_a_misspelling_names_what_was_meant(name, meant):
     assert near_miss(name, KNOWN) == meant
 
 
-@pytest.mark.parametrize("name", [*KNOWN, "", "macvtap", "ipvtap", "bond", "gpu.dragoman.dev", "dra.net", "x" * 10_000])
+@pytest.mark.parametrize(
+    "name", [*KNOWN, "", "bridged", "macvtap", "ipvtap", "bond", "gpu.dragoman.dev", "dra.net", "x" * 10_000]
+)
 def test_known_and_unrelated_names_are_no_misspellings(name):
     assert near_miss(name, KNOWN) is None
 

@@ -58,7 +58,10 @@ def address_entry(address: str) -> Entry:
     family = _AF_INET if interface.version == 4 else _AF_INET6
     prefix = interface.network.prefixlen
     ip = str(interface.ip)
-    return {"family": family, "prefixlen": prefix, "local": ip, "address": ip, "flags": 0, "scope": 0}
+    entry = {"family": family, "prefixlen": prefix, "local": ip, "address": ip, "flags": 0, "scope": 0}
+    # Programs that discover peers by broadcast read it from the address. A /31 has none (RFC 3021).
+    has_broadcast = interface.version == 4 and prefix < 31
+    return entry | {"broadcast": str(interface.network.broadcast_address)} if has_broadcast else entry
 
 
 def route_entry(route: Route) -> Entry:

@@ -146,7 +146,7 @@ class PodLink:
         in_routes = (f"{route.destination}{route.gateway}" for route in parameters.routes)
         if socket.AF_INET6 in families or any(":" in text for text in in_routes):
             # Runtimes turn IPv6 off in pods that have no IPv6 address of the cluster.
-            ipv6 = {"disable_ipv6": "0", "ndisc_notify": "1"}
+            ipv6 = {"disable_ipv6": "0", "ndisc_notify": "1", "keep_addr_on_down": "1"}
         if parameters.forwarding is not None:
             ipv4["forwarding"] = value = str(int(parameters.forwarding))
             folder = self.proc / "sys/net/ipv6/conf" / name

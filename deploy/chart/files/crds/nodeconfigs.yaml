@@ -99,7 +99,7 @@ spec:
                           properties:
                             name:
                               type: string
-                              description: Names the device, and is its attribute `entry`.
+                              description: A DNS label that names the device, and is its attribute `entry`.
                               nullable: true
                             ifName:
                               type: string

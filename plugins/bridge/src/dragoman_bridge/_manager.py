@@ -36,7 +36,7 @@ from dragoman_hookspecs import (
     WatchDevices,
     hookimpl,
 )
-from dragoman_kit import made, netns, tags
+from dragoman_kit import entries, made, netns, tags
 from dragoman_kit.configure import step
 from dragoman_kit.manager import NetdevManager
 from dragoman_kit.netlink import LinkInfo, Netlink
@@ -111,7 +111,7 @@ class Bridge(NetdevManager[BridgeSettings]):
         for key, wanted in (("vlan", [parameters.vlan or 0]), ("vlanTrunk", own(parameters).vlan_trunk)):
             if refused := set(vlan_ids(wanted)).difference(vlan_ids(offered)):
                 has = f"VLANs {', '.join(map(str, offered))}" if offered else "no VLANs"
-                advice = f"add it to vlans of {device.attributes['entry']} in the bridge settings"
+                advice = f"add it to vlans of {device.attributes[entries.ATTRIBUTE]} in the bridge settings"
                 faults.append(Fault(key, f"device {device.name} offers {has}; to use {min(refused)}, {advice}"))
         return InvalidConfig(faults) if faults else None
 
@@ -197,7 +197,7 @@ def _device(entry: BridgeEntry) -> Device:
     return Device(
         name=name,
         identity=f"tag:{Bridge.type}/{name}",
-        attributes={"ifName": name, "parentIfName": entry.bridge, "entry": entry.name},
+        attributes={"ifName": name, "parentIfName": entry.bridge, entries.ATTRIBUTE: entry.name},
         capacity={LINKS: Capacity(value=str(entry.count), policy=RequestPolicy(default="1", valid_values=("1",)))},
         allow_multiple_allocations=True,
         filter_values={"ifNames": name, "pfNames": Match.ALWAYS, "parentIfNames": entry.bridge},

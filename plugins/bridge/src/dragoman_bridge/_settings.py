@@ -6,6 +6,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
 from dragoman_hookspecs import Fault, InvalidConfig, rules
+from dragoman_kit import entries
 from dragoman_kit.stacked.settings import vlan_ids
 
 _MAX_PORTS = 1023  # BR_MAX_PORTS, of which port 0 is not used
@@ -16,7 +17,7 @@ class BridgeEntry:
     """One shared device, whose claims get ports of one bridge."""
 
     name: str
-    """Names the device, and is its attribute `entry`."""
+    """A DNS label that names the device, and is its attribute `entry`."""
     if_name: str = ""
     """The bridge; by default `name`. Several entries may use one bridge."""
     create: bool = False
@@ -38,10 +39,10 @@ class BridgeEntry:
         return self.if_name or self.name
 
     def _faults(self) -> Iterator[Fault]:
-        if message := rules.interface_name(self.bridge):
+        if not self.name:
+            yield Fault("name", "must not be empty")
+        elif message := rules.interface_name(self.bridge):
             yield Fault("ifName" if self.if_name else "name", message)
-        if self.if_name and (message := rules.dns_label(self.name)):
-            yield Fault("name", message)
         if not 0 <= self.count <= _MAX_PORTS:
             yield Fault(
                 "count", f"must be 0–{_MAX_PORTS}, the number of ports that a bridge can have, not {self.count}"
@@ -57,11 +58,8 @@ class BridgeSettings:
     """The devices, each with a name of its own."""
 
     def __post_init__(self) -> None:
-        first: dict[str, int] = {}
-        for index, entry in enumerate(self.bridges):
-            if first.setdefault(entry.name, index) != index:
-                advice = "to list a bridge twice, give the entries different names and set ifName"
-                raise InvalidConfig.at(f"bridges[{index}].name", f"{entry.name} is listed before; {advice}")
+        if faults := tuple(entries.name_faults("bridges", [entry.name for entry in self.bridges])):
+            raise InvalidConfig(faults)
 
 
 def vlan_faults(key: str, items: Sequence[int | str]) -> Iterator[Fault]:

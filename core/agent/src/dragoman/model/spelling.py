@@ -16,7 +16,7 @@ def near_miss(name: str, known: Iterable[str]) -> str | None:
     in a long name). A DNS name is also misspelt if it lacks its first or last label, or has another last label.
     """
     candidates = sorted(known)
-    if name in candidates:
+    if name in candidates or name == "bridged":  # a word in its own right, and older than the manager bridge
         return None
     errors = {each: _typing_errors(letters(name), letters(each)) for each in candidates}
     close = [each for each in candidates if errors[each] <= _allowed_errors(each) or _same_domain(name, each)]

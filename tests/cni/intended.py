@@ -1,0 +1,65 @@
+"""The intended differences. plugins/multus/README.md lists each under its name."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+
+from tests.cni.observe import Facts
+
+_ARP = r"sysctl net\.ipv4\.conf\.net.\.arp_(announce: 0 \| 2|ignore: 0 \| 1)"
+_OVER_ETH0, _OVER_NET = r"dev (eth0|None) via \S+", r"dev net. via \S+"
+
+PATTERNS = {
+    "link alias": [r"link \S+ ifalias: (-|nic0) \| (-|dragoman:.*)"],
+    "announcements": [r"sysctl net\.ipv.\.conf\.net.\.(arp|ndisc)_notify: .*"],
+    "duplicate address detection": [r"sysctl net\.ipv6\.conf\.net.\.accept_dad: 0 \| 1"],
+    "a default route on the link": [r"route4 table main default dev eth0: (.*) \| \1 metric 100000"],
+    "dhcp": [
+        r"address .* dynamic: - \| True",
+        r"route4 table \w+ \S+ dev net1: (.*) \| \1 metric 100\d{5}",
+        rf"lookup (8\.8\.8\.8|198\.51\.100\.200)( from \S+)?: {_OVER_NET} \| {_OVER_ETH0}",
+    ],
+    "sbr": [
+        _ARP,
+        r"rule. src all oif net1: - \| table own priority 32765",
+        r"route. table main [0-9a-f.:]+/\d+ dev net1: - \| .*",
+        r"route4 table main default dev net1: - \| gateway \S+ metric 100\d{5}",
+        rf"lookup (192\.0\.2\.200|198\.51\.100\.200|10\.20\.0\.1): {_OVER_ETH0} \| {_OVER_NET}",
+        r"route. table own \S+ dev net1: gateway (192\.0\.2\.1|2001:db8::1).* \| -",
+    ],
+    "a route with a table": [
+        r"route4 table 7 192\.0\.2\.0/24 dev net1: - \| prefsrc \S+ scope link",
+        r"lookup 192\.0\.2\.200 from \S+: dev net1 via 192\.0\.2\.1 \| dev net1 via None",
+    ],
+    "two links in one subnet": [
+        _ARP,
+        r"rule4 src [0-9.]+: - \| table own priority 32765",
+        r"route4 table own \S+ dev net2: - \| .*",
+        r"route4 table main \S+ dev net2: (.*) \| \1 metric 1",
+        rf"lookup .*: {_OVER_NET} \| {_OVER_NET}",
+    ],
+    "vrf": [r"sysctl net\.ipv4\.(tcp|udp)_l3mdev_accept: 0 \| 1"],
+    "MTU of the bridge": [r"(bridge br-node|port of net1) mtu: 1500 \| 9000"],
+    "bandwidth": [
+        r"link ifb kind: - \| ifb",
+        r"qdisc (ifb|net1): - \| (ingress, )?tbf",
+        r"qdisc port of net1: (ingress, )?tbf \| -",
+    ],
+}
+"""Each matches all of a line ``<fact>: <with the CNI plugins> | <with Dragoman>``, in which ``-`` is an absent fact."""
+
+ANYWHERE = frozenset({"link alias", "announcements", "duplicate address detection"})
+"""Those that a case need not name."""
+
+
+def mismatches(theirs: Facts, ours: Facts, names: Sequence[str]) -> list[str]:
+    """Return each difference that is not one of these intended ones, and each of those that does not show."""
+    keys = sorted(key for key in theirs | ours if theirs.get(key) != ours.get(key))
+    lines = [f"{key}: {theirs.get(key, '-')} | {ours.get(key, '-')}" for key in keys]
+    unintended = [line for line in lines if not any(_explains(name, line) for name in (*names, *ANYWHERE))]
+    return unintended + [f"{name}: not seen" for name in names if not any(_explains(name, line) for line in lines)]
+
+
+def _explains(name: str, line: str) -> bool:
+    return any(re.fullmatch(pattern, line) for pattern in PATTERNS[name])
