@@ -4,7 +4,7 @@ from pathlib import Path
 
 from dragoman.kubelet.environment import prepare_environment
 
-HERE = Path(__file__).parent
+HERE = Path(__file__).resolve().parent
 
 prepare_environment()
 

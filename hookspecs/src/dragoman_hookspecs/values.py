@@ -12,7 +12,7 @@ import json
 import math
 import re
 from collections.abc import Callable
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from decimal import Decimal
 from typing import Annotated, Any, Generic, TypeVar
 
@@ -322,7 +322,7 @@ RATE = Format(
     advice=_rate_advice,
 )
 """Bits per second. The normal form is a Kubernetes quantity."""
-BIT_RATE = replace(RATE, convert=_bits)
+BIT_RATE = Format(expected=RATE.expected, pattern=_RATE, convert=_bits, types=("number",), advice=_rate_advice)
 """Bits per second as a number, so that a tenant rule can give a range."""
 MEGABITS = Format(
     expected="whole Mbit/s such as 500 or 10Gbit",

@@ -53,7 +53,7 @@ class TestCreatedBridge(ManagerContract):
         return BridgeSettings(bridges=(BridgeEntry(name="br0", create=True),))
 
     def parameters(self):
-        own = BridgeParameters(spoof_check=True, hairpin=True, port_isolation=True, gateway_addresses=GATEWAYS)
+        own = BridgeParameters(spoof_check=True, hairpin=True, port_isolation=True, gateway_addresses=GATEWAYS[:1])
         return Parameters(pod_if_name="net1", own=own)
 
     def simulate_reboot(self, record):
@@ -134,6 +134,13 @@ def test_a_port_leaves_the_nodes_bridge_as_it_is(node_bridge, tmp_path):
     for record in (small, usual):
         bench.free(record)
     assert host_links() == before
+
+
+def test_one_claims_mtu_does_not_cripple_a_created_bridge_for_the_next(host, tmp_path):
+    bench = manager(tmp_path, create=True)
+    bench.prepare(claim(bench, common={"mtu": 68}))
+    record = bench.prepare(claim(bench, 1, gateway_addresses=GATEWAYS))
+    assert (ip(f"link show {record.prepared.target.name}")[0]["mtu"], addresses("br0")) == (1500, list(GATEWAYS))
 
 
 def test_a_gateway_serves_pods_and_leaves_with_the_last_of_them(node_bridge, tmp_path):

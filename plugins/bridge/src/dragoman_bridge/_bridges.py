@@ -14,7 +14,7 @@ from pathlib import Path
 from dragoman_bridge import _gateways, _kernel, _ports
 from dragoman_bridge._kernel import PROMISCUOUS, Filtering, Port
 from dragoman_bridge._ports import PortSpec
-from dragoman_hookspecs import DeviceError
+from dragoman_hookspecs import DeviceError, rules
 from dragoman_kit import identity, made, tags
 from dragoman_kit.configure import step
 from dragoman_kit.netlink import LinkInfo, Netlink
@@ -109,7 +109,7 @@ class Bridges:
                 return
             found = self.find(netlink, wanted)
             _gateways.refuse_overlap(netlink, netlink.link(_gateway_name(wanted)), wanted.gateways)
-            bridge = found or self._create(netlink, wanted.bridge, port.mtu)
+            bridge = found or self._create(netlink, wanted.bridge, max(port.mtu, rules.MTU_MIN_IPV6))
             if self.is_ours(bridge):
                 if wanted.port.has_vlans:
                     _kernel.enable_filtering(netlink, bridge.index)

@@ -88,10 +88,11 @@ class Bridge(NetdevManager[BridgeSettings]):
         return ""
 
     def make_link(self, netlink: Netlink, name: str, allocation: Allocation) -> None:
-        """Create the veth pair, by default with the bridge's MTU."""
+        """Create the veth pair, by default with the MTU of the node's bridge."""
         wanted = self._connection(Record(allocation=allocation))
         bridge = self._bridges.find(netlink, wanted)
-        mtu = allocation.parameters.mtu or (bridge.mtu if bridge else _DEFAULT_MTU)
+        # A created bridge has the MTU that some other claim chose.
+        mtu = allocation.parameters.mtu or (bridge.mtu if bridge and not self._bridges.is_ours(bridge) else _DEFAULT_MTU)
         _ports.add_pair(netlink, name, wanted.port.tag, mac=_mac(allocation, wanted.port.tag), mtu=mtu)
 
     @hookimpl
