@@ -92,7 +92,9 @@ class Bridge(NetdevManager[BridgeSettings]):
         wanted = self._connection(Record(allocation=allocation))
         bridge = self._bridges.find(netlink, wanted)
         # A created bridge has the MTU that some other claim chose.
-        mtu = allocation.parameters.mtu or (bridge.mtu if bridge and not self._bridges.is_ours(bridge) else _DEFAULT_MTU)
+        mtu = allocation.parameters.mtu or (
+            bridge.mtu if bridge and not self._bridges.is_ours(bridge) else _DEFAULT_MTU
+        )
         _ports.add_pair(netlink, name, wanted.port.tag, mac=_mac(allocation, wanted.port.tag), mtu=mtu)
 
     @hookimpl
