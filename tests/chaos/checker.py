@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import contextlib
 import logging
+import math
 import sqlite3
 import threading
 import time
@@ -13,7 +14,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from tests.chaos import kernel, rules
-from tests.chaos.history import Deletions, Lenders
+from tests.chaos.history import Deletions, Lenders, StableLinks
 from tests.chaos.loop import Loop
 from tests.chaos.rules import Finding, Object
 
@@ -23,8 +24,12 @@ if TYPE_CHECKING:
 
 NAMESPACE = "chaos"
 """Of the workload."""
+STATEFUL = "chaos-stateful"
+"""The namespace of the StatefulSet, whose pods' names repeat."""
 TIMEOUT = 300.0
 """Seconds for a cluster to recover or to clean up. A kubelet retries after up to 90 s, and may need two attempts."""
+
+_GROUP = "/apis/dragoman.dev/v1alpha1"
 
 log = logging.getLogger("chaos")
 
@@ -34,6 +39,9 @@ class Checker:
 
     def __init__(self, cluster: Cluster) -> None:
         self.readings: Counter[str] = Counter()
+        self.state_lost: dict[str, float] = {}
+        """When each node last lost its state folder, or got an old copy."""
+        self._stable = StableLinks()
         self._cluster = cluster
         self._findings: dict[Finding, None] = {}
         self._lock = threading.RLock()
@@ -69,7 +77,7 @@ class Checker:
 
         def problems(api: Api) -> Iterator[str]:
             pods, claims = api.list("Pod"), api.list("ResourceClaim")
-            for name in (pod["metadata"]["name"] for pod in pods):
+            for name in (pod["metadata"]["name"] for pod in (*pods, *api.within(STATEFUL).list("Pod"))):
                 if self._last_run.get(name, 0) < since:
                     yield f"pod {name} does not run"
             yield from rules.wrong_status(self._read_all(), pods, claims)
@@ -86,15 +94,17 @@ class Checker:
         """Require that nothing is left once the workload's pods have been deleted."""
 
         def problems(api: Api) -> Iterator[str]:
-            yield from (f"pod {pod['metadata']['name']} still exists" for pod in api.list("Pod"))
-            yield from rules.left_in_api(
-                api.list("ResourceClaim"), _ours(api, "addresspools"), _ours(api, "addressblocks")
-            )
+            yield from _left_in_api(api)
             for node in self._cluster.nodes:
-                yield from rules.left_in_kernel(kernel.read(node.name, node.spaces.pid))
+                reading = kernel.read(node.name, node.spaces.pid)
+                yield from rules.left_in_kernel(reading, state_lost=node.name in self.state_lost)
                 yield from (f"{node.name} has {each}" for each in kernel.files(node.spaces.path("/")))
 
         self._eventually("left behind", problems, timeout)
+
+    def check_freed(self, timeout: float = TIMEOUT) -> None:
+        """Require that nothing is left in the API after a node with pods has been removed for good."""
+        self._eventually("left behind", _left_in_api, timeout)
 
     def _eventually(self, rule: str, problems: Callable[[Api], Iterator[str]], timeout: float) -> None:
         deadline, logged = time.monotonic() + timeout, []
@@ -118,18 +128,23 @@ class Checker:
             self.readings[reading.node] += 1
             self._last_run |= {each.pod: now for each in reading.namespaces if each.pod}
             self._report(rules.without_device(reading, self._grants))
-            self._report(self._lenders.see(reading, now))
+            self._report(self._lenders.see(reading, now, self.state_lost.get(reading.node, -math.inf)))
+            self._report(self._stable.see(reading))
         first = rules.holdings(readings)
         with self._lock:
+            self._deletions.see_owners((each.node for each in readings if each.released), now)
             self._deletions.see_holdings(first, now)
         if any(len(holders) > 1 for holders in first.values()):
             self._report(rules.held_twice(first, rules.holdings(self._read_all()), self._deletions.exposed))
         self._check_starts()
 
     def _check_api(self, api: Api) -> None:
-        with contextlib.suppress(OSError):
+        with contextlib.suppress(OSError, AssertionError):  # an API server that starts refuses requests, too
             uids = {node["metadata"]["name"]: node["metadata"]["uid"] for node in api.list("Node")}
+            blocks = _ours(api, "addressblocks")
             with self._lock:
+                owned = (each["spec"]["nodeName"] for each in blocks if each["metadata"].get("ownerReferences"))
+                self._deletions.see_owners(owned, time.monotonic())
                 self._deletions.see_nodes(uids, time.monotonic())
             pods, claims = api.list("Pod"), api.list("ResourceClaim")
             self._grants = rules.grants(pods, claims) | self._grants
@@ -164,5 +179,14 @@ class Checker:
         return contextlib.closing(self._cluster.connect().within(NAMESPACE))
 
 
+def _left_in_api(api: Api) -> Iterator[str]:
+    namespaces = (api, api.within(STATEFUL))
+    yield from (f"pod {pod['metadata']['name']} still exists" for each in namespaces for pod in each.list("Pod"))
+    claims = [claim for each in namespaces for claim in each.list("ResourceClaim")]
+    ours = (_ours(api, plural) for plural in ("addresspools", "addressblocks", "addressreservations"))
+    yield from rules.left_in_api(claims, *ours)
+
+
 def _ours(api: Api, plural: str) -> list[Object]:
-    return api.request("GET", f"/apis/dragoman.dev/v1alpha1/{plural}")["items"]
+    served = api.request("GET", _GROUP)["resources"]  # the last release lacks some kinds
+    return api.request("GET", f"{_GROUP}/{plural}")["items"] if any(each["name"] == plural for each in served) else []

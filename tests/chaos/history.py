@@ -1,26 +1,33 @@
-"""The rules that need memory: which duplicates follow from a deleted Node, and when a borrowed link was destroyed."""
+"""The rules that need memory: duplicates after a Node's deletion, stable addresses, and destroyed borrowed links."""
 
 from __future__ import annotations
 
 import math
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 
 from tests.chaos.kernel import WIRE, Reading
-from tests.chaos.rules import AGENT_AWAY, RELEASED_AGENT, Finding, Holdings
+from tests.chaos.rules import AGENT_AWAY, RELEASED_AGENT, STABLE_LINK, STATE_LOST, Finding, Holdings
 
 AFTERMATH = 60.0
 """Seconds in which a node that is registered again may still attach addresses from the blocks that it lost."""
+UNRECORDED = 150.0
+"""Seconds until the pods that a lost state folder has left without a record are gone, even on a busy machine."""
 RECONNECTED = 10.0
 """Seconds between the runtime's stop of a sandbox, which an agent may have missed, and the end of its links."""
 
 
 class Deletions:
-    """``exposed``: the nodes and addresses that no AddressBlock may cover, because their Node was deleted."""
+    """``exposed``: the nodes and addresses that no AddressBlock may cover, because it went with their Node."""
 
     def __init__(self) -> None:
         self.exposed: dict[tuple[str, str], float] = {}
         self._uids: dict[str, str] = {}
         self._deleted: dict[str, float] = {}
+        self._owning: dict[str, float] = {}
+
+    def see_owners(self, nodes: Iterable[str], now: float) -> None:
+        """Note the Nodes that own a block, or whose agent would create such blocks."""
+        self._owning |= dict.fromkeys(nodes, now)
 
     def see_nodes(self, uids: Mapping[str, str], now: float) -> None:
         """Note the Node objects that are missing or were recreated."""
@@ -32,8 +39,25 @@ class Deletions:
         self.exposed = {key: seen for key, seen in self.exposed.items() if now - seen < AFTERMATH}
         for (kind, address), holders in holdings.items():
             for node in {holder.node for holder in holders if kind == "address"}:
-                if (node, address) in self.exposed or now - self._deleted.get(node, -math.inf) < AFTERMATH:
+                since = min(self._deleted.get(node, -math.inf), self._owning.get(node, -math.inf))
+                if (node, address) in self.exposed or now - since < AFTERMATH:
                     self.exposed[node, address] = now
+
+
+class StableLinks:
+    """Notices that a pod of the StatefulSet has another address or MAC than an earlier pod of its name."""
+
+    def __init__(self) -> None:
+        self._first: dict[str, tuple[tuple[str, ...], str]] = {}
+
+    def see(self, reading: Reading) -> Iterator[Finding]:
+        """Compare a reading with all earlier ones."""
+        for namespace in reading.namespaces:
+            for link in namespace.links:
+                if namespace.pod and link.name == STABLE_LINK and link.addresses:
+                    now = link.addresses, link.mac
+                    if (first := self._first.setdefault(namespace.pod, now)) != now:
+                        yield Finding("stable address changed", f"{namespace.pod} had {first}, and has {now}")
 
 
 class Lenders:
@@ -44,14 +68,15 @@ class Lenders:
         self._away: dict[str, float] = {}
         self._unreachable: dict[tuple[str, str], str] = {}
 
-    def see(self, reading: Reading, now: float) -> Iterator[Finding]:
-        """Compare a reading with the previous one of its node."""
+    def see(self, reading: Reading, now: float, state_lost: float = -math.inf) -> Iterator[Finding]:
+        """Compare a reading with the previous one of its node. ``state_lost``: when that last happened there."""
         last, self._last[reading.node] = self._last.get(reading.node, reading), reading
         # Beside a second agent, the one that is connected may not be active.
         if not reading.nri or reading.nri != last.nri or reading.agents != 1:
             self._away[reading.node] = now
         known = AGENT_AWAY if now - self._away.get(reading.node, -math.inf) < RECONNECTED else ""
         known = known or (RELEASED_AGENT if last.released else "")
+        known = known or (STATE_LOST if now - state_lost < UNRECORDED else "")
         present = {link.index for link in reading.host}
         visible = {link.device for links in (reading.host, *(n.links for n in reading.namespaces)) for link in links}
         for link in last.host if last.boot == reading.boot else ():

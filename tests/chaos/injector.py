@@ -6,12 +6,15 @@ import contextlib
 import json
 import logging
 import os
+import shutil
 import signal
+import tempfile
 import threading
 import time
 from collections import Counter
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
 from typing import Any
 
 from tests.chaos import kernel
@@ -29,6 +32,9 @@ log = logging.getLogger("chaos")
 
 _QUICK = ("--disable-openapi-validation", "--skip-schema-validation")
 """Options of Helm. The chart has tests of its own, and these checks cost seconds each time."""
+_CRDS = "files/crds"
+_AFTER_STATE = 60.0
+"""Seconds for a node to rebuild its ledger, and for the workload to replace the pods that it could not restore."""
 _HOLDS = {
     "kill-kubelet": "kubelet",
     "kill-runtime": RUNTIME,
@@ -44,11 +50,13 @@ class Injector:
     """A context manager that supervises the machines. ``values``: of the installed chart.
 
     ``begun`` lists the faults so far, and ``done`` counts by kind those that found their target.
+    ``on_state_lost`` gets the name of a node whose state folder has just been emptied or replaced.
     """
 
     def __init__(self, cluster: Cluster, values: Mapping[str, Any]) -> None:
         self.begun: list[Fault] = []
         self.done: Counter[str] = Counter()
+        self.on_state_lost: Callable[[str], None] = lambda _: None
         self._cluster = cluster
         self._values = dict(values)
         self._control_plane = Supervisor(cluster.control_plane)
@@ -57,6 +65,7 @@ class Injector:
         # Helm leaves a release locked if it loses the API server half way, so those two never overlap. Rollouts do.
         self._api = threading.Lock()
         self._turns = dict.fromkeys(("upgrade", "rollback"), threading.Lock()) | {"api-outage": threading.Lock()}
+        self._state_faults: set[int] = set()
         self._stack = contextlib.ExitStack()
 
     def __enter__(self) -> Injector:
@@ -92,6 +101,11 @@ class Injector:
         for each in running:
             each.result()
 
+    def remove_for_good(self, node: Node) -> None:
+        """Switch a node off and delete its Node object."""
+        self._stack.enter_context(self._workers[node.name].down(POWER))
+        self._cluster.api.delete("Node", node.name)
+
     def _cause(self, fault: Fault) -> None:
         with self._turns.get(fault.kind, contextlib.nullcontext()):
             # On a slow machine these queue up, and the run must still end.
@@ -115,6 +129,8 @@ class Injector:
             "delete-node": lambda: self._delete_node(node),
             "upgrade": lambda: self._upgrade(fault),
             "rollback": self._rollback,
+            "lost-state": lambda: self._replace_state(fault, node, with_copy=False),
+            "old-state": lambda: self._replace_state(fault, node, with_copy=True),
         }[fault.kind]()
 
     @contextlib.contextmanager
@@ -145,6 +161,47 @@ class Injector:
             pass  # it registers only when it starts
 
     @contextlib.contextmanager
+    def _replace_state(self, fault: Fault, node: Node, *, with_copy: bool) -> Iterator[None]:
+        """Empty the state and CDI folders, or put back a copy of the state folder from the fault's beginning."""
+        # The last release notices neither, so it must not run until the node has dealt with it.
+        with self._turns["rollback"]:
+            self._state_faults.add(fault.number)
+        try:
+            until(lambda: not self._has_released_agent(node), "the rollback is undone", 900)
+            with tempfile.TemporaryDirectory() as copy:
+                if with_copy:
+                    with self._agents_stopped(node, then=signal.SIGCONT):
+                        shutil.copytree(node.spaces.path(kernel.STATE), copy, dirs_exist_ok=True)
+                yield
+                with self._agents_stopped(node, then=signal.SIGKILL):
+                    for folder in (kernel.STATE,) if with_copy else (kernel.STATE, kernel.CDI):
+                        _empty(node.spaces.path(folder))
+                    shutil.copytree(copy, node.spaces.path(kernel.STATE), dirs_exist_ok=True)
+            self.on_state_lost(node.name)
+            self._over.wait(_AFTER_STATE)
+        finally:
+            self._state_faults.remove(fault.number)
+
+    def _has_released_agent(self, node: Node) -> bool:
+        """Ask for pods, not processes: one whose container is down just now starts it again."""
+        with contextlib.closing(self._cluster.connect().within(helm.NAME)) as api:
+            pods = api.list("Pod", fieldSelector=f"spec.nodeName={node.name}")
+        return kernel.RELEASED in json.dumps([pod["spec"] for pod in pods])
+
+    @contextlib.contextmanager
+    def _agents_stopped(self, node: Node, *, then: signal.Signals) -> Iterator[None]:
+        while True:
+            with self._workers[node.name].powered() as is_on, contextlib.ExitStack() as stack:
+                if is_on:
+                    handles = _open_processes(stack, [node], "agent")
+                    _send(handles, signal.SIGSTOP)
+                    stack.callback(_send, handles, then)
+                    time.sleep(0.1)  # a system call that has begun still ends
+                    yield
+                    return
+            time.sleep(0.5)
+
+    @contextlib.contextmanager
     def _upgrade(self, fault: Fault) -> Iterator[None]:
         with self._api:
             self._cluster.install(self._values | {"agent.podAnnotations": {"fault": str(fault.number)}}, *_QUICK)
@@ -152,15 +209,26 @@ class Injector:
 
     @contextlib.contextmanager
     def _rollback(self) -> Iterator[None]:
-        """Go back to the last release's chart and image, and after a while forward again with ``helm rollback``."""
+        """Go back to the last release's chart and image, and after a while forward again with ``helm rollback``.
+
+        The CRDs stay, because the old ones would hide the fields for which an old agent must refuse a pool.
+        """
+        until(lambda: not self._state_faults, "no node is losing its state", 900)
         values = {key: self._values[key] for key in ("settings", "deviceClasses")} | {"image.tag": agent_image.RELEASED}
         values["agent.extraEnv"] = [{"name": kernel.RELEASED, "value": "1"}]
-        with self._api:
+        with self._api, tempfile.TemporaryDirectory() as chart:
+            shutil.copytree(agent_image.released_chart(), chart, dirs_exist_ok=True)
+            shutil.copytree(helm.CHART / _CRDS, Path(chart, _CRDS), dirs_exist_ok=True)
             revision = json.loads(self._cluster.helm("status", helm.NAME, "--output=json"))["version"]
-            self._cluster.install(values, *_QUICK, chart=agent_image.released_chart())
+            self._cluster.install(values, *_QUICK, chart=Path(chart))
         yield
         with self._api:
             self._cluster.helm("rollback", helm.NAME, str(revision))
+
+
+def _empty(folder: Path) -> None:
+    for path in folder.iterdir():
+        shutil.rmtree(path) if path.is_dir() else path.unlink()
 
 
 def _is_ready(api: Api) -> bool:

@@ -10,6 +10,10 @@ if TYPE_CHECKING:
     from tests.cluster.cluster import Cluster
 
 
+GRACE = 120
+"""Seconds that a deleted Node keeps its addresses: longer than any fault leaves its pods running."""
+
+
 def values(cluster: Cluster) -> dict[str, Any]:
     """Offer hardly more devices than the workload needs, so that a freed one goes to the next pod."""
     exclusive, shared = UPLINKS
@@ -19,7 +23,7 @@ def values(cluster: Cluster) -> dict[str, Any]:
         "shared": {"parentIfNames": [shared]},
         "borrowed": {"deviceManagers": ["netdev"]},
     }
-    parents = [{"parentIfName": exclusive, "count": 3}, {"parentIfName": shared, "count": 4, "shared": True}]
+    parents = [{"parentIfName": exclusive, "count": 3}, {"parentIfName": shared, "count": 6, "shared": True}]
     return {
         "settings": {
             "deviceManagerConfigs": {
@@ -31,4 +35,13 @@ def values(cluster: Cluster) -> dict[str, Any]:
             "pluginConfigs": {"addressPools": {"idleSeconds": 5}},
         },
         "deviceClasses": {name: {"pool": name} for name in filters},
+    }
+
+
+def of_this_release() -> dict[str, Any]:
+    """Return the further values of a chaos run, which a rollback leaves out."""
+    return {
+        "agent.minReadySeconds": 0,
+        "settings.orphans.graceTime": 10,
+        "settings.pluginConfigs.addressController.graceSeconds": GRACE,
     }

@@ -10,7 +10,7 @@ import sqlite3
 import subprocess
 import tempfile
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from pathlib import Path
 
 DRIVER = "net.dragoman.dev"
@@ -34,6 +34,7 @@ class Link:
     index: int = 0
     up: bool = True
     mtu: int = 1500
+    mac: str = field(default="", compare=False)
     addresses: tuple[str, ...] = ()
     device: str = ""
     claim: str = ""
@@ -197,6 +198,7 @@ def _link(described: dict, wires: Mapping[int, str]) -> Link:
         index=described["ifindex"],
         up="UP" in described["flags"],
         mtu=described["mtu"],
+        mac=described.get("address", ""),
         addresses=tuple(each["local"] for each in described["addr_info"] if each.get("scope") == "global"),
         device=device,
         claim=claim,

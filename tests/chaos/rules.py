@@ -13,8 +13,13 @@ from tests.chaos.kernel import DRIVER, WIRE, Link, Reading
 Object = dict[str, Any]
 
 NETWORK = ipaddress.ip_network("198.18.0.0/15")
-"""All addresses of the workload's devices. Each may exist once in the cluster."""
-NODE_DELETED = "a Node was deleted while its pods ran"
+"""All addresses of the workload's devices. Each may exist once on each network."""
+NAMED_NETWORKS = ("red", "blue")
+"""They have the same subnet. A link is named after its network, unless that is the default one."""
+STABLE_LINK = "stable"
+"""The name of a link that has a stable address."""
+NODE_DELETED = "a Node was deleted while it owned its address blocks, as under the last release"
+STATE_LOST = "the state folder was lost, and a claim's status may not have recorded the link yet"
 AGENT_AWAY = "the kernel deletes a virtual link with its namespace while no agent is connected to the runtime"
 RELEASED_AGENT = "the last release does not keep a namespace open, so a missed stop event costs it a virtual link"
 
@@ -68,7 +73,7 @@ def holdings(readings: Iterable[Reading]) -> Holdings:
                 if link.device:
                     found["device", "/".join(filter(None, (reading.node, link.device, link.share)))].add(holder)
                 for address in filter(_is_workload, link.addresses):
-                    found["address", address].add(holder)
+                    found["address", f"{address}@{link.name}" if link.name in NAMED_NETWORKS else address].add(holder)
     return dict(found)
 
 
@@ -139,13 +144,16 @@ def wrong_status(readings: Iterable[Reading], pods: Iterable[Object], claims: Se
                 yield f"claim {claim['metadata']['name']} shows {shown}, but {key[0]} has {link.name} {link.addresses}"
 
 
-def left_in_kernel(reading: Reading) -> Iterator[str]:
-    """Find the links and namespaces that remain on a node without any pod of the workload."""
+def left_in_kernel(reading: Reading, *, state_lost: bool = False) -> Iterator[str]:
+    """Find the links and namespaces that remain on a node without any pod of the workload.
+
+    With ``state_lost``, a borrowed link may have returned without a record of its MTU and state.
+    """
     for link in reading.host:
         if link.claim or link.name.startswith("drg"):
             yield f"{reading.node} has link {link.name}"
         if link.name.startswith("lender") and link.name.endswith(WIRE):
-            yield from _not_returned(reading, link.name.removesuffix(WIRE))
+            yield from _not_returned(reading, link.name.removesuffix(WIRE), state_lost)
     for namespace in reading.namespaces:
         if names := [link.name for link in namespace.links if link.device]:
             yield f"{reading.node} has namespace {namespace.inode} with {', '.join(names)}"
@@ -153,7 +161,9 @@ def left_in_kernel(reading: Reading) -> Iterator[str]:
             yield f"the agent of {reading.node} keeps namespace {namespace.inode} open"
 
 
-def left_in_api(claims: Iterable[Object], pools: Iterable[Object], blocks: Iterable[Object]) -> Iterator[str]:
+def left_in_api(
+    claims: Iterable[Object], pools: Iterable[Object], blocks: Iterable[Object], reservations: Iterable[Object] = ()
+) -> Iterator[str]:
     """Find the allocations, claim status and addresses that remain in a cluster without any pod of the workload."""
     for claim in claims:
         if left := sorted(key for key, value in claim.get("status", {}).items() if value):
@@ -162,14 +172,17 @@ def left_in_api(claims: Iterable[Object], pools: Iterable[Object], blocks: Itera
         if used := pool.get("status", {}).get("used"):
             yield f"AddressPool {pool['metadata']['name']} counts {used} used addresses"
     for block in blocks:
-        yield f"{block['spec']['nodeName']} keeps the addresses {block['spec']['cidr']}"
+        yield f"{block['spec']['nodeName'] or 'a reservation'} keeps the addresses {block['spec']['cidr']}"
+    for reservation in reservations:
+        yield f"AddressReservation {reservation['metadata']['name']} still exists"
 
 
-def _not_returned(reading: Reading, name: str) -> Iterator[str]:
+def _not_returned(reading: Reading, name: str, state_lost: bool) -> Iterator[str]:
     link = next((each for each in reading.host if each.device == f"nic-{name}"), None)
+    unknown = {"mtu": link.mtu, "up": link.up} if link and state_lost else {}
     if link is None:
         yield f"{name} is not back on {reading.node}"
-    elif link != Link(name=name, index=link.index, device=link.device):
+    elif link != Link(name=name, index=link.index, device=link.device, **unknown):
         yield f"{name} is back on {reading.node}, but changed: {link}"
 
 

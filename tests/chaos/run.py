@@ -5,6 +5,7 @@ from __future__ import annotations
 import contextlib
 import logging
 import shutil
+import time
 from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass, field
@@ -16,7 +17,8 @@ from tests.chaos.injector import Injector
 from tests.chaos.loop import Loop
 from tests.chaos.rules import Finding
 from tests.chaos.schedule import ROUND, Fault
-from tests.chaos.workload import Workload
+from tests.chaos.stateful import Stateful
+from tests.chaos.workload import ON_NETWORKS, Workload
 from tests.cluster import agent_image, helm
 from tests.cluster.cluster import Cluster, fresh_cluster
 from tests.cluster.tools import Failed
@@ -27,7 +29,7 @@ _KUBELET = {"crashLoopBackOff": {"maxContainerRestartPeriod": "2s"}, "syncFreque
 """By default a killed agent would soon stay down for five minutes, and a failed prepare wait for over one."""
 _STRIDE, _UNPACED = ROUND // 2, 2 * ROUND
 """Before every so many faults each node must have started a pod, except in short runs, which must end on time."""
-_DUMPED = "nodes,pods,resourceclaims,resourceslices,addresspools,addressblocks,leases"
+_DUMPED = "nodes,pods,resourceclaims,resourceslices,addresspools,addressblocks,addressreservations,leases"
 
 log = logging.getLogger("chaos")
 
@@ -54,7 +56,7 @@ def run(
     log.info("starting %d nodes", NODES)
     with fresh_cluster(NODES, _KUBELET, archives) as cluster:
         try:
-            values = installation.values(cluster) | {"agent.minReadySeconds": 0}
+            values = installation.values(cluster) | installation.of_this_release()
             values |= planted.plant(bug, cluster.control_plane.disk / "planted") if bug else {}
             with Injector(cluster, values) as injector, Loop(lambda: _link_pod_logs(cluster), 2.0):
                 outcome.begun, outcome.done = injector.begun, injector.done
@@ -75,8 +77,19 @@ def run(
 def _exercise(
     cluster: Cluster, injector: Injector, outcome: Outcome, seed: int, faults: Sequence[Fault], keep_going: bool
 ) -> None:
-    with Checker(cluster) as checker, Workload(cluster, seed=seed, pace=3.0, abandon=0.2) as load:
+    with (
+        Checker(cluster) as checker,
+        Workload(cluster, shapes=ON_NETWORKS, seed=seed, pace=3.0, abandon=0.2) as load,
+        Stateful(cluster) as stateful,
+    ):
         outcome.started, outcome.readings = load.started, checker.readings
+
+        def state_lost(node: str) -> None:
+            checker.state_lost[node] = time.monotonic()
+            load.state_lost(node)
+            stateful.state_lost(node)
+
+        injector.on_state_lost = state_lost
 
         def failed() -> bool:
             return bool(checker.violations or outcome.violations) and not keep_going
@@ -95,12 +108,19 @@ def _exercise(
             injector.run(faults, failed, pause)
             if not failed():
                 log.info("waiting for the cluster to recover")
+                stateful.settle()
                 outcome.violations += (Finding("not recovered", f"pod {pod} has not started") for pod in load.settle())
                 checker.check_recovered(0 if outcome.violations else TIMEOUT)
             if not failed():
                 log.info("deleting all pods")
                 load.drain()
+                stateful.drain()
                 checker.check_clean()
+            if not failed() and len(faults) > ROUND:
+                log.info("removing a node for good")
+                load.start_last_pod(cluster.nodes[-1].name)
+                injector.remove_for_good(cluster.nodes[-1])
+                checker.check_freed()
         finally:
             outcome.violations += checker.violations
             outcome.known += checker.known

@@ -16,15 +16,17 @@ class Kind:
     """``cards``: how many faults of each round are of this kind. ``longest``: seconds that one lasts at most.
 
     ``early``: recovery is slow, so it comes in the first two thirds of a round, where more faults can disturb that.
+    ``late``: it comes in the last third, because it has to wait for the end of a rollback.
     """
 
     cards: int
     longest: float = 0
     early: bool = False
+    late: bool = False
 
 
 KINDS = {
-    "kill-agent": Kind(12),
+    "kill-agent": Kind(8),
     "freeze-agent": Kind(4, 8),
     "kill-controller": Kind(5),
     "kill-kubelet": Kind(5, 6),
@@ -38,6 +40,8 @@ KINDS = {
     "delete-node": Kind(1, 70, early=True),
     "upgrade": Kind(1, early=True),
     "rollback": Kind(1, 30, early=True),
+    "lost-state": Kind(2, late=True),
+    "old-state": Kind(2, 20, late=True),
 }
 ROUND = sum(kind.cards for kind in KINDS.values())
 """Faults in one round, which has every kind and takes ``ROUND * INTERVAL`` seconds."""
@@ -64,6 +68,7 @@ def faults(seed: int, nodes: int) -> Iterator[Fault]:
     for start in itertools.count(0.0, ROUND * INTERVAL):
         deck = [name for name, kind in KINDS.items() for _ in range(kind.cards)]
         # Independent times give bursts, in which faults overlap, and pauses, in which pods start.
-        times = [start + dice.uniform(0, ROUND * INTERVAL * (2 / 3 if KINDS[name].early else 1)) for name in deck]
+        parts = [(2 / 3 if KINDS[name].late else 0, 2 / 3 if KINDS[name].early else 1) for name in deck]
+        times = [start + dice.uniform(*part) * ROUND * INTERVAL for part in parts]
         for at, name in sorted(zip(times, deck, strict=True)):
             yield Fault(next(numbers), at, name, dice.randrange(nodes), dice.uniform(0, KINDS[name].longest))

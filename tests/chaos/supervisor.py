@@ -82,6 +82,15 @@ class Supervisor:
                 self._fill_disks()
                 self._replace_lenders()
 
+    @contextlib.contextmanager
+    def powered(self) -> Iterator[bool]:
+        """Yield whether the machine is on, and keep it so. Its disks have room meanwhile."""
+        with self._lock:
+            for folder in _SIZES if self.node.is_on else ():
+                (self.node.spaces.path(folder) / "filler").unlink(missing_ok=True)
+            yield self.node.is_on
+            self.converge()
+
     def _runtime_is_stuck(self) -> bool:
         """containerd can store two sandboxes of one name if it is interrupted, and then never starts again."""
         part = self.node.parts.get(RUNTIME)

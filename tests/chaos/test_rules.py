@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from tests.chaos import rules
-from tests.chaos.history import AFTERMATH, RECONNECTED, Deletions, Lenders
+from tests.chaos.history import AFTERMATH, RECONNECTED, UNRECORDED, Deletions, Lenders, StableLinks
 from tests.chaos.kernel import DRIVER, Link, Namespace, Reading
 
 ADDRESS = "198.18.0.5"
@@ -83,7 +83,20 @@ def test_a_link_that_moves_between_two_reads_is_not_held_twice():
     assert not twice([node(pod("a", NET1), pod("b", NET1))], [node(pod("b", NET1), pod("c", NET1))])
 
 
-def test_only_addresses_of_a_deleted_node_are_known_duplicates():
+@pytest.mark.parametrize(("other", "found"), [("red", 1), ("blue", 0), ("net1", 0)])
+def test_an_address_may_exist_once_on_each_network(other, found):
+    red = replace(NET1, name="red")
+    assert len(twice([node(pod("a", red)), node(pod("b", replace(red, name=other)), name="n2")])) == found
+
+
+@pytest.mark.parametrize(("change", "found"), [({}, 0), ({"mac": "02:02"}, 1), ({"addresses": ("198.18.0.6",)}, 1)])
+def test_a_pod_of_the_stateful_set_keeps_its_address_and_mac(change, found):
+    links, stable = StableLinks(), replace(NET1, name=rules.STABLE_LINK, mac="02:01")
+    assert not list(links.see(node(pod("a", stable), pod("b", replace(stable, mac="02:03")))))
+    assert len(list(links.see(node(pod("a", replace(stable, **change)), name="n2")))) == found
+
+
+def test_only_addresses_of_a_deleted_node_that_owned_its_blocks_are_known_duplicates():
     deletions = Deletions()
     survivor = node(pod("a", NET1))
     both = [survivor, node(pod("b", NET1), name="n2")]
@@ -96,6 +109,8 @@ def test_only_addresses_of_a_deleted_node_are_known_duplicates():
     deletions.see_nodes({"n1": "1", "n2": "2"}, 0)
     assert is_known(both, 1) == [False]
     deletions.see_nodes({"n1": "recreated", "n2": "2"}, 2)
+    assert is_known(both, 2) == [False]
+    deletions.see_owners(["n1"], 2)
     assert all(is_known(both, now) == [True] for now in range(3, 5 * int(AFTERMATH)))
     assert is_known([node(pod("a", NET1), pod("b", NET1))], 5 * AFTERMATH) == [False]
     assert is_known([survivor, node(pod("b", NET1), name="n2"), node(pod("c", NET1), name="n4")], 5 * AFTERMATH) == [
@@ -180,6 +195,7 @@ def test_what_is_left_in_the_api_is_found():
     assert list(rules.left_in_api([named | {"status": {"devices": [{}]}}], [], []))
     assert list(rules.left_in_api([], [named | {"status": {"used": 1}}], []))
     assert list(rules.left_in_api([], [], [{"spec": {"nodeName": "n1", "cidr": "198.18.0.0/31"}}]))
+    assert list(rules.left_in_api([], [], [], [named]))
 
 
 @pytest.mark.parametrize(
@@ -207,6 +223,13 @@ def test_a_link_that_went_out_of_reach_while_the_agent_was_away_may_be_destroyed
     assert not list(lenders.see(node(host=(WIRE,)), 0))
     assert not [*lenders.see(replace(connected, host=(WIRE,)), 1), *lenders.see(replace(connected, host=later), 50)]
     assert [each.known for each in lenders.see(connected, 60)] == [expected]
+
+
+@pytest.mark.parametrize(("seconds", "expected"), [(UNRECORDED - 1, rules.STATE_LOST), (UNRECORDED, "")])
+def test_a_borrowed_link_may_be_destroyed_for_a_while_after_a_loss_of_state(seconds, expected):
+    lenders, before = Lenders(), node(host=(LENDER, WIRE), nri=frozenset("1"))
+    assert not list(lenders.see(before, 0))
+    assert [each.known for each in lenders.see(replace(before, host=()), seconds, state_lost=0)] == [expected]
 
 
 def test_the_last_release_may_lose_a_borrowed_link():

@@ -6,12 +6,13 @@ import contextlib
 import http
 import itertools
 import logging
+import math
 import random
 import threading
 import time
 from collections import Counter
-from collections.abc import Iterator
-from dataclasses import dataclass
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from tests.chaos import kernel, rules
@@ -26,7 +27,9 @@ if TYPE_CHECKING:
 
 log = logging.getLogger("chaos")
 
-_POOL, _STATIC, *_ = rules.NETWORK.subnets(new_prefix=24)
+_POOL, _STATIC, _TWICE, STABLE, *_ = rules.NETWORK.subnets(new_prefix=24)
+_LINGER = 20.0
+"""Seconds that a pod stays after its node may have lost its record, in which its addresses must not be reused."""
 _FAILURES = frozenset(
     {"Failed", "FailedCreatePodSandBox", "FailedPrepare", "FailedPrepareDynamicResources", "DeviceNotAttached"}
 )
@@ -35,9 +38,10 @@ _FAILURES = frozenset(
 
 @dataclass(frozen=True)
 class Need:
-    """One claim. Its address is ``static`` or from the pool; a ``named`` claim serves one pod after the other."""
+    """One claim. Its address is ``static`` or from the pool of its ``network``; a ``named`` one serves many pods."""
 
     device_class: str
+    network: str = ""
     static: bool = False
     named: bool = False
 
@@ -60,6 +64,13 @@ SHAPES = (
     Shape("double", (Need("borrowed"), Need("shared", static=True))),
     Shape("resident", (Need("uplink"), Need("shared")), resident=True),
 )
+_RED, _BLUE = rules.NAMED_NETWORKS
+ON_NETWORKS = (
+    Shape("exclusive", (Need("uplink", _RED),)),
+    Shape("named", (Need("shared", _BLUE, named=True),)),
+    *SHAPES[2:],
+)
+"""The same with two named networks, which the last release refuses."""
 
 
 @dataclass
@@ -72,6 +83,9 @@ class Slot:
     created: bool = False
     started: bool = False
     condemned: bool = False
+    recorded: bool = False
+    """Its claims' status shows its links, so that a lost ledger can be rebuilt."""
+    expires: float = math.inf
 
     @property
     def name(self) -> str:
@@ -88,13 +102,21 @@ class Workload:
     ``abandon``: the probability that a pod is deleted whether or not it has started.
     """
 
-    def __init__(self, cluster: Cluster, *, seed: int = 0, pace: float = 2.0, abandon: float = 0.0) -> None:
+    def __init__(
+        self,
+        cluster: Cluster,
+        *,
+        shapes: Sequence[Shape] = SHAPES,
+        seed: int = 0,
+        pace: float = 2.0,
+        abandon: float = 0.0,
+    ) -> None:
         self.started: Counter[str] = Counter()
         self._cluster = cluster
         self._api = cluster.connect().within(NAMESPACE)
         self._random = random.Random(seed)
         self._pace, self._abandon = pace, abandon
-        self._slots = [Slot(node.name, shape) for shape in SHAPES for node in cluster.nodes]
+        self._slots = [Slot(node.name, shape) for shape in shapes for node in cluster.nodes]
         self._churning = self._creating = True
         self._due = 0.0
         self._lock = threading.Lock()
@@ -120,9 +142,26 @@ class Workload:
             self._churning = False
             for slot in self._slots[: len(self._cluster.nodes)]:
                 slot.condemned = slot.started
+            for slot in self._slots:
+                slot.condemned |= slot.expires < math.inf
         with contextlib.suppress(NotReached):
             until(lambda: not self._waiting(), "all pods have started", timeout)
         return self._waiting()
+
+    def state_lost(self, node: str) -> None:
+        """Recreate, after a while, the pods that a node cannot restore. Its operator is told to."""
+        with self._lock:
+            for slot in self._slots:
+                if slot.node == node and slot.created and not slot.recorded:
+                    log.info("pod %s may be left without a record", slot.pod)
+                    slot.expires = min(slot.expires, time.monotonic() + _LINGER)
+
+    def start_last_pod(self, node: str) -> None:
+        """After ``drain``, start one pod with a pooled address that stays. Raises ``NotReached``."""
+        slot = replace(next(each for each in self._slots if each.node == node and each.shape.resident), serial=0)
+        with self._lock:
+            self._create(slot)
+        until(lambda: _has_started(self._cluster.api.within(NAMESPACE).get("Pod", slot.pod)), "it runs", TIMEOUT)
 
     def drain(self) -> None:
         """Start to delete all pods. ``Checker.check_clean`` waits for the result."""
@@ -146,8 +185,10 @@ class Workload:
         with self._lock:
             try:
                 pods = {pod["metadata"]["name"]: pod for pod in self._api.list("Pod")}
+                recorded = _attachments(self._api.list("ResourceClaim"))
                 self._choose()
                 for slot in self._slots:
+                    slot.recorded = recorded[slot.pod] == len(slot.shape.needs)
                     self._advance(slot, pods.get(slot.pod))
             except (OSError, ApiError) as error:  # an API server that starts refuses requests, too
                 log.debug("workload: %s", error)
@@ -166,6 +207,7 @@ class Workload:
             if slot.created:
                 slot.serial += 1
                 slot.created = slot.started = slot.condemned = False
+                slot.expires = math.inf
             if self._creating:
                 self._create(slot)
             return
@@ -174,7 +216,7 @@ class Workload:
             slot.started = True
             self.started[slot.node] += 1
             log.debug("pod %s has started", slot.pod)
-        slot.condemned |= pod["status"]["phase"] == "Failed" or not self._creating
+        slot.condemned |= pod["status"]["phase"] == "Failed" or not self._creating or time.monotonic() > slot.expires
         if slot.condemned and "deletionTimestamp" not in pod["metadata"]:
             log.debug("deleting pod %s", slot.pod)
             self._api.delete("Pod", slot.pod)
@@ -191,19 +233,34 @@ class Workload:
     def _manifests(self) -> Iterator[Object]:
         yield {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": NAMESPACE}}
         yield {"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default"}}
-        pool = {"metadata": {"name": NAMESPACE}, "spec": {"ranges": [{"cidr": str(_POOL)}]}}
-        yield {"apiVersion": "dragoman.dev/v1alpha1", "kind": "AddressPool"} | pool
+        # Small, so that an address which was wrongly freed is soon assigned again.
+        yield address_pool(NAMESPACE, next(_POOL.subnets(new_prefix=26)))
+        for network in sorted({need.network for slot in self._slots for need in slot.shape.needs} - {""}):
+            yield address_pool(network, next(_TWICE.subnets(new_prefix=28)), network=network)
         hosts = _STATIC.hosts()
         for slot in self._slots:
             for link, need in _links(slot.shape):
-                source = {"addresses": [f"{next(hosts)}/24"]} if need.static else {"addressFrom": {"pool": NAMESPACE}}
+                pooled = {"addressFrom": {"pool": need.network or NAMESPACE}}
+                source = {"addresses": [f"{next(hosts)}/24"]} if need.static else pooled
                 config = [objects.config({"podIfName": link, "mtu": 1400} | source)]
                 make = objects.claim if need.named else objects.template
                 yield make(f"{slot.name}-{link}", objects.request("net", need.device_class), config=config)
 
 
+def address_pool(name: str, cidr: object, **spec: object) -> Object:
+    """Return an AddressPool with one range."""
+    pool = {"metadata": {"name": name}, "spec": {"ranges": [{"cidr": str(cidr)}], **spec}}
+    return {"apiVersion": "dragoman.dev/v1alpha1", "kind": "AddressPool"} | pool
+
+
+def _attachments(claims: Sequence[Object]) -> Counter[str]:
+    """Count, by pod, the devices that claims report as attached."""
+    entries = (entry for claim in claims for entry in claim.get("status", {}).get("devices", ()))
+    return Counter(entry.get("data", {}).get("attachment", {}).get("podName") for entry in entries)
+
+
 def _links(shape: Shape) -> list[tuple[str, Need]]:
-    return [(f"net{number}", need) for number, need in zip(itertools.count(1), shape.needs)]
+    return [(need.network or f"net{number}", need) for number, need in zip(itertools.count(1), shape.needs)]
 
 
 def _pod(slot: Slot) -> Object:

@@ -93,7 +93,7 @@ class MissingNodes:
             self._logger.info("freed AddressBlock %s of the deleted node %s", block.name, block.node)
 
     def _remove_owner(self, name: str) -> None:
-        """Agents of 0.1.0 make the Node a block's owner, and the garbage collector would delete both together."""
+        """Earlier agents make the Node a block's owner, and the garbage collector would delete both together."""
         try:
             body = self._cluster.get(api_path(BLOCKS, name))
             if nodes := _node_owners(body["metadata"]):
