@@ -116,7 +116,7 @@ def _exercise(
                 load.drain()
                 stateful.drain()
                 checker.check_clean()
-            if not failed() and len(faults) > ROUND:
+            if not failed() and len(faults) > _UNPACED:
                 log.info("removing a node for good")
                 load.start_last_pod(cluster.nodes[-1].name)
                 injector.remove_for_good(cluster.nodes[-1])
