@@ -13,6 +13,11 @@ spec:
     {{- with $class.pool }}
     {{- /* A node without pools publishes no pool attribute, and a CEL error would stop the whole allocation. */}}
     - cel: {expression: {{ printf "has(device.attributes[%q].pool) && device.attributes[%q].pool == %q" $driver $driver . | quote }}}
+    {{- else }}
+    {{- if include "dragoman.multusEnabled" $ }}
+    {{- /* The devices of a definition are for its own class, which has its rules. */}}
+    - cel: {expression: {{ printf "!has(device.attributes[%q].pool) || device.attributes[%q].pool != %q" $driver $driver "dragoman.dev/fragments" | quote }}}
+    {{- end }}
     {{- end }}
     {{- range $class.selectors }}
     - cel: {expression: {{ quote . }}}

@@ -23,6 +23,10 @@ def refusal(config, namespace="team", rule=RULE, resources=(VF,)):
     return found.refusal
 
 
+def static(*addresses):
+    return {"ipam": {"type": "static", "addresses": [{"address": each} for each in addresses]}}
+
+
 def tuned(**keys):
     return {"plugins": [MACVLAN, {"type": "tuning", **keys}]}
 
@@ -41,6 +45,7 @@ def tuned(**keys):
         (BRIDGE | {"vlanTrunk": [{"minID": 190, "maxID": 210}]}, "VLAN 200 and 10 more", {"vlans": ["1-210"]}),
         (MACVLAN | {"ipam": {"type": "whereabouts", "range": "10.0.0.0/8"}}, "10.0.0.0/8", {"subnets": ["0.0.0.0/0"]}),
         (MACVLAN | {"ipam": {"type": "host-local", "subnet": "fd00::/64"}}, "fd00::/64", {"subnets": ["fd00::/8"]}),
+        (MACVLAN | static("10.96.0.1/16"), "10.96.0.1", {"subnets": ["10.96.0.0/24"]}),
         (MACVLAN | {"mode": "passthru"}, "passthru", {"privileged": ["passthru"]}),
         (SRIOV | {"trust": "on"}, "trust", {"privileged": ["trust"]}),
         (SRIOV | {"spoofchk": "off"}, "spoofCheck", {"privileged": ["spoofCheck"]}),
@@ -68,6 +73,23 @@ def test_the_untagged_network_needs_permission_too(config):
     assert refusal(config) == ""
     assert "untagged" in refusal(config, rule=RULE | {"vlans": [100]})
     assert "namespace other may not define networks" in refusal(config, "other")
+
+
+@pytest.mark.parametrize(
+    "keys", [{"capabilities": {"infinibandGUID": True}}, {"args": {"cni": {"guid": "02:" * 7 + "01"}}}]
+)
+def test_choosing_an_infiniband_partition_needs_permission(keys):
+    config, rule = {"type": "ib-sriov", "deviceID": "0000:3b:00.1", **keys}, {"devices": ["*"]}
+    assert "may not use guid" in refusal(config, rule=rule)
+    assert refusal(config, rule=rule | {"privileged": ["guid"]}) == refusal(config, "default") == ""
+
+
+@pytest.mark.parametrize("ipam", [{"type": "static"}, {"type": "whereabouts", "range": "10.1.0.0/24"}])
+def test_the_class_keeps_the_addresses_of_pods_within_the_subnets(ipam):
+    settings = decode(MultusSettings, {"namespaces": ["*"], "rules": {"team": RULE}})
+    body = {"metadata": {"name": "net", "namespace": "team"}, "spec": {"config": json.dumps(MACVLAN | {"ipam": ipam})}}
+    (config,) = evaluate(body, settings, "net.dragoman.dev").objects[-1]["spec"]["config"]
+    assert config["opaque"]["parameters"]["allowed"]["addresses"].get("within") == RULE["subnets"]
 
 
 def test_a_resource_whose_limit_would_stay_is_refused():

@@ -151,6 +151,13 @@ def test_multus_support_is_refused_where_pods_would_start_without_their_networks
     assert "'parent' not allowed" in mistakes({"multus.rules.a.parent": ["eth1"]})
 
 
+def test_a_class_without_a_pool_leaves_out_the_devices_of_definitions():
+    classes = {"deviceClasses": {"any": {"selectors": ["true"]}}}
+    off, on = (render(classes | more)["DeviceClass/any"] for more in ({}, {"multus.namespaces": ["a"]}))
+    assert "dragoman.dev/fragments" not in str(off)
+    assert on["spec"]["selectors"][1]["cel"]["expression"].endswith('.pool != "dragoman.dev/fragments"')
+
+
 def test_the_crd_of_definitions_is_installed_only_where_it_is_missing():
     crd, values = "network-attachment-definitions.k8s.cni.cncf.io", {"multus.namespaces": ["a"]}
     assert (

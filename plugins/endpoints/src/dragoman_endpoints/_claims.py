@@ -71,7 +71,9 @@ def _vetted(
     configs = [*of_class, *of_claim]
     static = set(_hosts(_last(configs, "addresses")))
     # The node has refused the claim unless its addresses keep the class's rule.
-    has_rule = any("addresses" in (each.get("allowed") or ()) for each in of_class)
+    limits = [each["allowed"]["addresses"] for each in of_class if "addresses" in (each.get("allowed") or ())]
+    # The class of a Multus definition allows any address because Multus does, not because an administrator chose to.
+    has_rule = any(each.keys() & {"within", "values"} for each in limits) if _last(of_class, "reportAs") else limits
     trusted = {*_hosts(assigned.get("addresses")), *(static if has_rule else _hosts(_last(of_class, "addresses")))}
     inherits = "addresses" in (str(each).lower() for each in _last(configs, "inherit") or ())
     dhcp = values.BOOLEAN.normalise(_last(configs, "dhcp")) is True

@@ -131,5 +131,5 @@ def _notices(
         yield Notice(
             "AddressNotPublished",
             f"the static address {address} of pod {name} is not published, because DeviceClass {device_class} neither "
-            "sets it nor lists addresses under allowed; use addressFrom, or have that rule added and recreate the pod",
+            "sets it nor limits addresses under allowed; use addressFrom, or have that rule added and recreate the pod",
         )

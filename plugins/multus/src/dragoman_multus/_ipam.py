@@ -115,6 +115,7 @@ def _whereabouts(section: Fields, _network: str) -> Ipam:
     section.drop("only concerns whereabouts itself", *_WHEREABOUTS_OWN.split())
     section.drop("the file is not read; copy any ranges, routes or gateway from it", "configuration_path")
     section.drop("not needed: nodes take blocks of the AddressPool as they need them", "node_slice_size")
+    section.skip("enable_overlapping_ranges")
     entries = [section] * bool(section.raw("range")) + section.sections("ipRanges")
     gateway = section.parsed("gateway", section.text("gateway"), _sloppy_ip, "an IP address")
     ranges = tuple(
@@ -132,8 +133,6 @@ def _whereabouts(section: Fields, _network: str) -> Ipam:
         ranges=ranges,
         routes=_routes(section),
         space=section.text("network_name"),
-        node_slice_size=section.text("node_slice_size"),
-        overlapping_ranges=section.flag("enable_overlapping_ranges") is not False,
     )
 
 

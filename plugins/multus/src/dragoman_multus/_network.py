@@ -76,7 +76,7 @@ class Ipam:
     """Where addresses come from.
 
     ``space`` names the set of networks among which an address is unique: ``network_name`` for whereabouts, and the
-    configuration's name for host-local. ``node_slice_size`` and ``overlapping_ranges`` are whereabouts' own settings.
+    configuration's name for host-local.
     """
 
     plugin: Literal["", "static", "host-local", "whereabouts", "dhcp"] = ""
@@ -84,8 +84,6 @@ class Ipam:
     ranges: tuple[Range, ...] = ()
     routes: tuple[Route, ...] = ()
     space: str = ""
-    node_slice_size: str = ""
-    overlapping_ranges: bool = True
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

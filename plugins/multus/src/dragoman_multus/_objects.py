@@ -36,10 +36,9 @@ def config_fragment(name: str, settings: JsonObject, node_labels: JsonObject | N
     return {"apiVersion": API_VERSION, "kind": "ConfigFragment", "metadata": {"name": name}, "spec": spec}
 
 
-def device_class(network: Network, driver: str, address_from: JsonObject | None = None) -> JsonObject:
-    """Return the DeviceClass. ``address_from`` replaces the network's own pool as the source of addresses."""
-    parameters = class_parameters(network) | ({"addressFrom": address_from} if address_from else {})
-    parameters |= {"locked": ["*"], "allowed": _allowed(network)}
+def device_class(network: Network, driver: str) -> JsonObject:
+    """Return the DeviceClass."""
+    parameters = class_parameters(network) | {"locked": ["*"], "allowed": _allowed(network)}
     spec = {
         "selectors": [{"cel": {"expression": _expression(network.link, driver)}}],
         "config": [{"opaque": {"driver": driver, "parameters": parameters}}],

@@ -4,12 +4,13 @@ from __future__ import annotations
 
 import json
 from dataclasses import dataclass
+from ipaddress import ip_network
 from typing import Final
 
 from dragoman_hookspecs import InvalidConfig, JsonObject
 from dragoman_multus import _objects
 from dragoman_multus._controller.rules import violations
-from dragoman_multus._controller.settings import ALL, MultusSettings
+from dragoman_multus._controller.settings import ALL, ALL_SUBNETS, MultusSettings, NamespaceRule
 from dragoman_multus._names import label
 from dragoman_multus._network import Network, NetworkName, StaysWithMultus
 from dragoman_multus._translate import translate
@@ -48,15 +49,21 @@ def evaluate(body: JsonObject, settings: MultusSettings, driver: str) -> Definit
         return Definition(name=name, body=body, refusal=str(error), foreign=isinstance(error, StaysWithMultus))
     if refusal := "; ".join(violations(network, settings)):
         return Definition(name=name, body=body, refusal=refusal)
-    return Definition(name=name, body=body, network=network, objects=_generate(network, users, driver))
+    objects = _generate(network, users, settings.rule(name.namespace), driver)
+    return Definition(name=name, body=body, network=network, objects=objects)
 
 
-def _generate(network: Network, users: tuple[str, ...], driver: str) -> tuple[JsonObject, ...]:
+def _generate(
+    network: Network, users: tuple[str, ...], rule: NamespaceRule | None, driver: str
+) -> tuple[JsonObject, ...]:
     pool, fragment = _objects.pool(network), _objects.fragment(network)
     device_class = _objects.device_class(network, driver)
-    # A tenant can write its own claims, so the class and the pool enforce who uses them.
+    parameters = device_class["spec"]["config"][0]["opaque"]["parameters"]
+    # A tenant can write its own claims, so the class and the pool enforce who uses them, and with which addresses.
+    if rule and rule.subnets != ALL_SUBNETS and "addresses" in parameters["allowed"]:
+        parameters["allowed"]["addresses"]["within"] = [str(ip_network(each, strict=False)) for each in rule.subnets]
     if users != (ALL,):
-        device_class["spec"]["config"][0]["opaque"]["parameters"]["namespaces"] = list(users)
+        parameters["namespaces"] = list(users)
         if pool:
             pool["spec"]["namespaces"] = list(users)
     # Running pods need their devices after a reboot, so a changed fragment is a new object beside the old one.

@@ -47,7 +47,8 @@ def _forbidden(network: Network, rule: NamespaceRule) -> Iterator[tuple[str, str
         more = f" and {len(refused) - 1} more" if refused[1:] else ""
         yield f"VLAN {refused[0]}{more}" if refused[0] else "the untagged network, which is VLAN 0", "vlans"
     subnets = [ip_network(each, strict=False) for each in rule.subnets]
-    for subnet in dict.fromkeys(each.subnet for each in network.ipam.ranges):
+    static = (ip_network(each.address.ip) for each in network.ipam.addresses)
+    for subnet in dict.fromkeys((*(each.subnet for each in network.ipam.ranges), *static)):
         if not any(subnet[0] in each and subnet[-1] in each for each in subnets):
             yield f"the addresses {subnet}", "subnets"
     if ALL not in rule.privileged:
@@ -65,4 +66,6 @@ def _privileges(network: Network) -> list[str]:
     # A VF's spoof check is a privilege when it is off.
     used = parameters | {"spoofCheck": parameters.get("spoofCheck") is False}
     used["passthru"] = any(each["mode"] == "passthru" for each in entries)
+    # A subnet manager assigns partitions by GUID.
+    used["guid"] = parameters.get("guid") or "infiniband-guid" in network.accepts
     return [name for name in get_args(Privilege) if used.get(name)]

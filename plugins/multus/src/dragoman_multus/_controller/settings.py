@@ -11,11 +11,13 @@ from dragoman_hookspecs import HOST_ONLY, InvalidConfig, rules
 from dragoman_hookspecs.values import Seconds
 
 ALL: Final = "*"
+ALL_SUBNETS: Final = ("0.0.0.0/0", "::/0")
 
 Privilege = Literal[
     "*",
     "driver",
     "gatewayAddresses",
+    "guid",
     "passthru",
     "podSysctls",
     "preserveDefaultVlan",
@@ -41,8 +43,8 @@ class NamespaceRule:
     """The values of the annotation `k8s.v1.cni.cncf.io/resourceName`."""
     vlans: tuple[int | str, ...] = (0,)
     """VLAN IDs and ranges such as `100-199`, also for trunks; 0 is the untagged network."""
-    subnets: tuple[str, ...] = ("0.0.0.0/0", "::/0")
-    """The networks in which address ranges must lie."""
+    subnets: tuple[str, ...] = ALL_SUBNETS
+    """The networks in which address ranges and static addresses must lie."""
     privileged: tuple[Privilege, ...] = ()
     """The settings that weaken isolation or change the node."""
     usable_by: tuple[str, ...] = ()
@@ -77,7 +79,7 @@ def _shared(*privileged: Privilege) -> NamespaceRule:
     return NamespaceRule(**lists, vlans=("0-4094",), privileged=privileged)
 
 
-_DEFAULT_RULES: Final = {"default": _shared(), "kube-system": _shared(ALL)}
+_DEFAULT_RULES: Final = {"default": _shared("guid"), "kube-system": _shared(ALL)}
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
