@@ -4,7 +4,7 @@ import pytest
 
 from dragoman_addresses import ipset
 from dragoman_addresses.controller._conflicts import Conflicts
-from dragoman_addresses.controller.claims import usages
+from dragoman_addresses.controller.claims import unreported_nodes, usages
 from dragoman_addresses.controller.status import Counts, Occupancy, pool_status
 from dragoman_addresses.ipset import IpSet
 from dragoman_addresses.spec import read_pool
@@ -71,6 +71,12 @@ def test_a_pod_with_a_nodes_address_is_found_unless_it_is_on_a_named_network():
     assert str(found) == f"address {IP} is used by pod default/x on a (pool lan) and node c"
 
 
+def test_an_address_from_before_the_pools_network_was_edited_counts_on_the_new_one():
+    found = [*usages(pooled("x")), *usages(pooled("y", network="blue"))]
+
+    assert {each.usage.pod for each in Conflicts(found, {}, {"lan": "blue"}).duplicates()} == {"x", "y"}
+
+
 def test_an_event_names_no_pod_of_another_tenant():
     found = {each.usage.pod: each for each in conflicts(static("x"), static("secret", namespace="b")).duplicates()}
 
@@ -127,7 +133,8 @@ def test_truncated_data_changes_nothing(cut):
     whole, short = (claim("x", f"{IP}/24", pool="lan", network="blue", vlan=5, also="10.0.0.1/8") for _ in range(2))
     for part in cut:
         del short["status"]["devices"][0]["data"][part]
-    short["status"]["devices"] += [{"data": None}, {"data": {"apiVersion": "other/v1"}}, {}]
+    short["status"]["devices"] += [{"data": None}, {"data": {"apiVersion": "other/v1", "truncated": True}}, {}]
+    assert not unreported_nodes(short)
 
     def facts(body):
         found = usages(body, lambda _: "blue")

@@ -148,6 +148,7 @@ spec:
                 used: {type: integer, format: int64, description: Addresses that claims hold.}
                 free: {type: integer, format: int64, description: Addresses that are neither used nor reserved.}
                 unclaimed: {type: integer, format: int64, description: Addresses that are in no node's block.}
+                network: {type: string, description: The network that the controller has counted the pool on.}
                 reserved:
                   description: Addresses of the pool that a node has, or a claim from another source. Nodes skip them.
                   type: array

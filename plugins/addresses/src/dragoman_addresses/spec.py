@@ -131,7 +131,8 @@ class Pool:
     """A valid pool. ``usable`` is keyed by IP family. ``low``: the controller reports few unclaimed addresses.
 
     Its addresses are numbered on its ``network``, which is empty for the default network. ``reserved`` are those
-    that the controller found in use without coming from a pool.
+    that the controller found in use without coming from a pool on that network. ``renamed``: the network was edited,
+    and the controller has not yet reserved what was assigned before.
     """
 
     name: str
@@ -147,6 +148,7 @@ class Pool:
     whereabouts: WhereaboutsSpec | None
     low: bool = False
     reserved: tuple[int, ...] = ()
+    renamed: bool = False
 
     def without(self, addresses: IpSet) -> Pool:
         """Return the pool with further addresses excluded."""
@@ -240,7 +242,8 @@ def read_pool(body: JsonObject) -> Pool:
     for each in status.get("reserved") or ():
         with contextlib.suppress(ValueError):
             reserved.append(ipset.number(each, pool.network))
-    return replace(pool, low=low, reserved=tuple(reserved))
+    renamed = bool(status.get("size")) and status.get("network", "") != pool.network
+    return replace(pool, low=low, reserved=tuple(reserved), renamed=renamed)
 
 
 @functools.lru_cache(maxsize=1024)

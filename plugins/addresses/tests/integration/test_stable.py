@@ -7,9 +7,10 @@ from dataclasses import replace
 
 import pytest
 
-from dragoman_addresses import pool_provider
+from dragoman_addresses import ipset, pool_provider
 from dragoman_addresses.controller.loop import AddressController
 from dragoman_addresses.pool._reservations import OUT_OF_SERVICE, RESERVATIONS
+from dragoman_addresses.pool.blocks import NodeBlocks
 from dragoman_addresses.settings import ControllerSettings, PoolSettings
 from dragoman_addresses.spec import BLOCKS, POOLS
 from dragoman_hookspecs import (
@@ -224,6 +225,36 @@ def test_an_agent_that_dies_at_any_write_leaks_nothing(world, writes):
     assert {each.partition("/")[0] for each in world.cidrs()} == {
         each.partition("/")[0] for each in lease.assigned.addresses
     }
+
+
+def test_an_interrupted_attempt_does_not_wait_for_an_address_that_another_node_won(world):
+    (request,) = world.schedule("db-0", "a")
+    dying = world.agent("a", cluster=Crashing(world.api, 2))
+    with pytest.raises(DragomanError, match="no answer"):
+        dying.assign(request)
+    dying.call("stop")
+    (lost,) = map(ipset.parse, world.cidrs())
+    NodeBlocks(world.api, "b", DRIVER).create(won := ipset.enclosing(lost.start, 2))
+    lease = world.agent("a", request.lease).assign(request)
+    assert ipset.number(lease.assigned.addresses[0]) not in won
+
+
+def test_a_pool_whose_network_is_edited_does_not_assign_its_addresses_again(world):
+    (request,) = world.schedule("web", "a", pool="plain")
+    world.edit(path := f"{POOLS}/plain", ranges=[{"cidr": "198.51.100.0/24", "start": "198.51.100.254"}])
+    (address,) = world.agent("a").assign(request).assigned.addresses
+    body = world.api.get(name := f"{CLAIMS}/{request.allocation.claim_name}")
+    data = {"apiVersion": "status.dragoman.dev/v1", "config": {"addressFrom": {"pool": "plain"}}}
+    entry = {"driver": DRIVER, "pool": "a", "device": "mv0", "data": data | {"addresses": {"addresses": [address]}}}
+    world.api.update(f"{name}/status", body | {"status": body["status"] | {"devices": [entry]}})
+    world.api.update(f"{path}/status", world.api.get(path) | {"status": {"size": 1}})
+    world.edit(path, network="blue")
+    (second,) = world.schedule("api", "b", pool="plain")
+    with pytest.raises(DeviceError, match="check that dragoman controller runs"):
+        world.agent("b").assign(second)
+    world.controller()
+    with pytest.raises(DeviceError, match="is exhausted"):
+        world.agent("b", wait=20).assign(second)
 
 
 def test_of_nodes_that_race_for_one_owner_only_one_wins(world):

@@ -10,7 +10,7 @@ from prometheus_client import Metric
 from prometheus_client.core import GaugeMetricFamily
 
 from dragoman_addresses.controller._conflicts import Conflicts
-from dragoman_addresses.controller._watches import BATCH_SECONDS, PoolRecord, Watches
+from dragoman_addresses.controller._watches import BATCH_SECONDS, PoolRecord, Watches, networks
 from dragoman_addresses.controller.status import Counts, Occupancy, pool_status
 from dragoman_addresses.ipset import IpSet
 from dragoman_addresses.spec import API_VERSION, POOLS, RefusedPool, compare_pools
@@ -64,7 +64,7 @@ class Accounting:
     def _count(self, _key: str) -> None:
         records, usages = self._watches.pools.snapshot(), self._watches.usages()
         blocks = self._watches.blocks.snapshot().values()
-        conflicts = Conflicts(usages, self._watches.node_addresses())
+        conflicts = Conflicts(usages, self._watches.node_addresses(), networks(records))
         occupancy = Occupancy(
             used=IpSet.of(each.address for each in usages if each.pool),
             blocks=IpSet(each.network for each in blocks),

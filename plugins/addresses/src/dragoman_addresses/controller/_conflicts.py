@@ -39,9 +39,11 @@ class Duplicate:
 
 
 class Conflicts:
-    """Compares the addresses of claims, and of nodes (by name)."""
+    """Compares the addresses of claims, and of nodes (by name). ``networks`` are the present ones of pools, by name."""
 
-    def __init__(self, usages: Iterable[Usage], nodes: Mapping[str, Iterable[int]]) -> None:
+    def __init__(
+        self, usages: Iterable[Usage], nodes: Mapping[str, Iterable[int]], networks: Mapping[str, str] | None = None
+    ) -> None:
         self._nodes = {address: name for name, addresses in nodes.items() for address in addresses}
         self._pooled: defaultdict[int, list[Usage]] = defaultdict(list)
         self._unpooled: defaultdict[int, list[Usage]] = defaultdict(list)
@@ -49,27 +51,34 @@ class Conflicts:
         """What each node's links are known to lead to."""
         self._vlans: defaultdict[str, set[int]] = defaultdict(set)
         self._seen_on: set[tuple[str, str]] = set()
+        renamed = []
         for usage in usages:
             if usage.pool:
                 self._pooled[usage.address].append(usage)
+                # Editing a pool's network moves no pod to another wire, so the address counts under both names.
+                network = ipset.network_name(usage.address)
+                if (present := (networks or {}).get(usage.pool, network)) != network:
+                    renamed.append(ipset.on_network(usage.address, present))
+                    self._pooled[renamed[-1]].append(usage)
                 if usage.link:
-                    network = ipset.network_name(usage.address)
                     self._networks[usage.node, usage.link].add(network)
                     self._vlans[network].add(usage.link.vlan)
                     self._seen_on.add((network, usage.node))
             elif usage.link:
                 self._unpooled[usage.address].append(usage)
         self._foreign = IpSet.of((*self._nodes, *self._unpooled))
+        self._renamed = IpSet.of(renamed)
 
     def reserved(self, pool: Pool) -> list[int]:
-        """Return the pool's addresses that a node has, or a claim from another source."""
-        found = []
+        """Return the pool's addresses that a node has, or a claim from another source or an earlier network."""
+        found = set[int]()
         for bounds in (each.bounds for each in pool.subnets):
+            found.update(*self._renamed.within(bounds).intervals)
             plain = range(ipset.on_network(bounds.start, ""), ipset.on_network(bounds.stop, ""))
             for address in (each for interval in self._foreign.within(plain).intervals for each in interval):
                 users = self._unpooled.get(address, ())
                 if address in self._nodes or any(self._may_be_on(each, pool.network) for each in users):
-                    found.append(ipset.on_network(address, pool.network))
+                    found.add(ipset.on_network(address, pool.network))
         return sorted(filter(pool.assigns, found))
 
     def duplicates(self) -> Iterator[Duplicate]:

@@ -10,7 +10,7 @@ from prometheus_client.core import GaugeMetricFamily
 
 from dragoman_addresses import ipset
 from dragoman_addresses.controller._conflicts import Conflicts, Duplicate
-from dragoman_addresses.controller._watches import BATCH_SECONDS, Watches
+from dragoman_addresses.controller._watches import BATCH_SECONDS, Watches, networks
 from dragoman_addresses.controller.claims import Usage
 from dragoman_hookspecs import ApiRefused, Cluster, Context, Problem
 from dragoman_kit.controllers import WorkQueue, warn
@@ -42,7 +42,8 @@ class Duplicates:
         yield GaugeMetricFamily("dragoman_duplicate_addresses", "IP addresses that are used twice on a network.", count)
 
     def _search(self, _key: str) -> None:
-        conflicts, now = Conflicts(self._watches.usages(), self._watches.node_addresses()), time.monotonic()
+        watches, now = self._watches, time.monotonic()
+        conflicts = Conflicts(watches.usages(), watches.node_addresses(), networks(watches.pools.snapshot()))
         found = {each.usage: each for each in conflicts.duplicates()}
         self._since = {usage: self._since.get(usage, now) for usage in found}
         known = self._confirmed

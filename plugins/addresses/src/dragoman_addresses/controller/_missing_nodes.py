@@ -13,7 +13,6 @@ from collections.abc import Callable
 from http import HTTPStatus
 
 from dragoman_addresses import ipset
-from dragoman_addresses.controller import claims
 from dragoman_addresses.controller._watches import BATCH_SECONDS, BlockRecord, Watches
 from dragoman_addresses.spec import BLOCKS
 from dragoman_hookspecs import ApiRefused, Cluster, Context, JsonObject, api_path
@@ -43,8 +42,7 @@ class MissingNodes:
         self._expiry = WorkQueue[str](lambda _: self.free_expired(), context.logger)
         self._owned = WorkQueue(self._remove_owner, context.logger, workers=2)
         self.queues = (self._expiry, self._owned)
-        self._unreported = watches.add(*claims.CLAIMS, transform=_nodes_with_unreported_addresses)
-        self._sources = (watches.nodes, watches.claims, self._unreported)
+        self._sources = (watches.nodes, watches.claims)
         watches.on_any_change(lambda: self._expiry.add(_ALL, BATCH_SECONDS), *self._sources)
         watches.subscribe(watches.blocks, self._block_changed)
 
@@ -71,7 +69,7 @@ class MissingNodes:
         watches = self._watches
         if not all(each.synced and not each.refusal for each in self._sources):
             return []
-        keeping = set(watches.nodes.snapshot()).union(*self._unreported.snapshot().values())
+        keeping = set(watches.nodes.snapshot()).union(*(each.unreported for each in watches.claims.snapshot().values()))
         missing = [each for each in watches.blocks.snapshot().values() if each.node and each.node not in keeping]
         # Without networks, because that of a truncated status is only a guess.
         held: defaultdict[str, set[int]] = defaultdict(set)
@@ -105,31 +103,5 @@ class MissingNodes:
                 raise
 
 
-def _nodes_with_unreported_addresses(claim: JsonObject) -> frozenset[str] | None:
-    """Return the node of a claim that uses a pool, unless its status shows the addresses of every device."""
-    status = claim.get("status") or {}
-    devices = (status.get("allocation") or {}).get("devices") or {}
-    configs = (each.get("opaque") or {} for each in devices.get("config") or ())
-    drivers = {each["driver"] for each in configs if _names_pool(each.get("parameters"))}
-    reported = {_device(each) for each in status.get("devices") or () if _shows_addresses(each)}
-    results = (each for each in devices.get("results") or () if each["driver"] in drivers)
-    # An agent names the pool of its ResourceSlices after the node.
-    return frozenset(each["pool"] for each in results if _device(each) not in reported) or None
-
-
 def _node_owners(metadata: JsonObject) -> list[JsonObject]:
     return [each for each in metadata.get("ownerReferences") or () if each["kind"] == "Node"]
-
-
-def _device(entry: JsonObject) -> tuple[object, ...]:
-    return tuple(entry.get(key) for key in ("driver", "pool", "device", "shareID"))
-
-
-def _names_pool(parameters: object) -> bool:
-    source = parameters.get("addressFrom") if isinstance(parameters, dict) else None
-    return isinstance(source, dict) and "pool" in source
-
-
-def _shows_addresses(entry: JsonObject) -> bool:
-    data = entry.get("data")
-    return isinstance(data, dict) and "addresses" not in (data.get("truncated") or ())

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import logging
 from collections import defaultdict
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from http import HTTPStatus
 from typing import Any, TypeVar
@@ -51,6 +51,14 @@ class NodeRecord:
     out_of_service: bool = False
 
 
+@dataclass(frozen=True, slots=True)
+class ClaimRecord:
+    """A claim's addresses, and the nodes on which it may have pooled ones that its status does not show."""
+
+    usages: tuple[claims.Usage, ...]
+    unreported: frozenset[str]
+
+
 class Watches:
     """``nodes`` is optional: it is empty, and not ``synced``, while the controller may not list them."""
 
@@ -61,7 +69,7 @@ class Watches:
         self.informers: list[Informer[Any]] = []
         self.pools = self.add(POOLS, transform=lambda body: PoolRecord(body, StoredPool.of(body)))
         self.blocks = self.add(BLOCKS, transform=block_record)
-        self.claims = self.add(*claims.CLAIMS, transform=lambda body: claims.usages(body, self._network) or None)
+        self.claims = self.add(*claims.CLAIMS, transform=self._claim_record)
         self.nodes = self.add(NODES, transform=node_record, optional=True)
 
     def add(self, *paths: str, transform: Callable[[JsonObject], _T | None], optional: bool = False) -> Informer[_T]:
@@ -96,15 +104,24 @@ class Watches:
 
     def usages(self) -> list[claims.Usage]:
         """Return the addresses of all claims."""
-        return [usage for claim in self.claims.snapshot().values() for usage in claim]
+        return [usage for claim in self.claims.snapshot().values() for usage in claim.usages]
 
     def node_addresses(self) -> dict[str, tuple[int, ...]]:
         """Return the addresses of all nodes by name."""
         return {name: node.addresses for name, node in self.nodes.snapshot().items()}
 
+    def _claim_record(self, body: JsonObject) -> ClaimRecord | None:
+        record = ClaimRecord(claims.usages(body, self._network), claims.unreported_nodes(body))
+        return record if record.usages or record.unreported else None
+
     def _network(self, pool: str) -> str:
         record = self.pools.get(pool)
         return record.stored.pool.network if record and isinstance(record.stored.pool, Pool) else ""
+
+
+def networks(pools: Mapping[str, PoolRecord]) -> dict[str, str]:
+    """Return the network of each valid pool."""
+    return {name: each.stored.pool.network for name, each in pools.items() if isinstance(each.stored.pool, Pool)}
 
 
 def block_record(body: JsonObject) -> BlockRecord:

@@ -103,8 +103,7 @@ def _sources(config: JsonObject, answer: JsonObject, ips: list[str] | tuple[()])
 def _allocated_config(claim: JsonObject, entry: JsonObject) -> JsonObject:
     """Return the parameters as written. The agent has accepted them, and a claim's come after its class's."""
     devices = claim["status"]["allocation"]["devices"]
-    keys = ("driver", "pool", "device", "shareID")
-    results = [each for each in devices["results"] if all(each.get(key) == entry.get(key) for key in keys)]
+    results = [each for each in devices["results"] if _device(each) == _device(entry)]
     requests = {name for each in results for name in (each["request"], each["request"].partition("/")[0])}
     merged: JsonObject = {}
     for each in sorted(devices.get("config") or (), key=lambda each: each["source"] != "FromClass"):
@@ -126,3 +125,30 @@ def _node(claim: JsonObject, entry: JsonObject) -> str:
     terms = (claim["status"].get("allocation") or {}).get("nodeSelector", {}).get("nodeSelectorTerms", ())
     names = (name for term in terms for each in term.get("matchFields", ()) for name in each["values"])
     return str(next(names, entry.get("pool", "")))
+
+
+def unreported_nodes(claim: JsonObject) -> frozenset[str]:
+    """Return the node of a claim that uses a pool, unless its status shows the addresses of every device."""
+    status = claim.get("status") or {}
+    devices = (status.get("allocation") or {}).get("devices") or {}
+    configs = (each.get("opaque") or {} for each in devices.get("config") or ())
+    drivers = {each["driver"] for each in configs if _names_pool(each.get("parameters"))}
+    reported = {_device(each) for each in status.get("devices") or () if _shows_addresses(each)}
+    results = (each for each in devices.get("results") or () if each["driver"] in drivers)
+    # An agent names the pool of its ResourceSlices after the node.
+    return frozenset(each["pool"] for each in results if _device(each) not in reported)
+
+
+def _device(entry: JsonObject) -> tuple[object, ...]:
+    return tuple(entry.get(key) for key in ("driver", "pool", "device", "shareID"))
+
+
+def _names_pool(parameters: object) -> bool:
+    source = parameters.get("addressFrom") if isinstance(parameters, dict) else None
+    return isinstance(source, dict) and "pool" in source
+
+
+def _shows_addresses(entry: JsonObject) -> bool:
+    data = entry.get("data")
+    cut = data.get("truncated", []) if isinstance(data, dict) else None  # another driver's data can be anything
+    return isinstance(cut, list) and "addresses" not in cut

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 import threading
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Iterable
 from dataclasses import replace
-from typing import Any, Protocol
+from typing import Any
 
 from prometheus_client import generate_latest
 
@@ -15,16 +15,8 @@ from dragoman_addresses.controller._missing_nodes import MissingNodes
 from dragoman_addresses.controller._stable import Reservations
 from dragoman_addresses.controller._watches import Watches
 from dragoman_addresses.settings import ControllerSettings
-from dragoman_hookspecs import Cluster, Context, Problem, RunController, hookimpl
+from dragoman_hookspecs import Context, Problem, RunController, hookimpl
 from dragoman_kit import controllers
-
-
-class _Part(Protocol):
-    @property
-    def queues(self) -> Sequence[controllers.WorkQueue[Any]]: ...
-
-
-_PARTS: Sequence[Callable[[Cluster, Context, Watches], _Part]] = (Duplicates,)
 
 
 class AddressController:
@@ -39,13 +31,16 @@ class AddressController:
     @hookimpl
     def run_controller(self, request: RunController) -> None:
         """Run until stopped. In a cluster that is not set up for pools it waits, and does not affect readiness."""
-        watches = Watches(request.cluster, self._context.logger)
-        parts = [each(request.cluster, self._context_of(each), watches) for each in (Accounting, *_PARTS)]
-        parts.append(Reservations(request.cluster, self._context, watches, self._settings))
-        parts.append(MissingNodes(request.cluster, self._context, watches, self._settings.grace_seconds))
-        collectors = [part for part in parts if isinstance(part, Accounting | Duplicates)]
-        request.metrics(lambda: b"".join(map(generate_latest, collectors)).decode())
-        controllers.run(request.stopped, watches.informers, [queue for part in parts for queue in part.queues])
+        cluster = request.cluster
+        watches = Watches(cluster, self._context.logger)
+        accounting = Accounting(cluster, self._context_of(Accounting), watches)
+        duplicates = Duplicates(cluster, self._context_of(Duplicates), watches)
+        reservations = Reservations(cluster, self._context, watches, self._settings)
+        missing_nodes = MissingNodes(cluster, self._context, watches, self._settings.grace_seconds)
+        request.metrics(lambda: "".join(generate_latest(each).decode() for each in (accounting, duplicates)))
+        queues: list[controllers.WorkQueue[Any]] = [*accounting.queues, *duplicates.queues]
+        queues += (*reservations.queues, *missing_nodes.queues)
+        controllers.run(request.stopped, watches.informers, queues)
 
     def _context_of(self, part: object) -> Context:
         """Return a context whose ``report_problems`` replaces only the problems of that part."""

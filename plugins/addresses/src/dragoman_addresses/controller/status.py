@@ -63,11 +63,13 @@ def pool_status(
         elif any(each.unclaimed * _LOW < each.size for each in pool):
             low = ("Low", True, "FewUnclaimed", "most addresses are in blocks, so nodes return free ones at once")
         conditions = [("Ready", True, "Valid", ""), low]
+    network = "" if isinstance(pool, RefusedPool) else body["spec"].get("network")
     before = (body.get("status") or {}).get("conditions") or ()
     since = {(each["type"], each["status"]): each["lastTransitionTime"] for each in before}
     return {
         "observedGeneration": body["metadata"].get("generation", 0),
         **{name: min(count, LARGEST_COUNT) for name, count in asdict(counts).items()},
+        **({"network": network} if network else {}),
         **({"reserved": [str(ipset.ip(each)) for each in reserved[:_RESERVED]]} if reserved else {}),
         "conditions": [
             {

@@ -130,9 +130,10 @@ class StableAddresses:
         blocks = reservation.blocks(self._cluster)
         for body in self._cluster.list(blocks.path):
             blocks.observe("ADDED", body)
-        # A block that the reservation does not list yet is from an attempt that was interrupted.
-        earlier = [*reservation.addresses, *(each.network.start for each in blocks.blocks.values())]
-        chosen = []
+        earlier, chosen = reservation.addresses, []
+        # Such a block is from an attempt that was interrupted, and may have lost against another node's.
+        for unlisted in [each for each in blocks.blocks.values() if each.network.start not in earlier]:
+            blocks.give_back(unlisted)
         for family, usable in pool.usable.items():
             address = choices.requested.get(family) or next((each for each in earlier if each in usable), None)
             if address is None:

@@ -127,6 +127,11 @@ class _Session:
         with self._open():
             self._cache.refresh()
             pool = self._cache.pool(request.lease.source, request.allocation.claim_namespace)
+        if pool.renamed:
+            raise Busy(
+                f"the network of AddressPool {pool.name} was changed, and the addresses that it assigned before are "
+                "not reserved yet; check that dragoman controller runs"
+            )
         held, routers = _known.held(request, pool), _known.routers(request, pool)
         wanted = requested(request, pool, held)
         routers -= IpSet.of(wanted.values())
