@@ -242,7 +242,7 @@ def read_pool(body: JsonObject) -> Pool:
     for each in status.get("reserved") or ():
         with contextlib.suppress(ValueError):
             reserved.append(ipset.number(each, pool.network))
-    renamed = bool(status.get("size")) and status.get("network", "") != pool.network
+    renamed = bool(status.get("size")) and status.get("network", "") != (body["spec"].get("network") or "")
     return replace(pool, low=low, reserved=tuple(reserved), renamed=renamed)
 
 
