@@ -9,6 +9,7 @@ import yaml
 
 from tests.cluster import helm, image, multus, objects
 from tests.cluster.multus import NETWORKS, STATUS, annotated, definition
+from tests.cluster.node import LENDERS
 
 pytestmark = multus.NEEDS_MUTATING_POLICIES
 
@@ -164,3 +165,30 @@ def test_pods_outlive_their_definition_their_namespaces_entry_and_a_reboot(clust
     case.until(lambda: not cluster.api.list("ConfigFragment") + cluster.api.list("AddressPool"), "nothing is left")
     multus.upgrade(cluster, VALUES)
     multus.wait_for_policies(case.api)
+
+
+@pytest.mark.extended
+def test_an_old_limit_gives_one_device_for_each_attachment_and_without_multus_the_annotation_stays(cluster, case):
+    resource = "example.com/lender"
+    multus.upgrade(cluster, VALUES | {"multus.resources": [resource], "multus.coexist": False})
+    offer = {
+        "deviceManagerConfigs": {"netdev": {"selectors": [{"name": "lenders", "ifNames": list(LENDERS)}]}},
+        "pools": [{"name": "lenders", "attributes": {"resourceName": {"value": "lender"}}}],
+    }
+    head = {"apiVersion": "dragoman.dev/v1alpha1", "kind": "ConfigFragment", "metadata": {"name": "lenders"}}
+    cluster.api.create(head | {"spec": {"spec": offer}})
+    network = definition("nic", {"type": "host-device"})
+    network["metadata"]["annotations"] = {"k8s.v1.cni.cncf.io/resourceName": resource}
+    cluster.api.create(network)
+    pod = annotated("web", "default/nic,default/nic")
+    pod["spec"]["containers"][0]["resources"]["limits"] = {resource: "2"}
+    case.create(pod)
+    case.running("web")
+
+    (claim,) = case.api.list("ResourceClaim")
+    assert sorted(each["device"] for each in claim["status"]["allocation"]["devices"]["results"]) == list(LENDERS)
+    assert [each["interface"] for each in status(case, "web")] == ["eth0", "net1", "net2"]
+    assert case.pod("web")["metadata"]["annotations"][NETWORKS] == "default/nic,default/nic"
+    case.delete("web")
+    cluster.api.delete("ConfigFragment", "lenders")
+    cluster.api.delete("NetworkAttachmentDefinition", "nic")
