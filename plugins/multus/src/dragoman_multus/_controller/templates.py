@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import hashlib
 import json
+import math
 import time
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
@@ -24,6 +25,7 @@ from dragoman_multus._names import NETWORKS_ANNOTATION
 from dragoman_multus._network import NetworkName
 from dragoman_multus._objects import DRA_VERSION
 
+_SETTLE_SECONDS: Final = 1
 _REPEAT_SECONDS: Final = 600
 _UNAVAILABLE: Final = "NetworkUnavailable"
 
@@ -57,7 +59,7 @@ class Templates:
         self._watches = watches
         self._networks = networks
         self._unused_since: dict[TemplateName, float] = {}
-        self._reported: dict[TemplateName, set[tuple[_Notice, float]]] = {}
+        self._due: dict[TemplateName, dict[_Notice, float]] = {}
         watches.templates.listeners.append(self.queue.add)
         watches.pods.listeners.append(self._pods_changed)
         networks.listeners.append(self._network_changed)
@@ -169,17 +171,20 @@ class Templates:
                 raise
 
     def _report(self, name: TemplateName, notices: Sequence[_Notice]) -> None:
-        """Write new events, and now and then again those of waiting pods, because events expire."""
-        period = time.monotonic() // _REPEAT_SECONDS
-        current = {(each, period if each.reason == _UNAVAILABLE else 0) for each in notices}
-        for notice, _ in current - self._reported.get(name, set()):
+        """Write the events that are due. Those of waiting pods are repeated, because events expire."""
+        now, known = time.monotonic(), self._due.get(name, {})
+        # A pod that is applied together with its definition may be seen first.
+        due = {each: known.get(each, now + _SETTLE_SECONDS) for each in notices}
+        if due:
+            self._due[name] = due
+        else:
+            self._due.pop(name, None)
+        for notice in [each for each in due if due[each] <= now]:
             subject = {"apiVersion": "v1", "kind": "Pod", "namespace": name.namespace, "name": notice.pod}
             events.warn(self._cluster, self._context, subject | {"uid": notice.uid}, notice.reason, notice.message)
-        if current:
-            self._reported[name] = current
-            self.queue.add(name, after=_REPEAT_SECONDS)
-        else:
-            self._reported.pop(name, None)
+            due[notice] = now + _REPEAT_SECONDS if notice.reason == _UNAVAILABLE else math.inf
+        if (soonest := min(due.values(), default=math.inf)) < math.inf:
+            self.queue.add(name, after=soonest - now)
 
 
 def _path(namespace: str, *name: str) -> str:
