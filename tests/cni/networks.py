@@ -96,6 +96,7 @@ ON_ANY_KERNEL = [
         chain(BRIDGE | static(V4), {"type": "bandwidth"} | _BANDWIDTH),
         differs=["bandwidth"],
     ),
+    Case("bridge-no-ipam-masquerade", BRIDGE | {"ipMasq": True, "isGateway": True, "ipam": {}}),
     Case("nic-static", chain(NIC | static(V4, routes=ROUTES), _TUNING)),
     Case("nic-pool-sbr", chain(NIC | local("192.0.2.0/24", routes=ROUTES), SBR), differs=["sbr"]),
     Case("nic-dhcp", NIC | DHCP, differs=["dhcp"]),

@@ -67,7 +67,9 @@ def command(connect: Connect) -> click.Command:
         from dragoman_kit.manifests import or_files  # noqa: PLC0415 - not for every start of dragoman
         from dragoman_multus import _convert, _output  # noqa: PLC0415 - as above
 
-        options = _convert.Options(driver=driver, namespace=namespace or "default", resource_prefix=resource_prefix)
+        options = _convert.Options(
+            driver=driver, namespace=namespace or "default", resource_prefix=resource_prefix, in_cluster=not files
+        )
         if files:
             printed = _output.of_files(files, options, output)
         else:

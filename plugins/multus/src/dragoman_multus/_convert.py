@@ -9,7 +9,11 @@ from functools import partial
 from dragoman_hookspecs import Fault, InvalidConfig, JsonObject
 from dragoman_kit.manifests import Manifest, same
 from dragoman_multus import _objects, _resources, _sriov_networks, _workloads
+from dragoman_multus._controller.definitions import STATUS_ANNOTATION
+from dragoman_multus._controller.rules import violations
+from dragoman_multus._controller.settings import MultusSettings
 from dragoman_multus._go_json import Fields, Findings
+from dragoman_multus._links import parent_use
 from dragoman_multus._network import Network, NetworkName
 from dragoman_multus._translate import name_of, translate
 
@@ -23,11 +27,15 @@ _GENERATORS = ("MacvlanNetwork", "HostDeviceNetwork", "IPoIBNetwork", "OVSNetwor
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Options:
-    """``namespace`` is that of objects that name none. ``resource_prefix`` is the SR-IOV operator's, if known."""
+    """``namespace`` is that of objects that name none. ``resource_prefix`` is the SR-IOV operator's, if known.
+
+    ``in_cluster``: the objects are those of a cluster, where the controller's rules apply to them.
+    """
 
     driver: str
     namespace: str = "default"
     resource_prefix: str | None = None
+    in_cluster: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -76,8 +84,9 @@ class _Converter:
         self._blocked: dict[NetworkName, str] = {}
         self._fragments: dict[str, JsonObject] = {}
         self._resources: set[str] = set()
+        self._parents: dict[str, dict[str, NetworkName]] = {}
         self._limits = {name for manifest in manifests for name in _workloads.limits(manifest.body)}
-        self._workloads = _workloads.Workloads(self._networks, self._blocked, options.driver, options.namespace)
+        self._workloads = _workloads.Workloads(self._networks, self._why_missing, options.driver, options.namespace)
 
     def step(self, body: JsonObject) -> _Step | None:
         kind = _kind(body)
@@ -91,17 +100,40 @@ class _Converter:
             return _refuse_generator
         return self._workloads.convert if _workloads.mentions_multus(body) else None
 
+    def _why_missing(self, name: NetworkName) -> str:
+        if name in self._blocked:
+            return self._blocked[name]
+        reason = "does not exist" if self._options.in_cluster else "is not among the definitions"
+        if namesake := next((each for each in self._networks if each.name == name.name), None):
+            return f"{reason}; did you mean {namesake}?"
+        return reason if self._options.in_cluster else f"{reason}; add its file, or check the namespace"
+
     def _definition(self, body: JsonObject, findings: Findings) -> Sequence[JsonObject]:
         name = name_of(body, self._options.namespace)
         self._blocked.setdefault(name, "cannot be translated")
         network = translate(body, self._options.namespace)
+        if self._options.in_cluster:
+            self._blocked[name] = "is refused"
+            _check_rules(body, network, findings)
         if replace(self._networks.setdefault(name, network), notes=()) != replace(network, notes=()):
             raise InvalidConfig.at("", f"{name} is defined twice, differently; convert the two separately")
-        findings.notes += network.notes
+        findings.notes += (*network.notes, *self._parent_conflicts(network))
         if (resource := network.link.resource_name) and self._resources.isdisjoint((resource, _bare(resource))):
             advice = "convert its node policy or the device plugin's ConfigMap too"
             findings.notes.append(Fault("", f"nothing here defines the devices of {resource}; {advice}"))
         return _objects.objects(network, self._options.driver)
+
+    def _parent_conflicts(self, network: Network) -> list[Fault]:
+        if not (use := parent_use(network.link)):
+            return []
+        users = self._parents.setdefault(network.link.parent, {})
+        users.setdefault(use, network.name)
+        parent = network.link.parent or "the default route's link"
+        return [
+            Fault("", f"{name} uses {parent} for {other}, which excludes {use}; nodes offer only the older network")
+            for other, name in users.items()
+            if other != use
+        ]
 
     def _sriov_network(self, plugin: str, body: JsonObject, findings: Findings) -> Sequence[JsonObject]:
         fields = Fields(body, findings)
@@ -127,6 +159,15 @@ class _Converter:
                 raise InvalidConfig.at("", f"{each.name} is defined twice, differently; convert the two separately")
         self._resources.update(each.name for each in resources)
         return [each.fragment for each in resources]
+
+
+def _check_rules(body: JsonObject, network: Network, findings: Findings) -> None:
+    """Raise the controller's refusal. If it has not looked at the definition, note the values that it would need."""
+    status = (body["metadata"].get("annotations") or {}).get(STATUS_ANNOTATION) or ""
+    if status.startswith("Refused"):
+        raise InvalidConfig.at("", status)
+    if not status:
+        findings.notes += (Fault("", f"by default, {each}") for each in violations(network, MultusSettings()))
 
 
 def _bare(resource: str) -> str:

@@ -12,8 +12,8 @@ from dragoman_multus._go_json import Fields
 from dragoman_multus._names import RESOURCE_ANNOTATION, label
 from dragoman_multus._network import Link
 
+BRIDGE_RESOURCE = "bridge.network.kubevirt.io/"
 _LINKS_PER_PARENT = 1000
-_BRIDGE_RESOURCE = "bridge.network.kubevirt.io/"
 _BRIDGE_MTU = 1500  # of a veth
 
 
@@ -50,6 +50,14 @@ def _stacked(plugin: Fields, kind: str, entry: JsonObject, vlans: tuple[range, .
     return Link(plugin=kind, attributes=attributes, parent=master, vlans=vlans, settings=settings)
 
 
+def parent_use(link: Link) -> str:
+    """Return how a link occupies its parent, or "". The kernel allows one such use of a parent at a time."""
+    if link.plugin not in ("macvlan", "ipvlan"):
+        return "host-device" if link.plugin == "host-device" and link.parent else ""
+    mode = link.settings[link.plugin]["ifaces"][0]["mode"]
+    return f"{link.plugin} in mode {mode}" if link.plugin == "ipvlan" or mode == "passthru" else "macvlan"
+
+
 def _macvlan(plugin: Fields, _resource: str) -> Main:
     plugin.refuse("the length of the broadcast queue cannot be set", "bcqueuelen")
     mode = plugin.choice("mode", "bridge", "private", "vepa", "passthru") or "bridge"
@@ -74,13 +82,16 @@ def _vlan(plugin: Fields, _resource: str) -> Main:
 
 
 def _bridge(plugin: Fields, resource: str) -> Main:
-    plugin.refuse("Dragoman does not masquerade; route the subnet, or add the rule on the nodes", "ipMasq")
+    if plugin.section("ipam").text("type"):
+        plugin.refuse("Dragoman does not masquerade; route the subnet, or add the rule on the nodes", "ipMasq")
+    else:
+        plugin.drop("ignored, as by bridge, because there is no ipam", "ipMasq", "isGateway", "isDefaultGateway")
     plugin.drop("has no effect without ipMasq", "ipMasqBackend")
     plugin.drop("other addresses of the bridge are never removed", "forceAddress")
     name, vlan, trunk = plugin.link_name("bridge") or "cni0", plugin.number("vlan", 0, 4094), _trunk(plugin)
     vlans = (range(vlan, vlan + 1), *trunk) if vlan else trunk
     # KubeVirt's marker advertises the nodes on which somebody else has created the bridge.
-    entry: JsonObject = {"ifName": name, "create": not resource.startswith(_BRIDGE_RESOURCE)}
+    entry: JsonObject = {"ifName": name, "create": not resource.startswith(BRIDGE_RESOURCE)}
     entry |= {"vlans": _spelt(vlans)} if vlans else {}
     attributes, settings = _offered("bridge", "bridges", entry, f"bridge-{name}")
     link = Link(plugin="bridge", attributes=attributes, parent=name, vlans=vlans, settings=settings)

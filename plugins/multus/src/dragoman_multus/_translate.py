@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+import difflib
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
 
 from dragoman_hookspecs import Fault, InvalidConfig, JsonObject, rules
@@ -106,7 +107,14 @@ def _foreign(main: Fields, chained: Sequence[Fields]) -> Iterator[Fault]:
             yield Fault(plugin.path("type"), f"{kind} belongs to an overlay ({_OVERLAYS[kind]}) and stays with Multus")
         elif kind and kind not in known:
             message = f"the {role} plugin {shown(kind)} has no translation and stays with Multus"
-            yield Fault(plugin.path("type"), f"{message}; translated are {', '.join(known)}")
+            yield Fault(plugin.path("type"), f"{message}; {_alternatives(kind, known)}")
+
+
+def _alternatives(kind: str, known: Collection[str]) -> str:
+    # Other plugins have similar names, such as macvtap and amd-host-device, so only a slip of one letter counts.
+    similar = [name for name in known if abs(len(name) - len(kind)) <= 1]
+    close = difflib.get_close_matches(kind.lower(), similar, n=1, cutoff=0.8)
+    return f"did you mean {close[0]}?" if close else f"translated are {', '.join(known)}"
 
 
 def _main(plugin: Fields, name: NetworkName, resource: str, config_name: str) -> Network:
@@ -117,6 +125,8 @@ def _main(plugin: Fields, name: NetworkName, resource: str, config_name: str) ->
         plugin.findings.errors += (Fault(RESOURCE_ANNOTATION, f.message) for f in vfio.resource_name_faults(resource))
     elif resource:
         message = "not needed: pods go to the nodes that have the link"
+        if not resource.startswith(_links.BRIDGE_RESOURCE):
+            message = "does not choose this link; a pod that needs it, as for shared RDMA, must have its limit"
         plugin.findings.notes.append(Fault(RESOURCE_ANNOTATION, message))
     accepts = {
         "mac": main.takes_mac,
@@ -127,7 +137,8 @@ def _main(plugin: Fields, name: NetworkName, resource: str, config_name: str) ->
     if parameters.get("leaveDown") and ipam.plugin:
         plugin.error("disableContainerInterface", "cannot be combined with ipam")
     if main.is_gateway and ipam.plugin == "dhcp":
-        plugin.error("isDefaultGateway" if main.is_default_gateway else "isGateway", "cannot be combined with dhcp")
+        message = "with dhcp, the bridge would take the address of the network's router; remove this key"
+        plugin.error("isDefaultGateway" if main.is_default_gateway else "isGateway", message)
     return Network(
         name=name,
         link=main.link,

@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
+import difflib
 import json
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Any
 
 from dragoman_hookspecs import Fault, InvalidConfig, JsonObject
@@ -20,8 +21,8 @@ _CLAIM = "networks"
 
 
 def mentions_multus(body: JsonObject) -> bool:
-    """Return whether an object asks for Multus networks in any way."""
-    return any(_is_request(value) for _, value in _objects(body, ""))
+    """Return whether an object asks for Multus networks in any way, or tries to."""
+    return any(_is_request(value) for _, value in _objects(body, "")) or any(_misspellings(body))
 
 
 def limits(body: JsonObject) -> Iterator[str]:
@@ -37,8 +38,26 @@ def nested(body: JsonObject) -> Iterator[JsonObject]:
 
 
 def _is_request(value: JsonObject) -> bool:
-    keys = (NETWORKS_ANNOTATION, _DEFAULT_NETWORK)
-    return any(value.get(key) for key in keys) or bool(_part(value, "multus").get("networkName"))
+    """Recognize the annotations, and the fields from which KubeVirt, Rook and Longhorn write them."""
+    is_longhorn_setting = value.get("kind") == "Setting" and _part(value, "metadata").get("name") == "storage-network"
+    return bool(
+        value.get(NETWORKS_ANNOTATION)
+        or value.get(_DEFAULT_NETWORK)
+        or _part(value, "multus").get("networkName")
+        or value.get("provider") == "multus"
+        or _part(value, "defaultSettings").get("storageNetwork")
+        or (is_longhorn_setting and value.get("value"))
+    )
+
+
+def _misspellings(body: JsonObject) -> Iterator[str]:
+    """Yield the paths of annotations whose key is nearly Multus's."""
+    for path, value in _objects(body, ""):
+        keys = map(str, value) if path.endswith("annotations.") else ()
+        for key in keys:
+            is_other = key not in (NETWORKS_ANNOTATION, *_STATUS)
+            if is_other and difflib.get_close_matches(key[:64].lower(), [NETWORKS_ANNOTATION], cutoff=0.9):
+                yield path + key
 
 
 def _objects(value: Any, path: str) -> Iterator[tuple[str, JsonObject]]:
@@ -58,12 +77,16 @@ def _part(value: JsonObject, *keys: str) -> JsonObject:
 
 
 class Workloads:
-    """Converts objects that use ``networks``. ``blocked`` has the definitions that could not be translated."""
+    """Converts objects that use ``networks``. ``why_missing`` returns why another definition is not among them."""
 
     def __init__(
-        self, networks: Mapping[NetworkName, Network], blocked: Mapping[NetworkName, str], driver: str, namespace: str
+        self,
+        networks: Mapping[NetworkName, Network],
+        why_missing: Callable[[NetworkName], str],
+        driver: str,
+        namespace: str,
     ) -> None:
-        self._networks, self._blocked, self._driver, self._namespace = networks, blocked, driver, namespace
+        self._networks, self._why_missing, self._driver, self._namespace = networks, why_missing, driver, namespace
 
     def convert(self, original: JsonObject, findings: Findings) -> list[JsonObject]:
         """Return the claim templates, and then a changed copy of the object. Raises ``InvalidConfig``."""
@@ -71,13 +94,15 @@ class Workloads:
         pods = [(path, each) for path, each in _objects(body, "") if "containers" in _part(each, "spec")]
         templates = [self._pod(body, pod, findings) for _, pod in pods]
         of_pods = {f"{path}metadata.annotations." for path, _ in pods}
+        hint = f"ignored, as by Multus; did you mean {NETWORKS_ANNOTATION}?"
+        findings.notes += (Fault(path, hint) for path in _misspellings(body))
         for path, value in _objects(body, ""):
             if not _is_request(value) or path in of_pods:
                 continue
             if path == "metadata.annotations." and pods:
                 findings.notes.append(Fault(path + NETWORKS_ANNOTATION, "ignored, as by Multus: it is not on the pod"))
             else:
-                reason = "its controller annotates the pods itself; let Dragoman's controller serve the namespace"
+                reason = "its controller annotates the pods itself; keep the definition, and use multus.namespaces"
                 findings.errors.append(Fault(path.rstrip("."), reason))
         findings.check()
         return [*filter(None, templates), body]
@@ -94,10 +119,7 @@ class Workloads:
             findings.notes.append(Fault(NETWORKS_ANNOTATION, "ignored, as by Multus, because of hostNetwork"))
             return None
         if missing := [each.network for each in attachments if each.network not in self._networks]:
-            unknown = "is not among the definitions; add its file, or check the namespace"
-            raise InvalidConfig(
-                Fault("", f"{name} {self._blocked.get(name, unknown)}") for name in dict.fromkeys(missing)
-            )
+            raise InvalidConfig(Fault("", f"{name} {self._why_missing(name)}") for name in dict.fromkeys(missing))
         claim = claim_spec(attachments, self._networks, self._driver)
         findings.notes += claim.notes
         # A template's spec is immutable, so another spec needs another name.

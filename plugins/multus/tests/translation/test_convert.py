@@ -9,6 +9,7 @@ from dragoman_hookspecs import ApiRefused, DragomanError
 from dragoman_kit import documents
 from dragoman_kit.manifests import Manifest
 from dragoman_multus._command import command
+from dragoman_multus._controller.definitions import STATUS_ANNOTATION
 from dragoman_multus._convert import Options, convert
 from dragoman_multus._names import NETWORKS_ANNOTATION
 
@@ -89,10 +90,14 @@ def test_a_pod_that_names_its_node_goes_through_the_scheduler():
     ("body", "message"),
     [
         (pod("blue,overlay"), "apps/overlay cannot be translated"),
-        (pod("other/blue"), "other/blue is not among the definitions"),
+        (pod("other/blue"), "other/blue is not among the definitions; did you mean apps/blue?"),
+        (pod("green"), "apps/green is not among the definitions; add its file"),
         (pod(["blue"]), "must be a string"),
         (pod("blue", resourceClaims="none"), "resourceClaims: must be a list"),
         (manifest("VirtualMachine", spec={"networks": [{"multus": {"networkName": "blue"}}]}), "annotates the pods"),
+        (manifest("CephCluster", spec={"network": {"provider": "multus"}}), "annotates the pods"),
+        (manifest("Setting", "storage-network", value="apps/blue"), "annotates the pods"),
+        (manifest("HelmRelease", spec={"values": {"defaultSettings": {"storageNetwork": "a/b"}}}), "annotates the"),
         (manifest("Template", objects=[BLUE]), "generates networks"),
         (definition(MACVLAN | {"mtu": 1400}), "defined twice"),
     ],
@@ -111,6 +116,38 @@ def test_what_cannot_move_stays_unchanged_and_names_its_reason(body, message):
 def test_an_annotation_that_multus_does_not_act_on_gets_a_note(body):
     result = last(BLUE, body)
     assert (result.objects, result.errors, len(result.notes)) == ([body], (), 1)
+
+
+@pytest.mark.parametrize(
+    ("key", "notes"),
+    [
+        ("k8s.v1.cni.cncf.io/network", 1),
+        ("k8s.cni.cncf.io/networks", 1),
+        ("k8s.v1.cni.cncf.io/Networks", 1),
+        ("k8s.v1.cni.cncf.io/network-status", 0),
+        ("k8s.v1.cni.cncf.io/policy-for", 0),
+    ],
+)
+def test_a_misspelt_annotation_gets_a_note(key, notes):
+    body = manifest("Pod", metadata={"annotations": {key: "blue"}}, spec={"containers": [{"name": "app"}]})
+    result = last(BLUE, body)
+    assert (result.objects, paths(result.notes)) == ([body], [f"metadata.annotations.{key}"] * notes)
+
+
+@pytest.mark.parametrize(
+    ("main", "excluded"),
+    [
+        (MACVLAN | {"type": "ipvlan"}, True),
+        (MACVLAN | {"mode": "passthru"}, True),
+        ({"type": "host-device", "device": "eth1"}, True),
+        (MACVLAN | {"mode": "private"}, False),
+        (MACVLAN | {"type": "vlan", "vlanId": 5}, False),
+        ({"type": "ipvlan", "master": "eth2"}, False),
+    ],
+)
+def test_networks_that_cannot_share_their_parent_get_a_note(main, excluded):
+    notes = last(BLUE, definition(main, name="green")).notes
+    assert ["apps/blue uses eth1 for macvlan" in each.message for each in notes] == [True] * excluded
 
 
 def settings_of(fragment):
@@ -237,3 +274,16 @@ def test_the_report_on_a_cluster_lists_each_workload_once_with_what_blocks_it():
     )
     assert "2 of 4 objects can move" in run(collections=collections).stdout
     assert run("-n", "other", collections={"network-attachment-definitions": [OVERLAY]}).exit_code == 0
+
+
+def test_the_report_on_a_cluster_follows_the_controller_s_rules():
+    refused, ready = definition(MACVLAN, name="refused"), definition(MACVLAN, name="ready")
+    refused["metadata"]["annotations"] = {STATUS_ANNOTATION: "Refused: no rule"}
+    ready["metadata"]["annotations"] = {STATUS_ANNOTATION: "Ready"}
+    definitions = [refused, ready, definition(MACVLAN, namespace="default"), BLUE]
+    collections = {"network-attachment-definitions": definitions, "pods": [pod("refused"), pod("gone")]}
+    rows = json.loads(run("-o", "json", collections=collections).stdout)
+    errors = [["Refused: no rule"], [], [], [], ["apps/refused is refused"], ["apps/gone does not exist"]]
+    assert [row["errors"] for row in rows] == errors
+    assert [len(row["notes"]) for row in rows] == [0, 0, 0, 1, 0, 0]
+    assert 'multus.rules.apps.parents: ["eth1"]' in rows[3]["notes"][0]

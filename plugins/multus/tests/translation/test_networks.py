@@ -211,6 +211,21 @@ def test_each_key_that_cni_ignores_gets_a_note():
     assert "did you mean master?" in notes[2].message
 
 
+@pytest.mark.parametrize("section", [None, {}])
+def test_a_bridge_without_addresses_ignores_its_routing_keys(section):
+    translated = network(BRIDGE | {"ipMasq": True, "isGateway": True, "ipam": section})
+    assert (paths(translated.notes), parameters(translated)) == (["ipMasq", "isGateway"], {"mtu": 1500})
+
+
+@pytest.mark.parametrize(
+    ("main", "resource", "advice"),
+    [(BRIDGE, "bridge.network.kubevirt.io/br1", "not needed"), (MACVLAN, "rdma/shared", "must have its limit")],
+)
+def test_a_resource_that_does_not_choose_the_link_gets_a_note(main, resource, advice):
+    [note] = network(main, resource=resource).notes
+    assert advice in note.message
+
+
 @pytest.mark.parametrize(
     ("plugins", "expected"),
     [
@@ -223,7 +238,8 @@ def test_each_key_that_cni_ignores_gets_a_note():
             ["bcqueuelen", "linkInContainer", "mtu"],
         ),
         ([MACVLAN | {"master": 'a" || true || "', "mode": "l2"}], ["master", "mode"]),
-        ([BRIDGE | {"ipMasq": True, "vlanTrunk": [{"minID": 3}]}], ["ipMasq", "vlanTrunk[0]"]),
+        ([BRIDGE | {"vlanTrunk": [{"minID": 3}]}], ["vlanTrunk[0]"]),
+        ([BRIDGE | {"ipMasq": True, "isGateway": True, "ipam": {"type": "dhcp"}}], ["ipMasq", "isGateway"]),
         ([ipam("static", routes=[{"dst": DEFAULT}] * 1025)], ["ipam.routes"]),
         ([{"type": "vlan"}], ["master", "vlanId"]),
         ([SRIOV | {"vlanQoS": 3}], ["", "vlanQoS"]),
@@ -251,6 +267,9 @@ def test_what_cannot_be_translated_is_an_error_that_names_the_key(plugins, expec
     ("plugins", "message"),
     [
         ([{"type": "ovs", "mtu": "large"}], "^type: ovs belongs to an overlay"),
+        ([{"type": "macvaln"}], "did you mean macvlan"),
+        ([ipam("whereabout")], "did you mean whereabouts"),
+        ([{"type": "macvtap"}], "translated are macvlan, ipvlan"),
         ([ipam("spiderpool")], 'ipam.type: the IPAM plugin "spiderpool"'),
         ([MACVLAN, {"type": "portmap"}], r'plugins\[1\].type: the chained plugin "portmap"'),
     ],
