@@ -96,6 +96,19 @@ async def test_the_answers_of_the_first_release_are_read(run, tmp_path):
         await server.close()
 
 
+async def test_the_table_counts_the_holders_that_json_lists(run, tmp_path):
+    device = {"device": "d0", "manager": "macvlan", "pool": None, "published": True, "shareable": True, "capacity": {}}
+    device |= {"health": "Healthy", "holders": [f"ns/c{n}" for n in range(40)], "note": ""}
+    (tmp_path / "r").mkdir()
+    server = ControlServer(tmp_path / "r" / "control.sock", {"devices": lambda _: asyncio.sleep(0, [device])})
+    await server.publish()
+    try:
+        assert "ns/c0, ns/c1, ns/c2, 37 more" in (await run("devices")).stdout
+        assert json.loads((await run("devices", "-o", "json")).stdout)[0]["holders"] == device["holders"]
+    finally:
+        await server.close()
+
+
 async def test_a_command_names_the_built_in_that_the_agent_lacks(run, tmp_path):
     settings = {"blockedPlugins": ["builtin.listings", "builtin.check"], "paths": {"runDir": str(tmp_path / "r")}}
     (tmp_path / "s.yaml").write_text(json.dumps(settings))

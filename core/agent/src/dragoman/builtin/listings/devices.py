@@ -25,6 +25,7 @@ COLUMNS = (
     "poolAttributes",
     "note",
 )
+_HOLDERS_SHOWN = 3  # A shared device can have a thousand, and the widest cell pads every row.
 _NODE_ONLY = (
     "From the API server: health is Unknown unless the device is tainted. Only the node knows more about health, "
     "which attributes come from a pool, and devices that are not published (see dragoman status --cluster)."
@@ -57,6 +58,8 @@ def _cells(device: DeviceView, columns: Sequence[str], output: str) -> list[Any]
     fields = plain(device)
     if output == "table":
         fields["capacity"] = [f"{name} {each.free}/{each.total}" for name, each in sorted(device.capacity.items())]
+        if (more := len(device.holders) - _HOLDERS_SHOWN) > 1:
+            fields["holders"] = [*device.holders[:_HOLDERS_SHOWN], f"{more} more"]
         attributes = device.pool_attributes.items()
         fields["poolAttributes"] = [f"{name}={value}" for name, typed in attributes for value in typed.values()]
     return [fields[column] for column in columns]
