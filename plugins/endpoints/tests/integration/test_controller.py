@@ -6,8 +6,8 @@ import threading
 import pytest
 
 from dragoman.aio.clock import SystemClock
+from dragoman.builtin._shared.kube_cluster import KubeCluster
 from dragoman.kube.client.access import Access
-from dragoman.kube.client.cluster import KubeCluster
 from dragoman.kube.client.rest import KubeClient
 from dragoman_endpoints import plugin
 from dragoman_hookspecs import Context, NoSettings, RunController

@@ -10,8 +10,8 @@ from pathlib import Path
 import pytest
 
 from dragoman.aio.clock import SystemClock
+from dragoman.builtin._shared.kube_cluster import KubeCluster
 from dragoman.kube.client.access import Access
-from dragoman.kube.client.cluster import KubeCluster
 from dragoman.kube.client.rest import KubeClient
 from dragoman_hookspecs import Context, RunController
 from dragoman_multus._admission import admit

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import asyncio
 import contextlib
 from dataclasses import replace
 from importlib.metadata import version
@@ -22,7 +21,6 @@ from dragoman.handover.coordinator import Handover, Node
 from dragoman.handover.gate import Gate
 from dragoman.handover.services import GatedClaims, GatedSandboxes, LocalServices
 from dragoman.hooks import Hooks
-from dragoman.kube.client.cluster import KubeCluster
 from dragoman.kube.client.rest import KubeClient
 from dragoman.kubelet.plugin import KubeletPlugin
 from dragoman.kubelet.sockets import has_live_agent, is_listening
@@ -52,7 +50,7 @@ class Components:
         self.builtins = builtins = load_builtins(live.now)
         self.clock = SystemClock()
         self.clients = wiring.Clients.build(live.now, live.now.node, self.clock)
-        self.hooks = Hooks(plugins, wiring.limits(live.now), cluster=self._plugin_cluster)
+        self.hooks = Hooks(plugins, wiring.limits(live.now), cluster=lambda: builtins.first(hookspecs.plugin_cluster))
         self.ledger = CurrentLedger(live.now)
         self.current = CurrentEngine()
         self.gate = Gate()
@@ -151,6 +149,3 @@ class Components:
     def _retry_status(self) -> None:
         with contextlib.suppress(Unavailable):
             self.current.engine.context.status.retry_now()
-
-    def _plugin_cluster(self) -> KubeCluster:
-        return KubeCluster(self.clients.kube.client, self.clock, asyncio.get_running_loop(), manager="dragoman-agent")

@@ -11,8 +11,8 @@ from loguru import logger
 from dragoman.aio.backoff import Backoff
 from dragoman.aio.clock import finished
 from dragoman.app.components import Components
+from dragoman.builtin._shared.kube_cluster import KubeCluster
 from dragoman.builtin_registry import hookimpl
-from dragoman.kube.client.cluster import KubeCluster
 from dragoman.model.allocations.descriptions import is_available, metadata_device
 from dragoman.model.allocations.records import AllocationRow, AttachmentRow
 from dragoman.model.claims.sandboxes import Sandbox

@@ -1,0 +1,1 @@
+"""Gives address providers access to the API server."""
