@@ -44,8 +44,8 @@ AREAS = {
     "sriov": Area(
         sources=tuple(f"dragoman_sriov/{name}.py" for name in ("manager", "plan", "configure", "holdings", "verify")),
         tests=("plugins/sriov/tests",),
-        # About half need what the simulated card lacks: a VF that refuses a MAC or has a PCI identity (tests/lab has
-        # both), a link or RDMA device that appears late, exclusive RDMA mode, and DHCP leases.
+        # A quarter need what only tests/lab has: a VF that refuses a MAC or has a PCI identity. Most others drop a
+        # guard against None, or a condition that only saves a read or a wait.
         survivors=89,
     ),
 }

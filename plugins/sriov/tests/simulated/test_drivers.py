@@ -96,3 +96,18 @@ def test_a_lease_is_renewed_after_a_restart_beside_a_claim_without_one(node):
         while not server.received and time.monotonic() < deadline:
             time.sleep(0.05)
         assert [(each.type, each.ip) for each in server.received[:1]] == [("REQUEST", "192.0.2.50")]
+
+
+@pytest.mark.parametrize("profile", [MLX5])
+def test_a_recreated_vf_is_not_recovered_without_its_late_rdma_device(node):
+    record = node.prepare()
+    node.card.probe_seconds = LATE
+    node.card.reload()
+    assert nodes(node, node.recover(record)) == node.rdma()[2]
+
+
+@pytest.mark.parametrize(("profile", "rdma"), [(ICE, False), (MLX5, True)])
+def test_a_vf_in_a_pod_is_offered_with_rdma_only_if_it_has_it(node, rdma):
+    with netns.pod() as pod:
+        node.bench.attach(node.prepare(), pod.netns)
+        assert bool(node.bench.scan().devices[0].attributes.get("rdma")) is rdma
