@@ -96,7 +96,7 @@ class _Converter:
             return partial(self._resource, _resources.of_policy if kind == POLICY else _resources.of_config_map)
         if kind == DEFINITION:
             return self._definition
-        if kind in _GENERATORS or any(_kind(each) in KINDS for each in _workloads.nested(body)):
+        if _generates_networks(body):
             return _refuse_generator
         return self._workloads.convert if _workloads.mentions_multus(body) else None
 
@@ -172,6 +172,12 @@ def _check_rules(body: JsonObject, network: Network, findings: Findings) -> None
 
 def _bare(resource: str) -> str:
     return resource.rpartition("/")[2]
+
+
+def _generates_networks(body: JsonObject) -> bool:
+    of_openshift = _kind(body) == "Network" and Fields(body, Findings()).section("spec").raw("additionalNetworks")
+    nested = (_kind(each) in KINDS for each in _workloads.nested(body))
+    return bool(of_openshift) or _kind(body) in _GENERATORS or any(nested)
 
 
 def _refuse_generator(_body: JsonObject, _findings: Findings) -> Sequence[JsonObject]:

@@ -98,6 +98,7 @@ def test_a_pod_that_names_its_node_goes_through_the_scheduler():
         (manifest("CephCluster", spec={"network": {"provider": "multus"}}), "annotates the pods"),
         (manifest("Setting", "storage-network", value="apps/blue"), "annotates the pods"),
         (manifest("HelmRelease", spec={"values": {"defaultSettings": {"storageNetwork": "a/b"}}}), "annotates the"),
+        (manifest("Network", spec={"additionalNetworks": [{"type": "Raw"}]}), "generates networks"),
         (manifest("Template", objects=[BLUE]), "generates networks"),
         (definition(MACVLAN | {"mtu": 1400}), "defined twice"),
     ],
