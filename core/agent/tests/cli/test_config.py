@@ -259,12 +259,12 @@ def test_only_a_class_may_lock_parameters(tmp_path: Path) -> None:
 def test_check_reads_several_documents_and_lists_and_reports_what_it_skips(tmp_path: Path) -> None:
     path = manifest(
         tmp_path / "m.yaml",
-        "apiVersion: v1\nkind: Service\nmetadata: {name: p}\n---" + CLAIM + "---" + CLASS,
+        "apiVersion: v1\nkind: Secret\nmetadata: {name: p}\n---" + CLAIM + "---" + CLASS,
         "{mtu: x}",
     )
     result = check(path)
     assert len(result.stdout.splitlines()) == 2
-    assert "not checked: 1 Service" in result.stderr
+    assert "not checked: 1 Secret" in result.stderr
     path.write_text(json.dumps({"kind": "List", "items": list(yaml.safe_load_all(path.read_text()))}))
     assert len(check(path).stdout.splitlines()) == 2
 

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from dragoman_hookspecs import Context, Controller, NoSettings, RunController, hookimpl
+from dragoman_hookspecs import Commands, Context, Controller, NoSettings, RegisterChecks, RunController, hookimpl
 
-__all__ = ["plugin"]
+__all__ = ["controller", "plugin"]
 
 
 class _Plugin:
@@ -19,4 +19,17 @@ class _Plugin:
         run(request, self._context)
 
 
-plugin = Controller(settings_key="endpoints", create=_Plugin)
+class _Checks:
+    def __init__(self, context: Context, settings: NoSettings) -> None:
+        pass
+
+    @hookimpl
+    def register_checks(self, request: RegisterChecks) -> None:
+        """Register the check of Services."""
+        from dragoman_endpoints._checks import check_services  # noqa: PLC0415 - too slow for --help
+
+        request.add("v1", "Service", check_services)
+
+
+controller = Controller(settings_key="endpoints", create=_Plugin)
+plugin = (controller, Commands(settings_key="endpoints", create=_Checks))

@@ -60,7 +60,7 @@ def read_service(body: JsonObject) -> Service | None:
     if (NETWORK not in annotations and SELECTOR not in annotations) or "deletionTimestamp" in metadata:
         return None
     try:
-        selector, error = _checked_selector(spec, annotations), ""
+        selector, error = checked_selector(spec, annotations), ""
     except ValueError as reason:
         selector, error = None, str(reason)
     return Service(
@@ -77,7 +77,8 @@ def read_service(body: JsonObject) -> Service | None:
     )
 
 
-def _checked_selector(spec: JsonObject, annotations: Mapping[str, str]) -> LabelSelector:
+def checked_selector(spec: JsonObject, annotations: Mapping[str, str]) -> LabelSelector:
+    """Return the selector of an annotated Service. Raises ``ValueError`` if the Service cannot have endpoints."""
     if spec.get("clusterIP") != "None":
         raise ValueError("the Service must be headless, as nothing proxies to this network; set clusterIP: None")
     if spec.get("selector"):

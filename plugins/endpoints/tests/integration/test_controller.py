@@ -9,7 +9,7 @@ from dragoman.aio.clock import SystemClock
 from dragoman.builtin._shared.kube_cluster import KubeCluster
 from dragoman.kube.client.access import Access
 from dragoman.kube.client.rest import KubeClient
-from dragoman_endpoints import plugin
+from dragoman_endpoints import controller
 from dragoman_hookspecs import Context, NoSettings, RunController
 from dragoman_testkit.sandbox.apiserver import ApiServer
 from dragoman_testkit.sandbox.apiserver.resources import Resource
@@ -27,7 +27,7 @@ async def server(tmp_path):
     stopped = threading.Event()
     async with ApiServer(extra=KINDS) as server, KubeClient(Access(server=server.url), timeout=60) as client:
         cluster = KubeCluster(client, SystemClock(), asyncio.get_running_loop(), manager="tests")
-        hook = plugin.create(context, NoSettings()).run_controller
+        hook = controller.create(context, NoSettings()).run_controller
         running = asyncio.create_task(asyncio.to_thread(hook, RunController(cluster=cluster, stopped=stopped)))
         yield server
         stopped.set()

@@ -1,0 +1,45 @@
+"""What ``dragoman config check`` says about Services."""
+
+import pytest
+
+from dragoman_endpoints._checks import check_services
+from dragoman_hookspecs import ConfigWarning
+
+from .objects import service
+
+
+@pytest.mark.parametrize(
+    "body", [service(), {"metadata": {"annotations": {"example.com/network": 1}}}, {"metadata": [], "spec": 1}]
+)
+def test_a_valid_or_unrelated_service_passes(body):
+    assert check_services([body]) == [[]]
+
+
+@pytest.mark.parametrize(
+    ("body", "words"),
+    [
+        (service(clusterIP=None), "set clusterIP: None"),
+        (service() | {"spec": {"clusterIP": "None", "selector": {"app": "db"}}}, "move it to the annotation"),
+        (service(selector="app: db"), "must be a label selector"),
+        (service(selector={"app": "db"}), 'must be text, such as "app=db"'),
+        (service(network=""), "must name a DeviceClass"),
+    ],
+)
+def test_a_service_that_would_get_no_endpoints_is_an_error(body, words):
+    ((fault,),) = check_services([body])
+    assert words in str(fault)
+    assert not isinstance(fault, ConfigWarning)
+
+
+@pytest.mark.parametrize(
+    ("metadata", "words"),
+    [
+        ({"annotations": {"dragoman.dev/networks": "storage"}}, "did you mean dragoman.dev/network"),
+        ({"annotations": {"net.dragoman.dev/selector": "app=db"}}, "dragoman.dev/selector"),
+        ({"labels": {"dragoman.dev/network": "storage"}}, "move it to annotations"),
+    ],
+)
+def test_a_key_that_the_controller_would_not_see_is_a_warning(metadata, words):
+    ((fault,),) = check_services([{"metadata": metadata}])
+    assert words in fault.message
+    assert isinstance(fault, ConfigWarning)
