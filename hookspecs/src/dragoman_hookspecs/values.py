@@ -237,7 +237,7 @@ def _interface_advice(value: object) -> str:
         return ""
     if "/" in str(value):
         return f"write {interface}"
-    return f"add that of its subnet, as in {interface.ip}/{24 if interface.version == 4 else 64}"
+    return f"add its subnet's prefix length, as in {interface.ip}/{24 if interface.version == 4 else 64}"
 
 
 IP_ADDRESS = Format(expected="an IP address", pattern=_IP, convert=lambda text: str(ipaddress.ip_address(text)))

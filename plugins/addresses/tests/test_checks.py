@@ -17,6 +17,7 @@ CASES = {
     "overlap excluded": ([pool("lan", exclude=["192.0.2.128/25"]), pool("wan", "192.0.2.128/25")], [[], []]),
     "versions of one pool": ([LAN, pool("lan", "192.0.2.0/25")], [[], []]),
     "another network": ([LAN, pool("wan") | {"spec": LAN["spec"] | {"network": "red"}}], [[], []]),
+    "default by name": ([LAN, pool("wan") | {"spec": LAN["spec"] | {"network": "default"}}], [[], ["spec.ranges"]]),
     "separate bounds": ([pool("lan", end="192.0.2.9"), pool("wan", "192.0.2.1/24", start="192.0.2.10")], [[], []]),
     "start elsewhere": ([pool("lan", start="192.0.3.1")], [["spec.ranges[0].start"]]),
     "most exclusions": ([pool("lan", exclude=["192.0.2.1"] * 256)], [[]]),
@@ -46,3 +47,18 @@ def test_a_pool_that_is_accepted_but_cannot_work_gets_a_warning(fields, words):
     ((warning,),) = check_pools([pool("lan", **fields)])
     assert isinstance(warning, ConfigWarning)
     assert words in str(warning)
+
+
+@pytest.mark.parametrize(
+    ("fields", "words"),
+    [
+        ({"routes": [{"destination": "::/0"}]}, "no range of the IP family of ::/0"),
+        ({"routes": [{"destination": "default"}]}, "a default route needs a gateway"),
+        ({"routes": [{"destination": "default", "gateway": "192.0.3.1"}]}, "192.0.3.1 is not in the subnet"),
+        ({"ranges": [{"cidr": "192.0.2.0/24"}, {"cidr": "192.0.2.64/26"}]}, "overlaps ranges[0] at 192.0.2.64"),
+        ({"ranges": [{"cidr": "192.0.2.0"}]}, "add its subnet's prefix length"),
+    ],
+)
+def test_an_error_names_its_cause(fields, words):
+    ((fault,),) = check_pools([LAN | {"spec": LAN["spec"] | fields}])
+    assert words in str(fault)

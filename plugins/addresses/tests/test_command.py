@@ -56,6 +56,7 @@ def test_the_table_lists_every_address_in_order():
         ("10.0.0.1", ["a"]),
         ("--pool lan", ["db", "db-1"]),
         ("--network blue", ["web"]),
+        ("--network default", ["db", "db-1"]),
         ("-n shop", ["db"]),
         ("--node b", ["copy"]),
     ],
@@ -64,10 +65,18 @@ def test_it_selects(arguments, holders):
     assert [row["pod"] or row["node"] for row in json.loads(run("-o", "json", *arguments.split()).stdout)] == holders
 
 
+def test_a_gateway_is_named_as_such():
+    pool = address_pool("lan", "192.0.2.0/24")
+    pool["spec"]["ranges"][0]["gateway"] = "192.0.2.1"
+    assert "it is a gateway of AddressPool lan" in run("192.0.2.1", dump=json.dumps([pool])).stderr
+
+
 @pytest.mark.parametrize(
     ("arguments", "code", "words"),
     [
         ("192.0.2.77", 0, "no claim has 192.0.2.77; it belongs to AddressPool lan"),
+        ("192.0.2.255", 0, "no claim has 192.0.2.255; it is excluded from AddressPool lan"),
+        ("--network bleu", 0, "no valid AddressPool is on the network bleu; there are default"),
         ("--pool lna", 0, "there is no valid AddressPool lna"),
         ("lan", 2, "select a pool with --pool"),
         ("-n ../x", 2, "--namespace"),

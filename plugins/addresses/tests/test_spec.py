@@ -3,6 +3,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from dragoman_addresses import ipset
+from dragoman_addresses.controller.status import Counts, pool_status
 from dragoman_addresses.spec import Pool, RefusedPool, read_pool, read_pools
 from dragoman_hookspecs import InvalidConfig, Route
 
@@ -154,3 +155,10 @@ def test_a_pool_is_refused_exactly_if_it_shares_an_address_without_both_allowing
             accepted[f"p{index}"] = own, shares
 
     assert {name for name, pool in read_pools(bodies).items() if isinstance(pool, Pool)} == accepted.keys()
+
+
+def test_the_default_network_can_be_named():
+    named = body(STORAGE, network="default")
+    status = pool_status(named, [Counts(size=239, free=239, unclaimed=239)], (), "2026-01-01T00:00:00Z")
+    pool = read_pool(named | {"status": status})
+    assert (pool.network, pool.renamed) == ("", False)

@@ -14,7 +14,7 @@ from dragoman_addresses.controller._conflicts import Conflicts
 from dragoman_addresses.controller._watches import NODES, node_addresses
 from dragoman_addresses.controller.claims import CLAIMS, Usage, usages
 from dragoman_addresses.pool._reservations import RESERVATIONS, Reservation
-from dragoman_addresses.spec import POOLS, Pool, StoredPool, read_pools
+from dragoman_addresses.spec import POOLS, Pool, StoredPool, network_named, read_pools
 from dragoman_hookspecs import ApiRefused, Cluster, Connect, JsonObject, api_path
 from dragoman_kit import manifests
 from dragoman_kit.documents import to_yaml
@@ -56,8 +56,10 @@ class Query:
     def selects(self, usage: Usage) -> bool:
         """Return whether the address is asked for."""
         network = ipset.network_name(usage.address)
-        pairs = ((self.pool, usage.pool), (self.network, network), (self.namespace, usage.namespace))
-        return all(wanted in (None, value) for wanted, value in (*pairs, (self.node, usage.node))) and (
+        if self.network is not None and not (usage.pool and network_named(self.network) == network):
+            return False
+        pairs = ((self.pool, usage.pool), (self.namespace, usage.namespace), (self.node, usage.node))
+        return all(wanted in (None, value) for wanted, value in pairs) and (
             self.address is None or usage.address in self.address or ipset.on_network(usage.address, "") in self.address
         )
 
@@ -137,12 +139,23 @@ def _note(query: Query, pools: Iterable[Pool]) -> str:
     by_name = {pool.name: pool for pool in pools}
     if query.pool is not None and by_name and query.pool not in by_name:
         return f"there is no valid AddressPool {query.pool}"
+    networks = sorted({pool.network or "default" for pool in by_name.values()})
+    if query.network and networks and query.network not in networks:
+        return f"no valid AddressPool is on the network {query.network}; there are {', '.join(networks)}"
     if query.address is None or query.address.stop - query.address.start > 1:
         return "no claim has such an address"
     address = query.address.start
-    names = sorted(name for name, pool in by_name.items() if pool.assigns(ipset.on_network(address, pool.network)))
     what = f"no claim{f' in namespace {query.namespace}' if query.namespace else ''} has {ipset.label(address)}"
-    return f"{what}; it belongs to AddressPool {', '.join(names)}" if names else what
+    roles = {name: _role(pool, ipset.on_network(address, pool.network)) for name, pool in sorted(by_name.items())}
+    return "; ".join([what, *(f"it {role} AddressPool {name}" for name, role in roles.items() if role)])
+
+
+def _role(pool: Pool, address: int) -> str:
+    if pool.assigns(address):
+        return "belongs to"
+    if address in pool.gateways:
+        return "is a gateway of"
+    return "is excluded from" if any(address in each.network for each in pool.subnets) else ""
 
 
 def _read_cluster(query: Query, connect: Connect) -> dict[str, Sequence[JsonObject]]:

@@ -21,6 +21,11 @@ POOLS = f"/apis/{API_VERSION}/addresspools"
 BLOCKS = f"/apis/{API_VERSION}/addressblocks"
 
 
+def network_named(name: str) -> str:
+    """Return the name that addresses are numbered by. People write ``default`` for the network that has none."""
+    return "" if name == "default" else name
+
+
 def _without_host_bits(text: str) -> str:
     return str(ipaddress.ip_network(text, strict=False))
 
@@ -107,8 +112,10 @@ class _PoolSpec:
             raise InvalidConfig.at("ranges", "needs at least one range")
         bounds = [each.bounds() for each in self.ranges]
         for index, each in enumerate(bounds):
-            if any(ipset.overlap(each, earlier) for earlier in bounds[:index]):
-                raise InvalidConfig.at(f"ranges[{index}].cidr", "overlaps an earlier range of this pool")
+            for position, earlier in enumerate(bounds[:index]):
+                if ipset.overlap(each, earlier):
+                    where = f"overlaps ranges[{position}] at {ipset.ip(max(each.start, earlier.start))}"
+                    raise InvalidConfig.at(f"ranges[{index}].cidr", f"{where}; separate them with start and end")
         if self.network and (message := rules.dns_label(self.network)):
             raise InvalidConfig.at("network", message)
         for index, name in enumerate(self.namespaces):
@@ -250,14 +257,14 @@ def read_pool(body: JsonObject) -> Pool:
 def _pool(name: str, spec_json: str) -> Pool:
     """Cached, because a pool's status changes far more often than its spec."""
     spec = schema.decode(_PoolSpec, json.loads(spec_json), "spec")
+    spec = replace(spec, network=network_named(spec.network))
     routes = tuple(Route(**asdict(each)) for each in spec.routes)
     named = (*(each.gateway for each in spec.ranges), *(each.gateway for each in routes))
     gateways = frozenset(ipset.number(each, spec.network) for each in named if each)
     subnets = tuple(_subnet(each, spec.network, gateways) for each in spec.ranges)
     for index, route in enumerate(routes):
         if not any(_applies(route, subnet) for subnet in subnets):
-            message = "fits no range: the IP family must match, and a gateway (required for default) be in the range"
-            raise InvalidConfig.at(f"spec.routes[{index}]", message)
+            raise InvalidConfig.at(f"spec.routes[{index}]", _why_unused(route, subnets))
     intervals = [each for subnet in subnets for each in subnet.usable.intervals]
     families = sorted({ipset.family(subnet.network.start) for subnet in subnets})
     return Pool(
@@ -279,9 +286,20 @@ def _footprint(pool: Pool) -> Footprint:
     return Footprint(pool.name, tuple(each.usable for each in pool.subnets if each.usable), pool.allow_overlap)
 
 
+def _of_family(route: Route, subnet: Subnet) -> bool:
+    return route.destination == "default" or (":" in route.destination) == (ipset.family(subnet.network.start) == 6)
+
+
+def _why_unused(route: Route, subnets: Iterable[Subnet]) -> str:
+    if not any(_of_family(route, subnet) for subnet in subnets):
+        return f"the pool has no range of the IP family of {route.destination}"
+    if route.gateway:
+        return f"the gateway {route.gateway} is not in the subnet of any range of the route's IP family"
+    return "a default route needs a gateway; set one here or in a range"
+
+
 def _applies(route: Route, subnet: Subnet) -> bool:
-    ipv6 = ipset.family(subnet.network.start) == 6
-    if route.destination != "default" and (":" in route.destination) != ipv6:
+    if not _of_family(route, subnet):
         return False
     if route.gateway:
         return _on_link(route.gateway, subnet.network)
