@@ -164,6 +164,8 @@ def test_a_claim_can_put_a_vf_under_vfio_but_a_whole_nic_only_if_its_class_allow
         ('{addressFrom: {pool: "storage\xa0"}}', r"'storage\xa0' cannot be a pool's name"),
         ("{addressFrom: {cni: Lan}}", "addressFrom.cni: 'Lan' is not a DNS label"),
         ("{ethtool: {features: {TSO: off}}}", "did you mean tso?"),
+        ('{podIfName: "net{i}"}', "only {n} stands for a number"),
+        ('{podIfName: "net{n}"}', None),
         ("{mac: 020000000010}", "parameters.mac: kubectl sends this as an octal number"),
         ("{mac: 0200000000e1}", "parameters.mac: kubectl sends this as a number"),
         ('{mac: "020000000010", addressFrom: {pool: a.b}, ethtool: {features: {tso: off}}}', None),

@@ -18,6 +18,7 @@ from dragoman_hookspecs import (
     Fault,
     InvalidConfig,
     JsonObject,
+    link_names,
 )
 from dragoman_kit.schema import unknown_key
 
@@ -72,11 +73,14 @@ def entry_errors(config: OpaqueConfig, plugins: Plugins) -> list[Fault]:
 
 
 def entry_warnings(config: OpaqueConfig, plugins: Plugins) -> Iterator[Fault]:
-    """Yield a warning for each name in a valid entry that nothing can have, so that the pod would wait for good."""
+    """Yield a warning for each name in a valid entry that nothing can have, or that is hardly meant."""
     for type_, source in (config.parameters.get("addressFrom") or {}).items():
         check = provider.check_source if (provider := plugins.providers.get(type_)) else None
         if check and isinstance(source, str) and (message := check(source)):
             yield ConfigWarning(f"addressFrom.{type_}", message)
+    written = str(config.parameters.get("podIfName"))
+    if re.search("[{}]", written.replace(link_names.NUMBER, "")):
+        yield ConfigWarning("podIfName", f"only {link_names.NUMBER} stands for a number; {written!r} keeps its braces")
     for name in (config.parameters.get("ethtool") or {}).get("features") or ():
         if name != (meant := name.strip().lower()):
             yield ConfigWarning("ethtool.features", f"no link has a feature {name!r}; did you mean {meant}?")
