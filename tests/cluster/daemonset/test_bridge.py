@@ -7,7 +7,7 @@ from tests.cluster import objects
 PARAMETERS = {
     "podIfName": "net1",
     "spoofCheck": True,
-    "gatewayAddresses": ["10.77.0.1/24"],
+    "gatewayAddresses": ["192.0.2.1/24"],
     "rateLimit": {"ingress": "100M", "egress": "100M"},
     "podSysctls": {"net.core.somaxconn": 500},
 }
@@ -23,19 +23,19 @@ def test_pods_reach_each_other_and_the_node_after_their_bridge_was_deleted_witho
     settings["pools"].insert(0, {"name": "ports", "filter": {"deviceManagers": ["bridge"]}})
     case.agent.restart()
     case.api.apply(objects.device_class("ports", PARAMETERS))
-    for name, address in (("a", "10.77.0.2/24"), ("b", "10.77.0.3/24")):
+    for name, address in (("a", "192.0.2.2/24"), ("b", "192.0.2.3/24")):
         config = objects.config({"addresses": [address]})
         case.create(objects.template(name, objects.request("net", "ports"), config=[config]))
         case.create(objects.pod(name, objects.of_template(name)))
     case.running("a", "b")
     assert case.exec("a", "cat", "/proc/sys/net/core/somaxconn").strip() == "500"
-    case.until(lambda: reaches("10.77.0.3") and reaches("10.77.0.1"), "the pod reaches its neighbour and the node")
+    case.until(lambda: reaches("192.0.2.3") and reaches("192.0.2.1"), "the pod reaches its neighbour and the node")
 
     case.agent.kill()
     case.node.run("ip", "link", "delete", "br-test")
-    assert not reaches("10.77.0.3")
+    assert not reaches("192.0.2.3")
     case.agent.start()
-    case.until(lambda: reaches("10.77.0.3") and reaches("10.77.0.1"), "the bridge is back")
+    case.until(lambda: reaches("192.0.2.3") and reaches("192.0.2.1"), "the bridge is back")
 
     case.delete("a", "b")
     case.until(lambda: "br-test" not in case.node.run("ip", "link"), "the bridge is deleted")
