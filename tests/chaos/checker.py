@@ -14,7 +14,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from tests.chaos import kernel, rules
-from tests.chaos.history import Deletions, Lenders, StableLinks
+from tests.chaos.history import UNRECORDED, Deletions, Lenders, StableLinks
 from tests.chaos.loop import Loop
 from tests.chaos.rules import Finding, Object
 
@@ -135,7 +135,9 @@ class Checker:
             self._deletions.see_owners((each.node for each in readings if each.released), now)
             self._deletions.see_holdings(first, now)
         if any(len(holders) > 1 for holders in first.values()):
-            self._report(rules.held_twice(first, rules.holdings(self._read_all()), self._deletions.exposed))
+            outdated = [node for node, at in self.state_lost.copy().items() if now - at < UNRECORDED]
+            second = rules.holdings(self._read_all())
+            self._report(rules.held_twice(first, second, self._deletions.exposed, outdated))
         self._check_starts()
 
     def _check_api(self, api: Api) -> None:

@@ -63,6 +63,13 @@ def test_devices_are_unique_on_a_node_and_addresses_in_the_cluster(change, where
     assert not any(each.known for each in found)
 
 
+def test_after_an_old_state_folder_only_a_copy_on_the_host_is_known():
+    bare = replace(NET1, addresses=())
+    for reading, known in ((node(pod("a", bare), host=(bare,)), True), (node(pod("a", bare), pod("b", bare)), False)):
+        holdings = rules.holdings([reading])
+        assert [bool(each.known) for each in rules.held_twice(holdings, holdings, outdated=["n1"])] == [known]
+
+
 def test_a_shared_device_has_one_link_for_each_share():
     first, second = (replace(NET1, addresses=(), share=share) for share in "12")
     assert not twice([node(pod("a", first), pod("b", second))])

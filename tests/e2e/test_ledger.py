@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+import shutil
 import signal
 import sqlite3
 
 import pytest
 
+from tests.e2e import objects
 from tests.e2e.trial import MakeTrial, Trial, eventually
 
 
@@ -52,6 +54,39 @@ async def test_a_corrupt_ledger_is_set_aside_and_rebuilt_under_running_pods(make
     await trial.running("new")
     await trial.clean()
     assert trial.slice_versions() == slices
+
+
+@pytest.mark.parametrize("copied", ["before the attach", "during the attach"])
+async def test_an_old_state_folder_leaves_a_link_in_its_pod_and_no_copy(make_trial, tmp_path, copied):
+    trial = await make_trial()
+    slow = trial.script("slow")
+    await trial.start()
+
+    async def copy(*_):
+        await trial.settled()
+        shutil.copytree(trial.node.state_dir, tmp_path / "copy")
+
+    if copied == "before the attach":
+        trial.node.pods.components.before_sandbox = copy
+    else:
+        slow.play(attach_device="block")
+    trial.start_pod("kept", {"podIfName": "net1"}, objects.request(device_class_name="slow"))
+    if copied == "during the attach":
+        await eventually(lambda: slow.calls("attach_device") == 1, "the attach has begun")
+        await copy()
+        slow.play()
+    await trial.running("kept")
+    await trial.attached("kept")
+    links, on_host = trial.pod_links("kept"), trial.host_links()
+    await trial.agent.kill()
+    shutil.rmtree(trial.node.state_dir)
+    shutil.copytree(tmp_path / "copy", trial.node.state_dir)
+
+    await trial.start()
+    await eventually(lambda: "the ledger is rebuilt" in trial.agent.log.read_text(), "the ledger is rebuilt")
+    await eventually(lambda: trial.host_links() == on_host, "the host has no second link")
+    assert (trial.pod_links("kept"), slow.calls("detach_device")) == (links, 0)
+    await trial.clean()
 
 
 async def test_a_ledger_of_a_newer_release_is_refused(make_trial: MakeTrial) -> None:

@@ -11,7 +11,8 @@ from dragoman.app.live_settings import KEPT_LAYER
 from dragoman.config import Loaded, Settings
 from dragoman.host.cdi import CdiFolder
 from dragoman.ledger.ledger import Ledger
-from dragoman.model.allocations.records import AllocationRow
+from dragoman.model.allocations.records import AllocationKey, AllocationRow
+from dragoman.model.allocations.states import AllocationState, AttachmentState
 from dragoman_hookspecs import DragomanError
 
 DRIVER_KEY = "driver name"
@@ -47,9 +48,11 @@ class CurrentLedger:
         if previous not in {None, settings.driver_name} and ledger.allocations():
             raise DriverChanged(settings.driver_name, str(previous), ledger.meta(DRIVER_ORIGIN_KEY) or "")
         known = (cdi.file_names(row.key) for row in ledger.allocations())
-        if specs and not ledger.rebuilt and specs.difference(*known):
-            logger.warning("CDI specs name devices that the ledger does not have, so it is out of date")
-            ledger.begin_rebuild()
+        # Undoing such a step would take the device from a pod that has started since.
+        finished = [key for key in _unfinished(ledger) if cdi.file_names(key) <= (specs or set())]
+        if finished or (specs and not ledger.rebuilt and specs.difference(*known)):
+            logger.warning("the CDI specs are ahead of the ledger, so it is out of date")
+            ledger.begin_rebuild([row.key for key in finished for row in ledger.of_claim(key.claim_uid)])
         ledger.set_meta(DRIVER_KEY, settings.driver_name)
         if (origin := loaded.origin("driverName")) not in {KEPT_LAYER, ledger.meta(DRIVER_ORIGIN_KEY)}:
             ledger.set_meta(DRIVER_ORIGIN_KEY, origin)
@@ -73,6 +76,12 @@ class CurrentLedger:
         """Store a text. Raises ``DragomanError``."""
         if self.opened:
             self.opened.set_meta(key, value)
+
+
+def _unfinished(ledger: Ledger) -> list[AllocationKey]:
+    """Return the devices that are being prepared or attached. Their guards cannot be open yet."""
+    attaching = [each.key.allocation for each in ledger.attachments() if each.state is AttachmentState.ATTACHING]
+    return [*attaching, *(row.key for row in ledger.allocations() if row.state is AllocationState.PREPARING)]
 
 
 async def _specs(cdi: CdiFolder) -> set[str] | None:

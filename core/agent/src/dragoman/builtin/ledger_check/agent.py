@@ -5,6 +5,7 @@ from __future__ import annotations
 from dragoman.aio.tasks import Background
 from dragoman.app.components import Components
 from dragoman.builtin.ledger_check.check import LedgerCheck
+from dragoman.builtin.ledger_check.copies import delete_copies
 from dragoman.builtin.ledger_check.pods import read_addresses
 from dragoman.builtin_registry import hookimpl
 from dragoman.model.problems import Problem
@@ -32,8 +33,12 @@ class _Checks:
 
     @hookimpl
     def serving(self) -> None:
+        self._tasks.start(self._run)
+
+    async def _run(self) -> None:
         if self._check:
-            self._tasks.start(self._check.run)
+            await self._check.run()
+            await delete_copies(self._agent.current.engine.context)
 
     @hookimpl
     def deactivating(self) -> None:

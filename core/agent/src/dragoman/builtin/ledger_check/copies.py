@@ -1,0 +1,39 @@
+"""Deletes the second copy of a created link.
+
+An old ledger can lack the attachment of a link that is in a pod, so its manager creates it again on the host. With two
+links of one tag, the pod's could never be returned.
+"""
+
+from __future__ import annotations
+
+import asyncio
+
+from loguru import logger
+
+from dragoman.reconcile.context import EngineContext
+from dragoman_hookspecs import DeviceError, Link
+from dragoman_kit import identity, made
+from dragoman_kit.configure import step
+from dragoman_kit.netlink import Netlink
+
+
+async def delete_copies(context: EngineContext) -> None:
+    """Delete the host links that have the tag of a link in a pod. Never raises."""
+    ledger = context.ledger
+    links = {row.key: row.target for row in context.held() if isinstance(row.target, Link) and ledger.attached(row.key)}
+    try:
+        on_host = await asyncio.to_thread(_host_tags) if links else {}
+        for key, link in links.items():
+            tag, attachment = on_host.get(link.identity), ledger.attached(key)
+            if tag and attachment and await context.links.find_inside(link, attachment.netns) and ledger.attached(key):
+                logger.bind(device=key.device).warning("deleting a second copy of link {}", link.name)
+                await asyncio.to_thread(made.remove, tag)
+    except DeviceError as error:
+        logger.error("cannot delete the second copies of links: {}", error)
+
+
+def _host_tags() -> dict[str, str]:
+    """Return the tags of the host's links by identity."""
+    with step("list the created links"), Netlink() as netlink:
+        tags = map(identity.tag_of, netlink.links(mentioning=(identity.ALIAS_PREFIX,)))
+        return {identity.of_tag(tag): tag for tag in tags if tag}
