@@ -48,16 +48,21 @@ class StableLinks:
     """Notices that a pod of the StatefulSet has another address or MAC than an earlier pod of its name."""
 
     def __init__(self) -> None:
-        self._first: dict[str, tuple[tuple[str, ...], str]] = {}
+        self._first: dict[tuple[str, str], str] = {}
+        self._rolled_back: set[str] = set()
+        """Claims that the last release has served. It does not know their MAC, so it recreates links with another."""
 
     def see(self, reading: Reading) -> Iterator[Finding]:
         """Compare a reading with all earlier ones."""
-        for namespace in reading.namespaces:
-            for link in namespace.links:
-                if namespace.pod and link.name == STABLE_LINK and link.addresses:
-                    now = link.addresses, link.mac
-                    if (first := self._first.setdefault(namespace.pod, now)) != now:
-                        yield Finding("stable address changed", f"{namespace.pod} had {first}, and has {now}")
+        links = [(each.pod, link) for each in reading.namespaces for link in each.links]
+        if reading.released:
+            self._rolled_back |= {link.claim for link in (*reading.host, *(link for _, link in links))}
+        for pod, link in links:
+            if pod and link.name == STABLE_LINK and link.addresses:
+                mac = {} if link.claim in self._rolled_back else {"MAC": link.mac}
+                for what, now in ({"address": " ".join(link.addresses)} | mac).items():
+                    if (first := self._first.setdefault((pod, what), now)) != now:
+                        yield Finding(f"stable {what} changed", f"{pod} had {first}, and has {now}")
 
 
 class Lenders:

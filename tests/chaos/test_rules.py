@@ -103,6 +103,12 @@ def test_a_pod_of_the_stateful_set_keeps_its_address_and_mac(change, found):
     assert len(list(links.see(node(pod("a", replace(stable, **change)), name="n2")))) == found
 
 
+def test_a_link_that_the_last_release_created_may_have_another_mac():
+    links, stable = StableLinks(), replace(NET1, name=rules.STABLE_LINK, mac="02:01")
+    assert not [*links.see(node(host=(stable,), released=True)), *links.see(node(pod("a", stable)))]
+    assert not list(links.see(node(pod("a", replace(stable, mac="02:02", claim="uid-b")))))
+
+
 def test_only_addresses_of_a_deleted_node_that_owned_its_blocks_are_known_duplicates():
     deletions = Deletions()
     survivor = node(pod("a", NET1))
