@@ -35,7 +35,8 @@ def selectors(path):
     text = path.read_text()
     if "templates" in path.parts:
         formats = re.findall(r'printf ("[^"]*device\.[^"]*")', text)
-        return [json.loads(each).replace("pool == %q", 'pool == "a"').replace("%q", f'"{DRIVER}"') for each in formats]
+        with_pools = (re.sub(r"(pool [=!]=) %q", r'\1 "a"', json.loads(each)) for each in formats)
+        return [each.replace("%q", f'"{DRIVER}"') for each in with_pools]
     blocks = re.findall(r"(?s)```yaml\n(.*?)```", text) if path.suffix == ".md" else [text]
     inline = re.findall(r"(?<!`)`([^`\n]+)`", text)
     in_yaml = [each for block in blocks if READ.search(block) for each in strings(list(yaml.safe_load_all(block)))]
