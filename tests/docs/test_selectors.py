@@ -71,7 +71,7 @@ def evaluate(selector, driver, attributes, *, shared=False):
 def devices(selector):
     """Yield driver and attributes, with each attribute that the selector reads missing, or as it wants it."""
     wanted = dict.fromkeys(READ.findall(selector), True)
-    wanted |= {name: json.loads(value) for name, value in re.findall(r'\]\.(\w+) [=<>]= ("[^"]*"|\d+)', selector)}
+    wanted |= {name: json.loads(value) for name, value in re.findall(r'\]\.(\w+) [=!<>]= ("[^"]*"|\d+)', selector)}
     pools = [None, "other", wanted.pop("pool", "a")]
     wanted.pop("deviceManager", None)
     yield "gpu.example.com", {"model": "a"}
