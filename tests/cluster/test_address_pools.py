@@ -103,8 +103,7 @@ def test_a_deployment_scales_while_the_agent_is_killed(case):
         counts = ["50", str(replicas), str(50 - replicas), "True"]
         case.until(lambda counts=counts: row(case, "storage")[:4] == counts, f"the pool shows {counts}")
     assert set(addresses) == {f"192.0.2.{host}/24" for host in range(2, 52)}
-    node_uid = case.api.get("Node", files.NODE)["metadata"]["uid"]
-    assert {each["metadata"]["ownerReferences"][0]["uid"] for each in blocks(case)} == {node_uid}
+    assert {each["spec"]["nodeName"] for each in blocks(case)} == {files.NODE}
 
     case.create(objects.pod("extra", objects.of_template("net")))
     case.event("extra", "FailedPrepareDynamicResources", "AddressPool storage is exhausted")
