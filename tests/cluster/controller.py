@@ -41,7 +41,7 @@ class Controller:
         """Start it, and wait until it is ready."""
         settings = {
             "kubernetes": {"kubeconfig": str(self._kubeconfig)},
-            "pluginConfigs": {"poolStatus": {"graceSeconds": GRACE}},
+            "pluginConfigs": {"poolStatus": {"graceSeconds": GRACE}, "addressController": {"graceSeconds": 1}},
             "logging": {"level": "debug"},
         }
         self._file.write_text(yaml.safe_dump(settings, sort_keys=False))

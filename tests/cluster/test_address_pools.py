@@ -165,7 +165,7 @@ class AdminCluster:
         self.create = lambda path, body: api.request("POST", path, body)
 
 
-def test_a_deleted_node_loses_its_blocks_and_a_silent_one_keeps_them(case):
+def test_a_deleted_node_loses_its_blocks_after_the_grace_period_and_a_silent_one_keeps_them(case):
     for name, cidr in (("deleted", "2001:db8::/127"), ("silent", "2001:db8::2/127")):
         case.api.create(node_object(name))
         NodeBlocks(AdminCluster(case.api), name, DRIVER).create(ipset.parse(cidr))
