@@ -70,8 +70,9 @@ def sources(root: Path) -> dict[str, str]:
 def navigation(readme: Path, text: str) -> dict[str, dict[Path, str]]:
     """Return the pages of each row of the README's table, with their titles. Contributor pages come last."""
     rows = re.findall(r"^\| ([^|]+) \| (.*\]\(.*) \|$", text.partition("## Documentation")[2], re.MULTILINE)
+    # A link to a section is no entry of its own.
     sections = {
-        caption: {_target(readme, link): title for title, link in re.findall(r"\[(.*?)\]\((.*?)\)", links)}
+        caption: {_target(readme, link): title for title, link in re.findall(r"\[([^]]*)\]\(([^)#]*)\)", links)}
         for caption, links in rows
     }
     for page in sorted(readme.parent.glob("docs/development/*.md")):
