@@ -21,7 +21,7 @@ from tests.cluster.worlds import manifest
 WORLDS = (25, 65, 76)
 DRIVER = "grown.example.com"
 FORBIDDEN = {
-    "read a pod": ("GET", "/api/v1/namespaces/default/pods"),
+    "delete a pod": ("DELETE", "/api/v1/namespaces/default/pods/any"),
     "read a secret": ("GET", "/api/v1/namespaces/dragoman/secrets"),
     "publish a slice": ("POST", "/apis/resource.k8s.io/v1/resourceslices"),
     "take a slice away": ("DELETE", "/apis/resource.k8s.io/v1/resourceslices/any"),
