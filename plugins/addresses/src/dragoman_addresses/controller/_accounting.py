@@ -25,6 +25,8 @@ _GAUGES = {
     "unclaimed": "Addresses of the pool that are neither in a block nor reserved.",
 }
 
+_POOLS_PER_BATCH = 100
+
 
 class Accounting:
     """A part of the controller."""
@@ -53,7 +55,8 @@ class Accounting:
             yield gauge
 
     def _count_soon(self) -> None:
-        self._count_queue.add("address usage", after=BATCH_SECONDS)
+        # A count covers all pools, so a steady stream of changes must not repeat it every second when they are many.
+        self._count_queue.add("address usage", after=BATCH_SECONDS * max(1, len(self._statuses) / _POOLS_PER_BATCH))
 
     def _pool_changed(self, name: str, old: PoolRecord | None, new: PoolRecord | None) -> None:
         # Counting all pools again for each status written here would make the cost quadratic.
