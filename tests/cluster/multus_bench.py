@@ -12,10 +12,12 @@ import os
 import re
 import sys
 import time
+from collections import Counter
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
+from tests.bench import process
 from tests.bench.figures import Figure, middle, write_table
 from tests.cluster import agent_image, multus, objects
 from tests.cluster.api import Object
@@ -89,7 +91,7 @@ def _waves(cluster: Cluster, namespace: str, pod: Callable[..., Object]) -> list
 
 def _wave(case: Case, pods: Sequence[Object]) -> Wave:
     requests, polls, memory = _requests(case), 0, 0.0
-    cpu, began = _cpu_seconds(), time.perf_counter()
+    daemons, cpu, began = _daemons(case), _cpu_seconds(), time.perf_counter()
     case.create(*pods)
     while (polls := polls + 1) and case.api.list("Pod", fieldSelector="status.phase!=Running", limit="1"):
         if time.perf_counter() - began > _TIMEOUT:
@@ -97,6 +99,8 @@ def _wave(case: Case, pods: Sequence[Object]) -> Wave:
         memory = max(memory, _memory(case))
         time.sleep(_POLL_SECONDS)
     wave = Wave(time.perf_counter() - began, _cpu_seconds() - cpu, _requests(case) - requests - polls, memory)
+    spent = (f"{name} {seconds:.1f}" for name, seconds in (_daemons(case) - daemons).most_common())
+    sys.stderr.write(f"CPU seconds of the daemons: {', '.join(spent)}\n")
     if "annotations" in pods[0]["metadata"]:
         statuses = (json.loads(each["metadata"]["annotations"][multus.STATUS]) for each in case.api.list("Pod"))
         if len({status[1]["ips"][0] for status in statuses}) != len(pods):
@@ -115,12 +119,24 @@ def _cpu_seconds() -> float:
     return (user + nice + system + hard + soft) / os.sysconf("SC_CLK_TCK") - time.process_time()
 
 
+def _daemons(case: Case) -> Counter[str]:
+    """Return the CPU time of the node's programs and of Dragoman's, in seconds."""
+    found = Counter({name: process.cpu_seconds(part.pid) for name, part in case.node.parts.items() if part.pid})
+    for folder in case.node.spaces.path("/proc").glob("[0-9]*"):
+        with contextlib.suppress(OSError):
+            if (folder / "comm").read_text().strip() == "dragoman":
+                name = "agent" if "\0agent" in (folder / "cmdline").read_text() else "controller"
+                ticks = (folder / "stat").read_text().rpartition(")")[2].split()[11:13]
+                found[name] += sum(map(int, ticks)) / os.sysconf("SC_CLK_TCK")
+    return found
+
+
 def _memory(case: Case) -> float:
     pages = 0
-    for process in case.node.spaces.path("/proc").glob("[0-9]*"):
+    for folder in case.node.spaces.path("/proc").glob("[0-9]*"):
         with contextlib.suppress(OSError):
-            if (process / "comm").read_text().strip() in _COMPONENTS:
-                pages += int((process / "statm").read_text().split()[1])
+            if (folder / "comm").read_text().strip() in _COMPONENTS:
+                pages += int((folder / "statm").read_text().split()[1])
     return pages * os.sysconf("SC_PAGE_SIZE") / 1e6
 
 
