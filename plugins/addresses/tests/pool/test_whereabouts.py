@@ -1,4 +1,4 @@
-"""A pool that shares its range with whereabouts. tests/cluster/multus has the same with the real program."""
+"""A pool that shares its range with whereabouts. tests/cluster/migration has the same with the real program."""
 
 import copy
 import ipaddress
