@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 import ipaddress
-from pathlib import Path
 from typing import Any
 
 import click
 
 from dragoman_addresses import ipset
-from dragoman_hookspecs import Connect, Context, RegisterChecks, RegisterCommands, hookimpl, rules
+from dragoman_hookspecs import Connect, Context, RegisterChecks, RegisterCommands, hookimpl
+from dragoman_kit import options
 
 
 class AddressCommands:
@@ -38,30 +38,14 @@ def command(connect: Connect) -> click.Command:
     @click.argument("address", required=False, callback=_addresses)
     @click.option("--pool", metavar="NAME", help="Only addresses from this AddressPool.")
     @click.option("--network", metavar="NAME", help="Only addresses from pools of this network.")
-    @click.option("-n", "--namespace", metavar="NAME", callback=_namespace, help="Only this namespace. [default: all]")
+    @click.option(
+        "-n", "--namespace", metavar="NAME", callback=options.namespace, help="Only this namespace. [default: all]"
+    )
     @click.option("--node", metavar="NAME", help="Only this node.")
-    @click.option(
-        "-f",
-        "--filename",
-        "files",
-        multiple=True,
-        type=click.Path(path_type=Path, exists=True, allow_dash=True),
-        metavar="FILE",
-        help="Read a file, a folder or - (standard input) instead of a cluster. May be repeated.",
-    )
-    @click.option(
-        "--kubeconfig",
-        type=click.Path(path_type=Path, exists=True, dir_okay=False),
-        metavar="FILE",
-        help="The cluster's kubeconfig. [default: from the settings, the environment or the pod]",
-    )
-    @click.option("--context", help="A context of the kubeconfig.")
-    @click.option(
-        "--request-timeout",
-        callback=_duration,
-        metavar="TIME",
-        help="Timeout of one API request, such as 30s or 2m. [default: 60s]",
-    )
+    @options.files
+    @options.kubeconfig
+    @options.context
+    @options.request_timeout
     @click.option(
         "-o",
         "--output",
@@ -92,18 +76,3 @@ def _addresses(_ctx: click.Context, _parameter: click.Parameter, value: str | No
     except ValueError:
         message = f"{value!r} is not an IP address, a subnet or a range; select a pool with --pool"
         raise click.BadParameter(message) from None
-
-
-def _namespace(_ctx: click.Context, _parameter: click.Parameter, value: str | None) -> str | None:
-    if value is not None and (message := rules.dns_label(value)):
-        raise click.BadParameter(message)
-    return value
-
-
-def _duration(_ctx: click.Context, _parameter: click.Parameter, value: str | None) -> float | None:
-    from dragoman_kit import durations  # noqa: PLC0415 - too slow for --help
-
-    try:
-        return None if value is None else durations.seconds(value)
-    except ValueError as error:
-        raise click.BadParameter(str(error)) from error

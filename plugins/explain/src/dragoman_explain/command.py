@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from pathlib import Path
 from typing import Any
 
 import click
 
-from dragoman_hookspecs import CheckParameters, Connect, ParameterFindings, rules
+from dragoman_hookspecs import CheckParameters, Connect, ParameterFindings
+from dragoman_kit import options
 
 _HELP = """Show what would be allocated for claims and pods, or why they are stuck.
 
@@ -17,8 +17,6 @@ order, and each sees what the earlier ones took.
 
 Exit codes: 0 all are allocated or would be, 3 one is stuck, 4 none is stuck but one is undecided, 1 error, 2 usage."""
 
-_existing = click.Path(path_type=Path, exists=True, allow_dash=True)
-
 
 def command(connect: Connect, check: CheckParameters = lambda *_, **__: ParameterFindings()) -> click.Command:
     """Build the command; ``connect`` connects to a cluster, and ``check`` checks a claim's parameters."""
@@ -26,31 +24,16 @@ def command(connect: Connect, check: CheckParameters = lambda *_, **__: Paramete
     @click.command("explain", help=_HELP, short_help="Show what would be allocated for claims, or why they are stuck.")
     @click.argument("subjects", nargs=-1, metavar="[SUBJECT]...")
     @click.option(
-        "-n", "--namespace", callback=_namespace, help="Namespace for objects without one. [default: default]"
+        "-n", "--namespace", callback=options.namespace, help="Namespace for objects without one. [default: default]"
     )
-    @click.option(
-        "-f",
-        "--filename",
-        "files",
-        multiple=True,
-        type=_existing,
-        metavar="FILE",
-        help="Read a file, a folder or - (standard input) instead of a cluster. May be repeated.",
-    )
-    @click.option(
-        "--kubeconfig", type=click.Path(path_type=Path, exists=True, dir_okay=False), help="Path of the kubeconfig."
-    )
-    @click.option("--context", help="A context of the kubeconfig.")
-    @click.option(
-        "--request-timeout",
-        callback=_duration,
-        metavar="TIME",
-        help="Timeout of one API request, such as 30s or 2m. [default: 60s]",
-    )
+    @options.files
+    @options.kubeconfig
+    @options.context
+    @options.request_timeout
     @click.option(
         "--what-if",
         multiple=True,
-        type=_existing,
+        type=options.MANIFESTS,
         metavar="FILE",
         help="Add or replace these objects first. May be repeated.",
     )
@@ -87,18 +70,3 @@ def command(connect: Connect, check: CheckParameters = lambda *_, **__: Paramete
         ctx.exit(code)
 
     return explain
-
-
-def _namespace(_ctx: click.Context, _parameter: click.Parameter, value: str | None) -> str | None:
-    if value and (error := rules.dns_label(value)):
-        raise click.BadParameter(error)
-    return value or None
-
-
-def _duration(_ctx: click.Context, _parameter: click.Parameter, value: str | None) -> float | None:
-    from dragoman_kit import durations  # noqa: PLC0415 - imported with every start of dragoman
-
-    try:
-        return None if value is None else durations.seconds(value)
-    except ValueError as error:
-        raise click.BadParameter(str(error)) from error

@@ -8,7 +8,7 @@ from pathlib import Path
 import click
 
 from dragoman_hookspecs import Connect
-from dragoman_hookspecs.rules import dns_label
+from dragoman_kit import options
 
 
 def command(connect: Connect) -> click.Command:
@@ -19,19 +19,11 @@ def command(connect: Connect) -> click.Command:
         """Move from Multus to Dragoman."""
 
     @multus.command("convert")
-    @click.option(
-        "-f",
-        "--filename",
-        "files",
-        multiple=True,
-        type=click.Path(path_type=Path, exists=True, allow_dash=True),
-        metavar="FILE",
-        help="Convert a file, a folder or - (standard input). May be repeated.",
-    )
+    @options.files
     @click.option(
         "-n",
         "--namespace",
-        callback=_namespace,
+        callback=options.namespace,
         help="With -f, the namespace of objects that name none [default: default]. Else report only this one.",
     )
     @click.option(
@@ -42,13 +34,8 @@ def command(connect: Connect) -> click.Command:
         help="Dragoman's driver name.",
     )
     @click.option("--resource-prefix", metavar="DOMAIN", help="The prefix of the SR-IOV operator's resources.")
-    @click.option(
-        "--kubeconfig",
-        type=click.Path(path_type=Path, exists=True, dir_okay=False),
-        metavar="FILE",
-        help="The cluster's kubeconfig. [default: from the settings, the environment or the pod]",
-    )
-    @click.option("--context", help="A context of the kubeconfig.")
+    @options.kubeconfig
+    @options.context
     @click.option("-o", "--output", type=click.Choice(["yaml", "json"]), help="[default: yaml with -f, else a table]")
     def convert(
         *,
@@ -67,14 +54,14 @@ def command(connect: Connect) -> click.Command:
         from dragoman_kit.manifests import or_files  # noqa: PLC0415 - not for every start of dragoman
         from dragoman_multus import _convert, _output  # noqa: PLC0415 - as above
 
-        options = _convert.Options(
+        chosen = _convert.Options(
             driver=driver, namespace=namespace or "default", resource_prefix=resource_prefix, in_cluster=not files
         )
         if files:
-            printed = _output.of_files(files, options, output)
+            printed = _output.of_files(files, chosen, output)
         else:
             with or_files(lambda: connect(kubeconfig, context)) as cluster:
-                printed = _output.of_cluster(cluster, options, output, namespace)
+                printed = _output.of_cluster(cluster, chosen, output, namespace)
         click.echo(printed.text.encode(errors="backslashreplace"))
         for message in printed.messages:
             click.echo(message, err=True)
@@ -82,9 +69,3 @@ def command(connect: Connect) -> click.Command:
             raise click.exceptions.Exit(1)
 
     return multus
-
-
-def _namespace(_ctx: click.Context, _parameter: click.Parameter, value: str | None) -> str | None:
-    if value is not None and (message := dns_label(value)):
-        raise click.BadParameter(message)
-    return value

@@ -2,40 +2,22 @@
 
 from __future__ import annotations
 
-from pathlib import Path
 from typing import Any
 
 import click
 
 from dragoman_hookspecs import Connect
+from dragoman_kit import options
 
 
 def command(connect: Connect) -> click.Command:
     """Build the command; ``connect`` connects to a cluster."""
 
     @click.command("pools")
-    @click.option(
-        "-f",
-        "--filename",
-        "files",
-        multiple=True,
-        type=click.Path(path_type=Path, exists=True, allow_dash=True),
-        metavar="FILE",
-        help="Read a file, a folder or - (standard input) instead of a cluster. May be repeated.",
-    )
-    @click.option(
-        "--kubeconfig",
-        type=click.Path(path_type=Path, exists=True, dir_okay=False),
-        metavar="FILE",
-        help="The cluster's kubeconfig. [default: from the settings, the environment or the pod]",
-    )
-    @click.option("--context", help="A context of the kubeconfig.")
-    @click.option(
-        "--request-timeout",
-        callback=_duration,
-        metavar="TIME",
-        help="Timeout of one API request, such as 30s or 2m. [default: 60s]",
-    )
+    @options.files
+    @options.kubeconfig
+    @options.context
+    @options.request_timeout
     @click.option("--driver", help="Only the pools of this driver.")
     @click.option("--pool", help="Only pools of this name.")
     @click.option(
@@ -55,12 +37,3 @@ def command(connect: Connect) -> click.Command:
             click.echo(f"Note: {report.note}", err=True)
 
     return pools
-
-
-def _duration(_ctx: click.Context, _parameter: click.Parameter, value: str | None) -> float | None:
-    from dragoman_kit import durations  # noqa: PLC0415 - imported with every start of dragoman
-
-    try:
-        return None if value is None else durations.seconds(value)
-    except ValueError as error:
-        raise click.BadParameter(str(error)) from error

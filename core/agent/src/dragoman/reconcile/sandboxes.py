@@ -72,7 +72,7 @@ class SandboxService:
             await self._wait(self.lookup.pending(sandbox), deadline)
             in_time = await self._wait(self._passes(sandbox), deadline)
         if not in_time:
-            logger.bind(pod=sandbox.label).warning("{}: attaching takes longer than {} s and goes on", sandbox, budget)
+            logger.bind(pod=sandbox.label).warning("{}: still attaching after {:.1f} s", sandbox, budget)
         running.runtime_waits = False
 
     async def stop_sandbox(self, sandbox: Sandbox, budget: float) -> None:
