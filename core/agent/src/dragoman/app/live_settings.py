@@ -14,7 +14,7 @@ from dragoman.config import Settings, SettingsError, last_good
 from dragoman.config.environment import PREFIX
 from dragoman.config.kinds import NODE_CONFIG
 from dragoman.config.last_good import LastGood, LocalLayers
-from dragoman.config.layers import Layer
+from dragoman.config.layers import Layer, Stack
 from dragoman.config.loading import Source, check, merged
 from dragoman.config.model import LIVE
 from dragoman.config.verdict import evaluate, misspellings, sections_of
@@ -114,15 +114,15 @@ class LiveSettings:
 
     def keep_driver(self, name: str) -> None:
         """Continue under the driver name of the prepared claims; the configured one waits for a later restart."""
-        self.loaded = self.loaded.keeping(check([Layer(KEPT_LAYER, {"driverName": name})]), ["driver_name"])
+        self.loaded = self.loaded.keeping(check(Stack([Layer(KEPT_LAYER, {"driverName": name})])), ["driver_name"])
         self.need_restart = ("driverName",)
 
     def save_as_good(self, in_use: Collection[str]) -> None:
         """Keep the files and the environment for a start with errors. ``in_use``: paths of plugins' sections."""
         # A value that waits for a restart has not been shown to work.
         live = set(map(json_key, LIVE))
-        files = {key: value for key, value in merged(self._started_with.layers).items() if key not in live}
-        files |= {key: value for key, value in merged(self.local.files.layers).items() if key in live}
+        files = {key: value for key, value in merged(Stack(self._started_with.layers)).items() if key not in live}
+        files |= {key: value for key, value in merged(Stack(self.local.files.layers)).items() if key in live}
         source, kept = self.local.source, self.kept.without_unused(in_use)
         environ = {name: value for name, value in source.environ.items() if name.startswith(PREFIX)}
         main = str(source.main.absolute())
@@ -156,7 +156,7 @@ class LiveSettings:
         if good := self.local.last_good:
             source, files = good.as_source(source), good.as_files()
         try:
-            return merged(source.stack(files, node_config).layers)
+            return merged(source.stack(files, node_config))
         except SettingsError:
             return self.loaded.raw
 

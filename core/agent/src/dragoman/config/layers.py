@@ -39,9 +39,10 @@ class Stack:
         self._settings = Dynaconf(dynaconf_skip_loaders=True, load_dotenv=False, auto_cast=False, dynaboxify=False)
         self._paths: dict[str, Path] = {}
         self._names: dict[str, str] = {}
+        self.layers: list[Layer] = []
         self.warnings: list[str] = []
         for layer in layers:
-            self._add(layer)
+            self.add(layer)
 
     def values(self) -> JsonObject:
         """Return the merged values. Nulls are kept, for ``without_nulls``."""
@@ -55,10 +56,12 @@ class Stack:
         history = get_history(self._settings, filter_callable=lambda source: source.identifier in self._names)
         return {dotted(self._paths[key]): self._names[each["identifier"]] for each in history for key in each["value"]}
 
-    def _add(self, layer: Layer) -> None:
+    def add(self, layer: Layer) -> None:
+        """Put a layer on top."""
         # The history would join layers that have the same name.
         identifier = f"{len(self._names)} {layer.name}"
         self._names[identifier] = layer.name
+        self.layers.append(layer)
         for path, value in walk(layer.data):
             key, is_object = _flat_key(path), isinstance(value, Mapping)
             self._paths[key] = path

@@ -107,21 +107,23 @@ class Source:
             raise SettingsError(faults)
         return Files(tuple(layers), (*unread, *warnings))
 
-    def stack(self, found: Files, node_config: Mapping[str, Any] | None = None) -> Files:
-        """Return all layers in order: the files, the NodeConfig (or its spec) and the environment."""
-        layers = list(found.layers)
+    def stack(self, found: Files, node_config: Mapping[str, Any] | None = None) -> Stack:
+        """Merge the files, the NodeConfig (or its spec) and the environment, with the warnings of all three."""
+        stack = Stack(found.layers)
         if node_config is not None:
-            layers.append(Layer(layer_name(node_config), files.spec(node_config, layer_name(node_config))))
-        below = Stack(layers)
-        environment = self._environment(below.values())
+            stack.add(Layer(layer_name(node_config), files.spec(node_config, layer_name(node_config))))
+        environment = self._environment(stack.values())
         if environment.faults:
             raise SettingsError(environment.faults)
-        return Files((*layers, *environment.layers), (*found.warnings, *below.warnings, *environment.warnings))
+        warnings = [*found.warnings, *stack.warnings, *environment.warnings]  # a variable's null is no accident
+        for layer in environment.layers:
+            stack.add(layer)
+        stack.warnings = warnings
+        return stack
 
     def combine(self, found: Files, node_config: Mapping[str, Any] | None = None) -> Loaded:
         """Merge all layers and check the agent's own keys."""
-        stack = self.stack(found, node_config)
-        return check(stack.layers, stack.warnings)
+        return check(self.stack(found, node_config))
 
     def run_dir(self) -> Path:
         """Return ``paths.runDir``, even from files with errors: that is when the running agent has to be asked."""
@@ -139,15 +141,14 @@ class Source:
         return environment
 
 
-def merged(layers: Sequence[Layer]) -> JsonObject:
-    """Merge layers without checking them."""
-    return _without_resets(Stack(layers))
+def merged(stack: Stack) -> JsonObject:
+    """Return the values without checking them."""
+    return without_nulls(stack.values(), lambda path: types_at(Settings, path))
 
 
-def check(layers: Sequence[Layer], warnings: tuple[str, ...] = ()) -> Loaded:
-    """Merge layers and validate the result. Raises ``SettingsError`` with the path and layer of every error."""
-    stack = Stack(layers)
-    known, raw = stack.origins(), _without_resets(stack)
+def check(stack: Stack) -> Loaded:
+    """Validate the values. Raises ``SettingsError`` with the path and layer of every error."""
+    known, raw = stack.origins(), merged(stack)
     try:
         settings = schema.decode(Settings, raw)
     except InvalidConfig as error:
@@ -155,12 +156,12 @@ def check(layers: Sequence[Layer], warnings: tuple[str, ...] = ()) -> Loaded:
             LayeredFault(fault.path, fault.message, origin(known, fault.path, DEFAULTS)) for fault in error.faults
         ) from None
     origins_of_set = {dotted(path): known[dotted(path)] for path, _ in walk(raw)}
-    return Loaded(settings=settings, origins=origins_of_set, raw=raw, warnings=warnings)
+    return Loaded(settings=settings, origins=origins_of_set, raw=raw, warnings=tuple(stack.warnings))
 
 
 def check_file(path: Path) -> Loaded:
     """Check one settings file on its own. Raises ``SettingsError``."""
-    return check([Layer(str(path), files.settings(path))])
+    return check(Stack([Layer(str(path), files.settings(path))]))
 
 
 def layer_name(node_config: Mapping[str, Any]) -> str:
@@ -168,10 +169,6 @@ def layer_name(node_config: Mapping[str, Any]) -> str:
     metadata = node_config.get("metadata")
     name = metadata.get("name") if isinstance(metadata, Mapping) else None
     return f"{NODE_CONFIG} {name}" if name else NODE_CONFIG
-
-
-def _without_resets(stack: Stack) -> JsonObject:
-    return without_nulls(stack.values(), lambda path: types_at(Settings, path))
 
 
 def _complete(instance: Any) -> JsonObject:

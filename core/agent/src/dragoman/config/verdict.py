@@ -56,10 +56,10 @@ def evaluate(
         faults += error.faults
     try:
         stack = source.stack(files, node_config)
-        verdict.raw, verdict.warnings = merged(stack.layers), stack.warnings
+        verdict.raw, verdict.warnings = merged(stack), tuple(stack.warnings)
         found = [*misspellings(verdict.raw, installed, in_force), *_section_errors(verdict.raw, installed, in_force)]
-        faults += _layered(found, Stack(stack.layers).origins())
-        verdict.loaded = check(stack.layers, stack.warnings)
+        faults += _layered(found, stack.origins())
+        verdict.loaded = check(stack)
     except SettingsError as error:
         faults += error.faults
     verdict.faults = list(dict.fromkeys(faults))
@@ -87,7 +87,7 @@ def sections_of(raw: JsonObject, part: str) -> Mapping[str, Any]:
 def only(raw: JsonObject, key: str) -> Settings:
     """Decode one top-level key, so that an error elsewhere does not hide the errors below it."""
     try:
-        return check([Layer("", {key: raw[key]})]).settings if key in raw else Settings()
+        return check(Stack([Layer("", {key: raw[key]})])).settings if key in raw else Settings()
     except SettingsError:
         return Settings()
 

@@ -10,7 +10,7 @@ from loguru import logger
 
 from dragoman.config.environment import PREFIX
 from dragoman.config.errors import SettingsError
-from dragoman.config.layers import Layer
+from dragoman.config.layers import Layer, Stack
 from dragoman.config.loading import Files, Source, check, merged
 from dragoman.config.model import Settings
 from dragoman.model.spelling import near_miss
@@ -30,7 +30,7 @@ def load(source: Source) -> Settings:
     environ = {name: value for name, value in source.environ.items() if _keeps_variable(source, name)}
     stack = replace(source, environ=environ).stack(files)
     needed = [Layer(each.name, {key: each.data[key] for key in each.data if _is_needed(key)}) for each in stack.layers]
-    loaded = check([*filter(_is_valid, _parts(merged(stack.layers))), *needed])
+    loaded = check(Stack([*filter(_is_valid, _parts(merged(stack))), *needed]))
     logger.warning("ignoring errors in settings that are not needed here: {}", ignored)
     return loaded.settings
 
@@ -56,7 +56,7 @@ def _parts(raw: dict[str, Any]) -> Iterator[Layer]:
 
 def _is_valid(part: Layer) -> bool:
     try:
-        check([part])
+        check(Stack([part]))
     except SettingsError:
         return False
     return True

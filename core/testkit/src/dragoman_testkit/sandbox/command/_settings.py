@@ -8,7 +8,7 @@ from importlib.util import find_spec
 from pathlib import Path
 
 from dragoman.builtin_registry import is_blocked
-from dragoman.config.layers import Layer
+from dragoman.config.layers import Layer, Stack
 from dragoman.config.loading import Source, check, merged
 from dragoman_hookspecs import DragomanError, JsonObject
 from dragoman_testkit.sandbox import samples
@@ -53,7 +53,7 @@ def read(file: Path) -> SandboxSettings:
         for layer in files.layers
         if (keys := without_reserved(layer.data)[1])
     ]
-    settings = check(layers).settings
+    settings = check(Stack(layers)).settings
     if blocked := [name for name in _NEEDED_BUILTINS if is_blocked(name, settings.blocked_plugins)]:
         raise DragomanError(f"{file}: blockedPlugins blocks {' and '.join(blocked)}, which the sandbox needs")
     return SandboxSettings(
@@ -80,4 +80,4 @@ def _with_defaults(settings: Mapping[str, object]) -> JsonObject:
         # There is no kube-controller-manager whose answer it should wait for.
         defaults["pluginConfigs"] = {"poolStatus": {"graceSeconds": 0}}
     of_plugins = [Layer("sandbox", each.SETTINGS) for each in _extensions.installed()]
-    return merged([Layer("sandbox", defaults), *of_plugins, Layer("main", dict(settings))])
+    return merged(Stack([Layer("sandbox", defaults), *of_plugins, Layer("main", dict(settings))]))
