@@ -34,10 +34,14 @@ def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool 
     return None if asked or not collection_path.name.startswith("test_") else True
 
 
+def _is_here(item: pytest.Item) -> bool:
+    return str(item.path).startswith(f"{HERE}/")
+
+
 @pytest.hookimpl(tryfirst=True)  # before xdist reads the groups
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
     """Set a timeout that suits a busy machine, and keep each node's tests on one xdist worker."""
-    for item in (item for item in items if HERE in item.path.parents):
+    for item in (item for item in items if _is_here(item)):
         item.add_marker(pytest.mark.xdist_group(_GROUPS.get(item.path.parent.name, "host")))
         if not item.get_closest_marker("timeout"):
             item.add_marker(pytest.mark.timeout(1200))
@@ -45,7 +49,7 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
 
 def pytest_collection_finish(session: pytest.Session) -> None:
     """Get what is missing before the first test: no test's time limit is for that."""
-    if os.geteuid() == 0 and any(HERE in item.path.parents for item in session.items):
+    if os.geteuid() == 0 and any(map(_is_here, session.items)):
         build.programs()
         runtime.installed()
 
