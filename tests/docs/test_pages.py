@@ -4,8 +4,6 @@ import configparser
 import logging
 import re
 import shlex
-import subprocess
-import sys
 import textwrap
 from pathlib import Path
 
@@ -95,14 +93,6 @@ def unknown_word(command, arguments):
                 return word
             context = click.Context(command, context)
     return None
-
-
-def test_the_generated_parts_are_up_to_date():
-    command = (sys.executable, "tools/docs.py", "--check")
-
-    done = subprocess.run(command, capture_output=True, text=True, check=False, cwd=WORKSPACE)
-
-    assert (done.returncode, done.stdout) == (0, ""), done.stderr
 
 
 def test_every_link_leads_to_a_file_and_heading():

@@ -7,7 +7,7 @@ import pytest
 import pytest_asyncio
 
 from dragoman.kubelet.environment import prepare_environment
-from tests.e2e.trial import MakeTrial, Trial
+from tests.e2e.trial import MakeTrial, Trial, borrowed
 from tests.e2e.workplace import workplace
 
 prepare_environment()
@@ -42,8 +42,6 @@ async def shared() -> AsyncIterator[Trial]:
 
 @pytest_asyncio.fixture(loop_scope="session")
 async def trial(shared: Trial) -> AsyncIterator[Trial]:
-    """The shared node for one test, which has to leave nothing behind."""
-    slices = shared.published()
-    yield shared
-    await shared.clean()
-    await shared.until(lambda: shared.published() == slices, "the slices are as before the test")
+    """The shared node for one test."""
+    async with borrowed(shared) as trial:
+        yield trial

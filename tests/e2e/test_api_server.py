@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import signal
-
 import pytest
 
 from dragoman_testkit.sandbox.pods import Hold
@@ -88,28 +86,11 @@ async def test_pods_work_without_the_api_server_and_status_is_written_later(tria
     await trial.until(lambda: "dummy0" in trial.published(), "the slices are back")
 
 
-async def test_pending_status_is_written_by_the_next_agent(make_trial: MakeTrial) -> None:
-    trial = await make_trial()
-    trial.node.pods.components.before_sandbox = hold = Hold()
-    await trial.start()
-    hold.hold("told")
-    trial.start_pod("told")
-    await hold.arrived("told")
-    await trial.api.stop()
-    hold.release("told")
-    await trial.running("told")
-    await trial.agent.kill()
-    await trial.agent.start()
-    await trial.api.start()
-    await trial.attached("told")
-    await trial.clean()
-
-
 async def test_a_slice_that_is_refused_does_not_cost_the_others(make_trial: MakeTrial) -> None:
     trial = await make_trial()
     await trial.start()
     trial.api.faults.fail(422, verb="create", path="resourceslices", count=99, message="too odd")
-    await reload(trial, 200)
+    trial.reload(deviceManagerConfigs={"dummy": trial.dummies(200)})
     await trial.until(lambda: len(trial.published()) > 4, "the slices that are not refused are published")
 
     async def is_reported() -> bool:
@@ -118,19 +99,13 @@ async def test_a_slice_that_is_refused_does_not_cost_the_others(make_trial: Make
     await eventually(is_reported, "the status tells the refusal")
     written = trial.slice_versions()
     trial.api.faults.clear()
-    await reload(trial, 201)
+    trial.reload(deviceManagerConfigs={"dummy": trial.dummies(201)})
     await trial.until(lambda: len(trial.published()) == 201, "after a change it is tried again")
     assert set(written) < set(trial.slice_versions())
 
 
-async def reload(trial: Trial, count: int) -> None:
-    """Reconfigure the agent with this many dummy devices."""
-    trial.configure(deviceManagerConfigs={"dummy": trial.dummies(count)})
-    trial.agent.send(signal.SIGHUP)
-
-
 @pytest.mark.parametrize(("release", "versions"), [((1, 33), ("v1beta2", "v1beta1")), ((1, 32), ("v1beta1",))])
-async def test_older_servers_get_what_they_know_and_no_slice_changes_over_a_restart(
+async def test_older_servers_get_what_they_know_across_a_restart_and_more_once_upgraded(
     make_trial: MakeTrial, release: tuple[int, int], versions: tuple[str, ...]
 ) -> None:
     trial = await make_trial()
@@ -141,36 +116,23 @@ async def test_older_servers_get_what_they_know_and_no_slice_changes_over_a_rest
         trial.api.faults.needs_share_id = True
     await trial.start()
     assert set(trial.published()) == {"dummy0", "dummy1", "dummy2", "dummy3"}  # shares are known since 1.34
-    await eventually(
-        lambda: any(verb == "watch" and "resourceslices" in path for verb, path in trial.api.requests),
-        "there is a watch to cut",
-    )
     slices = trial.slice_versions()
     trial.start_pod("served", {"podIfName": "net1"})
     await trial.running("served")
     await trial.attached("served")
     assert await trial.agent.terminate() == 0
+    earlier = len(trial.api.requests)
     await trial.start()
-    await trial.settled()
     trial.start_pod("after")
     await trial.running("after")
     await trial.clean()
     assert trial.slice_versions() == slices
 
-
-async def test_a_control_plane_that_is_upgraded_under_the_agent_gets_what_it_knows_now(make_trial: MakeTrial) -> None:
-    trial = await make_trial()
-    trial.offer_uplink()
-    trial.api.server_version = (1, 33)
-    trial.api.serve_versions(("v1beta2", "v1beta1"))
-    await trial.start()
-    assert "uplink0-mv" not in trial.published()  # shares are known since 1.34
     await eventually(
-        lambda: any(verb == "watch" and "resourceslices" in path for verb, path in trial.api.requests),
+        lambda: any(verb == "watch" and "resourceslices" in path for verb, path in trial.api.requests[earlier:]),
         "there is a watch to cut",
     )
     trial.api.server_version = (1, 37)
     trial.api.serve_versions(("v1", "v1beta2", "v1beta1"))
     trial.api.faults.cut_watches()
-    await trial.until(lambda: "uplink0-mv" in trial.published(), "the shared device is published", TIMEOUT)
-    await trial.clean()
+    await trial.until(lambda: "uplink0-mv" in trial.published(), "the upgraded server gets shares", TIMEOUT)

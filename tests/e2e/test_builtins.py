@@ -32,11 +32,3 @@ async def test_the_life_cycle_runs_with_all_built_ins_blocked(make_trial):
     assert (trial.host_links(), list(trial.node.cdi_dir.rglob("*.json"))) == (links, [])
     assert trial.api.list("nodereports") == []
     assert await trial.agent.terminate() == 0
-
-
-async def test_a_running_agent_lists_its_blocked_built_ins_and_warns_of_a_misspelt_name(make_trial):
-    trial = await make_trial(blockedPlugins=["builtin.health", "dragoman-dumy"])
-    await trial.agent.start()
-    rows = await trial.agent.ask("plugins")
-    assert [each["name"] for each in rows if each["state"] == "blocked"] == ["builtin.health"]
-    assert "'dragoman-dumy' has no effect; did you mean dragoman-dummy?" in trial.agent.log.read_text()

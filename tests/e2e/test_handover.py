@@ -3,14 +3,10 @@
 from __future__ import annotations
 
 import asyncio
-import signal
 import uuid
 from pathlib import Path
 from typing import Any
 
-import pytest
-
-from dragoman_testkit.sandbox.agent_process import AgentProcess
 from dragoman_testkit.sandbox.pods import Hold
 from dragoman_testkit.sandbox.runtime import NriOptions
 from tests.e2e import objects
@@ -20,13 +16,13 @@ LONG_TIMEOUT = NriOptions(request_timeout=60.0)
 """A runtime that waits long enough for a new agent process to start."""
 
 
-def names(together: bool) -> dict[str, Any]:
-    """Settings of one agent: sockets of its own, or the same as every agent of this driver."""
-    return {} if together else {"podUid": str(uuid.uuid4())}
+def own_sockets() -> dict[str, Any]:
+    """Settings that give an agent sockets of its own, as in a pod."""
+    return {"podUid": str(uuid.uuid4())}
 
 
 async def test_a_rolling_update_fails_no_prepare_and_writes_no_slice(make_trial: MakeTrial) -> None:
-    trial = await make_trial(nri=LONG_TIMEOUT, **names(together=False))
+    trial = await make_trial(nri=LONG_TIMEOUT, **own_sockets())
     slow = trial.script("slow")
     await trial.start()
     trial.start_pod("before", {"podIfName": "net1", "addresses": ["192.0.2.1/24"]})
@@ -36,7 +32,7 @@ async def test_a_rolling_update_fails_no_prepare_and_writes_no_slice(make_trial:
     slow.play(setup_device="block")
     trial.start_pod("slow", request=objects.request(device_class_name="slow"))
     await eventually(lambda: slow.calls("setup_device") == 1, "a prepare is in progress")
-    new = trial.another_agent("new", **names(together=False))
+    new = trial.another_agent("new", **own_sockets())
     taking = asyncio.create_task(new.start())
     await eventually(lambda: is_draining(trial), "the old agent is asked to hand over")
     for number in range(3):
@@ -65,11 +61,8 @@ async def is_draining(trial: Trial) -> bool:
     return bool((await trial.agent.ask("status"))["state"] == "draining")
 
 
-@pytest.mark.parametrize("together", [True, False], ids=["same sockets", "own sockets"])
-async def test_the_old_agent_takes_over_again_when_the_new_agent_is_killed(
-    make_trial: MakeTrial, together: bool
-) -> None:
-    trial = await make_trial(**names(together))
+async def test_the_old_agent_takes_its_sockets_back_when_the_new_agent_is_killed(make_trial: MakeTrial) -> None:
+    trial = await make_trial()
     slow = trial.script("slow")
     await trial.start()
     trial.start_pod("before")
@@ -77,9 +70,9 @@ async def test_the_old_agent_takes_over_again_when_the_new_agent_is_killed(
     slices = trial.slice_versions()
 
     slow.play(recover_devices="block")
-    new = trial.another_agent("new", **names(together))
+    new = trial.another_agent("new")
     await new.launch()
-    await eventually(lambda: slow.calls("recover_devices") == 2, "the newcomer recovers")
+    await eventually(lambda: slow.calls("recover_devices") == 2, "the new agent recovers")
     trial.start_pod("during")
     await new.kill()
     slow.play()
@@ -88,61 +81,49 @@ async def test_the_old_agent_takes_over_again_when_the_new_agent_is_killed(
     status = await trial.agent.ready()
     assert status["state"] == "active"
     assert trial.slice_versions() == slices
-    await finds_new_devices(trial, trial.agent)
+    await finds_new_devices(trial)
     assert await trial.agent.terminate() == 0
 
 
-async def test_a_pod_that_starts_while_the_new_agent_recovers_has_its_device_before_its_containers(
+async def test_a_handover_finishes_an_attach_and_a_pod_that_starts_meanwhile_has_its_device_first(
     make_trial: MakeTrial,
 ) -> None:
-    trial = await make_trial(nri=LONG_TIMEOUT, **names(together=False))
+    trial = await make_trial(nri=LONG_TIMEOUT, **own_sockets())
     trial.node.pods.components.before_sandbox = hold = Hold()
     slow = trial.script("slow")
     await trial.start()
     hold.hold("during")
     trial.start_pod("during")
     await hold.arrived("during")
+    slow.play(attach_device="block")
+    trial.start_pod("slow", request=objects.request(device_class_name="slow"))
+    await eventually(lambda: slow.calls("attach_device") == 1, "an attach is in progress")
+    taking = asyncio.create_task(trial.another_agent("new", **own_sockets()).start())
+    await eventually(lambda: is_draining(trial), "the old agent is asked to hand over")
+
     slow.play(recover_devices="block")
-    new = trial.another_agent("new", **names(together=False))
-    taking = asyncio.create_task(new.start())
-    await eventually(lambda: slow.calls("recover_devices") == 2, "the newcomer recovers")
+    await eventually(lambda: slow.calls("recover_devices") == 2, "the new agent recovers")
+    assert len(trial.pod_links("slow")) == 1
     hold.release("during")
-    await eventually(lambda: trial.node.runtime.nri.waits, "the runtime has told the agent of the pod")
+    await eventually(lambda: trial.node.runtime.nri.waits, "the runtime has reported the pod to the agent")
     assert trial.events("during") == []
+
     slow.play()
     await taking
-    await trial.running("during")
+    await trial.running("slow", "during")
     # On a busy machine the new agent can miss the second that it has to answer for a container.
     assert [event for event in trial.events("during") if "have handed over" not in event] == []
+    assert (slow.calls("attach_device"), slow.calls("detach_device")) == (1, 0)
     await trial.clean()
 
 
-async def finds_new_devices(trial: Trial, agent: AgentProcess) -> None:
+async def finds_new_devices(trial: Trial) -> None:
     """Check that the agent, active again, scans and publishes, and repairs what others do to its slices."""
-    trial.configure(deviceManagerConfigs={**trial.settings()["deviceManagerConfigs"], "dummy": trial.dummies(6)})
-    agent.send(signal.SIGHUP)
+    trial.reload(deviceManagerConfigs=trial.with_dummies(6))
     await trial.until(lambda: "dummy5" in trial.published(), "new devices are published")
     gone = trial.slices()[0]["metadata"]["name"]
     trial.api.delete("resourceslices", gone)
     await trial.until(lambda: "dummy5" in trial.published(), "the slice is back")
-
-
-async def test_a_device_on_its_way_into_a_pod_arrives_before_the_new_agent_takes_over(make_trial: MakeTrial) -> None:
-    trial = await make_trial(nri=LONG_TIMEOUT, **names(together=False))
-    slow = trial.script("slow")
-    await trial.start()
-    slow.play(attach_device="block")
-    trial.start_pod("slow", request=objects.request(device_class_name="slow"))
-    await eventually(lambda: slow.calls("attach_device") == 1, "an attach is in progress")
-    new = trial.another_agent("new", **names(together=False))
-    taking = asyncio.create_task(new.start())
-    await eventually(lambda: is_draining(trial), "the old agent is asked to hand over")
-    slow.play()
-    await taking
-    await trial.running("slow")
-    assert slow.calls("attach_device") == 1
-    assert slow.calls("detach_device") == 0
-    await trial.clean()
 
 
 async def test_agents_with_the_same_sockets_do_not_fight_over_them(make_trial: MakeTrial) -> None:
@@ -157,7 +138,7 @@ async def test_agents_with_the_same_sockets_do_not_fight_over_them(make_trial: M
     trial.start_pod("during")
     await trial.running("during")
     # Longer than the old agent takes to see that its sockets are not there.
-    await holds(lambda: inodes(trial) == sockets, "the newcomer's sockets stay", 1.5)
+    await holds(lambda: inodes(trial) == sockets, "the new agent's sockets stay", 1.5)
     assert await trial.agent.terminate() == 0
     assert inodes(trial) == sockets
     trial.start_pod("after")

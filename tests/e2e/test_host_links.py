@@ -3,6 +3,7 @@
 import subprocess
 
 from dragoman_kit.netlink import Netlink
+from tests.e2e import objects
 from tests.e2e.trial import UPLINK, eventually
 
 
@@ -10,18 +11,23 @@ def ip(command):
     subprocess.run(["ip", *command.split()], check=True)
 
 
-async def test_passthru_on_an_uplink_is_refused_at_prepare_and_withdrawn_by_the_next_scan(make_trial):
+async def test_links_that_the_host_began_to_use_are_refused_at_prepare_and_withdrawn_by_the_next_scan(make_trial):
+    passthru, nics = {"ifaces": [{"parentIfName": UPLINK, "mode": "passthru"}]}, {"selectors": [{"ifNames": ["eth1"]}]}
     trial = await make_trial(
-        deviceManagerConfigs={"macvlan": {"ifaces": [{"parentIfName": UPLINK, "mode": "passthru"}]}},
-        inventory={"interval": 3000, "settle": 60},
+        deviceManagerConfigs={"macvlan": passthru, "netdev": nics}, inventory={"interval": 3000, "settle": 60}
     )
+    ip("link add eth1 up type veth peer name wire1")
     await trial.start()
-    ip(f"route add default dev {UPLINK}")
+    for command in (f"route add default dev {UPLINK}", "link add br0 type bridge", "link set eth1 master br0"):
+        ip(command)
     with Netlink() as host:
         before = host.link(UPLINK)
-        trial.start_pod("tenant", {"mac": "02:00:00:00:00:77"})
-        await trial.until(lambda: trial.events("tenant", "FailedPrepare"), "the claim is refused")
-        assert f"link {UPLINK} carries a default route" in trial.events("tenant", "FailedPrepare")[0]
+        reasons = {"macvlan": f"link {UPLINK} carries a default route", "netdev": "link eth1 is a port of bridge br0"}
+        for name, reason in reasons.items():
+            trial.apply(objects.device_class(name, objects.manager_is(name)))
+            trial.start_pod(name, {"mac": "02:00:00:00:00:77"}, objects.request("net", name))
+            await trial.until(lambda name=name: trial.events(name, "FailedPrepare"), "the claim is refused")
+            assert reason in trial.events(name, "FailedPrepare")[0]
         assert host.link(UPLINK) == before
     await trial.agent.terminate()
     await trial.start()

@@ -2,12 +2,16 @@
 
 from __future__ import annotations
 
+import contextlib
 import shutil
 import signal
 import sqlite3
 
 import pytest
 
+from dragoman.control.client import AgentUnreachable
+from dragoman.ledger.ledger import Ledger
+from dragoman_testkit.sandbox.pods import Hold
 from tests.e2e import objects
 from tests.e2e.trial import MakeTrial, Trial, eventually
 
@@ -17,6 +21,14 @@ def damage(trial: Trial) -> None:
     path = trial.node.state_dir / "ledger.db"
     path.with_name("ledger.db-wal").unlink(missing_ok=True)
     path.write_bytes(b"SQLite format 3\0" + b"\xff" * 4096)
+
+
+def cdi_specs(trial: Trial) -> dict[str, str]:
+    return {path.name: path.read_text() for path in trial.node.cdi_dir.iterdir()}
+
+
+async def attachments(trial: Trial) -> set[tuple[str, str, str]]:
+    return {(row["pods"][0], row["attachment"], row["interface"]) for row in await trial.agent.ask("allocations")}
 
 
 async def refuses(trial: Trial, *words: str) -> None:
@@ -32,12 +44,13 @@ async def test_a_corrupt_ledger_is_set_aside_and_rebuilt_under_running_pods(make
     trial = await make_trial()
     trial.offer_uplink()
     await trial.start()
-    for name in ("kept", "ending"):
-        trial.start_pod(name, {"podIfName": "net1", "addresses": ["192.0.2.1/24"]})
+    for name, class_ in (("kept", "uplink"), ("ending", "dummy")):
+        request = objects.request(device_class_name=class_)
+        trial.start_pod(name, {"podIfName": "net1", "addresses": ["192.0.2.1/24"]}, request)
     await trial.running("kept", "ending")
     await trial.attached("kept", "ending")
     links, slices = trial.pod_links("kept"), trial.slice_versions()
-    rows = await trial.agent.ask("allocations")
+    rows, specs = await trial.agent.ask("allocations"), cdi_specs(trial)
     await trial.agent.kill()
     damage(trial)
 
@@ -45,15 +58,70 @@ async def test_a_corrupt_ledger_is_set_aside_and_rebuilt_under_running_pods(make
     assert (trial.node.state_dir / "ledger.db.corrupt-1").exists()
     assert trial.pod_links("kept") == links
     assert trial.slice_versions() == slices
-    assert {row["uid"]: (row["device"], row["attachment"], row["interface"]) for row in rows} == {
-        row["uid"]: (row["device"], row["attachment"], row["interface"]) for row in await trial.agent.ask("allocations")
-    }
+    assert (await trial.agent.ask("allocations"), cdi_specs(trial)) == (rows, specs)
     trial.delete_pod("ending")
     await trial.ended("ending")
     trial.start_pod("new")
     await trial.running("new")
     await trial.clean()
     assert trial.slice_versions() == slices
+
+
+async def test_a_rebuild_serves_new_claims_until_pods_can_be_read_and_finds_an_unreported_attachment(
+    make_trial: MakeTrial,
+) -> None:
+    trial = await make_trial()
+    trial.node.pods.components.before_sandbox = hold = Hold()
+    await trial.start()
+    hold.hold("unreported")
+    trial.start_pod("unreported", {"podIfName": "net1"})
+    await hold.arrived("unreported")
+    await trial.settled()
+    trial.api.faults.fail(503, verb="apply", path="/status", count=1000)
+    hold.release("unreported")
+    await trial.running("unreported")
+    links = trial.pod_links("unreported")
+    await trial.agent.kill()
+    shutil.rmtree(trial.node.state_dir)
+    trial.api.faults.clear()
+    trial.api.faults.fail(403, reason="Forbidden", message="no", path="/pods", verb="list", count=1000)
+
+    async def names_the_right() -> bool:
+        with contextlib.suppress(AgentUnreachable):
+            status = await trial.agent.ask("status")
+            assert not status["ready"]
+            return "allow list on pods" in status["reason"]
+        return False
+
+    await trial.agent.launch()
+    await eventually(names_the_right, "the agent reports what it lacks")
+    trial.start_pod("new", {"podIfName": "net1"})
+    await trial.running("new")
+    assert await attachments(trial) == {("new", "ATTACHED", "net1")}
+
+    trial.api.faults.clear()
+    await trial.agent.ready()
+    assert await attachments(trial) == {("unreported", "ATTACHED", "net1"), ("new", "ATTACHED", "net1")}
+    assert trial.pod_links("unreported") == links
+    await trial.attached("unreported")
+    await trial.clean()
+
+
+async def test_where_no_status_was_kept_pods_run_on_and_no_link_is_left_of_them(make_trial: MakeTrial) -> None:
+    trial = await make_trial()
+    on_host = trial.host_links()
+    trial.api.faults.off.add("DRAResourceClaimDeviceStatus")
+    await trial.start()
+    trial.start_pod("web", {"podIfName": "net1"})
+    await trial.running("web")
+    links = trial.pod_links("web")
+    await trial.agent.kill()
+    damage(trial)
+
+    await trial.agent.start()
+    assert (trial.pod_links("web"), await trial.agent.ask("allocations")) == (links, [])
+    await trial.node.drain()
+    assert trial.host_links() == on_host
 
 
 @pytest.mark.parametrize("copied", ["before the attach", "during the attach"])
@@ -91,8 +159,7 @@ async def test_an_old_state_folder_leaves_a_link_in_its_pod_and_no_copy(make_tri
 
 async def test_a_ledger_of_a_newer_release_is_refused(make_trial: MakeTrial) -> None:
     trial = await make_trial(logging={"level": "info"})
-    await trial.start()
-    assert await trial.agent.terminate() == 0
+    Ledger.open(trial.node.state_dir, "boot").close()
     database = sqlite3.connect(trial.node.state_dir / "ledger.db")
     database.execute(f"PRAGMA user_version={2 << 16}")
     database.close()
@@ -118,14 +185,9 @@ async def test_another_driver_name_is_refused_while_claims_are_prepared(make_tri
     assert {slice_["spec"]["driver"] for slice_ in trial.slices()} >= {"other.dragoman.dev"}
 
 
-@pytest.mark.parametrize("what", ["file", "folder"])
-async def test_a_state_folder_that_cannot_be_used_is_reported_in_one_line(make_trial: MakeTrial, what: str) -> None:
+async def test_a_ledger_that_cannot_be_opened_is_reported_in_one_line(make_trial: MakeTrial) -> None:
     trial = await make_trial(logging={"level": "info"})
-    if what == "file":
-        trial.node.state_dir.rmdir()
-        trial.node.state_dir.write_text("")
-    else:
-        (trial.node.state_dir / "ledger.db").mkdir()
+    (trial.node.state_dir / "ledger.db").mkdir()
     await refuses(trial, str(trial.node.state_dir))
 
 

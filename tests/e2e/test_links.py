@@ -8,7 +8,7 @@ from contextlib import contextmanager
 from dragoman_kit import netns
 from dragoman_kit.netlink import Netlink
 from tests.e2e import objects
-from tests.e2e.trial import MakeTrial, Trial, eventually
+from tests.e2e.trial import Trial, eventually
 
 
 @contextmanager
@@ -44,9 +44,7 @@ async def test_a_link_that_its_pod_deleted_or_renamed_can_be_freed(trial: Trial)
     await trial.running("a", "b", "c", "d")
 
 
-async def test_a_restart_keeps_a_link_that_its_pod_renamed(make_trial: MakeTrial) -> None:
-    trial = await make_trial()
-    await trial.start()
+async def test_a_restart_keeps_a_link_that_its_pod_renamed(trial: Trial) -> None:
     trial.start_pod("renaming", {"podIfName": "net1"})
     await trial.running("renaming")
     rename(trial, "renaming", "net1", "mine")
@@ -55,7 +53,6 @@ async def test_a_restart_keeps_a_link_that_its_pod_renamed(make_trial: MakeTrial
     await trial.start()
     assert trial.pod_links("renaming") == {"mine": before}
     assert len(trial.guards()) == 1
-    await trial.clean()
 
 
 async def test_a_foreign_link_of_a_devices_name_is_left_alone(trial: Trial) -> None:

@@ -70,20 +70,6 @@ async def test_the_links_and_labels_of_the_node_hold_from_the_first_slice_and_wi
     assert {"example.com/rack", "rail"} <= request["devices"][0]["attributes"].keys()
 
 
-async def test_a_link_that_the_host_began_to_use_after_the_scan_is_refused_at_prepare(make_trial):
-    trial = await make_trial(
-        deviceManagerConfigs={"netdev": {"selectors": [{"ifNames": ["eth1"]}]}},
-        inventory={"interval": 3000, "settle": 60},
-    )
-    add_nics(1)
-    await trial.start()
-    trial.apply(objects.device_class("nic", objects.manager_is("netdev")))
-    ip("link add br0 type bridge", "link set eth1 master br0")
-    trial.start_pod("tenant", request=objects.request("net", "nic"))
-    await trial.until(lambda: trial.events("tenant", "FailedPrepare"), "the claim is refused")
-    assert "link eth1 is a port of bridge br0" in trial.events("tenant", "FailedPrepare")[0]
-
-
 async def test_flaps_that_no_scan_sees_taint_the_device(make_trial):
     trial = await make_trial(deviceManagerConfigs={"macvlan": {"ifaces": [{"parentIfName": UPLINK}]}})
     await trial.start()

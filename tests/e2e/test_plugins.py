@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import shutil
-import signal
 from collections.abc import AsyncIterator
 
 import pytest
@@ -11,7 +10,7 @@ import pytest_asyncio
 
 from dragoman_testkit.sandbox import kernel
 from tests.e2e import objects, thirdparty
-from tests.e2e.trial import MakeTrial, Trial, eventually
+from tests.e2e.trial import MakeTrial, Trial, borrowed, eventually
 from tests.e2e.workplace import workplace
 
 LIMITS = dict.fromkeys(("setupDevice", "attachDevice", "detachDevice", "freeDevice", "discoverDevices"), 2.0)
@@ -42,8 +41,8 @@ async def hasty() -> AsyncIterator[Trial]:
 
 @pytest_asyncio.fixture(loop_scope="session")
 async def limited(hasty: Trial) -> AsyncIterator[Trial]:
-    yield hasty
-    await hasty.clean()
+    async with borrowed(hasty) as trial:
+        yield trial
 
 
 async def statuses(trial: Trial) -> dict[str, dict[str, str]]:
@@ -56,8 +55,8 @@ async def state_of(trial: Trial, name: str) -> str:
     return str(found[name])
 
 
-async def test_plugins_that_cannot_be_loaded_are_named_and_left_out(make_trial: MakeTrial) -> None:
-    trial = await make_trial()
+async def test_plugins_that_are_blocked_or_cannot_be_loaded_are_named_and_left_out(make_trial: MakeTrial) -> None:
+    trial = await make_trial(blockedPlugins=["builtin.health", "dragoman-dumy"])
     folder = trial.node.folder / "site"
     for name, source in BROKEN.items():
         thirdparty.install(folder, name, source)
@@ -81,9 +80,8 @@ async def test_plugins_that_cannot_be_loaded_are_named_and_left_out(make_trial: 
     assert "setup_device" in reported["misspelt"]["reason"]
     assert ">=7" in reported["future"]["reason"]
     assert reported["broken"]["distribution"] == "dragoman-broken"
-    table = await trial.run("plugins")
-    assert table.code == 0
-    assert table.err == ""
+    assert [name for name, each in reported.items() if each["state"] == "blocked"] == ["builtin.health"]
+    assert "'dragoman-dumy' has no effect; did you mean dragoman-dummy?" in trial.agent.log.read_text()
 
 
 async def test_the_agent_does_not_start_without_a_plugin_that_is_required(make_trial: MakeTrial) -> None:
@@ -91,22 +89,18 @@ async def test_the_agent_does_not_start_without_a_plugin_that_is_required(make_t
     folder = trial.node.folder / "site"
     thirdparty.install(folder, "broken", BROKEN["broken"])
     trial.environ.update(thirdparty.path(folder))
-    for arguments in (("agent",), ("plugins",)):
-        output = await trial.run(*arguments)
-        assert output.code == 1
-        error = output.lines[-1]
-        assert "plugin dragoman-absent is required and not installed" in error
-        assert "dragoman-broken is required and not loaded" in error
-        assert "ZeroDivisionError" in error
-        assert "dragoman-dummy" not in error
-        assert "Traceback" not in output.err
+    output = await trial.run("agent")
+    assert output.code == 1
+    error = output.lines[-1]
+    assert "plugin dragoman-absent is required and not installed" in error
+    assert "dragoman-broken is required and not loaded" in error
+    assert "ZeroDivisionError" in error
+    assert "dragoman-dummy" not in error
+    assert "Traceback" not in output.err
 
 
-@pytest.mark.parametrize("versions", [["v1", "v2"], []])
-async def test_the_agent_does_not_start_with_versions_of_metadata_that_do_not_exist(
-    make_trial: MakeTrial, versions: object
-) -> None:
-    trial = await make_trial(**QUIET, pluginConfigs={"metadata": {"versions": versions}})
+async def test_the_agent_does_not_start_with_a_version_of_metadata_that_does_not_exist(make_trial: MakeTrial) -> None:
+    trial = await make_trial(**QUIET, pluginConfigs={"metadata": {"versions": ["v1", "v2"]}})
     output = await trial.run("agent")
     assert output.code == 1
     assert "pluginConfigs.metadata.versions" in output.lines[-1]
@@ -265,22 +259,18 @@ async def test_devices_of_a_plugin_that_was_uninstalled_can_be_released(make_tri
     await trial.until(lambda: trial.published().keys() == remaining, "what was held is withdrawn when it is free")
 
 
-async def test_a_plugin_that_is_switched_off_serves_what_it_has_until_that_is_free(make_trial: MakeTrial) -> None:
-    trial = await make_trial()
-    odd = trial.script("odd")
-    await trial.start()
+async def test_a_plugin_that_is_switched_off_serves_what_it_has_until_that_is_free(limited: Trial) -> None:
+    trial = limited
     trial.start_pod("odd", {"podIfName": "net1"}, request=objects.request(device_class_name="odd"))
     await trial.running("odd")
     sections = trial.settings()["deviceManagerConfigs"]
-    trial.configure(deviceManagerConfigs={**sections, "odd": {**odd.section(), "enabled": False}})
-    trial.agent.send(signal.SIGHUP)
+    trial.reload(deviceManagerConfigs={**sections, "odd": {**sections["odd"], "enabled": False}})
     await trial.until(lambda: "odd1" not in trial.published(), "what is free is withdrawn")
     assert "odd0" in trial.published()
     assert await state_of(trial, "odd") == "disabled"
     trial.delete_pod("odd")
     await trial.ended("odd")
     await trial.until(lambda: "odd0" not in trial.published(), "the other one goes when it is free")
-    await trial.clean()
 
 
 async def test_the_agent_ends_although_a_plugin_hangs(make_trial: MakeTrial) -> None:

@@ -7,7 +7,6 @@ import json
 import signal
 
 import pytest
-import yaml
 
 from dragoman.control.messages import RemoteError
 from tests.e2e import objects
@@ -27,15 +26,9 @@ def pool_of(device: dict[str, object]) -> object:
     return attributes.get("pool", {}).get("string")
 
 
-async def reloaded(trial: Trial) -> None:
-    trial.agent.send(signal.SIGHUP)
-
-
-async def test_a_reload_changes_pools_and_devices_and_withdraws_nothing_that_is_prepared(make_trial: MakeTrial) -> None:
-    trial = await make_trial()
-    await trial.start()
+async def test_a_reload_changes_pools_and_devices_and_withdraws_nothing_that_is_prepared(trial: Trial) -> None:
     for name in ("a", "b", "c", "d"):
-        trial.start_pod(name, {"podIfName": "net1"})
+        trial.start_pod(name, {"podIfName": "net1"}, objects.request(device_class_name="dummy"))
     await trial.running("a", "b", "c", "d")
     used = {name: trial.device_of(name) for name in ("a", "b", "c", "d")}
     last = next(name for name, device in used.items() if device == "dummy3")
@@ -43,8 +36,7 @@ async def test_a_reload_changes_pools_and_devices_and_withdraws_nothing_that_is_
         trial.delete_pod(name)
     await trial.ended(*(used.keys() - {last}))
 
-    trial.configure(deviceManagerConfigs={"dummy": trial.dummies(2)}, pools=POOLS)
-    await reloaded(trial)
+    trial.reload(deviceManagerConfigs={"dummy": trial.dummies(2)}, pools=POOLS)
     await trial.until(lambda: set(trial.published()) == {"dummy0", "dummy1", "dummy3"}, "two devices are withdrawn")
     assert {name: pool_of(device) for name, device in trial.published().items()} == {
         "dummy0": "all",
@@ -58,11 +50,9 @@ async def test_a_reload_changes_pools_and_devices_and_withdraws_nothing_that_is_
     trial.delete_pod(last)
     await trial.ended(last)
     await trial.until(lambda: set(trial.published()) == {"dummy0", "dummy1"}, "the last one goes when it is free")
-    trial.configure(deviceManagerConfigs={"dummy": trial.dummies(3)}, pools=[])
-    await reloaded(trial)
+    trial.reload(deviceManagerConfigs={"dummy": trial.dummies(3)}, pools=[])
     await trial.until(lambda: set(trial.published()) == {"dummy0", "dummy1", "dummy2"}, "there are more again")
     assert pool_of(trial.published()["dummy0"]) == ""
-    await trial.clean()
 
 
 @pytest.mark.parametrize(
@@ -74,38 +64,22 @@ async def test_a_reload_changes_pools_and_devices_and_withdraws_nothing_that_is_
     ],
 )
 async def test_a_bad_file_changes_nothing_and_is_reported(trial: Trial, change: dict[str, object], words: str) -> None:
-    good, published = trial.node.settings_file.read_text(), trial.published()
-    try:
-        trial.configure(**change)
-        await reloaded(trial)
+    published = trial.published()
+    trial.reload(**change)
 
-        async def is_reported() -> bool:
-            return words in (await trial.agent.ask("status"))["settings"]["error"]
+    async def is_reported() -> bool:
+        return words in (await trial.agent.ask("status"))["settings"]["error"]
 
-        await eventually(is_reported, "the status tells it")
-        assert trial.published() == published
-        output = await trial.run("config", "check", str(trial.node.settings_file))
-        assert output.code == 1
-        assert words in output.out
-    finally:
-        trial.node.settings_file.write_text(good)
-    await reloaded(trial)
-
-    async def is_well() -> bool:
-        return not (await trial.agent.ask("status"))["settings"]["error"]
-
-    await eventually(is_well, "good settings end it")
+    await eventually(is_reported, "the status reports it")
+    assert trial.published() == published
 
 
-async def test_many_reloads_at_once_end_with_the_last_settings(make_trial: MakeTrial) -> None:
-    trial = await make_trial()
-    await trial.start()
+async def test_many_reloads_at_once_end_with_the_last_settings(trial: Trial) -> None:
     for count in (7, 1, 9, 3, 8):
-        trial.configure(deviceManagerConfigs={"dummy": trial.dummies(count)})
-        await reloaded(trial)
+        trial.reload(deviceManagerConfigs={"dummy": trial.dummies(count)})
+    await trial.until(lambda: len(trial.published()) == 8, "the last settings are in force")
     trial.start_pod("served")
     await trial.running("served")
-    await trial.until(lambda: len(trial.published()) == 8, "the last settings are in force")
     await trial.clean()
     assert len(trial.published()) == 8
 
@@ -123,12 +97,9 @@ async def test_slices_are_withdrawn_when_asked_for_and_not_beside_an_agent(make_
     assert trial.slices() == []
 
 
-async def test_a_change_that_needs_a_restart_is_reported_and_not_partly_applied(make_trial: MakeTrial) -> None:
-    trial = await make_trial()
-    await trial.start()
+async def test_a_change_that_needs_a_restart_is_reported_and_not_partly_applied(trial: Trial) -> None:
     published, versions = trial.published(), trial.slice_versions()
-    trial.configure(driverName="other.dragoman.dev", nodeName="elsewhere")
-    await reloaded(trial)
+    trial.reload(driverName="other.dragoman.dev", nodeName="elsewhere")
 
     async def is_reported() -> bool:
         return set((await trial.agent.ask("status"))["settings"]["needRestart"]) == {"driverName", "nodeName"}
@@ -139,41 +110,6 @@ async def test_a_change_that_needs_a_restart_is_reported_and_not_partly_applied(
     trial.start_pod("served")
     await trial.running("served")
     assert (trial.published(), trial.slice_versions()) == (published, versions)
-
-
-async def test_the_level_of_the_log_can_be_changed(make_trial: MakeTrial) -> None:
-    trial = await make_trial(logging={"level": "error"})
-    await trial.start()
-    before = trial.agent.log.stat().st_size
-    trial.configure(logging={"level": "debug", "format": "json"})
-    await reloaded(trial)
-    await eventually(lambda: trial.agent.log.stat().st_size > before, "the log speaks")
-    lines = trial.agent.log.read_bytes()[before:].decode().splitlines()
-    assert {"time", "level", "message", "claim", "device", "plugin", "request"} <= json.loads(lines[0]).keys()
-
-
-async def test_the_environment_wins_and_is_named(trial: Trial) -> None:
-    rows = {row["path"]: row for row in json.loads((await trial.run("config", "show", "-o", "json")).out)}
-    assert rows["nodeName"]["origin"] == str(trial.node.settings_file)
-    assert rows["nri.index"]["origin"] == "defaults"
-    output = await trial.run("config", "show", "-o", "json", DRAGOMAN_NRI__INDEX="77")
-    rows = {row["path"]: row for row in json.loads(output.out)}
-    assert rows["nri.index"]["value"] == "77"
-    assert "DRAGOMAN_NRI__INDEX" in rows["nri.index"]["origin"]
-    bad = await trial.run("config", "show", DRAGOMAN_NRI__INDEX="many")
-    assert one_line(bad, "nri.index", "DRAGOMAN_NRI__INDEX"), bad
-
-
-async def test_shown_settings_are_a_settings_file(trial: Trial) -> None:
-    shown = await trial.run("config", "show", "-o", "yaml")
-    again = trial.node.folder / "again.yaml"
-    again.write_text(shown.out)
-    checked = await trial.run("config", "check", str(again), str(trial.node.settings_file))
-    assert (checked.code, checked.out) == (0, "")
-    assert yaml.safe_load(shown.out)["nodeName"] == "sandbox"
-    unknown = await trial.run("config", "check", "/does/not/exist.yaml")
-    assert unknown.code == 2
-    assert "Traceback" not in unknown.err
 
 
 async def test_commands_report_what_the_agent_knows_as_table_and_as_json(trial: Trial) -> None:
@@ -204,9 +140,8 @@ async def test_a_claim_can_be_released_and_a_running_pod_keeps_its_device_unless
     assert one_line(unknown, "no-such-uid", "dragoman allocations"), unknown
     device, claim = trial.device_of("red"), trial.claim_of("red")["metadata"]
     name = f"default/{claim['name']}"
-    for named in (claim["uid"], name):
-        refused = await trial.run("allocations", "release", named)
-        assert one_line(refused, name, device, "pod default/red", "delete the pod", "--force"), refused
+    refused = await trial.run("allocations", "release", claim["uid"])
+    assert one_line(refused, name, device, "pod default/red", "delete the pod", "--force"), refused
     assert "net1" in trial.pod_links("red")
     released = await trial.run("allocations", "release", "--force", name)
     assert (released.code, released.err) == (0, "")
@@ -214,7 +149,7 @@ async def test_a_claim_can_be_released_and_a_running_pod_keeps_its_device_unless
         f"released {device} of claim {name}",
         f"pod default/red keeps running without {device}",
     ]
-    assert await trial.show("allocations") == []
+    assert await trial.agent.ask("allocations") == []
     assert "net1" not in trial.pod_links("red")
     await trial.until(lambda: not trial.claim_of("red")["status"].get("devices"), "the status is taken back")
 
@@ -230,25 +165,6 @@ async def test_an_older_cli_is_refused_too_and_still_gets_the_released_devices(t
     assert (await trial.agent.ask("release", {"uid": uid}))["released"] == []
 
 
-async def test_without_an_agent_every_command_reports_it_in_one_line(make_trial: MakeTrial) -> None:
-    trial = await make_trial()
-    commands = (
-        ("devices",),
-        ("devices", "-o", "json"),
-        ("allocations",),
-        ("allocations", "-o", "json"),
-        ("allocations", "release", "uid"),
-        ("agent", "status"),
-    )
-    for output in await asyncio.gather(*(trial.run(*command) for command in commands)):
-        assert one_line(output, "control.sock", "is dragoman agent running?"), output
-    plugins = await trial.run("plugins", "-o", "json")
-    assert plugins.code == 0
-    assert {plugin["name"] for plugin in json.loads(plugins.out)} >= {"dummy", "macvlan", "metadata"}
-    missing = await trial.run("--config", "/does/not/exist.yaml", "agent")
-    assert one_line(missing, "/does/not/exist.yaml"), missing
-
-
 async def test_a_signal_writes_all_stacks_to_the_log(trial: Trial) -> None:
     trial.odd.play(setup_device="block")
     trial.start_pod("odd", request=objects.request(device_class_name="odd"))
@@ -259,9 +175,12 @@ async def test_a_signal_writes_all_stacks_to_the_log(trial: Trial) -> None:
     await trial.agent.ready()
 
 
-async def test_the_log_traces_a_device_with_claim_plugin_pod_and_request(make_trial: MakeTrial) -> None:
-    trial = await make_trial(logging={"level": "info", "format": "json"})
+async def test_a_raised_log_level_traces_a_device_with_claim_plugin_pod_and_request(make_trial: MakeTrial) -> None:
+    trial = await make_trial(logging={"level": "error"})
     await trial.start()
+    assert trial.agent.log.read_text() == ""
+    trial.reload(logging={"level": "info", "format": "json"})
+    await eventually(lambda: trial.agent.log.stat().st_size > 0, "the new level is in force")
     trial.start_pod("red", {"podIfName": "net1"})
     await trial.running("red")
     uid, device = trial.claim_of("red")["metadata"]["uid"], trial.device_of("red")

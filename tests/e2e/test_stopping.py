@@ -6,6 +6,7 @@ import json
 import signal
 
 from dragoman_testkit.sandbox.node import DRIVER
+from dragoman_testkit.sandbox.pods import Hold
 from tests.e2e import objects
 from tests.e2e.trial import MakeTrial, Trial, eventually
 
@@ -72,22 +73,30 @@ async def test_the_registration_goes_first_and_calls_in_progress_are_answered(ma
     await trial.clean()
 
 
-async def test_an_agent_that_starts_without_api_server_serves_what_it_knows(make_trial: MakeTrial) -> None:
+async def test_an_agent_that_starts_without_api_server_serves_what_it_knows_and_writes_pending_status(
+    make_trial: MakeTrial,
+) -> None:
     trial = await make_trial()
+    trial.node.pods.components.before_sandbox = hold = Hold()
     await trial.start()
-    for name in ("kept", "ending"):
+    hold.hold("unreported")
+    for name in ("unreported", "ending"):
         trial.start_pod(name, {"podIfName": "net1"})
-    await trial.running("kept", "ending")
-    await trial.settled()
+    await trial.running("ending")
+    await hold.arrived("unreported")
     slices = trial.slice_versions()
-    await trial.agent.kill()
     await trial.api.stop()
+    hold.release("unreported")
+    await trial.running("unreported")
+
+    await trial.agent.kill()
     await trial.agent.start()
     trial.delete_pod("ending")
     await trial.ended("ending")
-    assert "net1" in trial.pod_links("kept")
+    assert "net1" in trial.pod_links("unreported")
+
     await trial.api.start()
-    await trial.settled()
+    await trial.attached("unreported")
     trial.start_pod("new")
     await trial.running("new")
     await trial.clean()

@@ -65,10 +65,6 @@ async def is_refused(trial, new, *causes, in_status=True):
     assert (handovers(trial.agent), await old_is_ready(trial), trial.slice_versions()) == (0, True, slices)
 
 
-async def test_a_wrong_cdi_folder(node):
-    await is_refused(node, NewAgent(node, {"cdiDir": "cdi2"}), "cdi2 is not the old agent's CDI folder")
-
-
 async def test_other_wrong_paths_and_another_driver_name(node):
     new = NewAgent(node, {"nriSocket": "nri2.sock", "kubeletRoot": "kubelet2", "stateDir": "state2", "proc": "proc2"})
     new.process.environ["DRAGOMAN_DRIVER_NAME"] = "net.dragoman.io"
@@ -121,13 +117,14 @@ async def test_missing_rights_and_a_socket_that_is_not_nri(node):
         server.shutdown()
 
 
-async def test_a_wrong_api_server_and_a_manager_that_cannot_be_loaded(node, tmp_path):
+async def test_a_wrong_api_server_and_cdi_folder_and_a_manager_that_cannot_be_loaded(node, tmp_path):
     thirdparty.install(tmp_path, "odd", "import libgone")
     with socket.socket() as closed:
         closed.bind(("127.0.0.1", 0))
-        new = NewAgent(node, kubernetes={"server": f"http://127.0.0.1:{closed.getsockname()[1]}"})
+        new = NewAgent(node, {"cdiDir": "cdi2"}, kubernetes={"server": f"http://127.0.0.1:{closed.getsockname()[1]}"})
         new.process.environ.update(thirdparty.path(tmp_path))
-        await is_refused(node, new, "the API server cannot be used", "plugin odd cannot be loaded")
+        causes = ["the API server cannot be used", "cdi2 is not the old agent's CDI folder"]
+        await is_refused(node, new, *causes, "plugin odd cannot be loaded")
 
 
 async def test_an_agent_on_its_last_good_settings_waits_until_the_file_is_corrected(make_trial):

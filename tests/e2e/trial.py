@@ -6,10 +6,11 @@ import asyncio
 import inspect
 import json
 import os
+import signal
 import sys
 import time
-from collections.abc import Awaitable, Callable, Mapping, Sequence
-from contextlib import AsyncExitStack
+from collections.abc import AsyncIterator, Awaitable, Callable, Mapping, Sequence
+from contextlib import AsyncExitStack, asynccontextmanager
 from dataclasses import dataclass
 from functools import partial
 from pathlib import Path
@@ -135,6 +136,15 @@ class Trial:
         """Change the settings file."""
         self.node.settings_file.write_text(yaml.safe_dump({**self.settings(), **changes}))
 
+    def reload(self, **changes: Any) -> None:
+        """Change the settings file, and have the agent read it now."""
+        self.configure(**changes)
+        self.agent.send(signal.SIGHUP)
+
+    def with_dummies(self, count: int) -> JsonObject:
+        """Return the managers' sections with another number of dummy devices."""
+        return {**self.settings()["deviceManagerConfigs"], "dummy": self.dummies(count)}
+
     def dummies(self, count: int) -> JsonObject:
         """Return the section of the dummy manager."""
         return {"count": count, "linkKind": self.link_kind}
@@ -150,7 +160,11 @@ class Trial:
             stdout=asyncio.subprocess.PIPE,
             stderr=asyncio.subprocess.PIPE,
         )
-        out, err = await process.communicate()
+        try:
+            out, err = await asyncio.wait_for(process.communicate(), 120)
+        except TimeoutError:
+            process.kill()  # such as an agent that should have refused to start
+            out, err = await process.communicate()
         return Output(code=process.returncode or 0, out=out.decode(), err=err.decode())
 
     async def show(self, *arguments: str) -> Any:
@@ -299,6 +313,24 @@ class Trial:
         assert self.host_links() == {"lo", UPLINK, f"{UPLINK}-wire"}
         assert [path.name for path in self.node.cdi_dir.rglob("*.json")] == []
         assert list(self.node.netns_dir.iterdir()) == []
+
+
+@asynccontextmanager
+async def borrowed(trial: Trial) -> AsyncIterator[Trial]:
+    """Lend a running node to one test, then restore its settings and check that nothing is left behind."""
+    slices, settings = trial.published(), trial.node.settings_file.read_text()
+
+    async def is_restored() -> bool:
+        state = (await trial.agent.ask("status"))["settings"]
+        return not state["error"] and not state["needRestart"]
+
+    yield trial
+    if trial.node.settings_file.read_text() != settings:
+        trial.node.settings_file.write_text(settings)
+        trial.agent.send(signal.SIGHUP)
+        await eventually(is_restored, "the settings are as before the test")
+    await trial.clean()
+    await trial.until(lambda: trial.published() == slices, "the slices are as before the test")
 
 
 def trials(stack: AsyncExitStack, link_kind: str) -> MakeTrial:

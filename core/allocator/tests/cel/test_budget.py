@@ -31,7 +31,6 @@ def bound(first: str, step: str, last: str, times: int = 40) -> str:
 @pytest.mark.parametrize(
     "expression",
     [
-        nested(7, "true"),
         nested(7, "false", "exists"),
         nested(7, '"aaaaaaaaaaaaaaaaaa".matches("(a*)*$")'),
         "lists.range(1000000).size() > 0",
@@ -62,13 +61,6 @@ def test_nothing_absorbs_the_cost_limit(absorbs: str) -> None:
 )
 def test_values_do_not_grow_without_bound(expression: str) -> None:
     assert verdict(expression) == SIZE
-
-
-def test_an_aborted_evaluation_is_told_apart() -> None:
-    program = STORED.compile(nested(7, "true"))
-    with pytest.raises(Aborted):
-        program.evaluate(DRIVER, DEVICE)
-    assert STORED.compile("true").evaluate(DRIVER, DEVICE)
 
 
 @pytest.mark.parametrize(
@@ -126,7 +118,8 @@ def test_what_costs_one_unit_for_any_length_is_done_a_bounded_number_of_times(re
 
 
 def test_an_evaluation_that_was_ended_leaves_nothing_to_the_next_expression() -> None:
-    assert verdict(nested(7, "true")) == COST
+    with pytest.raises(Aborted, match="cost limit"):
+        STORED.compile(nested(7, "true")).evaluate(DRIVER, DEVICE)
     assert verdict(LONG.format("lists.range(20000).all(x, int(b) == 0 || true)")) == SIZE
     for expression in ('duration("1h1m1s") == duration("3661s")', '"a".matches("^a{1000}|a$")', 'int("12") == 12'):
         assert verdict(expression) is True

@@ -71,7 +71,7 @@ async def test_a_pod_ends_with_its_containers_and_its_object_stays(
     await node.drain()
 
 
-async def test_a_pod_waits_for_its_devices_and_reports_why(node: SandboxNode) -> None:
+async def test_a_pod_reports_why_it_waits_and_then_alone_sees_its_metadata(node: SandboxNode) -> None:
     node.api.create(samples.pod("web", "nic"))
     await node.until(lambda: bool(status(node).get("conditions")), "the pod is told to be unschedulable")
     (condition,) = status(node)["conditions"]
@@ -79,6 +79,9 @@ async def test_a_pod_waits_for_its_devices_and_reports_why(node: SandboxNode) ->
     assert "this node has no device" in condition["message"]
     await node.agent.start()
     await phase(node, "Running")
+    reader = (sys.executable, "-m", "dragoman_metadata.cli", "show", "--pod-claim", "nic", "--get", "interface")
+    assert await node.pods.container("web").exec(*reader) == "net1\n"
+    assert "dra-device-attributes" not in kernel_mounts()
     await node.drain()
     assert node.api.list("resourceclaims") == []
     assert await node.agent.ask("allocations") == []
@@ -114,18 +117,6 @@ async def test_a_pod_that_is_deleted_while_it_is_prepared_leaves_nothing(node: S
     await node.drain()
     assert sorted(link.name for link in kernel.links()) == before
     assert list(node.cdi_dir.iterdir()) == []
-
-
-async def test_a_container_sees_its_metadata_at_the_path_of_the_protocol_and_the_host_does_not(
-    node: SandboxNode,
-) -> None:
-    await node.agent.start()
-    node.api.create(samples.pod("web", "nic"))
-    await phase(node, "Running")
-    reader = (sys.executable, "-m", "dragoman_metadata.cli", "show", "--pod-claim", "nic", "--get", "interface")
-    assert await node.pods.container("web").exec(*reader) == "net1\n"
-    assert "dra-device-attributes" not in kernel_mounts()
-    await node.drain()
 
 
 async def test_a_power_cut_stops_everything_without_notice_and_the_pod_starts_again(node: SandboxNode) -> None:
