@@ -18,6 +18,7 @@ _IFF_UP, _IFF_LOWER_UP = 0x1, 0x10000
 
 # if_link.h
 _LINKINFO, _AF_SPEC, _XDP, _PROP_LIST = 18, 26, 43, 52
+_INFO_KIND, _INFO_DATA = 1, 2
 _FIELDS = {
     1: "mac", 2: "broadcast", 3: "name", 4: "mtu", 5: "lower", 10: "master", 13: "queue_length", 17: "linkmode",
     20: "alias", 27: "group", 37: "lower_namespace", 39: "proto_down", 40: "gso_max_segs", 41: "gso_max_size",
@@ -120,8 +121,8 @@ def _fields(message: bytes) -> _Fields:
 
 def _parse(index: int, flags: int, types: tuple[int, ...], values: tuple[bytes, ...]) -> LinkInfo:
     found: dict[str, Any] = {"name": ""}
-    for fields in map(_decode, types, values):
-        found |= fields
+    for type_, value in zip(types, values, strict=True):
+        found |= _decode(type_, _without_timers(value) if type_ == _LINKINFO else value)
     lower, namespace = found.pop("lower", None), found.pop("lower_namespace", None)
     lower = found.pop("vxlan_lower", lower)
     return LinkInfo(
@@ -133,6 +134,13 @@ def _parse(index: int, flags: int, types: tuple[int, ...], values: tuple[bytes, 
         lower_elsewhere=(namespace, lower) if lower and namespace is not None else None,
         **found,
     )
+
+
+def _without_timers(info: bytes) -> bytes:
+    """Drop the state of a bridge or port from ``IFLA_LINKINFO``. It is not used, and differs in every message."""
+    parts = dict(nlattr.split(info))
+    kept = (_INFO_KIND,) if parts.get(_INFO_KIND) == b"bridge\0" else (_INFO_KIND, _INFO_DATA)
+    return b"".join(nlattr.pack(type_, parts[type_]) for type_ in kept if type_ in parts)
 
 
 @functools.lru_cache(maxsize=_CACHED_ATTRIBUTES)
