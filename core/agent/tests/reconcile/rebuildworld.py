@@ -10,7 +10,7 @@ from typing import Any
 from dragoman.model.allocations.records import AllocationRow
 from dragoman.model.claims.claim import Claim
 from dragoman.model.claims.sandboxes import Sandbox
-from dragoman.reconcile.status_queue import WRITE_DELAY
+from dragoman.reconcile.status_queue import UNATTACHED_DELAY
 from dragoman_testkit.fakes.node import FakeNode
 
 
@@ -20,7 +20,7 @@ async def telling(node: FakeNode) -> AsyncIterator[None]:
     reporting = asyncio.create_task(node.status_queue.run())
     try:
         yield
-        await node.clock.advance(WRITE_DELAY)
+        await node.clock.advance(UNATTACHED_DELAY)
     finally:
         reporting.cancel()
 

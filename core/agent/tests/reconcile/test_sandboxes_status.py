@@ -2,15 +2,17 @@
 
 import asyncio
 
-from dragoman.reconcile.status_queue import WRITE_DELAY
+from dragoman.reconcile.status_queue import UNATTACHED_DELAY, WRITE_DELAY
 from dragoman_testkit.fakes.node import FakeNode
 
 from .sandboxworld import BUDGET, prepared, run
 
 
-async def test_a_pod_that_starts_at_once_takes_one_status_for_prepared_and_attached(node: FakeNode) -> None:
+async def test_a_pod_that_starts_within_seconds_takes_one_status_for_prepared_and_attached(node: FakeNode) -> None:
     reporting = asyncio.create_task(node.status_queue.run())
-    await run(node, node.sandbox(await prepared(node)))
+    claim = await prepared(node)
+    await node.clock.advance(4)
+    await run(node, node.sandbox(claim))
     await node.clock.advance(WRITE_DELAY)
     (status,) = node.status.writes
     assert [(c.type, c.status) for c in status.devices[0].conditions] == [("Ready", "True"), ("NetworkReady", "True")]
@@ -20,7 +22,7 @@ async def test_a_pod_that_starts_at_once_takes_one_status_for_prepared_and_attac
 async def test_status_reports_prepared_then_attached_then_returned(node: FakeNode) -> None:
     reporting = asyncio.create_task(node.status_queue.run())
     claim = await prepared(node)
-    await node.clock.advance(WRITE_DELAY)
+    await node.clock.advance(UNATTACHED_DELAY)
     sandbox = node.sandbox(claim)
     await run(node, sandbox)
     await node.clock.advance(WRITE_DELAY)

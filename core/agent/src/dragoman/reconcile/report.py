@@ -14,7 +14,7 @@ from dragoman.model.errors import Failure, summarize
 from dragoman.reconcile import describe
 from dragoman.reconcile.context import EngineContext
 from dragoman.reconcile.decide import Action, Step
-from dragoman.reconcile.status_queue import DETACH_DELAY, WRITE_DELAY
+from dragoman.reconcile.status_queue import UNATTACHED_DELAY, WRITE_DELAY
 from dragoman_hookspecs import AttachPending
 
 
@@ -29,7 +29,6 @@ class Reporter:
         self._drifted: frozenset[AllocationKey] = frozenset()
         self._logged: set[str] = set()
         self._status: tuple[object, object, object] = (None, None, None)
-        self._inherited = context.ledger.of_claim(uid)
         self.problems: dict[AllocationKey, str] = {}
         """Why a device is not where it should be."""
         self.waiting: dict[str, str] = {}
@@ -106,10 +105,9 @@ class Reporter:
         attached = [each for row in rows if (each := self._context.ledger.attached(row.key))]
         before, self._status = self._status, (rows, attached, dict(self.problems))
         if before != self._status and are_prepared(rows):
-            # A status that the previous run has probably written is not urgent either.
-            idle = not (attached or self.problems or any(row.nodes_only for row in rows))
-            detached = (before[1] or rows == self._inherited) and idle
-            self._context.status.report(self._uid, self._build_status, after=DETACH_DELAY if detached else WRITE_DELAY)
+            urgent = attached or self.problems or not all(row.target for row in rows)
+            after = WRITE_DELAY if urgent else UNATTACHED_DELAY
+            self._context.status.report(self._uid, self._build_status, after=after)
 
     async def _build_status(self) -> ClaimStatus | None:
         rows = self._context.ledger.of_claim(self._uid)

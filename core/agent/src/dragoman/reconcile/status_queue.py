@@ -13,9 +13,9 @@ from dragoman.model.errors import Failure, NotKept, Unavailable
 from dragoman.reconcile.ports import ClaimStatusSink
 
 WRITE_DELAY = 0.2
-"""Seconds before a write, so that a pod which starts at once needs one request for "prepared" and "attached"."""
-DETACH_DELAY = 5.0
-"""Seconds before "detached" is written. Usually the claim is unprepared first and needs no write."""
+"""Seconds before a write, so that changes in quick succession need one request."""
+UNATTACHED_DELAY = 5.0
+"""Seconds before "not attached" is written. Usually the claim is attached or unprepared first, which saves a write."""
 WORKERS = 6
 
 Build = Callable[[], Awaitable[ClaimStatus | None]]
