@@ -38,7 +38,12 @@ AREAS = {
     ),
     "addresses": Area(
         sources=("dragoman_addresses/ipset.py", "dragoman_addresses/pool/*"),
-        tests=("plugins/addresses/tests/test_ipset.py", "plugins/addresses/tests/pool"),
+        tests=(
+            "plugins/addresses/tests/test_ipset.py",
+            "plugins/addresses/tests/pool",
+            "plugins/addresses/tests/integration/test_provider.py",
+            "plugins/addresses/tests/integration/test_stable.py",
+        ),
         survivors=13,  # the background thread's intervals, retries and checks between two blocks
     ),
     "sriov": Area(

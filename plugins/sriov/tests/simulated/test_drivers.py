@@ -111,3 +111,11 @@ def test_a_vf_in_a_pod_is_offered_with_rdma_only_if_it_has_it(node, rdma):
     with netns.pod() as pod:
         node.bench.attach(node.prepare(), pod.netns)
         assert bool(node.bench.scan().devices[0].attributes.get("rdma")) is rdma
+
+
+@pytest.mark.parametrize("profile", [ICE])
+def test_an_rdma_device_that_appears_after_setup_is_not_given_to_the_pod(node):
+    record = node.prepare()
+    SimulatedRdma(node.card.sys, exclusive=False).add("irdma2", node.card.path(0), guid="0c42:a103:0000:0001")
+    (node.card.path(0) / "infiniband/irdma2").mkdir(parents=True)
+    assert nodes(node, record) == set()
