@@ -16,5 +16,5 @@ def test_lengths_of_time_are_read_as_kubectl_does(text: str, length: float) -> N
 
 @pytest.mark.parametrize("text", ["", "0", "0s", "-1s", "s", "5d", "٣", "25h", "9" * 400, "1s1"])
 def test_what_is_no_length_of_time_is_refused(text: str) -> None:
-    with pytest.raises(ValueError, match="is no length of time between 0 and a day"):
+    with pytest.raises(ValueError, match="must be a duration of up to a day"):
         seconds(text)

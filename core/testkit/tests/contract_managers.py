@@ -97,7 +97,7 @@ class Stubborn(Good):
         threading.Event().wait(30)
 
 
-class Dawdling(Good):
+class SlowToStop(Good):
     @hookimpl
     def watch_devices(self, request):
         request.stopped.wait()
@@ -121,13 +121,13 @@ class Tupled(Good):
         return replace(super().setup_device(request), state={"a": (1, 2)})
 
 
-class Staying(Good):
+class NeverDetaches(Good):
     @hookimpl
     def detach_device(self, request):
         return {}
 
 
-class Meddling(Good):
+class ChangesPlan(Good):
     @hookimpl
     def setup_device(self, request):
         prepared = super().setup_device(replace(request, plan=dict(request.plan)))
@@ -163,7 +163,7 @@ class Forgetful(Good):
         return super().attach_device(request)
 
 
-class Littering(Good):
+class LeavesAddress(Good):
     @hookimpl
     def setup_device(self, request):
         address = {"family": 2, "prefixlen": 32, "local": "192.0.2.77", "address": "192.0.2.77", "index": 1}
@@ -172,7 +172,7 @@ class Littering(Good):
         return super().setup_device(request)
 
 
-class Ruling(Good):
+class LeavesRule(Good):
     @hookimpl
     def setup_device(self, request):
         with Netlink() as netlink:
@@ -181,7 +181,7 @@ class Ruling(Good):
         return super().setup_device(request)
 
 
-class Tuning(Good):
+class LeavesSysctl(Good):
     @hookimpl
     def setup_device(self, request):
         Path("/proc/sys/net/ipv4/conf/lo/arp_ignore").write_text("1")
@@ -208,7 +208,7 @@ class Answered(Good):
         return super().detach_device(request) if request.record.attached else request.record.prepared.state
 
 
-class Doubling(Good):
+class IgnoresSnapshot(Good):
     @hookimpl
     def recover_devices(self, request):
         asked = [replace(r, snapshot=r.snapshot if r.attached else None) for r in request.records]
@@ -235,7 +235,7 @@ class Fickle(Good):
         made.prune(self._owner, ())
 
 
-class Trusting(Good):
+class FollowsStalePath(Good):
     @hookimpl
     def attach_device(self, request):
         return super().attach_device(replace(request, netns=netns.identify(request.netns.path)))

@@ -21,4 +21,4 @@ def test_half_a_surrogate_pair_is_the_replacement_character_wherever_it_stands()
 
 
 def test_what_is_no_json_is_refused_as_before() -> None:
-    assert "the line is no JSON object" in json.loads(answer(rb'{"text":"\ud800"'))["error"]
+    assert "the line is not a JSON object" in json.loads(answer(rb'{"text":"\ud800"'))["error"]

@@ -15,5 +15,5 @@ def seconds(text: str) -> float:
     Raises ``ValueError`` if it is malformed, not positive, or longer than a day.
     """
     if DURATION.error(text) or not 0 < DURATION.parse(text) <= LONGEST:
-        raise ValueError(f"{text!r} is no length of time between 0 and a day, such as 30s or 2m")
+        raise ValueError(f"must be a duration of up to a day, such as 30s or 2m, not {text!r}")
     return float(DURATION.parse(text))

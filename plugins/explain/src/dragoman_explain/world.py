@@ -207,7 +207,7 @@ def _check_times(
         except ValueError:
             aware = False
         if not aware:
-            raise Unusable(f"{where}: {text!r} is no time: it must look like 2026-01-31T12:00:00Z")
+            raise Unusable(f"{where}: must be a time such as 2026-01-31T12:00:00Z, not {text!r}")
 
 
 def _times(

@@ -21,7 +21,7 @@ def _faults(metadata: DeviceMetadata) -> Iterator[str]:
     if metadata.generation < 0:
         yield "metadata.generation: is negative"
     if metadata.pod_claim_name and not _LABEL.fullmatch(metadata.pod_claim_name):
-        yield "podClaimName: is no DNS label"
+        yield "podClaimName: must be a DNS label"
     for index, request in enumerate(metadata.requests):
         path = f"requests[{index}]"
         if not request.name:
@@ -32,11 +32,11 @@ def _faults(metadata: DeviceMetadata) -> Iterator[str]:
 
 def _device(path: str, device: Device) -> Iterator[str]:
     if len(device.driver) > 63 or not _SUBDOMAIN.fullmatch(device.driver.lower()):
-        yield f"{path}.driver: is no DNS subdomain of at most 63 characters"
+        yield f"{path}.driver: must be a DNS subdomain of at most 63 characters"
     if len(device.pool) > 253 or not all(_SUBDOMAIN.fullmatch(part) for part in device.pool.split("/")):
-        yield f"{path}.pool: is no list of DNS subdomains separated by '/' of at most 253 characters"
+        yield f"{path}.pool: must be a list of DNS subdomains separated by '/' of at most 253 characters"
     if not _LABEL.fullmatch(device.name):
-        yield f"{path}.name: is no DNS label"
+        yield f"{path}.name: must be a DNS label"
     if len(device.attributes) > 32:
         yield f"{path}.attributes: has {len(device.attributes)} entries, at most 32 are allowed"
     for name, attribute in device.attributes.items():
@@ -53,7 +53,7 @@ def _attribute(path: str, attribute: Attribute) -> Iterator[str]:
     type_, is_list = _KINDS.get(kind.removesuffix("s")), kind.endswith("s")
     values = value if is_list else [value]
     if type_ is None:
-        yield f"{path}: {kind} is no kind of value"
+        yield f"{path}: {kind} is not an attribute type"
     elif not isinstance(values, list) or not values or not all(type(each) is type_ for each in values):
         yield f"{path}.{kind}: is of the wrong type"
     elif type_ is str and is_list and any(len(each.encode()) > 64 for each in values):

@@ -33,7 +33,7 @@ class Line(Mapping[str, Any]):
         except msgspec.ValidationError:
             raise InvalidInput("a line must hold one JSON object") from None
         except msgspec.MsgspecError as error:
-            raise InvalidInput(f"the line is no JSON object: {error}") from None
+            raise InvalidInput(f"the line is not a JSON object: {error}") from None
 
     def __getitem__(self, name: str) -> Any:
         plain: Any = Any

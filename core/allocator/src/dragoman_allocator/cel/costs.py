@@ -101,7 +101,7 @@ def _contains_cidr(args: tuple[Value, ...], result: Value) -> int:
 def _flatten(args: tuple[Value, ...], _: Value) -> int:
     depth = args[1] if len(args) == 2 else 1
     if type(depth) is not int:
-        raise Abort("internal error: the depth is no int")
+        raise Abort("internal error: the depth is not an int")
     return size(args[0]) * (depth if depth >= 0 else 1) + NEW_LIST + 1
 
 
@@ -109,7 +109,7 @@ def _compared(position: int) -> Price:
     def price(args: tuple[Value, ...], _: Value) -> int:
         elements = args[position]
         if type(elements) not in LISTS:  # upstream's tracker of costs panics
-            raise Abort("internal error: the argument is no list")
+            raise Abort("internal error: the argument is not a list")
         if not elements:
             return NEW_LIST + 1
         factor = 2.1 if type(elements[0]) in (str, bytes) else 2.0

@@ -31,7 +31,7 @@ _TYPES: dict[str, type[bool | int | str]] = {"bool": bool, "int": int, "version"
 
 def _read(kind: str, value: Any) -> bool | int | str | Version:
     if kind not in _TYPES:
-        raise ValueError(f"{kind} is no type of an attribute")
+        raise ValueError(f"{kind} is not an attribute type")
     read = msgspec.convert(value, _TYPES[kind])
     return Version(str(read)) if kind == "version" else read
 
