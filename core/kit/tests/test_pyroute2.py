@@ -72,6 +72,18 @@ def test_only_our_fingerprint_has_the_later_ipv6_sysctls():
     assert parse_sysctls(one) != parse_sysctls(other)
 
 
+def test_it_cannot_write_a_classic_bpf_program():
+    """It takes the instructions for one number."""
+    program = pack("=HBBI", 0x06, 0, 0, 2)
+    assert program not in encoded(tcmsg, {"kind": "bpf", "options": nested(TCA_BPF_OPS=program)})
+
+
+def test_it_cannot_write_one_ipv4_sysctl():
+    """The kernel reports them as an array, but takes each as an attribute of its own."""
+    arp_ignore = nlattr.pack(19, pack("=I", 1))
+    assert arp_ignore not in encoded(ifinfmsg, {"af_spec": nested(AF_INET={"arp_ignore": 1})})
+
+
 def test_changing_an_entry_does_not_change_the_next_one_of_that_message():
     route = encoded(wire.ROUTE, {"metrics": nested(RTAX_MTU=1400)})
     wire.entry_of(wire.ROUTE, route)["metrics"]["attrs"].clear()

@@ -53,9 +53,9 @@ def decode(kind: MessageClass, data: bytes) -> Any:
     return message
 
 
-def decode_attribute(kind: MessageClass, number: int, value: bytes) -> Any:
+def decode_attribute(kind: MessageClass, number: int, value: bytes, *, family: int = 0) -> Any:
     """Decode one attribute of a message of that class. pyroute2 would spend time on each of the others too."""
-    body = bytes(kind.get_size()) + nlattr.pack(number, value)
+    body = bytes([family]).ljust(kind.get_size(), b"\0") + nlattr.pack(number, value)
     return decode(kind, _HEADER.pack(_HEADER.size + len(body), 0, 0, 0, 0) + body)["attrs"][0][1]
 
 

@@ -25,10 +25,7 @@ _VLANS_AS_RANGES = 0x4
 _HEADER = struct.Struct("=16x4xiI4x")
 _IFF_UP = 0x1
 _IFNAME, _MASTER, _PROTINFO, _LINKINFO, _AF_SPEC = 3, 10, 12, 18, 26
-_INFO_SLAVE_DATA = 5
 _BRPORT_MODE, _BRPORT_ISOLATED = 4, 33
-_BRIDGE_VLAN_INFO = 2
-_VLAN_INFO = struct.Struct("=HH")
 
 
 class Vlan(NamedTuple):
@@ -78,7 +75,9 @@ def ports(netlink: Netlink) -> dict[str, Port]:
 @functools.lru_cache(maxsize=256)
 def _decode_vlans(data: bytes) -> frozenset[Vlan]:
     found: list[Vlan] = []
-    for flags, id_ in (_VLAN_INFO.unpack(value) for type_, value in nlattr.split(data) if type_ == _BRIDGE_VLAN_INFO):
+    spec = wire.decode_attribute(wire.LINK, _AF_SPEC, data, family=socket.AF_BRIDGE) if data else None
+    for info in spec.get_attrs("IFLA_BRIDGE_VLAN_INFO") if spec else ():
+        id_, flags = info["vid"], info["flags"]
         first = found[-1].id + 1 if flags & _RANGE_END else id_
         found += (Vlan(each, flags & (PVID | UNTAGGED)) for each in range(first, id_ + 1))
     return frozenset(found)
@@ -86,8 +85,9 @@ def _decode_vlans(data: bytes) -> frozenset[Vlan]:
 
 def set_port_options(netlink: Netlink, index: int, *, hairpin: bool, isolated: bool) -> None:
     """Set the options of a port."""
-    options = (nlattr.pack(_BRPORT_MODE, bytes([hairpin])), nlattr.pack(_BRPORT_ISOLATED, bytes([isolated])))
-    netlink.request(wire.LINK, _RTM_NEWLINK, {"index": index, "linkinfo": nlattr.pack(_INFO_SLAVE_DATA, *options)})
+    options = nested(IFLA_BRPORT_MODE=int(hairpin), IFLA_BRPORT_ISOLATED=int(isolated))
+    info = nested(IFLA_INFO_SLAVE_KIND="bridge", IFLA_INFO_SLAVE_DATA=options)
+    netlink.request(wire.LINK, _RTM_NEWLINK, {"index": index, "linkinfo": info})
 
 
 def set_vlans(netlink: Netlink, port: Port, wanted: frozenset[Vlan]) -> None:
