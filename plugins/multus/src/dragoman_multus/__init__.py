@@ -5,7 +5,16 @@ This module is imported whenever plugins are loaded, so heavy imports are deferr
 
 from __future__ import annotations
 
-from dragoman_hookspecs import Commands, Context, Controller, NoSettings, RegisterCommands, RunController, hookimpl
+from dragoman_hookspecs import (
+    Commands,
+    Context,
+    Controller,
+    NoSettings,
+    RegisterChecks,
+    RegisterCommands,
+    RunController,
+    hookimpl,
+)
 from dragoman_multus import _status
 from dragoman_multus._command import command
 from dragoman_multus._controller.settings import MultusSettings
@@ -19,6 +28,13 @@ class _Commands:
     def register_commands(self, request: RegisterCommands) -> None:
         """Register ``dragoman multus``."""
         request.add(command(request.connect))
+
+    @hookimpl
+    def register_checks(self, request: RegisterChecks) -> None:
+        """Register the check of definitions."""
+        from dragoman_multus._checks import check_definitions  # noqa: PLC0415
+
+        request.add("k8s.cni.cncf.io/v1", "NetworkAttachmentDefinition", check_definitions)
 
 
 class _Controller:

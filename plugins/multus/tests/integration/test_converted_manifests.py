@@ -4,6 +4,9 @@ import json
 import subprocess
 import sys
 
+from click.testing import CliRunner
+
+from dragoman.cli.main import main
 from dragoman_kit.manifests import Manifest
 from dragoman_multus._convert import Options, convert
 
@@ -55,3 +58,16 @@ def test_the_output_for_every_plugin_passes_config_check(tmp_path):
         [sys.executable, "-m", "dragoman", "config", "check", file], capture_output=True, text=True, check=False
     )
     assert (done.stdout + done.stderr, done.returncode) == (f"{len(items)} checked, 0 faults\n", 0)
+
+
+def test_config_check_warns_of_a_definition_that_cannot_be_translated(tmp_path):
+    kind = {"apiVersion": "k8s.cni.cncf.io/v1", "kind": "NetworkAttachmentDefinition"}
+    items = [
+        kind | {"metadata": {"name": name}, "spec": {"config": json.dumps({"type": "macvlan", "mode": mode})}}
+        for name, mode in (("good", "bridge"), ("typo", "brigde"))
+    ]
+    (file := tmp_path / "networks.json").write_text(json.dumps({"apiVersion": "v1", "kind": "List", "items": items}))
+    result = CliRunner().invoke(main, ["config", "check", str(file)])
+    warning, summary = result.stderr.splitlines()
+    assert ("NetworkAttachmentDefinition typo: mode: " in warning, "brigde" in warning) == (True, True)
+    assert (summary, result.exit_code) == ("2 checked, 0 faults", 0)
