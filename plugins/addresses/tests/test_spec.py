@@ -72,6 +72,7 @@ def test_routes_use_the_gateway_of_the_range_that_the_address_is_in():
         (body(STORAGE | {"start": "192.0.2.9", "end": "192.0.2.8"}), "spec.ranges[0].end"),
         (body(STORAGE | {"end": "192.0.2.9"}, STORAGE | {"start": "192.0.2.9"}), "spec.ranges[1].cidr"),
         (body(STORAGE, network="VLAN 5"), "spec.network"),
+        (body(STORAGE, whereabouts={"namespace": "Kube System"}), "spec.whereabouts.namespace"),
         (body(STORAGE | {"excludes": []}), "spec.ranges[0].excludes"),
         (body(STORAGE, {"cidr": "192.0.2.128/25"}), "spec.ranges[1].cidr"),
         (body(STORAGE, routes=[{"destination": "2001:db8::/32"}]), "spec.routes[0]"),

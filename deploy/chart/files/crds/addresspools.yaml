@@ -140,6 +140,7 @@ spec:
                     namespace:
                       description: Where it runs. By default the namespace of its other IPPools, or kube-system.
                       type: string
+                      pattern: ^([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?)?$
             status:
               type: object
               properties:

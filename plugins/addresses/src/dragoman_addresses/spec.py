@@ -93,6 +93,10 @@ class WhereaboutsSpec:
     network_name: str = ""
     namespace: str = ""
 
+    def __post_init__(self) -> None:
+        if self.namespace and (message := rules.dns_label(self.namespace)):
+            raise InvalidConfig.at("namespace", message)
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class _PoolSpec:
