@@ -16,7 +16,7 @@ from settings_schema import settings_schema, spellings
 from workspace_files import manager_types
 
 from dragoman_hookspecs import JsonObject, rules
-from dragoman_hookspecs.values import any_case
+from dragoman_hookspecs.values import VLANS, any_case
 
 WORKSPACE = Path(__file__).resolve().parents[1]
 CHART = WORKSPACE / "deploy" / "chart"
@@ -83,7 +83,7 @@ _RULES: Mapping[str, JsonObject] = {
     "*.rxQueue.ifaces[].count": {"minimum": 1},
     "*.vlan.ifaces[]": {"required": ["vlans"]} | _name_or_selectors("parentIfName") | _NEEDS_SHARED,
     "*.vlan.ifaces[].vlans": {"minItems": 1},
-    "*.vlans[]": _between(1, 4094) | {"pattern": "^[0-9]{1,4}( ?- ?[0-9]{1,4})?$"},
+    "*.vlans[]": _between(1, 4094) | {"pattern": f"^{VLANS.pattern}$"},
     "*.ifaces[].*andwidth": _between(10**6, 10**13),
     "*.sriov.ifaces[].bandwidth": _between(2 * 10**6, 10**14),
     "*.sriov.*[].mtu": _between(68, 65535),
@@ -99,8 +99,7 @@ _RULES: Mapping[str, JsonObject] = {
     "*.multus.rules": {"propertyNames": _NAMESPACES},
     "*.multus.namespaces[]": _NAMESPACES,
     "*.multus.rules.{}.usableBy[]": _NAMESPACES,
-    "*.multus.rules.{}.vlans[]": _between(0, 4094) | {"pattern": "^[0-9]{1,4}( ?- ?[0-9]{1,4})?$"},
-    "*.multus.rules.{}.subnets[]": {"pattern": "^[0-9a-fA-F.:]+/[0-9]{1,3}$"},
+    "*.multus.rules.{}.vlans[]": _between(0, 4094) | {"pattern": f"^{VLANS.pattern}$"},
     "*.poolStatus.graceSeconds": {"minimum": 0},
     "*.metadata.versions": {"uniqueItems": True, "contains": {"const": "v1beta1"}},
     "*.metadata.versions[]": {"enum": ["v1beta1", "v1alpha1"]},

@@ -263,6 +263,22 @@ ROUTE_DESTINATION = Format(
 )
 
 
+def _vlans(text: str) -> range:
+    ids = [int(each) for each in text.split("-")]
+    if not ids[0] <= ids[-1] <= 4094:
+        raise ValueError(text)
+    return range(ids[0], ids[-1] + 1)
+
+
+VLANS = Format(
+    expected="a VLAN ID up to 4094, or a range such as 100-199",
+    pattern="[0-9]{1,4}( ?- ?[0-9]{1,4})?",
+    convert=_vlans,
+    types=("integer",),
+)
+"""The normal form is a ``range``. It may include 0, the untagged network."""
+
+
 # Rates and durations
 
 _MEGA = 10**6

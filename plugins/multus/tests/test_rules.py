@@ -40,12 +40,15 @@ def tuned(**keys):
         (BRIDGE | {"bridge": "cni0"}, "bridge cni0", {"bridges": ["cni0"]}),
         ({"type": "host-device", "device": "eth1"}, "device eth1", {"devices": ["eth1"]}),
         ({"type": "host-device", "pciBusID": "0000:3b:00.1"}, "device 0000:3b:00.1", {"devices": ["0000:3B:*"]}),
+        ({"type": "host-device", "pciBusID": "0000:3b:00.1"}, "device 0000:3b:00.1", {"devices": ["3B:00.1"]}),
+        ({"type": "host-device", "hwaddr": "02:00:00:00:00:0a"}, "device 02:00:", {"devices": ["02-00-00-00-00-0A"]}),
         ({"type": "vlan", "master": "eth1", "vlanId": 200}, "VLAN 200", {"vlans": [200]}),
         (SRIOV | {"vlan": 99}, "VLAN 99", {"vlans": ["1-99"]}),
         (BRIDGE | {"vlanTrunk": [{"minID": 190, "maxID": 210}]}, "VLAN 200 and 10 more", {"vlans": ["1-210"]}),
         (MACVLAN | {"ipam": {"type": "whereabouts", "range": "10.0.0.0/8"}}, "10.0.0.0/8", {"subnets": ["0.0.0.0/0"]}),
         (MACVLAN | {"ipam": {"type": "host-local", "subnet": "fd00::/64"}}, "fd00::/64", {"subnets": ["fd00::/8"]}),
         (MACVLAN | static("10.96.0.1/16"), "10.96.0.1", {"subnets": ["10.96.0.0/24"]}),
+        (MACVLAN | static("10.96.0.1/16"), "10.96.0.1", {"subnets": ["10.96.0.1"]}),
         (MACVLAN | {"mode": "passthru"}, "passthru", {"privileged": ["passthru"]}),
         (SRIOV | {"trust": "on"}, "trust", {"privileged": ["trust"]}),
         (SRIOV | {"spoofchk": "off"}, "spoofCheck", {"privileged": ["spoofCheck"]}),
@@ -104,7 +107,7 @@ def test_a_definition_serves_its_own_namespace_and_those_of_its_rule():
 
 
 @pytest.mark.parametrize(
-    "rule", [{"vlans": ["200-100"]}, {"vlans": [4095]}, {"subnets": ["10.0.0.1"]}, {"usableBy": ["team-*"]}]
+    "rule", [{"vlans": ["200-100"]}, {"vlans": [4095]}, {"subnets": ["10.0.0.1/24"]}, {"usableBy": ["team-*"]}]
 )
 def test_an_invalid_rule_is_refused_with_its_path(rule):
     with pytest.raises(InvalidConfig, match=rf"rules\.team\.{next(iter(rule))}\[0\]"):

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
@@ -17,7 +16,6 @@ LINKS, BANDWIDTH = "links", "bandwidth"
 bits_per_second = values.bits_per_second  # a released name
 
 _MIN_RATE, _MAX_RATE = 10**6, 10**13
-_VLAN_RANGE = re.compile(r"([0-9]{1,4})(?: ?- ?([0-9]{1,4}))?")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -106,6 +104,6 @@ def vlan_ids(items: Sequence[int | str]) -> list[int]:
 
 
 def _vlan_range(item: int | str) -> range:
-    match = _VLAN_RANGE.fullmatch(str(item))
-    first, last = (int(match[1]), int(match[2] or match[1])) if match else (0, 0)
-    return range(first, last + 1) if first >= 1 and last <= 4094 else range(0)
+    """Return an empty range for an item that is not valid."""
+    ids = range(0) if values.VLANS.error(item) else values.VLANS.parse(item)
+    return range(0) if 0 in ids else ids

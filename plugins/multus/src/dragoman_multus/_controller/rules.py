@@ -7,6 +7,7 @@ from fnmatch import fnmatchcase
 from ipaddress import ip_network
 from typing import Final, get_args
 
+from dragoman_hookspecs import values
 from dragoman_multus._controller.settings import ALL, MultusSettings, NamespaceRule, Privilege
 from dragoman_multus._network import Link, Network
 from dragoman_multus._objects import class_parameters
@@ -40,13 +41,13 @@ def _device(link: Link) -> tuple[str, str]:
 
 def _forbidden(network: Network, rule: NamespaceRule) -> Iterator[tuple[str, str]]:
     key, name = _device(network.link)
-    if not any(fnmatchcase(name, _pattern(each)) for each in getattr(rule, key)):
+    if not any(_matches(name, each) for each in getattr(rule, key)):
         yield f"{key.removesuffix('s')} {name}" if name else "the link of the default route", key
     allowed = {vlan for span in rule.vlan_ranges() for vlan in span}
     if refused := sorted({vlan for span in network.link.vlans or (_UNTAGGED,) for vlan in span} - allowed):
         more = f" and {len(refused) - 1} more" if refused[1:] else ""
         yield f"VLAN {refused[0]}{more}" if refused[0] else "the untagged network, which is VLAN 0", "vlans"
-    subnets = [ip_network(each, strict=False) for each in rule.subnets]
+    subnets = [ip_network(each) for each in rule.subnets]
     static = (ip_network(each.address.ip) for each in network.ipam.addresses)
     for subnet in dict.fromkeys((*(each.subnet for each in network.ipam.ranges), *static)):
         if not any(subnet[0] in each and subnet[-1] in each for each in subnets):
@@ -55,9 +56,11 @@ def _forbidden(network: Network, rule: NamespaceRule) -> Iterator[tuple[str, str
         yield from ((each, "privileged") for each in _privileges(network) if each not in rule.privileged)
 
 
-def _pattern(text: str) -> str:
+def _matches(name: str, entry: str) -> bool:
     # MACs and PCI addresses have colons, which the name of a link cannot have.
-    return text.lower() if ":" in text else text
+    if ":" not in name:
+        return fnmatchcase(name, entry)
+    return fnmatchcase(name, values.PCI_ADDRESS.normalise(values.MAC.normalise(entry)).lower())
 
 
 def _privileges(network: Network) -> list[str]:

@@ -2,13 +2,12 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Final, Literal
 
 from dragoman_hookspecs import HOST_ONLY, InvalidConfig, rules
-from dragoman_hookspecs.values import Seconds
+from dragoman_hookspecs.values import VLANS, Network, Seconds
 
 ALL: Final = "*"
 ALL_SUBNETS: Final = ("0.0.0.0/0", "::/0")
@@ -43,7 +42,7 @@ class NamespaceRule:
     """The values of the annotation `k8s.v1.cni.cncf.io/resourceName`."""
     vlans: tuple[int | str, ...] = (0,)
     """VLAN IDs and ranges such as `100-199`, also for trunks; 0 is the untagged network."""
-    subnets: tuple[str, ...] = ALL_SUBNETS
+    subnets: tuple[Network, ...] = ALL_SUBNETS
     """The networks in which address ranges and static addresses must lie."""
     privileged: tuple[Privilege, ...] = ()
     """The settings that weaken isolation or change the node."""
@@ -53,18 +52,14 @@ class NamespaceRule:
     def __post_init__(self) -> None:
         self.vlan_ranges()
         _check_namespaces("usableBy", self.usable_by)
-        for index, subnet in enumerate(self.subnets):
-            if message := rules.interface_address(subnet):
-                raise InvalidConfig.at(f"subnets[{index}]", message)
 
     def vlan_ranges(self) -> list[range]:
         """Return ``vlans`` as ranges. Raises ``InvalidConfig``."""
         found = []
         for index, item in enumerate(self.vlans):
-            match = re.fullmatch("([0-9]{1,4})(?: ?- ?([0-9]{1,4}))?", str(item))
-            if not match or not int(match[1]) <= int(match[2] or match[1]) <= 4094:
-                raise InvalidConfig.at(f"vlans[{index}]", f"must be 0 to 4094, or a range such as 100-199, not {item}")
-            found.append(range(int(match[1]), int(match[2] or match[1]) + 1))
+            if message := VLANS.error(item):
+                raise InvalidConfig.at(f"vlans[{index}]", message)
+            found.append(VLANS.parse(item))
         return found
 
 
