@@ -41,8 +41,7 @@ AREAS = {
         tests=(
             "plugins/addresses/tests/test_ipset.py",
             "plugins/addresses/tests/pool",
-            "plugins/addresses/tests/integration/test_provider.py",
-            "plugins/addresses/tests/integration/test_stable.py",
+            *(f"plugins/addresses/tests/integration/test_{name}.py" for name in ("holders", "identity", "stable")),
         ),
         survivors=13,  # the background thread's intervals, retries and checks between two blocks
     ),

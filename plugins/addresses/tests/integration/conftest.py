@@ -11,6 +11,8 @@ from dragoman.kube.client.rest import KubeClient
 from dragoman_testkit.sandbox.apiserver import ApiServer
 from dragoman_testkit.sandbox.apiserver.resources import Resource
 
+from .world import World
+
 SETS = Resource(group="apps", plural="statefulsets", kind="StatefulSet")
 
 
@@ -28,3 +30,12 @@ def api():
         stack.callback(thread.submit(asyncio.run, serve()).result)
         stack.callback(finished.set_result, None)
         yield started.result(60)
+
+
+@pytest.fixture
+def world(api, tmp_path):
+    world = World(api, tmp_path)
+    yield world
+    world.stopped.set()
+    for provider in world.providers:
+        provider.call("stop")

@@ -1,118 +1,21 @@
-"""Stable and requested addresses: the providers of several nodes and the controller on the embedded API server."""
+"""Stable and requested addresses as pods move between nodes."""
 
-import itertools
-import threading
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
 
 import pytest
 
-from dragoman_addresses import ipset, pool_provider
-from dragoman_addresses.controller.loop import AddressController
+from dragoman_addresses import ipset
 from dragoman_addresses.pool._reservations import OUT_OF_SERVICE, RESERVATIONS
 from dragoman_addresses.pool.blocks import NodeBlocks
-from dragoman_addresses.settings import ControllerSettings, PoolSettings
 from dragoman_addresses.spec import BLOCKS, POOLS
 from dragoman_hookspecs import (
-    AddressLease,
-    Allocation,
-    AssignAddresses,
-    Context,
-    Device,
     DeviceError,
     DragomanError,
-    Parameters,
-    RecoverAddresses,
-    RunController,
 )
-from dragoman_testkit.contract.addresses import RunningProvider
-from tests.addresses.objects import NODES, address_pool, node_object
-from tests.cluster.waiting import until
+from tests.addresses.objects import NODES
 
-DRIVER = "net.dragoman.dev"
-PODS = "/api/v1/namespaces/shop/pods"
-CLAIMS = "/apis/resource.k8s.io/v1/namespaces/shop/resourceclaims"
-SETS = "/apis/apps/v1/namespaces/shop/statefulsets"
-OWNER = {"apiVersion": "apps/v1", "kind": "StatefulSet", "name": "db", "uid": "any"}
-
-
-class World:
-    """Plays the scheduler and the kubelets."""
-
-    def __init__(self, api, folder):
-        self.api, self.folder, self.providers, self.stopped = api, folder, [], threading.Event()
-        self._numbers = itertools.count()
-        for name in "abc":
-            api.create(NODES, node_object(name))
-        pool = address_pool("stable", "192.0.2.0/28", "2001:db8::/64")
-        api.create(POOLS, pool | {"spec": pool["spec"] | {"stable": True}})
-        api.create(POOLS, address_pool("plain", "198.51.100.0/24"))
-        api.create(SETS, {"metadata": {"name": "db"}, "spec": {"replicas": 2}})
-
-    def context(self, node):
-        return Context(node_name=node, driver_name=DRIVER, state_dir=self.folder, cdi_dir=self.folder)
-
-    def agent(self, node, *leases, wait=0, cluster=None, **known):
-        provider = RunningProvider(pool_provider, self.context(node), PoolSettings(wait_seconds=wait), "stable")
-        provider.call("recover_addresses", RecoverAddresses(leases=leases, cluster=cluster or self.api, **known))
-        self.providers.append(provider)
-        return provider
-
-    def controller(self, **settings):
-        controller = AddressController(self.context(""), ControllerSettings(**settings))
-        request = RunController(cluster=self.api, stopped=self.stopped)
-        threading.Thread(target=controller.run_controller, args=(request,), daemon=True).start()
-
-    def schedule(self, pod, node, *, claim=None, count=1, owner=OWNER, pool="stable", requested=()):
-        """Replace the pod, as a forced deletion does, and return the request for each of its devices."""
-        self.api.delete(f"{PODS}/{pod}")
-        uid = self.api.create(PODS, {"metadata": {"name": pod, "ownerReferences": [owner]}, "spec": {}})
-        uid = uid["metadata"]["uid"]
-        generated = {"generateName": f"{pod}-", "annotations": {"resource.kubernetes.io/pod-claim-name": "nic"}}
-        if claim:
-            self.api.delete(f"{CLAIMS}/{claim}")
-        spec = {"devices": {"requests": [{"name": "net", "exactly": {"deviceClassName": "lan", "count": count}}]}}
-        body = self.api.create(CLAIMS, {"metadata": {"name": claim} if claim else generated, "spec": spec})
-        devices = [f"mv{next(self._numbers)}" for _ in range(count)]
-        results = [{"request": "net", "driver": DRIVER, "pool": node, "device": each} for each in devices]
-        status = {"allocation": {"devices": {"results": results}}}
-        self.api.update(f"{CLAIMS}/{body['metadata']['name']}/status", body | {"status": status})
-        allocations = [
-            Allocation(
-                claim_uid=body["metadata"]["uid"],
-                claim_namespace="shop",
-                claim_name=body["metadata"]["name"],
-                request="net",
-                pool=node,
-                device=Device(name=each, identity=f"tag:{each}"),
-                parameters=Parameters(address_from={"pool": pool}, requested_addresses=requested),
-            )
-            for each in devices
-        ]
-        return [AssignAddresses(lease=AddressLease.of(a), allocation=a, pod_name=pod, pod_uid=uid) for a in allocations]
-
-    def holders(self):
-        return [each["spec"].get("nodeName") for each in self.api.list(RESERVATIONS)]
-
-    def cidrs(self):
-        return {each["spec"]["cidr"] for each in self.api.list(BLOCKS)}
-
-    def edit(self, path, **spec):
-        body = self.api.get(path)
-        self.api.update(path, body | {"spec": body.get("spec", {}) | spec})
-
-
-@pytest.fixture
-def world(api, tmp_path):
-    world = World(api, tmp_path)
-    yield world
-    world.stopped.set()
-    for provider in world.providers:
-        provider.call("stop")
-
-
-def identity(lease):
-    return lease.assigned.addresses, lease.assigned.mac
+from .world import CLAIMS, DRIVER, OWNER, PODS, SETS, identity, until
 
 
 @pytest.mark.parametrize("claim", [None, "uplink"])

@@ -50,6 +50,14 @@ class MemoryCluster:
                 raise ApiRefused("already exists", status=409)
             return self.put(path, body)
 
+    def update(self, path, body):
+        collection, _, name = path.rpartition("/")
+        with self._changed:
+            self._request("update")
+            self._objects[collection][name] = body
+            self.notify(collection, "MODIFIED", body)
+            return body
+
     def delete(self, path, *, uid=None):
         collection, _, name = path.rpartition("/")
         with self._changed:

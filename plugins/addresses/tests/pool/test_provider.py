@@ -1,11 +1,14 @@
 """The AddressPool provider through its hooks, with its watches and its background thread."""
 
+import threading
+from dataclasses import replace
+
 import pytest
 
 from dragoman_addresses import ipset, pool_provider
 from dragoman_addresses.settings import PoolSettings
-from dragoman_addresses.spec import POOLS
-from dragoman_hookspecs import ApiRefused, ApplySettings, DeviceError, DragomanError, RecoverAddresses
+from dragoman_addresses.spec import BLOCKS, POOLS
+from dragoman_hookspecs import ApiRefused, ApplySettings, DeviceError, DragomanError, RecoverAddresses, Route
 from dragoman_testkit.contract import AddressProviderContract
 from tests.addresses.objects import NODES, address_pool, node_object
 
@@ -16,6 +19,13 @@ QUICK = PoolSettings(idle_seconds=1)
 
 def hosts(lease):
     return {ipset.cidr(ipset.enclosing(ipset.number(each), 1)) for each in lease.assigned.addresses}
+
+
+def changed(request, **values):
+    """Return the request with other values of its own, or of its claim's parameters."""
+    own = {key: values.pop(key) for key in list(values) if hasattr(request, key)}
+    allocation = replace(request.allocation, parameters=replace(request.allocation.parameters, **values))
+    return replace(request, allocation=allocation, **own)
 
 
 class TestPool(AddressProviderContract):
@@ -46,6 +56,46 @@ class TestPool(AddressProviderContract):
             provider.assign()
         cluster.create(POOLS, address_pool("storage", "192.0.2.0/29"))
         self.fill(provider, held)
+
+    @pytest.mark.parametrize(
+        "known",
+        [
+            {"in_use": ("192.0.2.1/30",)},
+            {"host_addresses": lambda: ["192.0.2.1"]},
+            {"gateways": ("192.0.2.1",)},
+            {"addresses": ("192.0.2.1/30",)},
+            {"routes": (Route(destination="default", gateway="192.0.2.1"), Route(destination="198.51.100.0/24"))},
+        ],
+        ids=lambda known: next(iter(known)),
+    )
+    def test_an_address_that_is_known_from_elsewhere_is_skipped(self, restart, cluster, known):
+        cluster.put(POOLS, address_pool("storage", "192.0.2.0/30"))
+        provider = restart([])
+        assert provider.assign(changed(provider.request(), **known)).assigned.addresses == ("192.0.2.2/30",)
+        with pytest.raises(DeviceError, match="exhausted"):
+            provider.assign(changed(provider.request(), **known))
+
+    def test_a_router_may_ask_for_the_gateway_that_other_claims_name(self, restart):
+        provider = restart([])
+        request = changed(provider.request(), gateways=("192.0.2.1",), requested_addresses=("192.0.2.1",))
+        assert provider.assign(request).assigned.addresses[0] == "192.0.2.1/29"
+
+    @pytest.mark.parametrize("settings", [PoolSettings(wait_seconds=20)])
+    def test_a_claim_waits_for_a_requested_address_that_is_being_released(self, restart, cluster):
+        provider = restart([])
+        first, second = (changed(provider.request(), requested_addresses=("192.0.2.1",)) for _ in range(2))
+        threading.Timer(0.3, provider.release, [provider.assign(first)]).start()
+        assert provider.assign(second).assigned.addresses[0] == "192.0.2.1/29"
+
+    def test_a_block_that_another_node_wants_returns_when_its_address_is_released(self, restart, cluster):
+        cluster.put(POOLS, address_pool("storage", "192.0.2.0/24"))
+        provider = restart([])
+        lease = provider.assign()
+        node_blocks(cluster, "two").ask_for(*cluster.list(BLOCKS))
+        cluster.wait_for(lambda: cluster.cidrs() == hosts(lease))
+        node_blocks(cluster, "two").ask_for(*cluster.list(BLOCKS))
+        provider.release(lease)
+        cluster.wait_for(lambda: not cluster.cidrs())
 
     def test_stopping_ends_the_watches(self, restart, cluster):
         provider = restart([])

@@ -41,7 +41,15 @@ class IpPools:
             raise ApiRefused("refused", status=self.status)
         return copy.deepcopy(list(self.objects.values()))
 
+    def create(self, path, body):
+        assert (path.rpartition("/")[2], "uid" in body["metadata"]) == ("ippools", False)
+        self._write(path, body)
+
     def update(self, path, body):
+        assert (path.rpartition("/")[2], "uid" in body["metadata"]) == (body["metadata"]["name"], True)
+        self._write(path, body)
+
+    def _write(self, path, body):
         interference, self.before_write = self.before_write, None
         if interference:
             interference()
@@ -50,8 +58,6 @@ class IpPools:
         if stored.get("resourceVersion") != metadata.get("resourceVersion"):
             raise ApiRefused("conflict", status=409)
         self.put(metadata["name"], spec["range"], spec["allocations"], path.split("/")[5])
-
-    create = update
 
 
 class Node:
@@ -133,6 +139,9 @@ def test_missing_objects_are_created_under_the_names_that_whereabouts_looks_for(
         ("blue", "blue-2-192.0.2.0-29", SUBNET, False),
         ("blue", "192.0.2.0-24", "192.0.2.0/24", False),
         ("", "broken", "no subnet", False),
+        ("", "192.0.2.1-24", "192.0.2.1/24", True),
+        ("", "198.51.100.0-24", "198.51.100.0/24", False),
+        ("blue", "red-worker-1-192.0.2.0-30", "192.0.2.0/30", False),
     ],
 )
 def test_overlapping_ranges_and_node_slices_count_on_the_same_network(node, ip_pools, network, name, subnet, shared):
@@ -184,6 +193,71 @@ def test_a_node_that_may_not_read_them_assigns_nothing(node, ip_pools):
     with pytest.raises(DeviceError, match="allow the agent to list, create and update ippools"):
         node.assign("a", pool())
     assert not node.allocator.leases
+
+
+def test_a_missing_object_is_created_in_the_namespace_that_the_pool_names(node, ip_pools):
+    ip_pools.put("198.51.100.0-24", "198.51.100.0/24", {}, namespace="other")
+    node.assign("a", pool(whereabouts={"namespace": "ipam"}))
+    assert ip_pools.objects[NAME]["metadata"]["namespace"] == "ipam"
+
+
+def test_an_object_for_another_range_of_the_network_is_left_alone(node, ip_pools):
+    ip_pools.put("198.51.100.0-24", "198.51.100.0/24", {"1": POD})
+    before = copy.deepcopy(ip_pools.objects["198.51.100.0-24"])
+    node.assign("a", pool())
+    assert ip_pools.objects["198.51.100.0-24"] == before
+
+
+@pytest.mark.parametrize(("address", "offsets"), [("7fff:ffff:ffff:ffff", [str(2**63 - 1)]), ("8000:0:0:0", [])])
+def test_an_address_beyond_the_reach_of_whereabouts_is_not_recorded(node, ip_pools, address, offsets):
+    ip_pools.put("2001-db8---64", "2001:db8::/64", {})
+    node.assign("a", pool({"cidr": "2001:db8::/64"} | dict.fromkeys(("start", "end"), f"2001:db8:0:0:{address}")))
+    assert list(ip_pools.allocations("2001-db8---64")) == offsets
+
+
+def test_a_refused_write_is_an_error_and_is_not_repeated(node, ip_pools):
+    def refuse():
+        raise ApiRefused("refused", status=403)
+
+    ip_pools.before_write = refuse
+    with pytest.raises(DeviceError, match=f"cannot write IPPool {NAME}"):
+        node.assign("a", pool())
+    assert (ip_pools.lists, node.shared.has_entries) == (1, True)
+
+
+def test_an_entry_whose_removal_met_a_conflict_is_removed_in_the_next_pass(node, ip_pools):
+    node.assign("a", pool(only("192.0.2.3")))
+    node.allocator.release("a")
+    ip_pools.before_write = lambda: ip_pools.put(NAME, SUBNET, {"1": POD, "3": OURS})
+    node.update()
+    assert ip_pools.allocations() == {"1": POD, "3": OURS}
+    node.update()
+    assert (ip_pools.allocations(), node.shared.has_entries) == ({"1": POD}, False)
+
+
+def test_an_entry_outlives_its_pool_until_its_lease_ends(node, ip_pools):
+    node.assign("a", pool(only("192.0.2.3")))
+    node.update()
+    assert ip_pools.allocations() == {"3": OURS}
+    node.allocator.release("a")
+    node.update()
+    assert ip_pools.allocations() == {}
+
+
+def test_an_object_that_was_deleted_is_created_again_with_the_addresses_in_use(node, ip_pools):
+    node.assign("a", pool(only("192.0.2.3"), whereabouts=None))
+    node.assign("b", pool("198.51.100.0/24", whereabouts=None))
+    node.update(pool())
+    assert {name: ip_pools.allocations(name) for name in ip_pools.objects} == {NAME: {"3": OURS}}
+
+
+def test_a_node_without_shared_pools_never_asks_and_one_whose_whereabouts_was_removed_stops(node, ip_pools):
+    node.update()
+    assert ip_pools.lists == 0
+    node.assign("a", pool())
+    ip_pools.status = 404
+    node.update(pool())
+    assert not node.shared.has_entries
 
 
 def test_stable_addresses_cannot_be_shared():

@@ -1,0 +1,157 @@
+"""When a node may hold a reservation, and when it must give it up."""
+
+from dataclasses import replace
+
+import pytest
+
+from dragoman_addresses.pool._reservations import OUT_OF_SERVICE, RESERVATIONS, Holder, Reservation
+from dragoman_addresses.spec import POOLS
+from dragoman_hookspecs import ApiRefused, DeviceError
+from tests.addresses.objects import NODES
+
+from .world import PODS, identity, until
+
+
+def stored(world):
+    (body,) = world.api.list(RESERVATIONS)
+    return Reservation(body)
+
+
+def left_behind(world):
+    """Return the request and the lease of an agent on node a that has stopped."""
+    agent, (request,) = world.agent("a"), world.schedule("db-0", "a")
+    lease = agent.assign(request)
+    agent.call("stop")
+    return request, lease
+
+
+def delete_with_a_foreign_finalizer(world):
+    body = stored(world).body
+    Reservation(body | {"metadata": body["metadata"] | {"finalizers": ["example.com/backup"]}}).write(world.api)
+    world.api.delete(f"{RESERVATIONS}/{stored(world).name}")
+
+
+def give_to_another_node(world):
+    stored(world).held_by(Holder(node="b", lease="theirs", pod="", pod_uid=""), "other").write(world.api)
+
+
+MEANWHILE = {
+    "another node holds it": (give_to_another_node, ["b"]),
+    "out of service": (lambda world: world.edit(f"{NODES}/a", taints=[{"key": OUT_OF_SERVICE}]), [None]),
+    "Node deleted": (lambda world: world.api.delete(f"{NODES}/a"), [None]),
+    "being deleted": (delete_with_a_foreign_finalizer, [None]),
+    "deleted": (lambda world: world.api.delete(f"{RESERVATIONS}/{stored(world).name}"), []),
+}
+
+
+@pytest.mark.parametrize(("event", "holders"), MEANWHILE.values(), ids=MEANWHILE)
+def test_a_node_that_returns_does_not_take_its_reservation_back(world, caplog, event, holders):
+    _, lease = left_behind(world)
+    stored(world).released().write(world.api)
+    event(world)
+    world.agent("a", lease)
+    until(lambda: "was taken from this node" in caplog.text or world.holders() != holders, "the node has looked")
+    assert world.holders() == holders
+
+
+def test_a_node_that_returns_holds_a_free_reservation_again_until_the_lease_ends(world):
+    _, lease = left_behind(world)
+    stored(world).released().write(world.api)
+    agent = world.agent("a", lease)
+    assert until(lambda: stored(world).holder, "it is held").lease == lease.id
+    agent.release(lease)
+    until(lambda: world.holders() == [None], "it is released")
+
+
+def test_a_repeated_assignment_gets_the_same_even_while_the_reservation_is_being_deleted(world):
+    request, lease = left_behind(world)
+    blocks = world.cidrs()
+    world.api.delete(f"{RESERVATIONS}/{stored(world).name}")
+    assert (identity(world.agent("a", request.lease).assign(request)), world.cidrs()) == (identity(lease), blocks)
+
+
+def test_a_reservation_that_is_being_deleted_gets_no_new_holder(world):
+    left_behind(world)
+    stored(world).released().write(world.api)
+    delete_with_a_foreign_finalizer(world)
+    with pytest.raises(DeviceError, match="is being changed or deleted"):
+        world.agent("b").assign(*world.schedule("db-0", "b"))
+    assert world.holders() == [None]
+
+
+def test_a_successor_on_the_same_node_waits_without_advice_to_taint_it(world):
+    agent = world.agent("a")
+    agent.assign(*world.schedule("db-0", "a"))
+    with pytest.raises(DeviceError, match=r"earlier pod on node a; this pod starts once that node has released it$"):
+        agent.assign(*world.schedule("db-0", "a"))
+
+
+def test_an_address_that_a_pod_has_without_a_lease_is_not_assigned_again(world):
+    _, lease = left_behind(world)
+    stored(world).released().write(world.api)
+    agent = world.agent("a", unrecorded=lambda: [lease.assigned.addresses[1].partition("/")[0]])
+    with pytest.raises(DeviceError, match="is still in a pod on this node"):
+        agent.assign(*world.schedule("db-0", "a"))
+
+
+def test_after_a_lost_ledger_a_reservation_is_released_if_its_pod_was_recreated(world):
+    left_behind(world)
+    world.schedule("db-0", "b")
+    world.agent("a")
+    until(lambda: world.holders() == [None], "it is released")
+
+
+def test_a_kept_address_that_has_become_static_is_refused(world):
+    request, lease = left_behind(world)
+    with pytest.raises(DeviceError, match="is in use by a node or as a static address; remove it there"):
+        world.agent("a", request.lease).assign(replace(request, in_use=lease.assigned.addresses[:1]))
+
+
+def test_a_new_address_is_none_that_is_static_a_gateway_or_in_a_pod(world):
+    world.edit(f"{POOLS}/stable", ranges=[{"cidr": "192.0.2.0/28", "start": "192.0.2.1", "end": "192.0.2.4"}])
+    agent, known = world.agent("a", unrecorded=lambda: ["192.0.2.1"]), {"in_use": ("192.0.2.2/28",)}
+    first, second = (replace(*world.schedule(pod, "a"), gateways=("192.0.2.3",), **known) for pod in ("db-0", "db-1"))
+    assert agent.assign(first).assigned.addresses == ("192.0.2.4/28",)
+    with pytest.raises(DeviceError, match="AddressPool stable is exhausted"):
+        agent.assign(second)
+
+
+class RefusedWrites:
+    """A connection whose next writes of reservations get these statuses; None lets one pass."""
+
+    def __init__(self, api):
+        self._api, self.statuses = api, []
+
+    def __getattr__(self, verb):
+        def write(path, body):
+            if path.startswith(RESERVATIONS) and self.statuses and (status := self.statuses.pop(0)):
+                raise ApiRefused("refused", status=status)
+            return getattr(self._api, verb)(path, body)
+
+        return write if verb in ("create", "update") else getattr(self._api, verb)
+
+
+@pytest.mark.parametrize(
+    ("statuses", "message"),
+    [
+        ([403], "install the AddressReservation CRD"),
+        ([404], "install the AddressReservation CRD"),
+        ([500], "refused$"),
+        ([409], "is being changed or deleted"),
+        ([None, 409], "is being changed; the kubelet will retry"),
+    ],
+)
+def test_a_refused_write_assigns_nothing(world, statuses, message):
+    cluster = RefusedWrites(world.api)
+    cluster.statuses = statuses
+    with pytest.raises(DeviceError if statuses != [500] else ApiRefused, match=message):
+        world.agent("a", cluster=cluster).assign(*world.schedule("db-0", "a"))
+
+
+def test_a_release_that_meets_a_conflict_is_repeated_although_the_pod_object_remains(world):
+    agent = world.agent("a", cluster=(cluster := RefusedWrites(world.api)))
+    lease = agent.assign(*world.schedule("db-0", "a"))
+    cluster.statuses = [409, 409, 409]
+    agent.release(lease)
+    until(lambda: world.holders() == [None], "it is released")
+    assert (cluster.statuses, len(world.api.list(PODS))) == ([], 1)
