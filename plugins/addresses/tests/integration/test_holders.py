@@ -143,7 +143,7 @@ class RefusedWrites:
 )
 def test_a_refused_write_assigns_nothing(world, statuses, message):
     cluster = RefusedWrites(world.api)
-    cluster.statuses = statuses
+    cluster.statuses = list(statuses)
     with pytest.raises(DeviceError if statuses != [500] else ApiRefused, match=message):
         world.agent("a", cluster=cluster).assign(*world.schedule("db-0", "a"))
 

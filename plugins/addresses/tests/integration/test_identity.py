@@ -69,6 +69,7 @@ def test_the_position_counts_within_the_request_whichever_alternative_was_chosen
     expected, body = identified(world, request).name, world.api.get(f"{CLAIMS}/uplink")
     (result,) = body["status"]["allocation"]["devices"]["results"]
     results = [result | {"request": "gpu", "device": "gpu0"}, result | {"request": "net/fallback"}]
+    body = world.api.update(f"{CLAIMS}/uplink/status", body | {"status": {}})
     world.api.update(f"{CLAIMS}/uplink/status", body | {"status": {"allocation": {"devices": {"results": results}}}})
     chosen = replace(request, allocation=replace(request.allocation, request="net/fallback"))
     assert identified(world, chosen).name == expected
