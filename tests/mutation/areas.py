@@ -50,6 +50,6 @@ AREAS = {
         tests=("plugins/sriov/tests",),
         # A quarter need what only tests/lab has: a VF that refuses a MAC or has a PCI identity. Most others drop a
         # guard against None, or a condition that only saves a read or a wait.
-        survivors=89,
+        survivors=69,
     ),
 }

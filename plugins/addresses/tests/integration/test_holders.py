@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 
 from dragoman_addresses.pool._reservations import OUT_OF_SERVICE, RESERVATIONS, Holder, Reservation
-from dragoman_addresses.spec import POOLS
+from dragoman_addresses.spec import BLOCKS, POOLS
 from dragoman_hookspecs import ApiRefused, DeviceError
 from tests.addresses.objects import NODES
 
@@ -65,9 +65,10 @@ def test_a_node_that_returns_holds_a_free_reservation_again_until_the_lease_ends
 
 def test_a_repeated_assignment_gets_the_same_even_while_the_reservation_is_being_deleted(world):
     request, lease = left_behind(world)
-    blocks = world.cidrs()
+    blocks = world.api.list(BLOCKS)
     world.api.delete(f"{RESERVATIONS}/{stored(world).name}")
-    assert (identity(world.agent("a", request.lease).assign(request)), world.cidrs()) == (identity(lease), blocks)
+    assert identity(world.agent("a", request.lease).assign(request)) == identity(lease)
+    assert world.api.list(BLOCKS) == blocks
 
 
 def test_a_reservation_that_is_being_deleted_gets_no_new_holder(world):
@@ -99,6 +100,19 @@ def test_after_a_lost_ledger_a_reservation_is_released_if_its_pod_was_recreated(
     world.schedule("db-0", "b")
     world.agent("a")
     until(lambda: world.holders() == [None], "it is released")
+
+
+def test_the_reservation_of_an_unfinished_assignment_is_kept_until_that_is_released(world):
+    agent, requests = world.agent("a"), [world.schedule(pod, "a")[0] for pod in ("db-0", "db-1")]
+    for request in requests:
+        agent.assign(request)
+        world.api.delete(f"{PODS}/{request.pod_name}")
+    agent.call("stop")
+    agent = world.agent("a", requests[0].lease)
+    until(lambda: world.holders()[1] is None, "the one without a lease is released")
+    assert world.holders() == ["a", None]
+    agent.release(requests[0].lease)
+    until(lambda: world.holders() == [None, None], "both are released")
 
 
 def test_a_kept_address_that_has_become_static_is_refused(world):

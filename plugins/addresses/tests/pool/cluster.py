@@ -3,7 +3,7 @@
 import itertools
 import re
 import threading
-from collections import defaultdict
+from collections import Counter, defaultdict
 from urllib.parse import parse_qs, urlsplit
 
 from dragoman_addresses.pool.blocks import NodeBlocks
@@ -18,6 +18,7 @@ class MemoryCluster:
     def __init__(self):
         self.errors = {}
         self.requests = []
+        self.listed = Counter()
         self.watches = []
         self._changed = threading.Condition()
         self._objects = defaultdict(dict)
@@ -31,6 +32,7 @@ class MemoryCluster:
 
     def list(self, path):
         with self._changed:
+            self.listed[urlsplit(path).path] += 1
             self._request("list")
             return self._selected(path)
 

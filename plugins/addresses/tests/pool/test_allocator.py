@@ -188,6 +188,22 @@ def test_a_malformed_block_of_the_node_is_returned(api):
     assert api.list(BLOCKS) == []
 
 
+@pytest.mark.parametrize("address", PAIR)
+def test_a_requested_address_is_assigned_from_a_block_that_has_others(api, address):
+    node = join(api, "one")
+    node.node.create(PAIR)
+    assert node.assign("a", STORAGE, {4: address}) == (address,)
+
+
+def test_an_interrupted_split_is_finished(api):
+    node = join(api, "one")
+    node.node.create(PAIR)
+    (address,) = node.assign("a", STORAGE)
+    node.node.create(ipset.enclosing(address, 1))
+    trim(node, scarce=STORAGE.usable[4])
+    assert claimed(api) == {address}
+
+
 def test_a_low_pool_gets_back_every_free_address(api):
     node = join(api, "one")
     addresses = [node.assign(str(number), STORAGE)[0] for number in range(12)]

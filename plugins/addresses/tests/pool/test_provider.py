@@ -1,11 +1,13 @@
 """The AddressPool provider through its hooks, with its watches and its background thread."""
 
 import threading
+from concurrent.futures import FIRST_COMPLETED, ThreadPoolExecutor, wait
 from dataclasses import replace
 
 import pytest
 
 from dragoman_addresses import ipset, pool_provider
+from dragoman_addresses.pool._whereabouts import IP_POOLS
 from dragoman_addresses.settings import PoolSettings
 from dragoman_addresses.spec import BLOCKS, POOLS
 from dragoman_hookspecs import ApiRefused, ApplySettings, DeviceError, DragomanError, RecoverAddresses, Route
@@ -87,6 +89,29 @@ class TestPool(AddressProviderContract):
         threading.Timer(0.3, provider.release, [provider.assign(first)]).start()
         assert provider.assign(second).assigned.addresses[0] == "192.0.2.1/29"
 
+    @pytest.mark.parametrize("settings", [PoolSettings(wait_seconds=20)])
+    def test_only_four_claims_wait_so_that_others_are_served(self, restart):
+        provider = restart([])
+        first, *others = (changed(provider.request(), requested_addresses=("192.0.2.1",)) for _ in range(6))
+        provider.assign(first)
+        with ThreadPoolExecutor(5) as threads:
+            calls = [threads.submit(provider.assign, each) for each in others]
+            wait(calls, 15, FIRST_COMPLETED)
+            provider.call("stop")
+        assert sum("is in use" in str(each.exception()) for each in calls) == 1
+
+    def test_an_address_that_whereabouts_has_assigned_too_is_reported(self, restart, cluster, caplog):
+        provider = restart([])
+        lease = provider.assign(changed(provider.request(), requested_addresses=("192.0.2.3",)))
+        provider.call("stop")
+        spec = {"range": "192.0.2.0/29", "allocations": {"3": {"id": "0123abcd", "podref": "shop/web"}}}
+        cluster.put(IP_POOLS, {"metadata": {"name": "192.0.2.0-29", "namespace": "kube-system"}, "spec": spec})
+        cluster.put(POOLS, address_pool("storage", "192.0.2.0/29", whereabouts={}))
+        provider = restart([lease])
+        cluster.wait_for(lambda: cluster.listed[IP_POOLS])
+        provider.call("stop")
+        assert "address 192.0.2.3 is in use here, and whereabouts has assigned it too" in caplog.text
+
     def test_a_block_that_another_node_wants_returns_when_its_address_is_released(self, restart, cluster):
         cluster.put(POOLS, address_pool("storage", "192.0.2.0/24"))
         provider = restart([])
@@ -140,8 +165,8 @@ class TestPool(AddressProviderContract):
         node_blocks(cluster, "node-1").create(ipset.parse("192.0.2.2/31"))
         cluster.errors["list"] = ApiRefused("unavailable", status=503)
         restart([])
-        cluster.wait_for(lambda: "list" in cluster.requests)
+        cluster.wait_for(lambda: cluster.listed[BLOCKS])
         cluster.errors["list"] = DragomanError("timed out")
-        cluster.wait_for(lambda: cluster.requests.count("list") > 1)
+        cluster.wait_for(lambda: cluster.listed[BLOCKS] > 1)
         cluster.errors.clear()
         cluster.wait_for(lambda: not cluster.cidrs())

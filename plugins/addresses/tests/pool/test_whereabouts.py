@@ -176,6 +176,7 @@ def test_addresses_from_before_the_sharing_are_recorded_or_reported(node, ip_poo
     for lease, address in (("a", "192.0.2.3"), ("b", "192.0.2.4")):
         node.assign(lease, pool(only(address), whereabouts=None))
     assert ip_pools.lists == 0
+    node.update(pool("198.51.100.0/24"))
     ip_pools.put(NAME, SUBNET, {"4": POD})
     assert node.update(pool()) == {"192.0.2.4"}
     assert ip_pools.allocations() == {"3": OURS, "4": POD}
