@@ -48,3 +48,15 @@ def test_an_address_keeps_its_network_and_differs_from_that_of_another(address, 
     assert (ipset.ip(number), ipset.family(number), ipset.network_name(number)) == (address, address.version, network)
     assert ipset.parse(ipset.cidr(ipset.enclosing(number, 4))) == ipset.enclosing(number, 4)
     assert ipset.on_network(number, "red") == ipset.number(str(address), "red") != number
+
+
+@pytest.mark.parametrize(("text", "size"), [("192.0.2.1-192.0.2.9", 9), ("::5-::5", 1), ("192.0.2.1", 1)])
+def test_a_range_includes_both_ends(text, size):
+    found = ipset.parse(text)
+    assert (ipset.label(found.start), len(found)) == (text.partition("-")[0], size)
+
+
+@pytest.mark.parametrize("text", ["192.0.2.9-192.0.2.1", "::1-192.0.2.1"])
+def test_a_range_that_runs_backwards_or_across_families_is_refused(text):
+    with pytest.raises(ValueError, match="does not follow"):
+        ipset.parse(text)

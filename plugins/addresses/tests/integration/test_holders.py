@@ -115,6 +115,17 @@ def test_the_reservation_of_an_unfinished_assignment_is_kept_until_that_is_relea
     until(lambda: world.holders() == [None, None], "both are released")
 
 
+def test_a_restarted_node_notices_when_its_reservation_is_released_by_mistake(world):
+    agent, requests = world.agent("a"), [world.schedule(pod, "a")[0] for pod in ("db-0", "db-1")]
+    lease, _ = map(agent.assign, requests)
+    agent.call("stop")
+    world.api.delete(f"{PODS}/db-1")
+    world.agent("a", lease)
+    until(lambda: world.holders() == ["a", None], "the node has looked at both")
+    Reservation(world.api.list(RESERVATIONS)[0]).released().write(world.api)
+    until(lambda: world.holders() == ["a", None], "it is held again")
+
+
 def test_a_kept_address_that_has_become_static_is_refused(world):
     request, lease = left_behind(world)
     with pytest.raises(DeviceError, match="is in use by a node or as a static address; remove it there"):

@@ -42,6 +42,12 @@ def test_a_block_has_the_name_and_labels_by_which_every_release_finds_it(api, on
     assert "ownerReferences" not in block["metadata"]
 
 
+def test_the_segment_label_of_a_named_network_is_a_digest_that_fits_any_name(api, one):
+    one.create(ipset.parse("192.0.2.16/29@blue"))
+    labels = api.get(f"{BLOCKS}/192.0.2.16-29.blue")["metadata"]["labels"]
+    assert labels["dragoman.dev/segment"] == hashlib.sha256(b"192.0.2.0-24.blue").hexdigest()[:32]
+
+
 @pytest.mark.parametrize(
     ("usable", "wanted", "size"),
     [
