@@ -6,7 +6,7 @@ import pytest
 
 from dragoman_hookspecs import DeviceError
 from dragoman_kit import made, netns
-from dragoman_kit.uplinks import NodeEndpoints, default_link, host_use, set_node_endpoints
+from dragoman_kit.uplinks import NodeEndpoints, default_link, host_addresses, host_use, set_node_endpoints
 from dragoman_testkit import netns as namespaces
 
 pytestmark = pytest.mark.kernel
@@ -103,6 +103,20 @@ def test_the_default_link_is_that_of_ipv4_before_that_of_ipv6(host):
     assert default_link(host, host.links()).name == "eth1"
     ip("route add default via 10.0.2.1 metric 500", "route add default via 10.0.0.1 metric 600")
     assert default_link(host, host.links()).name == "eth2"
+
+
+def test_the_hosts_addresses_are_those_of_its_links_and_of_its_default_gateways(host):
+    ip(
+        "addr add 10.9.0.1 peer 10.9.0.2 dev eth3",
+        "route add default nexthop via 10.0.1.1 nexthop via 10.0.2.1",
+        "route add default via fd00:1::1",
+        "route add default dev eth3 metric 9",
+        "route add default via inet6 fd00:2::1 dev eth2 metric 8",
+        "route add 198.51.100.0/24 via 10.0.0.1",
+    )
+    found = {each for each in host_addresses() if each.startswith(("10.", "fd00"))}
+    own = {"10.9.0.1", *(f"10.0.{n}.2" for n in range(4)), "fd00::2", *(f"fd00:{n}::2" for n in (1, 2, 3))}
+    assert found == own | {"10.0.1.1", "10.0.2.1", "fd00:1::1", "fd00:2::1"}
 
 
 def test_the_links_with_the_node_addresses_are_essential_even_when_down(host):

@@ -285,3 +285,12 @@ def test_a_rule_for_routes_locks_what_derives_routes(of_claim):
     (key,) = of_claim
     assert "restricts routes" in faults({"locked": ["routes"]}, of_claim)[key]
     assert faults({"locked": ["routes"], "allowed": {key: {}}}, of_claim) == {}
+
+
+def test_a_list_of_destinations_allows_a_default_route_only_if_it_names_one():
+    rules = {"allowed": {"routes.destination": {"values": ["10.0.0.0/8"]}}}
+    assert list(faults(rules, {"routes": [{"destination": "0.0.0.0/0"}]})) == ["routes[0].destination"]
+
+
+def test_an_entry_with_other_rules_serves_every_namespace():
+    assert faults({"locked": ["mtu"]}, {}, namespace="red") == {}

@@ -16,6 +16,7 @@ from pathlib import Path
 
 from dragoman_hookspecs import DeviceError, JsonObject, Parameters
 from dragoman_kit import configure
+from dragoman_kit.nexthops import gateway_of
 from dragoman_kit.wire import Entry
 
 _FOREVER = 0xFFFFFFFF
@@ -192,10 +193,7 @@ def _still_routable(route: Entry, index: int, gateways: _Gateways) -> Entry | No
     """Return a route without this link's hops to gateways that are no longer on it; None if it has no hop left."""
 
     def works(hop: Entry) -> bool:
-        attributes = dict(hop.get("attrs", ()))
-        other_family = hop.get("via") or attributes.get("RTA_VIA") or {}
-        gateway = hop.get("gateway") or attributes.get("RTA_GATEWAY") or other_family.get("addr")
-        return hop.get("oif", index) != index or gateways.reach(gateway, hop)
+        return hop.get("oif", index) != index or gateways.reach(gateway_of(hop), hop)
 
     if "multipath" not in route:
         return route if works(route) else None

@@ -19,6 +19,7 @@ from collections.abc import Collection, Iterable, Sequence
 
 from dragoman_kit import _prefilters, configure
 from dragoman_kit.netlink import Netlink
+from dragoman_kit.nexthops import gateway_of
 from dragoman_kit.wire import Entry
 
 _MARK, _MARK_BASE, _MAX_WEIGHT = "RTAX_CWND", 1_000_000, 256
@@ -152,21 +153,15 @@ def _with_hops(route: Entry, hops: Sequence[Entry], *, mark: bool = True) -> Ent
     return result
 
 
-def _gateway(hop: Entry) -> str | None:
-    attributes = dict(hop["attrs"])
-    gateway: str | None = attributes.get("RTA_GATEWAY") or attributes.get("RTA_VIA", {}).get("addr")
-    return gateway
-
-
 def _among(hop: Entry, hops: Iterable[Entry]) -> bool:
-    return any((other["oif"], _gateway(other)) == (hop["oif"], _gateway(hop)) for other in hops)
+    return any((other["oif"], gateway_of(other)) == (hop["oif"], gateway_of(hop)) for other in hops)
 
 
 def _in_order(hops: Sequence[Entry], known: Sequence[Entry]) -> list[Entry]:
     """Order hops as the snapshot does. If it was taken while some were away, their order is lost: sort by gateway."""
     if all(_among(hop, known) for hop in hops):
         return sorted(hops, key=lambda hop: [_among(hop, [each]) for each in known].index(True))
-    return sorted(hops, key=lambda hop: (ipaddress.ip_address(_gateway(hop) or 0).packed, hop["oif"]))
+    return sorted(hops, key=lambda hop: (ipaddress.ip_address(gateway_of(hop) or 0).packed, hop["oif"]))
 
 
 def _with_key(netlink: Netlink, route: Entry) -> list[Entry]:
@@ -180,7 +175,7 @@ def _find(netlink: Netlink, recorded: Entry, known: Sequence[Entry]) -> Entry | 
 
     def likeness(route: Entry) -> tuple[int, bool]:
         # IPv6 merges all routes with a gateway by itself.
-        merges = route["family"] == socket.AF_INET6 and _gateway(_hops(route)[0]) is not None
+        merges = route["family"] == socket.AF_INET6 and gateway_of(_hops(route)[0]) is not None
         shared = route["proto"] == recorded["proto"] and "multipath" in with_weights(route)
         return sum(_among(hop, known) for hop in _hops(route)), merges or shared
 

@@ -26,6 +26,14 @@ def expanded(netlink: Rtnl, routes: Sequence[Entry]) -> list[Entry]:
     return [route if "oif" in route or "multipath" in route else route | _hops(nexthops, route) for route in routes]
 
 
+def gateway_of(hop: Entry) -> str | None:
+    """Return the gateway, of either family, of a plain route or of one hop of a multipath route."""
+    attributes = dict(hop.get("attrs", ()))
+    other_family = hop.get("via") or attributes.get("RTA_VIA") or {}
+    gateway: str | None = hop.get("gateway") or attributes.get("RTA_GATEWAY") or other_family.get("addr")
+    return gateway
+
+
 def _hops(nexthops: Mapping[int, Entry], route: Entry) -> Entry:
     nexthop = nexthops.get(route.get("nh_id", 0), {})
     if "group" not in nexthop:

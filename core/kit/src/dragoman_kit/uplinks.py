@@ -108,7 +108,7 @@ def host_addresses() -> list[str]:
     """Return the addresses of all links, and the gateways of the default routes. Raises ``DeviceError`` instead."""
     with step("read the node's addresses"), Netlink() as netlink:
         hops = (hop for route in _default_routes(netlink) for hop in route.get("multipath") or [route])
-        found = [hop["gateway"] for hop in hops if "gateway" in hop]
+        found = list(filter(None, map(nexthops.gateway_of, hops)))
         # kube-proxy's IPVS mode adds an address for every Service, which is too many for pyroute2's decoder.
         for message in netlink.dump(wire.ADDRESS, _RTM_GETADDR, {}):
             attributes = dict(nlattr.split(message, _ADDRESS_HEADERS))
