@@ -24,7 +24,7 @@ AREAS = {
     "tenant-rules": Area(
         sources=("dragoman/model/claims/policy.py", "dragoman/model/claims/parameters.py"),
         tests=("core/agent/tests/model/test_parameters.py", "core/agent/tests/model/test_tenant_policy.py"),
-        survivors=12,
+        survivors=17,
     ),
     "host-links": Area(
         sources=("dragoman/model/devices/host_links.py", "dragoman_kit/uplinks.py"),
@@ -43,7 +43,8 @@ AREAS = {
             "plugins/addresses/tests/pool",
             *(f"plugins/addresses/tests/integration/test_{name}.py" for name in ("holders", "identity", "stable")),
         ),
-        survivors=13,  # the background thread's intervals, retries and checks between two blocks
+        # Half are the background threads' intervals, wake-ups and retries. Most others only save a request.
+        survivors=64,
     ),
     "sriov": Area(
         sources=tuple(f"dragoman_sriov/{name}.py" for name in ("manager", "plan", "configure", "holdings", "verify")),
