@@ -67,6 +67,13 @@ class Node:
     def items(self, kind):
         return json.loads(self.run("get", kind, "-o", "json"))["items"]
 
+    def devices(self):
+        """Return the names of the published devices, or None while the pool lacks a slice."""
+        slices = [each["spec"] for each in self.items("slices")]
+        if {each["pool"]["resourceSliceCount"] for each in slices} != {len(slices)}:
+            return None
+        return sorted(device["name"] for each in slices for device in each["devices"])
+
     def phases(self):
         return [pod.get("status", {}).get("phase") for pod in self.items("pods")]
 
@@ -80,6 +87,7 @@ class Node:
 @pytest.fixture(scope="module")
 def running():
     with terminal("Ctrl-C") as node:
+        node.until(node.devices)
         yield node
         node.run("apply", "-f", str(node.options.config.with_name("example.yaml")))
         node.until(lambda: node.phases() == ["Running"])
@@ -89,6 +97,7 @@ def running():
 def node(running):
     """The shared node, from which a test's objects are removed again, so that no example depends on another."""
     classes = {each["metadata"]["name"] for each in running.items("classes")}
+    devices = running.devices()
     yield running
     kinds = ("nad", "deployments", "pods", "claims", "templates", "classes", "addresspools", "clusterconfigs")
     for kind in (*kinds, "poolstatus"):
@@ -98,6 +107,8 @@ def node(running):
         running.until(lambda: not any("deletionTimestamp" in pod["metadata"] for pod in running.items("pods")))
     generated = ("templates", "classes", "addresspools", "configfragments")
     running.until(lambda: not any(is_generated(each) for kind in generated for each in running.items(kind)))
+    # The agent withdraws the devices of a generated pool some seconds after its fragment is gone.
+    running.until(lambda: running.devices() == devices)
 
 
 def is_generated(obj):
@@ -153,12 +164,11 @@ def test_a_deployment_scales_and_the_controller_counts_its_addresses(node):
 
 @pytest.mark.parametrize("version", ["resource.k8s.io/v1alpha3", "resource.dragoman.dev/v1alpha1"])
 def test_the_controller_answers_a_pool_status_request_whose_spec_is_immutable(node, version):
-    node.until(lambda: node.items("slices"))
     request = {"apiVersion": version, "kind": "ResourcePoolStatusRequest", "metadata": {"name": "free"}}
     node.apply(request | {"spec": {"driver": "net.dragoman.dev"}})
     node.until(lambda: "Complete=True" in node.run("get", "poolstatus"))
     (pool,) = node.items("poolstatus")[0]["status"]["pools"]
-    assert pool["totalDevices"] == sum(len(each["spec"]["devices"]) for each in node.items("slices"))
+    assert pool["totalDevices"] == len(node.devices())
     with pytest.raises(DragomanError, match="immutable"):
         node.apply(request | {"spec": {"driver": "other.example.com"}})
 
