@@ -102,6 +102,30 @@ def test_after_a_lost_ledger_a_reservation_is_released_if_its_pod_was_recreated(
     until(lambda: world.holders() == [None], "it is released")
 
 
+class FirstListFails:
+    """A connection whose first list of reservations meets an outage."""
+
+    def __init__(self, api):
+        self._api, self.failed = api, False
+
+    def __getattr__(self, verb):
+        return getattr(self._api, verb)
+
+    def list(self, path):
+        if path.startswith(RESERVATIONS) and not self.failed:
+            self.failed = True
+            raise ApiRefused("unavailable", status=503)
+        return self._api.list(path)
+
+
+def test_after_a_lost_ledger_a_reservation_is_released_although_the_agent_starts_in_an_outage(world):
+    left_behind(world)
+    world.schedule("db-0", "b")
+    world.agent("a", cluster=(cluster := FirstListFails(world.api)))
+    until(lambda: world.holders() == [None], "it is released")
+    assert cluster.failed
+
+
 def test_the_reservation_of_an_unfinished_assignment_is_kept_until_that_is_released(world):
     agent, requests = world.agent("a"), [world.schedule(pod, "a")[0] for pod in ("db-0", "db-1")]
     for request in requests:

@@ -1,6 +1,7 @@
 """The AddressPool provider through its hooks, with its watches and its background thread."""
 
 import threading
+import time
 from concurrent.futures import FIRST_COMPLETED, ThreadPoolExecutor, wait
 from dataclasses import replace
 
@@ -148,7 +149,10 @@ class TestPool(AddressProviderContract):
         low = {"status": {"conditions": [{"type": "Low", "status": "True"}]}}
         cluster.put(POOLS, address_pool("storage", "2001:db8::/64") | low)
         provider = restart([])
-        provider.release(provider.assign())
+        lease = provider.assign()
+        cluster.wait_for(lambda: cluster.cidrs() == hosts(lease))
+        time.sleep(1.5)  # splitting the block causes one more pass, which would hide a missing wake-up
+        provider.release(lease)
         cluster.wait_for(lambda: not cluster.cidrs())
 
     def test_a_new_idle_time_applies_and_a_failed_return_is_repeated(self, restart, cluster):
