@@ -71,6 +71,25 @@ def test_a_refusal_names_the_value_that_allows_the_definition(config, words, cha
     assert bool(refusal(config, "default")) is ("privileged" in change)
 
 
+@pytest.mark.parametrize(
+    ("pattern", "key", "device", "allowed"),
+    [
+        ("AF:00.*", "pciBusID", "AF:00.1", True),
+        ("af:*.1", "pciBusID", "0000:af:02.1", True),
+        ("af:00.*", "pciBusID", "0000:af:01.1", False),
+        ("af:00.*", "pciBusID", "0001:af:00.1", False),
+        ("02:*", "pciBusID", "02:00.1", False),
+        ("02-00-00-00-01-*", "hwaddr", "02-00-00-00-01-05", True),
+        ("0A-00-00-*", "hwaddr", "0a:00:00:00:01:05", True),
+        ("02-00-00-00-01-*", "hwaddr", "02:00:00:00:02:05", False),
+        ("de-*", "hwaddr", "de:00:00:00:01:05", False),
+        ("de-*", "device", "de-uplink", True),
+    ],
+)
+def test_a_pattern_in_another_spelling_matches_its_own_devices_only(pattern, key, device, allowed):
+    assert (refusal({"type": "host-device", key: device}, rule={"devices": [pattern]}) == "") is allowed
+
+
 @pytest.mark.parametrize("config", [MACVLAN, BRIDGE, SRIOV | {"spoofchk": "on", "trust": "off"}])
 def test_the_untagged_network_needs_permission_too(config):
     assert refusal(config) == ""

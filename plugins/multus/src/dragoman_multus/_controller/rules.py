@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
 from fnmatch import fnmatchcase
 from ipaddress import ip_network
@@ -14,6 +15,9 @@ from dragoman_multus._objects import class_parameters
 
 _UNTAGGED: Final = range(1)
 _LISTS: Final = {"macvlan": "parents", "ipvlan": "parents", "vlan": "parents", "bridge": "bridges"}
+# Shorter patterns, such as ab-* and af:*, could mean a link or a MAC, so they are not rewritten.
+_MAC_WITH_DASHES: Final = re.compile(r"([0-9a-f]{2}-){3}[0-9a-f?*-]+")
+_PCI_WITHOUT_DOMAIN: Final = re.compile(r"[0-9a-f?]{2}:[0-9a-f?*]{1,2}\.[0-7?*]")
 
 
 def violations(network: Network, settings: MultusSettings) -> Iterator[str]:
@@ -60,7 +64,12 @@ def _matches(name: str, entry: str) -> bool:
     # MACs and PCI addresses have colons, which the name of a link cannot have.
     if ":" not in name:
         return fnmatchcase(name, entry)
-    return fnmatchcase(name, values.PCI_ADDRESS.normalise(values.MAC.normalise(entry)).lower())
+    pattern = values.PCI_ADDRESS.normalise(values.MAC.normalise(entry)).lower()
+    if _MAC_WITH_DASHES.fullmatch(pattern):
+        pattern = pattern.replace("-", ":")
+    elif _PCI_WITHOUT_DOMAIN.fullmatch(pattern):
+        pattern = f"0000:{pattern}"
+    return fnmatchcase(name, pattern)
 
 
 def _privileges(network: Network) -> list[str]:
