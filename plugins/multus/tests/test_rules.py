@@ -114,6 +114,10 @@ def test_the_class_keeps_the_addresses_of_pods_within_the_subnets(ipam):
     assert config["opaque"]["parameters"]["allowed"]["addresses"].get("within") == RULE["subnets"]
 
 
+def test_a_refusal_mentions_a_misspelt_key():
+    assert "did you mean master?" in refusal({"type": "macvlan", "mastr": "eth1"})
+
+
 def test_a_resource_whose_limit_would_stay_is_refused():
     assert "add it to the chart value multus.resources" in refusal(SRIOV, "kube-system", resources=())
 

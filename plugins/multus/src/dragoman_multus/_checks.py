@@ -9,13 +9,12 @@ from dragoman_multus._translate import translate
 
 
 def check_definitions(objects: Sequence[JsonObject]) -> list[list[Fault]]:
-    """Return why each definition cannot be translated. These are warnings, because Multus may keep serving it."""
+    """Return each definition's probable mistakes. None is an error, because Multus may keep serving it."""
     return [_warnings(each) for each in objects]
 
 
 def _warnings(definition: JsonObject) -> list[Fault]:
     try:
-        translate(definition)
+        return translate(definition).warnings
     except InvalidConfig as error:
-        return [ConfigWarning(each.path, f"{each.message}; Dragoman cannot serve it") for each in error.faults]
-    return []
+        return [ConfigWarning(each.path, f"{each.message} (Dragoman cannot serve it)") for each in error.faults]

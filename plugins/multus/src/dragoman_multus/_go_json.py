@@ -9,11 +9,12 @@ from __future__ import annotations
 import ipaddress
 import json
 import re
+import unicodedata
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from typing import Any, NoReturn, TypeAlias, TypeVar
 
-from dragoman_hookspecs import Fault, InvalidConfig, JsonObject, rules, values
+from dragoman_hookspecs import ConfigWarning, Fault, InvalidConfig, JsonObject, rules, values
 from dragoman_hookspecs.parameter_rules import MAX_ENTRIES
 from dragoman_kit.schema import close_keys
 
@@ -27,6 +28,7 @@ MAX_LENGTH = 256 * 1024
 _T = TypeVar("_T")
 _SUGGESTIONS = 20  # They are slow to find.
 _TYPE_NAMES = {str: "a string", bool: "true or false", int: "a whole number", list: "a list", dict: "an object"}
+_LITERALS: dict[type, str] = {bool: "true|false", int: "0|-?[1-9][0-9]*"}
 
 
 def parse(text: str, path: str) -> Any:
@@ -38,8 +40,16 @@ def parse(text: str, path: str) -> Any:
     except RecursionError:
         raise InvalidConfig.at(path, "is nested too deeply") from None
     except ValueError as error:
-        hint = "; render the template first" if re.search(r"\{\{|\$\{|\$\(", text) else ""
-        raise InvalidConfig.at(path, f"is not valid JSON: {error}{hint}") from None
+        raise InvalidConfig.at(path, f"is not valid JSON: {error}{_syntax_hint(text, error)}") from None
+
+
+def _syntax_hint(text: str, error: ValueError) -> str:
+    if re.search(r"\{\{|\$\{|\$\(", text):
+        return "; render the template first"
+    found = text[error.pos : error.pos + 1] if isinstance(error, json.JSONDecodeError) else ""
+    if found.isascii():
+        return ""
+    return f"; replace or remove the {unicodedata.name(found, 'character').lower()} (U+{ord(found):04X}) there"
 
 
 def _no_constant(name: str) -> NoReturn:
@@ -115,6 +125,10 @@ class Fields:
         """Record a note."""
         self.findings.notes.append(Fault(self.path(key), message))
 
+    def warn(self, key: str, message: str) -> None:
+        """Record a note about a probable mistake."""
+        self.findings.notes.append(ConfigWarning(self.path(key), message))
+
     def raw(self, key: str) -> Any:
         """Return a value of any type, and count the key as known."""
         self._asked[key.casefold()] = key
@@ -154,10 +168,10 @@ class Fields:
 
     def choice(self, key: str, *choices: str) -> str:
         """Return one of ``choices``, in whatever case it is written, or an empty string."""
-        text = self.text(key)
-        found = next((choice for choice in choices if choice.lower() == text.lower()), "")
-        if text and not found:
-            self.error(key, f"must be one of {', '.join(choices)}, not {shown(text)}")
+        value = self.raw(key)
+        found = next((choice for choice in choices if isinstance(value, str) and choice.lower() == value.lower()), "")
+        if value not in (None, "") and not found:
+            self.error(key, f"must be one of {', '.join(map(shown, choices))}, not {shown(value)}")
         return found
 
     def link_name(self, key: str) -> str:
@@ -234,7 +248,7 @@ class Fields:
             if folded not in self._asked:
                 key = max(spellings)
                 close = close_keys(key[:64], known) if len(self.findings.notes) < _SUGGESTIONS else []
-                self.note(key, f"ignored, as by {reader}" + (f"; did you mean {close[0]}?" if close else ""))
+                self.warn(key, f"ignored, as by {reader}" + (f"; did you mean {close[0]}?" if close else ""))
                 self._asked[folded] = key
         for child in self._children.values():
             child.finish(reader)
@@ -247,5 +261,6 @@ class Fields:
             return None
         if isinstance(value, kind) and isinstance(value, bool) == (kind is bool):
             return value
-        self.error(key, f"must be {_TYPE_NAMES[kind]}, not {shown(value)}")
+        is_quoted = isinstance(value, str) and kind in _LITERALS and re.fullmatch(_LITERALS[kind], value)
+        self.error(key, f"must be {_TYPE_NAMES[kind]}, not {shown(value)}{'; remove the quotes' if is_quoted else ''}")
         return None

@@ -108,6 +108,9 @@ def _host_local_range(entry: Fields) -> Range | None:
         if bound is not None and bound not in subnet:
             entry.error(key, f"{bound} is not in {subnet}")
             return None
+    if start and end and int(end) < int(start):
+        entry.error("rangeEnd", f"{end} is before rangeStart {start}")
+        return None
     return Range(subnet=subnet, start=start, end=end, gateway=gateway or subnet[1])
 
 
@@ -139,7 +142,7 @@ def _whereabouts(section: Fields, _network: str) -> Ipam:
 def _whereabouts_range(entry: Fields) -> Range | None:
     exclude = entry.each("exclude", _excluded, "a list of networks or addresses")
     bounds = {key: entry.text(key) for key in ("range_start", "range_end")}
-    found = entry.parsed("range", entry.text("range"), _span, "a network, or first-last/length")
+    found = entry.parsed("range", entry.text("range"), _span, "like 192.0.2.0/24 or 192.0.2.10-192.0.2.99/24")
     if found is None:
         if not entry.raw("range"):
             entry.error("range", "is required")
@@ -149,7 +152,7 @@ def _whereabouts_range(entry: Fields) -> Range | None:
         return replace(found, exclude=exclude)
     start, end = (_bound(entry, key, text, found.subnet) for key, text in bounds.items())
     if start and end and int(end) < int(start):
-        entry.note("range_end", "ignored, as by whereabouts, because it is before range_start")
+        entry.warn("range_end", "ignored, as by whereabouts, because it is before range_start")
         end = None
     return replace(found, start=start, end=end, exclude=exclude)
 
@@ -160,7 +163,7 @@ def _bound(entry: Fields, key: str, text: str, subnet: Subnet) -> Ip | None:
             return bound if text else None
     except ValueError:
         pass
-    entry.note(key, f"ignored, as by whereabouts, because {shown(text)} is not an address in {subnet}")
+    entry.warn(key, f"ignored, as by whereabouts, because {shown(text)} is not an address in {subnet}")
     return None
 
 

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Literal
 
-from dragoman_hookspecs import Fault, InvalidConfig, JsonObject
+from dragoman_hookspecs import ConfigWarning, Fault, InvalidConfig, JsonObject
 from dragoman_multus._go_json import Cidr, Ip, Subnet
 
 
@@ -114,3 +114,8 @@ class Network:
     is_default_gateway: bool = False
     chained: tuple[str, ...] = ()
     notes: tuple[Fault, ...] = ()
+
+    @property
+    def warnings(self) -> list[Fault]:
+        """The notes about probable mistakes, such as a misspelt key."""
+        return [each for each in self.notes if isinstance(each, ConfigWarning)]

@@ -84,7 +84,9 @@ def _config(spec: Fields) -> Fields:
     if not isinstance(data, dict):
         raise InvalidConfig.at("spec.config", f"must be a JSON object, not {shown(data)}")
     if not data:
-        raise InvalidConfig.at("spec.config", "is empty, so Multus reads a file on each node; copy that file into it")
+        spec.finish("Multus")
+        empty = Fault("spec.config", "is empty, so Multus reads a file on each node; copy that file into it")
+        raise InvalidConfig([empty, *(Fault(each.path, each.message) for each in spec.findings.notes)])
     return Fields(data, spec.findings)
 
 

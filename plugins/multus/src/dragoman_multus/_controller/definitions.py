@@ -47,8 +47,9 @@ def evaluate(body: JsonObject, settings: MultusSettings, driver: str) -> Definit
         network = translate(body)
     except InvalidConfig as error:
         return Definition(name=name, body=body, refusal=str(error), foreign=isinstance(error, StaysWithMultus))
-    if refusal := "; ".join(violations(network, settings)):
-        return Definition(name=name, body=body, refusal=refusal)
+    if refused := list(violations(network, settings)):
+        # A misspelt key may be the cause: without master, a macvlan uses the link of the default route.
+        return Definition(name=name, body=body, refusal="; ".join([*refused, *map(str, network.warnings)]))
     objects = _generate(network, users, settings.rule(name.namespace), driver)
     return Definition(name=name, body=body, network=network, objects=objects)
 
