@@ -34,6 +34,11 @@ def test_value_in_a_table(value: object, text: str) -> None:
     assert table(("v",), [(value,)])[1] == text
 
 
+def test_a_very_long_cell_does_not_widen_the_other_rows() -> None:
+    long = "x" * 600
+    assert table(("a", "b"), [("one", 1), (long, 2)]) == ["A    B", "one  1", f"{long}  2"]
+
+
 def test_table_without_rows_has_its_header() -> None:
     assert table(("a", "b"), [], omit_empty=True) == ["A  B"]
 

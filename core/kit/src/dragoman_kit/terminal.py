@@ -12,6 +12,8 @@ from contextlib import contextmanager
 from typing import Final
 
 _EMPTY: Final = "-"
+_MAX_WIDTH: Final = 120
+"""A longer cell overflows its column, so that it does not push the other rows off the screen."""
 _INTERVAL: Final = 0.1
 _ERASE_LINE: Final = "\r\x1b[K"
 
@@ -55,7 +57,7 @@ def table(columns: Sequence[str], rows: Iterable[Sequence[object]], *, omit_empt
     header = [re.sub(r"(?<=[a-z])(?=[A-Z])", " ", column).upper() for column in columns]
     cells = zip(header, *(map(_cell, row) for row in rows), strict=True)
     shown = [column for column in cells if not (omit_empty and set(column[1:]) == {_EMPTY})]
-    widths = [max(map(len, column)) for column in shown]
+    widths = [max((len(cell) for cell in column if len(cell) <= _MAX_WIDTH), default=0) for column in shown]
     return ["  ".join(map(str.ljust, line, widths)).rstrip() for line in zip(*shown, strict=True)]
 
 
