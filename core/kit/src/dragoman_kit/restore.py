@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import contextlib
+import errno
 import logging
 import time
 from collections.abc import Iterable
@@ -208,7 +209,12 @@ def _restore_attributes(outside: Netlink, link: LinkInfo, former: JsonObject, fa
         value = former.get(key)
         if value is not None and getattr(link, key) != (value.lower() if key == "mac" else value):
             with noting(failures, f"set {key} to {value}"):
-                outside.set_link(link.index, **_change(key, value))
+                try:
+                    outside.set_link(link.index, **_change(key, value))
+                except OSError as error:
+                    # Then no pod has changed it either: an ipvlan link follows its parent's MAC.
+                    if (key, error.errno) != ("mac", errno.EOPNOTSUPP) or not former["identity"].startswith("tag:"):
+                        raise
     sizes = former.get("offload_sizes", {})
     if any(size != getattr(link, key) for key, size in sizes.items()):
         with noting(failures, "restore its GSO and GRO sizes"):
