@@ -157,6 +157,38 @@ async def test_an_old_state_folder_leaves_a_link_in_its_pod_and_no_copy(make_tri
     await trial.clean()
 
 
+async def test_an_old_state_folder_leaves_no_link_of_a_claim_whose_device_has_a_new_pod(make_trial, tmp_path):
+    trial = await make_trial()
+    trial.configure(deviceManagerConfigs=trial.with_dummies(1))
+    await trial.start()
+    on_host = trial.host_links()
+
+    async def copy(*_):
+        await trial.settled()
+        shutil.copytree(trial.node.state_dir, tmp_path / "copy")
+        trial.node.pods.components.before_sandbox = usual
+
+    usual, trial.node.pods.components.before_sandbox = trial.node.pods.components.before_sandbox, copy
+    trial.start_pod("first")
+    await trial.running("first")
+    trial.delete_pod("first")
+    await trial.ended("first")
+    trial.start_pod("second")
+    await trial.running("second")
+    await trial.attached("second")
+    await trial.agent.kill()
+    shutil.rmtree(trial.node.state_dir)
+    shutil.copytree(tmp_path / "copy", trial.node.state_dir)
+
+    await trial.start()
+    await eventually(lambda: "the ledger is rebuilt" in trial.agent.log.read_text(), "the ledger is rebuilt")
+    await eventually(lambda: trial.host_links() == on_host, "the link of the first claim is deleted")
+    trial.delete_pod("second")
+    trial.start_pod("third")
+    await trial.running("third")
+    await trial.clean()
+
+
 async def test_a_ledger_of_a_newer_release_is_refused(make_trial: MakeTrial) -> None:
     trial = await make_trial(logging={"level": "info"})
     Ledger.open(trial.node.state_dir, "boot").close()

@@ -148,6 +148,36 @@ def test_a_vlan_with_unknown_users_is_kept(net):
     assert "net1" in run(pod, "ip link")
 
 
+def test_a_vlan_is_deleted_once_the_agent_has_dropped_the_record_of_its_user(net):
+    manager = net.manager("macvlan", vlans=(7,))
+    manager.recover(manager.prepare(allocate(manager.scan().devices[0], Parameters(vlan=7))), complete=True)
+    assert len(link_names()) == 4
+    manager.recover(complete=True)
+    assert link_names() == {"lo", "eth1"}
+
+
+def test_a_vlan_stays_under_a_pod_whose_record_was_lost(net, tmp_path, request):
+    pod, _ = net.start(net.manager("macvlan", vlans=(7,)), vlan=7)
+    sh(f"touch {tmp_path}/netns; mount --bind {pod.netns.path} {tmp_path}/netns")  # as a runtime does
+    request.addfinalizer(lambda: sh(f"umount {tmp_path}/netns"))
+    restarted = net.manager("macvlan", vlans=(7,))
+    restarted.recover(complete=True)
+    assert "net1" in run(pod, "ip link")
+    restarted.free(restarted.prepare(allocate(restarted.scan().devices[0], Parameters(vlan=7))))
+    assert "net1" in run(pod, "ip link")
+    run(pod, "ip link delete net1")
+    restarted.recover(complete=True)
+    assert link_names() == {"lo", "eth1"}
+
+
+def test_an_ipvlan_link_is_returned_after_its_parent_got_another_mac(net):
+    manager = net.manager("ipvlan")
+    pod, record = net.start(manager)
+    sh("ip link set eth1 address 02:00:00:00:00:77")
+    manager.free(manager.detach(record, pod.netns))
+    assert link_names() == {"lo", "eth1"}
+
+
 def test_a_crash_at_any_step_leaks_no_vlan(net):
     allocation = allocate(net.manager("macvlan", vlans=(7,)).scan().devices[0], Parameters(vlan=7))
     for changes in itertools.count():

@@ -101,6 +101,29 @@ class TestMade(ManagerContract):
         bench.recover(complete=True)
         assert record.plan["name"] in host_links()
 
+    @pytest.mark.parametrize("complete", [False, True])
+    def test_a_link_is_a_leftover_once_the_agent_has_dropped_its_record(self, bench: Bench, complete: bool) -> None:
+        dropped, kept = self.two(bench)
+        bench.recover(dropped, kept, complete=complete)
+        bench.recover(kept, complete=True)
+        assert (dropped.plan["name"] in host_links(), kept.plan["name"] in host_links()) == (False, True)
+
+    def test_a_link_that_was_freed_and_just_set_up_again_is_not_taken_for_a_leftover(self, bench: Bench) -> None:
+        record = bench.prepare(allocate(bench.scan().devices[0], self.parameters()))
+        bench.recover(record, complete=True)
+        bench.free(record)
+        bench.prepare(record.allocation)
+        bench.recover(complete=True)
+        assert record.plan["name"] in host_links()
+
+    def test_a_link_whose_mac_cannot_be_set_is_detached_with_the_mac_that_it_has(self, bench: Bench, pod: Pod) -> None:
+        record = bench.prepare(allocate(bench.scan().devices[0], self.parameters()))
+        attached = bench.attach(record, pod.netns)
+        pod.end()
+        bench.recover(bench.detach(attached, None))
+        # An old ledger has the attachment again, with the MAC of the first link.
+        assert bench.detach(attached, None).prepared == record.prepared
+
     def test_at_start_a_link_that_is_set_up_meanwhile_is_not_taken_for_a_leftover(self, bench: Bench) -> None:
         # A manager whose calls may overlap; an audit hook stays, so this one falls silent by itself.
         allocation = allocate(bench.scan().devices[0], self.parameters())

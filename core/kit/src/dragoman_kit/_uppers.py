@@ -38,8 +38,10 @@ def here(links: Sequence[LinkInfo]) -> Iterator[Upper]:
             yield Upper(link.lower, link)
 
 
-def elsewhere() -> list[Upper]:
+def elsewhere(*, ours: bool = False) -> list[Upper]:
     """Return the upper links in the namespaces that are mounted, as runtimes and ``ip netns`` mount theirs.
+
+    With ``ours`` they are those that Dragoman created, instead of the foreign ones.
 
     Each is entered. ``IFLA_TARGET_NETNSID`` would save that, but it gives the host an id in its own namespace, after
     which Open vSwitch and our own listener take the host's link events for those of another namespace.
@@ -49,7 +51,7 @@ def elsewhere() -> list[Upper]:
         for path in _mounted(os.fstat(host).st_ino):
             # A pod may have stopped, or keep changing its links. One that cannot be read must not block the node.
             with contextlib.suppress(OSError, DumpInterrupted):
-                found += _inside(path, host)
+                found += _inside(path, host, ours=ours)
     return found
 
 
@@ -59,12 +61,12 @@ def _mounted(own_inode: int) -> list[str]:
     return [os.fsdecode(re.sub(rb"\\([0-7]{3})", lambda m: bytes([int(m[1], 8)]), path)) for path in paths.values()]
 
 
-def _inside(path: str, host: int) -> list[Upper]:
+def _inside(path: str, host: int, *, ours: bool) -> list[Upper]:
     with netns.opened(path) as handle, Netlink.inside(handle) as netlink:
         stacked = [
             (link.lower_elsewhere, link)
             for link in netlink.links(mentioning=tuple(_STACKED))
-            if link.lower_elsewhere and link.kind in _STACKED and _is_foreign(link)
+            if link.lower_elsewhere and link.kind in _STACKED and _is_foreign(link) != ours
         ]
         if not stacked:
             return []

@@ -71,6 +71,8 @@ class NetdevManager(Generic[S]):
         self.settings = settings
         self._owner = tags.owner(context.driver_name, self.type)
         self._set_up: set[str] = set()
+        self.__recorded: set[str] = set()
+        """The tags that a recovery has named. The others in ``_set_up`` may be too new to have a record."""
         self.__movers = movers
         self.__leases = Leases(context.state_dir / "dhcp-leases", context.logger, wait=1.0)
 
@@ -166,17 +168,23 @@ class NetdevManager(Generic[S]):
     @hookimpl
     def free_device(self, request: FreeDevice) -> None:
         """Delete the link if it was created for this allocation."""
+        tag = tags.tag(self._owner, request.record.allocation)
         if _is_created(request.record.allocation.device):
-            tag = tags.tag(self._owner, request.record.allocation)
             made.remove(tag)
-            self._set_up.discard(tag)
+        self._set_up.discard(tag)
+        self.__recorded.discard(tag)
 
     @hookimpl
     def recover_devices(self, request: RecoverDevices) -> Sequence[Recovered]:
         """Resume DHCP leases and recreate missing links. With complete records, also delete leftover links."""
         self.__leases.resume()
+        named = {tags.tag(self._owner, record.allocation) for record in request.records}
+        self.__recorded |= named
         if request.complete:
-            self._set_up |= {tags.tag(self._owner, record.allocation) for record in request.records}
+            # The agent drops an outdated record without freeing it if another claim has the device in a pod.
+            self._set_up -= self.__recorded - named
+            self._set_up |= named
+            self.__recorded = named
             # Pass the live set, not a copy: a concurrent setup adds to it before it creates its link.
             for name in made.prune(self._owner, self._set_up):
                 self.context.logger.warning("link %s of a claim that is no longer known was deleted", name)

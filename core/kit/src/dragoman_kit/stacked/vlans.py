@@ -1,8 +1,9 @@
 """VLAN links on the host that are created for their first macvlan or ipvlan link and deleted with the last.
 
 Deleting a VLAN link deletes the links on it, and those inside pods cannot be seen from the host. So a VLAN is deleted
-only when all its users are known: this object created it, or has been given all records of its manager. The kernel
-does not mix macvlan and ipvlan on one link, so each VLAN belongs to one manager, which its tag names.
+only when all its users are known: this object created it, or has been given all records of its manager and finds no
+link of a pod whose record was lost. The kernel does not mix macvlan and ipvlan on one link, so each VLAN belongs to one
+manager, which its tag names.
 """
 
 from __future__ import annotations
@@ -14,7 +15,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from dragoman_hookspecs import DeviceError
-from dragoman_kit import identity, made, parents, sysctl, tags
+from dragoman_kit import _uppers, identity, made, parents, sysctl, tags
 from dragoman_kit.configure import step
 from dragoman_kit.netlink import LinkInfo, Netlink
 
@@ -43,6 +44,8 @@ class OnDemandVlans:
         self._sys = sys
         self._lock = threading.Lock()
         self._users: dict[str, VlanKey] = {}
+        self._recorded: set[str] = set()
+        """The users that a recovery has named. The others may be too new to have a record."""
         self._created: set[str] = set()
         self._all_known = False
 
@@ -69,9 +72,10 @@ class OnDemandVlans:
         """Delete the VLAN's link if this was certainly its last user. Otherwise ``recover`` will decide."""
         with self._lock:
             self._users.pop(user, None)
+            self._recorded.discard(user)
             if key not in self._users.values():
                 for tag in self._tags({key}) - self._tags(set(self._users.values())):
-                    if self._all_known or tag in self._created:
+                    if tag in self._created or (self._all_known and tag not in self._under_pods()):
                         made.remove(tag)
                         self._created.discard(tag)
             self._remove_unfinished(key)
@@ -80,9 +84,21 @@ class OnDemandVlans:
         """Register the users of a previous run. If the list is ``complete``, delete the VLANs that have none."""
         with self._lock:
             self._users.update(users)
+            self._recorded.update(users)
             if complete:
+                for dropped in self._recorded - users.keys():
+                    del self._users[dropped]
+                self._recorded = set(users)
                 self._all_known = True
-                made.prune(self._owner, self._tags(set(self._users.values())))
+                made.prune(self._owner, self._tags(set(self._users.values())) | self._under_pods())
+
+    def _under_pods(self) -> set[str]:
+        """Return the tags of the VLANs that carry one of our links in a pod."""
+        with step("look for the links on VLANs in pods"), Netlink() as netlink:
+            links = netlink.links(mentioning=(identity.alias_of(f"{self._owner}/"),))
+            vlans = {link.index: identity.tag_of(link) or "" for link in links if made.is_of(self._owner, link)}
+            uppers = _uppers.elsewhere(ours=True) if vlans else ()
+        return {vlans[each.lower] for each in uppers if each.lower in vlans}
 
     def _tag(self, key: VlanKey) -> str:
         return f"{self._owner}/{key.parent}/{key.id}"
