@@ -156,17 +156,21 @@ def test_a_vlan_is_deleted_once_the_agent_has_dropped_the_record_of_its_user(net
     assert link_names() == {"lo", "eth1"}
 
 
-def test_a_vlan_stays_under_a_pod_whose_record_was_lost(net, tmp_path, request):
-    pod, _ = net.start(net.manager("macvlan", vlans=(7,)), vlan=7)
+@pytest.mark.parametrize("restart", [False, True])
+def test_a_vlan_stays_under_a_pod_whose_record_was_lost(net, tmp_path, request, restart):
+    manager = net.manager("macvlan", vlans=(7,))
+    pod, record = net.start(manager, vlan=7)
+    manager.recover(record)
     sh(f"touch {tmp_path}/netns; mount --bind {pod.netns.path} {tmp_path}/netns")  # as a runtime does
     request.addfinalizer(lambda: sh(f"umount {tmp_path}/netns"))
-    restarted = net.manager("macvlan", vlans=(7,))
-    restarted.recover(complete=True)
+    if restart:
+        manager = net.manager("macvlan", vlans=(7,))
+    manager.recover(complete=True)
     assert "net1" in run(pod, "ip link")
-    restarted.free(restarted.prepare(allocate(restarted.scan().devices[0], Parameters(vlan=7))))
+    manager.free(manager.prepare(allocate(manager.scan().devices[0], Parameters(vlan=7))))
     assert "net1" in run(pod, "ip link")
     run(pod, "ip link delete net1")
-    restarted.recover(complete=True)
+    manager.recover(complete=True)
     assert link_names() == {"lo", "eth1"}
 
 

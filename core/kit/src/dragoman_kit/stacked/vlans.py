@@ -1,9 +1,9 @@
 """VLAN links on the host that are created for their first macvlan or ipvlan link and deleted with the last.
 
 Deleting a VLAN link deletes the links on it, and those inside pods cannot be seen from the host. So a VLAN is deleted
-only when all its users are known: this object created it, or has been given all records of its manager and finds no
-link of a pod whose record was lost. The kernel does not mix macvlan and ipvlan on one link, so each VLAN belongs to one
-manager, which its tag names.
+only when all its users are known: this object created it, or has been given all records of its manager. Even then a
+pod's record may have been lost, so the pods are searched first. The kernel does not mix macvlan and ipvlan on one link,
+so each VLAN belongs to one manager, which its tag names.
 """
 
 from __future__ import annotations
@@ -75,7 +75,7 @@ class OnDemandVlans:
             self._recorded.discard(user)
             if key not in self._users.values():
                 for tag in self._tags({key}) - self._tags(set(self._users.values())):
-                    if tag in self._created or (self._all_known and tag not in self._under_pods()):
+                    if (self._all_known or tag in self._created) and tag not in self._under_pods():
                         made.remove(tag)
                         self._created.discard(tag)
             self._remove_unfinished(key)
