@@ -241,17 +241,20 @@ class Fields:
             return []
         return [self._child(item, f"{path}[{index}]") for index, item in enumerate(value)]
 
-    def finish(self, reader: str) -> None:
-        """Note the keys that nobody asked for, here and below. ``reader`` names the program that ignores them."""
-        known = list(self._asked.values())
+    def finish(self, reader: str, *, free_form: bool = False) -> None:
+        """Note the keys that nobody asked for, here and below. ``reader`` names the program that ignores them.
+
+        They are probably mistakes, unless the object is ``free_form``.
+        """
+        known, record = list(self._asked.values()), self.note if free_form else self.warn
         for folded, spellings in self._spellings.items():
             if folded not in self._asked:
                 key = max(spellings)
                 close = close_keys(key[:64], known) if len(self.findings.notes) < _SUGGESTIONS else []
-                self.warn(key, f"ignored, as by {reader}" + (f"; did you mean {close[0]}?" if close else ""))
+                record(key, f"ignored, as by {reader}" + (f"; did you mean {close[0]}?" if close else ""))
                 self._asked[folded] = key
         for child in self._children.values():
-            child.finish(reader)
+            child.finish(reader, free_form=free_form)
 
     def _child(self, data: JsonObject, path: str) -> Fields:
         return self._children.setdefault(path, Fields(data, self.findings, path))

@@ -63,6 +63,7 @@ def translate(definition: JsonObject, namespace: str = "default") -> Network:
         network = replace(
             _chained.READERS[kind](plugin, network), chained=(*network.chained, kind.removeprefix("cnv-"))
         )
+    main.section("args").finish(main.text("type"), free_form=True)
     for plugin in (main, *chained):
         plugin.skip("cniVersion", "cniVersions", "name", "capabilities")
         plugin.refuse("is set by the runtime; write the values into the plugin's own keys", "runtimeConfig")

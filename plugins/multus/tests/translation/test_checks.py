@@ -38,4 +38,4 @@ def test_a_misspelt_config_key_is_named():
 
 def test_a_note_on_how_a_correct_definition_is_served_is_no_warning():
     config = ipam("host-local", subnet=SUBNET, rangeStart="192.0.2.9", rangeEnd="192.0.2.9", dataDir="/run/cni")
-    assert check_definitions([definition(config)]) == [[]]
+    assert check_definitions([definition(config | {"args": {"cni": {"labels": []}, "team": "db"}})]) == [[]]
