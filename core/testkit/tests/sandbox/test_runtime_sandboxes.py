@@ -266,6 +266,17 @@ async def test_a_mounted_file_stays_and_a_mounted_folder_changes(runtime: FakeRu
         app.read("/etc/passwd")
 
 
+async def test_a_started_container_has_its_mounts_already(runtime: FakeRuntime, tmp_path: Path) -> None:
+    (source := tmp_path / "file").write_text("mounted")
+    device = write_spec(tmp_path / "cdi", {"mounts": [{"hostPath": str(source), "containerPath": "/run/file"}]})
+    app = await runtime.create_container(
+        await run(runtime), "app", cdi_devices=[device], argv=["cat", "/run/file", "-"]
+    )
+    await runtime.start_container(app)
+    source.unlink()
+    assert (await app.wait(), app.output()) == (0, "mounted")
+
+
 async def test_closing_stops_all_containers(tmp_path: Path) -> None:
     runtime = FakeRuntime(
         nri_socket=tmp_path / "nri.sock", cdi_dirs=[], netns_dir=tmp_path / "netns", clock=VirtualClock()

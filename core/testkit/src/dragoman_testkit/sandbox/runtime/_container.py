@@ -15,6 +15,7 @@ from dragoman_testkit.sandbox.runtime import _confinement
 from dragoman_testkit.sandbox.runtime._mounts import inside
 
 _PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
+_CLOSE_STDIN = ("/bin/sh", "-c", 'exec "$@" </dev/null', "sh")
 
 
 class CreateContainerError(Exception):
@@ -73,7 +74,13 @@ class FakeContainer:
             self._release()
             text = f"failed to fulfil mount request: open {error.filename}: {(error.strerror or '').lower()}"
             raise RunContainerError(text) from error
-        self._process = await self._spawn(self._argv, self._output.fileno())
+        if not self._mounts:
+            self._process = await self._spawn(self._argv, self._output.fileno())
+            return
+        # As under runc, the mounts exist once it has started. The process shows that by closing the pipe.
+        self._process = await self._spawn((*_CLOSE_STDIN, *self._argv), self._output.fileno(), asyncio.subprocess.PIPE)
+        assert self._process.stdin
+        await self._process.stdin.wait_closed()
 
     async def wait(self) -> int:
         """Wait until its process exits, and return the exit code."""
@@ -120,13 +127,15 @@ class FakeContainer:
         while self._held:
             os.close(self._held.popitem()[1])
 
-    async def _spawn(self, argv: Sequence[str], output: int) -> asyncio.subprocess.Process:
+    async def _spawn(
+        self, argv: Sequence[str], output: int, stdin: int = asyncio.subprocess.DEVNULL
+    ) -> asyncio.subprocess.Process:
         enter = ("nsenter", f"--net={self._netns}", "--") if self._netns else ()
         return await asyncio.create_subprocess_exec(
             *enter,
             *inside(self._mounts, (*self._confine, *argv)),
             env=self.env,
-            stdin=asyncio.subprocess.DEVNULL,
+            stdin=stdin,
             stdout=output,
             stderr=asyncio.subprocess.STDOUT,
             process_group=0,
