@@ -26,6 +26,8 @@ MODULES = (
 
 def parameters(value):
     """Return ``name`` for each parameter, with ``*`` in front if it is keyword-only and ``=`` after it if optional."""
+    if not callable(value):
+        return []  # inspect takes a descriptor such as cached_property for a routine
     if not (inspect.isroutine(value) or (inspect.isclass(value) and inspect.isfunction(value.__init__))):
         return []
     if inspect.isclass(value) and hasattr(value, "__members__"):
