@@ -74,7 +74,7 @@ spec:
       - operator: Exists
       containers:
         - name: agent
-          image: "dragoman:0.1.1"
+          image: "dragoman:0.1.2"
           imagePullPolicy: IfNotPresent
           args: [agent]
           env:
@@ -212,7 +212,7 @@ spec:
         kubernetes.io/os: linux
       containers:
         - name: controller
-          image: "dragoman:0.1.1"
+          image: "dragoman:0.1.2"
           imagePullPolicy: IfNotPresent
           args: [controller, "--listen=:8080"]
           env:

@@ -1,3 +1,3 @@
-FROM dragoman:0.1.1
+FROM dragoman:0.1.2
 COPY . /src
 RUN pip install /src
