@@ -99,6 +99,14 @@ rules:
   - apiGroups: [dragoman.dev]
     resources: [configfragments, addresspools]
     verbs: [get, list, watch, create, update, delete]
+  # Replace the outdated claim of a waiting pod.
+  - apiGroups: [resource.k8s.io]
+    resources: [resourceclaims]
+    verbs: [delete]
+  # Find quotas for the resources that converted pods no longer request.
+  - apiGroups: [""]
+    resources: [resourcequotas]
+    verbs: [list, watch]
   {{- end }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
