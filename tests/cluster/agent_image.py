@@ -15,14 +15,14 @@ from tests.cluster.tools import again, run
 REPOSITORY = "dragoman.invalid/dragoman"
 STANDARD, EXTENDED = "standard", "extended"
 """Tags: the image as shipped, and that image with the example plugin added as docs/install.md describes."""
-_RELEASE_COMMIT = "14ee1fc4c994bae3991938d48b713a6ad16801ea"
+_RELEASE_COMMIT = "cd14149860b19ba0fc075188f303b81882ed5c87"
 RELEASED = _RELEASE_COMMIT[:7]
 """Tag: the last release, built from git history with its own Dockerfile."""
 
 WORKSPACE = Path(__file__).parents[2]
 _KEEP_SECONDS = 1800
 _EXAMPLE = WORKSPACE / "docs" / "examples" / "dragoman-example"
-_LOCKS = (WORKSPACE / "requirements.lock", WORKSPACE / "requirements-build.lock")
+_LOCKS = ("requirements.lock", "requirements-build.lock")
 _SUITE, _PYTHON = "bookworm", "3.11"
 _PACKAGES = "python3,python3-pip,libstdc++6"
 _BASE_TAG = f"{_SUITE}-{cache.digest(_PACKAGES)}"
@@ -61,9 +61,7 @@ def _release() -> Path:
             # Fails in a shallow clone, which lacks the commit.
             run(["git", "-C", WORKSPACE, "archive", f"--output={source / '.tar'}", _RELEASE_COMMIT])
             run(["tar", "--extract", f"--file={source / '.tar'}", f"--directory={source}"])
-            # That release has no lock file.
-            wheels = _wheels(run([sys.executable, source / "tools" / "distributions.py", "requirements"]) + "hatchling")
-            _build_workspace(source, f"{REPOSITORY}:{RELEASED}", folder / f"{RELEASED}.tar", wheels)
+            _build_workspace(source, f"{REPOSITORY}:{RELEASED}", folder / f"{RELEASED}.tar", _locked_wheels(source))
             shutil.copytree(source / "deploy", folder / "deploy")
 
     return cache.kept(f"released-image-{RELEASED}-{_BASE_TAG}", fill)
@@ -74,7 +72,7 @@ def _sources() -> list[Path]:
     folders.remove(WORKSPACE / "core" / "testkit")
     found = [path for folder in folders for name in ("*.toml", "Dockerfile", "src/**/*") for path in folder.glob(name)]
     found += [Path(__file__), WORKSPACE / "deploy" / "Dockerfile", WORKSPACE / "tools" / "distributions.py"]
-    found += [WORKSPACE / "pyproject.toml", *_LOCKS]
+    found += [WORKSPACE / name for name in ("pyproject.toml", *_LOCKS)]
     return sorted(path for path in found if path.is_file() and path.suffix != ".pyc")
 
 
@@ -123,12 +121,9 @@ def _bootstrap(folder: Path, _: Path) -> None:
     root.unlink()
 
 
-def _locked_wheels() -> Path:
-    return _wheels("".join(path.read_text() for path in _LOCKS))
-
-
-def _wheels(requirements: str) -> Path:
+def _locked_wheels(source: Path = WORKSPACE) -> Path:
     """Download the dependencies outside the build, where pip has this machine's index and certificates."""
+    requirements = "".join((source / name).read_text() for name in _LOCKS)
 
     def download(folder: Path, _: Path) -> None:
         file = folder / "requirements.txt"
