@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
-from typing import Literal
+from typing import ClassVar, Literal
 
 from dragoman_hookspecs import ConfigWarning, Fault, InvalidConfig, JsonObject
 from dragoman_multus._go_json import Cidr, Ip, Subnet
@@ -12,6 +12,13 @@ from dragoman_multus._go_json import Cidr, Ip, Subnet
 
 class StaysWithMultus(InvalidConfig):
     """The network needs a CNI plugin that has no counterpart here, such as an overlay."""
+
+
+@dataclass(frozen=True, slots=True)
+class DefaultRouteMoved(Fault):
+    """A note that a link takes the pod's traffic to Services and DNS. ``reason`` is that of its event."""
+
+    reason: ClassVar[str] = "DefaultRouteMoved"
 
 
 @dataclass(frozen=True, slots=True, order=True)
@@ -101,7 +108,7 @@ class Network:
     ``parameters`` are those of the class that do not depend on addresses. ``accepts`` has the optional keys of a pod's
     annotation that take effect: ``mac``, ``bandwidth``, ``infiniband-guid``, and ``ips`` if they replace the static
     addresses. ``is_gateway``: the bridge has the gateway's address. ``is_default_gateway``: it also gets the pod's
-    default route.
+    default route. ``marker`` is the resource by which KubeVirt's bridge marker would choose the nodes.
     """
 
     name: NetworkName
@@ -113,7 +120,13 @@ class Network:
     accepts: frozenset[str] = frozenset()
     is_default_gateway: bool = False
     chained: tuple[str, ...] = ()
+    marker: str = ""
     notes: tuple[Fault, ...] = ()
+
+    @property
+    def replaced_limits(self) -> frozenset[str]:
+        """The extended resources for which a pod with this network needs no limit."""
+        return frozenset(filter(None, (self.link.resource_name, self.marker)))
 
     @property
     def warnings(self) -> list[Fault]:

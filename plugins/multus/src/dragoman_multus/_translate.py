@@ -124,12 +124,13 @@ def _main(plugin: Fields, name: NetworkName, resource: str, config_name: str) ->
     main = _links.READERS[plugin.text("type")](plugin, resource)
     report = {"name": str(name)} | _dns(plugin)
     ipam = _ipam.read(plugin.section("ipam"), config_name)
+    marker = resource if resource.startswith(_links.BRIDGE_RESOURCE) else ""
     if main.link.resource_name:
         plugin.findings.errors += (Fault(RESOURCE_ANNOTATION, f.message) for f in vfio.resource_name_faults(resource))
-    elif resource:
-        message = "not needed: pods go to the nodes that have the link"
-        if not resource.startswith(_links.BRIDGE_RESOURCE):
-            message = "does not choose this link; a pod that needs it, as for shared RDMA, must have its limit"
+    elif resource not in ("", _links.BRIDGE_RESOURCE + main.link.parent):
+        message = "does not choose this link; a pod that needs it, as for shared RDMA, must have its limit"
+        if marker:
+            message = f"ignored: pods go to the nodes that have {main.link.parent or 'a default route'}"
         plugin.findings.notes.append(Fault(RESOURCE_ANNOTATION, message))
     accepts = {
         "mac": main.takes_mac,
@@ -150,6 +151,7 @@ def _main(plugin: Fields, name: NetworkName, resource: str, config_name: str) ->
         is_gateway=main.is_gateway and bool(ipam.plugin),
         is_default_gateway=main.is_default_gateway and bool(ipam.plugin),
         accepts=frozenset(key for key, accepted in accepts.items() if accepted),
+        marker=marker,
     )
 
 

@@ -218,12 +218,23 @@ def test_a_bridge_without_addresses_ignores_its_routing_keys(section):
 
 
 @pytest.mark.parametrize(
-    ("main", "resource", "advice"),
-    [(BRIDGE, "bridge.network.kubevirt.io/br1", "not needed"), (MACVLAN, "rdma/shared", "must have its limit")],
+    ("main", "resource", "is_replaced", "advice"),
+    [
+        (BRIDGE, "bridge.network.kubevirt.io/br1", True, []),
+        (MACVLAN | {"master": "br1"}, "bridge.network.kubevirt.io/br1", True, []),
+        (BRIDGE, "bridge.network.kubevirt.io/br2", True, ["nodes that have br1"]),
+        (MACVLAN, "rdma/shared", False, ["must have its limit"]),
+        (SRIOV, "example.com/fast", True, []),
+    ],
 )
-def test_a_resource_that_does_not_choose_the_link_gets_a_note(main, resource, advice):
-    [note] = network(main, resource=resource).notes
-    assert advice in note.message
+def test_a_limit_is_replaced_if_its_resource_chooses_the_device_or_marks_a_bridge(main, resource, is_replaced, advice):
+    translated = network(main, resource=resource)
+    assert translated.replaced_limits == ({resource} if is_replaced else set())
+    assert all(text in note.message for text, note in zip(advice, translated.notes, strict=True))
+
+
+def test_a_bridge_that_the_marker_names_is_never_created():
+    assert entry(network(BRIDGE, resource="bridge.network.kubevirt.io/br1"))["create"] is False
 
 
 @pytest.mark.parametrize(
