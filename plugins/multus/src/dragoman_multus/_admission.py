@@ -12,6 +12,7 @@ from collections.abc import Collection
 from typing import Final
 
 from dragoman_hookspecs import DragomanError, JsonObject
+from dragoman_multus._links import BRIDGE_RESOURCE
 from dragoman_multus._names import NETWORKS_ANNOTATION
 from dragoman_multus._workloads import require_node
 
@@ -19,6 +20,8 @@ CONVERTED_LABEL: Final = "multus.dragoman.dev/converted"
 REQUEST_ANNOTATION: Final = "multus.dragoman.dev/networks"
 """The text of Multus's annotation when the pod was created."""
 LIMITS_ANNOTATION: Final = "multus.dragoman.dev/replaced-limits"
+CHANGE_ANNOTATION: Final = "multus.dragoman.dev/requested-networks"
+"""While Multus runs: the text to which somebody has changed Multus's annotation since."""
 POD_CLAIM: Final = "multus"
 MAX_LENGTH: Final = 8192
 """Of the annotation, in characters. The policy's hash must fit into 63 bits and into CEL's cost limit."""
@@ -26,7 +29,13 @@ MAX_LENGTH: Final = 8192
 _ALPHABET: Final = '"{}[],:/@ .-_' + string.digits + string.ascii_letters + r"\+=*;"
 _ANY_TAINT: Final = {"operator": "Exists", "effect": "NoSchedule"}
 _NO_NETWORKS: Final = re.compile(r"[\t\n\f\r ]*(\[[\t\n\f\r ]*\]|null)?[\t\n\f\r ]*")
-_STATUS_ANNOTATIONS: Final = ("k8s.v1.cni.cncf.io/network-status", "multus.dragoman.dev/default-network-status")
+_STALE_IN_A_COPY: Final = (
+    "k8s.v1.cni.cncf.io/network-status",
+    "multus.dragoman.dev/default-network-status",
+    CHANGE_ANNOTATION,
+)
+_TEMPLATE: Final = re.compile("multus-[0-9]+")
+_LONGHORN_LINK: Final = re.compile(r'("interface"\s*:\s*"|@\s*)lhnet[12]\s*("|,|$)')
 
 
 def template_name(text: str) -> str:
@@ -47,12 +56,14 @@ def admit(pod: JsonObject, resources: Collection[str]) -> JsonObject:
         raise DragomanError(f"the annotation {NETWORKS_ANNOTATION} must be a string: put JSON in quotes")
     if max(map(len, texts)) > MAX_LENGTH and any(text.strip() for text in texts):
         raise DragomanError(f"the annotation {NETWORKS_ANNOTATION} is longer than {MAX_LENGTH} characters")
-    if all(map(_NO_NETWORKS.fullmatch, texts)) or "kubernetes.io/config.mirror" in annotations:
+    if "kubernetes.io/config.mirror" in annotations:
         return pod
+    if all(map(_NO_NETWORKS.fullmatch, texts)):
+        return _without_claim(pod)
     pod, text = copy.deepcopy(pod), texts[0] or texts[1]
     metadata = pod["metadata"]
     metadata["labels"] = (metadata.get("labels") or {}) | {CONVERTED_LABEL: "true"}
-    metadata["annotations"] = {key: value for key, value in annotations.items() if key not in _STATUS_ANNOTATIONS}
+    metadata["annotations"] = {key: value for key, value in annotations.items() if key not in _STALE_IN_A_COPY}
     metadata["annotations"][REQUEST_ANNOTATION] = text
     if removed := _replace_limits(pod["spec"], resources):
         metadata["annotations"][LIMITS_ANNOTATION] = ",".join(removed)
@@ -67,7 +78,32 @@ def admit(pod: JsonObject, resources: Collection[str]) -> JsonObject:
 def named_template(claim: JsonObject) -> str:
     """Return the template in an entry of ``spec.resourceClaims`` that the policy added, and "" for other entries."""
     template: str = claim.get("resourceClaimTemplateName") or ""
-    return template if claim.get("name") == POD_CLAIM and template.startswith("multus-") else ""
+    return template if claim.get("name") == POD_CLAIM and _TEMPLATE.fullmatch(template) else ""
+
+
+def is_longhorn(pod: JsonObject) -> bool:
+    """Return whether Longhorn created a pod, which then stays with Multus while that runs.
+
+    Longhorn deletes a pod whose annotation or ``nodeName`` is not as it wrote it.
+    """
+    metadata = pod.get("metadata") or {}
+    text = str((metadata.get("annotations") or {}).get(NETWORKS_ANNOTATION) or "")
+    has_label = any(key.startswith("longhorn.io/") for key in metadata.get("labels") or ())
+    return has_label or _LONGHORN_LINK.search(text) is not None
+
+
+def _without_claim(pod: JsonObject) -> JsonObject:
+    """Undo the conversion in a copy that has no annotations, such as that of ``kubectl debug``."""
+    if not any(map(named_template, pod["spec"].get("resourceClaims") or ())):
+        return pod
+    pod = copy.deepcopy(pod)
+    spec = pod["spec"]
+    (pod["metadata"].get("labels") or {}).pop(CONVERTED_LABEL, None)
+    spec["resourceClaims"] = [claim for claim in spec["resourceClaims"] if not named_template(claim)]
+    for container in (*(spec.get("initContainers") or ()), *spec["containers"]):
+        if claims := (container.get("resources") or {}).get("claims"):
+            claims[:] = [claim for claim in claims if claim["name"] != POD_CLAIM]
+    return pod
 
 
 def _replace_limits(spec: JsonObject, resources: Collection[str]) -> list[str]:
@@ -76,7 +112,8 @@ def _replace_limits(spec: JsonObject, resources: Collection[str]) -> list[str]:
     for container in containers:
         container["resources"] = container.get("resources") or {}
     sections = [container["resources"] for container in containers]
-    removed = [name for name in resources if any(name in (each.get("limits") or {}) for each in sections)]
+    limits = {name for each in sections for name in each.get("limits") or ()}
+    removed = sorted(name for name in limits if name in resources or name.startswith(BRIDGE_RESOURCE))
     for section in sections:
         for part in ("limits", "requests"):
             if kept := {name: value for name, value in (section.pop(part, None) or {}).items() if name not in removed}:
