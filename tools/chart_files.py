@@ -138,7 +138,7 @@ def _closed(schema: JsonObject) -> JsonObject:
     if "properties" not in schema:
         return schema | below
     properties = {key: _closed(each) for key, each in schema["properties"].items()}
-    return {"type": "object", "additionalProperties": False} | schema | {"properties": properties}
+    return {"type": "object", "additionalProperties": False} | schema | below | {"properties": properties}
 
 
 def _settings(schema: JsonObject, path: str, *, nullable: bool = False) -> JsonObject:

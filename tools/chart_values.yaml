@@ -37,13 +37,15 @@ properties:
     type: object
     propertyNames: {pattern: "^[a-z0-9][-a-z0-9]*$"}
     additionalProperties:
-      properties:
+      properties: &plugin
         enabled: *flag
         writableSysfs: *flag
         capabilities: &capabilities {type: array, items: {type: string, pattern: "^[A-Z_]+$"}}
         hostPaths:
           type: array
           items: {required: [path], properties: {path: &path {type: string, pattern: "^/."}, readOnly: *flag}}
+    properties:
+      addresses: {properties: {<<: *plugin, writeWhereabouts: *flag}}
   host:
     properties:
       preset: {enum: [standard, crio, gke, k0s, k3s, microk8s, openshift, rke2]}

@@ -56,6 +56,8 @@ plugins:
     writableSysfs: true
   addresses:
     enabled: true
+    # Let the agents record their addresses in whereabouts' objects. Needed while both assign from one range.
+    writeWhereabouts: true
     # For CNI IPAM plugins: [{path: /opt/cni/bin, readOnly: true}, {path: /var/lib/cni}, {path: /run/cni}]
     hostPaths: []
     capabilities: []

@@ -96,7 +96,10 @@ rules:
   # For pools that share their ranges with whereabouts.
   - apiGroups: [whereabouts.cni.cncf.io]
     resources: [ippools]
-    verbs: [list, create, update]
+    verbs: [list]
+  - apiGroups: [whereabouts.cni.cncf.io]
+    resources: [ippools]
+    verbs: [create, update]
 ---
 # Source: dragoman/templates/agent-access.yaml
 apiVersion: rbac.authorization.k8s.io/v1

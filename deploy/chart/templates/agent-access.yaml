@@ -79,7 +79,12 @@ rules:
   # For pools that share their ranges with whereabouts.
   - apiGroups: [whereabouts.cni.cncf.io]
     resources: [ippools]
-    verbs: [list, create, update]
+    verbs: [list]
+  {{- if dig "addresses" "writeWhereabouts" true .Values.plugins }}
+  - apiGroups: [whereabouts.cni.cncf.io]
+    resources: [ippools]
+    verbs: [create, update]
+  {{- end }}
   {{- end }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1

@@ -158,6 +158,16 @@ def test_a_class_without_a_pool_leaves_out_the_devices_of_definitions():
     assert on["spec"]["selectors"][1]["cel"]["expression"].endswith('.pool != "dragoman.dev/fragments"')
 
 
+def test_the_agents_can_be_kept_from_writing_the_objects_of_whereabouts():
+    def verbs(values):
+        rules = render(values)["ClusterRole/dragoman-agent"]["rules"]
+        return {verb for rule in rules if rule["apiGroups"] == ["whereabouts.cni.cncf.io"] for verb in rule["verbs"]}
+
+    assert {"create", "update"} <= verbs({})
+    assert {"list"} <= verbs({"plugins.addresses.writeWhereabouts": False}) <= {"get", "list", "watch"}
+    assert "'writeWhereabouts' not allowed" in mistakes({"plugins.multus.writeWhereabouts": False})
+
+
 def test_the_crd_of_definitions_is_installed_only_where_it_is_missing():
     crd, values = "network-attachment-definitions.k8s.cni.cncf.io", {"multus.namespaces": ["a"]}
     assert (
