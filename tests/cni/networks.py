@@ -69,6 +69,7 @@ ON_ANY_KERNEL = [
     Case("macvlan-route-options", MACVLAN | {"cniVersion": "1.1.0"} | static(V4, routes=_OPTIONS)),
     Case("macvlan-dhcp", MACVLAN | DHCP, differs=["dhcp"]),
     Case("macvlan-tuning", chain(MACVLAN | static(V4), _TUNING | {"mac": MAC})),
+    Case("macvlan-portmap", chain(MACVLAN | static(V4), {"type": "portmap", "capabilities": {"portMappings": True}})),
     Case("macvlan-sbr", chain(MACVLAN | static(V4, V6, routes=ROUTES), SBR), differs=["sbr"]),
     Case("macvlan-sbr-pool", chain(MACVLAN | local("192.0.2.0/24", routes=[DEFAULT]), SBR), differs=["sbr"]),
     Case("macvlan-sbr-dhcp", chain(MACVLAN | DHCP, SBR), differs=["sbr", "dhcp"]),

@@ -34,6 +34,7 @@ class Attachment:
     default_route: tuple[Ip, ...] | None = None
     rate_limit: JsonObject = field(default_factory=dict)
     guid: str | None = None
+    maps_ports: bool = False
     replaces_addresses: bool = False
     tuning: tuple[str, ...] = ()
     notes: tuple[Fault, ...] = ()
@@ -80,7 +81,6 @@ def _attachment(entry: Fields, namespace: str, position: int) -> Attachment:
     if entry.text("namespace") and (message := rules.dns_label(network.namespace)):
         entry.error("namespace", message)
     entry.refuse("a pod cannot choose its device; select it in the definition", "deviceID")
-    entry.drop("ignored, as under Multus, because the network has no portmap plugin", "portMappings")
     entry.drop("ignored, as under Multus, because only OVN reads it", "ipam-claim-reference")
     arguments = entry.section("cni-args")
     ips, from_arguments = (each.each("ips", _address, "a list of IP addresses") for each in (entry, arguments))
@@ -90,6 +90,7 @@ def _attachment(entry: Fields, namespace: str, position: int) -> Attachment:
     limit = rate_limit(entry.section("bandwidth"))
     guid = entry.parsed("infiniband-guid", entry.text("infiniband-guid"), values.GUID.parse, values.GUID.expected)
     tuning = tuple(key for key in _TUNING_ARGUMENTS if arguments.raw(key) is not None)
+    maps_ports = bool(entry.raw("portMappings"))
     entry.finish("Multus")
     return Attachment(
         network=network,
@@ -99,6 +100,7 @@ def _attachment(entry: Fields, namespace: str, position: int) -> Attachment:
         default_route=None if entry.raw("default-route") is None else gateways,
         rate_limit=limit,
         guid=guid,
+        maps_ports=maps_ports,
         replaces_addresses=bool(from_arguments and not ips),
         tuning=tuning,
         notes=tuple(entry.findings.notes),

@@ -6,10 +6,10 @@ import re
 from collections.abc import Callable, Mapping
 from dataclasses import replace
 
-from dragoman_hookspecs import JsonObject
+from dragoman_hookspecs import Fault, JsonObject
 from dragoman_multus._go_json import Fields, parse_ip, shown
-from dragoman_multus._links import mtu
-from dragoman_multus._network import Network, SourceRouting
+from dragoman_multus._links import mtu, parent_use
+from dragoman_multus._network import Network, SourceRouting, StaysWithMultus
 
 _U32 = 2**32 - 1
 _MIN_RATE, _MAX_RATE = 8000, 10**13
@@ -99,8 +99,31 @@ def _bandwidth(plugin: Fields, network: Network) -> Network:
     # The definition's own values win over the pod's, even if they are 0.
     is_fixed = any(plugin.raw(way + key) is not None for way in ("ingress", "egress") for key in ("Rate", "Burst"))
     accepts = ("bandwidth",) if has_capability(plugin, "bandwidth") and not is_fixed else ()
-    plugin.refuse("a limit applies to all of the link's traffic", "shapedSubnets", "unshapedSubnets")
-    return _with(network, {"rateLimit": rate_limit(plugin)}, *accepts)
+    if (limit := rate_limit(plugin)) or accepts:
+        plugin.refuse("a limit applies to all of the link's traffic", "shapedSubnets", "unshapedSubnets")
+    else:
+        plugin.drop("has no effect without a rate", "shapedSubnets", "unshapedSubnets")
+    return _with(network, {"rateLimit": limit}, *accepts)
+
+
+def _portmap(plugin: Fields, network: Network) -> Network:
+    """The plugin acts only on the mappings that the runtime passes, and only for a link with an address."""
+    plugin.skip("backend", "snat", "masqAll", "markMasqBit", "externalSetMarkChain", "conditionsV4", "conditionsV6")
+    if not (has_capability(plugin, "portMappings") and network.ipam.plugin):
+        return network
+    plugin.note("type", "maps no ports to this link: a hostPort leads to eth0, and a pod with portMappings is refused")
+    return _with(network, {}, "portMappings")
+
+
+def _firewall(plugin: Fields, network: Network) -> Network:
+    """The plugin lets the pod's addresses through the node's FORWARD chain, which most links bypass."""
+    plugin.skip("backend", "iptablesAdminChainName", "firewalldZone")
+    isolates = plugin.choice("ingressPolicy", "open", "same-bridge", "isolated") not in ("", "open")
+    is_forwarded = network.link.plugin == "bridge" or parent_use(network.link).startswith("ipvlan in mode l3")
+    if isolates or (is_forwarded and network.ipam.plugin):
+        message = "firewall changes the node's rules for this link, which Dragoman does not, so it stays with Multus"
+        raise StaysWithMultus([Fault(plugin.path("type"), message)])
+    return network
 
 
 def _rdma(plugin: Fields, network: Network) -> Network:
@@ -117,4 +140,6 @@ READERS: Mapping[str, Callable[[Fields, Network], Network]] = {
     "vrf": _vrf,
     "bandwidth": _bandwidth,
     "rdma": _rdma,
+    "portmap": _portmap,
+    "firewall": _firewall,
 }

@@ -69,6 +69,11 @@ def _link_parameters(entry: Fields, attachment: Attachment, network: Network) ->
             found[PARAMETER_OF_KEY[key]] = value
         elif value:
             entry.note(key, f"ignored, as under Multus, because no plugin of {network.name} takes it")
+    if attachment.maps_ports and "portMappings" in network.accepts:
+        advice = f"use a hostPort, which leads to eth0, or list {network.name.name} in multus.leftToMultus"
+        entry.error("portMappings", f"Dragoman does not forward the node's ports to a link; {advice}")
+    elif attachment.maps_ports:
+        entry.note("portMappings", f"ignored, as under Multus, because no plugin of {network.name} takes it")
     for key in attachment.tuning:
         if "tuning" in network.chained:
             entry.error(f"cni-args.{key}", "a pod cannot set this; put it into the definition's tuning plugin")

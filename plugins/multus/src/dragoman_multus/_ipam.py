@@ -237,7 +237,7 @@ def _dhcp(section: Fields, _network: str) -> Ipam:
     section.refuse("the agent's DHCP client chooses the metric of its routes", "priority")
     for entry in section.sections("request"):
         entry.drop("not requested: only the address and routes are used", "option")
-        entry.refuse("the agent's DHCP client always asks for the router and routes", "skipDefault")
+        entry.drop("not needed: the server's router never takes the default route from eth0", "skipDefault")
     return Ipam(plugin="dhcp")
 
 

@@ -106,9 +106,9 @@ class Network:
     """A translated definition. ``_objects`` turns it into manifests.
 
     ``parameters`` are those of the class that do not depend on addresses. ``accepts`` has the optional keys of a pod's
-    annotation that take effect: ``mac``, ``bandwidth``, ``infiniband-guid``, and ``ips`` if they replace the static
-    addresses. ``is_gateway``: the bridge has the gateway's address. ``is_default_gateway``: it also gets the pod's
-    default route. ``marker`` is the resource by which KubeVirt's bridge marker would choose the nodes.
+    annotation that its plugins act on: ``mac``, ``bandwidth``, ``infiniband-guid``, ``portMappings``, and ``ips`` if
+    they replace the static addresses. ``is_gateway``: the bridge has the gateway's address. ``is_default_gateway``: it
+    also gets the pod's default route. ``marker`` is the resource by which KubeVirt's bridge marker would choose nodes.
     """
 
     name: NetworkName

@@ -14,6 +14,8 @@ DEFAULT = "0.0.0.0/0"
 STATIC = ipam("static", addresses=[{"address": "192.0.2.5/24", "gateway": "192.0.2.1"}], routes=[{"dst": "10.0.0.0/8"}])
 LOCAL = ipam("host-local", subnet="192.0.2.0/24", routes=[{"dst": DEFAULT}])
 IPS = ["192.0.2.9/24"]
+PORTMAP = {"type": "portmap", "capabilities": {"portMappings": True}}
+PORTS = {"portMappings": [{"hostPort": 8080, "containerPort": 80, "protocol": "tcp"}]}
 
 
 def claim(entries, *networks):
@@ -72,7 +74,9 @@ def test_the_short_form_means_the_same_as_json(entries):
         ([LOCAL], {"ips": IPS}, {"requestedAddresses": ["192.0.2.9"]}, []),
         ([ipam("whereabouts", range="192.0.2.0/24")], {"ips": IPS}, {"addresses": IPS}, ["ips"]),
         ([MACVLAN], {"ips": IPS, "mac": MAC, "gateway": ["192.0.2.1"]}, {"mac": MAC}, ["gateway", "ips"]),
-        ([{"type": "ipvlan"}], {"mac": MAC, "portMappings": [{}]}, {}, ["portMappings", "mac"]),
+        ([{"type": "ipvlan"}], {"mac": MAC, "portMappings": [{}]}, {}, ["mac", "portMappings"]),
+        ([STATIC, PORTMAP], {"portMappings": []}, {}, []),
+        ([STATIC, {"type": "portmap"}], PORTS, {}, ["portMappings"]),
         ([{"type": "vlan", "master": "eth1", "vlanId": 5}, {"type": "tuning"}], {"mac": MAC}, {"mac": MAC}, []),
         ([MACVLAN], {"bandwidth": {"ingressRate": 10**6}}, {}, ["bandwidth"]),
         (
@@ -118,6 +122,7 @@ def test_an_empty_default_route_keeps_that_of_its_own_network():
         ([MACVLAN], "red", "no translated NetworkAttachmentDefinition apps/red"),
         ([MACVLAN], [{"name": "blue", "deviceID": "0000:3b:02.0"}], "deviceID: a pod cannot choose"),
         ([MACVLAN, {"type": "tuning"}], [{"name": "blue", "cni-args": {"promisc": True}}], "cni-args.promisc"),
+        ([STATIC, PORTMAP], [{"name": "blue", **PORTS}], "portMappings: Dragoman does not forward the node's ports"),
         ([ipam("static")], "blue", "ips: is required"),
         ([STATIC], [{"name": "blue", "ips": ["192.0.2.9"]}], "needs its prefix length"),
         ([STATIC], [{"name": "blue", "default-route": ["172.16.0.1"]}], "172.16.0.1 is in no subnet"),

@@ -14,6 +14,7 @@ from .definitions import DRIVER, MAC, MACVLAN, class_config, ipam, network, para
 
 BRIDGE, SRIOV = {"type": "bridge", "bridge": "br1"}, {"type": "sriov"}
 DEFAULT, SUBNET = "0.0.0.0/0", "192.0.2.0/24"
+FIREWALL = {"type": "firewall", "backend": "iptables"}
 SHARED = {"shared": True, "count": 1000}
 ON_DEFAULT_ROUTE = {"selectors": [{"defaultRoute": True}]}
 
@@ -211,6 +212,29 @@ def test_each_key_that_cni_ignores_gets_a_note():
     assert "did you mean master?" in notes[2].message
 
 
+@pytest.mark.parametrize(
+    ("main", "idle", "noted"),
+    [
+        (ipam("dhcp"), {"type": "portmap", "snat": False, "capabilities": {"portMappings": True}}, ["plugins[1].type"]),
+        (ipam("dhcp"), {"type": "portmap", "masqAll": True}, []),
+        (ipam("dhcp"), FIREWALL, []),
+        (ipam("dhcp") | {"type": "ipvlan"}, FIREWALL | {"ingressPolicy": "open"}, []),
+        (BRIDGE, FIREWALL, []),
+        (MACVLAN, {"type": "bandwidth", "shapedSubnets": [SUBNET]}, ["plugins[1].shapedSubnets"]),
+    ],
+)
+def test_a_plugin_that_would_do_nothing_changes_no_object(main, idle, noted):
+    translated = network(main, idle)
+    assert objects(translated, DRIVER) == objects(network(main), DRIVER)
+    assert [path for path in paths(translated.notes) if path.startswith("plugins[1]")] == noted
+
+
+def test_dhcp_needs_no_key_to_leave_the_default_route_alone():
+    translated = network(ipam("dhcp", request=[{"skipDefault": True, "option": "subnet-mask"}]))
+    assert (parameters(translated), translated.warnings) == ({"dhcp": True}, [])
+    assert "ipam.request[0].skipDefault" in paths(translated.notes)
+
+
 @pytest.mark.parametrize("section", [None, {}])
 def test_a_bridge_without_addresses_ignores_its_routing_keys(section):
     translated = network(BRIDGE | {"ipMasq": True, "isGateway": True, "ipam": section})
@@ -265,6 +289,8 @@ def test_a_bridge_that_the_marker_names_is_never_created():
         ),
         ([MACVLAN, {"type": "tuning", "sysctl": {"kernel.panic": "1"}}], ["plugins[1].sysctl"]),
         ([{"type": "ipvlan"}, {"type": "tuning", "mac": MAC}], ["plugins[1].mac"]),
+        ([MACVLAN, {"type": "portmap", "runtimeConfig": {"portMappings": [{}]}}], ["plugins[1].runtimeConfig"]),
+        ([MACVLAN, {"type": "bandwidth", "egressRate": 8000, "shapedSubnets": [SUBNET]}], ["plugins[1].shapedSubnets"]),
     ],
 )
 def test_what_cannot_be_translated_is_an_error_that_names_the_key(plugins, expected):
@@ -282,7 +308,10 @@ def test_what_cannot_be_translated_is_an_error_that_names_the_key(plugins, expec
         ([ipam("whereabout")], "did you mean whereabouts"),
         ([{"type": "macvtap"}], "translated are macvlan, ipvlan"),
         ([ipam("spiderpool")], 'ipam.type: the IPAM plugin "spiderpool"'),
-        ([MACVLAN, {"type": "portmap"}], r'plugins\[1\].type: the chained plugin "portmap"'),
+        ([MACVLAN, {"type": "route-override"}], r'plugins\[1\].type: the chained plugin "route-override"'),
+        ([ipam("dhcp") | BRIDGE, FIREWALL], r"plugins\[1\].type: firewall changes the node's rules"),
+        ([ipam("dhcp") | {"type": "ipvlan", "mode": "l3s"}, FIREWALL], "firewall changes"),
+        ([BRIDGE, FIREWALL | {"ingressPolicy": "isolated"}], "firewall changes"),
     ],
 )
 def test_other_plugins_are_refused_by_name(plugins, message):
