@@ -9,11 +9,12 @@ from functools import partial
 from dragoman_hookspecs import Fault, InvalidConfig, JsonObject
 from dragoman_kit.manifests import Manifest, same
 from dragoman_multus import _objects, _resources, _sriov_networks, _workloads
+from dragoman_multus._controller.conflicts import Footprint, Wire, conflicts, footprint, with_precedence
 from dragoman_multus._controller.definitions import STATUS_ANNOTATION
 from dragoman_multus._controller.rules import violations
 from dragoman_multus._controller.settings import MultusSettings
 from dragoman_multus._go_json import Fields, Findings
-from dragoman_multus._links import parent_use
+from dragoman_multus._names import network_of
 from dragoman_multus._network import Network, NetworkName
 from dragoman_multus._translate import name_of, translate
 
@@ -59,7 +60,7 @@ def convert(manifests: Sequence[Manifest], options: Options) -> list[Result]:
     order = {kind: rank for rank, kind in enumerate((POLICY, "ConfigMap", DEFINITION, *_sriov_networks.PLUGINS))}
     for index, manifest in sorted(enumerate(manifests), key=lambda item: order.get(_kind(item[1].body), len(order))):
         results[index] = _run(converter.step(manifest.body), manifest)
-    return [results[index] for index in sorted(results)]
+    return [converter.with_conflicts(results[index]) for index in sorted(results)]
 
 
 def _kind(body: JsonObject) -> str:
@@ -84,7 +85,8 @@ class _Converter:
         self._blocked: dict[NetworkName, str] = {}
         self._fragments: dict[str, JsonObject] = {}
         self._resources: set[str] = set()
-        self._parents: dict[str, dict[str, NetworkName]] = {}
+        self._footprints: dict[NetworkName, Footprint] = {}
+        self._wires: dict[Wire, list[Footprint]] = {}
         self._limits = {name for manifest in manifests for name in _workloads.limits(manifest.body)}
         self._workloads = _workloads.Workloads(self._networks, self._why_missing, options.driver, options.namespace)
 
@@ -117,23 +119,23 @@ class _Converter:
             _check_rules(body, network, findings)
         if replace(self._networks.setdefault(name, network), notes=()) != replace(network, notes=()):
             raise InvalidConfig.at("", f"{name} is defined twice, differently; convert the two separately")
-        findings.notes += (*network.notes, *self._parent_conflicts(network))
+        findings.notes += network.notes
+        own = self._footprints.setdefault(name, footprint(network, body))
+        for wire in own.wires:
+            self._wires.setdefault(wire, []).append(own)
         if (resource := network.link.resource_name) and self._resources.isdisjoint((resource, _bare(resource))):
             advice = "convert its node policy or the device plugin's ConfigMap too"
             findings.notes.append(Fault("", f"nothing here defines the devices of {resource}; {advice}"))
-        return _objects.objects(network, self._options.driver)
+        return [with_precedence(each, own) for each in _objects.objects(network, self._options.driver)]
 
-    def _parent_conflicts(self, network: Network) -> list[Fault]:
-        if not (use := parent_use(network.link)):
-            return []
-        users = self._parents.setdefault(network.link.parent, {})
-        users.setdefault(use, network.name)
-        parent = network.link.parent or "the default route's link"
-        return [
-            Fault("", f"{name} uses {parent} for {other}, which excludes {use}; nodes offer only the older network")
-            for other, name in users.items()
-            if other != use
-        ]
+    def with_conflicts(self, result: Result) -> Result:
+        """Add the notes that need all definitions to be known."""
+        made = result.objects if result.concerns_multus and not result.errors else ()
+        classes = (each["metadata"]["name"] for each in made if each.get("kind") == "DeviceClass")
+        if (name := next(map(network_of, classes), None)) is None or (own := self._footprints.get(name)) is None:
+            return result
+        others = (each for wire in own.wires for each in self._wires[wire])
+        return replace(result, notes=(*result.notes, *conflicts(own, others)))
 
     def _sriov_network(self, plugin: str, body: JsonObject, findings: Findings) -> Sequence[JsonObject]:
         fields = Fields(body, findings)

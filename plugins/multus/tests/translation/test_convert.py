@@ -148,7 +148,7 @@ def test_a_misspelt_annotation_gets_a_note(key, notes):
 )
 def test_networks_that_cannot_share_their_parent_get_a_note(main, excluded):
     notes = last(BLUE, definition(main, name="green")).notes
-    assert ["apps/blue uses eth1 for macvlan" in each.message for each in notes] == [True] * excluded
+    assert ["apps/blue comes first on eth1" in each.message for each in notes] == [True] * excluded
 
 
 def settings_of(fragment):

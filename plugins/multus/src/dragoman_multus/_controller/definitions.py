@@ -9,6 +9,7 @@ from typing import Final
 
 from dragoman_hookspecs import InvalidConfig, JsonObject
 from dragoman_multus import _objects
+from dragoman_multus._controller.conflicts import Footprint, footprint, with_precedence
 from dragoman_multus._controller.rules import violations
 from dragoman_multus._controller.settings import ALL, ALL_SUBNETS, MultusSettings, NamespaceRule
 from dragoman_multus._names import label
@@ -31,6 +32,7 @@ class Definition:
     name: NetworkName
     body: JsonObject
     network: Network | None = None
+    footprint: Footprint | None = None
     objects: tuple[JsonObject, ...] = ()
     refusal: str = ""
     foreign: bool = False
@@ -50,8 +52,9 @@ def evaluate(body: JsonObject, settings: MultusSettings, driver: str) -> Definit
     if refused := list(violations(network, settings)):
         # A misspelt key may be the cause: without master, a macvlan uses the link of the default route.
         return Definition(name=name, body=body, refusal="; ".join([*refused, *map(str, network.warnings)]))
-    objects = _generate(network, users, settings.rule(name.namespace), driver)
-    return Definition(name=name, body=body, network=network, objects=objects)
+    occupied, generated = footprint(network, body), _generate(network, users, settings.rule(name.namespace), driver)
+    objects = tuple(with_precedence(each, occupied) for each in generated)
+    return Definition(name=name, body=body, network=network, footprint=occupied, objects=objects)
 
 
 def _generate(

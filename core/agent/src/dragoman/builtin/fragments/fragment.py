@@ -18,6 +18,8 @@ from dragoman_kit.labels import LabelSelector
 KIND: Final = "ConfigFragment"
 MAX_DEVICES: Final = 4096
 """Devices that one entry may ask for on each parent. Millions would exhaust the agent's memory."""
+PRECEDENCE_ANNOTATION: Final = "dragoman.dev/precedence"
+"""Text that begins with a timestamp. It sorts in place of the creation time, which then only breaks ties."""
 _SECTIONS: Final = f"spec.spec.{MANAGER_PART}"
 
 
@@ -79,7 +81,8 @@ class Fragment:
 def essentials(body: JsonObject) -> JsonObject:
     """Return the ``source`` of a fragment, without the parts of its object whose change means nothing."""
     metadata = found if isinstance(found := body.get("metadata"), Mapping) else {}
-    created = metadata.get("creationTimestamp") or ""
+    annotations = found if isinstance(found := metadata.get("annotations"), Mapping) else {}
+    created = f"{annotations.get(PRECEDENCE_ANNOTATION) or ''} {metadata.get('creationTimestamp') or ''}".strip()
     return {"name": metadata.get("name", ""), "created": created, "spec": body.get("spec") or {}}
 
 

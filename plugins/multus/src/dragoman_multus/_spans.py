@@ -1,0 +1,77 @@
+"""Sets of addresses as intervals, because a range can have 2**64 of them."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from ipaddress import IPv4Address, IPv6Address
+from typing import NamedTuple
+
+from dragoman_multus import _addressing
+from dragoman_multus._go_json import Ip, Subnet, parse_cidr
+from dragoman_multus._network import Network
+
+
+class Span(NamedTuple):
+    """The addresses from ``first`` to ``last``, both included."""
+
+    version: int
+    first: int
+    last: int
+
+    def __str__(self) -> str:
+        address = IPv4Address if self.version == 4 else IPv6Address
+        return "-".join(str(address(each)) for each in sorted({self.first, self.last}))
+
+
+def span(addresses: Ip | Subnet) -> Span:
+    """Return the span of one address or a whole subnet."""
+    if isinstance(addresses, IPv4Address | IPv6Address):
+        return Span(addresses.version, int(addresses), int(addresses))
+    return Span(addresses.version, int(addresses[0]), int(addresses[-1]))
+
+
+def without(spans: Iterable[Span], removed: Iterable[Span]) -> Iterator[Span]:
+    """Yield the parts of ``spans`` that are in none of ``removed``."""
+    holes = sorted(removed)
+    for version, start, last in spans:
+        first = start
+        for hole in holes:
+            if hole.version == version and hole.first <= last and hole.last >= first:
+                if first < hole.first:
+                    yield Span(version, first, hole.first - 1)
+                first = hole.last + 1
+        if first <= last:
+            yield Span(version, first, last)
+
+
+def overlap(one: Iterable[Span], other: Iterable[Span]) -> bool:
+    """Return whether two sets have an address in common."""
+    reach = [(0, -1), (0, -1)]
+    for each, side in sorted([*((each, 0) for each in one), *((each, 1) for each in other)]):
+        if (each.version, each.first) <= reach[1 - side]:
+            return True
+        reach[side] = max(reach[side], (each.version, each.last))
+    return False
+
+
+def pooled(network: Network) -> list[Span]:
+    """Return the addresses that the network's AddressPool can assign."""
+    ipam, found = network.ipam, list[Span]()
+    gateways = (each.gateway for each in ipam.ranges if each.gateway)
+    skipped = [*gateways, *_addressing.routers(network), *(each.address.ip for each in ipam.addresses)]
+    for each in ipam.ranges:
+        version, first, last = span(each.subnet)
+        first, last = first + 1, last - (version == 4)
+        bounded = Span(version, max(first, int(each.start or first)), min(last, int(each.end or last)))
+        found += without([bounded], map(span, (*each.exclude, *skipped)))
+    return found
+
+
+def static(network: Network) -> list[Span]:
+    """Return the addresses that the definition gives to each of its pods."""
+    return [span(each.address.ip) for each in network.ipam.addresses]
+
+
+def on_node(network: Network) -> list[Span]:
+    """Return the gateway addresses that the node's bridge gets."""
+    return [span(parse_cidr(each).ip) for each in _addressing.parameters(network).get("gatewayAddresses", ())]
