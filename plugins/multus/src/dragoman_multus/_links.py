@@ -50,6 +50,14 @@ def _stacked(plugin: Fields, kind: str, entry: JsonObject, vlans: tuple[range, .
     return Link(plugin=kind, attributes=attributes, parent=master, vlans=vlans, settings=settings)
 
 
+def parent_use(link: Link) -> str:
+    """Return how a link occupies its parent, or "" if that cannot exclude another use."""
+    if link.plugin not in ("macvlan", "ipvlan"):
+        return link.plugin if link.plugin in ("vlan", "host-device") and link.parent else ""
+    mode = link.settings[link.plugin]["ifaces"][0]["mode"]
+    return f"{link.plugin} in mode {mode}" if link.plugin == "ipvlan" or mode == "passthru" else "macvlan"
+
+
 def _macvlan(plugin: Fields, _resource: str) -> Main:
     plugin.refuse("the length of the broadcast queue cannot be set", "bcqueuelen")
     mode = plugin.choice("mode", "bridge", "private", "vepa", "passthru") or "bridge"

@@ -12,7 +12,8 @@ from typing import Final, NamedTuple
 
 from dragoman_hookspecs import Fault, JsonObject
 from dragoman_multus import _addressing, _spans
-from dragoman_multus._network import Link, Network, NetworkName
+from dragoman_multus._links import parent_use
+from dragoman_multus._network import Network, NetworkName
 from dragoman_multus._spans import Span, overlap
 
 _PRECEDENCE_ANNOTATION: Final = "dragoman.dev/precedence"
@@ -72,7 +73,7 @@ def footprint(network: Network, definition: JsonObject) -> Footprint:
         precedence=f"{definition['metadata'].get('creationTimestamp') or _NOT_CREATED} {network.name}",
         nodes=frozenset(),
         parent=network.link.parent,
-        use=_use(network.link),
+        use=parent_use(network.link),
         wire=_wire(network),
         space=(ipam.plugin, ipam.space),
         pooled=_spans.pooled(network),
@@ -95,13 +96,6 @@ def conflicts(own: Footprint, others: Iterable[Footprint]) -> tuple[Fault, ...]:
     """Return the conflicts of a definition. ``others`` may repeat, and include itself and those of other wires."""
     rest = sorted({each.name: each for each in others if each.name != own.name}.values(), key=lambda o: o.precedence)
     return (*_parent_conflicts(own, rest), *_address_conflicts(own, rest))
-
-
-def _use(link: Link) -> str:
-    if link.plugin not in ("macvlan", "ipvlan"):
-        return link.plugin if link.plugin in (_VLAN, _HOST_DEVICE) and link.parent else ""
-    mode = link.settings[link.plugin]["ifaces"][0]["mode"]
-    return f"{link.plugin} in mode {mode}" if link.plugin == "ipvlan" or mode == "passthru" else "macvlan"
 
 
 def _wire(network: Network) -> Wire:
