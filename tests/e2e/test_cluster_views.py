@@ -63,3 +63,21 @@ async def test_the_cluster_shows_the_devices_and_allocations_that_the_node_shows
     uid = trial.api.get("pods", "a", "default")["metadata"]["uid"]
     assert (here[0]["pool"], here[0]["podUIDs"], here[0]["parameters"]) == ("lan", [uid], {"podIfName": "net1"})
     assert devices_there == [{**row, "node": "sandbox", "health": "Unknown"} for row in devices_here]
+
+
+async def test_a_node_without_devices_has_no_slice_and_no_problem(make_trial):
+    trial = await make_trial(deviceManagerConfigs={})
+    await trial.start()
+    assert trial.slices() == []
+
+    trial.reload(deviceManagerConfigs={"dummy": trial.dummies(1)})
+    await trial.until(lambda: "dummy0" in trial.published(), "the first device is published")
+    trial.reload(deviceManagerConfigs={})
+    await trial.until(lambda: not trial.slices(), "the slice goes with the last device")
+
+    def is_reported():
+        return any(each.get("status", {}).get("renewTime") for each in trial.api.list("nodereports"))
+
+    await trial.until(is_reported, "the agent has written its report")
+    for scope in ((), ("--cluster",)):
+        assert (await trial.show("status", *scope))["problems"] == []

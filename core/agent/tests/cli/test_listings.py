@@ -54,7 +54,7 @@ async def test_without_an_agent_all_nodes_are_listed_or_the_one_that_is_named(ap
     assert (row["node"], row["pool"], row["state"]) == ("b", "lan", None)
     assert row["parameters"] == {"mtu": 1400, "vlan": 7, "password": "<redacted>"}
     assert "Only the node knows" in result.stderr
-    assert "node c publishes no ResourceSlice" in (await run("devices", "--node", "c")).stderr
+    assert "node c publishes no device" in (await run("devices", "--node", "c")).stderr
 
 
 @pytest.mark.parametrize(

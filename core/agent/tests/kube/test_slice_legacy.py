@@ -47,6 +47,6 @@ def test_taints_past_the_limit_are_left_out_with_a_warning(minor, kept):
     [(129, "x", 1, 128, "128 devices"), (33, "x", 32, 32, "1024 consumed"), (1, "xy", 17, 0, "32 shared")],
 )
 def test_a_device_that_does_not_fit_beside_its_counters_is_not_published(total, sets, count, kept, limit):
-    (spec,), (warning,) = render(34, [device(f"d{n}", *sets, count=count) for n in range(total)], sets, count)
-    assert len(spec["devices"]) == kept
+    specs, (warning,) = render(34, [device(f"d{n}", *sets, count=count) for n in range(total)], sets, count)
+    assert [len(spec["devices"]) for spec in specs] == ([kept] if kept else [])
     assert limit in warning

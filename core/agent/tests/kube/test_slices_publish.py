@@ -80,10 +80,12 @@ async def test_without_a_node_object_slices_have_no_owner(server: ApiServer, pub
     assert "ownerReferences" not in stored(server)[0]["metadata"]
 
 
-async def test_an_empty_pool_is_one_slice_without_devices(server: ApiServer, publisher: SlicePublisher) -> None:
-    await publisher.publish(PoolSpec(name=NODE, slices=()))
-    assert names(server) == [[]]
-    assert generations(server) == [(1, 1)]
+async def test_an_empty_pool_has_no_slice(server: ApiServer, publisher: SlicePublisher) -> None:
+    await publisher.publish(pool())
+    assert writes(server) == []
+    await publisher.publish(pool([device("a")], [device("b")]))
+    await publisher.publish(pool())
+    assert stored(server) == []
 
 
 async def test_no_list_or_watch_is_cluster_wide(server: ApiServer, publisher: SlicePublisher) -> None:
@@ -210,12 +212,16 @@ async def test_a_refused_change_keeps_the_last_accepted_devices_that_are_still_w
     assert names(server) == [["a"]]
 
 
-async def test_a_pool_of_which_every_slice_is_refused_is_an_empty_slice(
-    server: ApiServer, publisher: SlicePublisher
+@pytest.mark.parametrize("before", [pool(), pool([device("gone")])], ids=["new", "changed"])
+@pytest.mark.parametrize("sets", [(), (CounterSet(name="s", counters={"c": "1"}),)], ids=["plain", "counters"])
+async def test_a_pool_whose_devices_are_all_refused_has_no_slice(
+    server: ApiServer, publisher: SlicePublisher, before: PoolSpec, sets: tuple[CounterSet, ...]
 ) -> None:
-    with pytest.raises(Refused):
-        await publisher.publish(pool([device("Bad_Name")]))
-    assert names(server) == [[]]
+    await publisher.publish(before)
+    slices = (SliceSpec(devices=(device("Bad_Name"),)), *(SliceSpec(counter_sets=(each,)) for each in sets))
+    with pytest.raises(Refused, match="Bad_Name"):
+        await publisher.publish(PoolSpec(name=NODE, slices=slices))
+    assert stored(server) == []
 
 
 GATED = [

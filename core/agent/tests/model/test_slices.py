@@ -10,7 +10,6 @@ from dragoman.model.slices.slice import (
     COUNTER_SETS_PER_SLICE,
     Placed,
     PoolSpec,
-    SliceSpec,
     split,
 )
 from dragoman_hookspecs import CounterConsumption, CounterSet, Device, Taint
@@ -63,7 +62,8 @@ def test_no_device_and_no_counter_set_is_lost_or_doubled_and_no_limit_is_broken(
 ) -> None:
     pool = split("node", devices, sets)
     assert sorted(d.name for spec in pool.slices for d in spec.devices) == sorted(p.device.name for p in devices)
-    assert sorted(s.name for spec in pool.slices for s in spec.counter_sets) == sorted(s.name for s in sets)
+    if devices:
+        assert sorted(s.name for spec in pool.slices for s in spec.counter_sets) == sorted(s.name for s in sets)
     for spec in pool.slices:
         assert len(spec.devices) <= 64
         assert len(spec.counter_sets) <= COUNTER_SETS_PER_SLICE
@@ -100,8 +100,8 @@ def test_adding_tainting_or_removing_one_device_changes_one_slice(count):
             assert sum(old != new for old, new in zip(before, split("node", after).slices, strict=True)) == 1
 
 
-def test_a_pool_without_devices_is_one_empty_slice() -> None:
-    assert split("node", []) == PoolSpec(name="node", slices=(SliceSpec(),))
+def test_a_pool_without_devices_has_no_slice_even_for_its_counter_sets() -> None:
+    assert split("node", [], [CounterSet(name="card", counters={"vfs": "8"})]) == PoolSpec(name="node", slices=())
 
 
 @pytest.mark.parametrize(("count", "slices"), [(64, 1), (65, 2)])

@@ -59,9 +59,9 @@ def overview(found: ClusterObjects, driver: str) -> ClusterOverview:
     if found.unreadable:
         message = f"this view is incomplete: you may not list {', '.join(found.unreadable)}"
         problems.insert(0, ProblemView(reason="Forbidden", message=message, advice="use an account that may"))
-    elif not devices:
-        message = f"no node publishes a device of {driver}"
-        advice = "apply a ClusterConfig, or pass --driver if the driver has another name"
+    elif not devices and not any(node.active or node.pods for node in nodes.values()):
+        message = f"no node has an agent or a device of {driver}"
+        advice = "install Dragoman, or pass --driver if the driver has another name"
         problems.append(ProblemView(reason="NoDevices", message=message, advice=advice))
     return ClusterOverview(
         driver=driver,

@@ -103,7 +103,7 @@ class Listing:
         return bool(self.scope.cluster or self.scope.kubeconfig or self.scope.context or self.scope.driver)
 
     def read(self) -> Listed:
-        """Read slices and claims, and warn if there are none. Raises ``DragomanError``."""
+        """Read slices and claims, and say so if there is no slice. Raises ``DragomanError``."""
         driver = self.scope.driver_name()
         try:
             with self.scope.connect() as cluster:
@@ -117,7 +117,7 @@ class Listing:
             raise DragomanError(f"you may not list {' and '.join(found.unreadable)} in the whole cluster")
         if not found.slices:
             who = f"node {self.node} publishes no" if self.node else "no node publishes a"
-            click.echo(f"Warning: {who} ResourceSlice of {driver}; see dragoman status --cluster", err=True)
+            click.echo(f"Note: {who} device of {driver}; if it should, see dragoman status --cluster", err=True)
         claims = cluster_objects.decode(found.claims, Claim)
         devices = cluster_devices.devices(cluster_objects.decode(found.slices, Slice), claims, driver)
         return Listed(driver=driver, devices=devices, claims=claims)

@@ -63,7 +63,7 @@ class DesiredSlices:
         self._compare()
 
     def indices(self) -> Collection[int]:
-        """Return the indices that are to exist; an empty pool is one slice without devices."""
+        """Return the indices that are to exist."""
         return self._contents.keys()
 
     def header(self, generation: int) -> JsonObject:
@@ -127,8 +127,9 @@ class DesiredSlices:
                 ]
 
     def _compare(self) -> None:
-        if not self._contents:
-            self._contents = {0: {"devices": []}}
+        # Cluster Autoscaler ignores the CPU and memory of a node that has any slice, even one without devices.
+        if not any(content.get("devices") for content in self._contents.values()):
+            self._contents = {}
         self._forms = {index: comparable(content) for index, content in self._contents.items()}
 
     def _strip_lists(self) -> None:

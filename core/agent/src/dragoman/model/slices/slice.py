@@ -48,7 +48,7 @@ class Placed:
 
 
 def split(name: str, devices: Iterable[Placed], counter_sets: Iterable[CounterSet] = ()) -> PoolSpec:
-    """Spread a pool over slices within the limits of the API; nothing at all gives one empty slice.
+    """Spread a pool over slices within the limits of the API; without devices there is none.
 
     The result depends neither on the order of the arguments nor on an earlier split, so a restarted agent finds what
     it wrote. Adding, changing or removing a device changes one slice, unless the number of slices doubles or halves.
@@ -61,7 +61,7 @@ def split(name: str, devices: Iterable[Placed], counter_sets: Iterable[CounterSe
         slices += [
             SliceSpec(devices=tuple(bucket), partition_type_attribute=partition_type) for bucket in _buckets(group)
         ]
-    return PoolSpec(name=name, slices=tuple(slices) or (SliceSpec(),))
+    return PoolSpec(name=name, slices=tuple(slices) if ordered else ())
 
 
 def _buckets(devices: Sequence[Device]) -> Sequence[Sequence[Device]]:
