@@ -31,6 +31,7 @@ properties:
     properties:
       namespaces: {type: [array, "null"], items: {type: string, pattern: "^([*]|[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?)$"}}
       coexist: *flag
+      keepClusterRoutes: *flag
       leftToMultus: {type: array, items: {type: string, pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"}}
       resources: {type: array, items: {type: string, pattern: "^[a-z0-9][-a-z0-9.]*/[A-Za-z0-9][-A-Za-z0-9_.]*$"}}
   plugins:

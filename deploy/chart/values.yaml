@@ -43,6 +43,8 @@ multus:
   leftToMultus: []
   # Device plugin resources that Dragoman replaces. Their limits are removed from converted pods.
   resources: []
+  # Services and DNS stay on eth0 when a network takes a pod's default route. A definition's annotation overrides this.
+  keepClusterRoutes: false
   # What each namespace may define. Without an entry, only default and kube-system may, and all may use theirs.
   #   team-a: {parents: [eth1], vlans: ["100-199"], usableBy: [team-b]}
   rules: {}

@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from ipaddress import IPv4Interface, IPv6Interface
 
 from dragoman_hookspecs import Fault, JsonObject
-from dragoman_multus import _addressing
+from dragoman_multus import _addressing, _cluster_routes
 from dragoman_multus._annotation import Attachment
 from dragoman_multus._go_json import Fields, Findings
 from dragoman_multus._names import class_name
@@ -31,6 +31,7 @@ def claim_spec(attachments: Sequence[Attachment], networks: Mapping[NetworkName,
     if len({gateway.version for gateway in gateways}) < len(gateways):
         findings.errors.append(Fault("networks", "default-route takes one gateway of each IP family in the whole pod"))
     moves_default = any(each.default_route is not None for each in attachments)
+    moved, is_kept = list[Fault](), False
     for index, attachment in enumerate(attachments):
         entry, request = Fields({}, findings, f"networks[{index}]"), f"net{index + 1}"
         findings.notes += attachment.notes
@@ -38,8 +39,15 @@ def claim_spec(attachments: Sequence[Attachment], networks: Mapping[NetworkName,
             entry.error("", f"there is no translated NetworkAttachmentDefinition {attachment.network}")
             continue
         parameters = _parameters(entry, attachment, network, moves_default=moves_default)
+        merged = class_parameters(network) | parameters
+        is_kept |= _cluster_routes.PARAMETER in merged
+        if _cluster_routes.takes_default(network, merged):
+            path = entry.path("default-route" if attachment.default_route else "")
+            moved.append(_cluster_routes.note(path, attachment.interface, str(network.name)))
         requests.append({"name": request, "exactly": {"deviceClassName": class_name(network.name)}})
         configs.append({"requests": [request], "opaque": {"driver": driver, "parameters": parameters}})
+    # The routes that one link keeps on eth0 are more specific than the default routes of all.
+    findings.notes += () if is_kept else moved
     return Claim(spec={"devices": {"requests": requests, "config": configs}}, notes=findings.check())
 
 
@@ -51,6 +59,8 @@ def _parameters(entry: Fields, attachment: Attachment, network: Network, *, move
     own: JsonObject = {"routes": []} | _addressing.parameters(_with_ips(entry, attachment, network))
     if moves_default:
         own |= _default_route(own, attachment)
+    if network.keeps_cluster_routes and _cluster_routes.takes_default(network, own):
+        own[_cluster_routes.PARAMETER] = True
     changed = {key: value for key, value in own.items() if value != of_class.get(key, [])}
     if not set(changed.pop("gatewayAddresses", ())) <= set(of_class.get("gatewayAddresses", ())):
         entry.error("ips", f"would add a gateway address to the node's bridge; list the subnet in {network.name}")
@@ -121,4 +131,4 @@ def _default_route(parameters: JsonObject, attachment: Attachment) -> JsonObject
         _addressing.encode(Route(destination=_addressing.DEFAULT[via.version], gateway=via)) for via in gateways or ()
     ]
     # Source routing alone would keep the default route out of the main table.
-    return {"routes": routes} | ({"keepClusterRoutes": True} if is_source_routed else {})
+    return {"routes": routes} | ({_cluster_routes.PARAMETER: True} if is_source_routed else {})

@@ -34,6 +34,11 @@ def command(connect: Connect) -> click.Command:
         help="Dragoman's driver name.",
     )
     @click.option("--resource-prefix", metavar="DOMAIN", help="The prefix of the SR-IOV operator's resources.")
+    @click.option(
+        "--keep-cluster-routes",
+        is_flag=True,
+        help="Keep Services and DNS on eth0 where a network takes the default route, unless its annotation says no.",
+    )
     @options.kubeconfig
     @options.context
     @click.option("-o", "--output", type=click.Choice(["yaml", "json"]), help="[default: yaml with -f, else a table]")
@@ -43,6 +48,7 @@ def command(connect: Connect) -> click.Command:
         namespace: str | None,
         driver: str,
         resource_prefix: str | None,
+        keep_cluster_routes: bool,
         kubeconfig: Path | None,
         context: str | None,
         output: str | None,
@@ -55,7 +61,11 @@ def command(connect: Connect) -> click.Command:
         from dragoman_multus import _convert, _output  # noqa: PLC0415 - as above
 
         chosen = _convert.Options(
-            driver=driver, namespace=namespace or "default", resource_prefix=resource_prefix, in_cluster=not files
+            driver=driver,
+            namespace=namespace or "default",
+            resource_prefix=resource_prefix,
+            keep_cluster_routes=keep_cluster_routes,
+            in_cluster=not files,
         )
         if files:
             printed = _output.of_files(files, chosen, output)

@@ -36,6 +36,7 @@ class Options:
     driver: str
     namespace: str = "default"
     resource_prefix: str | None = None
+    keep_cluster_routes: bool = False
     in_cluster: bool = False
 
 
@@ -113,7 +114,7 @@ class _Converter:
     def _definition(self, body: JsonObject, findings: Findings) -> Sequence[JsonObject]:
         name = name_of(body, self._options.namespace)
         self._blocked.setdefault(name, "cannot be translated")
-        network = translate(body, self._options.namespace)
+        network = translate(body, self._options.namespace, keep_cluster_routes=self._options.keep_cluster_routes)
         if self._options.in_cluster:
             self._blocked[name] = "is refused"
             _check_rules(body, network, findings)

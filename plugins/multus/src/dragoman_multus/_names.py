@@ -11,6 +11,7 @@ from dragoman_multus._network import NetworkName
 DEFINITIONS = "/apis/k8s.cni.cncf.io/v1/network-attachment-definitions"
 NETWORKS_ANNOTATION = "k8s.v1.cni.cncf.io/networks"
 RESOURCE_ANNOTATION = "k8s.v1.cni.cncf.io/resourceName"
+KEEP_ROUTES_ANNOTATION = "multus.dragoman.dev/keep-cluster-routes"
 
 _CLASS_PREFIX = "multus"
 _SUBDOMAIN = re.compile(r"[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*")

@@ -109,6 +109,7 @@ class Network:
     annotation that its plugins act on: ``mac``, ``bandwidth``, ``infiniband-guid``, ``portMappings``, and ``ips`` if
     they replace the static addresses. ``is_gateway``: the bridge has the gateway's address. ``is_default_gateway``: it
     also gets the pod's default route. ``marker`` is the resource by which KubeVirt's bridge marker would choose nodes.
+    ``keeps_cluster_routes``: Services stay on eth0, also if a pod's annotation gives the link the default route.
     """
 
     name: NetworkName
@@ -121,6 +122,7 @@ class Network:
     is_default_gateway: bool = False
     chained: tuple[str, ...] = ()
     marker: str = ""
+    keeps_cluster_routes: bool = False
     notes: tuple[Fault, ...] = ()
 
     @property

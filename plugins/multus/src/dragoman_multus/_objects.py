@@ -57,7 +57,7 @@ def _allowed(network: Network) -> JsonObject:
     """Allow what a pod's annotation can set under Multus. ``default-route`` changes the routes."""
     allowed: JsonObject = {"podIfName": {}, "routes": {}}
     allowed |= {parameter: {} for key, parameter in PARAMETER_OF_KEY.items() if key in network.accepts}
-    if network.source_routing and not network.source_routing.table:
+    if network.keeps_cluster_routes or (network.source_routing and not network.source_routing.table):
         allowed["keepClusterRoutes"] = {}
     if network.ipam.plugin == "host-local":
         allowed["requestedAddresses"] = {}

@@ -6,11 +6,11 @@ import difflib
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
 
-from dragoman_hookspecs import Fault, InvalidConfig, JsonObject, rules
+from dragoman_hookspecs import Fault, InvalidConfig, JsonObject, rules, values
 from dragoman_kit import vfio
-from dragoman_multus import _chained, _go_json, _ipam, _links
+from dragoman_multus import _chained, _cluster_routes, _go_json, _ipam, _links
 from dragoman_multus._go_json import Fields, Findings, parse_cidr, shown
-from dragoman_multus._names import RESOURCE_ANNOTATION, class_name, is_object_name
+from dragoman_multus._names import KEEP_ROUTES_ANNOTATION, RESOURCE_ANNOTATION, class_name, is_object_name
 from dragoman_multus._network import Address, Ipam, Network, NetworkName, StaysWithMultus
 from dragoman_multus._objects import class_parameters
 from dragoman_multus._validation import parameter_faults
@@ -43,21 +43,20 @@ def name_of(definition: JsonObject, namespace: str = "default") -> NetworkName:
     return name
 
 
-def translate(definition: JsonObject, namespace: str = "default") -> Network:
+def translate(definition: JsonObject, namespace: str = "default", *, keep_cluster_routes: bool = False) -> Network:
     """Translate a definition; ``namespace`` is that of one that names none.
 
+    ``keep_cluster_routes`` applies unless the definition's annotation says otherwise.
     Raises ``InvalidConfig`` with every key that cannot be translated, or its subclass ``StaysWithMultus``.
     """
     name, findings = name_of(definition, namespace), Findings()
     body = Fields(definition, findings)
-    resource = body.section("metadata").mapping("annotations").get(RESOURCE_ANNOTATION) or ""
-    if not isinstance(resource, str):
-        raise InvalidConfig.at(RESOURCE_ANNOTATION, f"must be a string, not {shown(resource)}")
+    annotations = body.section("metadata").mapping("annotations")
     config = _config(body.section("spec"))
     main, *chained = _plugins(config)
     if foreign := list(_foreign(main, chained)):
         raise StaysWithMultus(foreign)
-    network = _main(main, name, resource.strip(), config.text("name") or name.name)
+    network = _main(main, name, _annotation(annotations, RESOURCE_ANNOTATION), config.text("name") or name.name)
     for plugin in chained:
         kind = plugin.text("type")
         network = replace(
@@ -70,12 +69,30 @@ def translate(definition: JsonObject, namespace: str = "default") -> Network:
         plugin.finish(plugin.text("type"))
     config.skip("cniVersion", "cniVersions", "name", "disableCheck", "disableGC", "loadOnlyInlinedPlugins")
     config.finish("CNI outside the list of plugins")
-    findings.check()
+    network = _cluster_routes.decide(
+        replace(network, notes=findings.check()),
+        main.path("isDefaultGateway") if network.is_default_gateway else main.section("ipam").path("routes"),
+        annotated=_flag(annotations, KEEP_ROUTES_ANNOTATION),
+        default=keep_cluster_routes,
+    )
     findings.errors += (
         Fault("spec.config", f"gives an invalid parameter {fault}")
         for fault in parameter_faults(class_parameters(network))
     )
-    return replace(network, notes=findings.check())
+    findings.check()
+    return network
+
+
+def _annotation(annotations: JsonObject, key: str) -> str:
+    if not isinstance(text := "" if annotations.get(key) is None else annotations[key], str):
+        raise InvalidConfig.at(key, f"must be a string, not {shown(text)}; put it in quotes")
+    return text.strip()
+
+
+def _flag(annotations: JsonObject, key: str) -> bool | None:
+    if (text := _annotation(annotations, key)) and values.BOOLEAN.error(text):
+        raise InvalidConfig.at(key, f'must be "true" or "false", not {shown(text)}')
+    return values.BOOLEAN.parse(text) if text else None
 
 
 def _config(spec: Fields) -> Fields:

@@ -11,9 +11,9 @@ MACVLAN = {"type": "macvlan", "master": "eth1"}
 MAC = "02:00:00:00:00:07"
 
 
-def definition(*plugins, name="blue", namespace="apps", resource=None):
+def definition(*plugins, name="blue", namespace="apps", resource=None, annotations=None):
     config = plugins[0] if len(plugins) == 1 else {"cniVersion": "1.0.0", "plugins": plugins}
-    annotations = {RESOURCE_ANNOTATION: resource} if resource else None
+    annotations = {RESOURCE_ANNOTATION: resource} | (annotations or {}) if resource else annotations
     return {
         "apiVersion": "k8s.cni.cncf.io/v1",
         "kind": "NetworkAttachmentDefinition",

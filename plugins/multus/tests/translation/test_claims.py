@@ -71,7 +71,7 @@ def test_the_short_form_means_the_same_as_json(entries):
             [],
         ),
         ([ipam("static")], {"cni-args": {"ips": IPS}}, {"addresses": IPS}, []),
-        ([LOCAL], {"ips": IPS}, {"requestedAddresses": ["192.0.2.9"]}, []),
+        ([ipam("host-local", subnet="192.0.2.0/24")], {"ips": IPS}, {"requestedAddresses": ["192.0.2.9"]}, []),
         ([ipam("whereabouts", range="192.0.2.0/24")], {"ips": IPS}, {"addresses": IPS}, ["ips"]),
         ([MACVLAN], {"ips": IPS, "mac": MAC, "gateway": ["192.0.2.1"]}, {"mac": MAC}, ["gateway", "ips"]),
         ([{"type": "ipvlan"}], {"mac": MAC, "portMappings": [{}]}, {}, ["mac", "portMappings"]),

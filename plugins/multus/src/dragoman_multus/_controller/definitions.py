@@ -46,7 +46,7 @@ def evaluate(body: JsonObject, settings: MultusSettings, driver: str) -> Definit
     if name.name in settings.left_to_multus:
         return Definition(name=name, body=body, refusal="it is listed in multus.leftToMultus", foreign=True)
     try:
-        network = translate(body)
+        network = translate(body, keep_cluster_routes=settings.keep_cluster_routes)
     except InvalidConfig as error:
         return Definition(name=name, body=body, refusal=str(error), foreign=isinstance(error, StaysWithMultus))
     if refused := list(violations(network, settings)):

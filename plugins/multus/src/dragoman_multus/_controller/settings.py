@@ -89,6 +89,8 @@ class MultusSettings:
     """The extended resources whose limits are removed from converted pods."""
     rules: Mapping[str, NamespaceRule] = field(default_factory=dict, metadata=HOST_ONLY)
     """By namespace, or `*` for all others. An entry for `default` or `kube-system` replaces its built-in rule."""
+    keep_cluster_routes: bool = field(default=False, metadata=HOST_ONLY)
+    """Services and DNS stay on `eth0` when a link takes the default route, unless its definition says otherwise."""
     grace_seconds: Seconds = field(default=5, metadata=HOST_ONLY)
     """How long an outdated fragment or pool waits for allocations that are under way."""
     idle_seconds: Seconds = field(default=300, metadata=HOST_ONLY)
