@@ -8,7 +8,7 @@ from dataclasses import replace
 
 from dragoman_hookspecs import Fault, JsonObject
 from dragoman_multus._go_json import Fields, parse_ip, shown
-from dragoman_multus._links import mtu, parent_use
+from dragoman_multus._links import mtu
 from dragoman_multus._network import Network, SourceRouting, StaysWithMultus
 
 _U32 = 2**32 - 1
@@ -119,7 +119,8 @@ def _firewall(plugin: Fields, network: Network) -> Network:
     """The plugin lets the pod's addresses through the node's FORWARD chain, which most links bypass."""
     plugin.skip("backend", "iptablesAdminChainName", "firewalldZone")
     isolates = plugin.choice("ingressPolicy", "open", "same-bridge", "isolated") not in ("", "open")
-    is_forwarded = network.link.plugin == "bridge" or parent_use(network.link).startswith("ipvlan in mode l3")
+    ipvlans = network.link.settings.get("ipvlan", {}).get("ifaces", ())
+    is_forwarded = network.link.plugin == "bridge" or any(each["mode"] != "l2" for each in ipvlans)
     if isolates or (is_forwarded and network.ipam.plugin):
         message = "firewall changes the node's rules for this link, which Dragoman does not, so it stays with Multus"
         raise StaysWithMultus([Fault(plugin.path("type"), message)])
