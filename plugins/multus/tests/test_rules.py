@@ -44,7 +44,7 @@ def tuned(**keys):
         ({"type": "host-device", "hwaddr": "02:00:00:00:00:0a"}, "device 02:00:", {"devices": ["02-00-00-00-00-0A"]}),
         ({"type": "vlan", "master": "eth1", "vlanId": 200}, "VLAN 200", {"vlans": [200]}),
         (SRIOV | {"vlan": 99}, "VLAN 99", {"vlans": ["1-99"]}),
-        (BRIDGE | {"vlanTrunk": [{"minID": 190, "maxID": 210}]}, "VLAN 200 and 10 more", {"vlans": ["1-210"]}),
+        (BRIDGE | {"vlanTrunk": [{"minID": 190, "maxID": 210}]}, "VLAN 200 and 10 more", {"vlans": ["0-210"]}),
         (MACVLAN | {"ipam": {"type": "whereabouts", "range": "10.0.0.0/8"}}, "10.0.0.0/8", {"subnets": ["0.0.0.0/0"]}),
         (MACVLAN | {"ipam": {"type": "host-local", "subnet": "fd00::/64"}}, "fd00::/64", {"subnets": ["fd00::/8"]}),
         (MACVLAN | static("10.96.0.1/16"), "10.96.0.1", {"subnets": ["10.96.0.0/24"]}),
@@ -112,6 +112,79 @@ def test_the_class_keeps_the_addresses_of_pods_within_the_subnets(ipam):
     body = {"metadata": {"name": "net", "namespace": "team"}, "spec": {"config": json.dumps(MACVLAN | {"ipam": ipam})}}
     (config,) = evaluate(body, settings, "net.dragoman.dev").objects[-1]["spec"]["config"]
     assert config["opaque"]["parameters"]["allowed"]["addresses"].get("within") == RULE["subnets"]
+
+
+@pytest.mark.parametrize(
+    ("keys", "cause"),
+    [
+        ({"vlanTrunk": [{"id": 100}]}, "unless it also has a vlan"),
+        ({"vlanTrunk": [{"id": 100}], "vlan": 0}, "unless it also has a vlan"),
+        ({"vlanTrunk": [{"id": 100}], "preserveDefaultVlan": False}, "set vlan to take it out"),
+        ({"vlan": 100, "preserveDefaultVlan": True}, "preserveDefaultVlan keeps the pod in"),
+    ],
+)
+def test_a_port_that_stays_in_the_default_vlan_needs_the_untagged_network(keys, cause):
+    tagged = RULE | {"vlans": ["100-199"], "privileged": ["*"]}
+    assert "may not use the untagged network" in refusal(BRIDGE | keys, rule=tagged)
+    assert cause in refusal(BRIDGE | keys, rule=tagged)
+    assert refusal(BRIDGE | keys, rule=tagged | {"vlans": [0, 100]}) == ""
+    assert refusal(BRIDGE | keys | {"vlan": 101, "preserveDefaultVlan": False}, rule=tagged) == ""
+
+
+PART = RULE | {"subnets": ["10.4.5.0/25", "10.4.5.128/25", "fd00::5:0/112"], "privileged": ["gatewayAddresses"]}
+
+
+def whereabouts(span, **keys):
+    return {"ipam": {"type": "whereabouts", "range": span, **keys}}
+
+
+def host_local(subnet, first=None, last=None, **keys):
+    return {"ipam": {"type": "host-local", "subnet": subnet, "rangeStart": first, "rangeEnd": last, **keys}}
+
+
+@pytest.mark.parametrize(
+    ("ipam", "outside"),
+    [
+        (whereabouts("10.4.0.0/16", range_start="10.4.5.0", range_end="10.4.5.255", gateway="10.4.0.1"), ""),
+        (whereabouts("10.4.0.0/16", range_start="10.4.4.255", range_end="10.4.5.9"), "addresses 10.4.4.255 of"),
+        (whereabouts("10.4.0.0/16", range_start="10.4.5.1"), "10.4.6.0-10.4.255.254 of 10.4.0.0/16"),
+        (whereabouts("10.4.0.0/16", range_start="10.4.5.9", range_end="10.4.5.1"), "10.4.6.0-10.4.255.254"),
+        (whereabouts("10.4.5.1-10.4.5.9/16"), ""),
+        (whereabouts("10.4.4.0/22", exclude=["10.4.4.0/24", "10.4.6.0/23"]), ""),
+        (whereabouts("10.4.4.0/22", exclude=["10.4.4.0/24", "10.4.6.0/24"]), "10.4.7.0-10.4.7.254"),
+        (whereabouts("10.4.4.0/22"), "10.4.4.1-10.4.4.255 and more"),
+        (whereabouts("10.4.5.0/24", addresses=[{"address": "10.4.6.1/24"}]), "the address 10.4.6.1"),
+        (whereabouts("fd00::5:1-fd00::5:ffff/64"), ""),
+        (whereabouts("fd00::5:1-fd00::6:0/64"), "fd00::6:0"),
+        (host_local("10.4.0.0/16", "10.4.5.1", "10.4.5.200", routes=[{"dst": "10.9.0.0/16"}]), ""),
+        (host_local("10.4.0.0/16", None, "10.4.5.200"), "10.4.0.2-10.4.4.255"),
+        ({"ipam": {"type": "static", "addresses": [{"address": "10.4.5.9/16", "gateway": "10.4.0.1"}]}}, ""),
+        (static("10.4.5.9/16") | {"args": {"cni": {"ips": ["10.4.6.9/16"]}}}, "the address 10.4.6.9"),
+        (host_local("10.4.5.0/24") | {"isGateway": True}, ""),
+        (host_local("10.4.5.0/24", gateway="10.9.9.1") | {"isGateway": True}, "gateway address 10.9.9.1 for the node"),
+        (whereabouts("10.4.5.0/24", gateway="10.9.9.1") | {"isDefaultGateway": True}, "gateway address 10.9.9.1"),
+        (host_local("10.4.0.0/16", "10.4.5.2", "10.4.5.9") | {"isGateway": True}, "gateway address 10.4.0.1"),
+        (static("10.4.5.9/8") | {"isGateway": True}, "gateway address 10.0.0.1"),
+        (whereabouts("10.4.5.2-10.4.5.9/8", gateway="10.4.5.1") | {"isGateway": True}, "route all of 10.0.0.0/8"),
+    ],
+)
+def test_a_rule_for_part_of_a_subnet_covers_the_addresses_of_pods_and_the_node(ipam, outside):
+    found = refusal(BRIDGE | ipam, rule=PART)
+    assert (outside in found and "multus.rules.team.subnets" in found) if outside else found == ""
+
+
+@pytest.mark.parametrize(
+    ("config", "privilege"),
+    [
+        (MACVLAN | {"ipam": {"type": "dhcp"}}, "dhcp"),
+        (tuned(sysctl={"net.ipv4.conf.IFNAME.proxy_arp": "1"}), "proxyArp"),
+        (tuned(sysctl={"net/ipv4/conf/IFNAME/proxy_arp_pvlan": "0x1"}), "proxyArp"),
+    ],
+)
+def test_addresses_that_cannot_be_checked_need_a_privilege_where_subnets_are_limited(config, privilege):
+    assert f"may not use {privilege} (chart value multus.rules.team.privileged)" in refusal(config)
+    assert refusal(config, rule=RULE | {"privileged": [privilege]}) == ""
+    assert refusal(config, rule=RULE | {"subnets": ["0.0.0.0/1", "128.0.0.0/1"]}) == refusal(config, "default") == ""
 
 
 def test_a_refusal_mentions_a_misspelt_key():

@@ -13,6 +13,8 @@ from dragoman_multus._names import RESOURCE_ANNOTATION, label
 from dragoman_multus._network import Link
 
 BRIDGE_RESOURCE = "bridge.network.kubevirt.io/"
+UNTAGGED = range(1)
+"""The untagged network, among the VLANs of a link or a rule."""
 _LINKS_PER_PARENT = 1000
 _BRIDGE_MTU = 1500  # of a veth
 
@@ -94,14 +96,18 @@ def _bridge(plugin: Fields, resource: str) -> Main:
     entry: JsonObject = {"ifName": name, "create": not resource.startswith(BRIDGE_RESOURCE)}
     entry |= {"vlans": _spelt(vlans)} if vlans else {}
     attributes, settings = _offered("bridge", "bridges", entry, f"bridge-{name}")
-    link = Link(plugin="bridge", attributes=attributes, parent=name, vlans=vlans, settings=settings)
+    keeps_default = plugin.flag("preserveDefaultVlan")
+    if trunk and not vlan and keeps_default is False:
+        plugin.warn("preserveDefaultVlan", "the port stays in the bridge's default VLAN; set vlan to take it out")
+    reached = vlans if vlan and not keeps_default else (UNTAGGED, *vlans)
+    link = Link(plugin="bridge", attributes=attributes, parent=name, vlans=reached, settings=settings)
     switches = {
         "hairpin": plugin.flag("hairpinMode"),
         "promiscuousBridge": plugin.flag("promiscMode"),
         "spoofCheck": plugin.flag("macspoofchk"),
         "portIsolation": plugin.flag("portIsolation"),
         "leaveDown": plugin.flag("disableContainerInterface"),
-        "preserveDefaultVlan": plugin.flag("preserveDefaultVlan") and bool(vlans),
+        "preserveDefaultVlan": keeps_default and bool(vlans),
     }
     parameters: JsonObject = {key: True for key, value in switches.items() if value}
     parameters |= {"vlan": vlan or None, "vlanTrunk": _spelt(trunk) or None, "mtu": mtu(plugin) or _BRIDGE_MTU}

@@ -7,8 +7,8 @@ from ipaddress import IPv4Address, IPv6Address
 from typing import NamedTuple
 
 from dragoman_multus import _addressing
-from dragoman_multus._go_json import Ip, Subnet, parse_cidr
-from dragoman_multus._network import Network
+from dragoman_multus._go_json import Cidr, Ip, Subnet, parse_cidr
+from dragoman_multus._network import Network, Range
 
 
 class Span(NamedTuple):
@@ -54,17 +54,18 @@ def overlap(one: Iterable[Span], other: Iterable[Span]) -> bool:
     return False
 
 
-def pooled(network: Network) -> list[Span]:
-    """Return the addresses that the network's AddressPool can assign."""
-    ipam, found = network.ipam, list[Span]()
-    gateways = (each.gateway for each in ipam.ranges if each.gateway)
-    skipped = [*gateways, *_addressing.routers(network), *(each.address.ip for each in ipam.addresses)]
-    for each in ipam.ranges:
-        version, first, last = span(each.subnet)
-        first, last = first + 1, last - (version == 4)
-        bounded = Span(version, max(first, int(each.start or first)), min(last, int(each.end or last)))
-        found += without([bounded], map(span, (*each.exclude, *skipped)))
-    return found
+def pooled(network: Network, source: Range) -> list[Span]:
+    """Return the addresses that the network's AddressPool can assign from one of its ranges."""
+    version, first, last = span(source.subnet)
+    first, last = first + 1, last - (version == 4)
+    bounded = Span(version, max(first, int(source.start or first)), min(last, int(source.end or last)))
+    skipped = [*map(span, (*source.exclude, *_addressing.routers(network))), *pool_gateways(network), *static(network)]
+    return list(without([bounded], skipped))
+
+
+def pool_gateways(network: Network) -> list[Span]:
+    """Return the gateways that the network's AddressPool lists, and that all pools of its address space skip."""
+    return [span(each.gateway) for each in network.ipam.ranges if each.gateway and each.gateway in each.subnet]
 
 
 def static(network: Network) -> list[Span]:
@@ -72,6 +73,6 @@ def static(network: Network) -> list[Span]:
     return [span(each.address.ip) for each in network.ipam.addresses]
 
 
-def on_node(network: Network) -> list[Span]:
+def on_node(network: Network) -> list[Cidr]:
     """Return the gateway addresses that the node's bridge gets."""
-    return [span(parse_cidr(each).ip) for each in _addressing.parameters(network).get("gatewayAddresses", ())]
+    return list(map(parse_cidr, _addressing.parameters(network).get("gatewayAddresses", ())))

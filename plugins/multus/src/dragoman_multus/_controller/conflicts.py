@@ -76,11 +76,11 @@ def footprint(network: Network, definition: JsonObject) -> Footprint:
         use=parent_use(network.link),
         wire=_wire(network),
         space=(ipam.plugin, ipam.space),
-        pooled=_spans.pooled(network),
+        pooled=[part for each in ipam.ranges for part in _spans.pooled(network, each)],
         static=_spans.static(network),
-        on_node=_spans.on_node(network),
+        on_node=[_spans.span(each.ip) for each in _spans.on_node(network)],
         routers=[_spans.span(each) for each in routers],
-        pool_gateways=[_spans.span(each.gateway) for each in ipam.ranges if each.gateway],
+        pool_gateways=_spans.pool_gateways(network),
     )
 
 
@@ -101,7 +101,9 @@ def conflicts(own: Footprint, others: Iterable[Footprint]) -> tuple[Fault, ...]:
 def _wire(network: Network) -> Wire:
     link = network.link
     vlan = link.vlans[0][0] if link.plugin == _VLAN else network.parameters.get("vlan", 0)
-    if not vlan and (named := _VLAN_LINK.fullmatch(link.parent)) and ":" not in link.parent:
+    if link.plugin == "bridge" and vlan == 1:  # a bridge's default VLAN, which untagged ports are in
+        vlan = 0
+    if not vlan and (named := _VLAN_LINK.fullmatch(link.parent)) and ":" not in link.parent:  # not a PCI address
         return Wire(named[1], int(named[2]))
     return Wire(link.resource_name or link.parent, vlan)
 

@@ -3,17 +3,21 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from fnmatch import fnmatchcase
 from ipaddress import ip_network
 from typing import Final, get_args
 
 from dragoman_hookspecs import values
+from dragoman_multus import _spans
 from dragoman_multus._controller.settings import ALL, MultusSettings, NamespaceRule, Privilege
+from dragoman_multus._links import UNTAGGED
 from dragoman_multus._network import Link, Network
 from dragoman_multus._objects import class_parameters
+from dragoman_multus._spans import Span, span, without
 
-_UNTAGGED: Final = range(1)
+_ALL_IPV4: Final = span(ip_network("0.0.0.0/0"))
+_PROXY_ARP: Final = ("proxy_arp", "proxy_arp_pvlan")
 _LISTS: Final = {"macvlan": "parents", "ipvlan": "parents", "vlan": "parents", "bridge": "bridges"}
 # Shorter patterns, such as ab-* and af:*, could mean a link or a MAC, so they are not rewritten.
 _MAC_WITH_DASHES: Final = re.compile(r"([0-9a-f]{2}-){3}[0-9a-f?*-]+")
@@ -47,17 +51,38 @@ def _forbidden(network: Network, rule: NamespaceRule) -> Iterator[tuple[str, str
     key, name = _device(network.link)
     if not any(_matches(name, each) for each in getattr(rule, key)):
         yield f"{key.removesuffix('s')} {name}" if name else "the link of the default route", key
-    allowed = {vlan for span in rule.vlan_ranges() for vlan in span}
-    if refused := sorted({vlan for span in network.link.vlans or (_UNTAGGED,) for vlan in span} - allowed):
-        more = f" and {len(refused) - 1} more" if refused[1:] else ""
-        yield f"VLAN {refused[0]}{more}" if refused[0] else "the untagged network, which is VLAN 0", "vlans"
-    subnets = [ip_network(each) for each in rule.subnets]
-    static = (ip_network(each.address.ip) for each in network.ipam.addresses)
-    for subnet in dict.fromkeys((*(each.subnet for each in network.ipam.ranges), *static)):
-        if not any(subnet[0] in each and subnet[-1] in each for each in subnets):
-            yield f"the addresses {subnet}", "subnets"
+    yield from ((each, "vlans") for each in _vlans_outside(network, rule))
+    subnets = [span(ip_network(each)) for each in rule.subnets]
+    yield from ((each, "subnets") for each in dict.fromkeys(_addresses_outside(network, subnets)))
     if ALL not in rule.privileged:
-        yield from ((each, "privileged") for each in _privileges(network) if each not in rule.privileged)
+        needed = _privileges(network, limits_ipv4=any(without([_ALL_IPV4], subnets)))
+        yield from ((each, "privileged") for each in needed if each not in rule.privileged)
+
+
+def _vlans_outside(network: Network, rule: NamespaceRule) -> Iterator[str]:
+    refused = set[int]().union(*network.link.vlans or (UNTAGGED,)).difference(*rule.vlan_ranges())
+    if 0 in refused:
+        cause = ""
+        if network.parameters.get("vlanTrunk") and not network.parameters.get("vlan"):
+            cause = " and which a trunk is in unless it also has a vlan"
+        elif network.parameters.get("preserveDefaultVlan"):
+            cause = " and which preserveDefaultVlan keeps the pod in"
+        yield f"the untagged network, which is VLAN 0{cause}"
+    if tagged := sorted(refused - {0}):
+        yield f"VLAN {tagged[0]}" + (f" and {len(tagged) - 1} more" if tagged[1:] else "")
+
+
+def _addresses_outside(network: Network, subnets: Sequence[Span]) -> Iterator[str]:
+    """A pod's prefix length and routers describe the wire, which other teams may share, so they do not count."""
+    for source in network.ipam.ranges:
+        if outside := list(without(_spans.pooled(network, source), subnets)):
+            yield f"the addresses {outside[0]}{' and more' if outside[1:] else ''} of {source.subnet}"
+    yield from (f"the address {each}" for each in without(_spans.static(network), subnets))
+    for gateway in _spans.on_node(network):
+        if any(without([span(gateway.ip)], subnets)):
+            yield f"the gateway address {gateway.ip} for the node's bridge"
+        elif any(without([span(gateway.network)], subnets)):
+            yield f"the gateway {gateway}, for which the node would route all of {gateway.network} to its bridge"
 
 
 def _matches(name: str, entry: str) -> bool:
@@ -72,7 +97,7 @@ def _matches(name: str, entry: str) -> bool:
     return fnmatchcase(name, pattern)
 
 
-def _privileges(network: Network) -> list[str]:
+def _privileges(network: Network, *, limits_ipv4: bool) -> list[str]:
     parameters = class_parameters(network)
     entries = network.link.settings.get("macvlan", {}).get("ifaces", ())
     # A VF's spoof check is a privilege when it is off.
@@ -80,4 +105,9 @@ def _privileges(network: Network) -> list[str]:
     used["passthru"] = any(each["mode"] == "passthru" for each in entries)
     # A subnet manager assigns partitions by GUID.
     used["guid"] = parameters.get("guid") or "infiniband-guid" in network.accepts
+    # A DHCP server can assign any address, and with proxy ARP a pod answers for any.
+    used["dhcp"] = limits_ipv4 and network.ipam.plugin == "dhcp"
+    used["proxyArp"] = limits_ipv4 and any(
+        parameters.get("interfaceSysctlIPv4", {}).get(key, "0") != "0" for key in _PROXY_ARP
+    )
     return [name for name in get_args(Privilege) if used.get(name)]

@@ -14,6 +14,7 @@ ALL_SUBNETS: Final = ("0.0.0.0/0", "::/0")
 
 Privilege = Literal[
     "*",
+    "dhcp",
     "driver",
     "gatewayAddresses",
     "guid",
@@ -22,6 +23,7 @@ Privilege = Literal[
     "preserveDefaultVlan",
     "promiscuous",
     "promiscuousBridge",
+    "proxyArp",
     "spoofCheck",
     "trust",
     "vlanProtocol",
@@ -43,7 +45,7 @@ class NamespaceRule:
     vlans: tuple[int | str, ...] = (0,)
     """VLAN IDs and ranges such as `100-199`, also for trunks; 0 is the untagged network."""
     subnets: tuple[Network, ...] = ALL_SUBNETS
-    """The networks in which address ranges and static addresses must lie."""
+    """The networks that hold every address which a definition gives to a pod or to the node."""
     privileged: tuple[Privilege, ...] = ()
     """The settings that weaken isolation or change the node."""
     usable_by: tuple[str, ...] = ()
