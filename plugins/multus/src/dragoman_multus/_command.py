@@ -39,6 +39,7 @@ def command(connect: Connect) -> click.Command:
         is_flag=True,
         help="Keep Services and DNS on eth0 where a network takes the default route, unless its annotation says no.",
     )
+    @click.option("--quotas", is_flag=True, help="Print only the replacement quotas that the cluster lacks.")
     @options.kubeconfig
     @options.context
     @click.option("-o", "--output", type=click.Choice(["yaml", "json"]), help="[default: yaml with -f, else a table]")
@@ -49,14 +50,18 @@ def command(connect: Connect) -> click.Command:
         driver: str,
         resource_prefix: str | None,
         keep_cluster_routes: bool,
+        quotas: bool,
         kubeconfig: Path | None,
         context: str | None,
         output: str | None,
     ) -> None:
         """Print native manifests for Multus networks, annotated workloads and SR-IOV objects.
 
-        Without -f, report what in the cluster can move, and what blocks the rest. Exits with 1 unless all can.
+        Without -f, check the cluster before a migration: what can move, what blocks the rest, and which other programs
+        and quotas need attention. Exits with 1 unless all can move.
         """
+        if files and quotas:
+            raise click.UsageError("--quotas reads the cluster; with -f, the output has the replacements already")
         from dragoman_kit.manifests import or_files  # noqa: PLC0415 - not for every start of dragoman
         from dragoman_multus import _convert, _output  # noqa: PLC0415 - as above
 
@@ -71,7 +76,10 @@ def command(connect: Connect) -> click.Command:
             printed = _output.of_files(files, chosen, output)
         else:
             with or_files(lambda: connect(kubeconfig, context)) as cluster:
-                printed = _output.of_cluster(cluster, chosen, output, namespace)
+                if quotas:
+                    printed = _output.of_quotas(cluster, output, namespace)
+                else:
+                    printed = _output.of_cluster(cluster, chosen, output, namespace)
         click.echo(printed.text.encode(errors="backslashreplace"))
         for message in printed.messages:
             click.echo(message, err=True)

@@ -8,7 +8,7 @@ from functools import partial
 
 from dragoman_hookspecs import Fault, InvalidConfig, JsonObject
 from dragoman_kit.manifests import Manifest, same
-from dragoman_multus import _objects, _resources, _sriov_networks, _workloads
+from dragoman_multus import _longhorn, _objects, _quota_check, _resources, _sriov_networks, _workloads
 from dragoman_multus._controller.conflicts import Footprint, Wire, conflicts, footprint, with_precedence
 from dragoman_multus._controller.definitions import STATUS_ANNOTATION
 from dragoman_multus._controller.rules import violations
@@ -16,9 +16,10 @@ from dragoman_multus._controller.settings import MultusSettings
 from dragoman_multus._go_json import Fields, Findings
 from dragoman_multus._names import network_of
 from dragoman_multus._network import Network, NetworkName
+from dragoman_multus._quotas import Quota
 from dragoman_multus._translate import name_of, translate
 
-DEFINITION, POLICY = "NetworkAttachmentDefinition", "SriovNetworkNodePolicy"
+DEFINITION, POLICY, QUOTA = "NetworkAttachmentDefinition", "SriovNetworkNodePolicy", "ResourceQuota"
 KINDS = (DEFINITION, *_sriov_networks.PLUGINS, POLICY)
 """The kinds that are converted, besides ConfigMaps and whatever has pods."""
 
@@ -89,6 +90,7 @@ class _Converter:
         self._footprints: dict[NetworkName, Footprint] = {}
         self._wires: dict[Wire, list[Footprint]] = {}
         self._limits = {name for manifest in manifests for name in _workloads.limits(manifest.body)}
+        self._quotas = [_quota(each.body, options.namespace) for each in manifests if _kind(each.body) == QUOTA]
         self._workloads = _workloads.Workloads(self._networks, self._why_missing, options.driver, options.namespace)
 
     def step(self, body: JsonObject) -> _Step | None:
@@ -99,8 +101,12 @@ class _Converter:
             return partial(self._resource, _resources.of_policy if kind == POLICY else _resources.of_config_map)
         if kind == DEFINITION:
             return self._definition
-        if _generates_networks(body):
-            return _refuse_generator
+        if kind == QUOTA:
+            networks = _quota_check.by_resource(self._networks.values())
+            lost = _quota_check.lost_limits(_quota(body, self._options.namespace), self._quotas, networks)
+            return partial(_add_replacements, lost) if lost else None
+        if reason := _why_unconvertible(body):
+            return partial(_refuse, reason)
         return self._workloads.convert if _workloads.mentions_multus(body) else None
 
     def _why_missing(self, name: NetworkName) -> str:
@@ -183,5 +189,35 @@ def _generates_networks(body: JsonObject) -> bool:
     return bool(of_openshift) or _kind(body) in _GENERATORS or any(nested)
 
 
-def _refuse_generator(_body: JsonObject, _findings: Findings) -> Sequence[JsonObject]:
-    raise InvalidConfig.at("", "generates networks; convert what it generates, as kubectl get -o yaml shows it")
+def _why_unconvertible(body: JsonObject) -> str:
+    if _longhorn.uses_multus(body):
+        return _longhorn.NEEDS_MULTUS
+    if _generates_networks(body):
+        return "generates networks; convert what it generates, as kubectl get -o yaml shows it"
+    return ""
+
+
+def _refuse(reason: str, _body: JsonObject, _findings: Findings) -> Sequence[JsonObject]:
+    raise InvalidConfig.at("", reason)
+
+
+def _quota(body: JsonObject, namespace: str) -> Quota:
+    """Read a manifest, which may be malformed or name no namespace."""
+    metadata, spec = _workloads.part(body, "metadata"), _workloads.part(body, "spec")
+    names = {"name": str(metadata.get("name") or "quota"), "namespace": str(metadata.get("namespace") or namespace)}
+    sections = {key: _workloads.part(spec, key) for key in ("hard", "scopeSelector")}
+    return Quota.of({"metadata": names, "spec": {**spec, **sections}})
+
+
+def _add_replacements(
+    lost: Sequence[_quota_check.LostLimit], body: JsonObject, findings: Findings
+) -> Sequence[JsonObject]:
+    added = []
+    for each in lost:
+        if quota := each.replacement:
+            if not _workloads.part(body, "metadata").get("namespace"):
+                del quota["metadata"]["namespace"]
+            message = f"does not count claims, so the quota {quota['metadata']['name']} was added."
+            findings.notes.append(Fault(f"requests.{each.resource}", " ".join([message, *each.caveats])))
+            added.append(quota)
+    return [body, *added]

@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import json
+import shutil
+import textwrap
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from pathlib import Path
@@ -11,8 +13,11 @@ from dragoman_hookspecs import Cluster, JsonObject
 from dragoman_kit import manifests
 from dragoman_kit.documents import to_yaml
 from dragoman_kit.terminal import printable, table
-from dragoman_multus import _cluster
+from dragoman_multus import _cluster, _programs
 from dragoman_multus._convert import KINDS, Options, Result, convert
+from dragoman_multus._row import Row
+
+_MIN_WIDTH, _MAX_WIDTH = 40, 100
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -30,10 +35,7 @@ def of_files(files: Sequence[Path], options: Options, form: str | None) -> Outpu
     with manifests.within_limits("the input"):
         results = convert(given, options)
         objects = list({json.dumps(body): body for result in results for body in result.objects}.values())
-        if form == "json":
-            text = json.dumps({"apiVersion": "v1", "kind": "List", "items": objects}, indent=2)
-        else:
-            text = "\n---\n".join(map(to_yaml, objects))
+        text = _manifests(objects, form)
     relevant = [result for result in results if result.concerns_multus]
     if not relevant:
         seen = {kind for each in given if isinstance(kind := each.body.get("kind"), str)}
@@ -52,34 +54,66 @@ def _messages(result: Result) -> Iterator[str]:
 
 def of_cluster(cluster: Cluster, options: Options, form: str | None, namespace: str | None) -> Output:
     """Report on a cluster, or on one namespace of it. Raises ``DragomanError``."""
-    unreadable: list[str] = []
-    results = convert(list(_cluster.read(cluster, namespace, unreadable)), options)
-    rows = [_row(result) for result in results if result.concerns_multus]
-    rows = [row for row in rows if namespace in (None, row["namespace"])]
-    movable = sum(row["canMove"] for row in rows)
-    messages = [f"Error: you may not list {kind} objects, so the report is incomplete" for kind in unreadable]
+    reader = _cluster.Reader(cluster)
+    results = convert(list(_cluster.read(reader, namespace)), options)
+    objects = [_row(result) for result in results if result.concerns_multus]
+    objects = [row for row in objects if namespace in (None, row.namespace)]
+    programs = list(_programs.find(reader, namespace))
+    rows = [*objects, *programs]
     if form:
-        text = json.dumps(rows, indent=2) if form == "json" else to_yaml(rows)
-    elif rows:
-        text = "\n".join([*_table(rows), "", f"{movable} of {len(rows)} objects can move."])
+        listed = [row.to_json() for row in rows]
+        text = json.dumps(listed, indent=2) if form == "json" else to_yaml(listed)
     else:
-        text = "No Multus network or annotated workload was found."
-    return Output(text=text, messages=messages, complete=movable == len(rows) and not unreadable)
+        text = "\n\n".join([_table(objects), *_paragraphs(programs), *_quota_section(programs, namespace)])
+    complete = not reader.denied and not any(row.errors for row in rows)
+    return Output(text=text, messages=_denials(reader), complete=complete)
 
 
-def _row(result: Result) -> JsonObject:
-    body = result.manifest.body
-    return {
-        "kind": body["kind"],
-        "namespace": body["metadata"].get("namespace"),
-        "name": body["metadata"]["name"],
-        "canMove": not result.errors,
-        "errors": list(map(str, result.errors)),
-        "notes": list(map(str, result.notes)),
-    }
+def of_quotas(cluster: Cluster, form: str | None, namespace: str | None) -> Output:
+    """Return the replacement quotas that a cluster lacks, for ``kubectl apply``. Raises ``DragomanError``."""
+    reader = _cluster.Reader(cluster)
+    quotas = [quota for row in _programs.quotas(reader, namespace) for quota in row.replacements]
+    messages = _denials(reader) or ([] if quotas else ["No quota needs a replacement."])
+    return Output(text=_manifests(quotas, form), messages=messages, complete=not reader.denied)
 
 
-def _table(rows: Sequence[JsonObject]) -> list[str]:
-    columns = ("kind", "namespace", "name", "canMove")
-    cells = ([*map(row.get, columns), "; ".join(row["errors"] or row["notes"])] for row in rows)
-    return table((*columns, "details"), cells)
+def _manifests(objects: Sequence[JsonObject], form: str | None) -> str:
+    if form == "json":
+        return json.dumps({"apiVersion": "v1", "kind": "List", "items": objects}, indent=2)
+    return "\n---\n".join(map(to_yaml, objects))
+
+
+def _denials(reader: _cluster.Reader) -> list[str]:
+    return [f"Error: you may not list {kind} objects, so the report is incomplete" for kind in sorted(reader.denied)]
+
+
+def _row(result: Result) -> Row:
+    return Row.of(result.manifest.body, errors=list(map(str, result.errors)), notes=list(map(str, result.notes)))
+
+
+def _table(rows: Sequence[Row]) -> str:
+    if not rows:
+        return "No Multus network or annotated workload was found."
+    cells = ([row.kind, row.namespace, row.name, not row.errors, "; ".join(row.errors or row.notes)] for row in rows)
+    summary = f"{sum(not row.errors for row in rows)} of {len(rows)} objects can move."
+    return "\n".join([*table(("kind", "namespace", "name", "canMove", "details"), cells), "", summary])
+
+
+def _paragraphs(rows: Sequence[Row]) -> Iterator[str]:
+    """Yield a heading, the objects and the advice. Objects with the same advice share a paragraph."""
+    groups: dict[tuple[str, ...], list[str]] = {}
+    for row in rows:
+        heading = f"{row.program} (blocks the move)" if row.errors else row.program
+        name = "/".join(filter(None, (row.namespace, row.name)))
+        groups.setdefault((heading, *row.errors, *row.notes), []).append(f"{row.kind} {name}")
+    width = max(min(shutil.get_terminal_size().columns, _MAX_WIDTH), _MIN_WIDTH)
+    wrapper = textwrap.TextWrapper(width, "  ", "  ", break_long_words=False, break_on_hyphens=False)
+    for (heading, *advice), found in groups.items():
+        texts = (f"Found: {', '.join(found)}", *advice)
+        yield "\n".join([heading, *(wrapper.fill(printable(text)) for text in texts)])
+
+
+def _quota_section(rows: Sequence[Row], namespace: str | None) -> list[str]:
+    quotas = [quota for row in rows for quota in row.replacements]
+    command = f"dragoman multus convert --quotas{f' -n {namespace}' if namespace else ''} | kubectl apply -f -"
+    return [f"# The replacement quotas. To apply them:\n# {command}\n{_manifests(quotas, None)}"] if quotas else []

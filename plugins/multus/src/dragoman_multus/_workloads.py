@@ -11,6 +11,7 @@ from dragoman_hookspecs import Fault, InvalidConfig, JsonObject
 from dragoman_multus._annotation import parse_annotation
 from dragoman_multus._claims import claim_spec
 from dragoman_multus._go_json import Findings, shown
+from dragoman_multus._links import BRIDGE_RESOURCE
 from dragoman_multus._names import NETWORKS_ANNOTATION, label
 from dragoman_multus._network import Network, NetworkName
 from dragoman_multus._objects import DRA_VERSION
@@ -22,37 +23,34 @@ _CLAIM = "networks"
 
 def mentions_multus(body: JsonObject) -> bool:
     """Return whether an object asks for Multus networks in any way, or tries to."""
-    return any(_is_request(value) for _, value in _objects(body, "")) or any(_misspellings(body))
+    return any(_is_request(value) for _, value in objects(body)) or any(_misspellings(body))
 
 
 def limits(body: JsonObject) -> Iterator[str]:
     """Yield the names of the resources that the object's containers have limits for."""
-    for path, value in _objects(body, ""):
+    for path, value in objects(body):
         if path.endswith("resources.limits."):
             yield from value
 
 
 def nested(body: JsonObject) -> Iterator[JsonObject]:
     """Yield the manifests inside an object, such as those of an OpenShift Template."""
-    return (value for path, value in _objects(body, "") if path and {"kind", "metadata", "spec"} <= set(value))
+    return (value for path, value in objects(body) if path and {"kind", "metadata", "spec"} <= set(value))
 
 
 def _is_request(value: JsonObject) -> bool:
-    """Recognize the annotations, and the fields from which KubeVirt, Rook and Longhorn write them."""
-    is_longhorn_setting = value.get("kind") == "Setting" and _part(value, "metadata").get("name") == "storage-network"
+    """Recognize the annotations, and the fields from which KubeVirt and Rook write them."""
     return bool(
         value.get(NETWORKS_ANNOTATION)
         or value.get(_DEFAULT_NETWORK)
-        or _part(value, "multus").get("networkName")
+        or part(value, "multus").get("networkName")
         or value.get("provider") == "multus"
-        or _part(value, "defaultSettings").get("storageNetwork")
-        or (is_longhorn_setting and value.get("value"))
     )
 
 
 def _misspellings(body: JsonObject) -> Iterator[str]:
     """Yield the paths of annotations whose key is nearly Multus's."""
-    for path, value in _objects(body, ""):
+    for path, value in objects(body):
         keys = map(str, value) if path.endswith("annotations.") else ()
         for key in keys:
             is_other = key not in (NETWORKS_ANNOTATION, *_STATUS)
@@ -60,17 +58,19 @@ def _misspellings(body: JsonObject) -> Iterator[str]:
                 yield path + key
 
 
-def _objects(value: Any, path: str) -> Iterator[tuple[str, JsonObject]]:
+def objects(value: Any, path: str = "") -> Iterator[tuple[str, JsonObject]]:
+    """Yield the JSON objects at any depth, each with its path."""
     if isinstance(value, dict):
         yield path, value
         for key, child in value.items():
-            yield from _objects(child, f"{path}{key}.")
+            yield from objects(child, f"{path}{key}.")
     elif isinstance(value, list):
         for index, child in enumerate(value):
-            yield from _objects(child, f"{path[:-1]}[{index}].")
+            yield from objects(child, f"{path[:-1]}[{index}].")
 
 
-def _part(value: JsonObject, *keys: str) -> JsonObject:
+def part(value: JsonObject, *keys: str) -> JsonObject:
+    """Return the object under these keys, or an empty one."""
     for key in keys:
         value = child if isinstance(child := value.get(key), dict) else {}
     return value
@@ -91,12 +91,12 @@ class Workloads:
     def convert(self, original: JsonObject, findings: Findings) -> list[JsonObject]:
         """Return the claim templates, and then a changed copy of the object. Raises ``InvalidConfig``."""
         body = json.loads(json.dumps(original))  # Unlike deepcopy, this separates what YAML anchors share.
-        pods = [(path, each) for path, each in _objects(body, "") if "containers" in _part(each, "spec")]
+        pods = [(path, each) for path, each in objects(body) if "containers" in part(each, "spec")]
         templates = [self._pod(body, pod, findings) for _, pod in pods]
         of_pods = {f"{path}metadata.annotations." for path, _ in pods}
         hint = f"ignored, as by Multus; did you mean {NETWORKS_ANNOTATION}?"
         findings.notes += (Fault(path, hint) for path in _misspellings(body))
-        for path, value in _objects(body, ""):
+        for path, value in objects(body):
             if not _is_request(value) or path in of_pods:
                 continue
             if path == "metadata.annotations." and pods:
@@ -108,7 +108,7 @@ class Workloads:
         return [*filter(None, templates), body]
 
     def _pod(self, body: JsonObject, pod: JsonObject, findings: Findings) -> JsonObject | None:
-        annotations, spec, metadata = _part(pod, "metadata", "annotations"), pod["spec"], _part(body, "metadata")
+        annotations, spec, metadata = part(pod, "metadata", "annotations"), pod["spec"], part(body, "metadata")
         if annotations.get(_DEFAULT_NETWORK):
             raise InvalidConfig.at(_DEFAULT_NETWORK, "Dragoman adds links, and cannot replace the pod's eth0")
         if not isinstance(text := annotations.get(NETWORKS_ANNOTATION) or "", str):
@@ -146,6 +146,8 @@ def _attach(spec: JsonObject, template: str, resources: Mapping[str, str], findi
     containers = [*_list(spec, "containers"), *(_list(spec, "initContainers") if spec.get("initContainers") else ())]
     holders = _holders(containers, resources, findings)
     for index, container in enumerate(containers):
+        for limit in [each for each in part(container, "resources", "limits") if str(each).startswith(BRIDGE_RESOURCE)]:
+            _take_limit(container, limit)
         requests = [request for request in resources if index in holders.get(request, [index])]
         entries = [{"name": name, "request": each} for each in requests]
         if requests:
@@ -176,7 +178,7 @@ def _holders(
 def _take_limit(container: JsonObject, resource: str) -> int:
     count = 0
     for key in ("requests", "limits"):
-        if resource in (amounts := _part(container, "resources", key)):
+        if resource in (amounts := part(container, "resources", key)):
             amount = str(amounts.pop(resource))
             count = int(amount) if amount.isdecimal() and len(amount) < 10 else 1
             if not amounts:

@@ -1,8 +1,9 @@
-"""Definitions to translate, and the parts of the result that tests look at."""
+"""Definitions and workloads to translate, and the parts of the result that tests look at."""
 
+import copy
 import json
 
-from dragoman_multus._names import RESOURCE_ANNOTATION
+from dragoman_multus._names import NETWORKS_ANNOTATION, RESOURCE_ANNOTATION
 from dragoman_multus._objects import device_class
 from dragoman_multus._translate import translate
 
@@ -41,3 +42,24 @@ def parameters(translated):
 
 def paths(faults):
     return [fault.path for fault in faults]
+
+
+def template(networks, *containers, **spec):
+    containers = copy.deepcopy(containers) or [{"name": "app"}]
+    return {
+        "metadata": {"annotations": {NETWORKS_ANNOTATION: networks}},
+        "spec": {"containers": list(containers), **spec},
+    }
+
+
+def manifest(kind, name="web", namespace="apps", **rest):
+    return {
+        "apiVersion": "v1",
+        "kind": kind,
+        **rest,
+        "metadata": rest.get("metadata", {}) | {"name": name, "namespace": namespace},
+    }
+
+
+def pod(networks, *containers, **spec):
+    return manifest("Pod", **template(networks, *containers, **spec))

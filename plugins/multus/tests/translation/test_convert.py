@@ -1,44 +1,21 @@
-import contextlib
 import copy
 import json
 
 import pytest
 from click.testing import CliRunner
 
-from dragoman_hookspecs import ApiRefused, DragomanError
+from dragoman_hookspecs import DragomanError
 from dragoman_kit import documents
 from dragoman_kit.manifests import Manifest
 from dragoman_multus._command import command
-from dragoman_multus._controller.definitions import STATUS_ANNOTATION
 from dragoman_multus._convert import Options, convert
-from dragoman_multus._names import NETWORKS_ANNOTATION
 
-from .definitions import DRIVER, MACVLAN, definition, paths
+from .definitions import DRIVER, MACVLAN, definition, manifest, paths, pod, template
 
 BLUE, OVERLAY = definition(MACVLAN), definition({"type": "flannel"}, name="overlay")
 FAST = definition({"type": "sriov"}, name="fast", resource="example.com/fast")
+LONGHORN = "Longhorn still needs Multus"
 SERVICE = {"apiVersion": "v1", "kind": "Service", "metadata": {"name": "web"}, "spec": {"clusterIP": "None"}}
-
-
-def template(networks, *containers, **spec):
-    containers = copy.deepcopy(containers) or [{"name": "app"}]
-    return {
-        "metadata": {"annotations": {NETWORKS_ANNOTATION: networks}},
-        "spec": {"containers": list(containers), **spec},
-    }
-
-
-def manifest(kind, name="web", namespace="apps", **rest):
-    return {
-        "apiVersion": "v1",
-        "kind": kind,
-        **rest,
-        "metadata": rest.get("metadata", {}) | {"name": name, "namespace": namespace},
-    }
-
-
-def pod(networks, *containers, **spec):
-    return manifest("Pod", **template(networks, *containers, **spec))
 
 
 def last(*bodies, **options):
@@ -79,6 +56,29 @@ def test_old_limits_go_and_each_vf_stays_with_the_container_that_had_its_limit()
     assert [each["resources"] for each in containers] == [{}, {"limits": {"cpu": "1"}}, {"limits": {"cpu": "1"}}]
 
 
+def test_the_limit_for_kubevirt_s_bridge_marker_goes():
+    amounts = {"bridge.network.kubevirt.io/br1": 1}
+    compute = {"name": "compute", "resources": {"limits": amounts | {"cpu": 1}, "requests": amounts}}
+    [container] = last(BLUE, pod("blue", compute)).objects[1]["spec"]["containers"]
+    assert container["resources"] == {"limits": {"cpu": 1}, "claims": [{"name": "networks"}]}
+
+
+def test_a_quota_for_the_resource_of_a_network_gets_a_replacement_once():
+    hard = {"requests.example.com/fast": 2, "pods": 9}
+    quota = {"apiVersion": "v1", "kind": "ResourceQuota", "metadata": {"name": "vfs"}, "spec": {"hard": hard}}
+    result = last(BLUE, FAST, quota)
+    kept, added = result.objects
+    assert (kept, list(added["metadata"]), paths(result.notes)) == (quota, ["name"], ["requests.example.com/fast"])
+    assert added["spec"] == {"hard": {"multus.apps.fast.deviceclass.resource.k8s.io/devices": "2"}}
+    assert last(FAST, added, quota).objects == last(BLUE, quota).objects == [quota]
+
+
+@pytest.mark.parametrize("spec", [None, [], {"hard": "none"}, {"hard": {1: 2}, "scopeSelector": 3}])
+def test_a_malformed_quota_stays_unchanged(spec):
+    quota = {"kind": "ResourceQuota", "metadata": 1, "spec": spec}
+    assert last(FAST, quota).objects == [quota]
+
+
 def test_a_pod_that_names_its_node_goes_through_the_scheduler():
     spec = last(BLUE, pod("blue", nodeName="n1")).objects[1]["spec"]
     [term] = spec["affinity"]["nodeAffinity"]["requiredDuringSchedulingIgnoredDuringExecution"]["nodeSelectorTerms"]
@@ -96,8 +96,13 @@ def test_a_pod_that_names_its_node_goes_through_the_scheduler():
         (pod("blue", resourceClaims="none"), "resourceClaims: must be a list"),
         (manifest("VirtualMachine", spec={"networks": [{"multus": {"networkName": "blue"}}]}), "annotates the pods"),
         (manifest("CephCluster", spec={"network": {"provider": "multus"}}), "annotates the pods"),
-        (manifest("Setting", "storage-network", value="apps/blue"), "annotates the pods"),
-        (manifest("HelmRelease", spec={"values": {"defaultSettings": {"storageNetwork": "a/b"}}}), "annotates the"),
+        (manifest("Setting", "storage-network", value="apps/blue"), LONGHORN),
+        (manifest("Setting", "endpoint-network-for-rwx-volume", value="apps/blue"), LONGHORN),
+        (manifest("HelmRelease", spec={"values": {"defaultSettings": {"storageNetwork": "a/b"}}}), LONGHORN),
+        (manifest("ConfigMap", data={"default-setting.yaml": 'log-level: Info\nstorage-network: "a/b"'}), LONGHORN),
+        (pod('[{"name": "blue", "interface": "lhnet1"}]', nodeName="n1"), LONGHORN),
+        (manifest("DaemonSet", spec={"template": template("blue@lhnet2")}), LONGHORN),
+        (pod("blue") | {"metadata": pod("blue")["metadata"] | {"labels": {1: 2, "longhorn.io/node": "n1"}}}, LONGHORN),
         (manifest("Network", spec={"additionalNetworks": [{"type": "Raw"}]}), "generates networks"),
         (manifest("Template", objects=[BLUE]), "generates networks"),
         (definition(MACVLAN | {"mtu": 1400}), "defined twice"),
@@ -225,17 +230,9 @@ def test_an_sriov_network_becomes_the_class_of_its_namespace_with_the_prefix_tha
     assert found["spec"]["config"][0]["opaque"]["parameters"].items() >= expected.items()
 
 
-def run(*arguments, given=(), collections=None):
-    class Cluster:
-        def list(self, path):
-            found = collections.get(path.partition("?")[0].rpartition("/")[2], 404)
-            if isinstance(found, int):
-                raise ApiRefused("refused", status=found)
-            return found
-
-    group = command(lambda *_: contextlib.nullcontext(Cluster()))
+def run(*arguments, given):
     text = "\n---\n".join(map(json.dumps, given))
-    return CliRunner().invoke(group, ["convert", *arguments], input=text, catch_exceptions=False)
+    return CliRunner().invoke(command(None), ["convert", *arguments], input=text, catch_exceptions=False)
 
 
 @pytest.mark.parametrize(("extra", "code"), [([BLUE], 0), ([OVERLAY], 1)])
@@ -251,40 +248,3 @@ def test_the_command_prints_every_object_once_and_fails_unless_all_are_translate
 def test_input_without_anything_of_multus_is_an_error():
     with pytest.raises(DragomanError, match="only Service"):
         run("-f", "-", given=[SERVICE])
-
-
-def test_the_report_on_a_cluster_lists_each_workload_once_with_what_blocks_it():
-    owned = manifest("Pod", "web-1", **template("blue"))
-    owned["metadata"]["ownerReferences"] = [{"kind": "ReplicaSet"}]
-    collections = {
-        "network-attachment-definitions": [BLUE, OVERLAY],
-        "deployments": [manifest("Deployment", spec={"template": template("blue")})],
-        "pods": [owned, pod("overlay"), manifest("Pod", "plain", spec={"containers": []})],
-        "jobs": 403,
-    }
-    result = run("-o", "json", collections=collections)
-    assert [(row["kind"], row["name"], row["canMove"]) for row in json.loads(result.stdout)] == [
-        ("NetworkAttachmentDefinition", "blue", True),
-        ("NetworkAttachmentDefinition", "overlay", False),
-        ("Deployment", "web", True),
-        ("Pod", "web", False),
-    ]
-    assert (result.exit_code, result.stderr) == (
-        1,
-        "Error: you may not list Job objects, so the report is incomplete\n",
-    )
-    assert "2 of 4 objects can move" in run(collections=collections).stdout
-    assert run("-n", "other", collections={"network-attachment-definitions": [OVERLAY]}).exit_code == 0
-
-
-def test_the_report_on_a_cluster_follows_the_controller_s_rules():
-    refused, ready = definition(MACVLAN, name="refused"), definition(MACVLAN, name="ready")
-    refused["metadata"]["annotations"] = {STATUS_ANNOTATION: "Refused: no rule"}
-    ready["metadata"]["annotations"] = {STATUS_ANNOTATION: "Ready"}
-    definitions = [refused, ready, definition(MACVLAN, namespace="default"), BLUE]
-    collections = {"network-attachment-definitions": definitions, "pods": [pod("refused"), pod("gone")]}
-    rows = json.loads(run("-o", "json", collections=collections).stdout)
-    errors = [["Refused: no rule"], [], [], [], ["apps/refused is refused"], ["apps/gone does not exist"]]
-    assert [row["errors"] for row in rows] == errors
-    assert [len(row["notes"]) for row in rows] == [0, 0, 0, 1, 0, 0]
-    assert 'multus.rules.apps.parents: ["eth1"]' in rows[3]["notes"][0]

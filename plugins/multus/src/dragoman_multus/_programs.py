@@ -1,0 +1,172 @@
+"""Find the other programs that a migration affects, and say what to do about each."""
+
+from __future__ import annotations
+
+import contextlib
+import json
+import re
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from itertools import chain
+from typing import Final
+
+from dragoman_hookspecs import InvalidConfig, JsonObject
+from dragoman_multus import _advice, _longhorn, _quota_check
+from dragoman_multus._admission import REQUEST_ANNOTATION
+from dragoman_multus._cluster import Reader
+from dragoman_multus._convert import DEFINITION, POLICY, QUOTA
+from dragoman_multus._names import NETWORKS_ANNOTATION, class_name
+from dragoman_multus._network import Network
+from dragoman_multus._quotas import Quota
+from dragoman_multus._row import Row
+from dragoman_multus._translate import translate
+from dragoman_multus._workloads import part
+
+_INJECTOR: Final = "network-resources-injector"
+_OPERATOR_ANNOTATION: Final = "sriovnetwork.openshift.io/owner-ref"
+_NODE_SLICES: Final = re.compile(r'"node_slice_size"\s*:\s*"[^"]', re.IGNORECASE)
+_NO_OVERLAP_CHECK: Final = re.compile(r'"enable_overlapping_ranges"\s*:\s*false', re.IGNORECASE)
+
+
+def find(reader: Reader, namespace: str | None) -> Iterator[Row]:
+    """Yield what affects one namespace, or any."""
+    yield from _longhorn_rows(reader, namespace)
+    yield from _network_policies(reader, namespace)
+    yield from quotas(reader, namespace)
+    generated = [each for each in reader.list(DEFINITION) if _OPERATOR_ANNOTATION in _annotations(each)]
+    operator = (*reader.list("SriovOperatorConfig"), *reader.list(POLICY), *generated)
+    # A managed cluster shows only the status of its autoscaler.
+    autoscaler = reader.config_maps("cluster-autoscaler-status")
+    for program, workload, objects, advice in (
+        ("SR-IOV operator", "sriov-network-operator", operator, _advice.SRIOV_OPERATOR),
+        ("KubeVirt", "virt-operator|virt-controller", reader.list("KubeVirt"), _advice.KUBEVIRT),
+        ("Cluster Autoscaler", "cluster-autoscaler", autoscaler, _advice.CLUSTER_AUTOSCALER),
+        ("Karpenter", "karpenter", reader.list("NodePool"), _advice.KARPENTER),
+    ):
+        if found := next(chain(_running(reader, workload), objects), None):
+            yield Row.of(found, program, notes=advice)
+    yield from _admission(reader)
+    yield from _whereabouts(reader)
+
+
+def _running(reader: Reader, pattern: str) -> Iterator[JsonObject]:
+    """Yield the Deployments and DaemonSets that have one of these words in their name or in an image's."""
+    for body in (*reader.list("Deployment"), *reader.list("DaemonSet")):
+        containers = part(body, "spec", "template", "spec").get("containers") or ()
+        names = (body["metadata"]["name"], *(each.get("image") or "" for each in containers))
+        if any(re.search(rf"\b({pattern})\b", name) for name in names):
+            yield body
+
+
+def _annotations(body: JsonObject) -> JsonObject:
+    return part(body, "metadata", "annotations")
+
+
+def _networks(reader: Reader) -> Iterator[tuple[JsonObject, Network]]:
+    """Yield the definitions that can be translated, whatever the rules say today."""
+    for body in reader.list(DEFINITION):
+        with contextlib.suppress(InvalidConfig):
+            yield body, translate(body)
+
+
+def _longhorn_rows(reader: Reader, namespace: str | None) -> Iterator[Row]:
+    settings = reader.list("Setting")
+    if in_use := list(filter(_longhorn.uses_multus, settings)):
+        rows = (Row.of(each, "Longhorn", errors=_advice.LONGHORN) for each in in_use)
+        yield from (row for row in rows if namespace in (None, row.namespace))
+    elif found := next(chain(_running(reader, "longhorn-manager"), settings), None):
+        yield Row.of(found, "Longhorn", notes=_advice.LONGHORN_WITHOUT_NETWORK)
+
+
+def _network_policies(reader: Reader, namespace: str | None) -> Iterator[Row]:
+    program = "multi-networkpolicy"
+    if policies := reader.list("MultiNetworkPolicy", namespace):
+        yield from (Row.of(each, program, errors=_advice.NETWORK_POLICY) for each in policies)
+    elif found := next(_running(reader, program), None):
+        yield Row.of(found, program, notes=_advice.NETWORK_POLICY)
+
+
+def quotas(reader: Reader, namespace: str | None) -> Iterator[Row]:
+    """Yield the quotas that limit the resource of a network, with the replacements that they lack."""
+    if not (networks := _quota_check.by_resource(network for _, network in _networks(reader))):
+        return
+    found = [(body, Quota.of(body)) for body in reader.list(QUOTA, namespace)]
+    by_namespace: dict[str, list[Quota]] = {}
+    for _, quota in found:
+        by_namespace.setdefault(quota.namespace, []).append(quota)
+    for body, quota in found:
+        errors, notes, replacements = [], [], []
+        for lost in _quota_check.lost_limits(quota, by_namespace[quota.namespace], networks):
+            classes = set(map(class_name, networks[lost.resource]))
+            if not quota.has_scopes and classes <= _charged_classes(reader, lost.resource):
+                notes.append(_advice.QUOTA_COUNTS.format(resource=lost.resource))
+            elif lost.replacement:
+                errors.append(_advice.QUOTA.format(resource=lost.resource))
+                replacements.append(lost.replacement)
+                notes += lost.caveats
+            else:
+                notes += (_advice.QUOTA_REPLACED.format(resource=lost.resource), lost.caveats[0])
+        if errors or notes:
+            row = Row.of(body, "Quota", errors=errors, notes=list(dict.fromkeys(notes)))
+            yield replace(row, replacements=replacements)
+
+
+def _charged_classes(reader: Reader, resource: str) -> set[str]:
+    """Return the classes whose claims Kubernetes charges to a quota for the resource."""
+    classes = reader.list("DeviceClass")
+    return {each["metadata"]["name"] for each in classes if each["spec"].get("extendedResourceName") == resource}
+
+
+def _admission(reader: Reader) -> Iterator[Row]:
+    for body in reader.list("MutatingWebhookConfiguration"):
+        if webhooks := _for_new_pods(body):
+            names = (body["metadata"]["name"], *(each["name"] for each in webhooks))
+            if any(_INJECTOR in name for name in names):
+                yield Row.of(body, _INJECTOR, notes=_advice.INJECTOR)
+            else:
+                yield Row.of(body, "Mutating webhooks", notes=_advice.MUTATING_WEBHOOK)
+    checks = chain(
+        filter(_for_new_pods, reader.list("ValidatingWebhookConfiguration")),
+        filter(_knows_only_multus, reader.list("ValidatingAdmissionPolicy")),
+    )
+    yield from (Row.of(each, "Validating webhooks and policies", notes=_advice.VALIDATION) for each in checks)
+
+
+def _knows_only_multus(policy: JsonObject) -> bool:
+    text = json.dumps(policy["spec"])
+    return NETWORKS_ANNOTATION in text and REQUEST_ANNOTATION not in text
+
+
+def _for_new_pods(configuration: JsonObject) -> Sequence[JsonObject]:
+    wanted = {"operations": {"CREATE", "*"}, "apiGroups": {"", "*"}, "resources": {"pods", "*", "*/*"}}
+    return [
+        webhook
+        for webhook in configuration.get("webhooks") or ()
+        if any(
+            all(values.intersection(rule.get(key) or ()) for key, values in wanted.items())
+            for rule in webhook.get("rules") or ()
+        )
+    ]
+
+
+def _whereabouts(reader: Reader) -> Iterator[Row]:
+    """Yield the networks whose addresses are in several IPPools, or else the first that uses whereabouts."""
+    found = [(body, network.ipam) for body, network in _networks(reader) if network.ipam.plugin == "whereabouts"]
+    subnets = {(ipam.space, each.subnet) for _, ipam in found for each in ipam.ranges}
+    # Two subnets overlap only if one contains the other.
+    overlapping = {
+        each
+        for space, subnet in subnets
+        for length in range(subnet.prefixlen)
+        if (outer := (space, subnet.supernet(new_prefix=length))) in subnets
+        for each in ((space, subnet), outer)
+    }
+    rows = []
+    for body, ipam in found:
+        config = body["spec"]["config"]
+        if _NODE_SLICES.search(config) or any((ipam.space, each.subnet) in overlapping for each in ipam.ranges):
+            if _NO_OVERLAP_CHECK.search(config):
+                rows.append(Row.of(body, "whereabouts", errors=_advice.WHEREABOUTS_UNCHECKED))
+            else:
+                rows.append(Row.of(body, "whereabouts", notes=_advice.WHEREABOUTS_SPLIT))
+    yield from rows or (Row.of(body, "whereabouts", notes=_advice.WHEREABOUTS) for body, _ in found[:1])

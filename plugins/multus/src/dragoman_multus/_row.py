@@ -1,0 +1,36 @@
+"""One finding of the report on a cluster."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+from dragoman_hookspecs import JsonObject
+
+
+@dataclass(frozen=True, slots=True)
+class Row:
+    """An object, with the ``errors`` that keep it from moving.
+
+    With ``program``, the row is about that program, and the object is the one by which it was found.
+    """
+
+    kind: str
+    namespace: str | None
+    name: str
+    program: str = ""
+    errors: Sequence[str] = ()
+    notes: Sequence[str] = ()
+    replacements: Sequence[JsonObject] = ()
+
+    @classmethod
+    def of(cls, body: JsonObject, program: str = "", *, errors: Sequence[str] = (), notes: Sequence[str] = ()) -> Row:
+        """Return the row of a stored object."""
+        return cls(body["kind"], body["metadata"].get("namespace"), body["metadata"]["name"], program, errors, notes)
+
+    def to_json(self) -> JsonObject:
+        """Return the form of ``-o json``."""
+        names = {"kind": self.kind, "namespace": self.namespace, "name": self.name}
+        verdict = {"canMove": not self.errors, "errors": list(self.errors), "notes": list(self.notes)}
+        optional = {"program": self.program, "replacements": list(self.replacements)}
+        return names | verdict | {key: value for key, value in optional.items() if value}
