@@ -16,11 +16,6 @@ from tests.cluster.waiting import until
 
 PROGRAMS = ("multus-daemon", "multus-shim", "whereabouts", "controlloop", "reconciler")
 _GROUP = "whereabouts.cni.cncf.io"
-_KINDS = {
-    multus.CRD: "NetworkAttachmentDefinition",
-    f"ippools.{_GROUP}": "IPPool",
-    f"overlappingrangeipreservations.{_GROUP}": "OverlappingRangeIPReservation",
-}
 _ACCOUNT = "var/run/secrets/kubernetes.io/serviceaccount"
 _IN_CLUSTER = {"KUBERNETES_SERVICE_HOST": files.ADDRESS, "KUBERNETES_SERVICE_PORT": "6443"}
 
@@ -48,16 +43,24 @@ class RealMultus:
 
     def start(self) -> None:
         node = self._node
-        for name, kind in _KINDS.items():
-            node.api.apply(_crd(name, kind))
-        node.kubectl("wait", "--for=condition=Established", *(f"crd/{name}" for name in _KINDS))
+        define_kind(node, multus.CRD, "v1", "NetworkAttachmentDefinition")
+        for kind in ("IPPool", "OverlappingRangeIPReservation"):
+            define_kind(node, f"{kind.lower()}s.{_GROUP}", "v1alpha1", kind)
         self._write_files()
         command: list[str | Path] = [self._folder / "multus-daemon", f"--config={node.disk / 'multus.json'}"]
-        plugins = f"{runtime.installed() / 'cni'}:{self.binary.parent}"
+        plugins = f"{self.binary.parent}:{runtime.installed() / 'cni'}"
         self._run("multus-daemon", command, {"MULTUS_NODE_NAME": node.name, "CNI_PATH": plugins})
         until(lambda: list((node.disk / "cni").glob("00-multus.*")), "Multus is the CNI plugin")
         self._run("controlloop", ["chroot", self._root, "/controlloop"], {"NODENAME": node.name})
         self.schedule_clean_up("30 4 * * *")
+
+    def offer(self, resource: str, link: str) -> None:
+        """Offer one link as an extended resource for host-device. A device plugin could pass only a PCI address."""
+        plugin = self.binary.parent / "host-device"
+        real = runtime.installed() / "cni" / plugin.name
+        plugin.write_text(f"""#!/bin/sh\nsed '1s/{{/{{"device":"{link}",/' | {real}\n""")
+        plugin.chmod(0o755)
+        self._node.api.patch("Node", self._node.name, {"status": {"capacity": {resource: "1"}}}, "status")
 
     def schedule_clean_up(self, cron: str) -> None:
         """Restart whereabouts' clean-up with this schedule."""
@@ -96,10 +99,12 @@ class RealMultus:
         (disk / "multus.json").write_text(json.dumps(daemon))
 
 
-def _crd(name: str, kind: str) -> Object:
+def define_kind(node: Node, name: str, version: str, kind: str) -> None:
+    """Install the CRD ``PLURAL.GROUP`` without a schema, and wait until it is served."""
     plural, _, group = name.partition(".")
     schema = {"openAPIV3Schema": {"type": "object", "x-kubernetes-preserve-unknown-fields": True}}
-    version = {"name": "v1alpha1" if group == _GROUP else "v1", "served": True, "storage": True, "schema": schema}
-    spec = {"group": group, "scope": "Namespaced", "names": {"plural": plural, "kind": kind}, "versions": [version]}
+    versions = [{"name": version, "served": True, "storage": True, "schema": schema}]
+    spec = {"group": group, "scope": "Namespaced", "names": {"plural": plural, "kind": kind}, "versions": versions}
     head = {"apiVersion": "apiextensions.k8s.io/v1", "kind": "CustomResourceDefinition"}
-    return head | {"metadata": {"name": name}, "spec": spec}
+    node.api.apply(head | {"metadata": {"name": name}, "spec": spec})
+    node.kubectl("wait", "--for=condition=Established", f"crd/{name}")

@@ -1,30 +1,22 @@
 """Namespaces move to Dragoman and back while real Multus and whereabouts serve the same network."""
 
 import json
-import os
-from pathlib import Path
 
 import pytest
 
 from tests.cluster import agent_image, multus, objects
 from tests.cluster.case import Case
 from tests.cluster.cluster import Cluster
-from tests.cluster.conftest import require_root, showing_logs
+from tests.cluster.conftest import showing_logs
 from tests.cluster.machine import fresh_disk
 from tests.cluster.real_multus import RealMultus
 
-PROGRAMS = os.environ.get("DRAGOMAN_MULTUS_BIN")
-pytestmark = [
-    pytest.mark.extended,
-    pytest.mark.skipif(not PROGRAMS, reason="DRAGOMAN_MULTUS_BIN names no folder with Multus and whereabouts"),
-    multus.NEEDS_MUTATING_POLICIES,
-]
+pytestmark = [pytest.mark.extended, multus.NEEDS_MUTATING_POLICIES]
 IP_POOL = "198.18.0.0-24"
 
 
 @pytest.fixture(scope="module")
-def cluster(request):
-    require_root()
+def cluster(request, programs):
     with fresh_disk() as disk:
         cluster = Cluster(disk, 1, all_in_one=True)
         try:
@@ -36,8 +28,8 @@ def cluster(request):
 
 
 @pytest.fixture(scope="module")
-def real(cluster):
-    real = RealMultus(cluster.control_plane, Path(PROGRAMS))
+def real(cluster, programs):
+    real = RealMultus(cluster.control_plane, programs)
     real.start()
     return real
 
