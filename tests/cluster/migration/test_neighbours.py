@@ -6,7 +6,7 @@ import sys
 
 import pytest
 
-from tests.cluster import agent_image, multus, neighbours
+from tests.cluster import agent_image, image, multus, neighbours
 from tests.cluster.api import ApiError
 from tests.cluster.case import Case
 from tests.cluster.cluster import fresh_cluster
@@ -167,6 +167,11 @@ def test_a_namespace_moves_and_returns_while_its_neighbours_keep_working(cluster
     shop.event("second-vf", "FailedResourceClaimCreation", "exceeded quota")
     shop.delete("second-vf")
     assert shop.programs() == others | {"Quota": True, "Longhorn": False}
+
+    cluster.kubectl("debug", "--namespace=shop", "edge", "--copy-to=copy", f"--set-image=app={image.BUSYBOX}")
+    shop.running("copy")
+    assert shop.links("copy") == set()
+    shop.delete("copy")
 
     # Longhorn replaces a pod, and the VM gets a second network, which KubeVirt asks for in every pass.
     replaced = next(iter(storage))
