@@ -107,7 +107,7 @@ def _paragraphs(rows: Sequence[Row]) -> Iterator[str]:
         name = "/".join(filter(None, (row.namespace, row.name)))
         groups.setdefault((heading, *row.errors, *row.notes), []).append(f"{row.kind} {name}")
     width = max(min(shutil.get_terminal_size().columns, _MAX_WIDTH), _MIN_WIDTH)
-    wrapper = textwrap.TextWrapper(width, "  ", "  ", break_long_words=False, break_on_hyphens=False)
+    wrapper = textwrap.TextWrapper(width, "  - ", "    ", break_long_words=False, break_on_hyphens=False)
     for (heading, *advice), found in groups.items():
         texts = (f"Found: {', '.join(found)}", *advice)
         yield "\n".join([heading, *(wrapper.fill(printable(text)) for text in texts)])
