@@ -4,7 +4,6 @@ import json
 import socket
 import subprocess
 from dataclasses import replace
-from pathlib import Path
 
 import pytest
 
@@ -14,36 +13,11 @@ from dragoman_testkit import netns
 from dragoman_testkit.bench import Bench, allocate, host_links
 from dragoman_testkit.contract import ManagerContract, reconfigure_link
 
+from .host import GATEWAYS, addresses, claim, ip, manager, port_name, port_of
+
 pytestmark = pytest.mark.kernel
 
-GATEWAYS = ("198.51.100.1/24", "2001:db8:1::1/64")
 ETHER_TYPE = 0x88B5
-
-
-def ip(arguments):
-    return json.loads(subprocess.check_output(["ip", "-json", "-details", *arguments.split()]) or "null")
-
-
-def port_of(record):
-    (port,) = [each for each in ip("link show type veth") if each["ifname"] == port_name(record)]
-    return port
-
-
-def port_name(record):
-    """The peer of the link, wherever that is."""
-    if record.attached is None:
-        return ip(f"link show {record.prepared.target.name}")[0]["link"]
-    command = ["nsenter", f"--net={record.netns.path}", "ip", "-json", "link", "show", "type", "veth"]
-    (link,) = json.loads(subprocess.check_output(command))
-    return socket.if_indextoname(link["link_index"])
-
-
-def addresses(name):
-    return [
-        f"{each['local']}/{each['prefixlen']}"
-        for each in ip(f"address show {name}")[0]["addr_info"]
-        if each["scope"] == "global"
-    ]
 
 
 class TestCreatedBridge(ManagerContract):
@@ -68,35 +42,6 @@ class TestCreatedBridge(ManagerContract):
 
     def simulate_workload(self, record, pod):
         reconfigure_link(record, pod)
-
-
-@pytest.fixture
-def host():
-    with netns.private_host():
-        yield
-
-
-@pytest.fixture
-def node_bridge(host):
-    """The node's address and default route are on br0, whose MAC and MTU follow its ports."""
-    for command in (
-        "link add br0 up type bridge",
-        "link add eth1 address fe:54:00:00:00:01 mtu 9000 master br0 up type veth peer name switch mtu 9000",
-        "link set switch up",
-        "address add 192.0.2.10/24 dev br0",
-        "route add default via 192.0.2.1",
-    ):
-        ip(command)
-    Path("/proc/sys/net/ipv4/ip_forward").write_text("1")
-
-
-def manager(folder, **entry):
-    return Bench.of(plugin, BridgeSettings(bridges=(BridgeEntry(name="br0", **entry),)), folder, 30)
-
-
-def claim(bench, number=0, *, common=None, **own):
-    parameters = Parameters(pod_if_name="net1", own=BridgeParameters(**own), **(common or {}))
-    return allocate(bench.scan().devices[0], parameters, number)
 
 
 def packet_socket(pod, name="net1"):
@@ -141,42 +86,6 @@ def test_one_claims_mtu_does_not_cripple_a_created_bridge_for_the_next(host, tmp
     bench.prepare(claim(bench, common={"mtu": 68}))
     record = bench.prepare(claim(bench, 1, gateway_addresses=GATEWAYS))
     assert (ip(f"link show {record.prepared.target.name}")[0]["mtu"], addresses("br0")) == (1500, list(GATEWAYS))
-
-
-def test_a_gateway_serves_pods_and_leaves_with_the_last_of_them(node_bridge, tmp_path):
-    bench = manager(tmp_path)
-    first = bench.prepare(claim(bench, gateway_addresses=GATEWAYS))
-    second = bench.prepare(claim(bench, 1, common={"addresses": ("198.51.100.2/24",)}, gateway_addresses=GATEWAYS))
-    bench.free(first)
-    with netns.pod() as pod, socket.create_server(("198.51.100.1", 80)) as server:
-        second = bench.attach(second, pod.netns)
-        with pod.entered(), socket.create_connection(server.getsockname(), 30):
-            pass
-        bench.free(bench.detach(second, pod.netns))
-    assert addresses("br0") == ["192.0.2.10/24"]
-
-
-def test_an_address_that_the_node_or_a_cni_pod_relies_on_stays(node_bridge, tmp_path):
-    bench = manager(tmp_path)
-    record = bench.prepare(claim(bench, gateway_addresses=("192.0.2.10/24", *GATEWAYS)))
-    ip("link add veth0123abcd master br0 type veth peer name inpod")
-    bench.free(record)
-    assert addresses("br0") == ["192.0.2.10/24", *GATEWAYS]
-    ip("link delete inpod")
-    ip("address add 198.51.100.7/24 dev br0")  # The kernel would delete it with the first of its subnet.
-    bench.recover(complete=True)
-    assert addresses("br0") == ["192.0.2.10/24", GATEWAYS[0], "198.51.100.7/24"]
-
-
-@pytest.mark.parametrize(
-    ("bridge", "gateway"), [("br0", "192.0.2.1/24"), ("br1", "192.0.2.129/25"), ("br1", "192.0.0.1/16")]
-)
-def test_a_gateway_in_a_network_of_the_node_is_refused(node_bridge, tmp_path, bridge, gateway):
-    before, bench = host_links(), manager(tmp_path, if_name=bridge, create=True)
-    with pytest.raises(DeviceError, match=r"overlaps the node's address 192\.0\.2\.10/24 on br0"):
-        bench.prepare(claim(bench, gateway_addresses=(gateway,)))
-    assert host_links()["br0"] == before["br0"]
-    assert "br1" not in host_links()
 
 
 @pytest.mark.parametrize("use", ["link add eth1 master br0 type veth", "address add 203.0.113.1/24 dev br0"])
@@ -227,18 +136,6 @@ def test_drift_is_reported_and_repaired_under_the_pod(host, tmp_path, damage, dr
         assert ("PROMISC" in ip("link show br0")[0]["flags"], addresses("br0")) == (True, list(GATEWAYS))
 
 
-def test_the_nodes_bridge_is_not_replaced_and_its_ports_return_with_it(node_bridge, tmp_path):
-    bench = manager(tmp_path, create=True)
-    with netns.pod() as pod:
-        record = bench.attach(bench.prepare(claim(bench)), pod.netns)
-        ip("link delete br0")
-        assert bench.recover(record)[0].outcome is Recovery.INTACT
-        assert bench.verify(record)[0].drift == ("bridge br0 does not exist",)
-        ip("link add br0 up type bridge")
-        bench.recover(record)
-        assert port_of(record)["master"] == "br0"
-
-
 def test_a_link_that_is_left_down_has_never_had_carrier(host, tmp_path):
     bench = manager(tmp_path, create=True)
     with netns.pod() as pod:
@@ -259,7 +156,7 @@ def test_only_usable_bridges_are_offered_and_the_others_say_why(node_bridge, tmp
     )
     bench = Bench.of(plugin, BridgeSettings(bridges=entries), tmp_path, 30)
     plain, tagged = (inventory := bench.scan()).devices
-    assert (plain.attributes["entry"], plain.depends_on, plain.unhealthy) == ("plain", ("br0",), "")
+    assert (plain.attributes["entry"], plain.depends_on, plain.unhealthy) == ("plain", ("br0", "eth1"), "")
     assert "br0 does not filter VLANs" in tagged.unhealthy
     not_a_bridge, missing = inventory.warnings
     assert "eth1 is not a bridge" in not_a_bridge

@@ -57,6 +57,11 @@ def set_node_endpoints(endpoints: NodeEndpoints) -> None:
     _endpoints = endpoints
 
 
+def node_endpoints() -> NodeEndpoints:
+    """Return what the agent has set. It is empty until the agent knows the node."""
+    return _endpoints
+
+
 def host_use(netlink: Netlink, links: Sequence[LinkInfo], *, other_namespaces: bool = True) -> Mapping[str, HostUse]:
     """Return the links that the host uses, by name. ``links`` are all of its links.
 

@@ -1,6 +1,6 @@
 """Connects ports to bridges, and creates and deletes what they share: a bridge, its gateways and their addresses.
 
-Nothing is counted or stored. The ports stay on the host, so the kernel always shows what is in use.
+No use is counted or stored. The ports stay on the host, so the kernel always shows what is in use.
 """
 
 from __future__ import annotations
@@ -13,6 +13,7 @@ from pathlib import Path
 
 from dragoman_bridge import _gateways, _kernel, _ports
 from dragoman_bridge._kernel import PROMISCUOUS, Filtering, Port
+from dragoman_bridge._node_bridges import NodeBridges
 from dragoman_bridge._ports import PortSpec
 from dragoman_hookspecs import DeviceError, rules
 from dragoman_kit import identity, made, tags
@@ -22,7 +23,7 @@ from dragoman_kit.netlink import LinkInfo, Netlink
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Connection:
-    """What one allocation needs on the host. ``create``: the bridge may be created."""
+    """What one allocation needs on the host. ``create``: the settings allow creating the bridge."""
 
     bridge: str
     create: bool
@@ -53,9 +54,10 @@ class Reading:
 class Bridges:
     """The bridges of one manager. Thread-safe; methods raise ``DeviceError``."""
 
-    def __init__(self, owner: str, proc: Path) -> None:
+    def __init__(self, owner: str, proc: Path, of_the_node: NodeBridges) -> None:
         self._owner = f"{owner}-bridges"
         self._proc = proc
+        self._of_the_node = of_the_node
         self._lock = threading.Lock()
 
     def is_ours(self, link: LinkInfo) -> bool:
@@ -67,6 +69,8 @@ class Bridges:
         bridge = netlink.link(wanted.bridge)
         if bridge is None and not wanted.create:
             raise DeviceError(f"bridge {wanted.bridge} does not exist; add it to the node")
+        if bridge is None and self._of_the_node.get(wanted.bridge):
+            raise DeviceError(self._of_the_node.missing(wanted.bridge))
         if bridge and bridge.kind != "bridge":
             raise DeviceError(f"link {wanted.bridge} is not a bridge; name another link in the bridge settings")
         if bridge and wanted.port.has_vlans and (problem := self.vlan_problem(netlink, bridge)):
@@ -108,7 +112,7 @@ class Bridges:
             if (port := netlink.link(wanted.port.name)) is None:
                 return
             found = self.find(netlink, wanted)
-            _gateways.refuse_overlap(netlink, netlink.link(_gateway_name(wanted)), wanted.gateways)
+            _gateways.refuse_takeover(netlink, netlink.link(_gateway_name(wanted)), wanted.gateways)
             bridge = found or self._create(netlink, wanted.bridge, max(port.mtu, rules.MTU_MIN_IPV6))
             if self.is_ours(bridge):
                 if wanted.port.has_vlans:

@@ -5,13 +5,15 @@ from __future__ import annotations
 import contextlib
 import socket
 from collections.abc import Iterator, Sequence
-from ipaddress import IPv4Interface, IPv6Interface, ip_interface
+from ipaddress import IPv4Interface, IPv6Interface, ip_address, ip_interface
+from itertools import chain
 from pathlib import Path
 from uuid import uuid4
 
+from dragoman_bridge import _node_routes
 from dragoman_bridge._ports import stable_mac, write_sysctls
 from dragoman_hookspecs import DeviceError
-from dragoman_kit import configure
+from dragoman_kit import configure, uplinks
 from dragoman_kit.netlink import LinkInfo, Netlink
 from dragoman_kit.wire import Entry
 
@@ -28,18 +30,25 @@ def missing(netlink: Netlink, link: LinkInfo | None, wanted: Sequence[str]) -> l
     return [address for address in wanted if ip_interface(address) not in present]
 
 
-def refuse_overlap(netlink: Netlink, link: LinkInfo | None, wanted: Sequence[str]) -> None:
-    """Raise ``DeviceError`` if a new address would take over a network that the node is in, or its router's address."""
+def refuse_takeover(netlink: Netlink, link: LinkInfo | None, wanted: Sequence[str]) -> None:
+    """Raise ``DeviceError`` if a new address would take over a router of the node, or a network that it uses."""
+    index = link.index if link else None
     for address in map(ip_interface, missing(netlink, link, wanted)):
-        for entry in netlink.addresses(0):
-            other, is_here = _interface(entry), link is not None and entry["index"] == link.index
-            # A single address, like kube-proxy's for each Service, brings no route. Every link has a link-local one.
-            no_subnet = other.network.num_addresses == 1 or (other.version == 6 and other.is_link_local)
-            if no_subnet or (is_here and _is_ours(entry)) or not _overlap(address, other):
-                continue
+        for reason in chain(_overlaps(netlink, index, address), _node_routes.conflicts(netlink, index, address)):
+            advice = "use another subnet, or remove gatewayAddresses (isGateway) if that network has a router"
+            raise DeviceError(f"gateway address {address} {reason}; {advice}")
+
+
+def _overlaps(netlink: Netlink, index: int | None, address: IPv4Interface | IPv6Interface) -> Iterator[str]:
+    primary = set(map(ip_address, uplinks.node_endpoints().addresses))
+    for entry in netlink.addresses(0):
+        other = _interface(entry)
+        # A single address, like kube-proxy's for each Service, brings no route. Every link has a link-local one.
+        no_subnet = other.network.num_addresses == 1 or (other.version == 6 and other.is_link_local)
+        is_harmless = (no_subnet and other.ip not in primary) or (entry["index"] == index and _is_ours(entry))
+        if not is_harmless and _overlap(address, other):
             where = f" on {holder.name}" if (holder := netlink.link_at(entry["index"])) else ""
-            advice = "use another subnet, or remove gatewayAddresses if that network has a router"
-            raise DeviceError(f"gateway address {address} overlaps the node's address {other}{where}; {advice}")
+            yield f"overlaps the node's address {other}{where}"
 
 
 def add(netlink: Netlink, proc: Path, link: LinkInfo, wanted: Sequence[str]) -> None:

@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 import contextlib
+import os
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
-from dragoman_bridge import _kernel, _ports
+from dragoman_bridge import _kernel, _ports, _uplinks
 from dragoman_bridge._bridges import Bridges, Connection, Reading
+from dragoman_bridge._node_bridges import NodeBridges
 from dragoman_bridge._parameters import check_parameters, own
 from dragoman_bridge._settings import BridgeEntry, BridgeSettings
 from dragoman_hookspecs import (
@@ -38,6 +40,7 @@ from dragoman_hookspecs import (
 )
 from dragoman_kit import entries, made, netns, tags
 from dragoman_kit.configure import step
+from dragoman_kit.events import watch_links
 from dragoman_kit.manager import NetdevManager
 from dragoman_kit.netlink import LinkInfo, Netlink
 from dragoman_kit.stacked.settings import LINKS, vlan_ids
@@ -52,26 +55,52 @@ class Bridge(NetdevManager[BridgeSettings]):
 
     def __init__(self, context: Context, settings: BridgeSettings) -> None:
         super().__init__(context, settings)
-        self._bridges = Bridges(self._owner, context.host.proc)
+        self._of_the_node = NodeBridges(context)
+        self._bridges = Bridges(self._owner, context.host.proc, self._of_the_node)
+        self._in_use: dict[str, str] = {}
+        """The bridge of each allocation, by its tag."""
         self._kernel_has_bridges = self._kernel_can_filter = False
 
     def inventory(self) -> Inventory:
-        """Return a device for each entry whose bridge exists or may be created."""
+        """Return a device for each entry whose bridge exists, may be created, or is awaited by claims."""
         devices, warnings = [], []
         with step("look for bridges"), Netlink() as netlink:
+            links = netlink.links() if self.settings.bridges else []
+            named, in_use = made.by_name(links), set(self._in_use.values())
             for entry in (each for each in self.settings.bridges if each.count):
-                link = netlink.link(entry.bridge)
+                link, device = named.get(entry.bridge), _device(entry)
                 if link and link.kind != "bridge":
                     warnings.append(f"bridge device {entry.name} is not offered: link {entry.bridge} is not a bridge")
-                elif link and not self._bridges.is_ours(link):
+                elif link and self._bridges.is_ours(link):
+                    devices.append(
+                        replace(device, unhealthy=self._kernel_problem(entry) or _uplinks.outage(link, links))
+                    )
+                elif link:
+                    device = self._on_the_nodes_bridge(entry, link, links)
                     problem = self._bridges.vlan_problem(netlink, link) if entry.vlans else ""
-                    devices.append(replace(_device(entry), depends_on=(entry.bridge,), unhealthy=problem))
-                elif link or entry.create:
-                    devices.append(replace(_device(entry), unhealthy=self._kernel_problem(entry)))
+                    devices.append(replace(device, unhealthy=problem or device.unhealthy))
+                elif (entry.create or entry.bridge in in_use) and self._of_the_node.get(entry.bridge):
+                    devices.append(replace(device, unhealthy=self._of_the_node.missing(entry.bridge)))
+                elif entry.create:
+                    devices.append(replace(device, unhealthy=self._kernel_problem(entry)))
                 elif not entry.optional:
                     missing = f"bridge {entry.bridge} does not exist; add it to the node, or set create: true"
                     warnings.append(f"bridge device {entry.name} is not offered: {missing}")
         return Inventory(devices=tuple(devices), warnings=tuple(warnings))
+
+    def _on_the_nodes_bridge(self, entry: BridgeEntry, bridge: LinkInfo, links: Sequence[LinkInfo]) -> Device:
+        name, uplinks = entry.bridge, [link.name for link in _uplinks.of(bridge, links)]
+        known = self._of_the_node.remember(name, uplinks)
+        problem = _uplinks.outage(bridge, links) if bridge.up else f"bridge {name} is down"
+        if uplinks:
+            # The agent then also counts the outages between two scans. One of several uplinks may fail.
+            needed = (name, *uplinks) if len(uplinks) == 1 else (name,)
+            return replace(_device(entry), depends_on=needed, unhealthy=problem)
+        if known.uplinks and made.by_name(links).keys().isdisjoint(known.uplinks):
+            advice = f"restore it, or delete {self._of_the_node.path(name)} if the bridge needs none"
+            problem = f"bridge {name} has lost its uplink {', '.join(known.uplinks)}; {advice}"
+        # Without depends_on: this bridge loses its carrier with its last pod, and only the next pod brings it back.
+        return replace(_device(entry), unhealthy=problem)
 
     def _kernel_problem(self, entry: BridgeEntry) -> str:
         """Only a success is remembered, because a module may get loaded."""
@@ -99,9 +128,9 @@ class Bridge(NetdevManager[BridgeSettings]):
 
     @hookimpl
     def watch_devices(self, request: WatchDevices) -> None:
-        """Watch links only if a bridge is configured."""
-        if self.settings.bridges:
-            super().watch_devices(request)
+        """Watch links, and the files that an administrator may delete, only if a bridge is configured."""
+        if paths := {self._of_the_node.path(entry.bridge) for entry in self.settings.bridges}:
+            watch_links(request.changed, request.stopped, poll=lambda: set(filter(os.path.exists, paths)) or None)
         request.stopped.wait()
 
     @hookimpl
@@ -122,7 +151,9 @@ class Bridge(NetdevManager[BridgeSettings]):
     def setup_device(self, request: SetupDevice) -> Prepared:
         """Create the veth pair and connect its port."""
         prepared = super().setup_device(request)
-        self._bridges.connect(self._connection(Record(allocation=request.allocation)))
+        wanted = self._connection(Record(allocation=request.allocation))
+        self._in_use[wanted.port.tag] = wanted.bridge
+        self._bridges.connect(wanted)
         return prepared
 
     @hookimpl
@@ -143,12 +174,15 @@ class Bridge(NetdevManager[BridgeSettings]):
     def free_device(self, request: FreeDevice) -> None:
         """Delete the veth pair, and what only it needed."""
         super().free_device(request)
-        self._bridges.release(self._connection(request.record))
+        wanted = self._connection(request.record)
+        self._in_use.pop(wanted.port.tag, None)
+        self._bridges.release(wanted)
 
     @hookimpl
     def recover_devices(self, request: RecoverDevices) -> Sequence[Recovered]:
         """Recreate missing links, and repair the ports of all, also of those in pods."""
         outcomes = list(super().recover_devices(request))
+        self._in_use |= {each.port.tag: each.bridge for each in map(self._connection, request.records)}
         for index, (record, drift) in enumerate(zip(request.records, self._drift(request.records), strict=True)):
             if drift and outcomes[index].outcome is not Recovery.LOST:
                 try:
@@ -176,11 +210,9 @@ class Bridge(NetdevManager[BridgeSettings]):
     def _connection(self, record: Record) -> Connection:
         allocation, tag = record.allocation, tags.tag(self._owner, record.allocation)
         device, ours = allocation.device, own(allocation.parameters)
-        # The node's own bridge may vanish for a moment while its network is reconfigured. Its name must stay free.
-        is_the_nodes = bool(device.depends_on) and record.attached is not None
         return Connection(
             bridge=str(device.attributes["parentIfName"]),
-            create=bool(device.private.get("create")) and not is_the_nodes,
+            create=bool(device.private.get("create")),
             promiscuous=ours.promiscuous_bridge,
             gateways=ours.gateway_addresses,
             port=_ports.PortSpec(
