@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import platform
+import struct
 from collections import Counter, defaultdict
 from collections.abc import Iterator
 from contextlib import suppress
@@ -10,9 +11,12 @@ from pathlib import Path
 
 import pytest
 
+from dragoman_kit._ethtool_ioctl import Ioctl, to_bytes
+from dragoman_kit.netlink import Netlink
 from tests.hardware.card import Card, read, run
 
 CARD = pytest.StashKey[Card]()
+_ETHTOOL_GDRVINFO, _DRVINFO_WORDS = 3, 48
 
 
 class Results:
@@ -63,19 +67,26 @@ class Results:
 
 def facts(card: Card) -> Iterator[str]:
     """Yield the versions of Dragoman, the kernel, the driver and the firmware."""
-    commit, about = "unknown", {}
+    commit = "unknown"
     with suppress(OSError):
         commit = run("git", "-C", Path(__file__).parent, "rev-parse", "--short", "HEAD").strip()
-    if card.link:
-        with suppress(OSError):
-            about = dict(line.partition(": ")[::2] for line in run("ethtool", "-i", card.link).splitlines())
+    driver, version, firmware = _driver_info(card.link)
     rdma = next(card.path.glob("infiniband/*"), None)
-    driver = about.get("driver") or (card.path / "driver").resolve().name
+    driver = driver or (card.path / "driver").resolve().name
     yield f"- Dragoman: {commit}"
     yield f"- kernel: {platform.release()} {platform.machine()}"
     yield f"- card: {card}, {read(card.path / 'vendor')}:{read(card.path / 'device')}"
-    yield f"- driver: {driver} {about.get('version') or read(card.path / 'driver/module/version')}".rstrip()
-    yield f"- firmware: {about.get('firmware-version') or (rdma and read(rdma / 'fw_ver')) or 'unknown'}"
+    yield f"- driver: {driver} {version or read(card.path / 'driver/module/version')}".rstrip()
+    yield f"- firmware: {firmware or (rdma and read(rdma / 'fw_ver')) or 'unknown'}"
     if rdma:
         shared = read(card.sys / "module/ib_core/parameters/netns_mode") != "N"
         yield f"- RDMA: {rdma.name}, {'shared' if shared else 'exclusive'} mode"
+
+
+def _driver_info(link: str | None) -> list[str]:
+    """Return the driver's name and version and the firmware's version, with which ``ethtool_drvinfo`` begins."""
+    if link:
+        with suppress(OSError), Netlink() as netlink:
+            reply = to_bytes(Ioctl(netlink, link).ethtool(_ETHTOOL_GDRVINFO, *[0] * _DRVINFO_WORDS))
+            return [each.partition(b"\0")[0].decode() for each in struct.unpack_from("32s32s32s", reply)]
+    return ["", "", ""]
