@@ -518,6 +518,32 @@ spec:
                               nullable: true
                         nullable: true
                     nullable: true
+                  nodeTag:
+                    type: object
+                    description: Devices that give a pod nothing, and only choose its node.
+                    x-kubernetes-preserve-unknown-fields: true
+                    properties:
+                      enabled:
+                        pattern: ^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$
+                        minimum: 0
+                        maximum: 1
+                        x-kubernetes-preserve-unknown-fields: true
+                        description: '`false` turns it off. Devices in use keep working.'
+                        nullable: true
+                      tags:
+                        type: array
+                        description: The ConfigFragment of a Multus definition with a node selector adds one.
+                        items:
+                          type: object
+                          description: One device, which any number of claims share.
+                          x-kubernetes-preserve-unknown-fields: true
+                          properties:
+                            name:
+                              type: string
+                              description: The name of the device, and its attribute `entry`.
+                              nullable: true
+                        nullable: true
+                    nullable: true
                   rxQueue:
                     type: object
                     description: NICs whose RX queues pods may lease.

@@ -6,11 +6,14 @@ import subprocess
 from dragoman_kit.manifests import Manifest
 from dragoman_multus._convert import Options, convert
 from dragoman_multus._network import DefaultRouteMoved
+from dragoman_testkit.sandbox import kernel
 from tests.e2e import objects
+from tests.e2e.test_node_facts import change_node
 from tests.e2e.trial import UPLINK
 
 DNS, INTERNET = "10.96.0.10", "198.51.100.7"
 DEFAULT, HALVES = {"dst": "0.0.0.0/0"}, [{"dst": "0.0.0.0/1"}, {"dst": "128.0.0.0/1"}]
+SELECTOR = "k8s.v1.cni.cncf.io/nodeSelector"
 KEEP = {"multus.dragoman.dev/keep-cluster-routes": "true"}
 
 
@@ -25,9 +28,9 @@ def definition(name, *plugins, annotations=None):
     }
 
 
-def pod(name, network=None, **keys):
+def pod(name, **keys):
     body = objects.pod(name)
-    body["metadata"]["annotations"] = {"k8s.v1.cni.cncf.io/networks": json.dumps([{"name": network or name, **keys}])}
+    body["metadata"]["annotations"] = {"k8s.v1.cni.cncf.io/networks": json.dumps([{"name": name, **keys}])}
     return body
 
 
@@ -74,3 +77,44 @@ async def test_a_pod_is_warned_exactly_if_its_dns_queries_leave_by_an_extra_link
     assert links == {name: case[3] for name, case in cases.items()}
     warned = {name for name in cases if any(isinstance(each, DefaultRouteMoved) for each in notes[name])}
     assert warned == {name for name in cases if links[name][0] != "eth0"}
+
+
+async def test_a_pod_gets_a_link_of_any_kind_only_while_its_node_has_the_definition_s_label(make_trial):
+    nics = ("nic0", "nic1")
+    resource = {"name": "fast", "filter": {}, "attributes": {"resourceName": {"value": "fast"}}}
+    trial = await make_trial(deviceManagerConfigs={"netdev": {"selectors": [{"ifNames": ["nic1"]}]}}, pools=[resource])
+    kernel.furnish(nics)
+    kinds = {
+        "macvlan": ({"type": "macvlan", "master": UPLINK}, {}),
+        "bridge": ({"type": "bridge", "bridge": "br-zone"}, {}),
+        "nic": ({"type": "host-device", "device": "nic0"}, {}),
+        "resource": ({"type": "host-device"}, {"k8s.v1.cni.cncf.io/resourceName": "example.com/fast"}),
+    }
+    # The definitions of both zones need the same devices, so the node offers those whichever zone it is in.
+    networks = [
+        definition(f"{kind}-{zone}", plugin, annotations=marks | {SELECTOR: f"zone={zone}"})
+        for kind, (plugin, marks) in kinds.items()
+        for zone in "ab"
+    ]
+    private = {"type": "macvlan", "master": UPLINK, "mode": "private"}
+    networks.append(definition("first", private, annotations={SELECTOR: "zone=a"}))
+    in_b = [f"{kind}-b" for kind in kinds]
+    change_node(trial, labels={"zone": "a"})
+    await trial.start()
+    apply_converted(trial, *networks, *map(pod, in_b), pod("first"))
+    await trial.running("first")
+    await trial.until(lambda: len(trial.published()) == len(kinds) + 2, "each link and a tag are offered")
+    await trial.until(lambda: all(map(trial.scheduling, in_b)), "the other zone's pods have been tried")
+    assert [trial.phase(name) for name in in_b] == ["Pending"] * len(kinds)
+
+    link = trial.pod_links("first")
+    change_node(trial, labels={"zone": "b"})
+    await trial.running(*in_b)
+    assert [list(trial.pod_links(name)) for name in in_b] == [["net1"]] * len(kinds)
+    assert trial.pod_links("first") == link
+
+    async with trial.node.powered_off():
+        pass
+    await trial.agent.start()
+    await trial.running("first")
+    assert list(trial.pod_links("first")) == ["net1"]

@@ -15,7 +15,7 @@ from dragoman_hookspecs import (
     RunController,
     hookimpl,
 )
-from dragoman_multus import _status
+from dragoman_multus import _node_tags, _status
 from dragoman_multus._command import command
 from dragoman_multus._controller.settings import MultusSettings
 
@@ -57,4 +57,5 @@ plugin = (
     Commands(settings_key="multusCommands", create=_Commands),
     Controller(settings_key="multus", settings=MultusSettings, create=_Controller),
     _status.writer,
+    _node_tags.manager,
 )

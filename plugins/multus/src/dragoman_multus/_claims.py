@@ -8,9 +8,9 @@ from ipaddress import IPv4Interface, IPv6Interface
 
 from dragoman_hookspecs import Fault, JsonObject
 from dragoman_multus import _addressing, _cluster_routes
-from dragoman_multus._annotation import Attachment
+from dragoman_multus._annotation import MAX_ATTACHMENTS, Attachment
 from dragoman_multus._go_json import Fields, Findings
-from dragoman_multus._names import class_name
+from dragoman_multus._names import class_name, tag_class_name
 from dragoman_multus._network import Address, Network, NetworkName, Route
 from dragoman_multus._objects import PARAMETER_OF_KEY, class_parameters
 from dragoman_multus._validation import parameter_faults
@@ -18,7 +18,10 @@ from dragoman_multus._validation import parameter_faults
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Claim:
-    """``spec`` is that of a ResourceClaim. Its requests are ``net1``, ``net2`` and so on, whatever the links' names."""
+    """``spec`` is that of a ResourceClaim.
+
+    Its requests are ``net1``, ``net2`` and so on, whatever the links' names. Those for node tags follow them.
+    """
 
     spec: JsonObject
     notes: tuple[Fault, ...] = ()
@@ -48,7 +51,22 @@ def claim_spec(attachments: Sequence[Attachment], networks: Mapping[NetworkName,
         configs.append({"requests": [request], "opaque": {"driver": driver, "parameters": parameters}})
     # The routes that one link keeps on eth0 are more specific than the default routes of all.
     findings.notes += () if is_kept else moved
+    requests += _tag_requests([networks[each.network] for each in attachments if each.network in networks], findings)
     return Claim(spec={"devices": {"requests": requests, "config": configs}}, notes=findings.check())
+
+
+def _tag_requests(attached: Sequence[Network], findings: Findings) -> list[JsonObject]:
+    """Return a request for each label that the pod's node must have."""
+    by_key: dict[str, Network] = {}
+    for network in attached:
+        if (own := network.node_label) and (first := by_key.setdefault(own.key, network)).node_label != own:
+            needs = f"{first.name} needs a node with {first.node_label}, and {network.name} one with {own}"
+            findings.errors.append(Fault("networks", f"{needs}; no node can have both"))
+    if len(attached) + len(by_key) > MAX_ATTACHMENTS:
+        message = f"its entries and their node selectors are more than {MAX_ATTACHMENTS}, which is the limit of a claim"
+        findings.errors.append(Fault("networks", message))
+    classes = (tag_class_name(each.name) for each in by_key.values())
+    return [{"name": f"node{n}", "exactly": {"deviceClassName": name}} for n, name in enumerate(classes, 1)]
 
 
 def _parameters(entry: Fields, attachment: Attachment, network: Network, *, moves_default: bool) -> JsonObject:

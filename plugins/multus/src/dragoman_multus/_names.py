@@ -6,11 +6,12 @@ import hashlib
 import json
 import re
 
-from dragoman_multus._network import NetworkName
+from dragoman_multus._network import NetworkName, NodeLabel
 
 DEFINITIONS = "/apis/k8s.cni.cncf.io/v1/network-attachment-definitions"
 NETWORKS_ANNOTATION = "k8s.v1.cni.cncf.io/networks"
 RESOURCE_ANNOTATION = "k8s.v1.cni.cncf.io/resourceName"
+NODE_SELECTOR_ANNOTATION = "k8s.v1.cni.cncf.io/nodeSelector"
 KEEP_ROUTES_ANNOTATION = "multus.dragoman.dev/keep-cluster-routes"
 
 _CLASS_PREFIX = "multus"
@@ -31,6 +32,16 @@ def network_of(device_class: str) -> NetworkName | None:
     """Return the definition that a DeviceClass stands for."""
     prefix, *parts = device_class.split(".", 2)
     return NetworkName(*parts) if prefix == _CLASS_PREFIX and len(parts) == 2 else None
+
+
+def tag_class_name(network: NetworkName) -> str:
+    """Return the name of the DeviceClass that selects a network's nodes. With one dot, it is no network's class."""
+    return f"{_CLASS_PREFIX}.{label('nodes', network.namespace, network.name, shown=3)}"
+
+
+def tag_name(node_label: NodeLabel) -> str:
+    """Return the name of the device that the nodes with a label offer."""
+    return label(f"label-{node_label.key.rpartition('/')[2]}-{node_label.value}", *node_label, shown=1)
 
 
 def pool_name(network: NetworkName) -> str:

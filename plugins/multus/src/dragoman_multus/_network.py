@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
-from typing import ClassVar, Literal
+from typing import ClassVar, Literal, NamedTuple
 
 from dragoman_hookspecs import ConfigWarning, Fault, InvalidConfig, JsonObject
 from dragoman_multus._go_json import Cidr, Ip, Subnet
@@ -30,6 +30,16 @@ class NetworkName:
 
     def __str__(self) -> str:
         return f"{self.namespace}/{self.name}"
+
+
+class NodeLabel(NamedTuple):
+    """The label that a definition's nodes must have."""
+
+    key: str
+    value: str
+
+    def __str__(self) -> str:
+        return f"{self.key}={self.value}"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -122,6 +132,7 @@ class Network:
     is_default_gateway: bool = False
     chained: tuple[str, ...] = ()
     marker: str = ""
+    node_label: NodeLabel | None = None
     keeps_cluster_routes: bool = False
     notes: tuple[Fault, ...] = ()
 

@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 import json
+from collections.abc import Mapping
 from ipaddress import ip_network
 
 from dragoman_hookspecs import JsonObject
-from dragoman_multus import _addressing
-from dragoman_multus._names import class_name, label, pool_name, resource_attributes
-from dragoman_multus._network import Link, Network, Range
+from dragoman_multus import _addressing, _node_tags
+from dragoman_multus._names import class_name, label, pool_name, resource_attributes, tag_class_name, tag_name
+from dragoman_multus._network import Network, Range
 
 API_VERSION = "dragoman.dev/v1alpha1"
 DRA_VERSION = "resource.k8s.io/v1"
@@ -19,14 +20,17 @@ PARAMETER_OF_KEY = {"mac": "mac", "bandwidth": "rateLimit", "infiniband-guid": "
 
 def objects(network: Network, driver: str) -> list[JsonObject]:
     """Return all objects of a network."""
-    return [each for each in (fragment(network), pool(network), device_class(network, driver)) if each]
+    found = (fragment(network), pool(network), device_class(network, driver), tag_class(network, driver))
+    return [each for each in found if each]
 
 
 def fragment(network: Network) -> JsonObject | None:
-    """Return the ConfigFragment that offers the network's device, unless a resource's configuration does."""
-    if not network.link.settings:
-        return None
-    return config_fragment(class_name(network.name), {"deviceManagerConfigs": network.link.settings})
+    """Return the ConfigFragment with the network's node tag, and with its device unless a resource offers that."""
+    managers, nodes = network.link.settings, {}
+    if node_label := network.node_label:
+        managers = managers | {_node_tags.TYPE: {"tags": [{"name": tag_name(node_label)}]}}
+        nodes = {node_label.key: node_label.value}
+    return config_fragment(class_name(network.name), {"deviceManagerConfigs": managers}, nodes) if managers else None
 
 
 def config_fragment(name: str, settings: JsonObject, node_labels: JsonObject | None = None) -> JsonObject:
@@ -39,12 +43,25 @@ def config_fragment(name: str, settings: JsonObject, node_labels: JsonObject | N
 def device_class(network: Network, driver: str) -> JsonObject:
     """Return the DeviceClass."""
     parameters = class_parameters(network) | {"locked": ["*"], "allowed": _allowed(network)}
+    link = network.link
+    required, optional = resource_attributes(link.resource_name) if link.resource_name else (link.attributes, {})
     spec = {
-        "selectors": [{"cel": {"expression": _expression(network.link, driver)}}],
+        "selectors": _selectors(required, optional, driver),
         "config": [{"opaque": {"driver": driver, "parameters": parameters}}],
     }
-    metadata = {"name": class_name(network.name)}
-    return {"apiVersion": DRA_VERSION, "kind": "DeviceClass", "metadata": metadata, "spec": spec}
+    return _device_class(class_name(network.name), spec)
+
+
+def tag_class(network: Network, driver: str) -> JsonObject | None:
+    """Return the DeviceClass of the node tag, for a network with a node selector."""
+    if not network.node_label:
+        return None
+    attributes = {"deviceManager": _node_tags.TYPE, "entry": tag_name(network.node_label)}
+    return _device_class(tag_class_name(network.name), {"selectors": _selectors(attributes, {}, driver)})
+
+
+def _device_class(name: str, spec: JsonObject) -> JsonObject:
+    return {"apiVersion": DRA_VERSION, "kind": "DeviceClass", "metadata": {"name": name}, "spec": spec}
 
 
 def class_parameters(network: Network) -> JsonObject:
@@ -67,17 +84,16 @@ def _allowed(network: Network) -> JsonObject:
     return allowed
 
 
-def _expression(link: Link, driver: str) -> str:
+def _selectors(required: Mapping[str, str], optional: Mapping[str, str], driver: str) -> list[JsonObject]:
     # A JSON string is a CEL string with the same text.
     domain = json.dumps(driver)
     attributes = f"device.attributes[{domain}]"
-    required, optional = resource_attributes(link.resource_name) if link.resource_name else (link.attributes, {})
     terms = [f"device.driver == {domain}"]
     terms += [f"has({attributes}.{key}) && {attributes}.{key} == {json.dumps(text)}" for key, text in required.items()]
     terms += [
         f"(!has({attributes}.{key}) || {attributes}.{key} == {json.dumps(text)})" for key, text in optional.items()
     ]
-    return " && ".join(terms)
+    return [{"cel": {"expression": " && ".join(terms)}}]
 
 
 def pool(network: Network) -> JsonObject | None:

@@ -8,10 +8,17 @@ from dataclasses import replace
 
 from dragoman_hookspecs import Fault, InvalidConfig, JsonObject, rules, values
 from dragoman_kit import vfio
+from dragoman_kit.labels import LabelSelector
 from dragoman_multus import _chained, _cluster_routes, _go_json, _ipam, _links
 from dragoman_multus._go_json import Fields, Findings, parse_cidr, shown
-from dragoman_multus._names import KEEP_ROUTES_ANNOTATION, RESOURCE_ANNOTATION, class_name, is_object_name
-from dragoman_multus._network import Address, Ipam, Network, NetworkName, StaysWithMultus
+from dragoman_multus._names import (
+    KEEP_ROUTES_ANNOTATION,
+    NODE_SELECTOR_ANNOTATION,
+    RESOURCE_ANNOTATION,
+    class_name,
+    is_object_name,
+)
+from dragoman_multus._network import Address, Ipam, Network, NetworkName, NodeLabel, StaysWithMultus
 from dragoman_multus._objects import class_parameters
 from dragoman_multus._validation import parameter_faults
 
@@ -70,7 +77,7 @@ def translate(definition: JsonObject, namespace: str = "default", *, keep_cluste
     config.skip("cniVersion", "cniVersions", "name", "disableCheck", "disableGC", "loadOnlyInlinedPlugins")
     config.finish("CNI outside the list of plugins")
     network = _cluster_routes.decide(
-        replace(network, notes=findings.check()),
+        replace(network, notes=findings.check(), node_label=_node_label(annotations)),
         main.path("isDefaultGateway") if network.is_default_gateway else main.section("ipam").path("routes"),
         annotated=_flag(annotations, KEEP_ROUTES_ANNOTATION),
         default=keep_cluster_routes,
@@ -93,6 +100,19 @@ def _flag(annotations: JsonObject, key: str) -> bool | None:
     if (text := _annotation(annotations, key)) and values.BOOLEAN.error(text):
         raise InvalidConfig.at(key, f'must be "true" or "false", not {shown(text)}')
     return values.BOOLEAN.parse(text) if text else None
+
+
+def _node_label(annotations: JsonObject) -> NodeLabel | None:
+    """Read one label, as parseNetworkAttachDefinition in network-resources-injector's webhook.go does."""
+    if not (text := _annotation(annotations, NODE_SELECTOR_ANNOTATION)):
+        return None
+    key, _, value = map(str.strip, text.partition("="))
+    try:
+        LabelSelector(match_labels={key: value})
+    except InvalidConfig:
+        message = f"must be one label, such as example.com/zone=a, not {shown(text)}"
+        raise InvalidConfig.at(NODE_SELECTOR_ANNOTATION, message) from None
+    return NodeLabel(key, value)
 
 
 def _config(spec: Fields) -> Fields:

@@ -125,7 +125,7 @@ class Workloads:
         # A template's spec is immutable, so another spec needs another name.
         owner = str(metadata.get("name") or metadata.get("generateName") or "pod")
         name = label(owner, json.dumps(claim.spec), shown=1)
-        requests = zip(claim.spec["devices"]["requests"], attachments, strict=True)
+        requests = zip(claim.spec["devices"]["requests"], attachments, strict=False)  # node tags come last
         resources = {request["name"]: self._networks[each.network].link.resource_name for request, each in requests}
         _attach(spec, name, resources, findings)
         for key in (NETWORKS_ANNOTATION, *_STATUS):

@@ -11,6 +11,7 @@ MANAGER_TYPES: Mapping[str, str] = {
     "ipvlan": "ipvlan",
     "macvlan": "macvlan",
     "netdev": "netdev",
+    "nodeTag": "nodeTag",
     "rxQueue": "rxQueue",
     "sriov": "sr-iov",
     "vlan": "vlan",

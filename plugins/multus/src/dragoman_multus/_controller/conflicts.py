@@ -71,7 +71,7 @@ def footprint(network: Network, definition: JsonObject) -> Footprint:
         name=network.name,
         # Timestamps have whole seconds, so the name decides between definitions that were applied together.
         precedence=f"{definition['metadata'].get('creationTimestamp') or _NOT_CREATED} {network.name}",
-        nodes=frozenset(),
+        nodes=frozenset([network.node_label] if network.node_label else ()),
         parent=network.link.parent,
         use=parent_use(network.link),
         wire=_wire(network),

@@ -75,4 +75,5 @@ def _generate(
         revision = json.dumps(fragment["spec"], sort_keys=True)
         fragment["metadata"]["name"] = f"multus.{label(network.name.namespace, network.name.name, revision)}"
     marks = {"labels": {DRIVER_LABEL: driver}, "annotations": {DEFINITION_ANNOTATION: str(network.name)}}
-    return tuple(each | {"metadata": each["metadata"] | marks} for each in (pool, fragment, device_class) if each)
+    found = (pool, fragment, _objects.tag_class(network, driver), device_class)
+    return tuple(each | {"metadata": each["metadata"] | marks} for each in found if each)

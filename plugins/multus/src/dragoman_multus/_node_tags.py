@@ -1,0 +1,91 @@
+"""A device without hardware, which ties a claim to the nodes that offer it.
+
+It carries a definition's node selector. The link's own device cannot: a NIC or VF may serve any number of definitions
+with different selectors, and has room for only 32 attributes. A tag takes nothing from any other network.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+from dragoman_hookspecs import (
+    Context,
+    Device,
+    DeviceManager,
+    FreeDevice,
+    InvalidConfig,
+    Inventory,
+    LinkSource,
+    Prepared,
+    RecoverDevices,
+    Recovered,
+    Recovery,
+    SetupDevice,
+    hookimpl,
+)
+from dragoman_hookspecs.rules import dns_label
+from dragoman_kit import entries
+
+TYPE = "nodeTag"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Tag:
+    """One device, which any number of claims share."""
+
+    name: str
+    """The name of the device, and its attribute `entry`."""
+
+    def __post_init__(self) -> None:
+        if message := dns_label(self.name):
+            raise InvalidConfig.at("name", message)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class NodeTagSettings:
+    """Devices that give a pod nothing, and only choose its node."""
+
+    tags: tuple[Tag, ...] = ()
+    """The ConfigFragment of a Multus definition with a node selector adds one."""
+
+    def __post_init__(self) -> None:
+        if faults := tuple(entries.name_faults("tags", [each.name for each in self.tags])):
+            raise InvalidConfig(faults)
+
+
+class _NodeTags:
+    def __init__(self, context: Context, settings: NodeTagSettings) -> None:
+        self._tags = settings.tags
+
+    @hookimpl
+    def discover_devices(self) -> Inventory:
+        """Return a device for each tag."""
+        return Inventory(devices=tuple(_device(each.name) for each in self._tags))
+
+    @hookimpl
+    def setup_device(self, request: SetupDevice) -> Prepared:
+        """There is nothing to set up or attach."""
+        return Prepared()
+
+    @hookimpl
+    def free_device(self, request: FreeDevice) -> None:
+        """There is nothing to undo."""
+
+    @hookimpl
+    def recover_devices(self, request: RecoverDevices) -> Sequence[Recovered]:
+        """A pod keeps its tag, even if the node has lost the label."""
+        return [Recovered(outcome=Recovery.INTACT) for _ in request.records]
+
+
+def _device(name: str) -> Device:
+    return Device(
+        name=name,
+        identity=f"tag:{TYPE}/{name}",
+        attributes={entries.ATTRIBUTE: name},
+        allow_multiple_allocations=True,
+        link_source=LinkSource.NONE,
+    )
+
+
+manager = DeviceManager(type=TYPE, settings_key=TYPE, settings=NodeTagSettings, create=_NodeTags, applies=frozenset())
