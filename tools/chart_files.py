@@ -78,6 +78,7 @@ _RULES: Mapping[str, JsonObject] = {
     "*.netdev.selectors[].defaultRoute": {"not": {"anyOf": _TRUE}},
     "*.count": {"minimum": 0},
     "*.bridges[].name": _DNS_LABEL,
+    "*.nodeTag.tags[].name": _DNS_LABEL,
     "*.bridges[].ifName": _INTERFACE,
     "*.bridges[].count": _between(0, 1023),
     "*.rxQueue.ifaces[].count": {"minimum": 1},

@@ -10,6 +10,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from dragoman_hookspecs import (
+    Capacity,
     Context,
     Device,
     DeviceManager,
@@ -21,6 +22,7 @@ from dragoman_hookspecs import (
     RecoverDevices,
     Recovered,
     Recovery,
+    RequestPolicy,
     SetupDevice,
     hookimpl,
 )
@@ -28,6 +30,9 @@ from dragoman_hookspecs.rules import dns_label
 from dragoman_kit import entries
 
 TYPE = "nodeTag"
+
+_CLAIMS = Capacity(value="1M", policy=RequestPolicy(default="1", valid_values=("1",)))
+"""More than a node can have, and no claim can take more than its share."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -83,6 +88,7 @@ def _device(name: str) -> Device:
         name=name,
         identity=f"tag:{TYPE}/{name}",
         attributes={entries.ATTRIBUTE: name},
+        capacity={"claims": _CLAIMS},
         allow_multiple_allocations=True,
         link_source=LinkSource.NONE,
     )
