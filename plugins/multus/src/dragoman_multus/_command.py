@@ -43,7 +43,7 @@ def command(connect: Connect) -> click.Command:
     @options.kubeconfig
     @options.context
     @click.option("-o", "--output", type=click.Choice(["yaml", "json"]), help="[default: yaml with -f, else a table]")
-    def convert(
+    def convert(  # noqa: PLR0913 - one for each option
         *,
         files: Sequence[Path],
         namespace: str | None,
