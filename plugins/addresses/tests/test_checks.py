@@ -49,11 +49,16 @@ def test_a_pool_that_is_accepted_but_cannot_work_gets_a_warning(fields, words):
     assert words in str(warning)
 
 
+@pytest.mark.parametrize("destination", ["default", "0.0.0.0/0"])
+def test_a_default_route_without_any_gateway_gets_a_warning(destination):
+    ((warning,),) = check_pools([LAN | {"spec": LAN["spec"] | {"routes": [{"destination": destination}]}}])
+    assert (type(warning), warning.path, "has no gateway" in str(warning)) == (ConfigWarning, "spec.routes[0]", True)
+
+
 @pytest.mark.parametrize(
     ("fields", "words"),
     [
         ({"routes": [{"destination": "::/0"}]}, "no range of the IP family of ::/0"),
-        ({"routes": [{"destination": "default"}]}, "a default route needs a gateway"),
         ({"routes": [{"destination": "default", "gateway": "192.0.3.1"}]}, "192.0.3.1 is not in the subnet"),
         ({"ranges": [{"cidr": "192.0.2.0/24"}, {"cidr": "192.0.2.64/26"}]}, "overlaps ranges[0] at 192.0.2.64"),
         ({"ranges": [{"cidr": "192.0.2.0"}]}, "add its subnet's prefix length"),

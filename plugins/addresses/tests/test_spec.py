@@ -57,6 +57,32 @@ def test_routes_use_the_gateway_of_the_range_that_the_address_is_in():
     )
 
 
+def routes_of(address, destination, *ranges):
+    pool = read_pool(body(*ranges, routes=[{"destination": destination}]))
+    return [(str(each.network), each.gateway) for each in pool.configuration([ipset.number(address)]).routes]
+
+
+@pytest.mark.parametrize(
+    ("prefix", "length", "everything", "spellings"),
+    [
+        ("192.0.2.", 24, "0.0.0.0/0", ["default", "Default", "0.0.0.0/0"]),
+        ("2001:db8::", 64, "::/0", ["default", "::/0", "0::0/0", "0:0:0:0:0:0:0:0/0"]),
+    ],
+)
+def test_all_spellings_of_a_default_route_mean_the_same(prefix, length, everything, spellings):
+    plain = {"cidr": f"{prefix}0/{length}", "end": f"{prefix}9"}
+    routed = {"cidr": f"{prefix}0/{length}", "start": f"{prefix}10", "gateway": f"{prefix}1"}
+    for each in spellings:
+        assert routes_of(f"{prefix}2", each, plain) == [(everything, None)]
+        assert routes_of(f"{prefix}20", each, plain, routed) == [(everything, f"{prefix}1")]
+        assert routes_of(f"{prefix}2", each, plain, routed) == []
+
+
+def test_the_gateway_of_one_family_does_not_remove_the_written_default_route_of_the_other():
+    ranges = {"cidr": "192.0.2.0/24", "gateway": "192.0.2.1"}, {"cidr": "2001:db8::/64"}
+    assert routes_of("2001:db8::2", "::/0", *ranges) == [("::/0", None)]
+
+
 @pytest.mark.parametrize(
     ("pool", "path"),
     [
@@ -76,7 +102,6 @@ def test_routes_use_the_gateway_of_the_range_that_the_address_is_in():
         (body(STORAGE | {"excludes": []}), "spec.ranges[0].excludes"),
         (body(STORAGE, {"cidr": "192.0.2.128/25"}), "spec.ranges[1].cidr"),
         (body(STORAGE, routes=[{"destination": "2001:db8::/32"}]), "spec.routes[0]"),
-        (body({"cidr": "192.0.2.0/24"}, routes=[{"destination": "default"}]), "spec.routes[0]"),
         (body(STORAGE, namespaces="team-a"), "spec.namespaces"),
         (body(STORAGE, namespaces=["Team A"]), "spec.namespaces[0]"),
         (body(STORAGE, routes=[{"destination": "default", "table": 0}]), "spec.routes[0].table"),

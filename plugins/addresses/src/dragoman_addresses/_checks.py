@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 
 from dragoman_addresses import ipset
 from dragoman_addresses.settings import pool_name_error
-from dragoman_addresses.spec import Pool, RefusedPool, StoredPool, compare_pools, read_pool
+from dragoman_addresses.spec import Pool, RefusedPool, StoredPool, compare_pools, is_on_link_default, read_pool
 from dragoman_hookspecs import ConfigWarning, Fault, InvalidConfig, JsonObject
 from dragoman_kit.schema import unknown_key
 
@@ -71,6 +71,10 @@ def _too_long(part: object, path: str) -> Iterator[Fault]:
 
 
 def _warnings(pool: Pool) -> Iterator[ConfigWarning]:
+    for index, route in enumerate(pool.routes):
+        if is_on_link_default(route, pool.subnets):
+            message = "has no gateway, so every destination is sought on the link itself; set one here or in a range"
+            yield ConfigWarning(f"spec.routes[{index}]", message)
     for index, subnet in enumerate(pool.subnets):
         path, network = f"spec.ranges[{index}]", subnet.network
         if not subnet.usable.intervals:

@@ -136,6 +136,11 @@ class Subnet:
     gateway: str | None
     usable: IpSet
 
+    @property
+    def family(self) -> int:
+        """4 or 6."""
+        return ipset.family(self.network.start)
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Pool:
@@ -178,8 +183,7 @@ class Pool:
             subnet = next(each for each in self.subnets if address in each.bounds)
             texts.append(f"{ipset.ip(address)}/{ipset.prefix_length(subnet.network)}")
             gateways += [subnet.gateway] if subnet.gateway else []
-            applying = (route for route in self.routes if _applies(route, subnet))
-            routes += [replace(route, gateway=route.gateway or subnet.gateway) for route in applying]
+            routes += [_in_subnet(route, subnet) for route in self.routes if _applies(route, subnet, self.subnets)]
         # The ledger and the claim's status keep this, whatever becomes of the pool.
         state = {"pool": self.name} | ({"network": self.network} if self.network else {})
         return AssignedAddresses(
@@ -267,10 +271,10 @@ def _pool(name: str, spec_json: str) -> Pool:
     gateways = frozenset(ipset.number(each, spec.network) for each in named if each)
     subnets = tuple(_subnet(each, spec.network, gateways) for each in spec.ranges)
     for index, route in enumerate(routes):
-        if not any(_applies(route, subnet) for subnet in subnets):
+        if not any(_applies(route, subnet, subnets) for subnet in subnets):
             raise InvalidConfig.at(f"spec.routes[{index}]", _why_unused(route, subnets))
     intervals = [each for subnet in subnets for each in subnet.usable.intervals]
-    families = sorted({ipset.family(subnet.network.start) for subnet in subnets})
+    families = sorted({subnet.family for subnet in subnets})
     return Pool(
         name=name,
         network=spec.network,
@@ -291,23 +295,34 @@ def _footprint(pool: Pool) -> Footprint:
 
 
 def _of_family(route: Route, subnet: Subnet) -> bool:
-    return route.destination == "default" or (":" in route.destination) == (ipset.family(subnet.network.start) == 6)
+    return route.destination == "default" or (":" in route.destination) == (subnet.family == 6)
 
 
 def _why_unused(route: Route, subnets: Iterable[Subnet]) -> str:
     if not any(_of_family(route, subnet) for subnet in subnets):
         return f"the pool has no range of the IP family of {route.destination}"
-    if route.gateway:
-        return f"the gateway {route.gateway} is not in the subnet of any range of the route's IP family"
-    return "a default route needs a gateway; set one here or in a range"
+    return f"the gateway {route.gateway} is not in the subnet of any range of the route's IP family"
 
 
-def _applies(route: Route, subnet: Subnet) -> bool:
+def _applies(route: Route, subnet: Subnet, subnets: Iterable[Subnet]) -> bool:
     if not _of_family(route, subnet):
         return False
     if route.gateway:
         return _on_link(route.gateway, subnet.network)
-    return route.destination != "default" or subnet.gateway is not None
+    return route.network.prefixlen > 0 or subnet.gateway is not None or is_on_link_default(route, subnets)
+
+
+def is_on_link_default(route: Route, subnets: Iterable[Subnet]) -> bool:
+    """Return whether it is a default route, in any spelling, for which neither it nor a range has a gateway."""
+    gateways = (route.gateway, *(each.gateway for each in subnets if _of_family(route, each)))
+    return route.network.prefixlen == 0 and not any(gateways)
+
+
+def _in_subnet(route: Route, subnet: Subnet) -> Route:
+    gateway = route.gateway or subnet.gateway
+    if route.destination == "default" and not gateway:  # only a gateway would show its family
+        return replace(route, destination="::/0" if subnet.family == 6 else "0.0.0.0/0")
+    return replace(route, gateway=gateway)
 
 
 def _on_link(gateway: str, network: range) -> bool:
