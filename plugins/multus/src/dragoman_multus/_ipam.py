@@ -13,6 +13,10 @@ from dragoman_multus._network import Address, Ipam, Range, Route
 _U32 = 2**32 - 1
 _SCOPES = {0: "global", 253: "link", 254: "host"}
 _ONE_PER_FAMILY = "would give a link several addresses of one IP family; an AddressPool gives one of each"
+_ALWAYS_UNIQUE = (
+    "overlapping ranges still get different addresses unless their network_name differs; while whereabouts also "
+    "assigns with this setting, its first pod of a range or node slice can get an address that is in use"
+)
 _WHEREABOUTS_OWN = """
     datastore kubernetes log_file log_level leader_lease_duration leader_renew_deadline leader_retry_period
     reconciler_cron_expression sleep_for_race etcd_host etcd_username etcd_password etcd_key_file etcd_cert_file
@@ -118,7 +122,8 @@ def _whereabouts(section: Fields, _network: str) -> Ipam:
     section.drop("only concerns whereabouts itself", *_WHEREABOUTS_OWN.split())
     section.drop("the file is not read; copy any ranges, routes or gateway from it", "configuration_path")
     section.drop("not needed: nodes take blocks of the AddressPool as they need them", "node_slice_size")
-    section.skip("enable_overlapping_ranges")
+    if section.raw("enable_overlapping_ranges") is False:
+        section.note("enable_overlapping_ranges", _ALWAYS_UNIQUE)
     entries = [section] * bool(section.raw("range")) + section.sections("ipRanges")
     gateway = section.parsed("gateway", section.text("gateway"), _sloppy_ip, "an IP address")
     ranges = tuple(

@@ -177,6 +177,11 @@ def test_a_whereabouts_range_becomes_a_pool_that_copies_of_the_network_may_share
     assert (spec["ranges"], spec["allowOverlap"], spec.get("network")) == ([expected], True, None)
 
 
+@pytest.mark.parametrize(("value", "noted"), [(True, []), (False, ["ipam.enable_overlapping_ranges"])])
+def test_turning_off_the_check_of_overlapping_ranges_gets_a_note(value, noted):
+    assert paths(network(ipam("whereabouts", range=SUBNET, enable_overlapping_ranges=value)).notes) == noted
+
+
 def test_addresses_are_unique_among_networks_that_their_ipam_plugin_treats_as_one():
     def space(plugin, **metadata):
         return pool(network(plugin, **metadata))["spec"]["network"]
