@@ -95,11 +95,14 @@ rules:
     verbs: [get, list, watch, create, update]
   # For pools that share their ranges with whereabouts.
   - apiGroups: [whereabouts.cni.cncf.io]
-    resources: [ippools]
-    verbs: [list]
+    resources: [ippools, overlappingrangeipreservations]
+    verbs: [list, watch]
   - apiGroups: [whereabouts.cni.cncf.io]
     resources: [ippools]
     verbs: [create, update]
+  - apiGroups: [whereabouts.cni.cncf.io]
+    resources: [overlappingrangeipreservations]
+    verbs: [create, delete]
 ---
 # Source: dragoman/templates/agent-access.yaml
 apiVersion: rbac.authorization.k8s.io/v1

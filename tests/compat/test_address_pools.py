@@ -51,7 +51,8 @@ def start(api, tmp_path):
         def start(descriptor, node, leases=()):
             api.put(NODES, node_object(node))
             context = Context(node_name=node, driver_name="net.dragoman.dev", state_dir=tmp_path, cdi_dir=tmp_path)
-            provider = RunningProvider(descriptor, context, descriptor.settings(), "lan")
+            settings = descriptor.settings(**({"wait_seconds": 0} if descriptor is pool_provider else {}))
+            provider = RunningProvider(descriptor, context, settings, "lan")
             running.callback(provider.call, "stop")
             provider.call("recover_addresses", RecoverAddresses(leases=leases, cluster=api))
             return provider

@@ -56,7 +56,7 @@ def test_another_node_gets_the_rest_of_the_pool_and_not_the_stored_block(api, tm
         metadata = {key: value for key, value in body["metadata"].items() if key in ("name", "labels")}
         api.create(path, body | {"metadata": metadata})
     context = Context(node_name="other", driver_name="net.dragoman.dev", state_dir=tmp_path, cdi_dir=tmp_path)
-    provider = RunningProvider(pool_provider, context, pool_provider.settings(), "storage")
+    provider = RunningProvider(pool_provider, context, pool_provider.settings(wait_seconds=0), "storage")
     try:
         provider.call("recover_addresses", RecoverAddresses(leases=(), cluster=api))
         answers = [records(NODE)["pool"].addresses, *(provider.assign().assigned for _ in range(3))]

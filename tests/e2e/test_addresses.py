@@ -18,7 +18,7 @@ async def refused(trial, pod, text):
 
 
 async def test_addresses_stay_unique_across_a_kill_a_lost_ledger_and_a_deleted_pool(make_trial):
-    trial = await make_trial(pluginConfigs={"addressPools": {"idleSeconds": 1}})
+    trial = await make_trial(pluginConfigs={"addressPools": {"idleSeconds": 1, "waitSeconds": 0}})
     three = {"cidr": "192.0.2.0/29", "gateway": "192.0.2.1", "exclude": ["192.0.2.0/30"]}
     everything = ["192.0.2.4/29", "192.0.2.5/29", "192.0.2.6/29"]
     trial.apply(address_pool("storage", three, routes=[{"destination": "198.51.100.0/24"}]))
@@ -66,7 +66,7 @@ async def test_addresses_stay_unique_across_a_kill_a_lost_ledger_and_a_deleted_p
 
 
 async def test_an_old_copy_of_the_state_folder_frees_no_address_that_a_pod_has(make_trial, tmp_path):
-    trial = await make_trial()
+    trial = await make_trial(pluginConfigs={"addressPools": {"waitSeconds": 0}})
     trial.apply(address_pool("storage", "192.0.2.0/30"))
     await trial.start()
     shutil.copytree(trial.node.state_dir, tmp_path / "copy")

@@ -18,7 +18,7 @@ def add_host_address_and_router():
 
 
 async def test_a_pod_gets_the_one_address_that_nothing_else_has(make_trial):
-    trial = await make_trial()
+    trial = await make_trial(pluginConfigs={"addressPools": {"waitSeconds": 0}})
     add_host_address_and_router()
     trial.apply(*(address_pool(name, "192.0.2.0/29", network=name) for name in ("lan", "other")))
     await trial.start()

@@ -78,12 +78,15 @@ rules:
     verbs: [get, list, watch, create, update]
   # For pools that share their ranges with whereabouts.
   - apiGroups: [whereabouts.cni.cncf.io]
-    resources: [ippools]
-    verbs: [list]
+    resources: [ippools, overlappingrangeipreservations]
+    verbs: [list, watch]
   {{- if dig "addresses" "writeWhereabouts" true .Values.plugins }}
   - apiGroups: [whereabouts.cni.cncf.io]
     resources: [ippools]
     verbs: [create, update]
+  - apiGroups: [whereabouts.cni.cncf.io]
+    resources: [overlappingrangeipreservations]
+    verbs: [create, delete]
   {{- end }}
   {{- end }}
 ---

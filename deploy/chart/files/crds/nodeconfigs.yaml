@@ -1092,8 +1092,7 @@ spec:
                         pattern: ^(-?(0|[1-9][0-9]{0,17})([.][0-9]{1,20})?|([0-9]{1,20}([.][0-9]{1,20})? ?(ms|s|sec|m|min|h|d)
                           ?){1,5})$
                         x-kubernetes-preserve-unknown-fields: true
-                        description: How long a claim waits for a stable or requested address to be released, before the kubelet
-                          has to retry.
+                        description: How long a claim waits for an address to be released, before the kubelet has to retry.
                         nullable: true
                     nullable: true
                   clusterConfig:

@@ -24,7 +24,7 @@ pool_provider = AddressProvider(
     settings_key="addressPools",
     settings=PoolSettings,
     create=_lazy("pool.provider:PoolProvider"),
-    concurrent=8,  # A claim may wait for a stable or requested address.
+    concurrent=256,  # Every pod of a node may wait for an address. Threads start on demand.
     check_source=pool_name_error,
 )
 cni_provider = AddressProvider(

@@ -29,7 +29,7 @@ class PoolSettings:
     idle_seconds: Seconds = 60
     """How long a node keeps a block in which no address is used."""
     wait_seconds: Seconds = 10
-    """How long a claim waits for a stable or requested address to be released, before the kubelet has to retry."""
+    """How long a claim waits for an address to be released, before the kubelet has to retry."""
 
     def __post_init__(self) -> None:
         if not 0 <= self.wait_seconds <= 20:

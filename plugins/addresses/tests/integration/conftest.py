@@ -11,6 +11,7 @@ from dragoman.kube.client.rest import KubeClient
 from dragoman_testkit.sandbox.apiserver import ApiServer
 from dragoman_testkit.sandbox.apiserver.resources import Resource
 
+from .whereabouts import KINDS
 from .world import World
 
 SETS = Resource(group="apps", plural="statefulsets", kind="StatefulSet")
@@ -22,7 +23,10 @@ def api():
     started, finished = Future(), Future()
 
     async def serve():
-        async with ApiServer(extra=[SETS]) as server, KubeClient(Access(server=server.url), timeout=60) as client:
+        async with (
+            ApiServer(extra=[SETS, *KINDS]) as server,
+            KubeClient(Access(server=server.url), timeout=60) as client,
+        ):
             started.set_result(KubeCluster(client, SystemClock(), asyncio.get_running_loop(), manager="tests"))
             await asyncio.wrap_future(finished)
 

@@ -5,11 +5,12 @@ from dataclasses import replace
 import pytest
 
 from dragoman_addresses.pool._reservations import OUT_OF_SERVICE, RESERVATIONS, Holder, Reservation
+from dragoman_addresses.pool.blocks import HOLDER_LABEL
 from dragoman_addresses.spec import BLOCKS, POOLS
 from dragoman_hookspecs import ApiRefused, DeviceError
 from tests.addresses.objects import NODES
 
-from .world import PODS, identity, until
+from .world import PODS, Filtered, identity, until
 
 
 def stored(world):
@@ -204,3 +205,39 @@ def test_a_release_that_meets_a_conflict_is_repeated_although_the_pod_object_rem
     agent.release(lease)
     until(lambda: world.holders() == [None], "it is released")
     assert (cluster.statuses, len(world.api.list(PODS))) == ([], 1)
+
+
+def once(error, verb):
+    """Return a filter that fails the first such request for reservations."""
+    errors = [error]
+
+    def before(asked, path):
+        if asked == verb and "addressreservations" in path and errors:
+            raise errors.pop()
+
+    return before
+
+
+def test_after_a_401_the_node_still_sees_a_write_that_took_effect_late(world):
+    cluster = Filtered(world.api)
+    cluster.before = once(ApiRefused("expired", status=401), "watch")
+    agent = world.agent("a", cluster=cluster)
+    lease = agent.assign(*world.schedule("db-0", "a"))
+    label = stored(world).body["metadata"]["labels"][HOLDER_LABEL]
+    agent.release(lease)
+    until(lambda: world.holders() == [None], "the reservation is released")
+    until(lambda: cluster.count("watch", "addressreservations") == 2, "the node watches again")
+    assert stored(world).held_by(Holder(node="a", lease="late", pod="", pod_uid=""), label).write(world.api)
+    until(lambda: world.holders() == [None], "it is released again")
+
+
+@pytest.mark.parametrize(
+    ("error", "verb"), [(ApiRefused("starting", status=403), "list"), (KeyError("spec"), "get")], ids=["403", "bug"]
+)
+def test_a_leftover_is_released_after_an_unexpected_answer(world, error, verb):
+    left_behind(world)
+    world.api.delete(f"{PODS}/db-0")
+    cluster = Filtered(world.api)
+    cluster.before = once(error, verb)
+    world.agent("a", cluster=cluster)
+    until(lambda: world.holders() == [None], "the reservation is released")

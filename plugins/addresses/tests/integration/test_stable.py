@@ -156,8 +156,9 @@ def test_a_pool_whose_network_is_edited_does_not_assign_its_addresses_again(worl
     with pytest.raises(DeviceError, match="check that dragoman controller runs"):
         world.agent("b").assign(second)
     world.controller()
+    until(lambda: world.api.get(path)["status"].get("network") == "blue", "the controller has seen the change")
     with pytest.raises(DeviceError, match="is exhausted"):
-        world.agent("b", wait=20).assign(second)
+        world.agent("b").assign(second)
 
 
 def test_of_nodes_that_race_for_one_owner_only_one_wins(world):

@@ -2,6 +2,7 @@
 
 import itertools
 import threading
+from dataclasses import replace
 
 from dragoman_addresses import pool_provider
 from dragoman_addresses.controller.loop import AddressController
@@ -11,6 +12,7 @@ from dragoman_addresses.spec import BLOCKS, POOLS
 from dragoman_hookspecs import (
     AddressLease,
     Allocation,
+    ApiRefused,
     AssignAddresses,
     Context,
     Device,
@@ -34,6 +36,7 @@ class World:
 
     def __init__(self, api, folder):
         self.api, self.folder, self.providers, self.stopped = api, folder, [], threading.Event()
+        self._problems = {}
         self._numbers = itertools.count()
         for name in "abc":
             api.create(NODES, node_object(name))
@@ -43,10 +46,15 @@ class World:
         api.create(SETS, {"metadata": {"name": "db"}, "spec": {"replicas": 2}})
 
     def context(self, node):
-        return Context(node_name=node, driver_name=DRIVER, state_dir=self.folder, cdi_dir=self.folder)
+        context = Context(node_name=node, driver_name=DRIVER, state_dir=self.folder, cdi_dir=self.folder)
+        return replace(context, report_problems=lambda problems: self._problems.update({node: list(problems)}))
 
-    def agent(self, node, *leases, wait=0, cluster=None, **known):
-        provider = RunningProvider(pool_provider, self.context(node), PoolSettings(wait_seconds=wait), "stable")
+    def reasons(self, node):
+        return [each.reason for each in self._problems.get(node, ())]
+
+    def agent(self, node, *leases, wait=0, idle=60, cluster=None, **known):
+        settings = PoolSettings(wait_seconds=wait, idle_seconds=idle)
+        provider = RunningProvider(pool_provider, self.context(node), settings, "stable")
         provider.call("recover_addresses", RecoverAddresses(leases=leases, cluster=cluster or self.api, **known))
         self.providers.append(provider)
         return provider
@@ -93,6 +101,32 @@ class World:
     def edit(self, path, **spec):
         body = self.api.get(path)
         self.api.update(path, body | {"spec": body.get("spec", {}) | spec})
+
+
+class Filtered:
+    """A cluster that records each request, and calls ``before(verb, path)``, which may raise."""
+
+    def __init__(self, api):
+        self._api, self._requests, self.before = api, [], lambda _verb, _path: None
+
+    def refuse(self, status, verbs, part):
+        def refuse(verb, path):
+            if verb in verbs and part in path:
+                raise ApiRefused("refused", status=status)
+
+        self.before = refuse
+
+    def count(self, verb, part):
+        return sum(each == verb and part in path for each, path in self._requests.copy())
+
+    def __getattr__(self, verb):
+        def request(path, *arguments, **options):
+            before = self.before
+            self._requests.append((verb, path))
+            before(verb, path)
+            return getattr(self._api, verb)(path, *arguments, **options)
+
+        return request
 
 
 def identity(lease):

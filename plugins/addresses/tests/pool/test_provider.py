@@ -2,7 +2,6 @@
 
 import threading
 import time
-from concurrent.futures import FIRST_COMPLETED, ThreadPoolExecutor, wait
 from dataclasses import replace
 
 import pytest
@@ -14,6 +13,7 @@ from dragoman_addresses.spec import BLOCKS, POOLS
 from dragoman_hookspecs import ApiRefused, ApplySettings, DeviceError, DragomanError, RecoverAddresses, Route
 from dragoman_testkit.contract import AddressProviderContract
 from tests.addresses.objects import NODES, address_pool, node_object
+from tests.cluster.waiting import until
 
 from .cluster import node_blocks
 
@@ -35,6 +35,10 @@ class TestPool(AddressProviderContract):
     descriptor = pool_provider
     source = "storage"
     capacity = 6
+
+    @pytest.fixture
+    def settings(self):
+        return PoolSettings(wait_seconds=0)
 
     @pytest.fixture
     def cluster(self, api):
@@ -90,17 +94,6 @@ class TestPool(AddressProviderContract):
         threading.Timer(0.3, provider.release, [provider.assign(first)]).start()
         assert provider.assign(second).assigned.addresses[0] == "192.0.2.1/29"
 
-    @pytest.mark.parametrize("settings", [PoolSettings(wait_seconds=20)])
-    def test_only_four_claims_wait_so_that_others_are_served(self, restart):
-        provider = restart([])
-        first, *others = (changed(provider.request(), requested_addresses=("192.0.2.1",)) for _ in range(6))
-        provider.assign(first)
-        with ThreadPoolExecutor(5) as threads:
-            calls = [threads.submit(provider.assign, each) for each in others]
-            wait(calls, 15, FIRST_COMPLETED)
-            provider.call("stop")
-        assert sum("is in use" in str(each.exception()) for each in calls) == 1
-
     def test_an_address_that_whereabouts_has_assigned_too_is_reported(self, restart, cluster, caplog):
         provider = restart([])
         lease = provider.assign(changed(provider.request(), requested_addresses=("192.0.2.3",)))
@@ -108,10 +101,8 @@ class TestPool(AddressProviderContract):
         spec = {"range": "192.0.2.0/29", "allocations": {"3": {"id": "0123abcd", "podref": "shop/web"}}}
         cluster.put(IP_POOLS, {"metadata": {"name": "192.0.2.0-29", "namespace": "kube-system"}, "spec": spec})
         cluster.put(POOLS, address_pool("storage", "192.0.2.0/29", whereabouts={}))
-        provider = restart([lease])
-        cluster.wait_for(lambda: cluster.listed[IP_POOLS])
-        provider.call("stop")
-        assert "address 192.0.2.3 is in use here, and whereabouts has assigned it too" in caplog.text
+        restart([lease])
+        until(lambda: "192.0.2.3 is in use here, and whereabouts has assigned it too" in caplog.text, "it is logged")
 
     def test_a_block_that_another_node_wants_returns_when_its_address_is_released(self, restart, cluster):
         cluster.put(POOLS, address_pool("storage", "192.0.2.0/24"))
@@ -155,10 +146,11 @@ class TestPool(AddressProviderContract):
         provider.release(lease)
         cluster.wait_for(lambda: not cluster.cidrs())
 
-    def test_a_new_idle_time_applies_and_a_failed_return_is_repeated(self, restart, cluster):
+    @pytest.mark.parametrize("error", [DragomanError("timed out"), KeyError("metadata")])
+    def test_a_new_idle_time_applies_and_a_failed_return_is_repeated(self, restart, cluster, error):
         provider = restart([])
         provider.call("apply_settings", ApplySettings(old=PoolSettings(), new=QUICK))
-        cluster.errors["delete"] = DragomanError("timed out")
+        cluster.errors["delete"] = error
         provider.release(provider.assign())
         cluster.wait_for(lambda: "delete" in cluster.requests)
         cluster.errors.clear()
@@ -167,10 +159,10 @@ class TestPool(AddressProviderContract):
     @pytest.mark.parametrize("settings", [QUICK])
     def test_blocks_return_after_the_ledger_was_wiped_even_if_the_first_looks_fail(self, restart, cluster):
         node_blocks(cluster, "node-1").create(ipset.parse("192.0.2.2/31"))
-        cluster.errors["list"] = ApiRefused("unavailable", status=503)
+        cluster.errors["list"] = ApiRefused("starting", status=403)
         restart([])
         cluster.wait_for(lambda: cluster.listed[BLOCKS])
         cluster.errors["list"] = DragomanError("timed out")
-        cluster.wait_for(lambda: cluster.listed[BLOCKS] > 1)
+        cluster.wait_for(lambda: cluster.listed[IP_POOLS] > 1)
         cluster.errors.clear()
         cluster.wait_for(lambda: not cluster.cidrs())

@@ -3,7 +3,8 @@
 import pytest
 
 from dragoman_addresses import ipset
-from dragoman_addresses.pool._requested import Busy, obtain
+from dragoman_addresses.pool._requested import obtain
+from dragoman_addresses.pool._waiting import Busy
 from dragoman_addresses.pool.blocks import WANTED, State
 from dragoman_addresses.spec import BLOCKS
 from dragoman_hookspecs import ApiRefused, DragomanError

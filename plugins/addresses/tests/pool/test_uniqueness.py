@@ -23,7 +23,7 @@ def start(api, tmp_path):
         if node in running:
             running[node].call("stop")
         context = Context(node_name=node, driver_name="net.example.com", state_dir=tmp_path, cdi_dir=tmp_path)
-        running[node] = RunningProvider(pool_provider, context, pool_provider.settings(), "lan")
+        running[node] = RunningProvider(pool_provider, context, pool_provider.settings(wait_seconds=0), "lan")
         running[node].call("recover_addresses", RecoverAddresses(leases=leases, cluster=api))
         return running[node]
 

@@ -1,4 +1,4 @@
-"""A pool that shares its range with whereabouts. tests/cluster/migration has the same with the real program."""
+"""A pool that shares its range with whereabouts. Its reservations are in the integration tests."""
 
 import copy
 import ipaddress
@@ -22,7 +22,7 @@ OURS = {"id": "dragoman/net.example.com/node-1", "podref": ""}
 
 
 class IpPools:
-    """The IPPool objects of an API server. ``before_write`` runs once, between a node's read and its write."""
+    """An API server with only IPPools. ``before_write`` runs once, between a node's read and its write."""
 
     def __init__(self):
         self.objects, self.lists, self.status, self.before_write = {}, 0, None, None
@@ -36,18 +36,24 @@ class IpPools:
         return self.objects[name]["spec"]["allocations"]
 
     def list(self, path):
+        self._serve(path)
         self.lists += 1
         if self.status:
             raise ApiRefused("refused", status=self.status)
         return copy.deepcopy(list(self.objects.values()))
 
     def create(self, path, body):
-        assert (path.rpartition("/")[2], "uid" in body["metadata"]) == ("ippools", False)
+        self._serve(path)
+        assert "uid" not in body["metadata"]
         self._write(path, body)
 
     def update(self, path, body):
         assert (path.rpartition("/")[2], "uid" in body["metadata"]) == (body["metadata"]["name"], True)
         self._write(path, body)
+
+    def _serve(self, path):
+        if not path.endswith("/ippools"):
+            raise ApiRefused("not served", status=404)
 
     def _write(self, path, body):
         interference, self.before_write = self.before_write, None
@@ -71,7 +77,7 @@ class Node:
         return [str(ipset.ip(each)) for each in self.shared.assign(pool, partial(self.allocator.assign, lease))]
 
     def update(self, *pools):
-        return {str(ipset.ip(each)) for each in self.shared.update(pools, self.allocator.used)}
+        return [each.message for each in self.shared.update(pools, self.allocator.used)]
 
 
 @pytest.fixture
@@ -178,7 +184,7 @@ def test_addresses_from_before_the_sharing_are_recorded_or_reported(node, ip_poo
     assert ip_pools.lists == 0
     node.update(pool("198.51.100.0/24"))
     ip_pools.put(NAME, SUBNET, {"4": POD})
-    assert node.update(pool()) == {"192.0.2.4"}
+    assert node.update(pool()) == ["address 192.0.2.4 is in use here, and whereabouts has assigned it too"]
     assert ip_pools.allocations() == {"3": OURS, "4": POD}
 
 
@@ -191,7 +197,7 @@ def test_without_whereabouts_a_node_asks_once_a_minute(node, ip_pools):
 
 def test_a_node_that_may_not_read_them_assigns_nothing(node, ip_pools):
     ip_pools.status = 403
-    with pytest.raises(DeviceError, match="allow the agent to list, create and update ippools"):
+    with pytest.raises(DeviceError, match="allow the agent to list ippools"):
         node.assign("a", pool())
     assert not node.allocator.leases
 
@@ -218,7 +224,7 @@ def test_an_address_beyond_the_reach_of_whereabouts_is_not_recorded(node, ip_poo
 
 def test_a_refused_write_is_an_error_and_is_not_repeated(node, ip_pools):
     def refuse():
-        raise ApiRefused("refused", status=403)
+        raise ApiRefused("refused", status=422)
 
     ip_pools.before_write = refuse
     with pytest.raises(DeviceError, match=f"cannot write IPPool {NAME}"):
@@ -252,9 +258,10 @@ def test_an_object_that_was_deleted_is_created_again_with_the_addresses_in_use(n
     assert {name: ip_pools.allocations(name) for name in ip_pools.objects} == {NAME: {"3": OURS}}
 
 
-def test_a_node_without_shared_pools_never_asks_and_one_whose_whereabouts_was_removed_stops(node, ip_pools):
+def test_a_node_without_shared_pools_asks_once_and_one_whose_whereabouts_was_removed_stops(node, ip_pools):
     node.update()
-    assert ip_pools.lists == 0
+    node.update()
+    assert ip_pools.lists == 1
     node.assign("a", pool())
     ip_pools.status = 404
     node.update(pool())

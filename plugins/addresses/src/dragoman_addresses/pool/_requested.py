@@ -4,13 +4,10 @@ from __future__ import annotations
 
 from dragoman_addresses import ipset
 from dragoman_addresses.ipset import IpSet
+from dragoman_addresses.pool._waiting import Busy
 from dragoman_addresses.pool.blocks import NodeBlocks, State
 from dragoman_addresses.spec import Pool
 from dragoman_hookspecs import AssignAddresses, DeviceError
-
-
-class Busy(DeviceError):
-    """An address is not available now, but may be in a moment."""
 
 
 def requested(request: AssignAddresses, pool: Pool, held: IpSet) -> dict[int, int]:

@@ -9,7 +9,7 @@ from http import HTTPStatus
 
 from dragoman_addresses import ipset
 from dragoman_addresses.ipset import IpSet
-from dragoman_addresses.pool._requested import Busy, obtain
+from dragoman_addresses.pool._requested import obtain
 from dragoman_addresses.pool._reservations import (
     OUT_OF_SERVICE,
     RESERVATIONS,
@@ -21,7 +21,9 @@ from dragoman_addresses.pool._reservations import (
     is_out_of_service,
     read_reservation,
 )
+from dragoman_addresses.pool._waiting import Busy, Exhausted
 from dragoman_addresses.pool.blocks import HOLDER_LABEL, State, holder_label
+from dragoman_addresses.pool.cache import ANY_REFUSAL
 from dragoman_addresses.spec import Pool
 from dragoman_hookspecs import (
     ApiRefused,
@@ -38,6 +40,8 @@ from dragoman_kit.controllers import Informer, WorkQueue
 
 _NOT_SET_UP = (HTTPStatus.NOT_FOUND, HTTPStatus.FORBIDDEN)
 _RECHECK_SECONDS = 5.0
+_WATCH_RETRY_SECONDS = 2.0
+_LONGEST_DELAY = 300.0
 _LEFTOVERS = "the address reservations of this node"
 
 
@@ -67,16 +71,18 @@ class StableAddresses:
         self._ended: dict[str, str] = {}
         """Leases that were released here, by reservation."""
         self._closed = threading.Event()
-        self._queue = WorkQueue(self._reconcile, self._logger, workers=4, max_backoff=_RECHECK_SECONDS)
+        self._queue = WorkQueue(self._work, self._logger, workers=4, max_backoff=_RECHECK_SECONDS)
         self._path = api_path(RESERVATIONS, labels={HOLDER_LABEL: self._label})
         self._informer = Informer(
             cluster,
             self._path,
             transform=lambda body: Reservation(body).holder,
             on_change=lambda name, *_: self._queue.add(name),
-            tolerate=_NOT_SET_UP,
+            tolerate=ANY_REFUSAL,
+            retry_seconds=_WATCH_RETRY_SECONDS,
         )
         self._watching = threading.Lock()
+        self._leftovers_delay = 1.0
         for name in (_LEFTOVERS, *self._assigned.values()):
             self._queue.add(name)
         self._queue.start(self._closed)
@@ -137,11 +143,9 @@ class StableAddresses:
         for family, usable in pool.usable.items():
             address = choices.requested.get(family) or next((each for each in earlier if each in usable), None)
             if address is None:
-                if (block := blocks.take(usable - choices.held - choices.avoided, 1)) is None:
-                    raise Busy(
-                        f"AddressPool {pool.name} is exhausted: all {usable.size} IPv{family} addresses are in use, "
-                        "reserved or in nodes' blocks; add a range to the pool, or delete workloads that use it"
-                    )
+                candidates = usable - choices.held - choices.avoided
+                if (block := blocks.take(candidates, 1)) is None:
+                    raise Exhausted(pool, family, candidates)
                 address = block.network.start
             elif address in choices.held:
                 raise DeviceError(
@@ -164,6 +168,14 @@ class StableAddresses:
         if self._watching.acquire(blocking=False):
             self._informer.start()
 
+    def _work(self, name: str) -> None:
+        try:
+            self._reconcile(name)
+        except DragomanError:
+            raise
+        except Exception as error:  # It would stop the queue, which nothing restarts in an agent.
+            raise DragomanError(f"unexpected {error!r}") from error
+
     def _reconcile(self, name: str) -> None:
         if name == _LEFTOVERS:
             self._find_leftovers()
@@ -183,13 +195,17 @@ class StableAddresses:
 
     def _find_leftovers(self) -> None:
         """Reservations can outlive the ledger that used them. A node without any opens no watch and logs nothing."""
+        if self._assigned:
+            self._watch()
         try:
             held = self._cluster.list(self._path)
         except DragomanError as error:
-            if not (isinstance(error, ApiRefused) and error.status in _NOT_SET_UP):
-                self._queue.add(_LEFTOVERS, after=_RECHECK_SECONDS * 3)
+            # A 403 is not final: an API server that is starting denies everything.
+            if not (isinstance(error, ApiRefused) and error.status == HTTPStatus.NOT_FOUND):
+                self._queue.add(_LEFTOVERS, after=self._leftovers_delay)
+                self._leftovers_delay = min(self._leftovers_delay * 2, _LONGEST_DELAY)
             return
-        if held or self._assigned:
+        if held:
             self._watch()
         for each in held:
             self._queue.add(Reservation(each).name)

@@ -7,10 +7,10 @@ from collections.abc import Callable, Iterable, Mapping
 
 from dragoman_addresses import ipset
 from dragoman_addresses.ipset import IpSet
-from dragoman_addresses.pool._requested import Busy, obtain
+from dragoman_addresses.pool._requested import obtain
+from dragoman_addresses.pool._waiting import Busy, Exhausted
 from dragoman_addresses.pool.blocks import Block, NodeBlocks, State
 from dragoman_addresses.spec import Pool
-from dragoman_hookspecs import DeviceError
 
 FIRST_BLOCK, LARGEST_BLOCK = 2, 16
 """A node's next block is as large as all its others together, within these bounds. A /24 thus serves over 100 nodes
@@ -98,12 +98,9 @@ class NodeAllocator:
                 return address
         size = min(max(sum(each in usable for each in used), FIRST_BLOCK), LARGEST_BLOCK)
         # An address in use is in no block between the deletion of its block and the next ``protect``.
-        block = self.node.take(usable - IpSet.of(used), size)
-        if block is None:
-            raise DeviceError(
-                f"AddressPool {pool.name} is exhausted: all {usable.size} IPv{family} addresses are in use or in "
-                "other nodes' blocks; add a range to the pool, or delete pods that use it"
-            )
+        candidates = usable - IpSet.of(used)
+        if (block := self.node.take(candidates, size)) is None:
+            raise Exhausted(pool, family, candidates)
         return block.network.start
 
     def _is_held(self, block: Block) -> bool:

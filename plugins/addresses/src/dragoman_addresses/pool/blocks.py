@@ -32,6 +32,7 @@ SEGMENT = 256
 _SHARE = 16
 """A block takes at most one part in this many of its segment's free addresses, so blocks shrink as a pool fills."""
 _ATTEMPTS = 25
+_ASKED_AT_ONCE = 32
 
 
 class State(enum.Enum):
@@ -93,7 +94,8 @@ class NodeBlocks:
             segment = ipset.enclosing(candidates.nth(self._random.randrange(candidates.size)), SEGMENT)
             free = usable.within(segment) - IpSet(map(network_of, self._segment(segment.start)))
             if not free:
-                candidates = usable - IpSet(map(network_of, self._cluster.list(BLOCKS)))
+                if candidates := usable - IpSet([segment]):
+                    candidates -= IpSet(map(network_of, self._cluster.list(BLOCKS)))
             elif block := self.create(self._random.choice(_largest(free, min(size, free.size // _SHARE)))):
                 if self.verify(block):
                     return block
@@ -153,6 +155,17 @@ class NodeBlocks:
         except ApiRefused as error:
             if error.status not in (HTTPStatus.CONFLICT, HTTPStatus.NOT_FOUND):
                 raise
+
+    def ask_for_any(self, addresses: IpSet) -> None:
+        """Ask for some of the nodes' blocks with these addresses, the largest first. Any thread may call this."""
+        if not addresses:
+            return
+        first, last = addresses.span[0], addresses.span[-1]
+        listed = self._segment(first) if last in ipset.enclosing(first, SEGMENT) else self._cluster.list(BLOCKS)
+        found = [each for each in listed if addresses.within(network_of(each)) and each["spec"].get("nodeName")]
+        unasked = sorted((each for each in found if not _is_wanted(each)), key=lambda each: -len(network_of(each)))
+        for each in unasked[:_ASKED_AT_ONCE]:
+            self.ask_for(each)
 
     def give_back(self, block: Block) -> None:
         """Delete a block."""

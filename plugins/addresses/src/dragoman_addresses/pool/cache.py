@@ -13,6 +13,8 @@ from dragoman_addresses.spec import POOLS, Pool, RefusedPool, StoredPool, compar
 from dragoman_hookspecs import ApiRefused, Cluster, DeviceError, JsonObject
 from dragoman_kit.controllers import Informer
 
+ANY_REFUSAL = range(HTTPStatus.BAD_REQUEST, HTTPStatus.INTERNAL_SERVER_ERROR)
+"""What an informer must tolerate if nothing restarts it."""
 _SYNC_TIMEOUT = 10.0
 _ADVICE: dict[int, str] = {
     HTTPStatus.NOT_FOUND: "install the AddressPool and AddressBlock CRDs",

@@ -13,15 +13,16 @@ from dragoman_addresses import ipset
 from dragoman_addresses.ipset import IpSet
 from dragoman_addresses.pool import _known
 from dragoman_addresses.pool._identity import identify
-from dragoman_addresses.pool._requested import Busy, requested
+from dragoman_addresses.pool._requested import requested
 from dragoman_addresses.pool._reservations import STATE_KEY, Reservation
 from dragoman_addresses.pool._stable import Choices, StableAddresses
-from dragoman_addresses.pool._whereabouts import Whereabouts
+from dragoman_addresses.pool._waiting import Busy, Exhausted, Waiters
+from dragoman_addresses.pool._whereabouts import Watches, Whereabouts
 from dragoman_addresses.pool.allocator import NodeAllocator
 from dragoman_addresses.pool.blocks import NodeBlocks
 from dragoman_addresses.pool.cache import PoolCache
 from dragoman_addresses.settings import PoolSettings
-from dragoman_addresses.spec import addresses_of
+from dragoman_addresses.spec import Pool, addresses_of
 from dragoman_hookspecs import (
     ApiRefused,
     ApplySettings,
@@ -31,6 +32,7 @@ from dragoman_hookspecs import (
     Context,
     DeviceError,
     DragomanError,
+    Problem,
     RecoverAddresses,
     ReleaseAddresses,
     hookimpl,
@@ -38,9 +40,8 @@ from dragoman_hookspecs import (
 
 _PAUSE = 1.0
 """Least seconds between two maintenance passes."""
-_BUSY_POLL = 0.25
-_WAITERS = 4
-"""How many of the provider's threads may wait for an address. The others stay free for other claims."""
+_LOCK_TIMEOUT = 15.0
+"""Behind a request that hangs, claims fail before the agent has to abandon their calls."""
 
 
 class PoolProvider:
@@ -98,30 +99,25 @@ class _Session:
         self._cluster = cluster
         self._driver = context.driver_name
         self._stable = StableAddresses(context, cluster, known)
-        self._waiters = threading.Semaphore(_WAITERS)
+        self._report_problems = context.report_problems
+        self._problems: list[Problem] = []
         self._lock = threading.Lock()
+        self._asking = threading.Lock()
         self._closed = threading.Event()
+        self._waiters = Waiters(self._closed)
         self._wakeup = threading.Event()
         self._blocks = NodeBlocks(cluster, context.node_name, context.driver_name)
         self._allocator = NodeAllocator(self._blocks, leases, time.monotonic, known.unrecorded)
         self._cache = PoolCache(cluster, self._blocks, self._wakeup.set)
         self._whereabouts = Whereabouts(cluster, context.node_name, context.driver_name, time.monotonic)
+        self._watches = Watches(cluster, self._whereabouts, self._wakeup.set)
         if leases:
             self._wakeup.set()
         threading.Thread(target=self._run, name="dragoman address blocks", daemon=True).start()
 
     def assign(self, request: AssignAddresses, timeout: float) -> AssignedAddresses:
-        """Wait a little for an address that is being released: after an error, the kubelet waits over a minute."""
-        deadline = time.monotonic() + timeout
         identity = functools.cache(lambda: identify(self._cluster, request, self._driver))
-        while True:
-            try:
-                return self._assign(request, identity)
-            except Busy:
-                if time.monotonic() >= deadline or not self._waiters.acquire(blocking=False):
-                    raise
-            self._closed.wait(_BUSY_POLL)
-            self._waiters.release()
+        return self._waiters.retry(lambda: self._assign(request, identity), timeout)
 
     def _assign(self, request: AssignAddresses, identity: Callable[[], Reservation | None]) -> AssignedAddresses:
         with self._open():
@@ -132,6 +128,20 @@ class _Session:
                 f"the network of AddressPool {pool.name} was changed, and the addresses that it assigned before are "
                 "not reserved yet; check that dragoman controller runs"
             )
+        try:
+            return self._assign_from(pool, request, identity)
+        except Exhausted as error:
+            # A pool is not low while the controller is down, or if whereabouts has most of its addresses.
+            if not pool.low and self._asking.acquire(blocking=False):
+                try:
+                    self._blocks.ask_for_any(error.candidates)
+                finally:
+                    self._asking.release()
+            raise
+
+    def _assign_from(
+        self, pool: Pool, request: AssignAddresses, identity: Callable[[], Reservation | None]
+    ) -> AssignedAddresses:
         held, routers = _known.held(request, pool), _known.routers(request, pool)
         wanted = requested(request, pool, held)
         routers -= IpSet.of(wanted.values())
@@ -141,14 +151,22 @@ class _Session:
             return self._stable.assign(request, blank, pool, choices)
         with self._open():
             allocate = functools.partial(self._allocator.assign, request.lease.id, requested=wanted)
-            return pool.configuration(self._whereabouts.assign(pool.without(held).without(routers), allocate))
+            addresses = self._whereabouts.assign(pool.without(held).without(routers), allocate)
+            self._watches.update()
+            if self._whereabouts.was_denied:
+                self._wakeup.set()  # to report it
+            return pool.configuration(addresses)
 
     @contextlib.contextmanager
     def _open(self) -> Iterator[None]:
-        with self._lock:
+        if not self._lock.acquire(timeout=_LOCK_TIMEOUT):
+            raise DeviceError("earlier claims are still waiting for the API server; the kubelet will retry")
+        try:
             if self._closed.is_set():
                 raise DeviceError("the address provider was stopped; the kubelet will retry")
             yield
+        finally:
+            self._lock.release()
 
     def release(self, lease: str) -> None:
         self._allocator.release(lease)
@@ -163,31 +181,39 @@ class _Session:
         self._wakeup.set()
         with self._lock:  # waits for a request in flight
             self._cache.close()
+            self._watches.close()
+            self._report_problems(())
 
     def _run(self) -> None:
-        # Blocks can outlive the ledger that used them, so even a node without leases looks once.
-        if not self._wakeup.wait(self.idle) and not self._may_have_blocks():
-            self._wakeup.wait()
+        self._wait_for_work()
+        backoff = _PAUSE
         while not self._closed.is_set():
             self._wakeup.clear()
             try:
                 self._maintain()
-            except DragomanError as error:
-                self._logger.warning("cannot update this node's address blocks, will retry: %s", error)
-                self._closed.wait(self.idle / 2)
+            except Exception as error:  # Nothing would restart this thread
+                is_bug = not isinstance(error, DragomanError)
+                self._logger.warning("cannot update this node's address blocks, will retry: %s", error, exc_info=is_bug)
+                self._closed.wait(backoff)
+                backoff = min(backoff * 2, self.idle / 2)
             else:
+                backoff = _PAUSE
                 self._closed.wait(_PAUSE)
                 self._wakeup.wait(self.idle / 2)
 
-    def _may_have_blocks(self) -> bool:
-        while not self._closed.is_set():
+    def _wait_for_work(self) -> None:
+        """Blocks and entries of whereabouts can outlive the ledger, so even a node without leases looks once."""
+        while not self._wakeup.wait(self.idle):
             try:
-                return bool(self._cluster.list(self._blocks.path))
+                with self._open():
+                    has_entries = self._whereabouts.find_entries()
+                if has_entries or self._cluster.list(self._blocks.path):
+                    return
             except DragomanError as error:
-                if isinstance(error, ApiRefused) and error.status in (HTTPStatus.NOT_FOUND, HTTPStatus.FORBIDDEN):
-                    break  # this cluster is not set up for pools
-                self._closed.wait(self.idle)
-        return False
+                # A 403 is not final: an API server that is starting denies everything.
+                if not (isinstance(error, ApiRefused) and error.status == HTTPStatus.NOT_FOUND):
+                    continue
+            self._wakeup.wait()
 
     def _maintain(self) -> None:
         with self._lock:
@@ -207,8 +233,13 @@ class _Session:
                     self._allocator.trim(block, self.idle, self._cache.scarce)
         with self._lock:
             if not self._closed.is_set():
-                for address in self._whereabouts.update(self._cache.shared, self._allocator.used):
-                    self._logger.error(
-                        "address %s is in use here, and whereabouts has assigned it too; delete one of the two pods",
-                        ipset.ip(address),
-                    )
+                self._update_whereabouts()
+
+    def _update_whereabouts(self) -> None:
+        problems = self._whereabouts.update(self._cache.shared, self._allocator.used)
+        self._watches.update()
+        self._report_problems(problems)
+        for each in problems:
+            if each not in self._problems:
+                self._logger.error("%s; %s", each.message, each.advice)
+        self._problems = problems

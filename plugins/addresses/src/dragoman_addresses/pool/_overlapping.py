@@ -1,0 +1,131 @@
+"""The OverlappingRangeIPReservations of whereabouts: one object for each address, whichever IPPool it comes from.
+
+whereabouts skips an address that has one, and must create one before a pod gets the address
+(pkg/storage/kubernetes/ipam.go). So they also protect our addresses from an IPPool that does not exist yet.
+
+Its clean-up deletes ours, because they name no pod that it serves (pkg/reconciler/iploop.go), and the node creates them
+again. A finalizer would prevent that, but would also block the removal of whereabouts after a rollback or a lost node.
+"""
+
+from __future__ import annotations
+
+import contextlib
+from collections.abc import Collection, Iterator
+from dataclasses import dataclass
+from http import HTTPStatus
+
+from dragoman_addresses import ipset
+from dragoman_addresses.pool.blocks import HOLDER_LABEL
+from dragoman_hookspecs import ApiRefused, Cluster, JsonObject, api_path
+
+API_VERSION = "whereabouts.cni.cncf.io/v1alpha1"
+OWN = "dragoman/"
+"""The start of the container ID in all that nodes write."""
+_PLURAL = "overlappingrangeipreservations"
+_ADDRESS = "dragoman.dev/address"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Reservation:
+    """``network`` is whereabouts' ``network_name``, and ``address`` is numbered on the default network."""
+
+    namespace: str
+    network: str
+    address: int
+
+    @property
+    def name(self) -> str:
+        text = str(ipset.ip(self.address))
+        # A name cannot end with a dash.
+        return self.prefix + (f"{text}0" if text.endswith(":") else text).replace(":", "-")
+
+    @property
+    def prefix(self) -> str:
+        return f"{self.network}-" if self.network else ""
+
+
+class OverlappingReservations:
+    """Those of one node. Without their CRD, the methods do nothing. They raise ``DragomanError``."""
+
+    def __init__(self, cluster: Cluster, container_id: str, label: str) -> None:
+        self._cluster = cluster
+        self._id = container_id
+        self._label = label
+        self.path = api_path(f"/apis/{API_VERSION}/{_PLURAL}", labels={HOLDER_LABEL: label})
+
+    def take(self, wanted: Reservation) -> set[int]:
+        """Reserve an address of this node's blocks. If that fails, return it and all that whereabouts has reserved."""
+        if self.create(wanted):
+            return set()
+        listed = self._cluster.list(_collection(wanted.namespace))
+        theirs = set(_addresses([each for each in listed if not _container_id(each).startswith(OWN)], wanted.prefix))
+        if wanted.address in theirs:
+            return theirs
+        if existing := next((each for each in listed if each["metadata"]["name"] == wanted.name), None):
+            if _container_id(existing) == self._id:
+                return set()
+            self._delete(existing)  # The node that had the block before has not removed it yet.
+        return set() if self.create(wanted) else theirs | {wanted.address}
+
+    def create(self, wanted: Reservation) -> bool:
+        """Return False if it exists."""
+        metadata = {
+            "name": wanted.name,
+            "labels": {HOLDER_LABEL: self._label},
+            "annotations": {_ADDRESS: str(ipset.ip(wanted.address))},
+        }
+        head = {"apiVersion": API_VERSION, "kind": "OverlappingRangeIPReservation", "metadata": metadata}
+        try:
+            self._cluster.create(
+                _collection(wanted.namespace), head | {"spec": {"containerid": self._id, "podref": ""}}
+            )
+        except ApiRefused as error:
+            if error.status not in (HTTPStatus.CONFLICT, HTTPStatus.NOT_FOUND):
+                raise
+            return error.status == HTTPStatus.NOT_FOUND
+        return True
+
+    def prune(self, used: Collection[int]) -> set[tuple[str, str]]:
+        """Delete those of other addresses, if the agent may. Returns the namespace and name of those in use."""
+        kept, texts = set(), {str(ipset.ip(each)) for each in used}
+        with _unless_refused():
+            for each in self._cluster.list(self.path):
+                metadata = each["metadata"]
+                if (metadata.get("annotations") or {}).get(_ADDRESS) in texts:
+                    kept.add((metadata["namespace"], metadata["name"]))
+                else:
+                    with _unless_refused():
+                        self._delete(each)
+        return kept
+
+    def _delete(self, body: JsonObject) -> None:
+        metadata = body["metadata"]
+        try:
+            self._cluster.delete(api_path(_collection(metadata["namespace"]), metadata["name"]), uid=metadata["uid"])
+        except ApiRefused as error:
+            if error.status != HTTPStatus.CONFLICT:  # another UID: the address has a new holder
+                raise
+
+
+@contextlib.contextmanager
+def _unless_refused() -> Iterator[None]:
+    try:
+        yield
+    except ApiRefused as error:
+        if error.status not in (HTTPStatus.FORBIDDEN, HTTPStatus.NOT_FOUND):
+            raise
+
+
+def _collection(namespace: str) -> str:
+    return api_path(f"/apis/{API_VERSION}/namespaces", namespace, _PLURAL)
+
+
+def _container_id(body: JsonObject) -> str:
+    return str((body.get("spec") or {}).get("containerid", ""))
+
+
+def _addresses(bodies: Collection[JsonObject], prefix: str) -> Iterator[int]:
+    for name in (each["metadata"]["name"] for each in bodies):
+        if name.startswith(prefix):
+            with contextlib.suppress(ValueError):  # that of another network
+                yield ipset.number(name.removeprefix(prefix).replace("-", ":"))

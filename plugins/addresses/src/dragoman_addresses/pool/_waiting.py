@@ -1,0 +1,88 @@
+"""Lets a claim wait for an address that is about to be released. After an error, the kubelet waits over a minute."""
+
+from __future__ import annotations
+
+import contextlib
+import threading
+import time
+from collections import Counter
+from collections.abc import Callable, Iterator
+from typing import TypeVar
+
+from dragoman_addresses.ipset import IpSet
+from dragoman_addresses.spec import Pool
+from dragoman_hookspecs import DeviceError
+
+_T = TypeVar("_T")
+_MAX_WAITERS = 240
+"""Each takes one of the provider's threads. The rest of them stay free for other claims."""
+_FIRST_PAUSE, _LONGEST_PAUSE = 0.2, 1.0
+_FAST_QUEUES = 4
+"""With more queues than this, the pauses grow so that the node sends no more requests."""
+
+
+class Busy(DeviceError):
+    """An address is not available now, but may be in a moment."""
+
+
+class Exhausted(Busy):
+    """No address is free. ``candidates`` would do, if the nodes whose blocks they are in returned them."""
+
+    def __init__(self, pool: Pool, family: int, candidates: IpSet) -> None:
+        size = sum(each.usable.size for each in pool.subnets if each.family == family)
+        super().__init__(
+            f"AddressPool {pool.name} is exhausted: all {size} IPv{family} addresses are in use, reserved or in other "
+            "nodes' blocks; add a range to the pool, or delete pods that use it"
+        )
+        self.candidates = candidates
+
+
+class Waiters:
+    """Claims with the same error form a queue, in which only the first polls. So many cost no more than one."""
+
+    def __init__(self, closed: threading.Event) -> None:
+        self._closed = closed
+        self._lock = threading.Lock()
+        self._lengths = Counter[str]()
+        self._turns: dict[str, threading.Lock] = {}
+
+    def retry(self, attempt: Callable[[], _T], timeout: float) -> _T:
+        """Call ``attempt`` until it no longer raises ``Busy``, for up to ``timeout`` seconds."""
+        deadline = time.monotonic() + timeout
+        try:
+            return attempt()
+        except Busy as busy:
+            with self._turn(str(busy), deadline) as is_first:
+                if not is_first:
+                    raise
+                return self._poll(attempt, deadline)
+
+    def _poll(self, attempt: Callable[[], _T], deadline: float) -> _T:
+        pause = _FIRST_PAUSE
+        while True:
+            try:
+                return attempt()
+            except Busy:
+                if (left := deadline - time.monotonic()) <= 0:
+                    raise
+            self._closed.wait(min(pause * max(1, len(self._turns) / _FAST_QUEUES), left))
+            pause = min(pause * 1.25, _LONGEST_PAUSE)
+
+    @contextlib.contextmanager
+    def _turn(self, queue: str, deadline: float) -> Iterator[bool]:
+        """Yield whether the caller became the first of the queue in time."""
+        with self._lock:
+            has_room = self._lengths.total() < _MAX_WAITERS
+            self._lengths[queue] += 1
+            turn = self._turns.setdefault(queue, threading.Lock())
+        left = deadline - time.monotonic()
+        is_first = has_room and left > 0 and turn.acquire(timeout=left)
+        try:
+            yield is_first
+        finally:
+            if is_first:
+                turn.release()
+            with self._lock:
+                self._lengths[queue] -= 1
+                if not self._lengths[queue]:
+                    del self._lengths[queue], self._turns[queue]

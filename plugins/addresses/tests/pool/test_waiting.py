@@ -1,0 +1,37 @@
+import threading
+from concurrent.futures import ThreadPoolExecutor, as_completed
+
+import pytest
+
+from dragoman_addresses import pool_provider
+from dragoman_addresses.pool._waiting import Busy, Waiters
+
+
+def test_the_last_error_is_raised_when_the_time_is_up():
+    errors = iter(["first", "second"])
+
+    def attempt():
+        raise Busy(next(errors, "last"))
+
+    with pytest.raises(Busy, match="last"):
+        Waiters(threading.Event()).retry(attempt, 1)
+
+
+def test_of_claims_with_one_error_only_the_first_polls_and_some_threads_stay_free():
+    waiters, released, attempts = Waiters(threading.Event()), threading.Event(), [0] * pool_provider.concurrent
+
+    def claim(index):
+        def attempt():
+            attempts[index] += 1
+            if not released.is_set():
+                raise Busy("in use")
+
+        waiters.retry(attempt, 60)
+
+    with ThreadPoolExecutor(len(attempts)) as threads:
+        calls = [threads.submit(claim, index) for index in range(len(attempts))]
+        refused = next(as_completed(calls))
+        polling = sum(each > 1 for each in attempts)
+        released.set()
+    assert (type(refused.exception()), polling <= 1) == (Busy, True)
+    assert sum(each.exception() is None for each in calls) >= 110  # the kubelet's default limit of pods
