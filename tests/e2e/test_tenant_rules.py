@@ -1,0 +1,53 @@
+"""Multus definitions and their rules, with the whole agent and real links. The lab adds VLANs and ipvlan."""
+
+import json
+import os
+
+import pytest
+
+from dragoman_multus._controller.definitions import evaluate
+from dragoman_multus._controller.settings import MultusSettings
+from tests.e2e import objects, tenants
+from tests.e2e.trial import UPLINK
+
+SEEDS = range(int(os.environ.get("DRAGOMAN_TENANT_SEEDS", "1")))
+
+
+@pytest.mark.parametrize("seed", SEEDS)
+async def test_no_accepted_definition_reaches_a_parent_or_address_outside_its_rule(make_trial, seed):
+    generated = tenants.generate(seed, tenants.PLAIN_KINDS, 12)
+    trial = await make_trial()
+    with tenants.cabled(generated, filtering=False):
+        await trial.start()
+        assert await tenants.breaches(trial, generated) == []
+
+
+def fragment(name, created, **config):
+    metadata = {"namespace": "kube-system", "name": name, "creationTimestamp": created}
+    body = {"metadata": metadata, "spec": {"config": json.dumps({"type": "macvlan", "master": UPLINK, **config})}}
+    return evaluate(body, MultusSettings(namespaces=("default",)), objects.DRIVER).objects[0]
+
+
+async def test_the_older_definition_keeps_its_parent_although_its_fragment_is_newer(make_trial):
+    def offered():
+        modes = (each["attributes"].get("mode") for each in trial.published().values())
+        return {each["string"] for each in modes if each}
+
+    trial = await make_trial()
+    trial.apply(fragment("experiment", "2021-01-01T00:00:00Z", mode="passthru"))
+    await trial.start()
+    await trial.until(lambda: offered() == {"passthru"}, "the only definition is offered")
+
+    trial.apply(first := fragment("production", "2020-01-01T00:00:00Z"))
+    await trial.until(lambda: offered() == {"bridge"}, "the older definition takes over")
+
+    trial.apply(fragment("production", "2020-01-01T00:00:00Z", mode="vepa"))
+    trial.api.delete("configfragments", first["metadata"]["name"])
+    await trial.until(lambda: offered() == {"vepa"}, "it keeps the parent after an edit")
+
+    await trial.agent.kill()
+    await trial.api.stop()
+    await trial.agent.start()
+    devices = [each["device"] for each in await trial.agent.ask("devices") if each["device"].startswith("macvlan")]
+    await trial.api.start()
+    assert devices == [name for name in trial.published() if name.startswith("macvlan")] != []
