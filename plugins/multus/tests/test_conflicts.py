@@ -6,7 +6,9 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
+from dragoman_kit.manifests import Manifest
 from dragoman_multus._controller.conflicts import ParentTaken, conflicts, footprint
+from dragoman_multus._convert import Options, convert
 from dragoman_multus._spans import Span, overlap, without
 from dragoman_multus._translate import translate
 
@@ -135,6 +137,50 @@ def test_both_definitions_are_warned_of_an_address_that_can_be_in_use_twice(one,
 def test_an_address_may_repeat_on_another_wire(one, other, same):
     address = static("10.0.0.5/24")
     assert [len(each) for each in found(one | address, other | address)] == [same, same]
+
+
+def on(*selectors):
+    return [{"k8s.v1.cni.cncf.io/nodeSelector": each} if each else {} for each in selectors]
+
+
+@pytest.mark.parametrize(
+    ("selectors", "where"),
+    [
+        (("zone=a", "zone=b"), None),
+        (("zone=a", "zone=a"), "so nodes do not"),
+        (("", "zone=a"), "so nodes do not"),
+        (("zone=a", ""), "the nodes that both select"),
+        (("zone=a", "rack=1"), "the nodes that both select"),
+    ],
+)
+def test_definitions_conflict_only_on_the_nodes_that_both_select(selectors, where):
+    address = static("10.0.0.5/24")
+    _, newer = found(MACVLAN | address, IPVLAN | address, annotations=on(*selectors))
+    assert (len(newer) == 2 and where in newer[0].message) if where else newer == ()
+
+
+def test_a_definition_that_lost_the_parent_on_some_nodes_keeps_it_on_the_others():
+    for last, lost in (("zone=a", 0), ("zone=b", 1)):
+        assert [len(each) for each in found(IPVLAN, MACVLAN, IPVLAN, annotations=on("zone=a", "", last))] == [
+            0,
+            1,
+            lost,
+        ]
+
+
+def test_convert_ranks_exported_definitions_by_their_age_and_warns_both_of_an_address():
+    def exported(name, year, config):
+        metadata = {"name": name, "creationTimestamp": f"{year}-01-01T00:00:00Z"}
+        spec = {"config": json.dumps(config | static("10.0.0.5/24"))}
+        return Manifest("file", {"kind": "NetworkAttachmentDefinition", "metadata": metadata, "spec": spec})
+
+    newer, older = convert([exported("a", 2021, IPVLAN), exported("b", 2020, MACVLAN)], Options(driver="example.com"))
+    assert [[isinstance(each, ParentTaken) for each in result.notes] for result in (newer, older)] == [
+        [True, False],
+        [False],
+    ]
+    ranks = [each.objects[0]["metadata"]["annotations"]["dragoman.dev/precedence"] for each in (newer, older)]
+    assert ranks[1] < ranks[0]
 
 
 def test_a_message_has_only_the_name_of_the_other_definition():

@@ -109,11 +109,11 @@ def _wire(network: Network) -> Wire:
 
 
 def _parent_conflicts(own: Footprint, others: Sequence[Footprint]) -> Iterator[Fault]:
-    # A definition that has itself lost the parent on all its nodes keeps it from nobody.
+    # A definition that has itself lost the parent on all the nodes that it shares with this one is no rival.
     offered: dict[object, Footprint] = {}
     rivals = (each for each in others if own.use and each.use and each.parent == own.parent)
     for each in (each for each in rivals if each.precedence < own.precedence):
-        if not any(_excludes(first, each) and first.nodes <= each.nodes for first in offered.values()):
+        if not any(_excludes(first, each) and first.nodes <= each.nodes | own.nodes for first in offered.values()):
             offered.setdefault((each.use, each.nodes), each)
     if winner := next((each for each in offered.values() if _excludes(each, own) and _share_nodes(each, own)), None):
         parent = own.parent or "the default route's link"
