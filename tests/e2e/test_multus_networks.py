@@ -9,11 +9,11 @@ from dragoman_multus._network import DefaultRouteMoved
 from dragoman_testkit.sandbox import kernel
 from tests.e2e import objects
 from tests.e2e.test_node_facts import change_node
-from tests.e2e.trial import UPLINK
+from tests.e2e.trial import UPLINK, eventually
 
 DNS, INTERNET = "10.96.0.10", "198.51.100.7"
 DEFAULT, HALVES = {"dst": "0.0.0.0/0"}, [{"dst": "0.0.0.0/1"}, {"dst": "128.0.0.0/1"}]
-SELECTOR = "k8s.v1.cni.cncf.io/nodeSelector"
+SELECTOR, RESOURCE = "k8s.v1.cni.cncf.io/nodeSelector", "k8s.v1.cni.cncf.io/resourceName"
 KEEP = {"multus.dragoman.dev/keep-cluster-routes": "true"}
 
 
@@ -54,31 +54,6 @@ def routed(*routes):
     return {"type": "macvlan", "master": UPLINK, "ipam": ipam}
 
 
-async def test_a_pod_is_warned_exactly_if_its_dns_queries_leave_by_an_extra_link(make_trial):
-    via = {"default-route": ["192.0.2.1"]}
-    # The plugins, the definition's annotations, the pod's keys, and the links to cluster DNS and to the internet.
-    cases = {
-        "default": ([routed(DEFAULT)], None, {}, ("net1", "net1")),
-        "halves": ([routed(*HALVES)], None, {}, ("net1", "net1")),
-        "asked": ([routed()], None, via, ("net1", "net1")),
-        "default-kept": ([routed(DEFAULT)], KEEP, {}, ("eth0", "net1")),
-        "halves-kept": ([routed(*HALVES)], KEEP, {}, ("eth0", "net1")),
-        "asked-kept": ([routed()], KEEP, via, ("eth0", "net1")),
-        "sbr": ([routed(DEFAULT), {"type": "sbr"}], KEEP, {}, ("eth0", "eth0")),
-        "fallback": ([routed(DEFAULT | {"priority": 100}, DEFAULT | {"table": 7})], None, {}, ("eth0", "eth0")),
-    }
-    trial = await make_trial()
-    networks = [definition(name, *plugins, annotations=marks) for name, (plugins, marks, *_) in cases.items()]
-    notes = apply_converted(trial, *networks, *(pod(name, **case[2]) for name, case in cases.items()))
-    await trial.start()
-    await trial.running(*cases)
-
-    links = {name: (link_to(trial, name, DNS), link_to(trial, name, INTERNET)) for name in cases}
-    assert links == {name: case[3] for name, case in cases.items()}
-    warned = {name for name in cases if any(isinstance(each, DefaultRouteMoved) for each in notes[name])}
-    assert warned == {name for name in cases if links[name][0] != "eth0"}
-
-
 async def test_a_pod_gets_a_link_of_any_kind_only_while_its_node_has_the_definition_s_label(make_trial):
     nics = ("nic0", "nic1")
     resource = {"name": "fast", "filter": {}, "attributes": {"resourceName": {"value": "fast"}}}
@@ -88,7 +63,7 @@ async def test_a_pod_gets_a_link_of_any_kind_only_while_its_node_has_the_definit
         "macvlan": ({"type": "macvlan", "master": UPLINK}, {}),
         "bridge": ({"type": "bridge", "bridge": "br-zone"}, {}),
         "nic": ({"type": "host-device", "device": "nic0"}, {}),
-        "resource": ({"type": "host-device"}, {"k8s.v1.cni.cncf.io/resourceName": "example.com/fast"}),
+        "resource": ({"type": "host-device"}, {RESOURCE: "example.com/fast"}),
     }
     # The definitions of both zones need the same devices, so the node offers those whichever zone it is in.
     networks = [
@@ -118,3 +93,44 @@ async def test_a_pod_gets_a_link_of_any_kind_only_while_its_node_has_the_definit
     await trial.agent.start()
     await trial.running("first")
     assert list(trial.pod_links("first")) == ["net1"]
+
+
+async def test_a_pod_is_warned_exactly_if_its_dns_queries_leave_by_an_extra_link(shared):
+    via = {"default-route": ["192.0.2.1"]}
+    # The plugins, the definition's annotations, the pod's keys, and the links to cluster DNS and to the internet.
+    cases = {
+        "default": ([routed(DEFAULT)], None, {}, ("net1", "net1")),
+        "halves": ([routed(*HALVES)], None, {}, ("net1", "net1")),
+        "asked": ([routed()], None, via, ("net1", "net1")),
+        "default-kept": ([routed(DEFAULT)], KEEP, {}, ("eth0", "net1")),
+        "halves-kept": ([routed(*HALVES)], KEEP, {}, ("eth0", "net1")),
+        "asked-kept": ([routed()], KEEP, via, ("eth0", "net1")),
+        "sbr": ([routed(DEFAULT), {"type": "sbr"}], KEEP, {}, ("eth0", "eth0")),
+        "fallback": ([routed(DEFAULT | {"priority": 100}, DEFAULT | {"table": 7})], None, {}, ("eth0", "eth0")),
+    }
+    networks = [definition(name, *plugins, annotations=marks) for name, (plugins, marks, *_) in cases.items()]
+    notes = apply_converted(shared, *networks, *(pod(name, **case[2]) for name, case in cases.items()))
+    await shared.running(*cases)
+
+    links = {name: (link_to(shared, name, DNS), link_to(shared, name, INTERNET)) for name in cases}
+    assert links == {name: case[3] for name, case in cases.items()}
+    warned = {name for name in cases if any(isinstance(each, DefaultRouteMoved) for each in notes[name])}
+    assert warned == {name for name in cases if links[name][0] != "eth0"}
+
+
+async def test_a_pod_with_the_limit_of_kubevirt_s_marker_waits_until_the_node_has_the_bridge(shared):
+    marker = "bridge.network.kubevirt.io/br1"
+    network = definition("vm", {"type": "bridge", "bridge": "br1"}, annotations={RESOURCE: marker})
+    launcher = pod("vm")
+    launcher["spec"]["containers"][0]["resources"] = {"limits": {marker: "1"}}
+    apply_converted(shared, network, launcher)
+
+    async def has_the_entry():
+        return "deviceManagerConfigs.bridge.bridges" in (await shared.agent.ask("settings"))["origins"]
+
+    await eventually(has_the_entry, "the agent has read the fragment")
+    await shared.settled()
+    assert (shared.phase("vm"), "br1" in shared.host_links()) == ("Pending", False)
+    subprocess.run(["ip", "link", "add", "br1", "up", "type", "bridge"], check=True)  # noqa: ASYNC221 - it is quick
+    await shared.running("vm")
+    assert list(shared.pod_links("vm")) == ["net1"]
