@@ -125,6 +125,21 @@ async def test_the_port_follows_the_active_agent_and_each_probe_reaches_its_own(
     assert [await probe("new", "readyz"), await probe("old", "readyz"), await probe("old", "healthz")] == [0, 0, 0]
 
 
+async def test_a_status_that_another_program_keeps_removing_is_written_a_few_times_and_then_waits(make_trial):
+    trial = await make_trial()
+    trial.apply(node_config({}))
+    await trial.start()
+    removed = []
+
+    def remove_status():
+        if (body := trial.api.get("nodeconfigs", "sandbox")).get("status"):
+            removed.append(trial.api.update_status(body | {"status": {}}))
+        return "keeps changing the status of NodeConfig sandbox" in trial.agent.log.read_text()
+
+    await eventually(remove_status, "the agent logs the fight")
+    assert 3 <= len(removed) <= 10
+
+
 async def test_a_new_driver_name_in_the_node_config_waits_while_claims_are_prepared(make_trial):
     trial = await make_trial()
     await trial.start()

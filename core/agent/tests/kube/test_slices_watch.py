@@ -73,6 +73,28 @@ async def test_wiped_slices_are_back_within_two_seconds(
     assert {s["spec"]["pool"]["generation"] for s in server.list("resourceslices")} == {1}
 
 
+async def test_slices_that_are_deleted_again_and_again_are_recreated_ever_more_rarely(
+    server: ApiServer, publisher: SlicePublisher, clock: VirtualClock
+) -> None:
+    await publisher.publish(pool("a"))
+    await watching(server)
+
+    async def recreated_within(seconds: float) -> bool:
+        wipe(server)
+        await noticed(clock)
+        await clock.advance(seconds)
+        is_due = not clock.pending()
+        if not is_due:
+            await clock.advance(60 - seconds)
+        await server.until(lambda: published(server) == ["a"])
+        return is_due
+
+    assert [await recreated_within(2) for _ in range(3)] == [True, True, True]
+    assert False in [await recreated_within(2) for _ in range(3)]
+    await clock.advance(3600)
+    assert await recreated_within(2)
+
+
 async def test_a_slice_deleted_right_after_an_own_update_is_recreated(
     server: ApiServer, publisher: SlicePublisher, clock: VirtualClock
 ) -> None:

@@ -59,7 +59,7 @@ class Reconciler:
     """One run of the controller. If a watch fails, ``run`` raises and the host starts a new one."""
 
     def __init__(self, request: RunController, logger: logging.Logger) -> None:
-        self._cluster = request.cluster
+        self._cluster = controllers.RepairLimiter(request.cluster)
         self._stopped = request.stopped
         self._logger = logger
         self._state = ClusterState(request.check_settings)

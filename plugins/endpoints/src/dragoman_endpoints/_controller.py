@@ -68,7 +68,7 @@ class _Index(Generic[T]):
 
 class _Reconciler:
     def __init__(self, cluster: Cluster, context: Context) -> None:
-        self._cluster = cluster
+        self._cluster = controllers.RepairLimiter(cluster)
         self._logger = logger = context.logger
         self._queue = WorkQueue(self._reconcile, logger, workers=4)
         self._warned: dict[str, dict[tuple[str, Notice], float]] = {}

@@ -5,6 +5,8 @@ This module is imported whenever plugins are loaded, so heavy imports are deferr
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 from dragoman_hookspecs import (
     Commands,
     Context,
@@ -48,9 +50,10 @@ class _Controller:
         if self._settings.namespaces is None:
             request.stopped.wait()
             return
+        from dragoman_kit.controllers import RepairLimiter  # noqa: PLC0415
         from dragoman_multus._controller import loop  # noqa: PLC0415
 
-        loop.run(request, self._context, self._settings)
+        loop.run(replace(request, cluster=RepairLimiter(request.cluster)), self._context, self._settings)
 
 
 plugin = (

@@ -33,7 +33,7 @@ class AddressController:
         """Run until stopped. In a cluster that is not set up for pools it waits, and does not affect readiness."""
         cluster = request.cluster
         watches = Watches(cluster, self._context.logger)
-        accounting = Accounting(cluster, self._context_of(Accounting), watches)
+        accounting = Accounting(controllers.RepairLimiter(cluster), self._context_of(Accounting), watches)
         duplicates = Duplicates(cluster, self._context_of(Duplicates), watches)
         reservations = Reservations(cluster, self._context, watches, self._settings)
         missing_nodes = MissingNodes(cluster, self._context, watches, self._settings.grace_seconds)

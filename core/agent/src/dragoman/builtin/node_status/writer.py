@@ -27,6 +27,7 @@ from dragoman.model.claims.status import Event, Subject
 from dragoman.model.errors import Unavailable
 from dragoman.model.problems import Problem
 from dragoman_hookspecs import DragomanError, JsonObject, api_path
+from dragoman_kit.controllers._repair_backoff import RepairBackoff, timeless
 from dragoman_kit.timestamps import format_time
 
 _DEBOUNCE, _POLL = 1.0, 1.0
@@ -59,6 +60,7 @@ class NodeStatusWriter:
         self._published = agent.devices.publisher.state
         self._of_devices: Sequence[Problem] = ()
         self._counted = ConfigStatus()
+        self._repairs = RepairBackoff()
         self._warn = LogOnce(logger.warning)
 
     def refresh(self) -> None:
@@ -136,12 +138,17 @@ class NodeStatusWriter:
             return
         path = api_path(PATH, live.now.node, "status")
         body = {"metadata": {"uid": metadata.uid}, "status": msgspec.to_builtins(status)}
+        content = metadata.uid, timeless(body["status"])
+        if self._repairs.delay(content, self._clock.monotonic()):
+            self._warn.update([f"another program keeps changing the status of NodeConfig {metadata.name}"])
+            return
         try:
             await self._agent.side_client.request("PATCH", path, body=body, content_type=MERGE_PATCH)
         except DragomanError as error:
             self._warn.update([f"cannot write the status of the NodeConfig: {error}"])
             self._config_due = self._clock.monotonic() + (_RETRY if isinstance(error, Unavailable) else _REFRESH)
             return
+        self._repairs.record(content, self._clock.monotonic())
         if applied.status == "False" and applied not in old:
             subject = Subject(kind=NODE_CONFIG, namespace="", name=metadata.name, uid=metadata.uid)
             self._agent.enqueue(Event(subject=subject, reason=applied.reason, message=applied.message))

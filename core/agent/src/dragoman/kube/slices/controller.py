@@ -22,6 +22,7 @@ from dragoman.kube.slices.sync import SliceSync
 from dragoman.kube.slices.writer import SliceWriter, collection
 from dragoman.model.errors import Refused, Unavailable
 from dragoman.model.slices.slice import PoolSpec
+from dragoman_kit.controllers._repair_backoff import RepairBackoff
 
 _FOREIGN_CHANGE = 30.0
 """Seconds before another client's change is reverted, as in the Go helper."""
@@ -50,7 +51,8 @@ class SlicePublisher:
         recreate_delay: Callable[[], float] = _recreate_delay,
         idle_timeout: float = IDLE_TIMEOUT,
     ) -> None:
-        self._recreate_delay = recreate_delay
+        self._clock, self._recreate_delay = clock, recreate_delay
+        self._recreations, self._recreate_at = RepairBackoff(), float("-inf")
         self._lock = asyncio.Lock()
         self._wanted: DesiredSlices | None = None
         self._backoff = Backoff()
@@ -151,7 +153,14 @@ class SlicePublisher:
         self._sync.cache.see(event.type, read(event.object, SliceObject).stored())
 
     def _changed(self, deleted: bool) -> None:
-        if deleted:
-            # If the Node was recreated, the garbage collector would delete a slice with its old UID again.
-            self._writer.forget_owner()
-        self._timer.schedule(self._recreate_delay() if deleted else _FOREIGN_CHANGE)
+        if not deleted:
+            self._timer.schedule(_FOREIGN_CHANGE)
+            return
+        # If the Node was recreated, the garbage collector would delete a slice with its old UID again.
+        self._writer.forget_owner()
+        if (now := self._clock.monotonic()) > self._recreate_at:  # slices that are deleted together count once
+            if pause := self._recreations.delay(self._wanted, now):
+                logger.warning("another program keeps deleting this node's ResourceSlices; waiting {:.0f} s", pause)
+            self._recreate_at = now + max(pause, self._recreate_delay())
+            self._recreations.record(self._wanted, self._recreate_at)
+        self._timer.schedule(self._recreate_at - now)

@@ -1,0 +1,49 @@
+"""Decides when a write that others keep undoing may be repeated. It has no clock, so threads and asyncio share it."""
+
+from __future__ import annotations
+
+import math
+from typing import Final
+
+from dragoman_hookspecs import JsonObject
+
+_PAUSES: Final = (0.0, 0.0, 0.0, 3.0, 9.0, 27.0, 60.0)
+"""Seconds from a write to its first repetition, from that to the second, and so on."""
+_QUIET_SECONDS: Final = 20.0
+
+
+class RepairBackoff:
+    """Follows the writes to one object. A write is a repair if it has the ``content`` of the one before.
+
+    Times are seconds on any one clock. Not thread-safe.
+    """
+
+    def __init__(self) -> None:
+        self._content: object = None
+        self._repairs = 0
+        self._written_at = -math.inf
+
+    def repeats(self, content: object) -> bool:
+        """Return whether the last write had this content."""
+        return content == self._content
+
+    def delay(self, content: object, now: float) -> float:
+        """Return the seconds that a write must wait. New content never waits."""
+        return max(0.0, self._written_at + self._pause() - now) if self.repeats(content) else 0.0
+
+    def record(self, content: object, now: float) -> None:
+        """Note a write."""
+        self._repairs = self._repairs + 1 if self.repeats(content) and not self.is_over(now) else 0
+        self._content, self._written_at = content, now
+
+    def is_over(self, now: float) -> bool:
+        """Return whether the last write has lasted. A caller's own backoff may have doubled the pause."""
+        return now > self._written_at + 2 * self._pause() + _QUIET_SECONDS
+
+    def _pause(self) -> float:
+        return _PAUSES[min(self._repairs, len(_PAUSES) - 1)]
+
+
+def timeless(status: JsonObject) -> JsonObject:
+    """Return a status without the times of its conditions, which are new whenever somebody has removed them."""
+    return status | {"conditions": [each | {"lastTransitionTime": ""} for each in status.get("conditions") or ()]}

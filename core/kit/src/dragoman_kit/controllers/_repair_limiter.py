@@ -1,0 +1,157 @@
+"""Keeps a controller from fighting over an object with another program."""
+
+from __future__ import annotations
+
+import contextlib
+import hashlib
+import json
+import threading
+import time
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass, field
+from http import HTTPStatus
+from typing import Final
+
+from dragoman_hookspecs import ApiRefused, Cluster, DragomanError, JsonObject, api_path
+from dragoman_kit.controllers._events import warn
+from dragoman_kit.controllers._repair_backoff import RepairBackoff, timeless
+
+_REPLACE_SECONDS: Final = 1.0
+"""An object that is created this soon after the controller deleted it is being replaced."""
+_SWEEP_SECONDS: Final = 60.0
+
+
+@dataclass(slots=True)
+class _History:
+    """The recent writes to one path. ``subject`` and ``version`` are from the last answer."""
+
+    backoffs: dict[str, RepairBackoff] = field(default_factory=dict)
+    subject: JsonObject | None = None
+    version: str | None = None
+    deleted_uid: str | None = None
+    deleted_at: float | None = None
+    reported: bool = False
+
+
+class RepairLimiter:
+    """A ``Cluster`` that slows down the repair of an object that something else keeps changing back. Thread-safe.
+
+    A write that repeats the last one to its object passes three times. Further repetitions must be 3, 9, 27 and then 60
+    seconds apart. An earlier one raises ``ApiRefused`` with status 429, which a ``WorkQueue`` logs and retries, and the
+    object gets one event ``RepairDelayed``. A write with new content always passes.
+
+    An update copies other programs' labels and annotations from the stored object, so only those under ``dragoman.dev``
+    count as its content. Use ``apply`` to change others.
+    """
+
+    def __init__(self, cluster: Cluster, clock: Callable[[], float] = time.monotonic) -> None:
+        self._cluster = cluster
+        self._clock = clock
+        self._histories: dict[str, _History] = {}
+        self._swept_at = clock()
+        self._lock = threading.Lock()
+
+    def get(self, path: str) -> JsonObject:
+        """Read one object."""
+        return self._cluster.get(path)
+
+    def list(self, path: str) -> Sequence[JsonObject]:
+        """Read all objects of a collection."""
+        return self._cluster.list(path)
+
+    def watch(self, path: str, changed: Callable[[str, JsonObject], None], stopped: threading.Event) -> None:
+        """Watch a collection."""
+        self._cluster.watch(path, changed, stopped)
+
+    def apply(self, path: str, body: JsonObject) -> JsonObject:
+        """Server-side apply."""
+        return self._write("apply", path, body, lambda: self._cluster.apply(path, body))
+
+    def update(self, path: str, body: JsonObject) -> JsonObject:
+        """Replace an object or its status."""
+        return self._write("update", path, body, lambda: self._cluster.update(path, body))
+
+    def create(self, path: str, body: JsonObject) -> JsonObject:
+        """Create an object in a collection."""
+        if not (name := body["metadata"].get("name")) or body.get("kind") == "Event":
+            return self._cluster.create(path, body)
+        own = api_path(path, name)
+        with self._lock:
+            if (history := self._histories.get(own)) and history.deleted_at is not None:
+                if self._clock() - history.deleted_at > _REPLACE_SECONDS:
+                    del self._histories[own]  # it is wanted again, and nobody has undone anything
+                history.deleted_at = None
+        return self._write("create", own, body, lambda: self._cluster.create(path, body))
+
+    def delete(self, path: str, *, uid: str | None = None) -> None:
+        """Delete an object if it exists."""
+        with self._lock:
+            last = self._histories.get(path, _History())
+        if uid is not None and uid == last.deleted_uid:  # the caller's cache is behind
+            self._cluster.delete(path, uid=uid)
+            return
+        self._admit("delete", path, b"")
+        self._cluster.delete(path, uid=uid)
+        with self._lock:
+            history = self._record("delete", path, b"")
+            history.deleted_uid, history.deleted_at = uid, self._clock()
+
+    def _write(self, verb: str, path: str, body: JsonObject, send: Callable[[], JsonObject]) -> JsonObject:
+        content = _content(verb, path, body)
+        self._admit(verb, path, content)
+        stored = send()
+        metadata = stored["metadata"]
+        with self._lock:
+            history = self._histories.get(path, _History())
+            # A write that changes nothing causes no watch event, so it cannot loop.
+            if metadata["resourceVersion"] not in (history.version, body["metadata"].get("resourceVersion")):
+                if verb == "create" and verb in history.backoffs and not history.backoffs[verb].repeats(content):
+                    history.backoffs.pop("delete", None)  # the deletion made room for something new
+                history = self._record(verb, path, content)
+                history.version = metadata["resourceVersion"]
+                history.subject = {key: stored[key] for key in ("apiVersion", "kind")}
+                history.subject |= {key: metadata[key] for key in ("namespace", "name", "uid") if metadata.get(key)}
+        return stored
+
+    def _admit(self, verb: str, path: str, content: bytes) -> None:
+        with self._lock:
+            history = self._histories.get(path, _History())
+            if verb not in history.backoffs or not history.backoffs[verb].delay(content, self._clock()):
+                return
+            subject, is_new, history.reported = history.subject, not history.reported, True
+        name = f"{subject['kind']} {subject['name']}" if subject else path
+        message = (
+            f"another program keeps undoing what the controller writes to {name}, so the repair is delayed; "
+            "exclude that object from the GitOps tool, webhook or operator that changes it"
+        )
+        if subject and is_new:
+            with contextlib.suppress(DragomanError):  # the caller logs the same message
+                warn(self._cluster, subject, "RepairDelayed", message)
+        raise ApiRefused(message, status=HTTPStatus.TOO_MANY_REQUESTS)
+
+    def _record(self, verb: str, path: str, content: bytes) -> _History:
+        now = self._clock()
+        if now - self._swept_at > _SWEEP_SECONDS:
+            self._swept_at = now
+            self._histories = {
+                key: history
+                for key, history in self._histories.items()
+                if not all(each.is_over(now) for each in history.backoffs.values())
+            }
+        history = self._histories.setdefault(path, _History())
+        history.backoffs.setdefault(verb, RepairBackoff()).record(content, now)
+        return history
+
+
+def _content(verb: str, path: str, body: JsonObject) -> bytes:
+    metadata = body["metadata"]
+    if path.endswith("/status") and "status" in body:
+        parts = timeless(body["status"])
+    else:
+        parts = {key: value for key, value in body.items() if key not in ("metadata", "status")}
+    marks = [
+        {key: value for key, value in (metadata.get(part) or {}).items() if verb != "update" or "dragoman.dev/" in key}
+        for part in ("labels", "annotations")
+    ]
+    text = json.dumps([parts, marks, metadata.get("uid"), metadata.get("ownerReferences")], sort_keys=True)
+    return hashlib.sha256(text.encode()).digest()
