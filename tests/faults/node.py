@@ -19,6 +19,7 @@ from dragoman_testkit.sandbox.apiserver.resources import Resource
 from dragoman_testkit.sandbox.kubelet import Timings
 from dragoman_testkit.sandbox.node import SandboxNode, make_folder, remove_folder
 from dragoman_testkit.sandbox.runtime import NriOptions
+from plugins.addresses.tests.integration.whereabouts import KINDS
 from tests.e2e import objects
 from tests.e2e.trial import LIMITS, UPLINK, Output, Trial
 from tests.e2e.workplace import private_host
@@ -157,7 +158,7 @@ class Node(Trial):
         self.odd.play()
         await self.node.drain()
         await self.resources.aclose()
-        for plural in ("resourceclaims", "resourceclaimtemplates", "nodeconfigs"):
+        for plural in ("resourceclaims", "resourceclaimtemplates", "nodeconfigs", "addresspools", "ippools"):
             self.delete_all(plural)
         self.configure(**dict.fromkeys(self.settings()) | self._initial)
         self.agent.send(signal.SIGHUP)
@@ -199,7 +200,7 @@ async def running_node(forks: ForkServer) -> AsyncIterator[Node]:
     """Yield a node with a ready agent and without a NodeConfig, in a network namespace of its own."""
     async with private_host() as link_kind, AsyncExitStack() as stack:
         stack.callback(remove_folder, folder := make_folder())
-        api, nri = ApiServer(extra=[_ENDPOINT_SLICES, _DEFINITIONS]), NriOptions(request_timeout=10.0)
+        api, nri = ApiServer(extra=[_ENDPOINT_SLICES, _DEFINITIONS, *KINDS]), NriOptions(request_timeout=10.0)
         sandbox = SandboxNode(folder, settings={"limits": LIMITS}, timings=_TIMINGS, nri=nri, api=api)
         node = Node(await stack.enter_async_context(sandbox), link_kind, forks)
         stack.push_async_callback(node.close)

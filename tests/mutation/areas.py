@@ -41,7 +41,10 @@ AREAS = {
         tests=(
             "plugins/addresses/tests/test_ipset.py",
             "plugins/addresses/tests/pool",
-            *(f"plugins/addresses/tests/integration/test_{name}.py" for name in ("holders", "identity", "stable")),
+            *(
+                f"plugins/addresses/tests/integration/test_{name}.py"
+                for name in ("beside_whereabouts", "full_pool", "holders", "identity", "stable")
+            ),
         ),
         # Half are the background threads' intervals, wake-ups and retries. Most others only save a request.
         survivors=64,

@@ -203,6 +203,29 @@ async def two_pods_have_one_address(node):
     node.delete_pod("right")
 
 
+async def pod_beside_whereabouts(node):
+    node.apply(config("AddressPool", "shared", {"ranges": [{"cidr": "192.0.2.5/32"}], "whereabouts": {}}))
+    await node.running_pod("web", "dummy", addressFrom={"pool": "shared"})
+
+
+@fault("AddressAssignedByWhereabouts", naming=["192.0.2.5"])
+async def whereabouts_assigns_an_address_that_is_in_use(node):
+    await pod_beside_whereabouts(node)
+    spec = {"range": "192.0.2.0/24", "allocations": {"5": {"id": "0123abcd", "podref": "default/old"}}}
+    head = {"apiVersion": "whereabouts.cni.cncf.io/v1alpha1", "kind": "IPPool", "metadata": {"name": "192.0.2.0-24"}}
+    node.api.create(head | {"spec": spec}, "kube-system")
+    yield
+    node.delete_pod("web")
+
+
+@fault("WhereaboutsNotWritable", naming=["AddressPool shared"])
+async def the_agent_may_not_write_the_objects_of_whereabouts(node):
+    node.api.faults.forbid("ippools", verb="create")
+    await pod_beside_whereabouts(node)
+    yield
+    node.api.faults.clear()
+
+
 @fault(
     "NetworkRefused",
     naming=["NetworkAttachmentDefinition team/lan", "multus.rules.team.parents"],

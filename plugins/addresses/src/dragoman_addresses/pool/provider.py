@@ -40,6 +40,7 @@ from dragoman_hookspecs import (
 
 _PAUSE = 1.0
 """Least seconds between two maintenance passes."""
+_RECHECK = 10.0
 _LOCK_TIMEOUT = 15.0
 """Behind a request that hangs, claims fail before the agent has to abandon their calls."""
 
@@ -199,7 +200,8 @@ class _Session:
             else:
                 backoff = _PAUSE
                 self._closed.wait(_PAUSE)
-                self._wakeup.wait(self.idle / 2)
+                # Nothing announces that a missing right was granted.
+                self._wakeup.wait(min(self.idle / 2, _RECHECK) if self._problems else self.idle / 2)
 
     def _wait_for_work(self) -> None:
         """Blocks and entries of whereabouts can outlive the ledger, so even a node without leases looks once."""
