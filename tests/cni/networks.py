@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+import itertools
+
 from tests.cni.bench import Case
 
 MACVLAN = {"type": "macvlan", "master": "lan0"}
-BRIDGE = {"type": "bridge", "bridge": "br-new"}
+NODE_BRIDGE = {"type": "bridge", "bridge": "br-node"}
 NIC = {"type": "host-device", "device": "nic0"}
 SBR = {"type": "sbr"}
 DHCP = {"ipam": {"type": "dhcp"}}
@@ -14,6 +16,12 @@ V4 = {"address": "192.0.2.10/24", "gateway": "192.0.2.1"}
 V6 = {"address": "2001:db8::10/64", "gateway": "2001:db8::1"}
 ROUTES = [{"dst": "10.20.0.0/16"}, {"dst": "198.51.100.0/24", "gw": "192.0.2.254"}]
 DEFAULT = {"dst": "0.0.0.0/0"}
+_NUMBERS = itertools.count()
+
+
+def new_bridge():
+    """The agent takes a bridge that the CNI plugin has created for the node's, and never creates one of that name."""
+    return {"type": "bridge", "bridge": f"br-new{next(_NUMBERS)}"}
 
 
 def static(*addresses, routes=()):
@@ -78,26 +86,29 @@ ON_ANY_KERNEL = [
         chain(MACVLAN | static(V4, routes=[DEFAULT | {"table": 7}]), SBR | {"table": 7}),
         differs=["a route with a table"],
     ),
-    Case("bridge-bare", BRIDGE | {"mtu": 1400, "promiscMode": True}),
-    Case("bridge-down", BRIDGE | {"disableContainerInterface": True, "portIsolation": True}),
-    Case("bridge-gateway", BRIDGE | {"isGateway": True, "hairpinMode": True} | local("192.0.2.0/24", "2001:db8::/64")),
+    Case("bridge-bare", new_bridge() | {"mtu": 1400, "promiscMode": True}),
+    Case("bridge-down", new_bridge() | {"disableContainerInterface": True, "portIsolation": True}),
+    Case(
+        "bridge-gateway",
+        new_bridge() | {"isGateway": True, "hairpinMode": True} | local("192.0.2.0/24", "2001:db8::/64"),
+    ),
     Case(
         "bridge-default-gateway",
-        BRIDGE | {"isDefaultGateway": True} | static({"address": V4["address"]}),
+        new_bridge() | {"isDefaultGateway": True} | static({"address": V4["address"]}),
         differs=["a default route on the link"],
     ),
-    Case("bridge-of-node", BRIDGE | {"bridge": "br-node", "mtu": 9000} | DHCP, differs=["dhcp"]),
+    Case("bridge-of-node", NODE_BRIDGE | {"mtu": 9000} | DHCP, differs=["dhcp"]),
     Case(
         "bridge-small-mtu",
-        BRIDGE | {"bridge": "br-node", "enabledad": True} | static(V6),
+        NODE_BRIDGE | {"enabledad": True} | static(V6),
         differs=["MTU of the bridge"],
     ),
     Case(
         "bridge-bandwidth",
-        chain(BRIDGE | static(V4), {"type": "bandwidth"} | _BANDWIDTH),
+        chain(new_bridge() | static(V4), {"type": "bandwidth"} | _BANDWIDTH),
         differs=["bandwidth"],
     ),
-    Case("bridge-no-ipam-masquerade", BRIDGE | {"ipMasq": True, "isGateway": True, "ipam": {}}),
+    Case("bridge-no-ipam-masquerade", new_bridge() | {"ipMasq": True, "isGateway": True, "ipam": {}}),
     Case("nic-static", chain(NIC | static(V4, routes=ROUTES), _TUNING)),
     Case("nic-pool-sbr", chain(NIC | local("192.0.2.0/24", routes=ROUTES), SBR), differs=["sbr"]),
     Case("nic-dhcp", NIC | DHCP, differs=["dhcp"]),
@@ -116,8 +127,8 @@ IN_THE_LAB = [
     Case("vlan-static", {"type": "vlan", "master": "lan0", "vlanId": 100} | static(V4, V6, routes=ROUTES)),
     Case("vrf-table", chain(MACVLAN | static(V4, V6, routes=ROUTES), _VRF | {"table": 20}), differs=["vrf"]),
     Case("vrf-pool", chain(MACVLAN | local("192.0.2.0/24", routes=ROUTES), _VRF), differs=["vrf"]),
-    Case("bridge-vlan-gateway", BRIDGE | {"vlan": 100, "isGateway": True} | local("192.0.2.0/24")),
-    Case("bridge-default-vlan", BRIDGE | {"vlan": 100, "preserveDefaultVlan": True}),
-    Case("bridge-trunk", BRIDGE | _TRUNK),
-    Case("bridge-native-trunk", BRIDGE | {"vlan": 100} | _TRUNK),
+    Case("bridge-vlan-gateway", new_bridge() | {"vlan": 100, "isGateway": True} | local("192.0.2.0/24")),
+    Case("bridge-default-vlan", new_bridge() | {"vlan": 100, "preserveDefaultVlan": True}),
+    Case("bridge-trunk", new_bridge() | _TRUNK),
+    Case("bridge-native-trunk", new_bridge() | {"vlan": 100} | _TRUNK),
 ]
