@@ -208,8 +208,8 @@ class Cluster(Protocol):
     def update(self, path: str, body: JsonObject) -> JsonObject:
         """Replace an object, or its status if ``path`` ends in ``/status``. Its resourceVersion must be current."""
 
-    def delete(self, path: str, *, uid: str | None = None) -> None:
-        """Delete an object if it exists. A UID, if given, is a precondition."""
+    def delete(self, path: str, *, uid: str | None = None, resource_version: str | None = None) -> None:
+        """Delete an object if it exists. The UID and the resourceVersion, if given, are preconditions."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -90,11 +90,12 @@ class KubeCluster:
         """Replace an object or its status."""
         return self._object(path, self._client.request("PUT", path, query={"fieldManager": self._manager}, body=body))
 
-    def delete(self, path: str, *, uid: str | None = None) -> None:
+    def delete(self, path: str, *, uid: str | None = None, resource_version: str | None = None) -> None:
         """Delete an object. A missing object is not an error."""
         body: JsonObject = {"apiVersion": "v1", "kind": "DeleteOptions"}
-        if uid is not None:
-            body["preconditions"] = {"uid": uid}
+        given = {"uid": uid, "resourceVersion": resource_version}
+        if preconditions := {key: value for key, value in given.items() if value is not None}:
+            body["preconditions"] = preconditions
         try:
             self._result(path, self._client.request("DELETE", path, body=body))
         except ApiError as error:
