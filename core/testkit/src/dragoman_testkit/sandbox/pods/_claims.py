@@ -58,10 +58,18 @@ class PodClaims:
         return claim
 
     def _created(self, metadata: JsonObject) -> dict[str, str]:
-        """Read which claims were created for the pod already, by their names in it."""
+        """Read which claims were created for the pod and still exist, by their names in it."""
         pod = self.api.get("pods", metadata["name"], metadata["namespace"])
         statuses = (pod.get("status") or {}).get("resourceClaimStatuses") or ()
-        return {status["name"]: status["resourceClaimName"] for status in statuses}
+        names = {status["name"]: status["resourceClaimName"] for status in statuses}
+        return {key: name for key, name in names.items() if self._exists(name, metadata["namespace"])}
+
+    def _exists(self, name: str, namespace: str) -> bool:
+        try:
+            self.api.get("resourceclaims", name, namespace)
+        except StatusError:
+            return False
+        return True
 
     def _from_template(self, pod: JsonObject, pod_claim: str, template: JsonObject) -> JsonObject:
         metadata, body = pod["metadata"], template.get("spec") or {}
@@ -90,6 +98,7 @@ class PodClaims:
         current = self.api.get("pods", metadata["name"], metadata["namespace"])
         status = dict(current.get("status") or {})
         entry = {"name": pod_claim, "resourceClaimName": claim["metadata"]["name"]}
-        status["resourceClaimStatuses"] = [*(status.get("resourceClaimStatuses") or ()), entry]
+        others = [each for each in status.get("resourceClaimStatuses") or () if each["name"] != pod_claim]
+        status["resourceClaimStatuses"] = [*others, entry]
         self.api.update_status({**current, "status": status})
         return claim
