@@ -8,7 +8,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
-from typing import Final, NamedTuple
+from typing import ClassVar, Final, NamedTuple
 
 from dragoman_hookspecs import Fault, JsonObject
 from dragoman_multus import _addressing, _spans
@@ -31,7 +31,13 @@ class Wire(NamedTuple):
     vlan: int
 
 
-class ParentTaken(Fault):
+class Conflict(Fault):
+    """``reason`` is that of its event."""
+
+    reason: ClassVar[str] = "NetworkConflict"
+
+
+class ParentTaken(Conflict):
     """Nodes do not offer the network, so its pods wait. Every other conflict is a warning."""
 
 
@@ -139,7 +145,7 @@ def _address_conflicts(own: Footprint, others: Sequence[Footprint]) -> Iterator[
     neighbours = (each for each in others if each.wire == own.wire and _share_nodes(each, own))
     if names := [str(each.name) for each in neighbours if _takes_from(own, each) or _takes_from(each, own)]:
         more = f" and {len(names) - _NAMES_SHOWN} more" if names[_NAMES_SHOWN:] else ""
-        yield Fault(
+        yield Conflict(
             "ipam",
             f"an address can be in use twice on this wire, here and through {', '.join(names[:_NAMES_SHOWN])}{more}; "
             "give them separate addresses, or exclude static and gateway addresses from the ranges",

@@ -54,6 +54,9 @@ def evaluate(body: JsonObject, settings: MultusSettings, driver: str) -> Definit
         return Definition(name=name, body=body, refusal="; ".join([*refused, *map(str, network.warnings)]))
     occupied, generated = footprint(network, body), _generate(network, users, settings.rule(name.namespace), driver)
     objects = tuple(with_precedence(each, occupied) for each in generated)
+    # Quotas for the resource then count the class's claims. But pods that Multus serves would get its devices too.
+    if not settings.coexist and "/" in network.link.resource_name:
+        objects[-1]["spec"]["extendedResourceName"] = network.link.resource_name
     return Definition(name=name, body=body, network=network, footprint=occupied, objects=objects)
 
 

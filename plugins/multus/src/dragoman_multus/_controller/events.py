@@ -1,10 +1,12 @@
-"""Warning events about definitions and pods."""
+"""Events about definitions and pods."""
 
 from __future__ import annotations
 
+from collections.abc import Iterable, Iterator
+from contextlib import contextmanager
 from typing import Final
 
-from dragoman_hookspecs import ApiRefused, Cluster, Context, JsonObject
+from dragoman_hookspecs import ApiRefused, Cluster, Context, Fault, JsonObject
 from dragoman_kit import controllers
 
 _MAX_MESSAGE: Final = 1000
@@ -16,9 +18,32 @@ def shortened(message: str) -> str:
     return message if len(message) <= _MAX_MESSAGE else f"{message[: _MAX_MESSAGE - 1]}…"
 
 
+def by_reason(notes: Iterable[Fault]) -> dict[str, str]:
+    """Return the message of one event for each kind of note."""
+    groups: dict[str, list[str]] = {}
+    for note in notes:
+        groups.setdefault(getattr(note, "reason", "NetworkKeysIgnored"), []).append(str(note))
+    return {reason: "; ".join(messages) for reason, messages in groups.items()}
+
+
 def warn(cluster: Cluster, context: Context, subject: JsonObject, reason: str, message: str) -> None:
-    """Write an event. A refusal, as in a namespace that is being deleted, is only logged."""
-    try:
+    """Write a warning, unless the same one still exists."""
+    with _refusal_logged(context, subject):
         controllers.warn(cluster, subject, reason, shortened(message))
+
+
+def record(
+    cluster: Cluster, context: Context, subject: JsonObject, reason: str, message: str, *, is_warning: bool
+) -> None:
+    """Write a new event."""
+    with _refusal_logged(context, subject):
+        controllers.record_event(cluster, subject, reason, shortened(message), is_warning=is_warning)
+
+
+@contextmanager
+def _refusal_logged(context: Context, subject: JsonObject) -> Iterator[None]:
+    """A namespace that is being deleted takes no events."""
+    try:
+        yield
     except ApiRefused as error:
         context.logger.warning("no event about %s/%s: %s", subject["namespace"], subject["name"], error)

@@ -15,11 +15,11 @@ def run(request: RunController, context: Context, settings: MultusSettings) -> N
     watches = Watches(request.cluster, context, settings)
     networks = Networks(request.cluster, context, settings, watches)
     templates = Templates(request.cluster, context, settings, watches, networks)
-    informers = watches.informers()
 
     def unready() -> str:
-        waiting = next((each for each in informers if not each.synced), None)
+        required = (each for each in watches.informers if each is not watches.quota_informer)
+        waiting = next((each for each in required if not each.synced), None)
         return f"waiting for {waiting.paths[0]}: {waiting.refusal or 'not listed yet'}" if waiting else ""
 
     request.ready(unready)
-    controllers.run(request.stopped, informers, (*networks.queues, templates.queue))
+    controllers.run(request.stopped, watches.informers, (*networks.queues, templates.queue))

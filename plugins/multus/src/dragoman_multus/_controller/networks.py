@@ -2,24 +2,30 @@
 
 from __future__ import annotations
 
-import dataclasses
 import time
 from collections.abc import Callable, Iterator
-from dataclasses import dataclass
 from http import HTTPStatus
 from typing import Final
 
 from dragoman_hookspecs import ApiRefused, Cluster, Context, DragomanError, JsonObject, Problem, api_path
 from dragoman_kit.controllers import WorkQueue
 from dragoman_multus._controller import events
-from dragoman_multus._controller.definitions import DEFINITION_ANNOTATION, DRIVER_LABEL, STATUS_ANNOTATION, Definition
+from dragoman_multus._controller.conflicts import Footprint, conflicts
+from dragoman_multus._controller.definitions import DEFINITION_ANNOTATION, DRIVER_LABEL, Definition
+from dragoman_multus._controller.rollout import Rollout
 from dragoman_multus._controller.settings import ALL, MultusSettings
-from dragoman_multus._controller.watches import COLLECTIONS, Watches, annotation
-from dragoman_multus._network import Network, NetworkName
+from dragoman_multus._controller.status import Outcome, StatusWriter, is_transient
+from dragoman_multus._controller.watches import COLLECTIONS, Watches, annotated, annotation
+from dragoman_multus._network import NetworkName
+from dragoman_multus._objects import DRA_VERSION
 
-_API_VERSION: Final = "k8s.cni.cncf.io/v1"
 _LAST_CLAIM: Final = "multus.dragoman.dev/kept-for-claims-until"
 """On an outdated object: the creation time of the newest claim that may use it."""
+_RENEWED: Final = "multus.dragoman.dev/renewed-after"
+"""On a class: the UID of the last class that stopped serving the same extended resource."""
+
+_Objects = dict[tuple[str, str], JsonObject]
+"""By kind and name."""
 
 
 class Unavailable(DragomanError):
@@ -30,26 +36,20 @@ class _NameTaken(DragomanError):
     """An object that somebody else created has the name of a generated one."""
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class _Outcome:
-    """``network`` is set once its objects exist. ``refusal`` says why they do not; ``foreign``: that is no error."""
-
-    network: Network | None = None
-    refusal: str = ""
-    foreign: bool = False
-
-
 class Networks:
     """Reconciles by the name of a definition. ``listeners`` get the name when ``find`` may have a new answer."""
 
     def __init__(self, cluster: Cluster, context: Context, settings: MultusSettings, watches: Watches) -> None:
         self.queue = WorkQueue(self._reconcile, context.logger, workers=2)
         self.listeners: list[Callable[[NetworkName], object]] = []
+        self.rollout = Rollout(watches, settings.grace_seconds)
         self._cluster = cluster
         self._context = context
         self._settings = settings
         self._watches = watches
-        self._outcomes: dict[NetworkName, _Outcome] = {}
+        self._status = StatusWriter(cluster, context)
+        self._outcomes: dict[NetworkName, Outcome] = {}
+        self._footprints: dict[NetworkName, Footprint] = {}
         self._outdated: dict[NetworkName, dict[str, float]] = {}
         """When each object, by its UID, was first seen to be outdated."""
         self._problem_queue = WorkQueue(self._report_problems, context.logger)
@@ -59,14 +59,14 @@ class Networks:
             index.listeners.append(self.queue.add)
         watches.claims.listeners.append(self._claims_changed)
 
-    def find(self, name: NetworkName, namespace: str) -> Network | None:
-        """Return a network for pods of a namespace, or None until its objects exist. Raises ``Unavailable``."""
+    def find(self, name: NetworkName, namespace: str) -> Outcome:
+        """Return a network for pods of a namespace, which is None until its first pass. Raises ``Unavailable``."""
         if {ALL, namespace}.isdisjoint(self._settings.users(name.namespace)):
             value = f"multus.rules.{name.namespace}.usableBy"
             raise Unavailable(f"namespace {namespace} may not use network {name} (chart value {value})")
         if self._watches.definitions.first(name) is None and name not in self._outcomes:
             raise Unavailable(f"NetworkAttachmentDefinition {name} does not exist")
-        outcome = self._outcomes.get(name, _Outcome())
+        outcome = self._outcomes.get(name, Outcome())
         if outcome.foreign:
             raise Unavailable(
                 f"network {name} needs Multus: {outcome.refusal}. Once the chart value multus.leftToMultus lists "
@@ -74,7 +74,7 @@ class Networks:
             )
         if outcome.refusal:
             raise Unavailable(f"network {name} is refused: {outcome.refusal}")
-        return outcome.network
+        return outcome
 
     def _claims_changed(self, name: NetworkName) -> None:
         if name in self._outdated:
@@ -82,24 +82,53 @@ class Networks:
 
     def _reconcile(self, name: NetworkName) -> None:
         definition = self._watches.definitions.first(name)
+        self._revisit_neighbours(name, definition.footprint if definition else None)
         wanted = {(each["kind"], each["metadata"]["name"]): each for each in (definition.objects if definition else ())}
         stored = {
             (kind, each["metadata"]["name"]): each
             for kind, index in self._watches.generated.items()
             for each in index.get(name)
         }
+        delay = self.rollout.delay(name, definition)
         try:
             for key, body in wanted.items():
-                self._write(body, stored.get(key))
+                # Until the class changes, new pods get the old device, and so must get the old addresses.
+                if not delay or (key not in stored and body["kind"] != "DeviceClass"):
+                    self._write(body, stored.get(key))
         except (ApiRefused, _NameTaken) as error:
-            if isinstance(error, _NameTaken) or not _is_transient(error):
-                self._record(name, definition, str(error))
-                self._annotate(definition)
+            if isinstance(error, _NameTaken) or not is_transient(error):
+                self._record(name, self._outcome(definition, str(error)))
+                self._show(name, definition)
             raise
+        if delay and definition:
+            self._record(name, Outcome(network=definition.network, is_pending=True))
+            self.queue.add(name, after=delay)
+            return
         refusals = (each for key in wanted.keys() & stored.keys() for each in _refusals(stored[key], wanted[key]))
-        self._record(name, definition, next(refusals, ""))
+        self._record(name, self._outcome(definition, next(refusals, ""), _counted_as(stored, wanted)))
         self._remove(name, {key: body for key, body in stored.items() if key not in wanted})
-        self._annotate(definition)
+        self._show(name, definition)
+
+    def _neighbours(self, *footprints: Footprint | None) -> list[Footprint]:
+        wires = {wire for each in footprints if each for wire in each.wires}
+        return [each.footprint for wire in wires for each in self._watches.wires.get(wire) if each.footprint]
+
+    def _revisit_neighbours(self, name: NetworkName, footprint: Footprint | None) -> None:
+        """A conflict shows on both definitions."""
+        if (old := self._footprints.pop(name, None)) != footprint:
+            for each in self._neighbours(old, footprint):
+                self.queue.add(each.name, after=1)
+        if footprint:
+            self._footprints[name] = footprint
+
+    def _outcome(self, definition: Definition | None, error: str, counted_as: str = "") -> Outcome | None:
+        """``error`` is about the generated objects."""
+        if definition is None:
+            return None
+        if error or not (definition.network and definition.footprint):
+            return Outcome(refusal=events.shortened(error or definition.refusal), foreign=definition.foreign)
+        notes = (*conflicts(definition.footprint, self._neighbours(definition.footprint)), *definition.network.notes)
+        return Outcome(network=definition.network, counted_as=counted_as, notes=notes)
 
     def _write(self, body: JsonObject, stored: JsonObject | None) -> None:
         collection, metadata = COLLECTIONS[body["kind"]], body["metadata"]
@@ -117,13 +146,29 @@ class Networks:
                 (stored["metadata"].get("labels") or {}).get(DRIVER_LABEL) != self._context.driver_name
             ):
                 raise _NameTaken(f"{body['kind']} {metadata['name']} exists and was not generated: delete it")
-        repaired = _annotated(stored, _LAST_CLAIM, "") | {"spec": body["spec"]}
+        repaired = annotated(stored, _LAST_CLAIM, "") | {"spec": body["spec"]}
         for part in ("labels", "annotations"):
             repaired["metadata"][part] = (repaired["metadata"].get(part) or {}) | metadata[part]
         if repaired != stored:
             self._cluster.update(path, body | repaired)
+            if _resource(stored) != _resource(body):
+                self._renew_resource(stored)
 
-    def _remove(self, name: NetworkName, outdated: dict[tuple[str, str], JsonObject]) -> None:
+    def _renew_resource(self, gone: JsonObject) -> None:
+        """Update another class with the extended resource that this one had.
+
+        When any of a resource's classes goes, Kubernetes forgets the resource until one of the others changes, and its
+        quotas stop counting claims (dynamic-resource-allocation, deviceclass/extendedresourcecache).
+        """
+        if not _resource(gone):
+            return
+        path, uid = COLLECTIONS["DeviceClass"], gone["metadata"]["uid"]
+        classes = self._cluster.list(api_path(path, labels={DRIVER_LABEL: self._context.driver_name}))
+        if other := next((each for each in classes if _resource(each) == _resource(gone)), None):
+            body = {"apiVersion": DRA_VERSION, "kind": "DeviceClass"} | annotated(other, _RENEWED, uid)
+            self._cluster.update(api_path(path, other["metadata"]["name"]), body)
+
+    def _remove(self, name: NetworkName, outdated: _Objects) -> None:
         """Delete a class at once, because allocations have a copy. Keep the rest for the claims that hold devices."""
         now, known = time.monotonic(), self._outdated.get(name, {})
         since = {body["metadata"]["uid"]: known.get(body["metadata"]["uid"], now) for body in outdated.values()}
@@ -137,22 +182,20 @@ class Networks:
             last = annotation(body, _LAST_CLAIM)
             if kind == "DeviceClass":
                 self._cluster.delete(path, uid=uid)
+                self._renew_resource(body)
             elif not last and (left := since[uid] + self._settings.grace_seconds - now) > 0:
                 self.queue.add(name, after=left)
             elif not claims or (last and min(claims) > last):
                 self._cluster.delete(path, uid=uid)
             elif not last:
-                self._cluster.update(path, _annotated(body, _LAST_CLAIM, max(claims)))
+                self._cluster.update(path, annotated(body, _LAST_CLAIM, max(claims)))
 
-    def _record(self, name: NetworkName, definition: Definition | None, error: str) -> None:
-        """``error`` is about the generated objects. A busy pool's status causes many passes that change nothing."""
-        if definition is None:
+    def _record(self, name: NetworkName, outcome: Outcome | None) -> None:
+        if outcome is None:
             self._outcomes.pop(name, None)
+        elif outcome == self._outcomes.get(name):
+            return  # a busy pool's status causes many passes that change nothing
         else:
-            network, refusal = None if error else definition.network, events.shortened(error or definition.refusal)
-            outcome = _Outcome(network=network, refusal=refusal, foreign=definition.foreign)
-            if outcome == self._outcomes.get(name):
-                return
             self._outcomes[name] = outcome
         self._problem_queue.add("problems", after=0.2)
         for listener in self.listeners:
@@ -169,37 +212,21 @@ class Networks:
             if outcome.refusal and not outcome.foreign
         )
 
-    def _annotate(self, definition: Definition | None) -> None:
+    def _show(self, name: NetworkName, definition: Definition | None) -> None:
         if definition is None:
-            return
-        body, name = definition.body, definition.name
-        status, reason = _status(self._outcomes[name])
-        if status == annotation(body, STATUS_ANNOTATION):
-            return
-        if reason:
-            subject = {
-                "apiVersion": _API_VERSION,
-                "kind": "NetworkAttachmentDefinition",
-                "uid": body["metadata"]["uid"],
-            }
-            events.warn(self._cluster, self._context, subject | dataclasses.asdict(name), reason, status)
-        path = api_path(f"/apis/{_API_VERSION}/namespaces", name.namespace, "network-attachment-definitions", name.name)
-        try:
-            self._cluster.update(path, _annotated(body, STATUS_ANNOTATION, status))
-        except ApiRefused as error:
-            if error.status not in (HTTPStatus.CONFLICT, HTTPStatus.NOT_FOUND):  # else the watch brings the change
-                raise
+            self._status.forget(name)
+        elif (seconds := self._status.write(definition, self._outcomes[name])) is not None:
+            self.queue.add(name, after=seconds)
 
 
-def _status(outcome: _Outcome) -> tuple[str, str]:
-    """Return the text of the annotation, and the reason of an event if it deserves one."""
-    if outcome.foreign:
-        return f"Left to Multus: {outcome.refusal}", "LeftToMultus"
-    if outcome.refusal:
-        return f"Refused: {outcome.refusal}", "NetworkRefused"
-    if outcome.network and outcome.network.notes:
-        return events.shortened("; ".join(["Ready", *map(str, outcome.network.notes)])), "NetworkKeysIgnored"
-    return "Ready" if outcome.network else "", ""
+def _resource(body: JsonObject) -> str:
+    return str(body["spec"].get("extendedResourceName") or "")
+
+
+def _counted_as(stored: _Objects, wanted: _Objects) -> str:
+    """Look at the stored class too, because without its feature gate the API server drops the resource."""
+    both = (_resource(stored[key]) for key in stored.keys() & wanted.keys())
+    return next((each for each in both if each and each in map(_resource, wanted.values())), "")
 
 
 def _refusals(stored: JsonObject, wanted: JsonObject) -> Iterator[str]:
@@ -208,14 +235,3 @@ def _refusals(stored: JsonObject, wanted: JsonObject) -> Iterator[str]:
     for each in conditions:
         if (each["type"], each["status"]) == ("Ready", "False"):
             yield f"{wanted['kind']} {wanted['metadata']['name']}: {each.get('message') or each['reason']}"
-
-
-def _annotated(body: JsonObject, key: str, value: str) -> JsonObject:
-    """Return a copy with this annotation, or without it if the value is empty."""
-    others = {name: each for name, each in (body["metadata"].get("annotations") or {}).items() if name != key}
-    return body | {"metadata": body["metadata"] | {"annotations": others | ({key: value} if value else {})}}
-
-
-def _is_transient(error: ApiRefused) -> bool:
-    passing = (HTTPStatus.CONFLICT, HTTPStatus.NOT_FOUND, HTTPStatus.TOO_MANY_REQUESTS)
-    return error.status in passing or error.status >= HTTPStatus.INTERNAL_SERVER_ERROR

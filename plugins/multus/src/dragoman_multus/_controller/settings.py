@@ -85,6 +85,8 @@ class MultusSettings:
 
     namespaces: tuple[str, ...] | None = field(default=None, metadata=HOST_ONLY)
     """The namespaces whose pods are served, or `*`. Unset, the controller does nothing."""
+    coexist: bool = field(default=True, metadata=HOST_ONLY)
+    """Multus and its device plugins may still run. Otherwise classes serve the limits and quotas of `resources`."""
     left_to_multus: tuple[str, ...] = field(default=(), metadata=HOST_ONLY)
     """The names of definitions that are not translated."""
     resources: tuple[str, ...] = field(default=(), metadata=HOST_ONLY)
@@ -94,7 +96,7 @@ class MultusSettings:
     keep_cluster_routes: bool = field(default=False, metadata=HOST_ONLY)
     """Services and DNS stay on `eth0` when a link takes the default route, unless its definition says otherwise."""
     grace_seconds: Seconds = field(default=5, metadata=HOST_ONLY)
-    """How long an outdated fragment or pool waits for allocations that are under way."""
+    """How long an outdated fragment or pool waits for allocations, and half of how long a new class waits for nodes."""
     idle_seconds: Seconds = field(default=300, metadata=HOST_ONLY)
     """How long a claim template is kept after its last pod."""
 

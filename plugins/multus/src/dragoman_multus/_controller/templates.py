@@ -1,49 +1,61 @@
-"""Keeps the claim template that converted pods name, or reports why they cannot have it."""
+"""Keeps the claim template that converted pods name, and the claims of those that wait."""
 
 from __future__ import annotations
 
-import hashlib
-import json
-import math
 import time
 from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
 from dataclasses import dataclass
 from http import HTTPStatus
-from typing import Final, NamedTuple
 
-from dragoman_hookspecs import ApiRefused, Cluster, Context, InvalidConfig, JsonObject, api_path
+from dragoman_hookspecs import ApiRefused, Cluster, Context, api_path
 from dragoman_kit.controllers import WorkQueue
 from dragoman_multus._admission import MAX_LENGTH, REQUEST_ANNOTATION, template_name
-from dragoman_multus._annotation import parse_annotation
-from dragoman_multus._claims import claim_spec
-from dragoman_multus._controller import events
+from dragoman_multus._controller import notices
 from dragoman_multus._controller.definitions import DRIVER_LABEL
 from dragoman_multus._controller.networks import Networks, Unavailable
+from dragoman_multus._controller.requests import Request, Requests
 from dragoman_multus._controller.settings import MultusSettings
-from dragoman_multus._controller.watches import CLAIM_ANNOTATION, Pod, Template, TemplateName, Watches, annotation
-from dragoman_multus._names import NETWORKS_ANNOTATION
+from dragoman_multus._controller.watches import (
+    CLAIM_ANNOTATION,
+    Claim,
+    Pod,
+    Template,
+    TemplateName,
+    Watches,
+    annotation,
+)
 from dragoman_multus._network import NetworkName
 from dragoman_multus._objects import DRA_VERSION
 
-_SETTLE_SECONDS: Final = 1
-_REPEAT_SECONDS: Final = 600
-_UNAVAILABLE: Final = "NetworkUnavailable"
-
-
-class _Notice(NamedTuple):
-    pod: str
-    uid: str
-    reason: str
-    message: str
-
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class _Request:
-    """The claim for an annotation, with its notes and the extended resources that it replaces."""
+class _State:
+    """A template, its pods and what it should be. Without ``request`` and ``refusal``, that is not known yet."""
 
-    spec: JsonObject
-    notes: str
-    resources: frozenset[str]
+    text: str | None
+    stored: Template | None
+    pods: Sequence[Pod]
+    waiting_claims: Sequence[Claim]
+    request: Request | None
+    refusal: str
+
+    @property
+    def is_stale(self) -> bool:
+        if self.stored is None or self.request is None:
+            return bool(self.stored and self.refusal)
+        return (self.stored.text, self.stored.claim_hash) != (self.request.text, self.request.claim_hash)
+
+    @property
+    def stale_claims(self) -> list[Claim]:
+        return [each for each in self.waiting_claims if self._is_stale_claim(each)]
+
+    def _is_stale_claim(self, claim: Claim) -> bool:
+        if self.request is None:
+            return bool(self.refusal)
+        if claim.claim_hash:
+            return claim.claim_hash != self.request.claim_hash
+        return self.stored is None or self.is_stale or claim.created < self.stored.created
 
 
 class Templates:
@@ -57,43 +69,76 @@ class Templates:
         self._context = context
         self._settings = settings
         self._watches = watches
-        self._networks = networks
+        self._requests = Requests(context, settings, watches, networks)
+        self._notices = notices.Notices(cluster, context)
         self._unused_since: dict[TemplateName, float] = {}
-        self._due: dict[TemplateName, dict[_Notice, float]] = {}
         watches.templates.listeners.append(self.queue.add)
         watches.pods.listeners.append(self._pods_changed)
+        watches.pending_claims.listeners.append(self._claim_changed)
+        watches.quotas.listeners.append(self._quotas_changed)
         networks.listeners.append(self._network_changed)
+        networks.rollout.has_stale_claims = self._has_stale_claims
 
     def _pods_changed(self, name: TemplateName) -> None:
         # No pod waits for a template that exists, so the replicas of a rollout can share one pass.
         self.queue.add(name, after=1 if self._watches.templates.first(name) else 0)
 
-    def _network_changed(self, network: NetworkName) -> None:
-        for index in (self._watches.pods, self._watches.templates):
-            for name, each in index.snapshot().items():
-                if network.name in each.text or "\\" in each.text:  # JSON can spell a name with escapes
-                    self.queue.add(name)
+    def _claim_changed(self, pod_uid: str) -> None:
+        if pod := self._watches.pods_by_uid.first(pod_uid):
+            self._pods_changed(pod.template)
 
-    def _reconcile(self, name: TemplateName) -> None:
+    def _quotas_changed(self, namespace: str) -> None:
+        for name, _ in self._texts():
+            if name.namespace == namespace:
+                self.queue.add(name)
+
+    def _network_changed(self, network: NetworkName) -> None:
+        for name in self._users(network):
+            self.queue.add(name)
+
+    def _has_stale_claims(self, network: NetworkName) -> bool:
+        return any(state.is_stale or state.stale_claims for state in map(self._state, self._users(network)))
+
+    def _texts(self) -> Iterator[tuple[TemplateName, str]]:
+        for index in (self._watches.pods, self._watches.templates):
+            yield from ((name, each.text) for name, each in index.snapshot().items())
+
+    def _users(self, network: NetworkName) -> set[TemplateName]:
+        # JSON can spell a name with escapes.
+        return {name for name, text in self._texts() if network.name in text or "\\" in text}
+
+    def _state(self, name: TemplateName) -> _State:
         pods, stored = self._watches.pods.get(name), self._watches.templates.first(name)
-        if pods or stored is None:
-            self._unused_since.pop(name, None)
-        elif self._has_expired(name):
-            self._delete(stored)
-            return
         texts = dict.fromkeys([*([stored.text] if stored else []), *(pod.text for pod in pods)])
         text = next((each for each in texts if len(each) <= MAX_LENGTH and template_name(each) == name.name), None)
+        request, refusal = None, ""
         try:
-            request = None if text is None else self._request(text, name.namespace)
-            if text is not None and request:
-                self._write(name, text, request.spec, stored)
+            request = None if text is None else self._requests.of(text, name.namespace)
         except Unavailable as error:
-            if stored:
-                self._delete(stored)
-            waiting = [pod for pod in pods if not pod.has_claim]
-            self._report(name, [_Notice(pod.name, pod.uid, _UNAVAILABLE, str(error)) for pod in waiting])
-        else:
-            self._report(name, [event for pod in pods for event in _remarks(pod, text, request)])
+            refusal = str(error)
+        claims = [claim for pod in pods if not pod.has_node for claim in self._watches.pending_claims.get(pod.uid)]
+        return _State(text=text, stored=stored, pods=pods, waiting_claims=claims, request=request, refusal=refusal)
+
+    def _reconcile(self, name: TemplateName) -> None:
+        state = self._state(name)
+        if state.pods or state.stored is None:
+            self._unused_since.pop(name, None)
+        elif self._has_expired(name):
+            self._delete(state.stored)
+            return
+        # A template's spec is immutable. Kubernetes creates a deleted claim again, from the new template.
+        if state.stored and state.is_stale:
+            self._delete(state.stored)
+        for claim in state.stale_claims:
+            with _unless_changed():
+                path = _path(name.namespace, "resourceclaims", claim.name)
+                self._cluster.delete(path, uid=claim.uid, resource_version=claim.version)
+        refusal = state.refusal
+        if state.request and not state.request.is_pending and (state.stored is None or state.is_stale):
+            refusal = self._create(name, state.request)
+        found = (each for pod in state.pods for each in _notices(pod, state, refusal))
+        if (seconds := self._notices.report(name, found)) is not None:
+            self.queue.add(name, after=seconds)
 
     def _has_expired(self, name: TemplateName) -> bool:
         now = time.monotonic()
@@ -101,103 +146,63 @@ class Templates:
             self.queue.add(name, after=left)
         return left <= 0
 
-    def _request(self, text: str, namespace: str) -> _Request | None:
-        """Return None while a network is not ready yet. Raises ``Unavailable``."""
-        if not self._settings.serves(namespace):
-            raise Unavailable(
-                f"the pod was converted, but the chart value multus.namespaces does not list {namespace}: recreate it "
-                "from its original manifest"
-            )
-        try:
-            attachments = parse_annotation(text, namespace)
-            if not attachments:
-                raise InvalidConfig.at("networks", "is empty")
-            found = {each.network: self._networks.find(each.network, namespace) for each in attachments}
-            networks = {name: network for name, network in found.items() if network}
-            if len(networks) < len(found):
-                return None
-            claim = claim_spec(attachments, networks, self._context.driver_name)
-        except InvalidConfig as error:
-            raise Unavailable(f"the annotation {NETWORKS_ANNOTATION} is refused: {error}") from error
-        except Unavailable:
-            raise
-        except Exception as error:
-            # One tenant's pod must not stop the others.
-            self._context.logger.exception("cannot translate an annotation in namespace %s", namespace)
-            raise Unavailable(f"dragoman-multus has a bug: {error!r}") from error
-        resources = frozenset(each.link.resource_name for each in networks.values())
-        return _Request(spec=claim.spec, notes="; ".join(map(str, claim.notes)), resources=resources)
-
-    def _write(self, name: TemplateName, text: str, spec: JsonObject, stored: Template | None) -> None:
-        """Create the template, or replace it, because its spec is immutable. Raises ``Unavailable``."""
-        claim_hash = hashlib.sha256(json.dumps(spec, sort_keys=True).encode()).hexdigest()[:20]
-        if stored and (stored.text, stored.claim_hash) == (text, claim_hash):
-            return
-        if stored:
-            self._delete(stored)
+    def _create(self, name: TemplateName, request: Request) -> str:
+        """Return why the API server refuses the template, or ""."""
+        hashed = {CLAIM_ANNOTATION: request.claim_hash}
         metadata = {
             "name": name.name,
             "labels": {DRIVER_LABEL: self._context.driver_name},
-            "annotations": {REQUEST_ANNOTATION: text, CLAIM_ANNOTATION: claim_hash},
+            "annotations": {REQUEST_ANNOTATION: request.text, **hashed},
         }
         body = {
             "apiVersion": DRA_VERSION,
             "kind": "ResourceClaimTemplate",
             "metadata": metadata,
-            "spec": {"spec": spec},
+            "spec": {"metadata": {"annotations": hashed}, "spec": request.spec},
         }
         try:
-            self._cluster.create(_path(name.namespace), body)
+            self._cluster.create(_path(name.namespace, "resourceclaimtemplates"), body)
         except ApiRefused as error:
             if error.status in (HTTPStatus.FORBIDDEN, HTTPStatus.UNPROCESSABLE_ENTITY, HTTPStatus.BAD_REQUEST):
                 self.queue.add(name, after=30)  # a quota or a policy may change
-                raise Unavailable(f"ResourceClaimTemplate {name.name} cannot be created: {error}") from error
+                return f"ResourceClaimTemplate {name.name} cannot be created: {error}"
             if error.status != HTTPStatus.CONFLICT:
                 raise
             self._replace_unlabelled(name)
+        return ""
 
     def _replace_unlabelled(self, name: TemplateName) -> None:
         """Delete a template of this name that has lost its label. Otherwise the cache was merely behind."""
-        found = self._cluster.get(_path(*name))
+        found = self._cluster.get(_template_path(name))
         if annotation(found, CLAIM_ANNOTATION) and DRIVER_LABEL not in (found["metadata"].get("labels") or {}):
-            self._cluster.delete(_path(*name), uid=found["metadata"]["uid"])
+            self._cluster.delete(_template_path(name), uid=found["metadata"]["uid"])
             self.queue.add(name)
 
     def _delete(self, template: Template) -> None:
-        try:
-            self._cluster.delete(_path(*template.name), uid=template.uid)
-        except ApiRefused as error:
-            if error.status != HTTPStatus.CONFLICT:  # it was replaced, which the watch reports
-                raise
-
-    def _report(self, name: TemplateName, notices: Sequence[_Notice]) -> None:
-        """Write the events that are due. Those of waiting pods are repeated, because events expire."""
-        now, known = time.monotonic(), self._due.get(name, {})
-        # A pod that is applied together with its definition may be seen first.
-        due = {each: known.get(each, now + _SETTLE_SECONDS) for each in notices}
-        if due:
-            self._due[name] = due
-        else:
-            self._due.pop(name, None)
-        for notice in [each for each in due if due[each] <= now]:
-            subject = {"apiVersion": "v1", "kind": "Pod", "namespace": name.namespace, "name": notice.pod}
-            events.warn(self._cluster, self._context, subject | {"uid": notice.uid}, notice.reason, notice.message)
-            due[notice] = now + _REPEAT_SECONDS if notice.reason == _UNAVAILABLE else math.inf
-        if (soonest := min(due.values(), default=math.inf)) < math.inf:
-            self.queue.add(name, after=soonest - now)
+        with _unless_changed():
+            self._cluster.delete(_template_path(template.name), uid=template.uid)
 
 
-def _path(namespace: str, *name: str) -> str:
-    return api_path(f"/apis/{DRA_VERSION}/namespaces", namespace, "resourceclaimtemplates", *name)
+@contextmanager
+def _unless_changed() -> Iterator[None]:
+    """Ignore a failed precondition: the watch reports the change."""
+    try:
+        yield
+    except ApiRefused as error:
+        if error.status != HTTPStatus.CONFLICT:
+            raise
 
 
-def _remarks(pod: Pod, text: str | None, request: _Request | None) -> Iterator[_Notice]:
-    if pod.text != text:
-        message = f"its annotation is not that of template {pod.template.name}: add a space to it and recreate the pod"
-        yield _Notice(pod.name, pod.uid, _UNAVAILABLE, message)
-    elif request:
-        if request.notes:
-            yield _Notice(pod.name, pod.uid, "NetworkKeysIgnored", request.notes)
-        if unused := sorted(set(pod.limits) - request.resources):
-            message = f"its limit for {', '.join(unused)} was removed, but none of its networks gives it such a device"
-            yield _Notice(pod.name, pod.uid, "ResourceLimitRemoved", message)
+def _path(namespace: str, *parts: str) -> str:
+    return api_path(f"/apis/{DRA_VERSION}/namespaces", namespace, *parts)
+
+
+def _template_path(name: TemplateName) -> str:
+    return _path(name.namespace, "resourceclaimtemplates", name.name)
+
+
+def _notices(pod: Pod, state: _State, refusal: str) -> Iterator[notices.Notice]:
+    if pod.text == state.text:
+        return notices.about(pod, state.request, refusal)
+    message = f"its annotation is not that of template {pod.template.name}: add a space to it and recreate the pod"
+    return iter([notices.Notice(pod.name, pod.uid, notices.UNAVAILABLE, message)])

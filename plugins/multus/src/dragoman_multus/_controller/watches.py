@@ -5,18 +5,28 @@ from __future__ import annotations
 import threading
 from collections import defaultdict
 from collections.abc import Callable, Collection, Hashable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from http import HTTPStatus
 from typing import Any, Final, Generic, NamedTuple, TypeVar
 
 from dragoman_hookspecs import Cluster, Context, JsonObject, api_path
 from dragoman_kit.controllers import Informer
-from dragoman_multus._admission import CONVERTED_LABEL, LIMITS_ANNOTATION, REQUEST_ANNOTATION, named_template
+from dragoman_multus._admission import (
+    CHANGE_ANNOTATION,
+    CONVERTED_LABEL,
+    LIMITS_ANNOTATION,
+    POD_CLAIM,
+    REQUEST_ANNOTATION,
+    is_longhorn,
+    named_template,
+)
+from dragoman_multus._controller.conflicts import Wire
 from dragoman_multus._controller.definitions import DEFINITION_ANNOTATION, DRIVER_LABEL, Definition, evaluate
 from dragoman_multus._controller.settings import MultusSettings
-from dragoman_multus._names import DEFINITIONS, network_of
+from dragoman_multus._names import DEFINITIONS, NETWORKS_ANNOTATION, network_of
 from dragoman_multus._network import NetworkName
 from dragoman_multus._objects import API_VERSION, DRA_VERSION
+from dragoman_multus._quotas import Quota
 
 K = TypeVar("K", bound=Hashable)
 T = TypeVar("T")
@@ -29,6 +39,9 @@ COLLECTIONS: Final = {
 """Of the objects that a definition leads to."""
 CLAIM_ANNOTATION: Final = "multus.dragoman.dev/claim-hash"
 
+_POD_CLAIM_NAME: Final = "resource.kubernetes.io/pod-claim-name"
+_SCHEDULERS_FINALIZER: Final = "resource.kubernetes.io/delete-protection"
+
 
 class TemplateName(NamedTuple):
     """Names a ResourceClaimTemplate."""
@@ -38,23 +51,38 @@ class TemplateName(NamedTuple):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Allocated:
-    """A claim that holds devices of these networks. ``created`` is by the API server's clock, and sorts as text."""
+class Claim:
+    """A claim for devices of these networks. ``created`` is by the API server's clock, and sorts as text.
 
+    ``pod_uid`` and ``version`` are set only for the claim of a converted pod that the scheduler has not taken up yet.
+    ``claim_hash`` is that of its template; release 0.1.1 did not pass it on.
+    """
+
+    name: str
+    uid: str
     networks: frozenset[NetworkName]
     created: str
+    is_allocated: bool
+    pod_uid: str = ""
+    version: str = ""
+    claim_hash: str = ""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Pod:
-    """A converted pod that has not ended. ``text`` is its annotation, and ``limits`` are those that were removed."""
+    """A converted pod that has not ended.
+
+    ``text`` is its annotation, and ``requested`` what somebody has changed it to. ``limits`` were removed.
+    """
 
     name: str
     uid: str
     template: TemplateName
     text: str
+    requested: str
     limits: tuple[str, ...]
-    has_claim: bool
+    has_node: bool
+    is_longhorn: bool
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -63,31 +91,16 @@ class Template:
 
     name: TemplateName
     uid: str
+    created: str
     text: str
     claim_hash: str
 
 
 class Index(Generic[K, T]):
-    """An informer whose values are found by the keys that ``keys`` returns. Listeners get each key that changed."""
+    """Finds an informer's values by the keys that ``keys`` returns. Listeners get each key that changed."""
 
-    def __init__(
-        self,
-        cluster: Cluster,
-        context: Context,
-        path: str,
-        transform: Callable[[JsonObject], T | None],
-        keys: Callable[[T], Collection[K]],
-    ) -> None:
+    def __init__(self, keys: Callable[[T], Collection[K]]) -> None:
         self.listeners: list[Callable[[K], object]] = []
-        self.informer = Informer(
-            cluster,
-            path,
-            transform=transform,
-            on_change=self._update,
-            tolerate={HTTPStatus.NOT_FOUND, HTTPStatus.FORBIDDEN},
-            on_refusal=lambda error: context.logger.info("waiting for a CRD or a right: %s", error),
-            retry_seconds=2,
-        )
         self._keys = keys
         self._values: defaultdict[K, dict[str, T]] = defaultdict(dict)
         self._lock = threading.Lock()
@@ -107,8 +120,9 @@ class Index(Generic[K, T]):
         with self._lock:
             return {key: next(iter(values.values())) for key, values in self._values.items()}
 
-    def _update(self, name: str, old: T | None, new: T | None) -> None:
-        before, after = (() if each is None else self._keys(each) for each in (old, new))
+    def update(self, name: str, old: T | None, new: T | None) -> None:
+        """Take a change from the informer."""
+        before, after = (set(() if each is None else self._keys(each)) for each in (old, new))
         with self._lock:
             for key in before:
                 del self._values[key][name]
@@ -123,37 +137,67 @@ class Index(Generic[K, T]):
 
 
 class Watches:
-    """All caches. Of pods and generated kinds, only labelled objects are watched."""
+    """All caches. Of pods and generated kinds, only labelled objects are watched.
+
+    ``informers`` are in the order in which to start them. ``offers`` has the slices by the entries of their devices.
+    """
 
     def __init__(self, cluster: Cluster, context: Context, settings: MultusSettings) -> None:
-        def index(path: str, read: Callable[[JsonObject], T | None], keys: Callable[[T], Collection[K]]) -> Index[K, T]:
-            return Index(cluster, context, path, read, keys)
+        self.informers: list[Informer[Any]] = []
+        self._cluster = cluster
+        self._context = context
+        self._settings = settings
+        self.definitions = Index[NetworkName, Definition](lambda each: [each.name])
+        self.wires = Index[Wire, Definition](lambda each: each.footprint.wires if each.footprint else ())
+        self.generated = {kind: Index(_owner) for kind in COLLECTIONS}
+        self.claims = Index[NetworkName, Claim](lambda each: each.networks if each.is_allocated else ())
+        self.pending_claims = Index[str, Claim](lambda each: [each.pod_uid] if each.pod_uid else ())
+        self.templates = Index[TemplateName, Template](lambda each: [each.name])
+        self.pods = Index[TemplateName, Pod](lambda each: [each.template])
+        self.pods_by_uid = Index[str, Pod](lambda each: [each.uid])
+        self.offers = Index[str, frozenset[str]](lambda entries: entries)
+        self.quotas = Index[str, Quota](lambda each: [each.namespace])
 
-        def definition(body: JsonObject) -> Definition:
-            try:
-                return evaluate(body, settings, context.driver_name)
-            except Exception as error:
-                # One tenant's definition must not stop the others.
-                name = NetworkName(body["metadata"]["namespace"], body["metadata"]["name"])
-                context.logger.exception("cannot translate %s", name)
-                return Definition(name=name, body=body, refusal=f"dragoman-multus has a bug: {error!r}")
+        ours, dra = {DRIVER_LABEL: context.driver_name}, f"/apis/{DRA_VERSION}"
+        self._watch(DEFINITIONS, self._definition, self.wires, self.definitions)
+        for kind, path in COLLECTIONS.items():
+            self._watch(api_path(path, labels=ours), lambda body: body, self.generated[kind])
+        self._watch(f"{dra}/resourceclaims", _claim, self.claims, self.pending_claims)
+        self._watch(api_path(f"{dra}/resourceclaimtemplates", labels=ours), _template, self.templates)
+        self._watch(api_path("/api/v1/pods", labels={CONVERTED_LABEL: "true"}), _pod, self.pods, self.pods_by_uid)
+        slices = api_path(f"{dra}/resourceslices", fields={"spec.driver": context.driver_name})
+        self._watch(slices, _entries, self.offers)
+        # The sandbox has no quotas.
+        self.quota_informer = self._watch("/api/v1/resourcequotas", Quota.of, self.quotas, optional=True)
 
-        ours = {DRIVER_LABEL: context.driver_name}
-        self.definitions = index(DEFINITIONS, definition, lambda each: [each.name])
-        self.generated = {
-            kind: index(api_path(path, labels=ours), lambda body: body, _owner) for kind, path in COLLECTIONS.items()
-        }
-        self.claims = index(f"/apis/{DRA_VERSION}/resourceclaims", _allocated, lambda each: each.networks)
-        templates = api_path(f"/apis/{DRA_VERSION}/resourceclaimtemplates", labels=ours)
-        self.templates = index(templates, _template, lambda each: [each.name])
-        self.pods = index(
-            api_path("/api/v1/pods", labels={CONVERTED_LABEL: "true"}), _pod, lambda each: [each.template]
+    def _watch(
+        self, path: str, read: Callable[[JsonObject], T | None], *indexes: Index[Any, T], optional: bool = False
+    ) -> Informer[T]:
+        def update(name: str, old: T | None, new: T | None) -> None:
+            for index in indexes:
+                index.update(name, old, new)
+
+        informer = Informer(
+            self._cluster,
+            path,
+            transform=read,
+            on_change=update,
+            tolerate={HTTPStatus.NOT_FOUND, HTTPStatus.FORBIDDEN},
+            on_refusal=lambda error: self._context.logger.info("waiting for a CRD or a right: %s", error),
+            retry_seconds=10 if optional else 2,
+            optional=optional,
         )
+        self.informers.append(informer)
+        return informer
 
-    def informers(self) -> list[Informer[Any]]:
-        """Return them in the order in which to start them."""
-        others = (self.claims.informer, self.templates.informer, self.pods.informer)
-        return [self.definitions.informer, *(each.informer for each in self.generated.values()), *others]
+    def _definition(self, body: JsonObject) -> Definition:
+        try:
+            return evaluate(body, self._settings, self._context.driver_name)
+        except Exception as error:
+            # One tenant's definition must not stop the others.
+            name = NetworkName(body["metadata"]["namespace"], body["metadata"]["name"])
+            self._context.logger.exception("cannot translate %s", name)
+            return Definition(name=name, body=body, refusal=f"dragoman-multus has a bug: {error!r}")
 
 
 def annotation(body: JsonObject, key: str) -> str:
@@ -161,26 +205,51 @@ def annotation(body: JsonObject, key: str) -> str:
     return str((body["metadata"].get("annotations") or {}).get(key, ""))
 
 
+def annotated(body: JsonObject, key: str, value: str) -> JsonObject:
+    """Return a copy with this annotation, or without it if the value is empty."""
+    others = {name: each for name, each in (body["metadata"].get("annotations") or {}).items() if name != key}
+    return body | {"metadata": body["metadata"] | {"annotations": others | ({key: value} if value else {})}}
+
+
 def _owner(body: JsonObject) -> list[NetworkName]:
     namespace, _, name = annotation(body, DEFINITION_ANNOTATION).partition("/")
     return [NetworkName(namespace, name)] if name else []
 
 
-def _allocated(claim: JsonObject) -> Allocated | None:
-    if not (claim.get("status") or {}).get("allocation"):
-        return None
-    requests = (claim["spec"].get("devices") or {}).get("requests") or ()
+def _entries(body: JsonObject) -> frozenset[str] | None:
+    attributes = (device.get("attributes") or {} for device in body["spec"].get("devices") or ())
+    return frozenset(each["entry"].get("string", "") for each in attributes if "entry" in each) or None
+
+
+def _claim(body: JsonObject) -> Claim | None:
+    metadata, requests = body["metadata"], (body["spec"].get("devices") or {}).get("requests") or ()
     choices = [each for request in requests for each in request.get("firstAvailable") or [request.get("exactly") or {}]]
     networks = frozenset(filter(None, (network_of(each.get("deviceClassName", "")) for each in choices)))
-    return Allocated(networks=networks, created=claim["metadata"]["creationTimestamp"]) if networks else None
+    if not networks:
+        return None
+    claim = Claim(
+        name=metadata["name"],
+        uid=metadata["uid"],
+        networks=networks,
+        created=metadata["creationTimestamp"],
+        is_allocated=bool((body.get("status") or {}).get("allocation")),
+    )
+    pods = [each["uid"] for each in metadata.get("ownerReferences") or () if each["kind"] == "Pod"]
+    # The scheduler adds its finalizer just before the allocation.
+    is_taken = claim.is_allocated or _SCHEDULERS_FINALIZER in (metadata.get("finalizers") or ())
+    if is_taken or metadata.get("deletionTimestamp") or not pods or annotation(body, _POD_CLAIM_NAME) != POD_CLAIM:
+        return claim
+    version, claim_hash = metadata["resourceVersion"], annotation(body, CLAIM_ANNOTATION)
+    return replace(claim, pod_uid=pods[0], version=version, claim_hash=claim_hash)
 
 
 def _template(body: JsonObject) -> Template:
     return Template(
         name=TemplateName(body["metadata"]["namespace"], body["metadata"]["name"]),
         uid=body["metadata"]["uid"],
+        created=body["metadata"]["creationTimestamp"],
         text=annotation(body, REQUEST_ANNOTATION),
-        claim_hash=annotation(body, CLAIM_ANNOTATION),
+        claim_hash=annotation({"metadata": body["spec"].get("metadata") or {}}, CLAIM_ANNOTATION),
     )
 
 
@@ -189,11 +258,14 @@ def _pod(body: JsonObject) -> Pod | None:
     claim = next(filter(named_template, body["spec"].get("resourceClaims") or ()), None)
     if claim is None or status.get("phase") in ("Succeeded", "Failed"):
         return None
+    annotations, text = metadata.get("annotations") or {}, annotation(body, REQUEST_ANNOTATION)
     return Pod(
         name=metadata["name"],
         uid=metadata["uid"],
         template=TemplateName(metadata["namespace"], named_template(claim)),
-        text=annotation(body, REQUEST_ANNOTATION),
+        text=text,
+        requested=annotations.get(NETWORKS_ANNOTATION, annotations.get(CHANGE_ANNOTATION, text)),
         limits=tuple(filter(None, annotation(body, LIMITS_ANNOTATION).split(","))),
-        has_claim=any(each["name"] == claim["name"] for each in status.get("resourceClaimStatuses") or ()),
+        has_node=bool(body["spec"].get("nodeName")),
+        is_longhorn=is_longhorn(body),
     )

@@ -1,0 +1,109 @@
+"""Turns the annotation of a namespace's pods into the spec of their claims."""
+
+from __future__ import annotations
+
+import hashlib
+import json
+from collections import defaultdict
+from collections.abc import Mapping
+from dataclasses import dataclass
+from http import HTTPStatus
+
+from dragoman_hookspecs import Context, Fault, InvalidConfig, JsonObject
+from dragoman_multus import _quotas
+from dragoman_multus._annotation import parse_annotation
+from dragoman_multus._claims import claim_spec
+from dragoman_multus._controller.conflicts import ParentTaken
+from dragoman_multus._controller.networks import Networks, Unavailable
+from dragoman_multus._controller.settings import MultusSettings
+from dragoman_multus._controller.status import Outcome
+from dragoman_multus._controller.watches import Watches
+from dragoman_multus._names import NETWORKS_ANNOTATION
+from dragoman_multus._network import NetworkName
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Request:
+    """The claim for the annotation ``text``, with its notes and the extended resources that it replaces.
+
+    ``is_pending``: the class of one of its networks is not up to date yet.
+    """
+
+    text: str
+    spec: JsonObject
+    notes: tuple[Fault, ...]
+    resources: frozenset[str]
+    is_pending: bool
+
+    @property
+    def claim_hash(self) -> str:
+        """Stands for the spec."""
+        return hashlib.sha256(json.dumps(self.spec, sort_keys=True).encode()).hexdigest()[:20]
+
+
+@dataclass(frozen=True, slots=True)
+class Requests:
+    """Reads only caches."""
+
+    context: Context
+    settings: MultusSettings
+    watches: Watches
+    networks: Networks
+
+    def of(self, text: str, namespace: str) -> Request | None:
+        """Return None until each network has had its first pass. Raises ``Unavailable``."""
+        if not self.settings.serves(namespace):
+            raise Unavailable(
+                f"the pod was converted, but the chart value multus.namespaces does not list {namespace}: recreate it "
+                "from its original manifest"
+            )
+        try:
+            return self._translate(text, namespace)
+        except InvalidConfig as error:
+            raise Unavailable(f"the annotation {NETWORKS_ANNOTATION} is refused: {error}") from error
+        except Unavailable:
+            raise
+        except Exception as error:
+            # One tenant's pod must not stop the others.
+            self.context.logger.exception("cannot translate an annotation in namespace %s", namespace)
+            raise Unavailable(f"dragoman-multus has a bug: {error!r}") from error
+
+    def _translate(self, text: str, namespace: str) -> Request | None:
+        attachments = parse_annotation(text, namespace)
+        if not attachments:
+            raise InvalidConfig.at("networks", "is empty")
+        outcomes = {each.network: self.networks.find(each.network, namespace) for each in attachments}
+        networks = {name: each.network for name, each in outcomes.items() if each.network}
+        if len(networks) < len(outcomes):
+            return None
+        claim = claim_spec(attachments, networks, self.context.driver_name)
+        users: defaultdict[str, dict[NetworkName, Outcome]] = defaultdict(dict)
+        for name, network in networks.items():
+            for resource in network.replaced_limits:
+                users[resource][name] = outcomes[name]
+        is_pending = any(each.is_pending for each in outcomes.values())
+        for resource in () if is_pending else sorted(users):
+            self._check_quotas(namespace, resource, users[resource])
+        taken = [
+            ParentTaken(str(name), note.message)
+            for name, outcome in outcomes.items()
+            for note in outcome.notes
+            if isinstance(note, ParentTaken)
+        ]
+        notes = (*taken, *claim.notes)
+        return Request(text=text, spec=claim.spec, notes=notes, resources=frozenset(users), is_pending=is_pending)
+
+    def _check_quotas(self, namespace: str, resource: str, outcomes: Mapping[NetworkName, Outcome]) -> None:
+        """Raise ``Unavailable`` if the pod's devices would escape a quota, because it has lost its limit."""
+        if (refusal := self.watches.quota_informer.refusal) and refusal.status == HTTPStatus.FORBIDDEN:
+            raise Unavailable(f"a ResourceQuota may limit {resource}, and the controller cannot read them: {refusal}")
+        quotas = self.watches.quotas.get(namespace)
+        # Of two classes of one resource in a claim, Kubernetes charges only one (quota/v1/evaluator/core).
+        is_counted = [each.counted_as for each in outcomes.values()] == [resource]
+        escaped = [each.name for each in quotas if each.limit(resource) and (each.has_scopes or not is_counted)]
+        if escaped and (missing := _quotas.unreplaced(quotas, outcomes)):
+            keys = " and ".join(map(_quotas.replacement_key, missing))
+            raise Unavailable(
+                f"ResourceQuota {min(escaped)} limits {resource}, but would not count this pod's devices. The pod "
+                f"waits until a ResourceQuota in {namespace} limits {keys}; `dragoman multus convert` prints one"
+            )

@@ -1,0 +1,61 @@
+"""Decides when the class of a new or edited definition may select its devices."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Callable
+from typing import Final
+
+from dragoman_hookspecs import JsonObject
+from dragoman_multus._controller.definitions import Definition
+from dragoman_multus._controller.watches import Watches
+from dragoman_multus._network import NetworkName
+
+_POLL_SECONDS: Final = 0.1
+_CLAIMS_TIMEOUT: Final = 30
+
+
+class Rollout:
+    """The scheduler places all waiting pods the moment that a class fits. Two things must have happened by then.
+
+    All nodes with the parent must offer the device, or the first one gets every replica. Nobody knows how many they
+    are, so the class waits until no further node has come for half of ``grace_seconds``, and at most twice that value.
+    And the claims that were created from the old definition must be gone, which ``has_stale_claims`` reports.
+    """
+
+    def __init__(self, watches: Watches, grace_seconds: float) -> None:
+        self.has_stale_claims: Callable[[NetworkName], bool] = lambda _: False
+        self._watches = watches
+        self._grace_seconds = grace_seconds
+        self._began: dict[NetworkName, tuple[float, JsonObject]] = {}
+        self._last_offer: dict[str, float] = {}
+        watches.offers.listeners.append(self._offers_changed)
+
+    def delay(self, name: NetworkName, definition: Definition | None) -> float:
+        """Return the seconds after which to ask again, or 0 if the class may be written."""
+        stored = self._watches.generated["DeviceClass"].first(name)
+        wanted = definition.objects[-1]["spec"] if definition and definition.objects else {}
+        if not (definition and definition.network) or (stored and _is_for(stored, wanted)):
+            self._began.pop(name, None)
+            return 0
+        now = time.monotonic()
+        if name not in self._began or self._began[name][1] != wanted:
+            self._began[name] = now, wanted
+            if stored:
+                return _POLL_SECONDS  # the stale claims are known once the caller has published the new network
+        waited = now - self._began[name][0]
+        entry = definition.network.link.attributes.get("entry")
+        is_spreading = entry is not None and now - self._last_offer.get(entry, now) < self._grace_seconds / 2
+        if is_spreading and waited < 2 * self._grace_seconds:
+            return _POLL_SECONDS
+        return _POLL_SECONDS if stored and waited < _CLAIMS_TIMEOUT and self.has_stale_claims(name) else 0
+
+    def _offers_changed(self, entry: str) -> None:
+        if self._watches.offers.first(entry):
+            self._last_offer[entry] = time.monotonic()
+        else:
+            self._last_offer.pop(entry, None)
+
+
+def _is_for(stored: JsonObject, wanted: JsonObject) -> bool:
+    return bool(stored["spec"].get("selectors") == wanted["selectors"])

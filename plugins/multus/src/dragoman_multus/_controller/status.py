@@ -1,0 +1,130 @@
+"""Shows on a definition what became of it."""
+
+from __future__ import annotations
+
+import dataclasses
+import json
+import time
+from dataclasses import dataclass
+from http import HTTPStatus
+from typing import Final
+
+from dragoman_hookspecs import ApiRefused, Cluster, Context, Fault, JsonObject, api_path
+from dragoman_multus._controller import events
+from dragoman_multus._controller.definitions import STATUS_ANNOTATION, Definition
+from dragoman_multus._controller.watches import annotated, annotation
+from dragoman_multus._network import Network, NetworkName
+
+_API_VERSION: Final = "k8s.cni.cncf.io/v1"
+_MAX_WRITES: Final = 3
+_RENEW_SECONDS: Final = 1800
+"""Half of the time for which the API server keeps an event by default."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Outcome:
+    """What became of a definition.
+
+    ``network`` is set if pods may use it, which they can unless it ``is_pending``. ``refusal`` says why they may not;
+    ``foreign``: that is no error. ``counted_as`` is the extended resource whose quotas count its devices.
+    """
+
+    network: Network | None = None
+    is_pending: bool = False
+    refusal: str = ""
+    foreign: bool = False
+    counted_as: str = ""
+    notes: tuple[Fault, ...] = ()
+
+    @property
+    def text(self) -> str:
+        """The status, or "" for a definition that no served namespace may use."""
+        if self.refusal:
+            return f"{'Left to Multus' if self.foreign else 'Refused'}: {self.refusal}"
+        return events.shortened("; ".join(["Ready", *map(str, self.notes)])) if self.network else ""
+
+    @property
+    def reason(self) -> str:
+        """The reason of an event that has the status as its message."""
+        if self.refusal:
+            return "LeftToMultus" if self.foreign else "NetworkRefused"
+        return "NetworkReady"
+
+
+@dataclass(slots=True)
+class _Attempts:
+    """The writes of one status to one version of a definition."""
+
+    version: tuple[str, ...]
+    count: int = 0
+    event_due: float = 0.0
+
+
+class StatusWriter:
+    """Writes the status as an annotation, and as an event if the definition's owner removes or refuses that.
+
+    The SR-IOV operator, for one, restores the annotations of its definitions at each change.
+    """
+
+    def __init__(self, cluster: Cluster, context: Context) -> None:
+        self._cluster = cluster
+        self._context = context
+        self._attempts: dict[NetworkName, _Attempts] = {}
+
+    def forget(self, name: NetworkName) -> None:
+        """Drop what is known about a deleted definition."""
+        self._attempts.pop(name, None)
+
+    def write(self, definition: Definition, outcome: Outcome) -> float | None:
+        """Return the seconds after which to call this again, if an event must be renewed."""
+        name, body, text = definition.name, definition.body, outcome.text
+        if text == annotation(body, STATUS_ANNOTATION):
+            return None
+        version = (body["metadata"]["uid"], text, json.dumps(body.get("spec")))
+        if (attempts := self._attempts.get(name)) is None or attempts.version != version:
+            self._warn(definition, outcome)
+            attempts = self._attempts[name] = _Attempts(version)
+        if attempts.count < _MAX_WRITES and self._annotate(definition, text, attempts):
+            return None
+        attempts.count = _MAX_WRITES
+        if not text:
+            return None
+        if attempts.event_due <= time.monotonic():
+            if not attempts.event_due:
+                self._context.logger.info("the status of %s does not stay, so it is shown as an event", name)
+            subject, is_warning = _subject(definition), bool(outcome.refusal)
+            events.record(self._cluster, self._context, subject, outcome.reason, text, is_warning=is_warning)
+            attempts.event_due = time.monotonic() + _RENEW_SECONDS
+        return attempts.event_due - time.monotonic()
+
+    def _warn(self, definition: Definition, outcome: Outcome) -> None:
+        warnings = {outcome.reason: outcome.text} if outcome.refusal else events.by_reason(outcome.notes)
+        for reason, message in warnings.items():
+            events.warn(self._cluster, self._context, _subject(definition), reason, message)
+
+    def _annotate(self, definition: Definition, text: str, attempts: _Attempts) -> bool:
+        """Return False if admission refuses or removes the annotation, of which the watch reports nothing."""
+        name = definition.name
+        path = api_path(f"/apis/{_API_VERSION}/namespaces", name.namespace, "network-attachment-definitions", name.name)
+        try:
+            stored = self._cluster.update(path, annotated(definition.body, STATUS_ANNOTATION, text))
+        except ApiRefused as error:
+            if error.status in (HTTPStatus.CONFLICT, HTTPStatus.NOT_FOUND):
+                return True  # the watch brings the change
+            if is_transient(error):
+                raise
+            self._context.logger.warning("cannot annotate %s: %s", name, error)
+            return False
+        attempts.count += 1
+        return annotation(stored, STATUS_ANNOTATION) == text
+
+
+def is_transient(error: ApiRefused) -> bool:
+    """Return whether the same request may succeed later."""
+    passing = (HTTPStatus.CONFLICT, HTTPStatus.NOT_FOUND, HTTPStatus.TOO_MANY_REQUESTS, HTTPStatus.UNAUTHORIZED)
+    return error.status in passing or error.status >= HTTPStatus.INTERNAL_SERVER_ERROR
+
+
+def _subject(definition: Definition) -> JsonObject:
+    kind = {"apiVersion": _API_VERSION, "kind": "NetworkAttachmentDefinition"}
+    return kind | {"uid": definition.body["metadata"]["uid"]} | dataclasses.asdict(definition.name)
