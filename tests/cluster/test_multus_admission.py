@@ -3,6 +3,7 @@
 import contextlib
 import copy
 import json
+import time
 
 import pytest
 
@@ -16,7 +17,9 @@ from tests.cluster.waiting import until
 pytestmark = multus.NEEDS_MUTATING_POLICIES
 
 OURS, DIVERTED = "multus.dragoman.dev/networks", "multus.dragoman.dev/default-network-status"
-VF, GPU = "example.com/vf", "example.com/gpu"
+REQUESTED = "multus.dragoman.dev/requested-networks"
+VF, GPU, BRIDGE = "example.com/vf", "example.com/gpu", "bridge.network.kubevirt.io/br1"
+CONVERTED = {"multus.dragoman.dev/converted": "true"}
 UNSCHEDULABLE = {"nodeSelector": {"none": "true"}}
 
 
@@ -49,7 +52,7 @@ def stored(api, pod):
 
 
 def with_limits(pod):
-    pod["spec"]["containers"][0]["resources"]["limits"] = {VF: "2", GPU: "1"}
+    pod["spec"]["containers"][0]["resources"]["limits"] = {VF: "2", GPU: "1", BRIDGE: "1"}
     pod["spec"]["containers"].append(objects.container("sidecar"))
     pod["spec"]["initContainers"] = [objects.container("init") | {"resources": {"limits": {VF: "1"}}}]
     return pod
@@ -59,7 +62,7 @@ def test_without_multus_the_policy_and_the_sandbox_convert_alike(node):
     terms = [{"matchExpressions": [{"key": "zone", "operator": "In", "values": [each]}]} for each in "ab"]
     affinity = {"nodeAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": {"nodeSelectorTerms": terms}}}
     stale = annotated("copy", "lan", objects.of_template("multus-1", "multus"))
-    stale["metadata"]["annotations"] |= {OURS: "old", STATUS: "[]"}
+    stale["metadata"]["annotations"] |= {OURS: "old", STATUS: "[]", REQUESTED: "new"}
     converted = [
         annotated("short", "lan, other/storage@san0,lan"),
         annotated("json", json.dumps([{"name": "lan", "ips": ["2001:DB8::1/64"], "x": "é\\😀'"}], indent=2)),
@@ -69,10 +72,13 @@ def test_without_multus_the_policy_and_the_sandbox_convert_alike(node):
         with_limits(annotated("limits", "lan")),
         annotated("bound", "lan", nodeName="node-2"),
         annotated("bound-in-a-zone", "lan", nodeName="node-2", affinity=affinity),
+        annotated("longhorn", "lan@lhnet1"),
         stale,
+        objects.pod("debug", objects.of_template("multus-1", "multus"), objects.of_claim("gpu"), labels=CONVERTED),
     ]
     untouched = [annotated("empty", text) for text in ("", " \n", "[ ]", "null")]
     untouched += [with_limits(objects.pod("plain")), annotated("host", "lan", hostNetwork=True)]
+    untouched += [objects.pod("own", objects.of_template("multus-lan", "multus"))]
     with policies(node, "multus-gone", coexist=False) as api:
         for pod in (*converted, *untouched):
             assert stored(api, pod) == stored(node.api, admit(pod, [VF])), pod["metadata"]["name"]
@@ -96,7 +102,7 @@ def test_beside_multus_a_pod_gets_its_networks_from_exactly_one_of_them(node):
         again = api.apply(manifest)
         assert (again["spec"], again["metadata"]["annotations"]) == (pod["spec"], pod["metadata"]["annotations"])
         with pytest.raises(ApiError, match="recreate the pod"):
-            api.patch("Pod", "web", {"metadata": {"annotations": {NETWORKS: "lan,lan"}}})
+            api.patch("Pod", "web", {"metadata": {"annotations": {OURS: "lan,lan"}}})
 
         twin = copy.deepcopy(pod) | {"metadata": {"name": "twin", "annotations": pod["metadata"]["annotations"]}}
         assert stored(api, twin)["resourceClaims"] == pod["spec"]["resourceClaims"]
@@ -106,9 +112,65 @@ def test_beside_multus_a_pod_gets_its_networks_from_exactly_one_of_them(node):
         with pytest.raises(ApiError, match="longer than 8192 characters"):
             stored(api, annotated("long", "a" * (MAX_LENGTH + 1)))
 
-        for text in ("lan, infra/ovn.blue@net7", '[{"name": "lan"}, {"name":"ovn.blue"}]'):
-            assert stored(api, annotated("mixed", text)) == stored(node.api, annotated("mixed", text))
-        assert OURS in stored(api, annotated("similar", "ovn-blue,ovn.blue2"))["annotations"]
+        left = [
+            "ovn.blue",
+            "lan, infra / ovn.blue @net7 ,lan",
+            '[{"name": "lan"}, {"name":"ovn.blue"}]',
+            '[{"cni-args": {"a": [{"b": "}\\""}]}, "ips": [],\n "Name" : "ovn.blue"}]',
+            '[{"namespace": "default", "name": "lan", "interface": "lhnet1"}]',
+            "lan,storage@lhnet2",
+        ]
+        longhorn = annotated("manager", "lan", labels={"longhorn.io/component": "instance-manager"})
+        for each in (*(annotated("left", text, nodeName="node-2") for text in left), longhorn):
+            assert stored(api, each) == stored(node.api, each), each["metadata"]
+        for text in (
+            "ovn-blue,ovn.blue2",
+            "ovn.blue/lan,lan@ovn.blue,lhnet1,lan@lhnet12",
+            '[{"name": "lan", "namespace": "ovn.blue", "interface": "ovn.blue", "ovn.blue": 1}]',
+            '[{"name": "lhnet1", "cni-args": {"name": "ovn.blue", "interface": "lhnet1", "a": "b,ovn.blue,c"}}]',
+        ):
+            assert OURS in stored(api, annotated("similar", text))["annotations"], text
+
+
+@pytest.mark.parametrize("coexist", [True, False])
+def test_a_patch_of_the_annotation_is_accepted_and_its_repeat_changes_nothing(node, coexist):
+    def patched(text):
+        """As KubeVirt's SyncPodAnnotations in pkg/controller/controller.go."""
+        patch = json.dumps(
+            [{"op": "add", "path": f"/metadata/annotations/{NETWORKS.replace('/', '~1')}", "value": text}]
+        )
+        api.raw("PATCH", api.path("Pod", "vm"), text=patch, content="application/json-patch+json")
+        return api.get("Pod", "vm")["metadata"]
+
+    with policies(node, f"multus-patch-{coexist}".lower(), coexist=coexist) as api:
+        api.create(annotated("vm", "lan", schedulerName="none"))
+        first = patched("lan,storage")
+        assert first["annotations"] == {OURS: "lan", REQUESTED if coexist else NETWORKS: "lan,storage"}
+        time.sleep(1.1)  # managedFields has the time of a write, in seconds
+        assert patched("lan,storage")["resourceVersion"] == first["resourceVersion"]
+        assert patched("")["annotations"] == {OURS: "lan", REQUESTED if coexist else NETWORKS: ""}
+        assert REQUESTED not in patched("lan")["annotations"]
+
+
+def test_a_pod_can_be_updated_after_the_replaced_resources_have_changed(node):
+    def limits(pod):
+        return set(pod["spec"]["containers"][0]["resources"]["limits"])
+
+    manifest = with_limits(annotated("web", "lan", **UNSCHEDULABLE))
+    with policies(node, "multus-resources") as api:
+        api.apply(manifest)
+        values = {"multus": {"namespaces": [api.namespace], "resources": [GPU]}}
+        for each in helm.objects(helm.template(values, "--show-only=templates/multus-admission.yaml")).values():
+            node.api.apply(each)
+        probe = with_limits(annotated("probe", "lan"))
+        until(lambda: is_converted_to(api, probe, {VF}), "the new policies are loaded")
+        assert limits(api.patch("Pod", "web", {"metadata": {"labels": {"a": "b"}}})) == {GPU}
+        assert limits(api.apply(manifest)) == {GPU}
+
+
+def is_converted_to(api, pod, limits):
+    with contextlib.suppress(ApiError):  # the mutating and the validating policy load one after the other
+        return set(stored(api, pod)["containers"][0]["resources"]["limits"]) == limits
 
 
 @pytest.mark.extended

@@ -41,23 +41,65 @@ matchConstraints:
     matchLabels: {multus.dragoman.dev/converted: "true"}
 {{- end }}
 
+{{- define "dragoman.multusAsksForNetworks" -}}
+["k8s.v1.cni.cncf.io/networks", "multus.dragoman.dev/networks"].exists(key, !object.metadata.?annotations[?key].orValue("").matches(r"^\s*(\[\s*\]|null)?\s*$"))
+{{- end }}
+
+{{/*
+Takes (list KEY VALUE SHORT), and returns CEL: whether an entry of the annotation has such a value. VALUE is a pattern
+for the JSON form, and SHORT one for a whole entry of the short form. CEL cannot parse JSON, so the pattern skips whole
+strings and the objects that cni-args may nest.
+*/}}
+{{- define "dragoman.multusHasEntry" -}}
+{{- $flat := `"(?:[^"\\]|\\.)*"|[^"{}]` }}
+{{- $skipped := $flat }}
+{{- range until 4 }}
+{{- $skipped = printf `%s|\{(?:%s)*\}` $flat $skipped }}
+{{- end }}
+{{- $json := printf `^(?:%s)*\{(?:%s)*"(?i:%s)"\s*:\s*"(?:%s)"` $skipped $skipped (first .) (index . 1) }}
+{{- $short := printf `^(?:[^\[{"]*,)?\s*%s\s*(?:,[^\[{"]*)?$` (last .) -}}
+object.metadata.?annotations[?"k8s.v1.cni.cncf.io/networks"].orValue("").matches(r'{{ $json }}|{{ $short }}')
+{{- end }}
+
 {{/* The match conditions of a pod to convert. They cannot fail, so other pods do not depend on the policies. */}}
 {{- define "dragoman.multusConditions" -}}
 # A copy of a converted pod may have only our key.
 - name: asks-for-networks
   expression: >-
-    ["k8s.v1.cni.cncf.io/networks", "multus.dragoman.dev/networks"].exists(key,
-    !object.metadata.?annotations[?key].orValue("").matches(r"^\s*(\[\s*\]|null)?\s*$"))
+    {{ include "dragoman.multusAsksForNetworks" . }}
 # Multus is not called for a pod in the host's network, and a static pod cannot have claims.
 - name: can-have-networks
   expression: >-
     !object.spec.?hostNetwork.orValue(false) && !object.metadata.?annotations[?"kubernetes.io/config.mirror"].hasValue()
 {{- with .Values.multus.leftToMultus }}
+{{- $names := join "|" . | replace "." "[.]" }}
 - name: is-not-left-to-multus
   expression: >-
-    !object.metadata.?annotations[?"k8s.v1.cni.cncf.io/networks"].orValue("").matches(
-    r'(^|[,/"])\s*({{ join "|" . | replace "." "[.]" }})\s*($|[,@"])')
+    !{{ include "dragoman.multusHasEntry" (list "name" $names (printf `(?:[a-z0-9-]*\s*/\s*)?(?:%s)\s*(?:@[^,\[{"]*)?` $names)) }}
 {{- end }}
+{{- if include "dragoman.multusCoexists" . }}
+# Longhorn deletes a pod whose annotation or nodeName is not as it wrote it.
+- name: is-not-longhorns
+  expression: >-
+    !object.metadata.?labels.orValue({}).exists(key, key.startsWith("longhorn.io/")) &&
+    !{{ include "dragoman.multusHasEntry" (list "interface" "lhnet[12]" `[^,@\[{"]*@\s*lhnet[12]`) }}
+{{- end }}
+{{- end }}
+
+{{/* Takes object or oldObject, and returns CEL: the path and the resources of each container. */}}
+{{- define "dragoman.multusContainers" -}}
+["initContainers", "containers"].map(kind, dyn({{ . }}.spec)[?kind].orValue([]).transformList(index, container, {"path": dyn("/spec/" + kind + "/" + string(index) + "/resources"), "resources": container.?resources.orValue({})})).flatten()
+{{- end }}
+
+{{/* CEL: the index of the claim that an earlier conversion added, in a list. */}}
+{{- define "dragoman.multusCopiedClaim" -}}
+object.spec.?resourceClaims.orValue([]).transformList(index, claim, claim.name == "multus" && claim.?resourceClaimTemplateName.orValue("").matches("^multus-[0-9]+$"), index)
+{{- end }}
+
+{{/* CEL: whether the resource `name` is replaced. KubeVirt's marker only says which nodes have a bridge, as we do. */}}
+{{- define "dragoman.multusIsReplaced" -}}
+{{- /* CEL cannot infer the type of an empty list. */ -}}
+(name in {{ toJson (.Values.multus.resources | default (list "")) }} || name.startsWith("bridge.network.kubevirt.io/"))
 {{- end }}
 
 {{- define "dragoman.multusVariables" -}}
@@ -69,14 +111,16 @@ matchConstraints:
   expression: variables.annotations[?"multus.dragoman.dev/networks"].orValue("")
 - name: containers
   expression: >-
-    ["initContainers", "containers"].map(kind, dyn(object.spec)[?kind].orValue([]).transformList(index, container,
-    {"path": dyn("/spec/" + kind + "/" + string(index) + "/resources"), "resources": container.?resources.orValue({})}
-    )).flatten()
-{{- /* CEL cannot infer the type of an empty list. */}}
+    {{ include "dragoman.multusContainers" "object" }}
+- name: allLimits
+  expression: variables.containers.map(each, each.resources.?limits.orValue({}).map(name, string(name))).flatten().distinct().sort()
+{{- end }}
+
+{{- define "dragoman.multusNewPodVariables" -}}
+{{ include "dragoman.multusVariables" . }}
 - name: limits
   expression: >-
-    {{ toJson (.Values.multus.resources | default (list "")) }}.filter(name,
-    variables.containers.exists(each, each.resources.?limits[?name].hasValue()))
+    variables.allLimits.filter(name, {{ include "dragoman.multusIsReplaced" . }})
 {{- end }}
 
 {{- define "dragoman.multusRemoveLimits" -}}

@@ -28,7 +28,7 @@ spec:
         object.metadata.?annotations[?key].orValue("")).filter(text, text != "").distinct().size() <= 1
     {{- end }}
   variables:
-    {{- include "dragoman.multusVariables" . | nindent 4 }}
+    {{- include "dragoman.multusNewPodVariables" . | nindent 4 }}
     - name: text
       expression: 'variables.theirs != "" ? variables.theirs : variables.ours'
     # CEL has no hash function. Each character and its position give a pseudo-random term of 50 bits.
@@ -38,11 +38,9 @@ spec:
           (position * 128 + 2 + r'''"{}[],:/@ .-_0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ\+=*;'''
           .indexOf(character)) * 1583458089 % 2147483647
         ).map(x, x * x % 2147483629).map(x, x * x % 999999999999989).sum())
-    # The index of the claim that an earlier conversion added.
     - name: copied
       expression: >-
-        object.spec.?resourceClaims.orValue([]).transformList(index, claim,
-        claim.name == "multus" && claim.?resourceClaimTemplateName.orValue("").startsWith("multus-"), index)
+        {{ include "dragoman.multusCopiedClaim" . }}
     - name: terms
       expression: object.spec.?affinity.?nodeAffinity.?requiredDuringSchedulingIgnoredDuringExecution.?nodeSelectorTerms.orValue([])
   mutations:
@@ -56,7 +54,8 @@ spec:
             op: "add", path: "/metadata/annotations/multus.dragoman.dev~1replaced-limits", value: variables.limits.join(",")
           }]) +
           [{{ if $coexists }}"k8s.v1.cni.cncf.io/networks", {{ end }}"k8s.v1.cni.cncf.io/network-status",
-           "multus.dragoman.dev/default-network-status"].filter(key, key in variables.annotations).map(key,
+           "multus.dragoman.dev/default-network-status", "multus.dragoman.dev/requested-networks"
+          ].filter(key, key in variables.annotations).map(key,
             JSONPatch{op: "remove", path: "/metadata/annotations/" + jsonpatch.escapeKey(key)})
     - patchType: JSONPatch
       jsonPatch:
@@ -72,7 +71,7 @@ spec:
           variables.containers.filter(each, !each.resources.?claims.orValue([]).exists(claim, claim.name == "multus")).map(each,
             {{ include "dragoman.celAppend" (list `each.path + "/claims"` "each.resources.?claims" `{"name": "multus"}`) }})
     {{- include "dragoman.multusRemoveLimits" . | nindent 4 }}
-    # Only the scheduler allocates claims. So nodeName, which Longhorn sets, becomes an affinity with the same effect.
+    # Only the scheduler allocates claims. So nodeName becomes an affinity with the same effect.
     {{- $required := "/spec/affinity/nodeAffinity/requiredDuringSchedulingIgnoredDuringExecution" }}
     - patchType: JSONPatch
       jsonPatch:
@@ -90,6 +89,35 @@ spec:
 ---
 {{ include "dragoman.multusBinding" (list . "multus-convert" "Mutating") }}
 ---
+# `kubectl debug --copy-to` drops the annotations, so under Multus the copy has no extra links. With the claim, it would
+# get the original's static addresses.
+apiVersion: admissionregistration.k8s.io/v1
+kind: MutatingAdmissionPolicy
+metadata:
+  {{- include "dragoman.clusterMetadata" (list . "multus-copy") | nindent 2 }}
+spec:
+  {{- include "dragoman.multusNewPods" . | nindent 2 }}
+  failurePolicy: Fail
+  reinvocationPolicy: Never
+  matchConditions:
+    - name: has-only-the-claim
+      expression: >-
+        size({{ include "dragoman.multusCopiedClaim" . }}) > 0 &&
+        !{{ include "dragoman.multusAsksForNetworks" . }}
+  mutations:
+    - patchType: JSONPatch
+      jsonPatch:
+        expression: >-
+          ({{ include "dragoman.multusCopiedClaim" . }}.map(index, "/spec/resourceClaims/" + string(index)) +
+          {{ include "dragoman.multusContainers" "object" }}.map(each,
+            each.resources.?claims.orValue([]).transformList(index, claim, claim.name == "multus",
+              string(each.path) + "/claims/" + string(index)).reverse()).flatten() +
+          (object.metadata.?labels[?"multus.dragoman.dev/converted"].hasValue() ?
+            ["/metadata/labels/multus.dragoman.dev~1converted"] : [])
+          ).map(path, JSONPatch{op: "remove", path: path})
+---
+{{ include "dragoman.multusBinding" (list . "multus-copy" "Mutating") }}
+---
 # Refuses what could not be converted, or what a webhook has changed since.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
@@ -100,7 +128,7 @@ spec:
   matchConditions:
     {{- include "dragoman.multusConditions" . | nindent 4 }}
   variables:
-    {{- include "dragoman.multusVariables" . | nindent 4 }}
+    {{- include "dragoman.multusNewPodVariables" . | nindent 4 }}
   validations:
     - expression: size(variables.theirs) <= {{ $maxLength }} && size(variables.ours) <= {{ $maxLength }}
       message: the annotation k8s.v1.cni.cncf.io/networks is longer than {{ $maxLength }} characters
@@ -136,7 +164,7 @@ spec:
 {{- end }}
 {{- end }}
 ---
-# `kubectl apply` of an unchanged manifest brings back what the conversion removed.
+# `kubectl apply` of an unchanged manifest brings back what the conversion removed, and KubeVirt patches the annotation.
 apiVersion: admissionregistration.k8s.io/v1
 kind: MutatingAdmissionPolicy
 metadata:
@@ -144,22 +172,32 @@ metadata:
 spec:
   {{- include "dragoman.multusChangedPods" "pods" | nindent 2 }}
   failurePolicy: Ignore
-  reinvocationPolicy: Never
+  reinvocationPolicy: IfNeeded
   variables:
     {{- include "dragoman.multusVariables" . | nindent 4 }}
+    # multus.resources may have changed since, and the API server refuses any change to the limits of a pod.
+    - name: limits
+      expression: >-
+        variables.allLimits.filter(name, ({{ include "dragoman.multusIsReplaced" . }} ||
+        name in oldObject.metadata.?annotations[?"multus.dragoman.dev/replaced-limits"].orValue("").split(",")) &&
+        !{{ include "dragoman.multusContainers" "oldObject" }}.exists(each, each.resources.?limits[?name].hasValue()))
   mutations:
     {{- include "dragoman.multusRemoveLimits" . | nindent 4 }}
     {{- if $coexists }}
+    # A changed request is kept where only the controller sees it, which writes an event.
     - patchType: JSONPatch
       jsonPatch:
         expression: >-
-          variables.theirs != "" && variables.theirs == variables.ours ?
-          [JSONPatch{op: "remove", path: "/metadata/annotations/k8s.v1.cni.cncf.io~1networks"}] : []
+          !("k8s.v1.cni.cncf.io/networks" in variables.annotations) ? [] :
+          [JSONPatch{op: "move", from: "/metadata/annotations/k8s.v1.cni.cncf.io~1networks",
+                     path: "/metadata/annotations/multus.dragoman.dev~1requested-networks"}] +
+          (variables.theirs != variables.ours ? [] :
+            [JSONPatch{op: "remove", path: "/metadata/annotations/multus.dragoman.dev~1requested-networks"}])
     {{- end }}
 ---
 {{ include "dragoman.multusBinding" (list . "multus-update" "Mutating") }}
 ---
-# Multus would attach a changed annotation at the pod's next sandbox, beside the links of the claim.
+# The controller and the policies know a converted pod by its label, and its networks by our annotation.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -168,14 +206,19 @@ spec:
   {{- include "dragoman.multusChangedPods" "pods" | nindent 2 }}
   validations:
     - expression: >-
-        object.metadata.?annotations[?"k8s.v1.cni.cncf.io/networks"].orValue("") in
-        ["", oldObject.metadata.?annotations[?"k8s.v1.cni.cncf.io/networks"].orValue("")] &&
         object.metadata.?annotations[?"multus.dragoman.dev/networks"] ==
         oldObject.metadata.?annotations[?"multus.dragoman.dev/networks"] &&
         object.metadata.?labels[?"multus.dragoman.dev/converted"] == oldObject.metadata.?labels[?"multus.dragoman.dev/converted"]
       message: >-
-        the networks of a pod cannot change: recreate the pod. Its label multus.dragoman.dev/converted and its annotation
-        multus.dragoman.dev/networks must stay too
+        the label multus.dragoman.dev/converted and the annotation multus.dragoman.dev/networks cannot change: to give the
+        pod other networks, recreate the pod
+    {{- if $coexists }}
+    # Multus would attach these networks at the pod's next sandbox, beside the links of the claim.
+    - expression: >-
+        object.metadata.?annotations[?"k8s.v1.cni.cncf.io/networks"].orValue("") in
+        ["", oldObject.metadata.?annotations[?"k8s.v1.cni.cncf.io/networks"].orValue("")]
+      message: Multus would attach the annotation k8s.v1.cni.cncf.io/networks beside the pod's links; recreate the pod
+    {{- end }}
 ---
 {{ include "dragoman.multusBinding" (list . "multus-update" "Validating") }}
 {{- if $coexists }}

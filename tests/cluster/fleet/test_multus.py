@@ -7,12 +7,13 @@ import sys
 import pytest
 import yaml
 
-from tests.cluster import helm, image, multus, objects
+from tests.cluster import helm, image, multus, neighbours, objects
 from tests.cluster.multus import NETWORKS, STATUS, annotated, definition
 from tests.cluster.node import LENDERS
 
 pytestmark = multus.NEEDS_MUTATING_POLICIES
 
+OURS = "multus.dragoman.dev/driver"
 VALUES = {"multus.namespaces": ["*"]}
 LAN = {"type": "macvlan", "master": "uplink0", "ipam": {"type": "whereabouts", "range": "198.18.0.0/24"}}
 
@@ -98,6 +99,48 @@ def test_the_example_runs_where_the_parent_is_and_gets_a_lost_link_back(cluster,
     cluster.api.delete("NetworkAttachmentDefinition", "storage")
 
 
+def test_replicas_spread_and_a_waiting_pod_follows_its_corrected_definition(cluster, case):
+    def routed(master, destination):
+        ipam = LAN["ipam"] | {"routes": [{"dst": destination, "gw": "198.18.0.1"}]}
+        return definition("fresh", LAN | {"master": master, "ipam": ipam})
+
+    text = json.dumps([{"name": "fresh", "namespace": "default", "default-route": ["198.18.0.1"]}])
+    # The scheduler spreads the pods of a Service, as it does replicas.
+    service = {"selector": {"app": "web"}, "clusterIP": "None"}
+    case.create({"apiVersion": "v1", "kind": "Service", "metadata": {"name": "web"}, "spec": service})
+    pods = [f"web-{index}" for index in range(3)]
+    case.create(*(annotated(name, text, labels={"app": "web"}) for name in pods))
+    cluster.api.create(routed("missing0", "10.201.0.0/16"))
+    case.until(lambda: len(case.api.list("ResourceClaim")) == len(pods), "the pods wait with their claims")
+
+    cluster.api.apply(routed("uplink1", "10.202.0.0/16"))
+    case.running(*pods)
+    assert len({case.pod(name)["spec"]["nodeName"] for name in pods}) > 1
+    for name in pods:
+        routes = case.exec(name, "ip", "route")
+        assert ("10.202.0.0/16" in routes, "10.201.0.0/16" in routes) == (True, False)
+    cluster.api.delete("NetworkAttachmentDefinition", "fresh")
+
+
+def test_an_operator_longhorn_and_kubevirt_keep_working(cluster, case):
+    node, names = cluster.nodes[0], [cluster.nodes[0].name]
+    with (
+        neighbours.SriovOperator(node, "default", definition("owned", LAN)) as operator,
+        neighbours.Longhorn(node, case.namespace, "default/owned", names) as longhorn,
+        neighbours.KubeVirt(node, case.namespace, "vm", ["default/owned"]) as kubevirt,
+    ):
+        case.running(kubevirt.pod)
+        kubevirt.networks.append("default/plugged")
+        case.event(kubevirt.pod, "NetworkChangeNeedsNewPod")
+        case.until(lambda: cluster.api.list("Event", fieldSelector="reason=NetworkReady"), "the status is an event")
+        neighbours.wait_for_rest(case.api, [kubevirt, operator, longhorn], passes=20)
+    assert (longhorn.deleted, kubevirt.refusals) == ([], [])
+    assert operator.undone <= 10
+    assert kubevirt.patches > 1
+    assert len(case.events(kubevirt.pod, "NetworkChangeNeedsNewPod")) == 1
+    cluster.api.delete("NetworkAttachmentDefinition", "owned")
+
+
 @pytest.mark.extended
 def test_the_json_form_sets_names_addresses_macs_and_the_default_route(cluster, case):
     static = LAN | {"capabilities": {"ips": True, "mac": True}, "ipam": {"type": "static"}}
@@ -179,10 +222,21 @@ def test_an_old_limit_gives_one_device_for_each_attachment_and_without_multus_th
     cluster.api.create(head | {"spec": {"spec": offer}})
     network = definition("nic", {"type": "host-device"})
     network["metadata"]["annotations"] = {"k8s.v1.cni.cncf.io/resourceName": resource}
-    cluster.api.create(network)
+    other = network | {"metadata": network["metadata"] | {"name": "other"}}
+    for each in (network, other):
+        cluster.api.create(each)
+    case.until(lambda: len(cluster.api.list("DeviceClass", labelSelector=OURS)) == 2, "both have a class")
+    head = {"apiVersion": "v1", "kind": "ResourceQuota", "metadata": {"name": "nics"}}
+    case.create(head | {"spec": {"hard": {f"requests.{resource}": "1"}}})
+    case.until(lambda: case.api.get("ResourceQuota", "nics")["status"].get("used"), "the quota is in force")
+    # The end of one class of a resource makes Kubernetes forget the others.
+    cluster.api.delete("NetworkAttachmentDefinition", "other")
+    case.until(lambda: "renewed" in str(cluster.api.list("DeviceClass", labelSelector=OURS)), "the class is renewed")
     pod = annotated("web", "default/nic,default/nic")
     pod["spec"]["containers"][0]["resources"]["limits"] = {resource: "2"}
     case.create(pod)
+    case.event("web", "FailedResourceClaimCreation", "exceeded quota: nics")
+    case.api.patch("ResourceQuota", "nics", {"spec": {"hard": {f"requests.{resource}": "2"}}})
     case.running("web")
 
     (claim,) = case.api.list("ResourceClaim")
