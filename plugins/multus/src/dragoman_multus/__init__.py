@@ -5,8 +5,6 @@ This module is imported whenever plugins are loaded, so heavy imports are deferr
 
 from __future__ import annotations
 
-from dataclasses import replace
-
 from dragoman_hookspecs import (
     Commands,
     Context,
@@ -50,10 +48,9 @@ class _Controller:
         if self._settings.namespaces is None:
             request.stopped.wait()
             return
-        from dragoman_kit.controllers import RepairLimiter  # noqa: PLC0415
         from dragoman_multus._controller import loop  # noqa: PLC0415
 
-        loop.run(replace(request, cluster=RepairLimiter(request.cluster)), self._context, self._settings)
+        loop.run(request, self._context, self._settings)
 
 
 plugin = (

@@ -83,15 +83,15 @@ class RepairLimiter:
                 history.deleted_at = None
         return self._write("create", own, body, lambda: self._cluster.create(path, body))
 
-    def delete(self, path: str, *, uid: str | None = None) -> None:
+    def delete(self, path: str, *, uid: str | None = None, resource_version: str | None = None) -> None:
         """Delete an object if it exists."""
         with self._lock:
             last = self._histories.get(path, _History())
         if uid is not None and uid == last.deleted_uid:  # the caller's cache is behind
-            self._cluster.delete(path, uid=uid)
+            self._cluster.delete(path, uid=uid, resource_version=resource_version)
             return
         self._admit("delete", path, b"")
-        self._cluster.delete(path, uid=uid)
+        self._cluster.delete(path, uid=uid, resource_version=resource_version)
         with self._lock:
             history = self._record("delete", path, b"")
             history.deleted_uid, history.deleted_at = uid, self._clock()

@@ -12,9 +12,10 @@ from dragoman_multus._controller.watches import Watches
 
 def run(request: RunController, context: Context, settings: MultusSettings) -> None:
     """Run until stopped. While no controller runs, pods start if their template exists, and the others wait."""
-    watches = Watches(request.cluster, context, settings)
-    networks = Networks(request.cluster, context, settings, watches)
-    templates = Templates(request.cluster, context, settings, watches, networks)
+    cluster = controllers.RepairLimiter(request.cluster)
+    watches = Watches(cluster, context, settings)
+    networks = Networks(cluster, context, settings, watches)
+    templates = Templates(cluster, context, settings, watches, networks)
 
     def unready() -> str:
         required = (each for each in watches.informers if each is not watches.quota_informer)

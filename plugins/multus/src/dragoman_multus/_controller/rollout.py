@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from typing import Final
 
 from dragoman_hookspecs import JsonObject
 from dragoman_multus._controller.definitions import Definition
 from dragoman_multus._controller.watches import Watches
+from dragoman_multus._names import tag_name
 from dragoman_multus._network import NetworkName
 
 _POLL_SECONDS: Final = 0.1
@@ -27,15 +28,16 @@ class Rollout:
         self.has_stale_claims: Callable[[NetworkName], bool] = lambda _: False
         self._watches = watches
         self._grace_seconds = grace_seconds
-        self._began: dict[NetworkName, tuple[float, JsonObject]] = {}
+        self._began: dict[NetworkName, tuple[float, dict[str, object]]] = {}
         self._last_offer: dict[str, float] = {}
         watches.offers.listeners.append(self._offers_changed)
 
     def delay(self, name: NetworkName, definition: Definition | None) -> float:
         """Return the seconds after which to ask again, or 0 if the class may be written."""
-        stored = self._watches.generated["DeviceClass"].first(name)
-        wanted = definition.objects[-1]["spec"] if definition and definition.objects else {}
-        if not (definition and definition.network) or (stored and _is_for(stored, wanted)):
+        network, objects = (definition.network, definition.objects) if definition else (None, ())
+        stored = _selectors(self._watches.generated["DeviceClass"].get(name))
+        wanted = _selectors(each for each in objects if each["kind"] == "DeviceClass")
+        if network is None or wanted.items() <= stored.items():
             self._began.pop(name, None)
             return 0
         now = time.monotonic()
@@ -44,8 +46,9 @@ class Rollout:
             if stored:
                 return _POLL_SECONDS  # the stale claims are known once the caller has published the new network
         waited = now - self._began[name][0]
-        entry = definition.network.link.attributes.get("entry")
-        is_spreading = entry is not None and now - self._last_offer.get(entry, now) < self._grace_seconds / 2
+        tag = tag_name(network.node_label) if network.node_label else None
+        entries = filter(None, (network.link.attributes.get("entry"), tag))
+        is_spreading = any(now - self._last_offer.get(each, now) < self._grace_seconds / 2 for each in entries)
         if is_spreading and waited < 2 * self._grace_seconds:
             return _POLL_SECONDS
         return _POLL_SECONDS if stored and waited < _CLAIMS_TIMEOUT and self.has_stale_claims(name) else 0
@@ -57,5 +60,5 @@ class Rollout:
             self._last_offer.pop(entry, None)
 
 
-def _is_for(stored: JsonObject, wanted: JsonObject) -> bool:
-    return bool(stored["spec"].get("selectors") == wanted["selectors"])
+def _selectors(classes: Iterable[JsonObject]) -> dict[str, object]:
+    return {each["metadata"]["name"]: each["spec"].get("selectors") for each in classes}
