@@ -170,7 +170,7 @@ def test_a_pod_can_be_updated_after_the_replaced_resources_have_changed(node):
 
 def is_converted_to(api, pod, limits):
     with contextlib.suppress(ApiError):  # the mutating and the validating policy load one after the other
-        return set(stored(api, pod)["containers"][0]["resources"]["limits"]) == limits
+        return set(stored(api, pod)["containers"][0]["resources"].get("limits", ())) == limits
 
 
 @pytest.mark.extended
