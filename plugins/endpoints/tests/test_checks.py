@@ -9,7 +9,13 @@ from .objects import service
 
 
 @pytest.mark.parametrize(
-    "body", [service(), {"metadata": {"annotations": {"example.com/network": 1}}}, {"metadata": [], "spec": 1}]
+    "body",
+    [
+        service(),
+        service() | {"metadata": service()["metadata"] | {"labels": {"dragoman.dev/network": "storage"}}},
+        {"metadata": {"annotations": {"example.com/network": 1, "example.com/dragoman": 1, "dragoman": 1}}},
+        {"metadata": [], "spec": 1},
+    ],
 )
 def test_a_valid_or_unrelated_service_passes(body):
     assert check_services([body]) == [[]]

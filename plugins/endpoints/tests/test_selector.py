@@ -26,7 +26,14 @@ def test_a_mistake_is_explained_instead_of_selecting_other_pods(text):
         parse(text)
 
 
+@pytest.mark.parametrize(("text", "words"), [("app=db,tier: a", "not 'tier: a'"), ("a=b/c", "'b/c'")])
+def test_the_explanation_quotes_the_wrong_part(text, words):
+    with pytest.raises(ValueError, match=words):
+        parse(text)
+
+
 def test_a_long_selector_is_refused():
+    assert parse("app".ljust(4096)).matches(LABELS)
     with pytest.raises(ValueError, match="at most 4096"):
         parse("a," * 100_000)
 

@@ -4,7 +4,7 @@ import pytest
 
 from dragoman_endpoints._claims import read_links
 from dragoman_endpoints._objects import read_pod, read_service
-from dragoman_endpoints._slices import plan
+from dragoman_endpoints._slices import plan, read_slice
 
 from .objects import DRIVER, claim, pod, service
 
@@ -29,6 +29,40 @@ def test_each_family_has_a_slice_with_the_pods_hostname():
         "IPv6": (["2001:db8::7"], "db-0"),
     }
     assert list(endpoints(planned(service(ipFamilies=["IPv6"]), [DB], [claim(DB, V4, V6)]))) == ["2001:db8::7"]
+
+
+def test_a_slice_belongs_to_its_service_and_has_no_empty_fields():
+    """The API server would drop those, and the slice would then be rewritten for ever."""
+    body = service(ports=[{"name": "a", "port": 80, "appProtocol": "http"}, {"name": "b", "port": 81}])
+    body["metadata"]["labels"] = {"team": "shop"}
+    (found,) = planned(body, [pod("db-0")], [claim(DB, V4)]).slices.values()
+    assert found["metadata"]["ownerReferences"] == [
+        {"apiVersion": "v1", "kind": "Service", "name": "db", "uid": "service-uid", "controller": True}
+    ]
+    assert found["metadata"]["labels"].items() > {"team": "shop", "kubernetes.io/service-name": "db"}.items()
+    assert found["ports"] == [
+        {"name": "a", "port": 80, "protocol": "TCP", "appProtocol": "http"},
+        {"name": "b", "port": 81, "protocol": "TCP"},
+    ]
+    assert "hostname" not in found["endpoints"][0]
+    empty = read_slice(found | {"ports": None, "endpoints": None})
+    assert (empty["ports"], empty["endpoints"]) == ([], [])
+
+
+def test_an_address_that_two_pods_report_belongs_to_the_one_that_is_not_terminating():
+    old, new = pod("db-1"), pod("db-0")
+    old["metadata"]["deletionTimestamp"] = "2026-01-01T00:00:00Z"
+    (found,) = endpoints(planned(service(), [old, new], [claim(new, V4), claim(old, V4)])).values()
+    assert found["targetRef"]["name"] == "db-0"
+
+
+def test_the_network_is_reported_as_not_found_only_if_ready_pods_have_others_and_none_has_it():
+    def notices(*pods_and_classes):
+        claims = [claim(each, V4, device_class=name) for each, name in pods_and_classes]
+        return [each.message for each in planned(service(), [each for each, _ in pods_and_classes], claims).notices]
+
+    assert "they have backup;" in notices((DB, "backup"))[0]
+    assert notices((DB, "backup"), (DB, "storage")) == notices((pod("db-1", ready=False), "backup")) == []
 
 
 @pytest.mark.parametrize(
@@ -63,7 +97,8 @@ def test_only_running_pods_with_the_labels_and_a_link_on_the_network_are_listed(
 def test_a_multus_definition_is_named_as_in_a_pods_annotation(network, definition, found):
     result = planned(service(network), [DB], [claim(DB, V4, of_class={"reportAs": {"name": definition}})])
     assert bool(endpoints(result)) == found
-    assert [each.reason for each in result.notices] == ([] if found else ["NetworkNotFound"])
+    notices = [(each.reason, f"they have {definition};" in each.message) for each in result.notices]
+    assert notices == ([] if found else [("NetworkNotFound", True)])
 
 
 STATIC, RULE = {"addresses": [V4]}, {"allowed": {"addresses": {"within": ["192.0.2.0/24"]}}}
@@ -95,7 +130,7 @@ def test_an_address_that_the_tenant_chose_needs_a_rule_of_the_class(assigned, of
 
 
 def test_addresses_that_the_pod_added_or_that_the_api_server_refuses_are_left_out():
-    special = ["169.254.1.1/16", "127.0.0.2/8", "::ffff:a00:1/128"]
+    special = ["169.254.1.1/16", "127.0.0.2/8", "::ffff:a00:1/128", "224.0.0.5/32", "0.0.0.0/8"]
     body = claim(DB, V4, "192.0.2.99/24", *special, assigned={"addresses": [V4, *special]}, of_class=RULE)
     assert list(endpoints(planned(service(), [DB], [body]))) == ["192.0.2.7"]
 

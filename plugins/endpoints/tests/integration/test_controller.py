@@ -44,6 +44,10 @@ def published(server):
     return [each["addresses"][0] for body in server.list("endpointslices") for each in body["endpoints"]]
 
 
+def lists(server, plural):
+    return sum(verb == "list" and plural in path for verb, path in server.requests)
+
+
 async def test_slices_follow_pods_of_the_namespace_and_pods_are_watched_only_for_a_service(server):
     start(server, pod("db-0"), "192.0.2.1/24")
     start(server, pod("db-0", namespace="other"), "192.0.2.2/24")
@@ -58,12 +62,44 @@ async def test_slices_follow_pods_of_the_namespace_and_pods_are_watched_only_for
     server.update(body | {"endpoints": [{"addresses": ["10.0.0.1"]}]})
     await server.until(lambda: published(server) == ["192.0.2.1"])
     start(server, pod("db-1"), "192.0.2.3/24")
+    await server.until(lambda: published(server) == ["192.0.2.1", "192.0.2.3"])
     server.delete("pods", "db-0", "shop")
     await server.until(lambda: published(server) == ["192.0.2.3"])
+    assert (lists(server, "services"), lists(server, "pods")) == (2, 1)
 
     body = server.get("services", "db", "shop")
     server.update(body | {"metadata": body["metadata"] | {"annotations": {}}})
     await server.until(lambda: not server.list("endpointslices"))
+    await server.until(lambda: lists(server, "services") == 3)  # The controller is idle again.
+    assert (lists(server, "pods"), server.list("events")) == (1, [])
+
+
+async def test_a_slice_without_a_service_is_deleted(server):
+    labels = {"endpointslice.kubernetes.io/managed-by": "endpoints.dragoman.dev", "kubernetes.io/service-name": "db"}
+    metadata = {"namespace": "shop", "name": "db-left", "labels": labels}
+    server.create(
+        {"apiVersion": "discovery.k8s.io/v1", "kind": "EndpointSlice", "metadata": metadata, "addressType": "IPv4"}
+    )
+    await server.until(lambda: not server.list("endpointslices"))
+
+
+async def test_a_slice_that_lost_its_labels_is_overwritten(server):
+    start(server, pod("db-0"), "192.0.2.1/24")
+    server.create(service())
+    await server.until(lambda: published(server))
+    (body,) = server.list("endpointslices")
+    server.update(body | {"metadata": body["metadata"] | {"labels": {}}, "endpoints": []})
+    await server.until(lambda: published(server) == ["192.0.2.1"])
+
+
+async def test_a_refused_slice_is_reported_once_and_retried(server):
+    server.faults.fail(403, verb="create", path="endpointslices", count=2, message="exceeded quota")
+    start(server, pod("db-0"), "192.0.2.1/24")
+    server.create(service())
+    await server.until(lambda: published(server))
+    (event,) = server.list("events", "shop")
+    assert (event["reason"], "exceeded quota" in event["message"]) == ("EndpointSliceRefused", True)
+    assert sum("events" in path for _, path in server.requests) == 1
 
 
 async def test_a_mistake_is_an_event_on_the_service(server):
@@ -71,3 +107,8 @@ async def test_a_mistake_is_an_event_on_the_service(server):
     await server.until(lambda: server.list("events", "shop"))
     (event,) = server.list("events", "shop")
     assert (event["involvedObject"]["uid"], event["reason"]) == (uid, "InvalidService")
+
+    start(server, pod("db-0"), "192.0.2.1/24")
+    valid = service()
+    server.create(valid | {"metadata": valid["metadata"] | {"name": "valid"}})
+    await server.until(lambda: published(server))
