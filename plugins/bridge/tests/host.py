@@ -3,6 +3,7 @@
 import json
 import socket
 import subprocess
+from pathlib import Path
 
 from dragoman_bridge import BridgeEntry, BridgeParameters, BridgeSettings, plugin
 from dragoman_hookspecs import Parameters
@@ -40,6 +41,10 @@ def addresses(name):
         for each in ip(f"address show {name}")[0]["addr_info"]
         if each["scope"] == "global"
     ]
+
+
+def sysctl(name):
+    return Path("/proc/sys/net", name).read_text().strip()
 
 
 def manager(folder, **entry):

@@ -9,11 +9,12 @@ import pytest
 
 from dragoman_bridge import BridgeEntry, BridgeParameters, BridgeSettings, plugin
 from dragoman_hookspecs import CheckConfig, DeviceError, InvalidConfig, Parameters, Recovery
+from dragoman_hookspecs.parameter_rules import MAX_ENTRIES
 from dragoman_testkit import netns
 from dragoman_testkit.bench import Bench, allocate, host_links
 from dragoman_testkit.contract import ManagerContract, reconfigure_link
 
-from .host import GATEWAYS, addresses, claim, ip, manager, port_name, port_of
+from .host import GATEWAYS, addresses, change, claim, ip, manager, port_name, port_of, sysctl
 
 pytestmark = pytest.mark.kernel
 
@@ -88,7 +89,62 @@ def test_one_claims_mtu_does_not_cripple_a_created_bridge_for_the_next(host, tmp
     assert (ip(f"link show {record.prepared.target.name}")[0]["mtu"], addresses("br0")) == (1500, list(GATEWAYS))
 
 
-@pytest.mark.parametrize("use", ["link add eth1 master br0 type veth", "address add 203.0.113.1/24 dev br0"])
+def test_pods_cannot_configure_the_node_or_find_its_other_addresses(host, tmp_path):
+    bench = manager(tmp_path, create=True)
+    port = port_name(bench.prepare(claim(bench)))
+    wanted = {"ipv4/conf/br0/arp_ignore": "1", "ipv6/conf/br0/accept_ra": "0", f"ipv6/conf/{port}/disable_ipv6": "1"}
+    assert {name: sysctl(name) for name in wanted} == wanted
+
+
+def test_a_port_has_no_option_that_its_claim_did_not_ask_for(host, tmp_path):
+    bench = manager(tmp_path, create=True)
+    record = bench.prepare(claim(bench, common={"mac": "02:00:00:00:00:07"}))
+    options = port_of(record)["linkinfo"]["info_slave_data"]
+    assert (options["hairpin"], options["isolated"], ip("link show br0")[0]["promiscuity"]) == (False, False, 0)
+    assert ip(f"link show {record.prepared.target.name}")[0]["address"] == "02:00:00:00:00:07"
+    assert bench.verify(record)[0].drift == ()
+
+
+def test_a_port_is_repaired_before_its_link_enters_the_pod(node_bridge, tmp_path):
+    bench = manager(tmp_path)
+    record = bench.prepare(claim(bench, hairpin=True))
+    ip("link add br1 up type bridge")
+    ip(f"link set {port_name(record)} master br1")
+    with netns.pod() as pod:
+        port = port_of(bench.attach(record, pod.netns))
+    assert (port["master"], port["linkinfo"]["info_slave_data"]["hairpin"]) == ("br0", True)
+
+
+def test_the_nodes_bridge_stays_down(node_bridge, tmp_path):
+    bench = manager(tmp_path)
+    ip("link set br0 down")
+    record = bench.prepare(claim(bench))
+    assert (bench.verify(record)[0].drift, "UP" in ip("link show br0")[0]["flags"]) == ((), False)
+
+
+def test_a_link_that_took_the_name_of_the_bridge_is_left_alone(host, tmp_path):
+    bench = manager(tmp_path, create=True)
+    record = bench.prepare(claim(bench))
+    change("link delete br0; link add br0 type veth")
+    assert bench.verify(record)[0].drift == ("bridge br0 does not exist",)
+    assert "br0 is not a bridge" in bench.recover(record)[0].message
+    bench.free(record)
+    assert "br0" in host_links()
+
+
+def test_a_created_bridge_is_deleted_with_its_last_port_also_after_its_entry_was_removed(node_bridge, tmp_path):
+    before, bench = host_links(), manager(tmp_path, if_name="br1", create=True)
+    first, _ = (bench.prepare(claim(bench, number, gateway_addresses=GATEWAYS)) for number in (0, 1))
+    bench.free(first)
+    assert addresses("br1") == list(GATEWAYS)
+    Bench.of(plugin, BridgeSettings(), tmp_path, 30).recover(complete=True)
+    assert host_links() == before
+
+
+@pytest.mark.parametrize(
+    "use",
+    ["link add eth1 master br0 type veth", "address add 203.0.113.1/24 dev br0", "link add link br0 type macvlan"],
+)
 def test_a_created_bridge_stays_once_the_node_uses_it(host, tmp_path, use):
     bench = manager(tmp_path, create=True)
     record = bench.prepare(claim(bench, gateway_addresses=GATEWAYS))
@@ -144,6 +200,9 @@ def test_a_link_that_is_left_down_has_never_had_carrier(host, tmp_path):
             (link,) = ip("-statistics -statistics link show net1")
         assert ("UP" in link["flags"], link["stats64"]["tx"]["carrier_changes"]) == (False, 1)
         assert bench.verify(record)[0].drift == ()
+        with pod.entered():
+            ip("link set net1 up")
+            assert "LOWER_UP" in ip("link show net1")[0]["flags"]
 
 
 def test_only_usable_bridges_are_offered_and_the_others_say_why(node_bridge, tmp_path):
@@ -153,10 +212,12 @@ def test_only_usable_bridges_are_offered_and_the_others_say_why(node_bridge, tmp
         BridgeEntry(name="eth1", create=True),
         BridgeEntry(name="br1"),
         BridgeEntry(name="br2", optional=True),
+        BridgeEntry(name="none", if_name="br0", count=0),
     )
     bench = Bench.of(plugin, BridgeSettings(bridges=entries), tmp_path, 30)
     plain, tagged = (inventory := bench.scan()).devices
     assert (plain.attributes["entry"], plain.depends_on, plain.unhealthy) == ("plain", ("br0", "eth1"), "")
+    assert plain.allow_multiple_allocations
     assert "br0 does not filter VLANs" in tagged.unhealthy
     not_a_bridge, missing = inventory.warnings
     assert "eth1 is not a bridge" in not_a_bridge
@@ -172,6 +233,8 @@ def test_only_usable_bridges_are_offered_and_the_others_say_why(node_bridge, tmp
         ({"vlan": 0}, {}, None),
         ({"vlan": 101}, {}, "vlan: device br0-port offers VLANs 100, 200-299; to use 101"),
         ({}, {"vlan_trunk": ("250-300",)}, "vlanTrunk: device br0-port offers VLANs 100, 200-299; to use 300"),
+        ({"addresses": ("198.51.100.2/24",)}, {"gateway_addresses": GATEWAYS}, None),
+        ({}, {"leave_down": True}, None),
         ({"dhcp": True}, {"leave_down": True}, "cannot be combined with dhcp"),
         ({"addresses": GATEWAYS[:1]}, {"gateway_addresses": GATEWAYS}, "is also in gatewayAddresses"),
     ],
@@ -184,18 +247,24 @@ def test_parameters_must_fit_the_device(host, tmp_path, common, own, message):
 
 
 @pytest.mark.parametrize(
-    ("valid", "change", "path"),
+    ("valid", "fields", "path"),
     [
         (BridgeEntry(name="br0"), {"name": "a" * 16}, "name"),
         (BridgeEntry(name="br0"), {"if_name": "../all"}, "ifName"),
-        (BridgeEntry(name="br0"), {"count": 1024}, "count"),
+        (BridgeEntry(name="br0", if_name="br0"), {"name": ""}, "name"),
+        (BridgeEntry(name="br0", count=1023), {"count": 1024}, "count"),
+        (BridgeEntry(name="br0", count=0), {"count": -1}, "count"),
         (BridgeEntry(name="br0"), {"vlans": (4095,)}, "vlans[0]"),
         (BridgeSettings(), {"bridges": (BridgeEntry(name="br0"),) * 2}, "bridges[1].name"),
         (BridgeParameters(), {"vlan_trunk": (1, "9-3")}, "vlanTrunk[1]"),
+        (BridgeParameters(vlan_trunk=(1,) * MAX_ENTRIES), {"vlan_trunk": (0,) * (MAX_ENTRIES + 1)}, "vlanTrunk"),
         (BridgeParameters(), {"gateway_addresses": ("224.0.0.1/24",)}, "gatewayAddresses[0]"),
+        (BridgeParameters(), {"gateway_addresses": ("0.0.0.0/24",)}, "gatewayAddresses[0]"),
+        (BridgeParameters(), {"gateway_addresses": ("127.0.0.2/24",)}, "gatewayAddresses[0]"),
     ],
 )
-def test_invalid_values_are_refused(valid, change, path):
+def test_invalid_values_are_refused(valid, fields, path):
+    assert replace(valid) == valid
     with pytest.raises(InvalidConfig) as refused:
-        replace(valid, **change)
+        replace(valid, **fields)
     assert [fault.path for fault in refused.value.faults] == [path]

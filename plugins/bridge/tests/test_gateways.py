@@ -11,7 +11,7 @@ from dragoman_kit import uplinks
 from dragoman_testkit import netns
 from dragoman_testkit.bench import host_links
 
-from .host import GATEWAYS, addresses, change, claim, ip, manager
+from .host import GATEWAYS, addresses, change, claim, ip, manager, sysctl
 
 pytestmark = pytest.mark.kernel
 
@@ -27,6 +27,30 @@ def test_a_gateway_serves_pods_and_leaves_with_the_last_of_them(node_bridge, tmp
             pass
         bench.free(bench.detach(second, pod.netns))
     assert addresses("br0") == ["192.0.2.10/24"]
+
+
+def test_a_gateway_forwards_works_at_once_and_keeps_its_mac_when_ports_change(host, tmp_path):
+    Path("/proc/sys/net/ipv4/conf/default/forwarding").write_text("0")
+    bench = manager(tmp_path, create=True)
+    bench.prepare(claim(bench, gateway_addresses=GATEWAYS))
+    (before,) = ip("address show br0")
+    assert [each.get("nodad") for each in before["addr_info"] if each["scope"] == "global"] == [None, True]
+    assert (sysctl("ipv4/conf/br0/forwarding"), sysctl("ipv6/conf/br0/forwarding")) == ("1", "0")
+    ip("link add eth1 address 00:00:00:00:00:01 master br0 type veth")
+    assert ip("link show br0")[0]["address"] == before["address"]
+
+
+def test_a_gateway_leaves_the_mac_of_the_nodes_bridge_as_it_is(node_bridge, tmp_path):
+    bench = manager(tmp_path)
+    bench.prepare(claim(bench, gateway_addresses=GATEWAYS))
+    assert ip("link show br0")[0]["address"] == ip("link show eth1")[0]["address"]
+
+
+def test_two_bridges_cannot_have_gateways_in_one_subnet(host, tmp_path):
+    one, other = (manager(tmp_path, if_name=name, create=True) for name in ("br0", "br1"))
+    one.prepare(claim(one, gateway_addresses=("10.1.0.1/24",)))
+    with pytest.raises(DeviceError, match=r"overlaps the node's address 10\.1\.0\.1/24 on br0"):
+        other.prepare(claim(other, 1, gateway_addresses=("10.1.0.2/24",)))
 
 
 def test_an_address_that_the_node_or_a_cni_pod_relies_on_stays(node_bridge, tmp_path):

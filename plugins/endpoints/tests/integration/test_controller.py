@@ -108,7 +108,17 @@ async def test_a_mistake_is_an_event_on_the_service(server):
     (event,) = server.list("events", "shop")
     assert (event["involvedObject"]["uid"], event["reason"]) == (uid, "InvalidService")
 
+
+async def test_a_pod_that_ends_is_removed_also_beside_invalid_services(server):
+    def create(name, **arguments):
+        body = service(**arguments)
+        server.create(body | {"metadata": body["metadata"] | {"name": name}})
+
     start(server, pod("db-0"), "192.0.2.1/24")
-    valid = service()
-    server.create(valid | {"metadata": valid["metadata"] | {"name": "valid"}})
+    create("before", selector="")
+    create("db")
     await server.until(lambda: published(server))
+    create("later", selector="")  # By its event, the pass that the new slice caused is over.
+    await server.until(lambda: len(server.list("events", "shop")) == 2)
+    server.delete("pods", "db-0", "shop")
+    await server.until(lambda: not published(server))
