@@ -14,9 +14,9 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from tests.chaos import kernel, rules
-from tests.chaos.history import UNRECORDED, Deletions, Lenders, StableLinks
+from tests.chaos.history import UNRECORDED, Lenders, StableLinks
 from tests.chaos.loop import Loop
-from tests.chaos.rules import Finding, Object
+from tests.chaos.rules import Finding
 
 if TYPE_CHECKING:
     from tests.cluster.api import Api
@@ -48,7 +48,7 @@ class Checker:
         self._grants: dict[tuple[str, str], rules.Grant] = {}
         self._last_run: dict[str, float] = {}
         self._offsets: Counter[str] = Counter()
-        self._deletions, self._lenders = Deletions(), Lenders()
+        self._lenders = Lenders()
         self._stack = contextlib.ExitStack()
 
     def __enter__(self) -> Checker:
@@ -131,23 +131,14 @@ class Checker:
             self._report(self._lenders.see(reading, now, self.state_lost.get(reading.node, -math.inf)))
             self._report(self._stable.see(reading))
         first = rules.holdings(readings)
-        with self._lock:
-            self._deletions.see_owners((each.node for each in readings if each.released), now)
-            self._deletions.see_holdings(first, now)
         if any(len(holders) > 1 for holders in first.values()):
             outdated = [node for node, at in self.state_lost.copy().items() if now - at < UNRECORDED]
             second = rules.holdings(self._read_all())
-            self._report(rules.held_twice(first, second, self._deletions.exposed, outdated))
+            self._report(rules.held_twice(first, second, outdated))
         self._check_starts()
 
     def _check_api(self, api: Api) -> None:
         with contextlib.suppress(OSError, AssertionError):  # an API server that starts refuses requests, too
-            uids = {node["metadata"]["name"]: node["metadata"]["uid"] for node in api.list("Node")}
-            blocks = _ours(api, "addressblocks")
-            with self._lock:
-                owned = (each["spec"]["nodeName"] for each in blocks if each["metadata"].get("ownerReferences"))
-                self._deletions.see_owners(owned, time.monotonic())
-                self._deletions.see_nodes(uids, time.monotonic())
             pods, claims = api.list("Pod"), api.list("ResourceClaim")
             self._grants = rules.grants(pods, claims) | self._grants
             self._report(rules.allocated_twice(claims))
@@ -185,10 +176,5 @@ def _left_in_api(api: Api) -> Iterator[str]:
     namespaces = (api, api.within(STATEFUL))
     yield from (f"pod {pod['metadata']['name']} still exists" for each in namespaces for pod in each.list("Pod"))
     claims = [claim for each in namespaces for claim in each.list("ResourceClaim")]
-    ours = (_ours(api, plural) for plural in ("addresspools", "addressblocks", "addressreservations"))
+    ours = (api.request("GET", f"{_GROUP}/address{kind}")["items"] for kind in ("pools", "blocks", "reservations"))
     yield from rules.left_in_api(claims, *ours)
-
-
-def _ours(api: Api, plural: str) -> list[Object]:
-    served = api.request("GET", _GROUP)["resources"]  # the last release lacks some kinds
-    return api.request("GET", f"{_GROUP}/{plural}")["items"] if any(each["name"] == plural for each in served) else []

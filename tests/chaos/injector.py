@@ -163,7 +163,7 @@ class Injector:
     @contextlib.contextmanager
     def _replace_state(self, fault: Fault, node: Node, *, with_copy: bool) -> Iterator[None]:
         """Empty the state and CDI folders, or put back a copy of the state folder from the fault's beginning."""
-        # The last release notices neither, so it must not run until the node has dealt with it.
+        # The recovery under test is that of the current agent, so no rollback may overlap it.
         with self._turns["rollback"]:
             self._state_faults.add(fault.number)
         try:
@@ -186,7 +186,7 @@ class Injector:
         """Ask for pods, not processes: one whose container is down just now starts it again."""
         with contextlib.closing(self._cluster.connect().within(helm.NAME)) as api:
             pods = api.list("Pod", fieldSelector=f"spec.nodeName={node.name}")
-        return kernel.RELEASED in json.dumps([pod["spec"] for pod in pods])
+        return f"{agent_image.REPOSITORY}:{agent_image.RELEASED}" in json.dumps([pod["spec"] for pod in pods])
 
     @contextlib.contextmanager
     def _agents_stopped(self, node: Node, *, then: signal.Signals) -> Iterator[None]:
@@ -214,8 +214,7 @@ class Injector:
         The CRDs stay, because the old ones would hide the fields for which an old agent must refuse a pool.
         """
         until(lambda: not self._state_faults, "no node is losing its state", 900)
-        values = {key: self._values[key] for key in ("settings", "deviceClasses")} | {"image.tag": agent_image.RELEASED}
-        values["agent.extraEnv"] = [{"name": kernel.RELEASED, "value": "1"}]
+        values = self._values | {"image.tag": agent_image.RELEASED}
         with self._api, tempfile.TemporaryDirectory() as chart:
             shutil.copytree(agent_image.released_chart(), chart, dirs_exist_ok=True)
             shutil.copytree(helm.CHART / _CRDS, Path(chart, _CRDS), dirs_exist_ok=True)

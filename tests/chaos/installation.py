@@ -38,8 +38,8 @@ def values(cluster: Cluster) -> dict[str, Any]:
     }
 
 
-def of_this_release() -> dict[str, Any]:
-    """Return the further values of a chaos run, which a rollback leaves out."""
+def of_a_run() -> dict[str, Any]:
+    """Return the further values of a chaos run."""
     return {
         "agent.minReadySeconds": 0,
         "settings.orphans.graceTime": 10,

@@ -17,8 +17,6 @@ DRIVER = "net.dragoman.dev"
 STATE, CDI = "var/lib/dragoman", "run/cdi"
 STARTS = "/var/log/chaos"
 """The folder on a node in which containers record the links that they see when they start."""
-RELEASED = "CHAOS_RELEASED"
-"""A variable in the environment of the last release's agents."""
 WIRE = "-wire"
 """A link that pods borrow is one end of a veth pair. The other end has this suffix and stays on the host."""
 
@@ -65,8 +63,6 @@ class Reading:
     namespaces: tuple[Namespace, ...] = ()
     nri: frozenset[str] = frozenset()
     agents: int = 1
-    released: bool = False
-    """An agent of the last release runs."""
 
 
 def read(node: str, init: int) -> Reading:
@@ -104,7 +100,6 @@ def read(node: str, init: int) -> Reading:
         namespaces=tuple(namespaces),
         nri=_nri_connections(init),
         agents=len(agents),
-        released=any(RELEASED in _environment(process) for process in agents),
     )
 
 

@@ -18,11 +18,9 @@ NAMED_NETWORKS = ("red", "blue")
 """They have the same subnet. A link is named after its network, unless that is the default one."""
 STABLE_LINK = "stable"
 """The name of a link that has a stable address."""
-NODE_DELETED = "a Node was deleted while it owned its address blocks, as under the last release"
 STATE_LOST = "the state folder was lost, and a claim's status may not have recorded the link yet"
 OLD_STATE = "an agent creates the links of an old ledger on the host, and deletes them once it has seen the pods"
 AGENT_AWAY = "the kernel deletes a virtual link with its namespace while no agent is connected to the runtime"
-RELEASED_AGENT = "the last release does not keep a namespace open, so a missed stop event costs it a virtual link"
 
 
 @dataclass(frozen=True)
@@ -78,23 +76,17 @@ def holdings(readings: Iterable[Reading]) -> Holdings:
     return dict(found)
 
 
-def held_twice(
-    first: Holdings, second: Holdings, exposed: Collection[tuple[str, str]] = (), outdated: Collection[str] = ()
-) -> Iterator[Finding]:
+def held_twice(first: Holdings, second: Holdings, outdated: Collection[str] = ()) -> Iterator[Finding]:
     """Find what two holders have in both of two readings, which proves that they had it at the same time.
 
     One reading proves nothing: a link can move from a namespace that was read to one that is read next.
-    ``exposed``: nodes with the addresses that they had when their Node object was deleted. ``outdated``: nodes
-    that have just been given an old state folder.
+    ``outdated``: nodes that have just been given an old state folder.
     """
     for (kind, name), holders in second.items():
         both = sorted(holders & first.get((kind, name), set()))
         if len(both) > 1:
-            nodes = [holder.node for holder in both]
-            unexplained = [node for node in nodes if (node, name) not in exposed]
-            known = NODE_DELETED if len(unexplained) <= 1 and len(set(nodes)) == len(nodes) else ""
-            if kind == "device" and nodes[0] in outdated and sum(bool(each.inode) for each in both) <= 1:
-                known = OLD_STATE
+            is_old = kind == "device" and both[0].node in outdated and sum(bool(each.inode) for each in both) <= 1
+            known = OLD_STATE if is_old else ""
             yield Finding(f"{kind} held twice", f"{name}: {' and '.join(each.text for each in both)}", known)
 
 

@@ -56,7 +56,7 @@ def run(
     log.info("starting %d nodes", NODES)
     with fresh_cluster(NODES, _KUBELET, archives) as cluster:
         try:
-            values = installation.values(cluster) | installation.of_this_release()
+            values = installation.values(cluster) | installation.of_a_run()
             values |= planted.plant(bug, cluster.control_plane.disk / "planted") if bug else {}
             with Injector(cluster, values) as injector, Loop(lambda: _link_pod_logs(cluster), 2.0):
                 outcome.begun, outcome.done = injector.begun, injector.done

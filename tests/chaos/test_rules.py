@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from tests.chaos import rules
-from tests.chaos.history import AFTERMATH, RECONNECTED, UNRECORDED, Deletions, Lenders, StableLinks
+from tests.chaos.history import RECONNECTED, UNRECORDED, Lenders, StableLinks
 from tests.chaos.kernel import DRIVER, Link, Namespace, Reading
 
 ADDRESS = "198.18.0.5"
@@ -24,8 +24,8 @@ def node(*namespaces, name="n1", **more):
     return Reading(node=name, namespaces=namespaces, **more)
 
 
-def twice(first, second=None, exposed=()):
-    return list(rules.held_twice(rules.holdings(first), rules.holdings(second or first), exposed))
+def twice(first, second=None):
+    return list(rules.held_twice(rules.holdings(first), rules.holdings(second or first)))
 
 
 def claim(name, device="uplink0-mv0", *, share=None, driver=DRIVER, consumer="pod-a", **status):
@@ -101,36 +101,6 @@ def test_a_pod_of_the_stateful_set_keeps_its_address_and_mac(change, found):
     links, stable = StableLinks(), replace(NET1, name=rules.STABLE_LINK, mac="02:01")
     assert not list(links.see(node(pod("a", stable), pod("b", replace(stable, mac="02:03")))))
     assert len(list(links.see(node(pod("a", replace(stable, **change)), name="n2")))) == found
-
-
-def test_a_link_that_the_last_release_created_may_have_another_mac():
-    links, stable = StableLinks(), replace(NET1, name=rules.STABLE_LINK, mac="02:01")
-    assert not [*links.see(node(host=(stable,), released=True)), *links.see(node(pod("a", stable)))]
-    assert not list(links.see(node(pod("a", replace(stable, mac="02:02", claim="uid-b")))))
-
-
-def test_only_addresses_of_a_deleted_node_that_owned_its_blocks_are_known_duplicates():
-    deletions = Deletions()
-    survivor = node(pod("a", NET1))
-    both = [survivor, node(pod("b", NET1), name="n2")]
-
-    def is_known(readings, now):
-        deletions.see_holdings(rules.holdings(readings), now)
-        return [bool(each.known) for each in twice(readings, exposed=deletions.exposed) if "address" in each.rule]
-
-    deletions.see_nodes({"n1": "1", "n2": "2", "n3": "3"}, 0)
-    deletions.see_nodes({"n1": "1", "n2": "2"}, 0)
-    assert is_known(both, 1) == [False]
-    deletions.see_nodes({"n1": "recreated", "n2": "2"}, 2)
-    assert is_known(both, 2) == [False]
-    deletions.see_owners(["n1"], 2)
-    assert all(is_known(both, now) == [True] for now in range(3, 5 * int(AFTERMATH)))
-    assert is_known([node(pod("a", NET1), pod("b", NET1))], 5 * AFTERMATH) == [False]
-    assert is_known([survivor, node(pod("b", NET1), name="n2"), node(pod("c", NET1), name="n4")], 5 * AFTERMATH) == [
-        False
-    ]
-    # The node has released the address, and later assigns it anew.
-    assert is_known(both, 7 * AFTERMATH) == [False]
 
 
 @pytest.mark.parametrize(
@@ -243,9 +213,3 @@ def test_a_borrowed_link_may_be_destroyed_for_a_while_after_a_loss_of_state(seco
     lenders, before = Lenders(), node(host=(LENDER, WIRE), nri=frozenset("1"))
     assert not list(lenders.see(before, 0))
     assert [each.known for each in lenders.see(replace(before, host=()), seconds, state_lost=0)] == [expected]
-
-
-def test_the_last_release_may_lose_a_borrowed_link():
-    lenders, before = Lenders(), node(host=(LENDER, WIRE), nri=frozenset("1"), released=True)
-    assert not list(lenders.see(before, 0))
-    assert [each.known for each in lenders.see(replace(before, host=()), 1)] == [rules.RELEASED_AGENT]

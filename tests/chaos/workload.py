@@ -70,7 +70,7 @@ ON_NETWORKS = (
     Shape("named", (Need("shared", _BLUE, named=True),)),
     *SHAPES[2:],
 )
-"""The same with two named networks, which the last release refuses."""
+"""The same with two named networks."""
 
 
 @dataclass
