@@ -140,7 +140,7 @@ SOURCE_RULE = ["route add 192.0.2.0/24 via 10.0.2.1 table 7", "rule add from 10.
         ("10.0.1.2", [], "eth1"),
         ("2001:db8::1", ["route add 2001:db8::/32 via fd00:2::1"], "eth2"),
         ("192.0.2.1", ["route add default via 10.0.1.1 table 7", "rule add to 192.0.2.0/24 table 7"], "eth1"),
-        ("192.0.2.1", ["route add default via 10.0.1.1 table 7", "rule add ipproto tcp dport 6443 table 7"], "eth1"),
+        ("192.0.2.1", ["route add default via 10.0.1.1 table 7", "rule add ipproto 6 dport 6443 table 7"], "eth1"),
         ("192.0.2.1", ["route add 192.0.2.0/24 via 10.0.1.1", *SOURCE_RULE], "eth1 eth2"),
         ("192.0.2.1", ["route add 192.0.2.0/24 nexthop via 10.0.1.1 nexthop via 10.0.3.1"], "eth1 eth3"),
         ("2001:db8::1", ["route add 2001:db8::/32 nexthop via fd00:1::1 nexthop via fd00:3::1"], "eth1 eth3"),
