@@ -1,18 +1,58 @@
-"""Opens copies of what release 14ee1fc stored."""
+"""Opens copies of what the releases stored."""
 
 import shutil
 import sqlite3
 import tempfile
 from contextlib import closing, contextmanager
+from dataclasses import dataclass
+from functools import cached_property
 from importlib.metadata import entry_points
 from pathlib import Path
+
+import yaml
 
 from dragoman.ledger.ledger import Ledger
 from dragoman.model.allocations.hook_records import to_record
 from dragoman.model.claims.parameters import Kind
 
-STORED = Path(__file__).parent / "released/14ee1fc"
-NODE, CARDS = STORED / "state/ledger.db", STORED / "cards.db"
+
+@dataclass(frozen=True)
+class Release:
+    """The recordings of a release. ``pods`` is how many its node had."""
+
+    commit: str
+    pods: int
+
+    def __str__(self):
+        return self.commit
+
+    def path(self, name):
+        return Path(__file__).parent / "released" / self.commit / name
+
+    @property
+    def node(self):
+        return self.path("state/ledger.db")
+
+    @property
+    def cards(self):
+        return self.path("cards.db")
+
+    @cached_property
+    def objects(self):
+        return list(yaml.load_all(self.path("objects.yaml").read_text(), yaml.CSafeLoader))
+
+    def all(self, kind):
+        return [each for each in self.objects if each["kind"] == kind]
+
+    def one(self, kind, name=""):
+        [found] = (each for each in self.all(kind) if each["metadata"]["name"].startswith(name))
+        return found
+
+
+RELEASES = (Release("14ee1fc", pods=4), Release("cd141498", pods=7))
+SINCE_0_1_1 = RELEASES[1:]
+WITH_CARDS = [each for each in RELEASES if each.cards.exists()]
+"""Cards are recorded apart, in the lab."""
 
 
 @contextmanager

@@ -1,11 +1,16 @@
-"""The ``dragoman.dev`` objects of release 14ee1fc are still valid and have the same meaning."""
+"""The ``dragoman.dev`` objects of each release are still valid and have the same meaning."""
 
+from datetime import datetime
 from pathlib import Path
 
 import jsonschema
 import pytest
 import yaml
 
+from dragoman.builtin._shared import cluster_devices
+from dragoman.builtin._shared.api_objects import Claim
+from dragoman.builtin._shared.cluster_objects import ClusterObjects, decode
+from dragoman.builtin._shared.cluster_overview import overview
 from dragoman.builtin.check.documents import check_document
 from dragoman.builtin.node_config import last_applied
 from dragoman.cli import descriptors
@@ -16,42 +21,41 @@ from dragoman_hookspecs import Context, DeviceError, RecoverAddresses
 from dragoman_testkit.contract.addresses import RunningProvider
 from plugins.addresses.tests.integration.conftest import api  # noqa: F401 - a fixture
 from tests.addresses.objects import NODES, node_object
-from tests.compat.stored import NODE, STORED, records
+from tests.compat.stored import SINCE_0_1_1, opened, records
 
-OBJECTS = {each["kind"]: each for each in yaml.safe_load_all((STORED / "objects.yaml").read_text())}
 CRDS = Path(__file__).parents[2] / "deploy/crds"
 
 
-@pytest.mark.parametrize("kind", ["ClusterConfig", "NodeConfig", "AddressPool", "AddressBlock"])
-def test_it_is_valid_under_todays_crd(kind):
+def test_each_is_valid_under_todays_crd(stored):
     """CEL rules are not evaluated. A field that the API server would prune is missed by the listing of names."""
-    stored, crd = OBJECTS[kind], yaml.safe_load((CRDS / f"{kind.lower()}s.yaml").read_text())["spec"]
-    [version] = (each for each in crd["versions"] if f"{crd['group']}/{each['name']}" == stored["apiVersion"])
-    assert version["served"]
-    jsonschema.Draft4Validator(version["schema"]["openAPIV3Schema"]).validate(stored)
+    for body in (each for each in stored.objects if each["apiVersion"].startswith("dragoman.dev/")):
+        crd = yaml.load((CRDS / f"{body['kind'].lower()}s.yaml").read_text(), yaml.CSafeLoader)["spec"]
+        [version] = (each for each in crd["versions"] if f"{crd['group']}/{each['name']}" == body["apiVersion"])
+        assert version["served"]
+        jsonschema.Draft4Validator(version["schema"]["openAPIV3Schema"]).validate(body)
 
 
-@pytest.mark.parametrize("kind", ["ClusterConfig", "NodeConfig"])
-def test_its_settings_are_accepted(kind):
-    report = check_document(OBJECTS[kind], descriptors.find())
-    assert (report.faults, report.notes) == ([], [])
+def test_their_settings_are_accepted(stored):
+    for body in (stored.one("ClusterConfig"), stored.one("NodeConfig")):
+        report = check_document(body, descriptors.find())
+        assert (report.faults, report.notes) == ([], [])
 
 
-def test_the_controller_finds_the_node_config_applied_and_up_to_date():
-    config, node = ClusterConfig(OBJECTS["ClusterConfig"]), NodeConfig.of(OBJECTS["NodeConfig"])
+def test_the_controller_finds_the_node_config_applied_and_up_to_date(stored):
+    config, node = ClusterConfig(stored.one("ClusterConfig")), NodeConfig.of(stored.one("NodeConfig"))
     assert config.selects({})
     assert (node.mirrors(config), node.observed, node.rejection) == (True, True, "")
 
 
-def test_the_last_applied_config_is_read():
-    assert last_applied.read(STORED / "state")["spec"] == OBJECTS["NodeConfig"]["spec"]
+def test_the_last_applied_config_is_read(stored):
+    assert last_applied.read(stored.path("state"))["spec"] == stored.one("NodeConfig")["spec"]
 
 
-def test_another_node_gets_the_rest_of_the_pool_and_not_the_stored_block(api, tmp_path):  # noqa: F811 - the fixture
+def test_another_node_gets_the_rest_of_the_pool_and_not_the_stored_block(api, stored, tmp_path):  # noqa: F811 - the fixture
     for path, body in (
         (NODES, node_object("other")),
-        (POOLS, OBJECTS["AddressPool"]),
-        (BLOCKS, OBJECTS["AddressBlock"]),
+        (POOLS, stored.one("AddressPool", "storage")),
+        (BLOCKS, stored.one("AddressBlock", "198.51.100.")),
     ):
         metadata = {key: value for key, value in body["metadata"].items() if key in ("name", "labels")}
         api.create(path, body | {"metadata": metadata})
@@ -59,7 +63,7 @@ def test_another_node_gets_the_rest_of_the_pool_and_not_the_stored_block(api, tm
     provider = RunningProvider(pool_provider, context, pool_provider.settings(wait_seconds=0), "storage")
     try:
         provider.call("recover_addresses", RecoverAddresses(leases=(), cluster=api))
-        answers = [records(NODE)["pool"].addresses, *(provider.assign().assigned for _ in range(3))]
+        answers = [records(stored.node)["pool"].addresses, *(provider.assign().assigned for _ in range(3))]
         with pytest.raises(DeviceError, match="exhausted"):
             provider.assign()
     finally:
@@ -67,3 +71,22 @@ def test_another_node_gets_the_rest_of_the_pool_and_not_the_stored_block(api, tm
 
     assert {each.addresses for each in answers} == {(f"198.51.100.{host}/29",) for host in (3, 4, 5, 6)}
     assert len({each.routes for each in answers}) == 1
+
+
+@pytest.mark.parametrize("stored", SINCE_0_1_1, ids=str)
+def test_the_status_of_the_cluster_shows_the_reports_problems(stored):
+    status = stored.one("NodeReport")["status"]
+    read_at = datetime.fromisoformat(status["renewTime"])
+    found = ClusterObjects(reports=stored.all("NodeReport"), unreadable=["pods"], read_at=read_at)
+
+    _, *problems = overview(found, "net.dragoman.dev").problems
+
+    assert [each.message for each in problems] == [f"node sandbox: {each['message']}" for each in status["problems"]]
+
+
+@pytest.mark.parametrize("stored", SINCE_0_1_1, ids=str)
+def test_the_status_of_each_claim_is_read(stored):
+    rows = cluster_devices.allocations(decode(stored.all("ResourceClaim"), Claim), {}, "net.dragoman.dev")
+    with opened(stored.node) as ledger:
+        recorded = {row.claim.uid: (row.manager, row.parameters) for row in ledger.allocations()}
+    assert {row.uid: (row.manager, row.parameters) for _, row in rows} == recorded

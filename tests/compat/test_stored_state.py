@@ -1,4 +1,4 @@
-"""Today's agent and plugins continue from the state folder of release 14ee1fc; ``recorders/`` says what is in it."""
+"""Today's agent and plugins continue from the state folder of each release; ``recorders/`` says what is in it."""
 
 import json
 import shutil
@@ -12,9 +12,15 @@ from functools import partial
 
 import pytest
 
+import dragoman_bridge
 import dragoman_macvlan
 import dragoman_netdev
 import dragoman_sriov
+from dragoman.builtin.fragments import saved
+from dragoman.builtin.upgrade.attempts import Attempts
+from dragoman.cli import descriptors
+from dragoman.config.last_good import LocalLayers
+from dragoman.config.loading import Source
 from dragoman.ledger.last_inventory import LastInventory
 from dragoman.model.claims import parameters
 from dragoman_addresses import cni_provider
@@ -24,9 +30,8 @@ from dragoman_testkit import netns
 from dragoman_testkit.bench import Bench, context
 from dragoman_testkit.contract.addresses import RunningProvider
 from dragoman_testkit.sriov import SimulatedCard
-from tests.compat.stored import CARDS, NODE, STORED, descriptor, opened, records
+from tests.compat.stored import RELEASES, SINCE_0_1_1, WITH_CARDS, descriptor, opened, records
 
-PLUGINS = STORED / "state/plugins"
 _ETH_P_IP = 0x0800
 
 
@@ -34,9 +39,9 @@ def ip(*commands):
     return subprocess.check_output(["ip", "-batch", "-"], input="\n".join(commands), text=True)
 
 
-def edited_copy(plugin, pattern, folder, edit):
+def edited_copy(release, plugin, pattern, folder, edit):
     """Copy a plugin's folder, and let ``edit`` replace the paths and times of the recording machine in one file."""
-    [file] = shutil.copytree(PLUGINS / plugin, folder, dirs_exist_ok=True).glob(pattern)
+    [file] = shutil.copytree(release.path(f"state/plugins/{plugin}"), folder, dirs_exist_ok=True).glob(pattern)
     stored = json.loads(file.read_text())
     edit(stored)
     file.write_text(json.dumps(stored))
@@ -49,19 +54,23 @@ def pod():
         yield created
 
 
-@pytest.mark.parametrize(("file", "attachments"), [(NODE, 4), (CARDS, 3)], ids=["node", "cards"])
-def test_the_ledger_opens_whole(file, attachments):
+@pytest.mark.parametrize(
+    ("file", "counts"),
+    [pytest.param(each.node, (each.pods, each.pods), id=f"{each}-node") for each in RELEASES]
+    + [pytest.param(each.cards, (4, 3), id=f"{each}-cards") for each in WITH_CARDS],
+)
+def test_the_ledger_opens_whole(file, counts):
     with closing(sqlite3.connect(f"file:{file}?immutable=1", uri=True)) as database:
         meta = dict(database.execute("SELECT key, value FROM meta"))
-        stored, attached = (
+        allocated, attached = (
             {uid: json.loads(text) for uid, text in database.execute(f"SELECT claim_uid, document FROM {table}")}
             for table in ("allocations", "attachments")
         )
 
     with opened(file) as ledger:
-        assert (ledger.rebuilt, len(ledger.allocations()), len(ledger.attachments())) == (False, 4, attachments)
+        assert (ledger.rebuilt, len(ledger.allocations()), len(ledger.attachments())) == (False, *counts)
         for row in ledger.allocations():
-            was = stored[row.claim.uid]
+            was = allocated[row.claim.uid]
             assert (row.parameters, row.plan) == (was["parameters"], was["plan"])
             assert (row.prepared.state, row.device.private) == (was["prepared"]["state"], was["device"]["private"])
             parameters.decode(row.parameters, descriptor(row).parameters)
@@ -72,28 +81,29 @@ def test_the_ledger_opens_whole(file, attachments):
             assert (row.snapshot, row.attached.state) == (was["snapshot"], was["attached"]["state"])
 
 
-def test_the_metadata_files_are_read():
-    for record in records(NODE).values():
-        [request] = read_file(PLUGINS / "metadata/claims" / record.allocation.claim_uid / "net.json").requests
+def test_the_metadata_files_are_read(stored):
+    for record in records(stored.node).values():
+        name = f"{record.allocation.claim_uid}/{record.allocation.request}.json"
+        [request] = read_file(stored.path(f"state/plugins/metadata/claims/{name}")).requests
         assert tuple(request.devices[0].network_data.ips) == record.attached.ips
 
 
-def test_the_cni_journal_leads_to_a_del_with_what_add_got(tmp_path):
+def test_the_cni_journal_leads_to_a_del_with_what_add_got(stored, tmp_path):
     binary = tmp_path / "ipam"
     binary.write_text('#!/bin/sh\n{ echo "$CNI_COMMAND $CNI_CONTAINERID $CNI_IFNAME"; cat; } > "$0.log"\n')
     binary.chmod(0o755)
-    file, stored = edited_copy("addresses", "cni/*", tmp_path, lambda stored: stored.update(binary=str(binary)))
+    file, entry = edited_copy(stored, "addresses", "cni/*", tmp_path, lambda entry: entry.update(binary=str(binary)))
 
     provider = RunningProvider(cni_provider, context(tmp_path), cni_provider.settings(), "storage")
     provider.call("recover_addresses", RecoverAddresses(leases=(), cluster=None))
 
     call, config = (tmp_path / "ipam.log").read_text().split("\n", 1)
-    assert (call, json.loads(config), file.exists()) == (f"DEL {file.stem} net1", stored["config"], False)
+    assert (call, json.loads(config), file.exists()) == (f"DEL {file.stem} net1", entry["config"], False)
 
 
 @pytest.mark.kernel
-def test_a_host_nic_returns_with_what_its_snapshot_holds(pod, tmp_path):
-    record = replace(records(NODE)["nic"], netns=pod.netns)
+def test_a_host_nic_returns_with_what_its_snapshot_holds(stored, pod, tmp_path):
+    record = replace(records(stored.node)["nic"], netns=pod.netns)
     link = f"index {record.snapshot['ifindex']} address {record.attached.mac} mtu 1300 netns {pod.netns.path}"
     ip("link add wire index 100 up type veth peer name net1 " + link)
 
@@ -114,8 +124,8 @@ def test_a_host_nic_returns_with_what_its_snapshot_holds(pod, tmp_path):
 
 
 @pytest.mark.kernel
-def test_a_dhcp_lease_is_renewed_and_released(pod, tmp_path):
-    record = replace(records(NODE)["dhcp"], netns=pod.netns)
+def test_a_dhcp_lease_is_renewed_and_released(stored, pod, tmp_path):
+    record = replace(records(stored.node)["dhcp"], netns=pod.netns)
     was, now = record.snapshot, time.monotonic()
     ip(
         "link add uplink0 index 100 up type veth peer name wire index 101",
@@ -126,11 +136,11 @@ def test_a_dhcp_lease_is_renewed_and_released(pod, tmp_path):
     with pod.entered():
         ip("link set net1 up", "address add 192.0.2.50/24 dev net1")
 
-    def make_due(stored):
-        stored["link"]["target"] = {"path": pod.netns.path, "cookie": pod.netns.cookie}
-        stored["lease"].update(renew_at=now, rebind_at=now + 600, expires_at=now + 900)
+    def make_due(entry):
+        entry["link"]["target"] = {"path": pod.netns.path, "cookie": pod.netns.cookie}
+        entry["lease"].update(renew_at=now, rebind_at=now + 600, expires_at=now + 900)
 
-    file, stored = edited_copy("macvlan", "dhcp-leases/*", tmp_path, make_due)
+    file, entry = edited_copy(stored, "macvlan", "dhcp-leases/*", tmp_path, make_due)
     bench = Bench.of(dragoman_macvlan.plugin, dragoman_macvlan.plugin.settings(), tmp_path, 30)
     with socket.socket(socket.AF_PACKET, socket.SOCK_DGRAM) as wire:
         wire.bind(("wire", _ETH_P_IP))
@@ -138,7 +148,7 @@ def test_a_dhcp_lease_is_renewed_and_released(pod, tmp_path):
 
         def wait_for_message(message_type):
             """RFC 2132: option 53 is the type, 3 a request and 7 a release."""
-            wanted = bytes([53, 1, message_type]), stored["link"]["client_id"].encode(), socket.inet_aton("192.0.2.50")
+            wanted = bytes([53, 1, message_type]), entry["link"]["client_id"].encode(), socket.inet_aton("192.0.2.50")
             while not all(map(wire.recv(2048).__contains__, wanted)):
                 pass
 
@@ -150,9 +160,10 @@ def test_a_dhcp_lease_is_renewed_and_released(pod, tmp_path):
 
 
 @pytest.mark.kernel
+@pytest.mark.parametrize("stored", WITH_CARDS, ids=str)
 @pytest.mark.parametrize(("name", "index", "vlan", "driver"), [("link", 0, 100, "igbvf"), ("vfio", 1, 200, "vfio-pci")])
-def test_a_vf_is_recovered_after_a_reboot_and_freed(tmp_path, name, index, vlan, driver):
-    record = replace(records(CARDS)[name], snapshot=None, attached=None, netns=None)
+def test_a_vf_is_recovered_after_a_reboot_and_freed(stored, tmp_path, name, index, vlan, driver):
+    record = replace(records(stored.cards)[name], snapshot=None, attached=None, netns=None)
     with netns.private_host(), SimulatedCard(tmp_path / "sys") as card:
         manager = replace(dragoman_sriov.plugin, create=partial(dragoman_sriov.Sriov, kernel=card))
         bench = Bench.of(manager, manager.settings(), tmp_path, 30, host=HostPaths(sys=card.sys))
@@ -164,3 +175,53 @@ def test_a_vf_is_recovered_after_a_reboot_and_freed(tmp_path, name, index, vlan,
         assert (state(), bench.verify(record)) == ((vlan, driver), [Verified()])
         bench.free(record)
         assert (state(), card.has_admin_mac(index)) == ((0, "igbvf"), False)
+
+
+@pytest.mark.kernel
+@pytest.mark.parametrize("stored", SINCE_0_1_1, ids=str)
+def test_a_bridge_port_is_recreated_as_it_was_after_a_reboot_and_freed(stored, pod, tmp_path):
+    was, plugin = records(stored.node)["bridge"], dragoman_bridge.plugin
+    ours = replace(context(tmp_path), node_name="sandbox", driver_name="net.dragoman.dev")
+    bench = Bench(plugin.create(ours, plugin.settings()), 30)
+
+    record = replace(was, snapshot=None, attached=None, netns=None)
+    record = bench.attach(replace(record, prepared=bench.recover(record)[0].prepared), pod.netns)
+
+    assert (record.attached.mac, record.attached.ips) == (was.attached.mac, ("198.18.3.2/24",))
+    # The next agent finds the links of running pods by this tag.
+    assert record.prepared.target.identity == was.prepared.target.identity
+    assert "inet 198.18.3.1/24" in ip("address show local0")
+    [port] = json.loads(subprocess.check_output(["ip", "-json", "-details", "link", "show", "master", "local0"]))
+    assert [port["linkinfo"]["info_slave_data"][key] for key in ("hairpin", "isolated")] == [True, True]
+    bench.free(bench.detach(record, pod.netns))
+    assert "local0" not in ip("link show")
+
+
+@pytest.mark.parametrize("stored", SINCE_0_1_1, ids=str)
+def test_the_last_good_settings_replace_a_broken_file(stored, tmp_path):
+    main = tmp_path / "settings.yaml"
+    main.write_text("nodeName: [")
+    good = json.loads(stored.path("state/last-good-settings.json").read_text()) | {"main": str(main)}
+    (tmp_path / "last-good-settings.json").write_text(json.dumps(good))
+
+    layers = LocalLayers(Source(main, environ={"DRAGOMAN_PATHS__STATE_DIR": str(tmp_path)}))
+
+    settings = layers.load().settings
+    assert (settings.node, settings.plugin_configs) == ("sandbox", good["files"]["pluginConfigs"])
+    assert layers.last_good.working == good["working"]
+
+
+@pytest.mark.parametrize("stored", SINCE_0_1_1, ids=str)
+def test_the_saved_fragments_are_read(stored):
+    body = stored.one("ConfigFragment")
+    [fragment] = saved.read(stored.path("state"), descriptors.find())
+    assert (fragment.name, fragment.faults) == (body["metadata"]["name"], ())
+    [entry], [wanted] = fragment.entries, body["spec"]["spec"]["deviceManagerConfigs"]["macvlan"]["ifaces"]
+    assert entry.raw.items() >= wanted.items()
+
+
+@pytest.mark.parametrize("stored", SINCE_0_1_1, ids=str)
+def test_a_failed_takeover_is_remembered(stored):
+    file = stored.path("takeover.json")
+    failure = Attempts(file.parent).last(json.loads(file.read_text())["agent"])
+    assert (failure.count, failure.cause.startswith("it exited")) == (1, True)

@@ -23,6 +23,7 @@ from tests.e2e.trial import eventually
 from tests.e2e.workplace import workplace
 
 FIRST, SECOND = "4f65ea9a379985ce8bfae77da5ea26c1cfe21af1", "14ee1fc4c994bae3991938d48b713a6ad16801ea"
+LAST = "cd14149860b19ba0fc075188f303b81882ed5c87"
 DISTRIBUTIONS = [
     "hookspecs",
     "core/allocator",
@@ -127,7 +128,7 @@ def claim_uid(trial):
 
 
 @pytest.mark.parametrize("how", ["handover", "kill"])
-@pytest.mark.parametrize("release", [FIRST, SECOND], ids=lambda release: release[:7])
+@pytest.mark.parametrize("release", [FIRST, SECOND, LAST], ids=lambda release: release[:7])
 async def test_pods_keep_their_devices_and_everything_is_freed(released_python, release, how):
     async with workplace() as make:
         trial = await make(podUid=str(uuid.uuid4()))
@@ -148,7 +149,7 @@ async def test_pods_keep_their_devices_and_everything_is_freed(released_python, 
         before, slices = links(trial), set(trial.slice_versions())
         assert set(before) == {("two", "net1"), ("two", "net2"), ("share", "net1")}
         # The last release prints all keys of the earlier ones.
-        released_keys = await json_keys(trial) if (release, how) == (SECOND, "handover") else None
+        released_keys = await json_keys(trial) if (release, how) == (LAST, "handover") else None
 
         if how == "kill":
             await old.kill()
@@ -167,3 +168,17 @@ async def test_pods_keep_their_devices_and_everything_is_freed(released_python, 
         assert (len(await new.ask("allocations")), len(trial.guards())) == (5, 4)
         await check_that_a_lost_device_holds_containers_back(trial, number)
         await trial.clean()
+
+
+@pytest.mark.parametrize("release", [LAST], ids=lambda release: release[:7])
+async def test_the_empty_slice_of_a_node_without_devices_is_deleted(released_python):
+    async with workplace() as make:
+        trial = await make(podUid=str(uuid.uuid4()), deviceManagerConfigs={})
+        trial.agent.python = released_python
+        await trial.start()
+        assert (len(trial.slices()), trial.published()) == (1, {})
+
+        trial.agent = trial.another_agent("new", podUid=str(uuid.uuid4()))
+        await trial.start()
+
+        assert trial.slices() == []

@@ -1,4 +1,4 @@
-"""Today's managers continue from the ledger that release 14ee1fc wrote on these cards, in another boot."""
+"""Today's managers continue from the ledger that each release wrote on these cards, in another boot."""
 
 from dataclasses import replace
 
@@ -10,12 +10,16 @@ import dragoman_sriov
 from dragoman_hookspecs import Recovery, Verified
 from dragoman_testkit import netns
 from dragoman_testkit.bench import Bench
-from tests.compat.stored import CARDS, records
+from tests.compat.stored import WITH_CARDS, records
 from tests.lab.hardware import NICS, add_netdevsim, ip, sh
 from tests.lab.rdma import rdma_devices
 from tests.lab.sriov import vfs
 
-pytestmark = [pytest.mark.extended, pytest.mark.usefixtures("nics")]
+pytestmark = [
+    pytest.mark.extended,
+    pytest.mark.usefixtures("nics"),
+    pytest.mark.parametrize("stored", WITH_CARDS, ids=str),
+]
 
 
 def start(plugin, folder):
@@ -36,10 +40,10 @@ def nodes(bench, record):
     return {node.path for node in bench.describe("container_edits", record).device_nodes}
 
 
-def test_vfs_are_recovered_and_freed(tmp_path):
+def test_vfs_are_recovered_and_freed(stored, tmp_path):
     vfs.create(2)
     bench = start(dragoman_sriov.plugin, tmp_path)
-    link, vfio = (recovered(bench, records(CARDS)[pod]) for pod in ("link", "vfio"))
+    link, vfio = (recovered(bench, records(stored.cards)[pod]) for pod in ("link", "vfio"))
     assert [each["vlan_list"] for each in vfs.settings()] == [[{"vlan": 100}], [{"vlan": 200}]]
     assert nodes(bench, vfio) == {"/dev/vfio/vfio", f"/dev/vfio/{(vfs.path(1) / 'iommu_group').resolve().name}"}
     with netns.pod() as pod:
@@ -53,10 +57,10 @@ def test_vfs_are_recovered_and_freed(tmp_path):
     assert vfs.driver(0) == vfs.driver(1) == "igbvf"
 
 
-def test_an_attached_nic_with_rdma_is_verified_and_returns_with_its_configuration(tmp_path):
+def test_an_attached_nic_with_rdma_is_verified_and_returns_with_its_configuration(stored, tmp_path):
     bench = start(dragoman_netdev.plugin, tmp_path)
     with rdma_devices(NICS["pf2"].path), netns.pod() as pod:
-        record = replace(records(CARDS)["nic"], netns=pod.netns)
+        record = replace(records(stored.cards)["nic"], netns=pod.netns)
         sh(f"ip link set pf2 mtu 1300 netns {pod.netns.path} name rdma0")
         assert bench.verify(record)[0].lost == ""
         assert nodes(bench, record) == {"/dev/infiniband/uverbs0", "/dev/infiniband/rdma_cm"}
@@ -67,10 +71,10 @@ def test_an_attached_nic_with_rdma_is_verified_and_returns_with_its_configuratio
     sh("ip rule del priority 100; ip neighbour flush dev pf2 nud permanent")
 
 
-def test_a_queue_is_leased_again_and_freed(tmp_path):
+def test_a_queue_is_leased_again_and_freed(stored, tmp_path):
     add_netdevsim("ens1f0")
     bench = start(dragoman_rxqueue.plugin, tmp_path)
-    record = recovered(bench, records(CARDS)["queue"])
+    record = recovered(bench, records(stored.cards)["queue"])
     with netns.pod() as pod:
         sh("ip link add primary numrxqueues 2 type netkit mode l2 peer name eth0 numrxqueues 2", pod.netns.path)
         record = bench.attach(record, pod.netns)

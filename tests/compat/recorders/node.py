@@ -1,6 +1,7 @@
-"""Write the state folder and the ``dragoman.dev`` objects of a busy node to ``recorded/``."""
+"""Write the state folder of a busy node, and the objects that it and the controller stored, to ``recorded/``."""
 
 import asyncio
+import json
 import shutil
 import sqlite3
 import subprocess
@@ -12,28 +13,47 @@ import pytest
 import yaml
 
 from dragoman.kubelet.environment import prepare_environment
+from dragoman_multus._admission import admit
+from dragoman_testkit.sandbox.apiserver import ApiServer
+from dragoman_testkit.sandbox.node import SandboxNode, make_folder, remove_folder
 from tests.addresses.objects import address_pool
+from tests.compat.recorders import KINDS, PLURALS
 from tests.e2e import objects
-from tests.e2e.trial import UPLINK
-from tests.e2e.workplace import workplace
+from tests.e2e.trial import LIMITS, UPLINK, Trial
+from tests.e2e.upgrading import NewAgent
+from tests.e2e.workplace import private_host
 from tests.lab.vm import build
 
 API = {"apiVersion": "dragoman.dev/v1alpha1"}
-PLURALS = ("clusterconfigs", "nodeconfigs", "addresspools", "addressblocks")
+OUTPUT = Path("recorded")
 SETTINGS = {
     "deviceManagerConfigs": {
         "macvlan": {"ifaces": [{"parentIfName": UPLINK, "count": 8, "shared": True}]},
         "netdev": {"selectors": [{"ifNames": ["spare0"]}, {"drivers": ["mlx5_core"], "vendorIDs": ["0x15b3"]}]},
         "sriov": {"ifaces": [{"ifName": "ens1f0", "vfCount": 4, "bandwidth": "25G"}], "offer": "listed"},
         "rxQueue": {"ifaces": [{"ifName": "ens2f0", "count": 2}]},
+        "bridge": {"bridges": [{"name": "local0", "create": True}]},
     },
-    "pools": [{"name": "all", "filter": {"deviceManagers": ["macvlan", "netdev"]}}],
+    "pools": [{"name": "all", "filter": {"deviceManagers": ["macvlan", "netdev", "bridge"]}}],
 }
+PORT = {"addresses": ["198.18.3.2/24"], "gatewayAddresses": ["198.18.3.1/24"], "hairpin": True, "portIsolation": True}
 PODS = {
     "dhcp": ("macvlan", {"dhcp": True, "routes": [{"destination": "10.0.0.0/8", "gateway": "192.0.2.9"}]}),
     "pool": ("macvlan", {"addressFrom": {"pool": "storage"}}),
     "cni": ("macvlan", {"addressFrom": {"cni": "storage"}}),
     "nic": ("netdev", {"mtu": 1300}),
+    "bridge": ("bridge", PORT),
+}
+LAN = {
+    "cniVersion": "1.0.0",
+    "type": "macvlan",
+    "master": UPLINK,
+    "ipam": {
+        "type": "whereabouts",
+        "range": "198.18.2.0/24",
+        "gateway": "198.18.2.1",
+        "routes": [{"dst": "0.0.0.0/0"}],
+    },
 }
 HOST = f"""address add 192.0.2.1/24 dev {UPLINK}-wire
     link add spare0 up mtu 1400 type veth peer name spare0-wire
@@ -54,26 +74,34 @@ def start(stack, *command, **options):
 
 
 @pytest.mark.asyncio(loop_scope="session")
-async def test_record(tmp_path):
-    output = Path("recorded")
+async def test_record(tmp_path, request):
     ipam = {"subnet": "203.0.113.0/24", "dataDir": str(tmp_path)}
     binary = shutil.copy(build.tools() / "usr/lib/cni/host-local", tmp_path)
     network = {"name": "storage", "binary": str(binary), "ipam": ipam}
-    async with workplace() as make:
-        trial = await make(deviceManagerConfigs={}, pluginConfigs={"cniIpam": {"networks": [network]}})
+    plugins = {"cniIpam": {"networks": [network]}, "multus": {"namespaces": ["default"]}}
+    settings = {"pluginConfigs": plugins, "limits": LIMITS, "podUid": "11111111-1111-4111-8111-111111111111"}
+    folder = make_folder()
+    request.addfinalizer(lambda: remove_folder(folder))
+    async with private_host() as kind, SandboxNode(folder, settings=settings, api=ApiServer(extra=KINDS)) as node:
+        trial = Trial(node, kind)
         await asyncio.to_thread(subprocess.run, ["ip", "-batch", "-"], input=HOST.encode(), check=True)
         with ExitStack() as stack:
             dnsmasq = [build.tools() / "usr/sbin/dnsmasq", "--no-daemon", "--conf-file=/dev/null", "--port=0"]
             dnsmasq += ["--leasefile-ro", "--no-ping", "--dhcp-range=192.0.2.50,192.0.2.50,12h"]
             start(stack, *dnsmasq, f"--interface={UPLINK}-wire", env=build.tool_environment())
-            start(stack, sys.executable, "-m", "dragoman", "--config", trial.node.settings_file, "controller")
+            start(stack, sys.executable, "-m", "dragoman", "--config", node.settings_file, "controller")
+            await trial.start()
+            await fail_a_takeover(trial)
             await run_pods(trial)
-        await trial.agent.kill()
-        shutil.copytree(trial.node.state_dir, output / "state", ignore=shutil.ignore_patterns("ledger.db*", "lock"))
-        with closing(sqlite3.connect(trial.node.state_dir / "ledger.db")) as ledger:
-            ledger.execute("VACUUM INTO 'recorded/state/ledger.db'")
-        stored = [each for plural in PLURALS for each in trial.api.list(plural)]
-        (output / "objects.yaml").write_text(yaml.safe_dump_all(stored))
+            await trial.agent.kill()
+            save(trial)
+
+
+async def fail_a_takeover(trial):
+    new = NewAgent(trial).process
+    await new.start()
+    await new.kill()
+    await trial.agent.ready()
 
 
 async def run_pods(trial):
@@ -81,14 +109,47 @@ async def run_pods(trial):
     selector = {"matchExpressions": [{"key": "example.com/off", "operator": "DoesNotExist"}]}
     trial.apply(
         address_pool("storage", pool, routes=[{"destination": "10.1.0.0/16", "metric": 5}], namespaces=["default"]),
+        address_pool("stable", {"cidr": "198.18.1.0/24", "start": "198.18.1.10"}, stable=True, network="blue"),
         API
         | {"kind": "ClusterConfig", "metadata": {"name": "all"}, "spec": {"nodeSelector": selector, "spec": SETTINGS}},
     )
-    await trial.start()
-    for name, (manager, parameters) in PODS.items():
-        trial.apply(objects.device_class(name, objects.manager_is(manager)))
-        trial.start_pod(name, {"podIfName": "net1", **parameters}, objects.request(device_class_name=name))
-    await trial.running(*PODS)
-    await trial.attached(*PODS)
-    with_status = [plural for plural in PLURALS if plural != "addressblocks"]
-    await trial.until(lambda: all(trial.api.list(plural)[0].get("status") for plural in with_status), "all statuses")
+    for name, (manager, parameters) in (PODS | {"stable": ("macvlan", {"addressFrom": {"pool": "stable"}})}).items():
+        own = f'{objects.manager_is(manager)} && device.attributes["{objects.DRIVER}"].pool == "all"'
+        trial.apply(objects.device_class(name, own, {"podIfName": "net1", **parameters}))
+    for name in PODS:
+        trial.start_pod(name, request=objects.request(device_class_name=name))
+    trial.apply(objects.claim("stable", objects.devices([objects.request(device_class_name="stable")])))
+    trial.apply(objects.pod("stable", claims={"nic": "stable"}), *multus_workload())
+    await trial.running(*PODS, "stable", "multus")
+    await trial.attached(*PODS, "multus")
+    await trial.settled()
+
+    def is_complete():
+        configs = (each for plural in ("clusterconfigs", "nodeconfigs") for each in trial.api.list(plural))
+        reports = (each.get("status", {}).get("problems") for each in trial.api.list("nodereports"))
+        described = all(each.get("status") for each in (*configs, *trial.api.list("addresspools")))
+        return described and any(reports) and any(each["endpoints"] for each in trial.api.list("endpointslices"))
+
+    await trial.until(is_complete, "the statuses and the EndpointSlice are written")
+
+
+def multus_workload():
+    """Yield a definition, a converted pod, and a Service for the pod's address on that network."""
+    metadata = {"name": "lan", "namespace": "default"}
+    definition = {"apiVersion": "k8s.cni.cncf.io/v1", "kind": "NetworkAttachmentDefinition", "metadata": metadata}
+    yield definition | {"spec": {"config": json.dumps(LAN)}}
+    pod = objects.pod("multus")
+    pod["metadata"] |= {"labels": {"app": "db"}, "annotations": {"k8s.v1.cni.cncf.io/networks": "lan"}}
+    yield admit(pod, ())
+    metadata = metadata | {"annotations": {"dragoman.dev/network": "lan", "dragoman.dev/selector": "app=db"}}
+    spec = {"clusterIP": "None", "ipFamilies": ["IPv4"], "publishNotReadyAddresses": True}
+    yield {"apiVersion": "v1", "kind": "Service", "metadata": metadata, "spec": spec}
+
+
+def save(trial):
+    shutil.copytree(trial.node.state_dir, OUTPUT / "state", ignore=shutil.ignore_patterns("ledger.db*", "lock"))
+    with closing(sqlite3.connect(trial.node.state_dir / "ledger.db")) as ledger:
+        ledger.execute("VACUUM INTO ?", (str(OUTPUT / "state/ledger.db"),))
+    shutil.copy(trial.node.folder / "run/takeover.json", OUTPUT)
+    stored = [each for plural in PLURALS for each in trial.api.list(plural)]
+    (OUTPUT / "objects.yaml").write_text(yaml.safe_dump_all(stored))
