@@ -59,10 +59,11 @@ KARPENTER: Final = (
 )
 INJECTOR: Final = (
     (
-        f"{_HIDDEN}, so the injector skips that pod. The pod still gets its devices, and a definition's nodeSelector "
-        "annotation still holds. It lacks /etc/podnetinfo and any user-defined injections."
+        f"{_HIDDEN}, so the injector skips that pod. The pod still gets its VFs, and a definition's nodeSelector "
+        "annotation still holds. It lacks /etc/podnetinfo, user-defined injections, and the limit for a resource that "
+        "is not the link itself, such as a shared RDMA device."
     ),
-    "Add the volume from docs/multus.md to pods that read /etc/podnetinfo, and write injected keys into the manifest.",
+    "Write those into the manifest; docs/multus.md#network-resources-injector has the volume.",
 )
 MUTATING_WEBHOOK: Final = (
     (
