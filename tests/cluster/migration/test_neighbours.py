@@ -55,7 +55,7 @@ class Shop(Case):
         self.cluster, self.real = cluster, real
         self.web = {f"web-{node.name}": node.name for node in cluster.nodes}
         self.open()
-        lan = {"type": "macvlan", "master": "uplink0", "ipam": real.ipam(range="198.18.0.1-198.18.0.16/24")}
+        lan = {"type": "macvlan", "master": "uplink0", "ipam": real.ipam(range="198.18.0.0/24")}
         edge = definition("edge", {"type": "macvlan", "master": "uplink1"})
         edge["metadata"]["annotations"] = {neighbours.NODE_SELECTOR: "kubernetes.io/hostname=node-3"}
         vf = definition("vf", {"type": "host-device"})
@@ -159,7 +159,7 @@ def test_a_namespace_moves_and_returns_while_its_neighbours_keep_working(cluster
     shop.check()
     assert (shop.uids(), shop.converted()) == (before, set())
     shop.restart()
-    shop.event("vf", "NetworkUnavailable", "quota")
+    shop.event("vf", "NetworkUnavailable", "ResourceQuota vfs")
     assert "nodeName" not in shop.pod("vf")["spec"]
     cluster.kubectl("apply", "--filename=-", stdin=shop.dragoman("multus", "convert", "--quotas"))
     shop.running("vf")
@@ -189,7 +189,7 @@ def test_a_namespace_moves_and_returns_while_its_neighbours_keep_working(cluster
     assert shop.links(shop.vm.pod) == {shop.vm.interface("default/lan")}
     assert [each["count"] for each in shop.events(shop.vm.pod, "NetworkChangeNeedsNewPod")] == [1]
     assert 0 < shop.operator.undone <= 10
-    assert "NetworkReady" in cluster.kubectl("describe", multus.CRD, "vf")
+    shop.until(lambda: "NetworkReady" in cluster.kubectl("describe", multus.CRD, "vf"), "the status is an event")
 
     before = shop.uids()
     shop.serve()

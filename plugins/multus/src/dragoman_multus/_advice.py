@@ -25,7 +25,8 @@ QUOTA: Final = (
     "Such pods wait until you apply the replacement quota."
 )
 QUOTA_REPLACED: Final = "Another quota counts the claims that take the place of {resource}."
-QUOTA_COUNTS: Final = "Kubernetes charges the claims for {resource} to this quota, so there is nothing to do."
+QUOTA_COUNTS: Final = "Kubernetes charges the claims for {resource} to this quota."
+QUOTA_COUNTS_ONE: Final = "Only a pod with two different networks of that resource waits for the replacement quota."
 SRIOV_OPERATOR: Final = (
     (
         "It removes Dragoman's status annotation from its definitions. Their status is then an event, which "

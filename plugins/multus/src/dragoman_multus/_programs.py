@@ -100,6 +100,9 @@ def quotas(reader: Reader, namespace: str | None) -> Iterator[Row]:
             classes = set(map(class_name, networks[lost.resource]))
             if not quota.has_scopes and classes <= _charged_classes(reader, lost.resource):
                 notes.append(_advice.QUOTA_COUNTS.format(resource=lost.resource))
+                if lost.replacement and len(classes) > 1:
+                    notes += (_advice.QUOTA_COUNTS_ONE, *lost.caveats)
+                    replacements.append(lost.replacement)
             elif lost.replacement:
                 errors.append(_advice.QUOTA.format(resource=lost.resource))
                 replacements.append(lost.replacement)

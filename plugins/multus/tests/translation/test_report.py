@@ -276,3 +276,10 @@ def test_a_class_with_the_extended_resource_s_name_is_charged_to_a_quota_without
     classes = [manifest("DeviceClass", "multus.apps.fast", None, spec={"extendedResourceName": RESOURCE})]
     [row] = programs(definitions=[FAST], resourcequotas=[quota("1", scopes=scopes)], deviceclasses=classes)
     assert (row["canMove"], "the whole namespace" in str(row["notes"])) == (can_move, not can_move)
+
+
+def test_a_pod_with_two_charged_classes_of_one_resource_still_gets_a_replacement():
+    spec = {"extendedResourceName": RESOURCE}
+    classes = [manifest("DeviceClass", f"multus.apps.{name}", None, spec=spec) for name in ("fast", "faster")]
+    [row] = programs(definitions=[FAST, FASTER], resourcequotas=[quota("2")], deviceclasses=classes)
+    assert (row["canMove"], [list(each["spec"]["hard"]) for each in row["replacements"]]) == (True, [KEYS])
