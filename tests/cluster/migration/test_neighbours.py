@@ -19,6 +19,14 @@ from tests.cluster.real_multus import RealMultus, define_kind
 pytestmark = [pytest.mark.extended, multus.NEEDS_MUTATING_POLICIES]
 
 VF, IP_POOL = "example.com/vf", "198.18.0.0-24"
+PROGRAMS = {
+    "SR-IOV operator": True,
+    "network-resources-injector": True,
+    "whereabouts": True,
+    "KubeVirt": True,
+    "Longhorn": False,
+}
+"""What the check before a migration must find, and whether it can move."""
 VALUES = {
     "multus.resources": [VF],
     "settings": {
@@ -144,16 +152,16 @@ def shop(cluster, real):
         yield Shop(cluster, real, stack)
 
 
-def test_a_namespace_moves_and_returns_while_its_neighbours_keep_working(cluster, shop):
+def start_under_multus(shop):
     shop.restart()
     shop.running("vf")
     shop.check()
     assert NETWORKS in shop.exec("vf", "cat", "/etc/podnetinfo/annotations")
-    storage = {name: uid for name, uid in shop.uids().items() if name in shop.longhorn.pods}
-    others = {"SR-IOV operator": True, "network-resources-injector": True, "whereabouts": True, "KubeVirt": True}
-    assert shop.programs() == others | {"Quota": False, "Longhorn": False}
+    assert shop.programs() == PROGRAMS | {"Quota": False}
 
-    # Running pods stay as they are. Of the new ones, that with the VF waits for the replacement quota.
+
+def move(shop):
+    """Running pods stay as they are. Of the new ones, that with the VF waits for the replacement quota."""
     before = shop.uids()
     shop.serve("shop")
     shop.check()
@@ -161,36 +169,42 @@ def test_a_namespace_moves_and_returns_while_its_neighbours_keep_working(cluster
     shop.restart()
     shop.event("vf", "NetworkUnavailable", "ResourceQuota vfs")
     assert "nodeName" not in shop.pod("vf")["spec"]
-    cluster.kubectl("apply", "--filename=-", stdin=shop.dragoman("multus", "convert", "--quotas"))
+    shop.cluster.kubectl("apply", "--filename=-", stdin=shop.dragoman("multus", "convert", "--quotas"))
     shop.running("vf")
     shop.create(annotated("second-vf", "default/vf"))
     shop.event("second-vf", "FailedResourceClaimCreation", "exceeded quota")
     shop.delete("second-vf")
-    assert shop.programs() == others | {"Quota": True, "Longhorn": False}
+    assert shop.programs() == PROGRAMS | {"Quota": True}
+    shop.until(lambda: "NetworkReady" in shop.cluster.kubectl("describe", multus.CRD, "vf"), "the status is an event")
 
-    cluster.kubectl("debug", "--namespace=shop", "edge", "--copy-to=copy", f"--set-image=app={image.BUSYBOX}")
+
+def debug_a_copy(shop):
+    shop.cluster.kubectl("debug", "--namespace=shop", "edge", "--copy-to=copy", f"--set-image=app={image.BUSYBOX}")
     shop.running("copy")
     assert shop.links("copy") == set()
     shop.delete("copy")
 
-    # Longhorn replaces a pod, and the VM gets a second network, which KubeVirt asks for in every pass.
-    replaced = next(iter(storage))
-    shop.api.delete("Pod", replaced)
-    old = storage.pop(replaced)
-    shop.until(lambda: shop.uids().get(replaced, old) != old, "Longhorn has replaced its pod")
-    storage[replaced] = shop.running(replaced)["metadata"]["uid"]
+
+def replace_a_pod_of_longhorn(shop):
+    name = next(iter(shop.longhorn.pods))
+    old = shop.uids()[name]
+    shop.api.delete("Pod", name)
+    shop.until(lambda: shop.uids().get(name, old) != old, "Longhorn has replaced its pod")
+    shop.running(name)
+
+
+def hot_plug(shop):
+    """KubeVirt asks for the second network in every pass, and the pod stays at rest."""
     shop.vm.networks.append("default/edge")
     shop.event(shop.vm.pod, "NetworkChangeNeedsNewPod")
-    passes = shop.vm.volume_passes
+    patches, passes = shop.vm.patches, shop.vm.volume_passes
     shop.check()
-    assert shop.converted() == shop.movable
-    assert shop.vm.patches > 1
-    assert shop.vm.volume_passes > passes
+    assert (shop.vm.patches > patches, shop.vm.volume_passes > passes) == (True, True)
     assert shop.links(shop.vm.pod) == {shop.vm.interface("default/lan")}
     assert [each["count"] for each in shop.events(shop.vm.pod, "NetworkChangeNeedsNewPod")] == [1]
-    assert 0 < shop.operator.undone <= 10
-    shop.until(lambda: "NetworkReady" in cluster.kubectl("describe", multus.CRD, "vf"), "the status is an event")
 
+
+def move_back(shop):
     before = shop.uids()
     shop.serve()
     shop.check()
@@ -198,8 +212,19 @@ def test_a_namespace_moves_and_returns_while_its_neighbours_keep_working(cluster
     shop.restart()
     shop.running("vf")
     shop.check()
-    assert shop.converted() == set()
+    assert {name for name, uid in shop.uids().items() if uid == before[name]} == set(shop.longhorn.pods)
     assert shop.links(shop.vm.pod) == set(map(shop.vm.interface, shop.vm.networks))
-    assert shop.uids().items() >= storage.items()
-    with pytest.raises(ApiError, match="exceeded quota: vfs"):
+    with pytest.raises(ApiError, match="exceeded quota: vfs,"):
         shop.create(annotated("second-vf", "default/vf"))
+
+
+def test_a_namespace_moves_and_returns_while_its_neighbours_keep_working(shop):
+    start_under_multus(shop)
+    move(shop)
+    debug_a_copy(shop)
+    replace_a_pod_of_longhorn(shop)
+    hot_plug(shop)
+    assert shop.converted() == shop.movable
+    move_back(shop)
+    assert shop.converted() == set()
+    assert 0 < shop.operator.undone <= 10
