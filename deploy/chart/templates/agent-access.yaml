@@ -46,6 +46,11 @@ rules:
   - apiGroups: [""]
     resources: [pods]
     verbs: [list, watch]
+  # Read minReadySeconds, to end the old agent's standby in an upgrade.
+  - apiGroups: [apps]
+    resources: [daemonsets]
+    resourceNames: [{{ $name }}]
+    verbs: [get]
   - apiGroups: [""]
     resources: [events]
     verbs: [create, patch]

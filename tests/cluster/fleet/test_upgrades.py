@@ -73,11 +73,11 @@ class Fleet:
         chart = agent_image.released_chart() if tag == RELEASED else helm.CHART
         self.cluster.install(installation.values(self.cluster) | BASE | {"image.tag": tag} | dict(values), chart=chart)
 
-    def run(self, tag):
+    def run(self, tag, values=()):
         """Roll the image out, unless it runs already."""
         if tag != self.tag:
             self.tag = None
-            self.install(tag)
+            self.install(tag, values)
             until(lambda: self._runs(tag), f"every node has one agent, {tag}, which is ready", TIMEOUT)
             self.tag = tag
 
@@ -132,8 +132,8 @@ class Fleet:
         return [each for each in self.checker.violations if each not in self._excused]
 
     @contextlib.contextmanager
-    def stopping(self, cause, *, handover=False):
-        """Check that the upgrade in the block stops at one node. The caller undoes it."""
+    def stopping(self, cause, *, handover=False, batch=1):
+        """Check that the upgrade in the block stops at so many nodes. The caller undoes it."""
         before = self.readiness()
         # Kubernetes replaces all pods at once that have not been ready for that long.
         youngest = max(datetime.fromisoformat(since).timestamp() for since in before.values())
@@ -141,12 +141,13 @@ class Fleet:
         for event in self.cluster.api.list("Event", fieldSelector="reason=UpgradeBlocked"):
             self.cluster.api.delete("Event", event["metadata"]["name"])
         yield
-        until(lambda: any(cause in message for _, message in self.blocked()), f"an event says: {cause}", TIMEOUT)
+        until(lambda: len({node for node, text in self.blocked() if cause in text}) >= batch, cause, TIMEOUT)
         self.churn()
-        (new,) = (pod for pod in self.agents() if pod["metadata"]["name"] not in before)
-        assert {node for node, _ in self.blocked()} == {new["spec"]["nodeName"]}
+        new = [pod for pod in self.agents() if pod["metadata"]["name"] not in before]
+        assert len(new) == batch
+        assert {node for node, _ in self.blocked()} == {pod["spec"]["nodeName"] for pod in new}
         assert self.readiness().items() >= before.items()
-        assert handover or not is_ready(new)
+        assert handover or not any(map(is_ready, new))
         assert self.failures(handover=handover) == []
 
     def roll_back(self):
@@ -172,12 +173,12 @@ def fleet(session_cluster):
         until(lambda: not fleet.api.list("Pod") and not fleet.api.list("CustomResourceDefinition"), "it is gone")
 
 
-def upgrade_badly(fleet, name):
+def upgrade_badly(fleet, name, batch=1):
     bad = BAD[name]
-    values = bad.values | {"agent.minReadySeconds": MIN_READY}
+    values = bad.values | {"agent.minReadySeconds": MIN_READY} | ({"agent.maxSurge": batch} if batch > 1 else {})
     if bad.modules or bad.start:
         # A folder on the path stands in for an image with such a module, which would take a minute to import.
-        site = fleet.cluster.control_plane.disk / f"site-{fleet.tag}-{name}"
+        site = fleet.cluster.control_plane.disk / f"site-{fleet.tag}-{name}-{batch}"
         site.mkdir()
         for file, source in bad.modules.items():
             (site / file).write_text(source)
@@ -186,7 +187,7 @@ def upgrade_badly(fleet, name):
         values["plugins.tests.hostPaths"] = [{"path": str(site)}]
         values["agent.extraEnv"] = [{"name": "PYTHONPATH", "value": str(site)}]
     try:
-        with fleet.stopping(bad.cause, handover=bool(bad.start)):
+        with fleet.stopping(bad.cause, handover=bool(bad.start), batch=batch):
             fleet.install(STANDARD, values)
     finally:
         fleet.roll_back()
@@ -206,7 +207,7 @@ def test_a_bad_upgrade_from_the_last_release_stops_at_the_first_node(fleet, name
 @pytest.mark.extended
 def test_a_good_upgrade_completes(fleet):
     fleet.run(RELEASED)
-    fleet.run(STANDARD)
+    fleet.run(STANDARD, {"agent.minReadySeconds": MIN_READY, "agent.maxSurge": 3})
     fleet.churn()
     assert fleet.failures(handover=True) == []
 
@@ -215,6 +216,12 @@ def test_a_good_upgrade_completes(fleet):
 def test_a_bad_upgrade_stops_at_the_first_node(fleet, name):
     fleet.run(STANDARD)
     upgrade_badly(fleet, name)
+
+
+@pytest.mark.extended
+def test_a_bad_upgrade_of_several_nodes_at_once_stops_at_the_first_batch(fleet):
+    fleet.run(STANDARD)
+    upgrade_badly(fleet, "crash", batch=2)
 
 
 @pytest.mark.extended

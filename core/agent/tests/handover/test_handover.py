@@ -59,6 +59,26 @@ async def test_the_holder_releases_everything_before_the_new_agent_opens_the_led
     assert old.handover.reason == "another agent is the active one of this node"
 
 
+@pytest.mark.parametrize("ended_by", ["old", "new"])
+async def test_after_its_standby_the_old_agent_is_unready_but_still_takes_a_free_lock(
+    world: World, ended_by: str
+) -> None:
+    old = await world.active()
+    new = world.agent(old)
+    async with world.taking(new) as taking:
+        await world.clock.advance(1)
+        await taking
+    assert old.handover.stands_by
+
+    {"old": old, "new": new}[ended_by].handover.end_standby()
+    await world.clock.advance(60)
+    assert (old.handover.stands_by, old.gate.mode, new.state) == (False, Mode.FORWARD, State.ACTIVE)
+
+    await new.handover.stop()
+    await world.clock.advance(5)
+    assert old.state is State.ACTIVE
+
+
 async def test_calls_wait_at_the_holder_until_the_new_agent_serves(world: World) -> None:
     old = await world.active()
     new = world.agent(old)

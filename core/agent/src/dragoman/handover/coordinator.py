@@ -292,6 +292,12 @@ class Handover:
             self._state.transition(State.PASSIVE, "another agent is the active one of this node")
             self._gate.forward()
 
+    def end_standby(self) -> None:
+        """Make the old agent unready, whichever of the two this is. It would still take a free lock back."""
+        self._new_agent = None
+        if self._old_agent is not None:
+            self._old_agent.close()
+
     async def _watch_new_agent(self, new_agent: NewAgent, name: str) -> None:
         """Take the lock back once the new agent has exited."""
         await new_agent.wait_lost()

@@ -4,8 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 
+from dragoman.aio.tasks import Background
 from dragoman.app.components import Components
 from dragoman.builtin.upgrade import namespace_check, succession
+from dragoman.builtin.upgrade.standby import Standby
 from dragoman.builtin.upgrade.takeover import Takeover
 from dragoman.builtin_registry import hookimpl
 from dragoman.control.server import Handler
@@ -21,6 +23,27 @@ def extend_agent(agent: Components) -> object:
 class _Upgrade:
     def __init__(self, agent: Components) -> None:
         self._agent = agent
+        self._standby = Standby(
+            agent.side_client,
+            agent.clock,
+            node=agent.live.now.node,
+            pod_uid=agent.live.now.pod_uid,
+            state=lambda: agent.handover.state,
+            end=lambda: agent.handover.end_standby(),  # noqa: PLW0108 - the handover is built later
+        )
+
+    @hookimpl
+    def starting(self, tasks: Background) -> None:
+        if self._agent.live.now.pod_uid:
+            tasks.start(self._standby.run)
+
+    @hookimpl
+    def serving(self) -> None:
+        self._standby.role_changed.set()
+
+    @hookimpl
+    def deactivating(self) -> None:
+        self._standby.role_changed.set()
 
     @hookimpl
     def takeover(self) -> Takeover:

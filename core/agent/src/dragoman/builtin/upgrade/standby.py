@@ -1,0 +1,143 @@
+"""Ends the old agent's standby when Kubernetes misses the moment to delete its pod.
+
+The DaemonSet controller has one timer for each DaemonSet, and keeps the earliest (``updatePod`` in Kubernetes'
+pkg/controller/daemon/daemon_controller.go). Of several new pods that turn ready seconds apart, it so notices only the
+first one become available, and the rollout stalls until some pod changes. An old pod that turns unready is such a
+change, and needs no right to write. Both agents bring it about, because one may be of a release that cannot.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from http import HTTPStatus
+from typing import Final
+
+from loguru import logger
+
+from dragoman.aio.clock import Clock
+from dragoman.aio.wakeup import LogOnce, Wakeup
+from dragoman.builtin._shared.api_objects import Metadata, Pod, condition
+from dragoman.builtin._shared.collection import Page
+from dragoman.builtin._shared.views import Record
+from dragoman.handover.state import State
+from dragoman.kube.client.errors import ApiError
+from dragoman.kube.client.rest import KubeClient, decode
+from dragoman_hookspecs import DragomanError, api_path, field_selector
+from dragoman_kit.timestamps import parse_time
+
+_GRACE: Final = 3.0
+"""Seconds that Kubernetes gets to delete the old pod by itself. Its timer is set one second late."""
+_POLL: Final = 10.0
+
+
+class _Owner(Record, frozen=True, kw_only=True):
+    kind: str
+    name: str
+
+
+class _Metadata(Metadata, frozen=True, kw_only=True):
+    creation_timestamp: str = ""
+    owner_references: tuple[_Owner, ...] = ()
+
+
+class _Pod(Pod, frozen=True, kw_only=True):
+    metadata: _Metadata
+
+    @property
+    def daemon_set(self) -> str:
+        """The API path of its DaemonSet, or ""."""
+        name = next((each.name for each in self.metadata.owner_references if each.kind == "DaemonSet"), "")
+        return name and api_path("/apis/apps/v1/namespaces", self.metadata.namespace, "daemonsets", name)
+
+
+class _Spec(Record, frozen=True, kw_only=True):
+    min_ready_seconds: int = 0
+
+
+class _DaemonSet(Record, frozen=True, kw_only=True):
+    spec: _Spec
+
+
+class Standby:
+    """Calls ``end`` once the new pod is available as Kubernetes defines it, if the old one is still there.
+
+    The new agent's own opinion would not do: its pod can be unready for reasons that it does not see.
+    """
+
+    def __init__(
+        self,
+        client: KubeClient,
+        clock: Clock,
+        *,
+        node: str,
+        pod_uid: str,
+        state: Callable[[], State],
+        end: Callable[[], None],
+    ) -> None:
+        self._client = client
+        self._clock = clock
+        self._node = node
+        self._pod_uid = pod_uid
+        self._state = state
+        self._end = end
+        self._min_ready: int | None = None
+        self._warn = LogOnce(logger.warning)
+        self.role_changed = Wakeup()
+
+    async def run(self) -> None:
+        """Follow the node's two pods after each handover, until cancelled."""
+        while True:
+            await self.role_changed.wait(self._clock)
+            while (delay := await self.check()) is not None:
+                await self._clock.sleep(delay)
+
+    async def check(self) -> float | None:
+        """End the standby if that is due. Return the seconds until the next check, or None if none is needed."""
+        try:
+            return await self._check()
+        except DragomanError as error:
+            self._warn.update([f"cannot read the agent's pods and DaemonSet, so a rollout may stall here: {error}"])
+            return None if _is_denied(error) else _POLL
+
+    async def _check(self) -> float | None:
+        pods = await self._pods()
+        if not pods:
+            return None
+        min_ready = await self._read_min_ready(pods[0].daemon_set)
+        (*old, new), state = pods, self._state()
+        if not old or state is (State.PASSIVE if new.metadata.uid == self._pod_uid else State.ACTIVE):
+            return None  # there is one pod, or the old one serves
+        # The kubelet sets this time, so it is by this node's clock.
+        since = parse_time(condition(new.status.conditions, "Ready").last_transition_time)
+        if state not in {State.ACTIVE, State.PASSIVE} or not new.ready or since is None:
+            return _POLL
+        if (left := since + min_ready + _GRACE - self._clock.now()) > 0:
+            return min(left, 6 * _POLL)
+        logger.info("pod {} is available, so the old agent turns unready for Kubernetes to delete", new.metadata.name)
+        self._end()
+        return None
+
+    async def _pods(self) -> list[_Pod]:
+        """Return the pods of this agent's DaemonSet that remain on this node, the oldest first."""
+        query = {
+            "fieldSelector": field_selector({"spec.nodeName": self._node}),
+            "labelSelector": "app.kubernetes.io/name=dragoman",
+        }
+        page = decode("the agent's pods", await self._client.get("/api/v1/pods", query), Page[_Pod])
+        pods = [each for each in page.items or () if not each.metadata.deletion_timestamp]
+        own = next((each.daemon_set for each in pods if each.metadata.uid == self._pod_uid), "")
+        siblings = (each for each in pods if own and each.daemon_set == own)
+        return sorted(siblings, key=lambda each: each.metadata.creation_timestamp)
+
+    async def _read_min_ready(self, path: str) -> int:
+        """A rollback can take away the right to read the DaemonSet. The value from this agent's start then applies."""
+        try:
+            self._min_ready = decode("the DaemonSet", await self._client.get(path), _DaemonSet).spec.min_ready_seconds
+        except ApiError as error:
+            if self._min_ready is None or not _is_denied(error):
+                raise
+        return self._min_ready
+
+
+def _is_denied(error: DragomanError) -> bool:
+    return isinstance(error, ApiError) and error.status in {HTTPStatus.FORBIDDEN, HTTPStatus.NOT_FOUND}
