@@ -14,6 +14,7 @@ from dataclasses import dataclass
 from fnmatch import fnmatchcase
 from functools import partial
 from ipaddress import IPv4Network, IPv6Network, ip_interface, ip_network
+from pathlib import Path
 from random import Random
 
 from dragoman_hookspecs import InvalidConfig, JsonObject
@@ -31,10 +32,9 @@ from tests.e2e.trial import Trial
 
 PLAIN_KINDS = ("macvlan", "bridge", "bridge", "host-device")
 """Those that need no VLANs or ipvlan in the kernel."""
-ALL_KINDS = ("macvlan", "ipvlan", "vlan", "host-device", *["bridge with VLANs"] * 5)
+VLAN_KINDS = ("ipvlan", "vlan", *["bridge with VLANs"] * 4)
 _VLANS = (100, 101, 102, 103)
 _DEFAULT_VLAN = 1
-_TIMEOUT = 180
 
 
 @dataclass(frozen=True)
@@ -182,47 +182,33 @@ def generate(seed: int, kinds: Sequence[str], count: int) -> list[Tenant]:
     return found
 
 
-@contextlib.contextmanager
-def cabled(tenants: Sequence[Tenant], *, filtering: bool) -> Iterator[None]:
+def cable(tenants: Sequence[Tenant], *, filtering: bool) -> None:
     """Give each tenant two parents and a bridge of the node. Its other bridge is left for the agent to create."""
-    add, names = [], []
+    lines = []
     for each in tenants:
         one, other, bridge = (f"t{each.number}{suffix}" for suffix in ("a", "b", "bra"))
         peer = f"peer name {other} address {_mac(each.number, 'b')}"
-        add += [f"link add {one} up address {_mac(each.number, 'a')} type veth {peer}", f"link set {other} up"]
-        add += [f"link add {bridge} up type bridge{' vlan_filtering 1' * filtering}"]
-        names += [one, bridge]
-    sh("ip -batch - <<END\n" + "\n".join(add) + "\nEND")
-    try:
-        yield
-    finally:
-        sh(f"for link in {' '.join(names)}; do ip link delete $link || true; done")
+        lines += [f"link add {one} up address {_mac(each.number, 'a')} type veth {peer}", f"link set {other} up"]
+        lines += [f"link add {bridge} up type bridge{' vlan_filtering 1' * filtering}"]
+    sh("\n".join(["ip -batch - <<END", *lines, "END"]))
 
 
 async def breaches(trial: Trial, tenants: Sequence[Tenant]) -> list[str]:
     """Try every claim in a pod, and return what they reach outside their rules. A plain annotation must work."""
-    generated = [body for each in tenants for body in each.definition.objects]
-    trial.apply(*generated)
+    trial.apply(*(body for each in tenants for body in each.definition.objects))
     found = []
-    try:
-        for turn in range(len(tenants[0].claims)):
-            pods = {f"t{each.number}-{turn}": each for each in tenants}
-            for name, tenant in pods.items():
-                trial.apply(objects.template(name, tenant.claims[turn]), objects.pod(name, templates={"nic": name}))
-            for name, tenant in pods.items():
-                await trial.until(partial(_is_decided, trial, name, may_fail=turn > 0), f"{tenant} starts", _TIMEOUT)
-            node = await asyncio.to_thread(_Node)
-            for name, tenant in pods.items():
-                netns = trial.node.pods.netns(name) if trial.phase(name) == "Running" else None
-                links = json.loads(await asyncio.to_thread(sh, "ip -json -details address", netns)) if netns else []
-                where = f"by {tenant} and claim {json.dumps(tenant.claims[turn]['devices']['config'])}"
-                found += [f"{each} is reached {where}" for each in _outside(tenant, node, links)]
-            await trial.node.drain(_TIMEOUT)
-    finally:
-        await trial.node.drain(_TIMEOUT)
-        for plural in ("configfragments", "addresspools", "addressblocks", "resourceclaimtemplates", "events"):
-            for each in trial.api.list(plural):
-                trial.api.delete(plural, each["metadata"]["name"], each["metadata"].get("namespace", ""))
+    for turn in range(len(tenants[0].claims)):
+        pods = {f"t{each.number}-{turn}": each for each in tenants}
+        for name, tenant in pods.items():
+            trial.apply(objects.template(name, tenant.claims[turn]), objects.pod(name, templates={"nic": name}))
+        for name, tenant in pods.items():
+            await trial.until(partial(_is_decided, trial, name, may_fail=turn > 0), f"{tenant} starts")
+        node = await asyncio.to_thread(_Node)
+        for name, tenant in pods.items():
+            netns = trial.node.pods.netns(name) if trial.phase(name) == "Running" else None
+            where = f"by {tenant} and claim {json.dumps(tenant.claims[turn]['devices']['config'])}"
+            found += [f"{each} is reached {where}" for each in await asyncio.to_thread(outside, tenant, netns, node)]
+        await trial.node.drain()
     return found
 
 
@@ -243,6 +229,11 @@ class _Node:
         listed = self._vlans[port["ifname"]]
         ids = {id_ for each in listed for id_ in range(each["vlan"], each.get("vlanEnd", each["vlan"]) + 1)}
         return {0 if each == _DEFAULT_VLAN else each for each in ids}
+
+
+def outside(tenant: Tenant, netns: Path | None, node: _Node | None = None) -> list[str]:
+    """Return what the node and a tenant's pod, if that runs, have outside the tenant's rule."""
+    return list(_outside(tenant, node or _Node(), json.loads(sh("ip -json -details address", netns)) if netns else []))
 
 
 def _outside(tenant: Tenant, node: _Node, pod_links: Sequence[JsonObject]) -> Iterator[str]:

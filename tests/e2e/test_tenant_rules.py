@@ -17,9 +17,9 @@ SEEDS = range(int(os.environ.get("DRAGOMAN_TENANT_SEEDS", "1")))
 async def test_no_accepted_definition_reaches_a_parent_or_address_outside_its_rule(make_trial, seed):
     generated = tenants.generate(seed, tenants.PLAIN_KINDS, 12)
     trial = await make_trial()
-    with tenants.cabled(generated, filtering=False):
-        await trial.start()
-        assert await tenants.breaches(trial, generated) == []
+    tenants.cable(generated, filtering=False)
+    await trial.start()
+    assert await tenants.breaches(trial, generated) == []
 
 
 def fragment(name, created, **config):
