@@ -27,8 +27,7 @@ def attach(network, pod, folder):
     bench.attach(record, pod)
 
 
-@pytest.mark.extended
-@pytest.mark.parametrize("seed", range(3))
+@pytest.mark.parametrize("seed", [0, *(pytest.param(each, marks=pytest.mark.extended) for each in (1, 2))])
 def test_no_accepted_definition_reaches_a_vlan_outside_its_rule(seed, tmp_path):
     found = []
     for tenant in tenants.generate(seed, tenants.VLAN_KINDS, len(tenants.VLAN_KINDS)):
