@@ -56,4 +56,25 @@ AREAS = {
         # guard against None, or a condition that only saves a read or a wait.
         survivors=69,
     ),
+    "endpoints": Area(
+        sources=("dragoman_endpoints/_[!_]*.py",),
+        tests=("plugins/endpoints/tests",),
+        # Each changes the length of a name or message, or only saves a pass or a request.
+        survivors=15,
+    ),
+    "multus-rules": Area(
+        sources=tuple(
+            f"dragoman_multus/{name}.py" for name in ("_controller/rules", "_controller/conflicts", "_spans")
+        ),
+        tests=tuple(f"plugins/multus/tests/test_{name}.py" for name in ("rules", "conflicts", "rule_details")),
+        # Most change a starting value that sorts before every address.
+        survivors=12,
+    ),
+    "bridge": Area(
+        sources=("dragoman_bridge/_[!_]*.py",),
+        tests=("plugins/bridge/tests", "-k", "not TestCreatedBridge"),
+        # A third need what only tests/lab has: a bridge that filters VLANs. Most others change an unused field of a
+        # BPF instruction, or a condition that only saves a read.
+        survivors=60,
+    ),
 }

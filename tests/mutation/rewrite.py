@@ -37,6 +37,8 @@ def _undecorated(statement: ast.stmt) -> list[ast.stmt]:
     decorators = [ast.unparse(each) for each in statement.decorator_list]
     if {"staticmethod", "classmethod"} & set(decorators):  # mutmut handles these
         return [statement]
+    # Each mutant runs in a fork, and would get the original's results from a cache.
+    decorators = [each for each in decorators if not each.startswith("functools.lru_cache")]
     plain = copy.copy(statement)
     plain.decorator_list = []
     return [plain, *(ast.parse(f"{plain.name} = {each}({plain.name})").body[0] for each in reversed(decorators))]

@@ -1,6 +1,7 @@
 """The bridge manager against the kernel, inspected with iproute2. The lab tests VLANs, which many kernels lack."""
 
 import json
+import shlex
 import socket
 import subprocess
 from dataclasses import replace
@@ -128,6 +129,7 @@ def test_a_link_that_took_the_name_of_the_bridge_is_left_alone(host, tmp_path):
     change("link delete br0; link add br0 type veth")
     assert bench.verify(record)[0].drift == ("bridge br0 does not exist",)
     assert "br0 is not a bridge" in bench.recover(record)[0].message
+    assert bench.recover(bench.remember(record))[0].outcome is Recovery.INTACT  # Its link may be in a pod already.
     bench.free(record)
     assert "br0" in host_links()
 
@@ -176,6 +178,7 @@ def test_frames_from_another_mac_are_dropped_before_the_bridge_learns_it(host, t
         ("bridge link set dev PORT isolated off", "isolation is off"),
         ("bridge link set dev PORT hairpin on", "hairpin is on"),
         ("tc qdisc delete dev PORT ingress", "no spoof check"),
+        ("tc filter replace dev PORT ingress pref 1 handle 1 bpf da bytecode '1,6 0 0 0'", "no spoof check"),
     ],
 )
 def test_drift_is_reported_and_repaired_under_the_pod(host, tmp_path, damage, drift):
@@ -183,7 +186,7 @@ def test_drift_is_reported_and_repaired_under_the_pod(host, tmp_path, damage, dr
     options = {"spoof_check": True, "port_isolation": True, "promiscuous_bridge": True, "gateway_addresses": GATEWAYS}
     with netns.pod() as pod:
         record = bench.attach(bench.prepare(claim(bench, **options)), pod.netns)
-        subprocess.run(damage.replace("PORT", port_name(record)).split(), check=True)
+        subprocess.run(shlex.split(damage.replace("PORT", port_name(record))), check=True)
         assert drift in bench.verify(record)[0].drift[0]
         assert bench.recover(record)[0].outcome is Recovery.INTACT
         assert bench.verify(record)[0].drift == ()

@@ -128,15 +128,20 @@ OTHER = "via 203.0.113.1 dev eth0 onlink"
         ),
         ("route add fd00:1::/48 dev eth0", "fd00:1::1/64", "lies in the node's route for fd00:1::/48 on eth0"),
         ("", "192.0.2.1/24", "overlaps the node's address 192.0.2.10/32 on eth0"),
+        (
+            "address add 2001:db8:1::10/64 dev br0 nodad",
+            "2001:db8:1::1/64",
+            "overlaps the node's address 2001:db8:1::10/64 on br0",
+        ),
         ("", "10.200.0.1/24", "has the API server 10.200.0.9 in its subnet"),
     ],
 )
 def test_a_gateway_that_would_take_traffic_of_the_node_is_refused(routed, tmp_path, routes, gateway, reason):
     change(routes)
-    bench = manager(tmp_path)
+    before, bench = addresses("br0"), manager(tmp_path)
     with pytest.raises(DeviceError, match=re.escape(f"gateway address {gateway} {reason}; use another subnet")):
         bench.prepare(claim(bench, gateway_addresses=("198.51.100.1/24", gateway)))
-    assert addresses("br0") == []
+    assert addresses("br0") == before
 
 
 @pytest.mark.parametrize(

@@ -1,13 +1,15 @@
 """A bridge of the node that is gone, or has no way to the network."""
 
+import queue
 import re
+import threading
 import uuid
 from pathlib import Path
 
 import pytest
 
 from dragoman_bridge import BridgeEntry, BridgeSettings, plugin
-from dragoman_hookspecs import DeviceError, HostPaths, Recovery
+from dragoman_hookspecs import DeviceError, HostPaths, Recovery, WatchDevices
 from dragoman_testkit import netns
 from dragoman_testkit.bench import Bench, host_links
 
@@ -95,6 +97,25 @@ def test_a_bridge_that_was_removed_for_good_is_created_once_its_file_is_deleted(
     assert (health(bench), "br0" in host_links()) == ("", False)
 
 
+def test_deleting_the_file_causes_a_scan(host, tmp_path):
+    bench, hints, stopped = manager(tmp_path, create=True), queue.SimpleQueue(), threading.Event()
+    ip("link add br0 type bridge")
+    bench.scan()
+    ip("link delete br0")
+    file = tmp_path / "node-bridges/br0"
+    request = WatchDevices(changed=lambda: hints.put(file.exists()), stopped=stopped)
+    watch = threading.Thread(target=bench.manager.watch_devices, args=(request,))
+    watch.start()
+    try:
+        assert hints.get(timeout=30)
+        file.unlink()
+        while hints.get(timeout=30):
+            pass
+    finally:
+        stopped.set()
+        watch.join()
+
+
 def test_a_bridge_without_an_uplink_is_awaited_only_until_the_next_reboot(host, tmp_path):
     """The CNI bridge plugin leaves such a bridge behind."""
     ip("link add br0 up type bridge")
@@ -116,7 +137,7 @@ def test_a_damaged_file_still_protects_the_bridge(node_bridge, tmp_path, content
 def test_a_bridge_is_protected_while_its_file_cannot_be_written(node_bridge, tmp_path, caplog):
     (tmp_path / "node-bridges").touch()
     bench = manager(tmp_path, create=True)
-    assert [health(bench), health(bench)] == ["", ""]
+    assert [health(bench) for _ in range(3)] == [""] * 3
     assert caplog.text.count("cannot record that bridge br0 is the node's") == 1
     ip("link delete br0")
     assert "br0 is gone" in health(bench)
