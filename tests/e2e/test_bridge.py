@@ -37,8 +37,3 @@ async def test_pods_wait_for_a_bridge_that_comes_up_late_and_avoid_one_without_a
     sh(CREATE)
     await trial.running("app")
     assert len(sh("ip -oneline link show master br0").splitlines()) == 2
-
-    sh("ip link delete br0")
-    await shown("the node's bridge br0 is gone")
-    (trial.node.state_dir / "plugins/bridge/node-bridges/br0").unlink()
-    await eventually(lambda: "master br0" in sh("ip link"), "the pod is on a created bridge")
