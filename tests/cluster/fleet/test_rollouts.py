@@ -72,18 +72,12 @@ class Release:
 
     @contextlib.contextmanager
     def _starting_apart(self, old):
-        names = [node.name for node in self.cluster.nodes]
-        for name in names:
-            (self._gates / name).touch()
+        """The last pod must turn ready before the first is available, or its own timer would be kept."""
+        (gate := self._gates / self.cluster.nodes[-1].name).touch()
         yield
-        for count, name in enumerate(names, start=1):
-            (self._gates / name).unlink()
-            if count < len(names):
-                until(lambda count=count: self._count_ready(old) >= count, f"the new pod on {name} is ready", TIMEOUT)
-                time.sleep(APART)
-
-    def _count_ready(self, old):
-        return sum(is_ready(pod) for name, pod in self.pods().items() if name not in old)
+        until(lambda: any(is_ready(pod) for name, pod in self.pods().items() if name not in old), "one is up", TIMEOUT)
+        time.sleep(APART)
+        gate.unlink()
 
 
 def _seconds(text):
