@@ -6,7 +6,7 @@ import sys
 
 import pytest
 
-from tests.cluster import agent_image, image, multus, neighbours
+from tests.cluster import agent_image, image, multus, neighbours, objects
 from tests.cluster.api import ApiError
 from tests.cluster.case import Case
 from tests.cluster.cluster import fresh_cluster
@@ -179,7 +179,8 @@ def move(shop):
 
 
 def debug_a_copy(shop):
-    shop.cluster.kubectl("debug", "--namespace=shop", "edge", "--copy-to=copy", f"--set-image=app={image.BUSYBOX}")
+    container = (f"--image={image.BUSYBOX}", "--image-pull-policy=Never", "--", "sh", "-c", objects.FOREVER)
+    shop.cluster.kubectl("debug", "--namespace=shop", "edge", "--copy-to=copy", *container)
     shop.running("copy")
     assert shop.links("copy") == set()
     shop.delete("copy")
