@@ -54,6 +54,8 @@ class ClaimService:
         self._context = context
         self._workers = workers
         self._rebuild = rebuild
+        self._preparing: dict[object, str] = {}
+        """The claim UID of each running prepare that no unprepare has overtaken."""
         self.before_prepare: Callable[[Claim], Awaitable[None]] | None = None
         self.on_prepared: Callable[[ClaimRef, Claim | None, Failure | None], None] = lambda *_: None
         self.on_unprepare: Callable[[ClaimRef], None] = lambda _: None
@@ -93,14 +95,18 @@ class ClaimService:
         return Released(claim=claim.path, devices=tuple(row.key.device for row in rows), taken=taken)
 
     async def _prepare(self, ref: ClaimRef) -> PrepareAnswer:
-        claim = None
+        claim, call = None, object()
+        self._preparing[call] = ref.uid
         try:
             claim = await self._read(ref)
             outcome = await self._until_prepared(ref, claim)
             devices = describe.answer(self._context, outcome.rows, outcome.files or {})
         except Exception as error:  # noqa: BLE001 - one claim must not fail the batch
-            self.on_prepared(ref, claim, Failure(error))
+            if call in self._preparing:  # otherwise nothing would ever clear the failure
+                self.on_prepared(ref, claim, Failure(error))
             return PrepareAnswer(error=_log_failure(ref, "prepared", error))
+        finally:
+            self._preparing.pop(call, None)
         self.on_prepared(ref, claim, None)
         names = ", ".join(device.device for device in devices)
         logger.bind(claim=ref.label).info("{} is prepared: {}", ref, names or "no devices")
@@ -150,6 +156,7 @@ class ClaimService:
         return unpreparing or holder.state is AllocationState.FREEING or holder.claim.path == ref.path
 
     async def _unprepare(self, ref: ClaimRef) -> str:
+        self._preparing = {call: uid for call, uid in self._preparing.items() if uid != ref.uid}
         self.on_unprepare(ref)
         try:
             await self._rebuild.wait_for(ref)
