@@ -6,6 +6,7 @@ from dataclasses import replace
 import pytest
 
 from dragoman_addresses import pool_provider
+from dragoman_addresses.pool._reservations import RESERVATIONS
 from dragoman_addresses.spec import POOLS
 from dragoman_hookspecs import Context, DeviceError, RecoverAddresses, Route
 from dragoman_testkit.contract.addresses import RunningProvider
@@ -111,6 +112,7 @@ def test_an_ordinary_claim_needs_no_request(api, start, network):
     provider = start()
     provider.release(provider.assign())
     api.put(POOLS, address_pool("unrelated", "10.1.0.0/16"))
+    api.wait_for(lambda: api.listed[RESERVATIONS])  # A provider that starts lists these in the background.
     api.requests.clear()
 
     leases = [provider.assign(), provider.assign()]
