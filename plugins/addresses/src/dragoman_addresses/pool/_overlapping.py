@@ -26,7 +26,7 @@ _ADDRESS = "dragoman.dev/address"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Reservation:
+class OverlappingReservation:
     """``network`` is whereabouts' ``network_name``, and ``address`` is numbered on the default network."""
 
     namespace: str
@@ -53,7 +53,7 @@ class OverlappingReservations:
         self._label = label
         self.path = api_path(f"/apis/{API_VERSION}/{_PLURAL}", labels={HOLDER_LABEL: label})
 
-    def take(self, wanted: Reservation) -> set[int]:
+    def take(self, wanted: OverlappingReservation) -> set[int]:
         """Reserve an address of this node's blocks. If that fails, return it and all that whereabouts has reserved."""
         if self.create(wanted):
             return set()
@@ -67,7 +67,7 @@ class OverlappingReservations:
             self._delete(existing)  # The node that had the block before has not removed it yet.
         return set() if self.create(wanted) else theirs | {wanted.address}
 
-    def create(self, wanted: Reservation) -> bool:
+    def create(self, wanted: OverlappingReservation) -> bool:
         """Return False if it exists."""
         metadata = {
             "name": wanted.name,

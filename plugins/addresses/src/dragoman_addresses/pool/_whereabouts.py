@@ -18,7 +18,7 @@ from typing import Any
 
 from dragoman_addresses import ipset
 from dragoman_addresses.ipset import IpSet
-from dragoman_addresses.pool._overlapping import API_VERSION, OWN, OverlappingReservations, Reservation
+from dragoman_addresses.pool._overlapping import API_VERSION, OWN, OverlappingReservation, OverlappingReservations
 from dragoman_addresses.pool._reservations import find_pod
 from dragoman_addresses.pool.blocks import holder_label
 from dragoman_addresses.pool.cache import ANY_REFUSAL
@@ -158,7 +158,7 @@ class Whereabouts:
         denied = [_unrecorded(pool) for pool, own in using if own & unrecorded]
         return [*map(_duplicate, sorted(duplicates)), *denied]
 
-    def _reserve(self, wanted: Iterable[Reservation]) -> set[int]:
+    def _reserve(self, wanted: Iterable[OverlappingReservation]) -> set[int]:
         """Return addresses to avoid, if one of the wanted ones is reserved for another."""
         try:
             return next(filter(None, map(self.reservations.take, wanted)), set())
@@ -169,7 +169,7 @@ class Whereabouts:
             self.was_denied = True
             return set()
 
-    def _restore(self, wanted: Sequence[Reservation], existing: Collection[tuple[str, str]]) -> set[int]:
+    def _restore(self, wanted: Sequence[OverlappingReservation], existing: Collection[tuple[str, str]]) -> set[int]:
         """Create the missing reservations. Returns their addresses if the agent may not."""
         missing = [each for each in wanted if (each.namespace, each.name) not in existing]
         try:
@@ -278,11 +278,11 @@ def _uid(body: JsonObject) -> str:
     return str(body["metadata"]["uid"])
 
 
-def _reservations(pool: Pool, shared: Iterable[_IpPool], addresses: Collection[int]) -> list[Reservation]:
+def _reservations(pool: Pool, shared: Iterable[_IpPool], addresses: Collection[int]) -> list[OverlappingReservation]:
     """whereabouts looks for them in the namespace of its IPPools."""
     assert pool.whereabouts is not None
     return [
-        Reservation(namespace=namespace, network=pool.whereabouts.network_name, address=address)
+        OverlappingReservation(namespace=namespace, network=pool.whereabouts.network_name, address=address)
         for namespace in sorted({each.body["metadata"]["namespace"] for each in shared})
         for address in sorted(addresses)
     ]
