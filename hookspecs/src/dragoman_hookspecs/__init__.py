@@ -6,6 +6,7 @@ specified in ``dragoman_hookspecs.hooks``.
 """
 
 from dragoman_hookspecs._api_paths import api_path, field_selector, label_selector
+from dragoman_hookspecs._claim_config import merge_parameters, select_parameters
 from dragoman_hookspecs.allocations import (
     AddressLease,
     Allocation,
@@ -230,4 +231,6 @@ __all__ = [
     "hookimpl",
     "json_key",
     "label_selector",
+    "merge_parameters",
+    "select_parameters",
 ]

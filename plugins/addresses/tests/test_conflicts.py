@@ -142,3 +142,14 @@ def test_truncated_data_changes_nothing(cut):
 
     expected = {f"{IP}@blue": ("pool", "lan", "eth1, VLAN 5", "x"), "10.0.0.1": ("static", "", "eth1, VLAN 5", "x")}
     assert facts(short) == facts(whole) == expected
+
+
+def test_the_parameters_of_a_request_for_admin_access_do_not_apply_to_the_device():
+    body = static("x", vlan=5)
+    (entry,), allocated = body["status"]["devices"], body["status"]["allocation"]["devices"]
+    del entry["data"]["config"]
+    allocated["results"].insert(0, allocated["results"][0] | {"request": "watch", "adminAccess": True})
+    opaque = {"driver": entry["driver"], "parameters": {"vlan": 6}}
+    allocated["config"].append({"source": "FromClaim", "requests": ["watch"], "opaque": opaque})
+
+    assert [each.link.vlan for each in usages(body)] == [5]

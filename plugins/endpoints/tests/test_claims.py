@@ -88,6 +88,13 @@ def test_one_limit_among_the_configs_of_a_definition_is_enough():
     assert published(body) == ["192.0.2.7"]
 
 
+def test_objects_in_the_configs_of_a_class_merge_as_on_the_node():
+    body = claim(DB, V4, of_class={"reportAs": {"name": "shop/lan"}})
+    later = {"driver": DRIVER, "parameters": {"reportAs": {"dns": {"domain": "example.com"}}}}
+    allocation(body)["config"].append({"source": "FromClass", "opaque": later})
+    assert [link.definition for link in read_links(body, DRIVER)] == ["shop/lan"]
+
+
 def test_dhcp_vouches_only_for_ipv4():
     assert published(claim(DB, V4, V6, assigned={}, of_claim={"dhcp": True})) == ["192.0.2.7"]
 

@@ -10,9 +10,8 @@ import contextlib
 import ipaddress
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
-from typing import Any
 
-from dragoman_hookspecs import JsonObject, values
+from dragoman_hookspecs import JsonObject, merge_parameters, select_parameters, values
 
 Address = ipaddress.IPv4Address | ipaddress.IPv6Address
 _STATUS_VERSION = "status.dragoman.dev/v1"
@@ -50,14 +49,14 @@ def _links(claim: JsonObject, entry: JsonObject) -> list[Link]:
     result = next(each for each in allocation["results"] if all(each.get(key) == entry.get(key) for key in keys))
     if result.get("adminAccess"):
         return []
-    of_class, of_claim = (_configs(allocation, result, source) for source in ("FromClass", "FromClaim"))
+    of_class, of_claim = select_parameters(allocation.get("config") or (), result["driver"], result["request"])
     present = [each for each in _hosts(entry["networkData"].get("ips")) if _is_routable(each)]
     addresses, refused = _vetted(present, data.get("addresses") or {}, of_class, of_claim)
     attached = (data.get("attachment") or {}).get("podUID")
     # A vfio device is attached to no pod: every pod of the claim can open it.
     pods = [attached] if attached else [each["uid"] for each in claim["status"]["reservedFor"]]
     device_class = _device_class(claim, result["request"])
-    definition = str((_last(of_class, "reportAs") or {}).get("name", ""))
+    definition = str((merge_parameters(of_class).get("reportAs") or {}).get("name", ""))
     return [
         Link(pod_uid=str(uid), device_class=device_class, definition=definition, addresses=addresses, refused=refused)
         for uid in pods
@@ -68,34 +67,20 @@ def _vetted(
     present: Sequence[Address], assigned: JsonObject, of_class: Sequence[JsonObject], of_claim: Sequence[JsonObject]
 ) -> tuple[tuple[Address, ...], tuple[Address, ...]]:
     """Return the addresses that may be published, and the static ones that may not."""
-    configs = [*of_class, *of_claim]
-    static = set(_hosts(_last(configs, "addresses")))
+    defaults, merged = merge_parameters(of_class), merge_parameters([*of_class, *of_claim])
+    static = set(_hosts(merged.get("addresses")))
     # The node has refused the claim unless its addresses keep the class's rule.
     limits = [each["allowed"]["addresses"] for each in of_class if "addresses" in (each.get("allowed") or ())]
     # The class of a Multus definition allows any address because Multus does, not because an administrator chose to.
-    has_rule = any(each.keys() & {"within", "values"} for each in limits) if _last(of_class, "reportAs") else limits
-    trusted = {*_hosts(assigned.get("addresses")), *(static if has_rule else _hosts(_last(of_class, "addresses")))}
-    inherits = "addresses" in (str(each).lower() for each in _last(configs, "inherit") or ())
-    dhcp = values.BOOLEAN.normalise(_last(configs, "dhcp")) is True
+    has_rule = any(each.keys() & {"within", "values"} for each in limits) if defaults.get("reportAs") else limits
+    trusted = {*_hosts(assigned.get("addresses")), *(static if has_rule else _hosts(defaults.get("addresses")))}
+    inherits = "addresses" in (str(each).lower() for each in merged.get("inherit") or ())
+    dhcp = values.BOOLEAN.normalise(merged.get("dhcp")) is True
     for address in present:
         if address not in static and (inherits or assigned.get("needs_link") or (dhcp and address.version == 4)):
             trusted.add(address)
     refused = static - trusted
     return tuple(each for each in present if each in trusted), tuple(each for each in present if each in refused)
-
-
-def _configs(allocation: JsonObject, result: JsonObject, source: str) -> list[JsonObject]:
-    names = {result["request"], result["request"].partition("/")[0]}
-    return [
-        each["opaque"]["parameters"]
-        for each in allocation.get("config") or ()
-        if each["source"] == source and (each.get("opaque") or {}).get("driver") == result["driver"]
-        if not each.get("requests") or names.intersection(each["requests"])
-    ]
-
-
-def _last(configs: Sequence[JsonObject], key: str) -> Any:
-    return next((each[key] for each in reversed(configs) if key in each), None)
 
 
 def _device_class(claim: JsonObject, request: str) -> str:

@@ -11,7 +11,7 @@ from dataclasses import dataclass, field
 from typing import NamedTuple
 
 from dragoman_addresses import ipset
-from dragoman_hookspecs import JsonObject, values
+from dragoman_hookspecs import JsonObject, merge_parameters, select_parameters, values
 
 CLAIMS = tuple(f"/apis/resource.k8s.io/{version}/resourceclaims" for version in ("v1", "v1beta2", "v1beta1"))
 _STATUS_VERSION = "status.dragoman.dev/v1"
@@ -101,15 +101,13 @@ def _sources(config: JsonObject, answer: JsonObject, ips: list[str] | tuple[()])
 
 
 def _allocated_config(claim: JsonObject, entry: JsonObject) -> JsonObject:
-    """Return the parameters as written. The agent has accepted them, and a claim's come after its class's."""
+    """Return the parameters as written. The agent has accepted them."""
     devices = claim["status"]["allocation"]["devices"]
-    results = [each for each in devices["results"] if _device(each) == _device(entry)]
-    requests = {name for each in results for name in (each["request"], each["request"].partition("/")[0])}
-    merged: JsonObject = {}
-    for each in sorted(devices.get("config") or (), key=lambda each: each["source"] != "FromClass"):
-        opaque = each.get("opaque") or {}
-        if opaque.get("driver") == entry["driver"] and requests.intersection(each.get("requests") or requests):
-            merged |= opaque["parameters"]
+    results = (each for each in devices["results"] if _device(each) == _device(entry) and not each.get("adminAccess"))
+    if (result := next(results, None)) is None:
+        return {}
+    of_class, of_claim = select_parameters(devices.get("config") or (), entry["driver"], result["request"])
+    merged = merge_parameters([*of_class, *of_claim])
     return merged | {"dhcp": values.BOOLEAN.normalise(merged.get("dhcp"))}
 
 

@@ -1,19 +1,17 @@
-"""Opaque parameters: which entries reach a device, how they merge, which keys its kind takes.
+"""Opaque parameters: what a device gets from the entries of its class and claim, and which keys its kind takes.
 
-Order of the rules: entries of this driver only; those of the class before those of the claim; key by key, and inside
-objects key by key as well; a key that the class lists in ``locked`` keeps the class's value. A reference to a
-request covers its sub-requests, an empty list covers all requests (resource.k8s.io, DeviceAllocationConfiguration).
+The merged parameters are normalised, checked against the class's policy, and decoded.
 """
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import dataclass, replace
-from typing import Any, TypeVar
+from typing import TypeVar
 
 from dragoman.model.claims import policy
-from dragoman.model.claims.claim import OpaqueConfig, base_request
-from dragoman_hookspecs import Fault, InvalidConfig, JsonObject, Parameters
+from dragoman.model.claims.claim import OpaqueConfig
+from dragoman_hookspecs import Fault, InvalidConfig, JsonObject, Parameters, merge_parameters, select_parameters
 from dragoman_hookspecs.descriptors import Schema
 from dragoman_hookspecs.parameter_rules import check_parameters, check_values
 from dragoman_kit import schema
@@ -38,9 +36,15 @@ class Kind:
         return self.applies | (frozenset(schema.keys(self.own)) if self.own else frozenset())
 
 
+def _select(configs: Sequence[OpaqueConfig], driver: str, request: str) -> tuple[list[JsonObject], list[JsonObject]]:
+    opaques = ((each, {"driver": each.driver, "parameters": dict(each.parameters)}) for each in configs)
+    entries = ({"source": each.source, "requests": each.requests, "opaque": opaque} for each, opaque in opaques)
+    return select_parameters(entries, driver, request)
+
+
 def covers(config: OpaqueConfig, request: str) -> bool:
     """Return whether an entry is for a request (full reference)."""
-    return not config.requests or request in config.requests or base_request(request) in config.requests
+    return any(_select([config], config.driver, request))
 
 
 def merge(configs: Sequence[OpaqueConfig], driver: str, request: str, own: Collection[str] = ()) -> JsonObject:
@@ -49,17 +53,18 @@ def merge(configs: Sequence[OpaqueConfig], driver: str, request: str, own: Colle
     ``own`` are keys of the manager, which may be older than a class's key of the same name.
     Raises ``InvalidConfig`` if an entry is malformed or a claim uses a key that belongs to the class.
     """
-    merged: JsonObject = {}
-    rules, reserved = policy.KEYS.difference(own), policy.CLASS_KEYS.difference(own)
-    ours = [config for config in configs if config.driver == driver and covers(config, request)]
-    for config in sorted(ours, key=lambda config: config.source != "FromClass"):
-        if faults := schema.json_errors(dict(config.parameters)):  # first, because the rest recurses
+    return _merge(*_select(configs, driver, request), own)
+
+
+def _merge(of_class: Sequence[JsonObject], of_claim: Sequence[JsonObject], own: Collection[str]) -> JsonObject:
+    for entry in (*of_class, *of_claim):
+        if faults := schema.json_errors(entry):  # first, because normalising and decoding recurse
             raise InvalidConfig(faults)
-        if config.source != "FromClass" and (keys := reserved & config.parameters.keys()):
+    for entry in of_claim:
+        if keys := policy.CLASS_KEYS.difference(own) & entry.keys():
             raise InvalidConfig(Fault(key, "belongs to the parameters of a device class") for key in sorted(keys))
-        values = {key: value for key, value in config.parameters.items() if key not in rules}
-        merged = _overlay(merged, values)
-    return merged
+    rules = policy.KEYS.difference(own)
+    return {key: value for key, value in merge_parameters([*of_class, *of_claim]).items() if key not in rules}
 
 
 def effective(
@@ -82,17 +87,15 @@ def effective(
     ``namespace`` is the claim's, if it is known. Raises ``InvalidConfig`` with every fault and its path.
     """
     schemas, own_keys = _schemas(kind, *others, *installed), schema.keys(kind.own) if kind.own else ()
-    merged = _normalise(merge(configs, driver, request, own_keys), schemas)
-    of_class = [
-        each for each in configs if (each.source, each.driver) == ("FromClass", driver) and covers(each, request)
-    ]
+    of_class, of_claim = _select(configs, driver, request)
+    merged = _normalise(_merge(of_class, of_claim, own_keys), schemas)
     known = kind.keys.union(*(other.keys for other in others))
     faults = [_not_applicable(key, kind) for key in sorted(merged.keys() - known)]
     try:
-        policies = policy.parse((each.parameters for each in of_class), schemas, policy.KEYS.difference(own_keys))
+        policies = policy.parse(of_class, schemas, policy.KEYS.difference(own_keys))
         faults += policy.namespace_violations(policies, namespace) if namespace else []
         if class_known:
-            defaults = _normalise(merge(of_class, driver, request, own_keys), schemas)
+            defaults = _normalise(_merge(of_class, (), own_keys), schemas)
             faults += policy.violations(policies, defaults, merged, kind.own)
     except InvalidConfig as error:
         faults += error.faults
@@ -165,13 +168,3 @@ def _decode(class_: type[T], values: JsonObject, faults: list[Fault]) -> T | Non
     except InvalidConfig as error:
         faults += error.faults
         return None
-
-
-def _overlay(base: Mapping[str, Any], top: Mapping[str, Any]) -> JsonObject:
-    out = dict(base)
-    for key, value in top.items():
-        old = out.get(key)
-        # addressFrom names one provider, so two of them cannot be merged.
-        mergeable = isinstance(old, dict) and isinstance(value, dict) and key != "addressFrom"
-        out[key] = _overlay(out[key], value) if mergeable else value
-    return out

@@ -1,0 +1,44 @@
+"""Selects and merges the opaque parameters of a claim, for the agent and for controllers that read claims."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+
+from dragoman_hookspecs.allocations import JsonObject
+
+
+def select_parameters(
+    config: Iterable[JsonObject], driver: str, request: str
+) -> tuple[list[JsonObject], list[JsonObject]]:
+    """Return the parameters in ``status.allocation.devices.config`` that reach a request: the class's, and the claim's.
+
+    ``request`` is that of an allocation result. An entry for a request covers its sub-requests, and one that names
+    none covers all (resource.k8s.io, DeviceAllocationConfiguration).
+    """
+    names = {request, request.partition("/")[0]}
+    of_class: list[JsonObject] = []
+    of_claim: list[JsonObject] = []
+    for entry in config:
+        opaque = entry.get("opaque") or {}
+        if opaque.get("driver") == driver and names.intersection(entry.get("requests") or names):
+            (of_class if entry["source"] == "FromClass" else of_claim).append(opaque["parameters"])
+    return of_class, of_claim
+
+
+def merge_parameters(parameters: Iterable[JsonObject]) -> JsonObject:
+    """Merge parameters as the agent does, without checking them. Pass the class's before the claim's.
+
+    A later value replaces an earlier one. Objects merge key by key, except ``addressFrom``, which names one provider.
+    """
+    merged: JsonObject = {}
+    for each in parameters:
+        pending = [(merged, each)]  # no recursion: a tenant chooses the depth
+        while pending:
+            base, top = pending.pop()
+            for key, value in top.items():
+                if isinstance(base.get(key), dict) and isinstance(value, dict) and key != "addressFrom":
+                    base[key] = dict(base[key])
+                    pending.append((base[key], value))
+                else:
+                    base[key] = value
+    return merged
