@@ -65,3 +65,9 @@ def test_a_destination_is_default_or_a_network() -> None:
 def test_a_dns_label_has_no_dots_or_capitals(label: str) -> None:
     assert rules.dns_label("a" * 63) is None
     assert rules.dns_label(label) is not None
+
+
+@pytest.mark.parametrize("name", ["", "a.", ".a", "a..b", "a-.b", "A.b", "a_b", "a" * 254, "a.b\n"])
+def test_a_dns_subdomain_limits_only_its_whole_length(name: str) -> None:
+    assert rules.dns_subdomain("a" * 251 + ".b") is None
+    assert rules.dns_subdomain(name) is not None

@@ -25,7 +25,9 @@ _RESERVED_INTERFACE_NAMES = frozenset({"lo", "all", "default"})
 # '/' and '..' would leave the sysctl folder, ':' marks an alias, and '%' is a pattern that the kernel fills in.
 _INTERFACE_NAME = re.compile(r"[!-~]+", re.ASCII)
 _SYSCTL_LEAF = re.compile(r"[a-z0-9_]+", re.ASCII)
-_DNS_LABEL = re.compile(r"[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?", re.ASCII)
+_DNS_LABEL_LENGTH = 63
+_DNS_SUBDOMAIN_LENGTH = 253
+_DNS_PART = re.compile(r"[a-z0-9]([-a-z0-9]*[a-z0-9])?")
 
 
 def interface_name(name: str) -> str | None:
@@ -98,8 +100,16 @@ def route_destination(text: str) -> str | None:
 
 def dns_label(name: str) -> str | None:
     """Check a DNS label (RFC 1123), which device names and claim names in paths are."""
-    if not _DNS_LABEL.fullmatch(name):
+    if len(name) > _DNS_LABEL_LENGTH or not _DNS_PART.fullmatch(name):
         return (
             f"{name!r} is not a DNS label: at most 63 of a-z, 0-9 and '-', beginning and ending with a letter or digit"
         )
+    return None
+
+
+def dns_subdomain(name: str) -> str | None:
+    """Check a DNS subdomain as the API server does for the names of most objects: one part may be longer than 63."""
+    if len(name) > _DNS_SUBDOMAIN_LENGTH or not all(map(_DNS_PART.fullmatch, name.split("."))):
+        rule = "at most 253 of a-z, 0-9, '-' and '.', with a letter or digit at each end"
+        return f"{name!r} is not a DNS subdomain: {rule}"
     return None

@@ -10,7 +10,6 @@ from typing import Literal
 from dragoman_hookspecs import Fault, InvalidConfig, rules
 
 _NAME = re.compile(r"[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?")
-_MAX_PREFIX = 253
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -59,7 +58,7 @@ class LabelSelector:
 
 def _key_error(key: str) -> str | None:
     prefix, slash, name = key.rpartition("/")
-    bad_prefix = slash and (len(prefix) > _MAX_PREFIX or any(map(rules.dns_label, prefix.split("."))))
+    bad_prefix = slash and rules.dns_subdomain(prefix)
     return None if _NAME.fullmatch(name) and not bad_prefix else f"{key!r} is not a valid label key"
 
 

@@ -2,22 +2,21 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
 from dragoman_hookspecs import HOST_ONLY, InvalidConfig, rules
+from dragoman_hookspecs.rules import dns_subdomain
 from dragoman_hookspecs.values import Seconds
 
 CNI_VERSIONS = ("0.3.0", "0.3.1", "0.4.0", "1.0.0", "1.1.0")
-_LABEL = "[a-z0-9]([-a-z0-9]*[a-z0-9])?"
 
 
 def pool_name_error(name: str) -> str | None:
     """Return why the API server refuses this name for an AddressPool, or None."""
-    if len(name) <= 253 and re.fullmatch(rf"{_LABEL}(\.{_LABEL})*", name):
+    if dns_subdomain(name) is None:
         return None
     return f"{name!r} cannot be a pool's name: at most 253 of a-z, 0-9, '-' and '.', with a letter or digit at each end"
 

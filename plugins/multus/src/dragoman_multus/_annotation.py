@@ -8,7 +8,6 @@ from dragoman_hookspecs import Fault, InvalidConfig, JsonObject, rules, values
 from dragoman_multus import _go_json
 from dragoman_multus._chained import rate_limit
 from dragoman_multus._go_json import Cidr, Fields, Findings, Ip, parse_cidr, parse_ip, shown
-from dragoman_multus._names import is_object_name
 from dragoman_multus._network import NetworkName
 
 MAX_ATTACHMENTS = 32
@@ -76,7 +75,7 @@ def _short_entry(item: str) -> JsonObject:
 
 def _attachment(entry: Fields, namespace: str, position: int) -> Attachment:
     network = NetworkName(entry.text("namespace") or namespace, entry.text("name"))
-    if not is_object_name(network.name):
+    if rules.dns_subdomain(network.name):
         entry.error("name", f"{shown(network.name)} is not the name of a network")
     if entry.text("namespace") and (message := rules.dns_label(network.namespace)):
         entry.error("namespace", message)

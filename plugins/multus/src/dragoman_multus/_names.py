@@ -15,12 +15,6 @@ NODE_SELECTOR_ANNOTATION = "k8s.v1.cni.cncf.io/nodeSelector"
 KEEP_ROUTES_ANNOTATION = "multus.dragoman.dev/keep-cluster-routes"
 
 _CLASS_PREFIX = "multus"
-_SUBDOMAIN = re.compile(r"[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*")
-
-
-def is_object_name(name: str) -> bool:
-    """Return whether Kubernetes accepts this as the name of an object."""
-    return len(name) <= 253 and _SUBDOMAIN.fullmatch(name) is not None
 
 
 def class_name(network: NetworkName) -> str:

@@ -16,7 +16,6 @@ from dragoman_multus._names import (
     NODE_SELECTOR_ANNOTATION,
     RESOURCE_ANNOTATION,
     class_name,
-    is_object_name,
 )
 from dragoman_multus._network import Address, Ipam, Network, NetworkName, NodeLabel, StaysWithMultus
 from dragoman_multus._objects import class_parameters
@@ -43,9 +42,9 @@ def name_of(definition: JsonObject, namespace: str = "default") -> NetworkName:
     findings.check()
     if message := rules.dns_label(name.namespace):
         raise InvalidConfig.at("metadata.namespace", message)
-    if not is_object_name(name.name):
+    if rules.dns_subdomain(name.name):
         raise InvalidConfig.at("metadata.name", f"{shown(name.name)} is not the name of a Kubernetes object")
-    if not is_object_name(class_name(name)):
+    if rules.dns_subdomain(class_name(name)):
         raise InvalidConfig.at("metadata.name", "is too long to be part of the name of a DeviceClass")
     return name
 

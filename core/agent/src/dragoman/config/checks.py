@@ -11,12 +11,11 @@ from urllib.parse import urlsplit
 
 from dragoman.model.devices.pool_attributes import name_faults
 from dragoman.model.devices.pools import PoolConfig
-from dragoman_hookspecs import Fault, InvalidConfig, json_key
+from dragoman_hookspecs import Fault, InvalidConfig, json_key, rules
 
 Finding = tuple[str, str | None]
 """A path and what is wrong there, or None."""
 
-_LABEL = re.compile(r"[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?")
 _UID = re.compile(r"[A-Za-z0-9][-A-Za-z0-9]{0,62}")
 
 
@@ -64,15 +63,14 @@ def listen_address(value: str) -> tuple[str, int] | None:
 
 def dns_label(value: str) -> str | None:
     """Check for a DNS label (RFC 1123)."""
-    return None if _LABEL.fullmatch(value) else f"must be a DNS label, is {value!r}"
+    return f"must be a DNS label, is {value!r}" if rules.dns_label(value) else None
 
 
 def dns_subdomain(value: str, longest: int = 253) -> str | None:
     """Check for a DNS subdomain (RFC 1123), as names of objects and drivers are."""
     if len(value) > longest:
         return f"must have at most {longest} characters, has {len(value)}"
-    good = all(_LABEL.fullmatch(label) for label in value.split("."))
-    return None if good else f"must be a DNS subdomain in lower case, is {value!r}"
+    return f"must be a DNS subdomain in lower case, is {value!r}" if rules.dns_subdomain(value) else None
 
 
 def driver_name(value: str) -> str | None:

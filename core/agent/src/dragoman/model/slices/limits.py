@@ -78,7 +78,7 @@ def is_dns_label(text: str) -> bool:
 
 def is_dns_subdomain(text: str, limit: int = 253) -> bool:
     """Return whether this is a DNS subdomain of at most so many characters."""
-    return len(text) <= limit and all(is_dns_label(part) for part in text.split("."))
+    return len(text) <= limit and rules.dns_subdomain(text) is None
 
 
 def is_qualified_name(text: str) -> bool:
