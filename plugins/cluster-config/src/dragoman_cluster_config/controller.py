@@ -194,21 +194,4 @@ class Reconciler:
         if is_new and applied["reason"] not in {"Applied", "Progressing"}:
             self._logger.warning("ClusterConfig %s: %s", config.name, applied["message"])
             subject = {**kind, "name": config.name, "uid": config.raw["metadata"]["uid"]}
-            event = _event(subject, applied, format_time(time.time()))
-            self._cluster.create("/api/v1/namespaces/default/events", event)
-
-
-def _event(subject: JsonObject, condition: JsonObject, now: str) -> JsonObject:
-    return {
-        "apiVersion": "v1",
-        "kind": "Event",
-        "metadata": {"generateName": "clusterconfig-"},
-        "involvedObject": subject,
-        "type": "Warning",
-        "reason": condition["reason"],
-        "message": condition["message"][:1024],
-        "count": 1,
-        "firstTimestamp": now,
-        "lastTimestamp": now,
-        "source": {"component": "dragoman-controller"},
-    }
+            controllers.record_event(self._cluster, subject, applied["reason"], applied["message"], is_warning=True)
