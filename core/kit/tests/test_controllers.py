@@ -9,7 +9,7 @@ from contextlib import contextmanager
 import pytest
 
 from dragoman_hookspecs import ApiRefused, DragomanError
-from dragoman_kit.controllers import Informer, WorkQueue, run
+from dragoman_kit.controllers import Index, Informer, WorkQueue, run
 
 LOGGER = logging.getLogger("test")
 SYNCED = ("SYNCED", {})
@@ -88,6 +88,24 @@ def test_the_cache_survives_a_refusal_and_is_replaced_only_by_a_complete_list():
         cluster.scripts["v1"].put(SYNCED)
         assert changes(3) == [("gone", None, 1), ("gone", 1, None), ("new", None, 3)]
     assert informer.refusal is None
+
+
+def test_an_index_follows_changes_and_a_new_list_and_reports_old_and_new_keys():
+    script = [event("ADDED", "a", [1, 2]), event("ADDED", "b", [2]), SYNCED]
+    cluster, index, keys = ScriptedCluster(v1=script), Index(lambda name, numbers: [name, *numbers]), []
+    index.listeners.append(keys.append)
+    informer, changes = sizes(cluster, "v1", indexes=[index], tolerate={403}, retry_seconds=0)
+    with running([informer]):
+        changes(2)
+        assert (index.get(2), index.first("b"), index.get(3), index.first(3)) == ([[1, 2], [2]], [2], [], None)
+        keys.clear()
+        cluster.scripts["v1"].put(event("MODIFIED", "a", [3]))
+        changes(1)
+        assert (index.get(2), set(keys)) == ([[2]], {"a", 1, 2, 3})
+        for each in (403, event("ADDED", "a", [3]), SYNCED):
+            cluster.scripts["v1"].put(each)
+        changes(2)
+    assert index.snapshot() == {"a": [3], 3: [3]}
 
 
 def test_queues_start_once_the_required_informers_have_their_lists():

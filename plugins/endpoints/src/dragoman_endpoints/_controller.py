@@ -6,16 +6,14 @@ import time
 from collections.abc import Callable
 from functools import partial
 from http import HTTPStatus
-from typing import Generic, TypeVar
+from typing import Any
 
-from dragoman_endpoints._claims import read_links
+from dragoman_endpoints._claims import Link, read_links
 from dragoman_endpoints._objects import Pod, Service, read_pod, read_service
 from dragoman_endpoints._slices import MANAGED, SERVICE_LABEL, Notice, Plan, plan, read_slice
 from dragoman_hookspecs import ApiRefused, Cluster, Context, JsonObject, RunController, api_path
 from dragoman_kit import controllers
-from dragoman_kit.controllers import Informer, WorkQueue
-
-T = TypeVar("T")
+from dragoman_kit.controllers import Index, Informer, WorkQueue
 
 _SERVICES = "/api/v1/services"
 _DISCOVERY = "/apis/discovery.k8s.io/v1"
@@ -29,41 +27,9 @@ _REPEAT_SECONDS = 600.0
 def run(request: RunController, context: Context) -> None:
     """Run until stopped. Without the right to read Services it waits, and does not affect readiness."""
     while not request.stopped.is_set():
-        idle = _Reconciler(request.cluster, context)
-        controllers.run(request.stopped, [idle.services.informer, idle.slices.informer], until=idle.has_work)
+        _Reconciler(request.cluster, context).wait_for_work(request)
         if not request.stopped.is_set():
             _Reconciler(request.cluster, context).run(request)
-
-
-class _Index(Generic[T]):
-    """An informer whose objects can be listed by namespace."""
-
-    def __init__(
-        self,
-        informer: Callable[..., Informer[T]],
-        transform: Callable[[JsonObject], T | None],
-        changed: Callable[[str, str, T], None],
-    ) -> None:
-        self.informer = informer(transform=transform, on_change=self._apply)
-        self._changed = changed
-        self._namespaces: dict[str, dict[str, T]] = {}
-
-    def __bool__(self) -> bool:
-        return bool(self._namespaces)
-
-    def within(self, namespace: str) -> dict[str, T]:
-        return self._namespaces.get(namespace, {}).copy()
-
-    def _apply(self, key: str, old: T | None, new: T | None) -> None:
-        namespace, _, name = key.partition("/")
-        objects = self._namespaces.setdefault(namespace, {})
-        if new is not None:
-            objects[name] = new
-        elif objects.pop(name, None) is not None and not objects:
-            del self._namespaces[namespace]
-        for each in (old, new):
-            if each is not None:
-                self._changed(namespace, name, each)
 
 
 class _Reconciler:
@@ -72,47 +38,62 @@ class _Reconciler:
         self._logger = logger = context.logger
         self._queue = WorkQueue(self._reconcile, logger, workers=4)
         self._warned: dict[str, dict[tuple[str, Notice], float]] = {}
-        informer = partial(
+        self._services = Index[str, Service](_namespace)
+        self._slices = Index[str, JsonObject](_namespace)
+        self._pods = Index[str, Pod](_namespace)
+        self._claims = Index[str, tuple[Link, ...]](_namespace)
+        self._claims.listeners.append(self._claim_changed)
+        informer: Callable[..., Informer[Any]] = partial(
             Informer,
             cluster,
             tolerate={HTTPStatus.NOT_FOUND, HTTPStatus.FORBIDDEN},
             on_refusal=lambda error: logger.info("waiting for the right to watch Services and their pods: %s", error),
         )
-        self.services = _Index(partial(informer, _SERVICES), read_service, self._service_changed)
-        self.slices = _Index(partial(informer, _SLICES), read_slice, self._slice_changed)
-        self._pods = _Index(partial(informer, "/api/v1/pods"), read_pod, self._pod_changed)
-        links = partial(read_links, driver=context.driver_name)
-        self._claims = _Index(partial(informer, *_CLAIMS), links, self._claim_changed)
+        self._service_informer: Informer[Service] = informer(
+            _SERVICES, transform=read_service, indexes=[self._services], on_change=self._enqueue
+        )
+        self._slice_informer = informer(
+            _SLICES, transform=read_slice, indexes=[self._slices], on_change=self._slice_changed
+        )
+        self._member_informers = (
+            informer("/api/v1/pods", transform=read_pod, indexes=[self._pods], on_change=self._pod_changed),
+            informer(*_CLAIMS, transform=partial(read_links, driver=context.driver_name), indexes=[self._claims]),
+        )
 
-    def has_work(self) -> bool:
-        return bool(self.services or self.slices)
+    def wait_for_work(self, request: RunController) -> None:
+        controllers.run(request.stopped, [self._service_informer, self._slice_informer], until=self._has_work)
 
     def run(self, request: RunController) -> None:
-        informers = [each.informer for each in (self.services, self.slices, self._pods, self._claims)]
-        controllers.run(request.stopped, informers, [self._queue], until=lambda: not self.has_work())
+        informers = [self._service_informer, self._slice_informer, *self._member_informers]
+        controllers.run(request.stopped, informers, [self._queue], until=lambda: not self._has_work())
 
-    def _service_changed(self, namespace: str, name: str, _service: object) -> None:
-        self._queue.add(f"{namespace}/{name}", after=_BATCH_SECONDS)
+    def _has_work(self) -> bool:
+        return bool(self._services.snapshot() or self._slices.snapshot())
 
-    def _slice_changed(self, namespace: str, _name: str, body: JsonObject) -> None:
-        self._service_changed(namespace, _service_of(body), None)
+    def _enqueue(self, key: str, *_: object) -> None:
+        self._queue.add(key, after=_BATCH_SECONDS)
 
-    def _pod_changed(self, namespace: str, _name: str, pod: Pod) -> None:
-        for name, service in self.services.within(namespace).items():
-            if service.selector and service.selector.matches(pod.labels):
-                self._service_changed(namespace, name, service)
+    def _slice_changed(self, key: str, old: JsonObject | None, new: JsonObject | None) -> None:
+        namespace = key.partition("/")[0]
+        for body in filter(None, (old, new)):
+            self._enqueue(f"{namespace}/{_service_of(body)}")
 
-    def _claim_changed(self, namespace: str, _name: str, _links: object) -> None:
-        for name, service in self.services.within(namespace).items():
-            self._service_changed(namespace, name, service)
+    def _pod_changed(self, key: str, old: Pod | None, new: Pod | None) -> None:
+        for service in self._services.get(key.partition("/")[0]):
+            if service.selector and any(service.selector.matches(pod.labels) for pod in (old, new) if pod):
+                self._enqueue(f"{service.namespace}/{service.name}")
+
+    def _claim_changed(self, namespace: str) -> None:
+        for service in self._services.get(namespace):
+            self._enqueue(f"{namespace}/{service.name}")
 
     def _reconcile(self, key: str) -> None:
         namespace, _, name = key.partition("/")
-        existing = {each: body for each, body in self.slices.within(namespace).items() if _service_of(body) == name}
+        existing = {body["metadata"]["name"]: body for body in self._slices.get(namespace) if _service_of(body) == name}
         wanted = Plan({})
-        if service := self.services.informer.get(key):
-            links = (link for claim in self._claims.within(namespace).values() for link in claim)
-            wanted = plan(service, self._pods.within(namespace).values(), links, existing)
+        if service := self._service_informer.get(key):
+            links = (link for claim in self._claims.get(namespace) for link in claim)
+            wanted = plan(service, self._pods.get(namespace), links, existing)
         notices = list(wanted.notices)
         collection = api_path(f"{_DISCOVERY}/namespaces", namespace, "endpointslices")
         try:
@@ -153,6 +134,10 @@ class _Reconciler:
                 due[uid, notice] = time.monotonic() + _REPEAT_SECONDS
         self._warned[key] = due
         self._queue.add(key, after=_REPEAT_SECONDS)
+
+
+def _namespace(key: str, _value: object) -> list[str]:
+    return [key.partition("/")[0]]
 
 
 def _service_of(body: JsonObject) -> str:

@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 import threading
-from collections.abc import Callable, Container
+from collections.abc import Callable, Container, Sequence
 from http import HTTPStatus
-from typing import Generic, TypeVar
+from typing import Any, Generic, TypeVar
 
 from dragoman_hookspecs import ApiRefused, Cluster, JsonObject
+from dragoman_kit.controllers._index import Index
 
 T = TypeVar("T")
 
@@ -18,6 +19,7 @@ class Informer(Generic[T]):
     ``transform`` picks the fields in use, or returns None to leave the object out. ``on_change(key, old, new)`` is
     called for each key after the first list, then whenever a cached value changes; None means absent. Both run in the
     informer's thread. Of several ``paths``, such as the versions of a kind, the first that is served is watched.
+    ``indexes`` are updated in order, before ``on_change`` is called.
 
     While the API server answers with a status in ``tolerate``, such as 404 for a missing CRD, ``refusal`` is set, the
     cache keeps its content, and the informer tries again every ``retry_seconds``. ``on_refusal`` is called when that
@@ -35,6 +37,7 @@ class Informer(Generic[T]):
         on_refusal: Callable[[ApiRefused], object] = lambda _: None,
         retry_seconds: float = 10.0,
         optional: bool = False,
+        indexes: Sequence[Index[Any, T]] = (),
     ) -> None:
         if not paths:
             raise TypeError("an Informer needs the path of a collection")
@@ -49,6 +52,7 @@ class Informer(Generic[T]):
         self._on_refusal = on_refusal
         self._retry_seconds = retry_seconds
         self._optional = optional
+        self._indexes = indexes
         self._items: dict[str, T] = {}
         self._listing: dict[str, T] | None = None
         """The list that is being read. It replaces the cache at once, so nobody acts on half a list."""
@@ -122,11 +126,16 @@ class Informer(Generic[T]):
         else:
             items[key] = new
         if self._listing is None and new != old:
-            self._on_change(key, old, new)
+            self._changed(key, old, new)
 
     def _replace(self) -> None:
         old, new = self._items, self._listing or {}
         self._items, self._listing, self.refusal, self.synced = new, None, None, True
         for key in old | new:
-            self._on_change(key, old.get(key), new.get(key))
+            self._changed(key, old.get(key), new.get(key))
         self._ready.set()
+
+    def _changed(self, key: str, old: T | None, new: T | None) -> None:
+        for index in self._indexes:
+            index.update(key, old, new)
+        self._on_change(key, old, new)

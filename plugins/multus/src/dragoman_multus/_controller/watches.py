@@ -2,15 +2,13 @@
 
 from __future__ import annotations
 
-import threading
-from collections import defaultdict
-from collections.abc import Callable, Collection, Hashable
+from collections.abc import Callable
 from dataclasses import dataclass, replace
 from http import HTTPStatus
-from typing import Any, Final, Generic, NamedTuple, TypeVar
+from typing import Any, Final, NamedTuple, TypeVar
 
 from dragoman_hookspecs import Cluster, Context, JsonObject, api_path
-from dragoman_kit.controllers import Informer
+from dragoman_kit.controllers import Index, Informer
 from dragoman_multus._admission import (
     CHANGE_ANNOTATION,
     CONVERTED_LABEL,
@@ -28,7 +26,6 @@ from dragoman_multus._network import NetworkName
 from dragoman_multus._objects import API_VERSION, DRA_VERSION
 from dragoman_multus._quotas import Quota
 
-K = TypeVar("K", bound=Hashable)
 T = TypeVar("T")
 
 COLLECTIONS: Final = {
@@ -96,46 +93,6 @@ class Template:
     claim_hash: str
 
 
-class Index(Generic[K, T]):
-    """Finds an informer's values by the keys that ``keys`` returns. Listeners get each key that changed."""
-
-    def __init__(self, keys: Callable[[T], Collection[K]]) -> None:
-        self.listeners: list[Callable[[K], object]] = []
-        self._keys = keys
-        self._values: defaultdict[K, dict[str, T]] = defaultdict(dict)
-        self._lock = threading.Lock()
-
-    def get(self, key: K) -> list[T]:
-        """Return the values of a key."""
-        with self._lock:
-            return list(self._values.get(key, {}).values())
-
-    def first(self, key: K) -> T | None:
-        """Return one value of a key."""
-        with self._lock:
-            return next(iter(self._values.get(key, {}).values()), None)
-
-    def snapshot(self) -> dict[K, T]:
-        """Return one value of each key."""
-        with self._lock:
-            return {key: next(iter(values.values())) for key, values in self._values.items()}
-
-    def update(self, name: str, old: T | None, new: T | None) -> None:
-        """Take a change from the informer."""
-        before, after = (set(() if each is None else self._keys(each)) for each in (old, new))
-        with self._lock:
-            for key in before:
-                del self._values[key][name]
-                if not self._values[key]:
-                    del self._values[key]
-            if new is not None:
-                for key in after:
-                    self._values[key][name] = new
-        for key in {*before, *after}:
-            for listener in self.listeners:
-                listener(key)
-
-
 class Watches:
     """All caches. Of pods and generated kinds, only labelled objects are watched.
 
@@ -147,16 +104,16 @@ class Watches:
         self._cluster = cluster
         self._context = context
         self._settings = settings
-        self.definitions = Index[NetworkName, Definition](lambda each: [each.name])
-        self.wires = Index[Wire, Definition](lambda each: each.footprint.wires if each.footprint else ())
+        self.definitions = Index[NetworkName, Definition](lambda _, each: [each.name])
+        self.wires = Index[Wire, Definition](lambda _, each: each.footprint.wires if each.footprint else ())
         self.generated = {kind: Index(_owner) for kind in COLLECTIONS}
-        self.claims = Index[NetworkName, Claim](lambda each: each.networks if each.is_allocated else ())
-        self.pending_claims = Index[str, Claim](lambda each: [each.pod_uid] if each.pod_uid else ())
-        self.templates = Index[TemplateName, Template](lambda each: [each.name])
-        self.pods = Index[TemplateName, Pod](lambda each: [each.template])
-        self.pods_by_uid = Index[str, Pod](lambda each: [each.uid])
-        self.offers = Index[str, frozenset[str]](lambda entries: entries)
-        self.quotas = Index[str, Quota](lambda each: [each.namespace])
+        self.claims = Index[NetworkName, Claim](lambda _, each: each.networks if each.is_allocated else ())
+        self.pending_claims = Index[str, Claim](lambda _, each: [each.pod_uid] if each.pod_uid else ())
+        self.templates = Index[TemplateName, Template](lambda _, each: [each.name])
+        self.pods = Index[TemplateName, Pod](lambda _, each: [each.template])
+        self.pods_by_uid = Index[str, Pod](lambda _, each: [each.uid])
+        self.offers = Index[str, frozenset[str]](lambda _, entries: entries)
+        self.quotas = Index[str, Quota](lambda _, each: [each.namespace])
 
         ours, dra = {DRIVER_LABEL: context.driver_name}, f"/apis/{DRA_VERSION}"
         self._watch(DEFINITIONS, self._definition, self.wires, self.definitions)
@@ -173,15 +130,11 @@ class Watches:
     def _watch(
         self, path: str, read: Callable[[JsonObject], T | None], *indexes: Index[Any, T], optional: bool = False
     ) -> Informer[T]:
-        def update(name: str, old: T | None, new: T | None) -> None:
-            for index in indexes:
-                index.update(name, old, new)
-
         informer = Informer(
             self._cluster,
             path,
             transform=read,
-            on_change=update,
+            indexes=indexes,
             tolerate={HTTPStatus.NOT_FOUND, HTTPStatus.FORBIDDEN},
             on_refusal=lambda error: self._context.logger.info("waiting for a CRD or a right: %s", error),
             retry_seconds=10 if optional else 2,
@@ -211,7 +164,7 @@ def annotated(body: JsonObject, key: str, value: str) -> JsonObject:
     return body | {"metadata": body["metadata"] | {"annotations": others | ({key: value} if value else {})}}
 
 
-def _owner(body: JsonObject) -> list[NetworkName]:
+def _owner(_key: str, body: JsonObject) -> list[NetworkName]:
     namespace, _, name = annotation(body, DEFINITION_ANNOTATION).partition("/")
     return [NetworkName(namespace, name)] if name else []
 
