@@ -13,7 +13,7 @@ repos:
         name: import rules
         entry: tox run -qq -e imports
         language: system
-        files: /src/.*\.py$|^\.importlinter$
+        files: /(src|released)/.*\.py$|^\.importlinter$
         pass_filenames: false
       - id: generated
         name: generated files

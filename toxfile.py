@@ -28,8 +28,8 @@ def tox_add_core_config(core_conf: ConfigSet, state: State) -> None:
     for name in _PLUGIN_FOLDERS:
         state.conf.memory_seed_loaders[name].append(MemoryLoader(base=["plugin", "testenv"]))
     core_conf.add_constant("python", "the interpreter that runs tox", sys.executable)
-    sources = os.pathsep.join(str(each.folder / "src") for each in distributions.members())
-    core_conf.add_constant("source_folders", "the distributions' src folders, as a search path", sources)
+    sources = os.pathsep.join(str(folder) for each in distributions.members() for folder in each.source_folders)
+    core_conf.add_constant("source_folders", "the distributions' source folders, as a search path", sources)
 
 
 @impl

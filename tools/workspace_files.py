@@ -75,6 +75,10 @@ def _versions() -> Iterator[tuple[Path, str, str]]:
 def _lists() -> Iterator[tuple[Path, str, str]]:
     sources = "".join(f"{each.name} = {{ workspace = true }}\n" for each in distributions.members())
     yield WORKSPACE / "pyproject.toml", r"^(dragoman\S* = \{ workspace = true \}\n)+", sources
+    roots = [folder for each in distributions.members() for folder in each.source_folders]
+    roots += [Path("tools"), *sorted(each.relative_to(WORKSPACE) for each in WORKSPACE.glob("docs/examples/*/src"))]
+    listed = "".join(f'    "{root}",\n' for root in roots)
+    yield WORKSPACE / "pyproject.toml", r"^mypy_path = \[\n[^]]*", f"mypy_path = [\n{listed}"
     path = WORKSPACE / ".importlinter"
     packages = "".join(f"    {each.package}\n" for each in distributions.members())
     yield path, r"^(root_packages|ancestors) =\n(?:    dragoman\w*\n)+", rf"\1 =\n{packages}"

@@ -70,7 +70,8 @@ def _release() -> Path:
 def _sources() -> list[Path]:
     folders = [_EXAMPLE, WORKSPACE / "hookspecs", *WORKSPACE.glob("core/*"), *WORKSPACE.glob("plugins/*")]
     folders.remove(WORKSPACE / "core" / "testkit")
-    found = [path for folder in folders for name in ("*.toml", "Dockerfile", "src/**/*") for path in folder.glob(name)]
+    names = ("*.toml", "Dockerfile", "src/**/*", "released/**/*")
+    found = [path for folder in folders for name in names for path in folder.glob(name)]
     found += [Path(__file__), WORKSPACE / "deploy" / "Dockerfile", WORKSPACE / "tools" / "distributions.py"]
     found += [WORKSPACE / name for name in ("pyproject.toml", *_LOCKS)]
     return sorted(path for path in found if path.is_file() and path.suffix != ".pyc")

@@ -10,8 +10,8 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from dragoman_hookspecs import Device, DeviceManager, Health, HealthReport, Inventory, WatchHealth, hookimpl
-from dragoman_kit.identity import identify
-from dragoman_kit.manager import NetdevManager
+from dragoman_kit.host.identity import identify
+from dragoman_kit.managers import NetdevManager
 from dragoman_kit.netlink import Netlink
 from tests.e2e import thirdparty
 

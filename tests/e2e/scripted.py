@@ -36,7 +36,7 @@ from dragoman_hookspecs import (
     WatchHealth,
     hookimpl,
 )
-from dragoman_kit.manager import NetdevManager
+from dragoman_kit.managers import NetdevManager
 from dragoman_kit.netlink import Netlink
 
 

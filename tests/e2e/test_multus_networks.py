@@ -3,7 +3,7 @@
 import json
 import subprocess
 
-from dragoman_kit.manifests import Manifest
+from dragoman_kit.commands.manifests import Manifest
 from dragoman_multus._convert import Options, convert
 from dragoman_multus._network import DefaultRouteMoved
 from dragoman_testkit.sandbox import kernel

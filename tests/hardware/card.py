@@ -9,7 +9,9 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from pathlib import Path
 
-from dragoman_kit import hardware, pci, uplinks
+from dragoman_kit import hardware
+from dragoman_kit.hardware import pci
+from dragoman_kit.host import host_use
 from dragoman_kit.netlink import LinkInfo, Netlink
 
 _SCOPE_LINK, _PROTO_KERNEL = 253, 2
@@ -98,7 +100,7 @@ def _uses_of_link(name: str) -> Iterator[str]:
     with Netlink() as netlink:
         links = netlink.links()
         link: LinkInfo = next(each for each in links if each.name == name)
-        if use := uplinks.host_use(netlink, links).get(name):
+        if use := host_use(netlink, links).get(name):
             yield f"{use.reason}; use another card"
         elif addresses := [each["address"] for each in netlink.addresses(link.index) if each["scope"] != _SCOPE_LINK]:
             yield f"link {name} has the address {', '.join(addresses)}; if the host does not need it, remove it"

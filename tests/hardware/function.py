@@ -12,8 +12,10 @@ from pathlib import Path
 from typing import TypeVar
 
 from dragoman_hookspecs import Link
-from dragoman_kit import ethtool, identity, links, pci, pci_drivers
+from dragoman_kit.hardware import _ethtool, pci, pci_drivers
+from dragoman_kit.host import identity
 from dragoman_kit.netlink import Netlink
+from dragoman_kit.pod import move_back, snapshot
 from tests.hardware.card import Card, read, run
 
 T = TypeVar("T")
@@ -37,7 +39,7 @@ def wait_for(what: str, find: Callable[[], T | None]) -> T:
 def driver_settings(link: str) -> object:
     """Return the ethtool settings of a link in the calling thread's namespace."""
     with Netlink() as netlink:
-        return ethtool.Driver(netlink, link).state()
+        return _ethtool.Driver(netlink, link).state()
 
 
 class Function:
@@ -51,7 +53,7 @@ class Function:
         if card.link:
             with Netlink() as netlink:
                 link = Link(name=card.link, identity=identity.identify(netlink.link(card.link)))
-            self._snapshot = links.snapshot(link) | ({} if keep_mac else {"mac": None})
+            self._snapshot = snapshot(link) | ({} if keep_mac else {"mac": None})
 
     def link_name(self) -> str | None:
         """Return the name of its link, if that is on the host."""
@@ -87,7 +89,7 @@ class Function:
         if self._snapshot:
             wait_for(f"the link of {self.card}", self.link_name)
             _settle_udev()
-            links.move_back(self._snapshot, None)
+            move_back(self._snapshot, None)
         else:
             wait_for(f"the RDMA device of {self.card}", lambda: list(self._device.glob("infiniband/*")))
             _settle_udev()

@@ -11,7 +11,7 @@ from pathlib import Path
 
 import pytest
 
-from dragoman_kit._ethtool_ioctl import Ioctl, to_bytes
+from dragoman_kit.hardware._ethtool_ioctl import Ioctl, to_bytes
 from dragoman_kit.netlink import Netlink
 from tests.hardware.card import Card, read, run
 

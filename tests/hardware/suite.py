@@ -8,9 +8,9 @@ import pytest
 import dragoman_netdev
 import dragoman_sriov
 from dragoman_hookspecs import DeviceError, Link, Parameters
-from dragoman_kit import pci_drivers
+from dragoman_kit.hardware import pci_drivers
+from dragoman_kit.host import Selector
 from dragoman_kit.netlink import Netlink
-from dragoman_kit.selectors import Selector
 from dragoman_netdev.parameters import NetdevParameters
 from dragoman_sriov.settings import Iface
 from dragoman_testkit.contract import ManagerContract, ObservedDevice, reconfigure_link

@@ -9,9 +9,9 @@ from array import array
 import pytest
 
 from dragoman_hookspecs import Link, Parameters
-from dragoman_kit import identity
-from dragoman_kit.links import move_back, move_in, snapshot
+from dragoman_kit.host import identity
 from dragoman_kit.netlink import Netlink
+from dragoman_kit.pod import move_back, move_in, snapshot
 from dragoman_testkit import netns
 from tests.lab.hardware import add_netdevsim, sh
 from tests.lab.network import run, wait_until

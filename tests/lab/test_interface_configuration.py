@@ -8,10 +8,9 @@ import struct
 import pytest
 
 from dragoman_hookspecs import Channels, DeviceError, Ethtool, Link, Parameters, Rings, Route, Rule, Vrf
-from dragoman_kit import nlattr
-from dragoman_kit.ebpf import bpf
-from dragoman_kit.links import move_back, move_in, snapshot
-from dragoman_kit.netlink import Netlink
+from dragoman_kit.netlink import Netlink, nlattr
+from dragoman_kit.netlink._ebpf import bpf
+from dragoman_kit.pod import move_back, move_in, snapshot
 from dragoman_testkit import netns
 from tests.lab.hardware import ip, sh
 from tests.lab.network import network, pings, run, wait_until

@@ -8,7 +8,7 @@ import pytest
 import yaml
 
 from dragoman_hookspecs import DeviceError, Parameters, Verified
-from dragoman_kit.rdma import RdmaMover
+from dragoman_kit.hardware.rdma import RdmaMover
 from dragoman_netdev import plugin
 from dragoman_netdev.settings import NetdevSettings, Selector
 from dragoman_testkit import netns

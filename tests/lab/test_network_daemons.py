@@ -7,7 +7,7 @@ import time
 import pytest
 
 from dragoman_hookspecs import DeviceError, Link, Parameters
-from dragoman_kit.links import move_back, move_in, snapshot
+from dragoman_kit.pod import move_back, move_in, snapshot
 from dragoman_testkit import netns
 from tests.lab import daemons
 from tests.lab.hardware import ip, sh

@@ -7,9 +7,9 @@ from dataclasses import replace
 import pytest
 
 from dragoman_hookspecs import DeviceError, Parameters, Recovery, Verified
-from dragoman_kit.pci import NUMA_NODE, PCI_BUS_ID, PCIE_ROOT
-from dragoman_kit.selectors import Selector
-from dragoman_kit.stacked import StackedParameters
+from dragoman_kit.hardware.pci import NUMA_NODE, PCI_BUS_ID, PCIE_ROOT
+from dragoman_kit.host import Selector
+from dragoman_kit.managers import StackedParameters
 from dragoman_macvlan import plugin
 from dragoman_macvlan.settings import Iface, MacvlanSettings
 from dragoman_testkit.bench import Bench, allocate

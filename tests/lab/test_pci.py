@@ -2,7 +2,7 @@
 
 from pathlib import Path
 
-from dragoman_kit import pci
+from dragoman_kit.hardware import pci
 from tests.lab.hardware import NICS
 
 SYSFS = Path("/sys")

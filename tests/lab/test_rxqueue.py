@@ -11,8 +11,8 @@ import pytest
 import yaml
 
 from dragoman_hookspecs import DeviceError, Parameters, Recovery, Verified
-from dragoman_kit import queues
-from dragoman_kit.selectors import Selector
+from dragoman_kit.hardware import queues
+from dragoman_kit.host import Selector
 from dragoman_rxqueue import plugin
 from dragoman_rxqueue.settings import Iface, RxQueueSettings
 from dragoman_testkit import netns

@@ -27,12 +27,12 @@ AREAS = {
         survivors=17,
     ),
     "host-links": Area(
-        sources=("dragoman/model/devices/host_links.py", "dragoman_kit/uplinks.py"),
+        sources=("dragoman/model/devices/host_links.py", "dragoman_kit/host/_uplinks.py"),
         tests=(
             "core/agent/tests/model/test_host_links.py",
-            "core/kit/tests/test_host_use.py",
-            "core/kit/tests/test_nexthops.py",
-            "core/kit/tests/test_uplinks.py",
+            "core/kit/tests/host/test_host_use.py",
+            "core/kit/tests/netlink/test_nexthops.py",
+            "core/kit/tests/host/test_uplinks.py",
         ),
         survivors=13,
     ),

@@ -18,8 +18,10 @@ class TestDistribution:
     def test_has_the_common_layout(self, member):
         folder = WORKSPACE / member.folder
 
-        assert (folder / "src" / member.package / "__init__.py").is_file()
-        assert (folder / "src" / member.package / "py.typed").is_file()
+        packages = [WORKSPACE / root / member.package for root in member.source_folders]
+        assert all((package / "py.typed").is_file() for package in packages)
+        # An __init__.py would hide the other folder of a namespace package.
+        assert {(package / "__init__.py").is_file() for package in packages} == {len(packages) == 1}
         assert (folder / "README.md").read_text().startswith(f"# {member.name}\n")
         assert list((folder / "tests").rglob("test_*.py"))
 

@@ -23,8 +23,9 @@ from dragoman_hookspecs import (
     Recovery,
     hookimpl,
 )
-from dragoman_kit import made, netns
-from dragoman_kit.manager import NetdevManager
+from dragoman_kit import netns
+from dragoman_kit.host import made
+from dragoman_kit.managers import NetdevManager
 from dragoman_kit.netlink import Netlink
 from dragoman_testkit.contract import ManagerContract
 

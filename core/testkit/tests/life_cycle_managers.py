@@ -22,7 +22,7 @@ from dragoman_hookspecs import (
     hookimpl,
 )
 from dragoman_kit import netns
-from dragoman_kit.manager import NetdevManager
+from dragoman_kit.managers import NetdevManager
 from dragoman_kit.netlink import Netlink
 from dragoman_testkit.contract import ManagerContract, ObservedDevice, reconfigure_link
 

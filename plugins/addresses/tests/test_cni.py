@@ -22,8 +22,8 @@ from dragoman_hookspecs import (
     rules,
 )
 from dragoman_kit import netns as kit_netns
-from dragoman_kit import source_routing
 from dragoman_kit.netlink import Netlink
+from dragoman_kit.pod import source_routing
 from dragoman_testkit import netns
 from dragoman_testkit.contract.addresses import RunningProvider
 

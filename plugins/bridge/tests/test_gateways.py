@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from dragoman_hookspecs import DeviceError
-from dragoman_kit import uplinks
+from dragoman_kit.host import NodeEndpoints, set_node_endpoints
 from dragoman_testkit import netns
 from dragoman_testkit.bench import host_links
 
@@ -90,9 +90,9 @@ def routed(host):
         route add default via 203.0.113.1 dev eth0 onlink
     """)
     Path("/proc/sys/net/ipv4/nexthop_compat_mode").write_text("0")
-    uplinks.set_node_endpoints(uplinks.NodeEndpoints(addresses=("192.0.2.10",), api_servers=(("10.200.0.9", 443),)))
+    set_node_endpoints(NodeEndpoints(addresses=("192.0.2.10",), api_servers=(("10.200.0.9", 443),)))
     yield
-    uplinks.set_node_endpoints(uplinks.NodeEndpoints())
+    set_node_endpoints(NodeEndpoints())
 
 
 ROUTER = "is the node's router for"

@@ -13,7 +13,7 @@ from dragoman_explain.nodes import NodeTrial, at_all
 from dragoman_explain.store import Key, Store
 from dragoman_explain.subjects import subject
 from dragoman_explain.world import World
-from dragoman_kit.manifests import Manifest
+from dragoman_kit.commands.manifests import Manifest
 
 from .cluster_folder import (
     DRIVER,

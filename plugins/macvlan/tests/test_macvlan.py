@@ -9,8 +9,7 @@ import pytest
 
 from dragoman_hookspecs import Capacity, DeviceError, InvalidConfig, Match, RequestPolicy
 from dragoman_hookspecs.rules import dns_label, interface_name
-from dragoman_kit import wire
-from dragoman_kit.netlink import Netlink
+from dragoman_kit.netlink import Netlink, wire
 from dragoman_macvlan import plugin
 from dragoman_macvlan.settings import Iface, MacvlanSettings
 from dragoman_testkit.bench import Bench, allocate, host_links

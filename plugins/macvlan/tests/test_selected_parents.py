@@ -9,9 +9,9 @@ from dataclasses import replace
 import pytest
 
 from dragoman_hookspecs import DeviceError, HostPaths, InvalidConfig, Parameters, Recovery, Verified, WatchDevices
+from dragoman_kit.host import Selector
+from dragoman_kit.managers import StackedParameters
 from dragoman_kit.netlink import Netlink
-from dragoman_kit.selectors import Selector
-from dragoman_kit.stacked import StackedParameters
 from dragoman_macvlan import plugin
 from dragoman_macvlan.settings import Iface, MacvlanSettings
 from dragoman_testkit import netns

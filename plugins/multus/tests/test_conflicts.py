@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from dragoman_kit.manifests import Manifest
+from dragoman_kit.commands.manifests import Manifest
 from dragoman_multus._controller.conflicts import ParentTaken, conflicts, footprint
 from dragoman_multus._convert import Options, convert
 from dragoman_multus._spans import Span, overlap, without

@@ -5,9 +5,9 @@ from dataclasses import replace
 import pytest
 
 from dragoman_hookspecs import InvalidConfig
-from dragoman_kit import identity
+from dragoman_kit.hardware.rdma import RdmaMover
+from dragoman_kit.host import identity
 from dragoman_kit.netlink import LinkInfo
-from dragoman_kit.rdma import RdmaMover
 from dragoman_netdev import plugin
 from dragoman_netdev.discovery import discover
 from dragoman_netdev.settings import NamedSelector, NetdevSettings, Selector

@@ -6,9 +6,10 @@ from dataclasses import dataclass, replace
 import pytest
 
 from dragoman_hookspecs import CheckConfig, Device, DeviceError, HostPaths, Inventory, Parameters, Recovery, Route
-from dragoman_kit import configure, identity, pci, pci_drivers
-from dragoman_kit.netlink import Netlink
-from dragoman_kit.pci_drivers import VFIO_PCI, Binding
+from dragoman_kit.hardware import pci, pci_drivers
+from dragoman_kit.hardware.pci_drivers import VFIO_PCI, Binding
+from dragoman_kit.host import identity
+from dragoman_kit.netlink import Netlink, add_route, address_entry, route_entry
 from dragoman_netdev import functions, plugin
 from dragoman_netdev.manager import Netdev
 from dragoman_netdev.parameters import NetdevParameters
@@ -93,10 +94,8 @@ def add_default_route(name, metric, subnet):
     with Netlink() as netlink:
         index = netlink.link(name).index
         netlink.set_link(index, up=True)
-        netlink.add_address(configure.address_entry(f"{subnet}.2/24") | {"index": index})
-        configure.add_route(
-            netlink, index, configure.route_entry(Route(destination="default", gateway=f"{subnet}.1", metric=metric))
-        )
+        netlink.add_address(address_entry(f"{subnet}.2/24") | {"index": index})
+        add_route(netlink, index, route_entry(Route(destination="default", gateway=f"{subnet}.1", metric=metric)))
 
 
 class TestUnderVfio(ManagerContract):
@@ -111,7 +110,7 @@ class TestUnderVfio(ManagerContract):
                 with Netlink() as netlink:
                     index = netlink.link("pf0").index
                     netlink.set_link(index, mtu=1400)
-                    netlink.add_address(configure.address_entry("192.0.2.1/24") | {"index": index})
+                    netlink.add_address(address_entry("192.0.2.1/24") | {"index": index})
             yield self.start_manager(tmp_path)
 
     def settings(self):

@@ -5,8 +5,8 @@ from dataclasses import replace
 import pytest
 
 from dragoman_hookspecs import CheckConfig, DeviceError, InvalidConfig, Parameters
+from dragoman_kit.hardware.queues import RxQueue
 from dragoman_kit.netlink import LinkInfo, Netlink
-from dragoman_kit.queues import RxQueue
 from dragoman_rxqueue import plugin
 from dragoman_rxqueue.nic import Nic
 from dragoman_rxqueue.settings import Iface, RxQueueSettings

@@ -6,8 +6,8 @@ import subprocess
 import pytest
 
 from dragoman_hookspecs import HostPaths, InvalidConfig
+from dragoman_kit.host import Selector
 from dragoman_kit.netlink import Netlink
-from dragoman_kit.selectors import Selector
 from dragoman_sriov import SriovSettings, plugin
 from dragoman_sriov.holdings import Holdings
 from dragoman_sriov.provisioning import Provisioner

@@ -3,7 +3,7 @@
 import shutil
 import uuid
 
-from dragoman_kit.vf_settings import VfSettings
+from dragoman_kit.hardware.vf_settings import VfSettings
 from dragoman_testkit.sandbox.pods import no_delay
 from dragoman_testkit.sysfs import write_files
 from tests.e2e import objects

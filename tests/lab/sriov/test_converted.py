@@ -2,7 +2,7 @@
 
 import pytest
 
-from dragoman_kit.manifests import Manifest
+from dragoman_kit.commands.manifests import Manifest
 from dragoman_multus._convert import Options, convert
 from dragoman_testkit.sandbox.node import DRIVER
 from tests.e2e import objects

@@ -3,9 +3,9 @@
 from dataclasses import replace
 from pathlib import Path
 
-from dragoman_kit import vf_settings
+from dragoman_kit.hardware import vf_settings
+from dragoman_kit.hardware.vf_settings import VfSettings
 from dragoman_kit.netlink import Netlink
-from dragoman_kit.vf_settings import VfSettings
 from tests.lab.hardware import add_netdevsim
 from tests.lab.sriov import vfs
 

@@ -6,11 +6,10 @@ from pathlib import Path
 
 import pytest
 
-from dragoman_kit import pci, pci_drivers
+from dragoman_kit.hardware import LinuxKernel, pci, pci_drivers
+from dragoman_kit.hardware.pci_drivers import VFIO_PCI, Binding
+from dragoman_kit.hardware.vf_settings import NO_MAC, VfSettings
 from dragoman_kit.netlink import Netlink
-from dragoman_kit.pci_drivers import VFIO_PCI, Binding
-from dragoman_kit.sriov_kernel import LinuxKernel
-from dragoman_kit.vf_settings import NO_MAC, VfSettings
 from dragoman_testkit import netns
 from dragoman_testkit.sriov import IGB, SimulatedCard
 from tests.lab import hardware

@@ -25,7 +25,7 @@ from dragoman.reconcile.engine import CurrentEngine, Engine
 from dragoman.reconcile.status_queue import StatusQueue
 from dragoman_dummy import plugin as dummy
 from dragoman_hookspecs import Context, Device, DeviceManager, Inventory, NoSettings
-from dragoman_kit.manager import NetdevManager
+from dragoman_kit.managers import NetdevManager
 from dragoman_macvlan import plugin as macvlan
 from dragoman_metadata.writer import plugin as metadata
 from dragoman_testkit.fakes.cluster import MemoryEvents, MemoryPodResources, MemoryStatus

@@ -17,8 +17,7 @@ from dragoman.ledger.ledger import Ledger
 from dragoman.model.allocations.records import AllocationRow, AttachmentRow
 from dragoman.model.allocations.states import AllocationState, AttachmentState
 from dragoman_hookspecs import Link
-from dragoman_kit.netlink import LinkInfo, Netlink
-from dragoman_kit.wire import Entry
+from dragoman_kit.netlink import Entry, LinkInfo, Netlink
 
 from .card import TARGETS
 from .world import DRIVER, NIC, TABLES, World, inside

@@ -16,8 +16,8 @@ from dragoman.host.cdi import CdiFolder
 from dragoman.model.claims.claim import AllocationResult, Claim, Consumer, OpaqueConfig
 from dragoman.model.claims.sandboxes import Sandbox
 from dragoman_hookspecs import Route
-from dragoman_kit import configure, netns
-from dragoman_kit.netlink import Netlink
+from dragoman_kit import netns
+from dragoman_kit.netlink import Netlink, add_address, add_route, address_entry, route_entry
 from dragoman_testkit.fakes.cluster import MemoryClaims
 from dragoman_testkit.netns import Pod, private_host
 
@@ -190,9 +190,7 @@ def _links() -> None:
         for name in ("switch0", "up0"):
             host.set_link(index[name], up=True)
         _address(host, index["up0"], "192.168.9.2/24")
-        configure.add_route(
-            host, index["up0"], configure.route_entry(Route(destination="default", gateway="192.168.9.1"))
-        )
+        add_route(host, index["up0"], route_entry(Route(destination="default", gateway="192.168.9.1")))
         _add_nic(host)
 
 
@@ -215,7 +213,7 @@ def _dress(host: Netlink, index: int) -> None:
         Route(destination="10.8.0.0/16", gateway=gateway, source="198.51.100.10", table=TABLES[1]),
         Route(destination="2001:db8:9::/48", gateway="2001:db8::1"),
     ):
-        configure.add_route(host, index, configure.route_entry(route))
+        add_route(host, index, route_entry(route))
     with contextlib.suppress(FileExistsError):  # a simulated reboot keeps the rules
         host.add_rule(
             {"family": 2, "action": 1, "table": TABLES[1], "src": "198.51.100.10", "src_len": 32, "priority": 900}
@@ -226,4 +224,4 @@ def _dress(host: Netlink, index: int) -> None:
 
 
 def _address(host: Netlink, index: int, address: str) -> None:
-    configure.add_address(host, index, configure.address_entry(address), detect_duplicates=False)
+    add_address(host, index, address_entry(address), detect_duplicates=False)

@@ -11,8 +11,8 @@ import pytest
 from dragoman.host.links import HostLinks
 from dragoman.reconcile.ports import Links
 from dragoman_hookspecs import DeviceError, ForeignLink, Link, LinkMissing, Netns, Parameters
-from dragoman_kit.links import move_in
 from dragoman_kit.netlink import Netlink
+from dragoman_kit.pod import move_in
 from dragoman_testkit import netns as namespaces
 from dragoman_testkit.netns import Pod
 

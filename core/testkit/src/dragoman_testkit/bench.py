@@ -38,9 +38,8 @@ from dragoman_hookspecs import (
     Verified,
     VerifyDevices,
 )
-from dragoman_kit import sysctl
-from dragoman_kit.links import snapshot
-from dragoman_kit.netlink import LinkInfo, Netlink
+from dragoman_kit.netlink import LinkInfo, Netlink, sysctl
+from dragoman_kit.pod import snapshot
 
 T = TypeVar("T")
 

@@ -9,7 +9,7 @@ from pathlib import Path
 
 from dragoman_hookspecs import DeviceError, Netns
 from dragoman_kit import netns as namespaces
-from dragoman_kit import rdma
+from dragoman_kit.hardware import rdma
 
 _PORT_STATES = {"DOWN": 1, "INIT": 2, "ARMED": 3, "ACTIVE": 4}
 

@@ -9,7 +9,7 @@ import click
 
 from dragoman_addresses import ipset
 from dragoman_hookspecs import Connect, Context, RegisterChecks, RegisterCommands, hookimpl
-from dragoman_kit import options
+from dragoman_kit.commands import options
 
 
 class AddressCommands:

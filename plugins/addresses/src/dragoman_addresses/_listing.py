@@ -16,9 +16,9 @@ from dragoman_addresses.controller.claims import CLAIMS, Usage, usages
 from dragoman_addresses.pool._reservations import RESERVATIONS, Reservation
 from dragoman_addresses.spec import POOLS, Pool, StoredPool, network_named, read_pools
 from dragoman_hookspecs import ApiRefused, Cluster, Connect, JsonObject, api_path
-from dragoman_kit import manifests
+from dragoman_kit.commands import manifests
+from dragoman_kit.commands.terminal import printable, table
 from dragoman_kit.documents import to_yaml
-from dragoman_kit.terminal import printable, table
 
 
 def _kept(body: JsonObject) -> list[Usage]:

@@ -16,9 +16,8 @@ from dragoman_bridge._kernel import PROMISCUOUS, Filtering, Port
 from dragoman_bridge._node_bridges import NodeBridges
 from dragoman_bridge._ports import PortSpec
 from dragoman_hookspecs import DeviceError, rules
-from dragoman_kit import identity, made, tags
-from dragoman_kit.configure import step
-from dragoman_kit.netlink import LinkInfo, Netlink
+from dragoman_kit.host import identity, made, tags
+from dragoman_kit.netlink import LinkInfo, Netlink, step
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

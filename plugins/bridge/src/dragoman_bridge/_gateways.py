@@ -13,9 +13,8 @@ from uuid import uuid4
 from dragoman_bridge import _node_routes
 from dragoman_bridge._ports import stable_mac, write_sysctls
 from dragoman_hookspecs import DeviceError
-from dragoman_kit import configure, uplinks
-from dragoman_kit.netlink import LinkInfo, Netlink
-from dragoman_kit.wire import Entry
+from dragoman_kit.host import node_endpoints
+from dragoman_kit.netlink import Entry, LinkInfo, Netlink, address_entry
 
 _PROTOCOL = 215
 """``IFA_PROTO``. Kernels before 5.18 drop it, so there our addresses count as the node's."""
@@ -40,7 +39,7 @@ def refuse_takeover(netlink: Netlink, link: LinkInfo | None, wanted: Sequence[st
 
 
 def _overlaps(netlink: Netlink, index: int | None, address: IPv4Interface | IPv6Interface) -> Iterator[str]:
-    primary = set(map(ip_address, uplinks.node_endpoints().addresses))
+    primary = set(map(ip_address, node_endpoints().addresses))
     for entry in netlink.addresses(0):
         other = _interface(entry)
         # A single address, like kube-proxy's for each Service, brings no route. Every link has a link-local one.
@@ -53,7 +52,7 @@ def _overlaps(netlink: Netlink, index: int | None, address: IPv4Interface | IPv6
 
 def add(netlink: Netlink, proc: Path, link: LinkInfo, wanted: Sequence[str]) -> None:
     """Add the addresses that are missing, and forward what arrives on the link."""
-    for entry in map(configure.address_entry, missing(netlink, link, wanted)):
+    for entry in map(address_entry, missing(netlink, link, wanted)):
         if link.kind == "bridge":
             # Setting the MAC fixes it. Otherwise it follows the ports, and the pods' ARP entries go stale.
             netlink.set_link(link.index, address=stable_mac(str(uuid4())) if link.mac == _NO_MAC else link.mac)

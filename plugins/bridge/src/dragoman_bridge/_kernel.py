@@ -12,9 +12,8 @@ from collections.abc import Collection, Iterator
 from dataclasses import dataclass
 from typing import NamedTuple
 
-from dragoman_kit import netns, nlattr, wire
-from dragoman_kit.genl import nested
-from dragoman_kit.netlink import Netlink
+from dragoman_kit import netns
+from dragoman_kit.netlink import Netlink, nested, nlattr, wire
 
 PROMISCUOUS = 0x100
 PVID, UNTAGGED = 0x2, 0x4

@@ -38,12 +38,10 @@ from dragoman_hookspecs import (
     WatchDevices,
     hookimpl,
 )
-from dragoman_kit import entries, made, netns, tags
-from dragoman_kit.configure import step
-from dragoman_kit.events import watch_links
-from dragoman_kit.manager import NetdevManager
-from dragoman_kit.netlink import LinkInfo, Netlink
-from dragoman_kit.stacked.settings import LINKS, vlan_ids
+from dragoman_kit import entries, netns
+from dragoman_kit.host import made, tags
+from dragoman_kit.managers import LINKS, NetdevManager, vlan_ids
+from dragoman_kit.netlink import LinkInfo, Netlink, step, watch_links
 
 _DEFAULT_MTU = 1500
 

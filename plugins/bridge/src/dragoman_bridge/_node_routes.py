@@ -9,9 +9,8 @@ import socket
 from collections.abc import Iterator
 from ipaddress import IPv4Interface, IPv4Network, IPv6Interface, IPv6Network, ip_address, ip_network
 
-from dragoman_kit import nexthops, nlattr, uplinks
-from dragoman_kit.netlink import Netlink
-from dragoman_kit.wire import Entry
+from dragoman_kit.host import node_endpoints
+from dragoman_kit.netlink import Entry, Netlink, gateway_of, nlattr
 
 Interface = IPv4Interface | IPv6Interface
 
@@ -26,7 +25,7 @@ _PRIVATE_RANGES = (ip_network("172.16.0.0/12"), ip_network("192.168.0.0/16"))
 def conflicts(netlink: Netlink, index: int | None, address: Interface) -> Iterator[str]:
     """Yield why the link with that index must not get the address, each as the end of a sentence about it."""
     hops = [(route, hop) for route in _routes(netlink, address) for hop in route.get("multipath") or [route]]
-    routers = [(ip_address(via), route, hop) for route, hop in hops if (via := nexthops.gateway_of(hop))]
+    routers = [(ip_address(via), route, hop) for route, hop in hops if (via := gateway_of(hop))]
     for router, route, hop in routers:
         if router == address.ip:
             yield f"is the node's router for {_described(netlink, route, hop)}"
@@ -39,7 +38,7 @@ def conflicts(netlink: Netlink, index: int | None, address: Interface) -> Iterat
     for route, hop in hops:
         if _takes_from(address, _destination(route)) and hop.get("oif") != index:
             yield f"lies in the node's route for {_described(netlink, route, hop)}"
-    for server, _ in uplinks.node_endpoints().api_servers:
+    for server, _ in node_endpoints().api_servers:
         if ip_address(server) in address.network:
             yield f"has the API server {server} in its subnet"
 

@@ -13,9 +13,9 @@ from pathlib import Path
 
 from dragoman_bridge import _kernel, _spoof_check
 from dragoman_bridge._kernel import PVID, UNTAGGED, Port, Vlan
-from dragoman_kit import sysctl, tags
-from dragoman_kit.netlink import LinkInfo, Netlink
-from dragoman_kit.stacked.settings import vlan_ids
+from dragoman_kit.host import tags
+from dragoman_kit.managers import vlan_ids
+from dragoman_kit.netlink import LinkInfo, Netlink, sysctl
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 
 from dragoman_hookspecs import Fault, InvalidConfig, rules
 from dragoman_kit import entries
-from dragoman_kit.stacked.settings import vlan_ids
+from dragoman_kit.managers import vlan_ids
 
 _MAX_PORTS = 1023  # BR_MAX_PORTS, of which port 0 is not used
 

@@ -10,8 +10,7 @@ import contextlib
 import socket
 import struct
 
-from dragoman_kit import nlattr, rtnl, wire
-from dragoman_kit.netlink import Netlink
+from dragoman_kit.netlink import NLM_F_CREATE, NLM_F_EXCL, NLM_F_REPLACE, Netlink, nlattr, wire
 
 # rtnetlink.h, pkt_sched.h, pkt_cls.h and bpf_common.h
 _RTM_NEWQDISC, _RTM_NEWTFILTER, _RTM_GETTFILTER = 36, 44, 46
@@ -28,7 +27,7 @@ def install(netlink: Netlink, index: int, mac: str) -> None:
     """Add or replace the filter of a port."""
     with contextlib.suppress(FileExistsError):  # A monitoring tool may have added clsact, which serves as well.
         qdisc = {"index": index, "parent": _INGRESS, "handle": _INGRESS_HANDLE, "kind": "ingress"}
-        netlink.request(wire.TRAFFIC_CONTROL, _RTM_NEWQDISC, qdisc, rtnl.NLM_F_CREATE | rtnl.NLM_F_EXCL)
+        netlink.request(wire.TRAFFIC_CONTROL, _RTM_NEWQDISC, qdisc, NLM_F_CREATE | NLM_F_EXCL)
     program = _program(mac)
     options = (
         nlattr.pack(_OPS_LEN, struct.pack("=H", len(program) // _INSTRUCTION.size))
@@ -37,7 +36,7 @@ def install(netlink: Netlink, index: int, mac: str) -> None:
     )
     place = {"index": index, "parent": _INGRESS_FILTERS, "handle": 1, "info": 1 << 16 | socket.htons(_ETH_P_ALL)}
     entry = place | {"kind": "bpf", "options": options}
-    netlink.request(wire.TRAFFIC_CONTROL, _RTM_NEWTFILTER, entry, rtnl.NLM_F_CREATE | rtnl.NLM_F_REPLACE)
+    netlink.request(wire.TRAFFIC_CONTROL, _RTM_NEWTFILTER, entry, NLM_F_CREATE | NLM_F_REPLACE)
 
 
 def is_installed(netlink: Netlink, index: int, mac: str) -> bool:

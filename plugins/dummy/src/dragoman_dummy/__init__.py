@@ -15,8 +15,8 @@ from dragoman_hookspecs import (
     WatchDevices,
     hookimpl,
 )
-from dragoman_kit import made
-from dragoman_kit.manager import NetdevManager
+from dragoman_kit.host import made
+from dragoman_kit.managers import NetdevManager
 from dragoman_kit.netlink import Netlink
 
 

@@ -7,7 +7,7 @@ from typing import Any
 import click
 
 from dragoman_hookspecs import CheckParameters, Connect, ParameterFindings
-from dragoman_kit import options
+from dragoman_kit.commands import options
 
 _HELP = """Show what would be allocated for claims and pods, or why they are stuck.
 

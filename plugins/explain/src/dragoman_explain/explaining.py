@@ -16,7 +16,7 @@ from dragoman_explain.report import NodeReport, Report, State
 from dragoman_explain.store import Key, Unusable
 from dragoman_explain.subjects import Subject, subject
 from dragoman_explain.world import World
-from dragoman_kit.terminal import status_line
+from dragoman_kit.commands.terminal import status_line
 
 
 def explain(

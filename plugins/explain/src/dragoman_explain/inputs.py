@@ -9,8 +9,8 @@ from typing import Final
 
 from dragoman_allocator.validation.manifests import POD_TEMPLATES, pod_of, problems
 from dragoman_explain.store import KINDS, Key, Store, Unusable
-from dragoman_kit import manifests
-from dragoman_kit.manifests import Manifest
+from dragoman_kit.commands import manifests
+from dragoman_kit.commands.manifests import Manifest
 
 MAX_REPLICAS: Final = 1000
 

@@ -10,7 +10,7 @@ from typing import Final
 from dragoman_explain.release import release_of
 from dragoman_explain.store import CLUSTER, GROUP, PLURALS, Key, Store, Unusable
 from dragoman_hookspecs import ApiRefused, Cluster, JsonObject, api_path
-from dragoman_kit.manifests import Manifest
+from dragoman_kit.commands.manifests import Manifest
 
 VERSIONS: Final = ("v1", "v1beta2", "v1beta1")
 """Newest first: v1 is served since 1.34, the betas before and beside it."""

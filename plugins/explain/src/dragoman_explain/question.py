@@ -21,8 +21,8 @@ from dragoman_explain.store import Key, Misused, Store, Unusable, key_of
 from dragoman_explain.subjects import subject
 from dragoman_explain.world import FINISHED, World
 from dragoman_hookspecs import CheckParameters, Cluster, Connect
-from dragoman_kit import manifests
-from dragoman_kit.manifests import Manifest
+from dragoman_kit.commands import manifests
+from dragoman_kit.commands.manifests import Manifest
 
 _STDIN: Final = "-"
 _ACCOUNTING: Final = "DRANodeAllocatableResources"

@@ -9,7 +9,7 @@ from typing import Any, Final
 from dragoman_allocator.validation.manifests import header_problem
 from dragoman_allocator.validation.unknown_fields import closest
 from dragoman_hookspecs import DragomanError, JsonObject
-from dragoman_kit.manifests import Manifest
+from dragoman_kit.commands.manifests import Manifest
 
 GROUP: Final = "resource.k8s.io"
 CLUSTER: Final = "the cluster"

@@ -9,7 +9,7 @@ from dragoman_explain.naming import short
 from dragoman_explain.question import Answer
 from dragoman_explain.report import Held, NodeReport, Rejection, Report, State
 from dragoman_explain.scope import allocation_text
-from dragoman_kit.terminal import printable
+from dragoman_kit.commands.terminal import printable
 from dragoman_kit.timestamps import format_time
 
 _NAMES = 3

@@ -19,8 +19,8 @@ from dragoman_hookspecs import (
     PlanDevice,
     hookimpl,
 )
+from dragoman_kit.managers import NamedParent, StackedManager, StackedParameters, check_distinct
 from dragoman_kit.netlink import LinkInfo
-from dragoman_kit.stacked import NamedParent, StackedManager, StackedParameters, check_distinct
 
 _MODES = {"l2": 0, "l3": 1, "l3s": 2}
 

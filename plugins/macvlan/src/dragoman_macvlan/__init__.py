@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from dragoman_hookspecs import LINK_PARAMETERS, DeviceManager
-from dragoman_kit.stacked import StackedParameters
+from dragoman_kit.managers import StackedParameters
 from dragoman_macvlan.manager import Macvlan
 from dragoman_macvlan.settings import MacvlanSettings
 

@@ -6,9 +6,8 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 
 from dragoman_hookspecs import Allocation, Device
+from dragoman_kit.managers import LINKS, StackedManager
 from dragoman_kit.netlink import LinkInfo
-from dragoman_kit.stacked import StackedManager
-from dragoman_kit.stacked.settings import LINKS
 from dragoman_macvlan.settings import Iface
 
 CAPACITY = LINKS

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from typing import Literal
 
 from dragoman_hookspecs import Fault
-from dragoman_kit.stacked import NamedParent, check_distinct
+from dragoman_kit.managers import NamedParent, check_distinct
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -7,7 +7,7 @@ from http import HTTPStatus
 from typing import Final
 
 from dragoman_hookspecs import ApiRefused, Cluster, JsonObject, api_path
-from dragoman_kit.manifests import Manifest
+from dragoman_kit.commands.manifests import Manifest
 from dragoman_multus._controller.definitions import STATUS_ANNOTATION
 from dragoman_multus._convert import DEFINITION, POLICY
 from dragoman_multus._workloads import mentions_multus

@@ -8,7 +8,7 @@ from pathlib import Path
 import click
 
 from dragoman_hookspecs import Connect
-from dragoman_kit import options
+from dragoman_kit.commands import options
 
 
 def command(connect: Connect) -> click.Command:
@@ -62,7 +62,7 @@ def command(connect: Connect) -> click.Command:
         """
         if files and quotas:
             raise click.UsageError("--quotas reads the cluster; with -f, the output has the replacements already")
-        from dragoman_kit.manifests import or_files  # noqa: PLC0415 - not for every start of dragoman
+        from dragoman_kit.commands.manifests import or_files  # noqa: PLC0415 - not for every start of dragoman
         from dragoman_multus import _convert, _output  # noqa: PLC0415 - as above
 
         chosen = _convert.Options(

@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from functools import partial
 
 from dragoman_hookspecs import Fault, InvalidConfig, JsonObject
-from dragoman_kit.manifests import Manifest, same
+from dragoman_kit.commands.manifests import Manifest, same
 from dragoman_multus import _longhorn, _objects, _quota_check, _resources, _sriov_networks, _workloads
 from dragoman_multus._controller.conflicts import Footprint, Wire, conflicts, footprint, with_precedence
 from dragoman_multus._controller.definitions import STATUS_ANNOTATION

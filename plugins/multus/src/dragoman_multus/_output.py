@@ -10,9 +10,9 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from dragoman_hookspecs import Cluster, JsonObject
-from dragoman_kit import manifests
+from dragoman_kit.commands import manifests
+from dragoman_kit.commands.terminal import printable, table
 from dragoman_kit.documents import to_yaml
-from dragoman_kit.terminal import printable, table
 from dragoman_multus import _cluster, _programs
 from dragoman_multus._convert import KINDS, Options, Result, convert
 from dragoman_multus._row import Row

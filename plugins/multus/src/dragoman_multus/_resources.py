@@ -8,7 +8,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
 from dragoman_hookspecs import InvalidConfig, JsonObject, values
-from dragoman_kit import vfio
+from dragoman_kit.hardware import vfio
 from dragoman_kit.labels import LabelSelector
 from dragoman_multus import _go_json
 from dragoman_multus._go_json import Fields, shown

@@ -7,7 +7,7 @@ from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
 
 from dragoman_hookspecs import Fault, InvalidConfig, JsonObject, rules, values
-from dragoman_kit import vfio
+from dragoman_kit.hardware import vfio
 from dragoman_kit.labels import LabelSelector
 from dragoman_multus import _chained, _cluster_routes, _go_json, _ipam, _links
 from dragoman_multus._go_json import Fields, Findings, parse_cidr, shown

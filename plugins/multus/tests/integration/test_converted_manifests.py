@@ -7,7 +7,7 @@ import sys
 from click.testing import CliRunner
 
 from dragoman.cli.main import main
-from dragoman_kit.manifests import Manifest
+from dragoman_kit.commands.manifests import Manifest
 from dragoman_multus._convert import Options, convert
 
 POOLED = {"type": "whereabouts", "range": "192.0.2.0/24", "gateway": "192.0.2.1", "routes": [{"dst": "0.0.0.0/0"}]}

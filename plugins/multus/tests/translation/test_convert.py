@@ -6,7 +6,7 @@ from click.testing import CliRunner
 
 from dragoman_hookspecs import DragomanError
 from dragoman_kit import documents
-from dragoman_kit.manifests import Manifest
+from dragoman_kit.commands.manifests import Manifest
 from dragoman_multus._command import command
 from dragoman_multus._convert import Options, convert
 

@@ -11,10 +11,12 @@ from dataclasses import asdict, dataclass
 from pathlib import Path
 
 from dragoman_hookspecs import Context, Device, DeviceError, ForeignLink, JsonObject, Link, Prepared
-from dragoman_kit import hardware, identity, links, multipath, pci, pci_drivers, uplinks, vfio
-from dragoman_kit.configure import step
-from dragoman_kit.netlink import LinkInfo, Netlink
-from dragoman_kit.pci_drivers import VFIO_PCI, Binding, is_vfio
+from dragoman_kit import hardware, pod
+from dragoman_kit.hardware import pci, pci_drivers, vfio
+from dragoman_kit.hardware.pci_drivers import VFIO_PCI, Binding, is_vfio
+from dragoman_kit.host import host_use, identity, multipath
+from dragoman_kit.netlink import LinkInfo, Netlink, step
+from dragoman_kit.pod import move_back
 from dragoman_netdev import functions
 
 GROUP = "vfioGroup"
@@ -72,7 +74,7 @@ class Nic:
         binding = pci_drivers.binding(self._sys, self._address)
         if link is None:
             return Plan(binding=binding, link=None, mac=None)
-        snapshot = links.snapshot(Link(name=link.name, identity=identity.identify(link)), host=self._context.host)
+        snapshot = pod.snapshot(Link(name=link.name, identity=identity.identify(link)), host=self._context.host)
         return Plan(binding=binding, link=snapshot, mac=link.permanent_mac)
 
     def bind_vfio(self, mac: str | None) -> Prepared:
@@ -157,7 +159,7 @@ class Nic:
         own = self._own_links(everything)
         if len(own) > 1:
             raise DeviceError(f"{what}: that would delete all of {', '.join(link.name for link in own)}")
-        use = uplinks.host_use(netlink, everything).get(own[0].name) if own else None
+        use = host_use(netlink, everything).get(own[0].name) if own else None
         if use and (use.essential or not only_essential):
             raise DeviceError(f"{what}: {use.reason}")
         return own[0] if own else None
@@ -183,14 +185,14 @@ class Nic:
     def _restore_link(self, snapshot: JsonObject, permanent_mac: str | None) -> None:
         link = self._wait_for_link()
         with step(f"read link {link.name}"), Netlink() as netlink:
-            use = uplinks.host_use(netlink, netlink.links()).get(link.name)
+            use = host_use(netlink, netlink.links()).get(link.name)
         if use and use.essential:
             # The host configured the link at a boot and relies on it. An older snapshot could take it down.
             self._context.logger.warning("NIC %s keeps its present configuration: %s", self._address, use.reason)
             return
         mac = None if snapshot["mac"] == permanent_mac else snapshot["mac"]
         try:
-            links.move_back(snapshot | {"identity": identity.identify(link), "mac": mac}, None, host=self._context.host)
+            move_back(snapshot | {"identity": identity.identify(link), "mac": mac}, None, host=self._context.host)
         except ForeignLink as error:
             # Names like eth3 go to whichever device appears first. Everything else has been restored.
             self._context.logger.warning("NIC %s: %s", self._address, error)

@@ -7,10 +7,11 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from dragoman_hookspecs import AttributeValue, Device, DeviceError
-from dragoman_kit import hardware, identity, pci, rdma, tags
+from dragoman_kit import hardware
+from dragoman_kit.hardware import pci, rdma
+from dragoman_kit.hardware.rdma_only import Facts
+from dragoman_kit.host import Selected, Selector, identity, select, tags
 from dragoman_kit.netlink import LinkInfo
-from dragoman_kit.rdma_only import Facts
-from dragoman_kit.selectors import Selected, Selector, select
 from dragoman_netdev import functions
 from dragoman_netdev.settings import by_entry, fitting, with_entry
 

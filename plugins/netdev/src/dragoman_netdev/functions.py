@@ -8,9 +8,10 @@ from dataclasses import replace
 from pathlib import Path
 
 from dragoman_hookspecs import Device, DeviceError, FilterValue, LinkSource
-from dragoman_kit import hardware, pci, pci_drivers, rdma, selectors, vfio
-from dragoman_kit.rdma_only import Facts
-from dragoman_kit.selectors import Selector
+from dragoman_kit import hardware
+from dragoman_kit.hardware import pci, pci_drivers, rdma, vfio
+from dragoman_kit.hardware.rdma_only import Facts
+from dragoman_kit.host import Selector, is_representor
 from dragoman_netdev.settings import by_entry, fitting, with_entry
 
 _NETWORK_CLASS = "0x02"
@@ -52,7 +53,7 @@ def with_function(sys: Path, device: Device, function: pci.PciDevice) -> Device:
     parents: list[str] = []
     if function.physical_function:
         names = pci.link_names(sys, function.physical_function)
-        parents = [name for name in names if not selectors.is_representor(sys, name)]
+        parents = [name for name in names if not is_representor(sys, name)]
         filters["pfNames"] = frozenset(parents)
     attributes = {"vendor": function.vendor, "product": function.device, **function.standard_attributes()}
     return replace(

@@ -41,14 +41,13 @@ from dragoman_hookspecs import (
     WatchDevices,
     hookimpl,
 )
-from dragoman_kit import identity, rdma, vfio
-from dragoman_kit.configure import step
-from dragoman_kit.events import watch_links
-from dragoman_kit.manager import NetdevManager
-from dragoman_kit.netlink import Netlink
-from dragoman_kit.pci_drivers import VFIO_PCI
-from dragoman_kit.rdma import RdmaMover
-from dragoman_kit.rdma_only import RdmaOnly
+from dragoman_kit.hardware import rdma, vfio
+from dragoman_kit.hardware.pci_drivers import VFIO_PCI
+from dragoman_kit.hardware.rdma import RdmaMover
+from dragoman_kit.hardware.rdma_only import RdmaOnly
+from dragoman_kit.host import identity
+from dragoman_kit.managers import NetdevManager
+from dragoman_kit.netlink import Netlink, step, watch_links
 from dragoman_netdev import binding, functions, parameters
 from dragoman_netdev.binding import Nic, Plan, Write
 from dragoman_netdev.discovery import discover

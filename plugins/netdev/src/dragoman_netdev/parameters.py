@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 from typing import Literal
 
 from dragoman_hookspecs import Allocation, Fault, InvalidConfig, Parameters
-from dragoman_kit import vfio
+from dragoman_kit.hardware import vfio
 from dragoman_netdev import functions
 
 _UNDER_VFIO = frozenset({"pod_if_name", "addresses", "address_from", "requested_addresses"})

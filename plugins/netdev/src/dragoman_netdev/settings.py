@@ -8,9 +8,10 @@ from pathlib import Path
 from typing import Literal
 
 from dragoman_hookspecs import Device, Fault, InvalidConfig
-from dragoman_kit import entries, pci, rdma
-from dragoman_kit.rdma_only import Facts
-from dragoman_kit.selectors import Selector
+from dragoman_kit import entries
+from dragoman_kit.hardware import pci, rdma
+from dragoman_kit.hardware.rdma_only import Facts
+from dragoman_kit.host import Selector
 
 __all__ = ["NamedSelector", "NetdevSettings", "Selector"]
 

@@ -7,7 +7,7 @@ from typing import Any
 import click
 
 from dragoman_hookspecs import Connect
-from dragoman_kit import options
+from dragoman_kit.commands import options
 
 
 def command(connect: Connect) -> click.Command:

@@ -14,8 +14,8 @@ from dragoman_allocator.objects import DeviceTaintRule, Pod, ResourceClaim, Reso
 from dragoman_allocator.pool_status import LeanSlice
 from dragoman_allocator.validation.manifests import header_problem
 from dragoman_hookspecs import JsonObject
-from dragoman_kit import manifests
-from dragoman_kit.manifests import Unreadable
+from dragoman_kit.commands import manifests
+from dragoman_kit.commands.manifests import Unreadable
 from dragoman_pool_status.objects import Objects
 from dragoman_pool_status.reading import read as read_one
 

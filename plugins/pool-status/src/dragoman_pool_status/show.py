@@ -16,9 +16,9 @@ from dragoman_allocator.features import Features
 from dragoman_allocator.objects import PoolStatus
 from dragoman_allocator.pool_status import Holder, Selection, describe, holders
 from dragoman_hookspecs import Connect, DragomanError
+from dragoman_kit.commands.manifests import or_files
+from dragoman_kit.commands.terminal import printable, table
 from dragoman_kit.documents import to_yaml
-from dragoman_kit.manifests import or_files
-from dragoman_kit.terminal import printable, table
 from dragoman_kit.timestamps import format_time
 from dragoman_pool_status import live, manifests
 from dragoman_pool_status.objects import Objects

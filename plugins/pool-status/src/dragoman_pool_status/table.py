@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from typing import Any
 
-from dragoman_kit import terminal
+from dragoman_kit.commands import terminal
 
 
 def table(columns: Sequence[str], rows: Iterable[Sequence[Any]]) -> str:

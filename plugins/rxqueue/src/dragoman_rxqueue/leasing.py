@@ -5,7 +5,8 @@ from __future__ import annotations
 import errno
 
 from dragoman_hookspecs import DeviceError, Netns
-from dragoman_kit import netns, queues
+from dragoman_kit import netns
+from dragoman_kit.hardware import queues
 from dragoman_kit.netlink import LinkInfo, Netlink
 from dragoman_rxqueue.nic import Nic
 

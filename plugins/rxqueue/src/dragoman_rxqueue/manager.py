@@ -33,10 +33,9 @@ from dragoman_hookspecs import (
     WatchDevices,
     hookimpl,
 )
-from dragoman_kit import netns, parents, sysctl
-from dragoman_kit.configure import step
-from dragoman_kit.events import watch_links
-from dragoman_kit.netlink import Netlink
+from dragoman_kit import netns
+from dragoman_kit.host import parents
+from dragoman_kit.netlink import Netlink, step, sysctl, watch_links
 from dragoman_rxqueue.leasing import ensure_lease, lease_problem, pod_interface
 from dragoman_rxqueue.nic import CAPACITY, Nic
 from dragoman_rxqueue.settings import RxQueueSettings

@@ -16,9 +16,9 @@ from dragoman_hookspecs import (
     LinkSource,
     RequestPolicy,
 )
-from dragoman_kit import identity, parents, pci, queues, tags
-from dragoman_kit.configure import step
-from dragoman_kit.netlink import LinkInfo, Netlink
+from dragoman_kit.hardware import pci, queues
+from dragoman_kit.host import identity, parents, tags
+from dragoman_kit.netlink import LinkInfo, Netlink, step
 from dragoman_rxqueue.settings import Iface
 
 CAPACITY = "rxQueues"

@@ -5,8 +5,8 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from dragoman_hookspecs import InvalidConfig
-from dragoman_kit.parents import Choice, check_choices, choice_faults
-from dragoman_kit.selectors import Selector
+from dragoman_kit.host import Selector
+from dragoman_kit.host.parents import Choice, check_choices, choice_faults
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

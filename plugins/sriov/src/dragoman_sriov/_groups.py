@@ -8,8 +8,8 @@ from dataclasses import dataclass
 from typing import Literal
 
 from dragoman_hookspecs import Allocation, Fault, InvalidConfig, JsonObject
-from dragoman_kit import pci
-from dragoman_kit.selectors import Selector
+from dragoman_kit.hardware import pci
+from dragoman_kit.host import Selector
 
 DEFAULTS = "defaults"
 """The key of a group's defaults in a device's private data."""

@@ -9,12 +9,12 @@ from functools import partial
 from typing import TypeVar
 
 from dragoman_hookspecs import DeviceError, HostPaths, JsonObject, Link
-from dragoman_kit import identity, links, multipath, pci, pci_drivers, rdma, vf_settings
-from dragoman_kit.configure import step
-from dragoman_kit.netlink import LinkInfo, Netlink
-from dragoman_kit.pci_drivers import Binding
-from dragoman_kit.sriov_kernel import SriovKernel
-from dragoman_kit.vf_settings import VfSettings
+from dragoman_kit import pod
+from dragoman_kit.hardware import SriovKernel, pci, pci_drivers, rdma, vf_settings
+from dragoman_kit.hardware.pci_drivers import Binding
+from dragoman_kit.hardware.vf_settings import VfSettings
+from dragoman_kit.host import identity, multipath
+from dragoman_kit.netlink import LinkInfo, Netlink, step
 from dragoman_sriov import sysfs
 from dragoman_sriov.sysfs import Pf
 
@@ -122,7 +122,7 @@ class VfAccess:
     def snapshot(self, host: HostPaths) -> JsonObject | None:
         """Return the kit's snapshot of its interface, if that is on the host."""
         return self.with_link(
-            lambda link: links.snapshot(Link(name=link.name, identity=identity.identify(link)), host=host)
+            lambda link: pod.snapshot(Link(name=link.name, identity=identity.identify(link)), host=host)
         )
 
     def rdma_devices(self) -> list[rdma.Instance]:

@@ -11,7 +11,7 @@ from dataclasses import replace
 from pathlib import Path
 
 from dragoman_hookspecs import Allocation, JsonObject
-from dragoman_kit.vf_settings import NO_GUID, NO_MAC, VfSettings
+from dragoman_kit.hardware.vf_settings import NO_GUID, NO_MAC, VfSettings
 from dragoman_sriov.access import VfAccess
 from dragoman_sriov.sysfs import Pf, read_optional
 

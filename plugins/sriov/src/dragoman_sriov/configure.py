@@ -10,13 +10,13 @@ import re
 from dataclasses import replace
 
 from dragoman_hookspecs import Companion, Context, DeviceError, ForeignLink, Link, LinkMissing, Prepared
-from dragoman_kit import identity, links, pci_drivers, rdma, vf_settings
-from dragoman_kit.configure import step
-from dragoman_kit.netlink import LinkInfo, Netlink
-from dragoman_kit.pci_drivers import VFIO_PCI, Binding, is_vfio
-from dragoman_kit.rdma_only import RdmaOnly
-from dragoman_kit.sriov_kernel import SriovKernel
-from dragoman_kit.vf_settings import NO_GUID, NO_MAC, VfSettings
+from dragoman_kit.hardware import SriovKernel, pci_drivers, rdma, vf_settings
+from dragoman_kit.hardware.pci_drivers import VFIO_PCI, Binding, is_vfio
+from dragoman_kit.hardware.rdma_only import RdmaOnly
+from dragoman_kit.hardware.vf_settings import NO_GUID, NO_MAC, VfSettings
+from dragoman_kit.host import identity
+from dragoman_kit.netlink import LinkInfo, Netlink, step
+from dragoman_kit.pod import move_back
 from dragoman_sriov import addressing, parameters, plan, sysfs
 from dragoman_sriov.holdings import Holding
 from dragoman_sriov.state import State
@@ -215,4 +215,4 @@ class VfConfigurator:
         # The snapshot of a new VF can be older than the name that udev gives it.
         if _PROVISIONAL_NAME.fullmatch(snapshot["name"]) and not _PROVISIONAL_NAME.fullmatch(link.name):
             snapshot |= {"name": link.name, "altnames": list(link.altnames)}
-        links.move_back(snapshot, None, host=self._context.host)
+        move_back(snapshot, None, host=self._context.host)

@@ -8,9 +8,7 @@ import threading
 import time
 from collections.abc import Callable, Iterator
 
-from dragoman_kit.events import DEFAULT_ROUTE_GROUPS, may_move_default_route
-from dragoman_kit.linkinfo import parse_link
-from dragoman_kit.rtnl import Rtnl
+from dragoman_kit.netlink import DEFAULT_ROUTE_GROUPS, Rtnl, may_move_default_route, parse_link
 
 _NETLINK_KOBJECT_UEVENT = 15
 _GROUP = 1

@@ -9,10 +9,11 @@ from functools import cached_property
 from pathlib import Path
 
 from dragoman_hookspecs import AttributeValue, Device, FilterValue, LinkSource, Match
-from dragoman_kit import entries, pci, rdma
-from dragoman_kit.configure import step
-from dragoman_kit.pci_drivers import is_vfio
-from dragoman_kit.rdma_only import Facts
+from dragoman_kit import entries
+from dragoman_kit.hardware import pci, rdma
+from dragoman_kit.hardware.pci_drivers import is_vfio
+from dragoman_kit.hardware.rdma_only import Facts
+from dragoman_kit.netlink import step
 from dragoman_sriov import bandwidth, sysfs
 from dragoman_sriov._groups import DEFAULTS, Group
 from dragoman_sriov.holdings import Holding, Holdings

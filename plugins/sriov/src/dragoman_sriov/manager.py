@@ -37,10 +37,9 @@ from dragoman_hookspecs import (
     WatchDevices,
     hookimpl,
 )
-from dragoman_kit import pci, rdma
-from dragoman_kit.manager import NetdevManager
-from dragoman_kit.rdma_only import RdmaOnly
-from dragoman_kit.sriov_kernel import LinuxKernel, SriovKernel
+from dragoman_kit.hardware import LinuxKernel, SriovKernel, pci, rdma
+from dragoman_kit.hardware.rdma_only import RdmaOnly
+from dragoman_kit.managers import NetdevManager
 from dragoman_sriov import _groups, addressing, events, parameters, plan, sysfs, workload
 from dragoman_sriov.configure import VfConfigurator
 from dragoman_sriov.holdings import Holding, Holdings

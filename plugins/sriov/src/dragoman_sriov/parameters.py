@@ -8,8 +8,8 @@ from typing import Literal
 
 from dragoman_hookspecs import Allocation, Fault, InvalidConfig, Parameters, json_key
 from dragoman_hookspecs.values import GUID, Guid, Megabits
-from dragoman_kit import vfio
-from dragoman_kit.vf_settings import LinkState, VfSettings, VlanProtocol
+from dragoman_kit.hardware import vfio
+from dragoman_kit.hardware.vf_settings import LinkState, VfSettings, VlanProtocol
 from dragoman_sriov import bandwidth
 
 _MAX_RATE = 2**31 - 1

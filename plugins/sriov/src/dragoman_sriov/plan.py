@@ -7,11 +7,10 @@ from collections.abc import Collection
 from dataclasses import asdict, dataclass, replace
 
 from dragoman_hookspecs import Allocation, DeviceError, HostPaths, InvalidConfig, JsonObject
-from dragoman_kit import pci_drivers
-from dragoman_kit.configure import step
-from dragoman_kit.pci_drivers import VFIO_PCI, Binding, is_vfio
-from dragoman_kit.sriov_kernel import SriovKernel
-from dragoman_kit.vf_settings import NO_MAC, VfSettings
+from dragoman_kit.hardware import SriovKernel, pci_drivers
+from dragoman_kit.hardware.pci_drivers import VFIO_PCI, Binding, is_vfio
+from dragoman_kit.hardware.vf_settings import NO_MAC, VfSettings
+from dragoman_kit.netlink import step
 from dragoman_sriov import _groups, addressing, parameters, sysfs
 from dragoman_sriov.access import VfAccess
 from dragoman_sriov.sysfs import Pf, Vf

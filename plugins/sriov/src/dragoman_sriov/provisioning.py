@@ -10,8 +10,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from dragoman_hookspecs import DeviceError
-from dragoman_kit.configure import step
-from dragoman_kit.netlink import Netlink
+from dragoman_kit.netlink import Netlink, step
 from dragoman_sriov import sysfs
 from dragoman_sriov._groups import Group
 from dragoman_sriov.holdings import Holdings

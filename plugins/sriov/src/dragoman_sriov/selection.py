@@ -10,11 +10,10 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 from dragoman_hookspecs import DeviceError
-from dragoman_kit import parents, pci
-from dragoman_kit.configure import step
-from dragoman_kit.netlink import LinkInfo, Netlink
-from dragoman_kit.pci_drivers import is_vfio
-from dragoman_kit.selectors import Selector
+from dragoman_kit.hardware import pci
+from dragoman_kit.hardware.pci_drivers import is_vfio
+from dragoman_kit.host import Selector, parents
+from dragoman_kit.netlink import LinkInfo, Netlink, step
 from dragoman_sriov._groups import Group
 from dragoman_sriov.settings import Iface, SriovSettings
 from dragoman_sriov.sysfs import Pf

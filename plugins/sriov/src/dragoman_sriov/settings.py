@@ -9,8 +9,8 @@ from typing import Literal
 from dragoman_hookspecs import Fault, InvalidConfig
 from dragoman_hookspecs.values import Rate
 from dragoman_kit.entries import name_faults
-from dragoman_kit.parents import Choice, check_choices, choice_faults
-from dragoman_kit.selectors import Selector
+from dragoman_kit.host import Selector
+from dragoman_kit.host.parents import Choice, check_choices, choice_faults
 from dragoman_sriov import bandwidth
 from dragoman_sriov._groups import Group
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from dragoman_hookspecs import JsonObject
-from dragoman_kit import rdma
+from dragoman_kit.hardware import rdma
 from dragoman_sriov.plan import Plan
 
 

@@ -8,7 +8,9 @@ from dataclasses import dataclass
 from functools import cached_property
 from pathlib import Path
 
-from dragoman_kit import hardware, pci, pci_drivers, uplinks
+from dragoman_kit import hardware, host
+from dragoman_kit.hardware import pci, pci_drivers
+from dragoman_kit.host import HostUse
 from dragoman_kit.netlink import Netlink
 
 _ETHERNET_CLASS = "0x0200"
@@ -145,10 +147,10 @@ def instance(sys: Path, boot: str, address: str) -> str | None:
         return None
 
 
-def host_use() -> Mapping[str, uplinks.HostUse]:
+def host_use() -> Mapping[str, HostUse]:
     """Return the links that the host uses, by name. No VF among them is handed out, reconfigured or unbound."""
     with Netlink() as netlink:
-        return uplinks.host_use(netlink, netlink.links())
+        return host.host_use(netlink, netlink.links())
 
 
 def is_in_other_namespace(sys: Path, address: str) -> bool:

@@ -8,11 +8,11 @@ from dataclasses import fields, replace
 from functools import cached_property
 
 from dragoman_hookspecs import DeviceError, HostPaths, Link, Record, Verified, json_key
-from dragoman_kit import links, pci, rdma
-from dragoman_kit.configure import step
-from dragoman_kit.rdma_only import RdmaOnly
-from dragoman_kit.sriov_kernel import SriovKernel
-from dragoman_kit.vf_settings import VfSettings
+from dragoman_kit.hardware import SriovKernel, pci, rdma
+from dragoman_kit.hardware.rdma_only import RdmaOnly
+from dragoman_kit.hardware.vf_settings import VfSettings
+from dragoman_kit.netlink import step
+from dragoman_kit.pod import find_inside
 from dragoman_sriov import access, addressing, parameters, sysfs
 from dragoman_sriov.holdings import Holding
 from dragoman_sriov.sysfs import Pf
@@ -93,7 +93,7 @@ class Inspection:
         target = held.prepared and held.prepared.target
         if not isinstance(target, Link):
             return held.plan.access(self._kernel).is_open()
-        found = record.netns and links.find_inside(target, record.netns)
+        found = record.netns and find_inside(target, record.netns)
         return bool(found and found[1].mac == current.mac)
 
     def _verify_rdma(self, held: Holding, record: Record) -> Verified | None:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 
 from dragoman_hookspecs import AttributeValue, ContainerEdits, Context, Link, Metadata, NetworkData
-from dragoman_kit import pci, rdma, vfio
+from dragoman_kit.hardware import pci, rdma, vfio
 from dragoman_sriov import _groups, parameters
 from dragoman_sriov.holdings import Holding
 

@@ -6,7 +6,7 @@ from dataclasses import fields, replace
 from functools import partial
 
 from dragoman_hookspecs import HostPaths, Parameters
-from dragoman_kit.selectors import Selector
+from dragoman_kit.host import Selector
 from dragoman_sriov import Sriov, SriovParameters, SriovSettings, plugin
 from dragoman_sriov.settings import Iface
 from dragoman_testkit import netns

@@ -8,7 +8,7 @@ from dataclasses import replace
 import pytest
 
 from dragoman_hookspecs import DeviceError, Recovered, Recovery
-from dragoman_kit.vf_settings import NO_GUID, NO_MAC, VfSettings
+from dragoman_kit.hardware.vf_settings import NO_GUID, NO_MAC, VfSettings
 from dragoman_testkit.bench import allocate
 from dragoman_testkit.sriov import ICE, IGB, INFINIBAND, MLX5
 

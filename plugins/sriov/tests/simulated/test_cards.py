@@ -8,8 +8,8 @@ from dataclasses import replace
 import pytest
 
 from dragoman_hookspecs import DeviceError, InvalidConfig, Record
+from dragoman_kit.hardware.vf_settings import NO_GUID, NO_MAC, VfSettings
 from dragoman_kit.netlink import Netlink
-from dragoman_kit.vf_settings import NO_GUID, NO_MAC, VfSettings
 from dragoman_sriov import SriovSettings
 from dragoman_testkit import netns
 from dragoman_testkit.bench import Bench, allocate

@@ -2,8 +2,8 @@
 
 import pytest
 
+from dragoman_kit.hardware.vf_settings import VfSettings
 from dragoman_kit.netlink import Netlink
-from dragoman_kit.vf_settings import VfSettings
 from dragoman_sriov import SriovSettings, plugin
 from dragoman_sriov.settings import Iface
 from dragoman_testkit.contract import ManagerContract, ObservedDevice, reconfigure_link

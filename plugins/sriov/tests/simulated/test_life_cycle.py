@@ -8,8 +8,8 @@ from pathlib import Path
 import pytest
 
 from dragoman_hookspecs import DeviceError, Record, Recovery, Start, Verified, WatchDevices
+from dragoman_kit.hardware.vf_settings import NO_MAC, VfSettings
 from dragoman_kit.netlink import Netlink
-from dragoman_kit.vf_settings import NO_MAC, VfSettings
 from dragoman_sriov import SriovSettings
 from dragoman_sriov.settings import Iface
 from dragoman_testkit import netns

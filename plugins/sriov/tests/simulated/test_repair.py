@@ -6,7 +6,7 @@ from dataclasses import replace
 import pytest
 
 from dragoman_hookspecs import DeviceError, Record, Recovery, Verified
-from dragoman_kit.vf_settings import VfSettings
+from dragoman_kit.hardware.vf_settings import VfSettings
 from dragoman_testkit import netns
 from dragoman_testkit.bench import allocate
 from dragoman_testkit.crashes import crash_after

@@ -16,10 +16,9 @@ from dragoman_hookspecs import (
     InvalidConfig,
     hookimpl,
 )
-from dragoman_kit import made, tags
+from dragoman_kit.host import made, tags
+from dragoman_kit.managers import NamedParent, StackedManager, StackedParameters, check_distinct, vlan_ids
 from dragoman_kit.netlink import LinkInfo, Netlink
-from dragoman_kit.stacked import NamedParent, StackedManager, StackedParameters, check_distinct
-from dragoman_kit.stacked.settings import vlan_ids
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -15,7 +15,7 @@ from dragoman.inventory.scanner import NodeInventory
 from dragoman.kube.node import NodeFacts, NodeReader
 from dragoman.ledger.ledger import Ledger
 from dragoman_hookspecs import DragomanError
-from dragoman_kit import uplinks
+from dragoman_kit.host import NodeEndpoints, set_node_endpoints
 
 _KEY = "node facts"
 
@@ -87,7 +87,7 @@ class NodeFactsTracker:
 
     def _apply(self, facts: NodeFacts) -> None:
         self._applied = facts
-        uplinks.set_node_endpoints(_endpoints(facts))
+        set_node_endpoints(_endpoints(facts))
 
     def _save(self, facts: NodeFacts) -> None:
         assert self._ledger is not None, "load() comes first"
@@ -97,5 +97,5 @@ class NodeFactsTracker:
             logger.warning("cannot save the labels and addresses of the node: {}", error)
 
 
-def _endpoints(facts: NodeFacts) -> uplinks.NodeEndpoints:
-    return uplinks.NodeEndpoints(addresses=facts.addresses, api_servers=(*facts.server, *facts.backends))
+def _endpoints(facts: NodeFacts) -> NodeEndpoints:
+    return NodeEndpoints(addresses=facts.addresses, api_servers=(*facts.server, *facts.backends))

@@ -20,7 +20,7 @@ from dragoman.cli.output import FULL, complete
 from dragoman.model.installed import section_schemas
 from dragoman.model.standard_plugins import COMMAND_PACKAGES
 from dragoman_hookspecs import DragomanError, JsonObject
-from dragoman_kit.terminal import printable
+from dragoman_kit.commands.terminal import printable
 
 if TYPE_CHECKING:
     from dragoman.config import Loaded, SectionSchemas, Source  # not imported for every command

@@ -11,7 +11,7 @@ from collections.abc import Hashable
 
 from dragoman_hookspecs import Netns
 from dragoman_kit import netns
-from dragoman_kit.configure import step
+from dragoman_kit.netlink import step
 
 
 class HeldNamespaces:

@@ -16,8 +16,8 @@ from functools import partial
 
 from loguru import logger
 
-from dragoman_kit import identity
-from dragoman_kit.linkinfo import parse_link
+from dragoman_kit.host import identity
+from dragoman_kit.netlink import parse_link
 
 Removed = Callable[[Callable[[str], bool]], None]
 """Gets a test for the identities that may be affected."""

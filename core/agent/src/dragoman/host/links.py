@@ -12,9 +12,9 @@ from dragoman.host.link_events import Removed, watch_removed_links
 from dragoman.host.topology import SharedReader, read_topology
 from dragoman.model.devices.host_links import Topology
 from dragoman_hookspecs import Attached, DeviceError, HostPaths, JsonObject, Link, Netns
-from dragoman_kit import links, netns, uplinks, wire
-from dragoman_kit.configure import step
-from dragoman_kit.netlink import Netlink
+from dragoman_kit import netns, pod
+from dragoman_kit.host import host_addresses
+from dragoman_kit.netlink import Netlink, step, wire
 
 P = ParamSpec("P")
 T = TypeVar("T")
@@ -29,7 +29,7 @@ class HostLinks:
     They run in the process's initial network namespace.
     """
 
-    host_addresses = staticmethod(uplinks.host_addresses)
+    host_addresses = staticmethod(host_addresses)
 
     def __init__(self, host: HostPaths | None = None, *, threads: int = _THREADS) -> None:
         self._host = host or HostPaths()
@@ -73,7 +73,7 @@ class HostLinks:
 
     async def snapshot(self, link: Link) -> JsonObject:
         """Read the host side of a link. Raises ``LinkMissing``, ``ForeignLink`` or ``DeviceError``."""
-        return await self._run(links.snapshot, link, host=self._host)
+        return await self._run(pod.snapshot, link, host=self._host)
 
     async def interfaces(self, namespace: Netns) -> Sequence[str]:
         """List the names in use in a namespace, including alternative names.
@@ -88,14 +88,14 @@ class HostLinks:
         Returns a snapshot of its host side as far as the kernel still knows it, and what the pod sees.
         Raises ``ForeignLink`` or ``DeviceError``.
         """
-        return await self._run(links.find_inside, link, namespace)
+        return await self._run(pod.find_inside, link, namespace)
 
     async def restore(self, snapshot: JsonObject, namespace: Netns | None) -> None:
         """Return a link to the host and restore its snapshot. Succeeds if the link no longer exists.
 
         Raises ``ForeignLink`` or ``DeviceError``.
         """
-        await self._run(links.move_back, snapshot, namespace, host=self._host)
+        await self._run(pod.move_back, snapshot, namespace, host=self._host)
 
     async def topology(self, *, other_namespaces: bool = True) -> Topology:
         """Read the host's links and what uses them. Raises ``DeviceError``.

@@ -8,10 +8,9 @@ from collections.abc import Awaitable, Callable, Mapping, Sequence
 from pathlib import Path
 
 from dragoman.model.devices.host_links import HostLink, Topology
-from dragoman_kit import identity, pci, uplinks
-from dragoman_kit.configure import step
-from dragoman_kit.netlink import LinkInfo, Netlink
-from dragoman_kit.uplinks import HostUse
+from dragoman_kit.hardware import pci
+from dragoman_kit.host import HostUse, host_use, identity
+from dragoman_kit.netlink import LinkInfo, Netlink, step
 
 
 class SharedReader:
@@ -40,7 +39,7 @@ def read_topology(sys: Path, *, other_namespaces: bool = True) -> Topology:
     """Return the links of the calling thread's namespace. Raises ``DeviceError``."""
     with step("list the links and routes of the host"), Netlink() as netlink:
         links = netlink.links()
-        uses = _with_pfs(sys, links, uplinks.host_use(netlink, links, other_namespaces=other_namespaces))
+        uses = _with_pfs(sys, links, host_use(netlink, links, other_namespaces=other_namespaces))
     by_index = {link.index: link for link in links}
     built_on: defaultdict[int, list[str]] = defaultdict(list)
     for link in links:

@@ -7,9 +7,9 @@ import tomllib
 import unicodedata
 from typing import Any, Final
 
-from dragoman_kit.documents.errors import DocumentError
-from dragoman_kit.documents.text import decode, parse
-from dragoman_kit.documents.yaml_events import MAX_DEPTH
+from dragoman_kit.documents._errors import DocumentError
+from dragoman_kit.documents._text import decode, parse
+from dragoman_kit.documents._yaml_events import MAX_DEPTH
 
 _SPACE: Final = r"[\xa0\u2000-\u200a\u202f\u205f\u3000]"
 _INVISIBLE: Final = r"[\xad\u200b\u200e\u200f\u2060]|(?<=[^\n])\ufeff"

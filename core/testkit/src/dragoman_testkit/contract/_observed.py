@@ -8,8 +8,7 @@ from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field
 
 from dragoman_hookspecs import AttributeValue, ContainerEdits, Metadata, Record
-from dragoman_kit import configure
-from dragoman_kit.netlink import Netlink
+from dragoman_kit.netlink import Netlink, address_entry
 from dragoman_testkit.bench import Bench
 from dragoman_testkit.netns import Pod
 
@@ -42,7 +41,7 @@ def reconfigure_link(record: Record, pod: Pod) -> None:
         with contextlib.suppress(OSError):
             netlink.set_link(link.index, address=_POD_MAC)
         netlink.set_link(link.index, ifname="renamed", mtu=_MIN_IPV6_MTU, up=True)
-        netlink.add_address(configure.address_entry("198.51.100.200/24") | {"index": link.index})
+        netlink.add_address(address_entry("198.51.100.200/24") | {"index": link.index})
 
 
 def assert_described(bench: Bench, record: Record, observed: ObservedDevice) -> None:

@@ -10,8 +10,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from dragoman_kit import netns
-from dragoman_kit.netlink import LinkInfo, Netlink
-from dragoman_kit.wire import Entry
+from dragoman_kit.netlink import Entry, LinkInfo, Netlink
 
 _SCOPE_LINK = 253
 _MAIN_TABLE, _KERNEL_PROTOCOL = 254, 2

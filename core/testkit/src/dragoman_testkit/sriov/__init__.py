@@ -1,4 +1,4 @@
-"""A simulated SR-IOV card, for tests of managers that take a ``dragoman_kit.sriov_kernel.SriovKernel``.
+"""A simulated SR-IOV card, for tests of managers that take a ``dragoman_kit.hardware.SriovKernel``.
 
     with netns.private_host(), SimulatedCard(tmp_path, MLX5) as card:
         manager = Mine(context(tmp_path, HostPaths(sys=card.sys)), settings, kernel=card)

@@ -13,8 +13,8 @@ from pathlib import Path
 from typing import Self
 
 from dragoman_kit import netns
+from dragoman_kit.hardware.vf_settings import NO_MAC, VfSettings
 from dragoman_kit.netlink import Netlink
-from dragoman_kit.vf_settings import NO_MAC, VfSettings
 from dragoman_testkit import crashes
 from dragoman_testkit.sriov._function import Function, Machine, refuse
 from dragoman_testkit.sriov._profiles import IGB, Profile

@@ -10,9 +10,9 @@ from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, replace
 from pathlib import Path
 
-from dragoman_kit import identity
+from dragoman_kit.hardware.vf_settings import NO_GUID, NO_MAC, VfSettings
+from dragoman_kit.host import identity
 from dragoman_kit.netlink import LinkInfo, Netlink
-from dragoman_kit.vf_settings import NO_GUID, NO_MAC, VfSettings
 from dragoman_testkit.sriov._profiles import Profile
 from dragoman_testkit.sysfs import add_symlink, write_files
 

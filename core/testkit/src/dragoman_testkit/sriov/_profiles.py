@@ -6,7 +6,7 @@ import errno
 from collections.abc import Callable
 from dataclasses import dataclass, replace
 
-from dragoman_kit.vf_settings import NO_GUID, NO_MAC, VfSettings
+from dragoman_kit.hardware.vf_settings import NO_GUID, NO_MAC, VfSettings
 
 _ETHERNET = VfSettings(
     mac=NO_MAC,

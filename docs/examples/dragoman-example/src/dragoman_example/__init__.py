@@ -5,9 +5,9 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from dragoman_hookspecs import Allocation, Device, DeviceError, DeviceManager, InvalidConfig, Inventory
-from dragoman_kit.manager import NetdevManager
+from dragoman_kit.host.tags import device_name
+from dragoman_kit.managers import NetdevManager
 from dragoman_kit.netlink import Netlink
-from dragoman_kit.tags import device_name
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

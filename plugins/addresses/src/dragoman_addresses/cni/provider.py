@@ -21,8 +21,9 @@ from dragoman_hookspecs import (
     ReleaseAddresses,
     hookimpl,
 )
-from dragoman_kit import configure, neighbours, netns, routing, source_routing
-from dragoman_kit.netlink import Netlink
+from dragoman_kit import netns
+from dragoman_kit.netlink import Netlink, add_address, add_route, address_entry, in_order, route_entry, step
+from dragoman_kit.pod import FALLBACK_METRIC, announce, source_routing
 
 _WAIT_SECONDS = 1.0
 """How long an attach waits for ADD before it is pending; runtimes give a plugin 2 s."""
@@ -77,7 +78,7 @@ class CniProvider:
         invocation = self._invocation(request.lease, request.interface, request.lease.assigned.state["args"])
         assigned = self._add_on_link(invocation, request.netns.path)
         with (
-            configure.step(f"apply the result of {invocation} to {request.interface}"),
+            step(f"apply the result of {invocation} to {request.interface}"),
             netns.opened(request.netns) as handle,
             Netlink.inside(handle) as netlink,
         ):
@@ -85,13 +86,13 @@ class CniProvider:
             if link is None:
                 raise DeviceError(f"interface {request.interface} left the pod while {invocation} ran")
             for address in assigned.addresses:
-                configure.add_address(netlink, link.index, configure.address_entry(address), detect_duplicates=False)
-            for entry in configure.in_order(map(configure.route_entry, assigned.routes)):
+                add_address(netlink, link.index, address_entry(address), detect_duplicates=False)
+            for entry in in_order(map(route_entry, assigned.routes)):
                 # A default route learnt from the wire must not take the pod off the cluster network unasked.
-                fallback = {"priority": routing.FALLBACK_METRIC + link.index}
-                configure.add_route(netlink, link.index, fallback | entry, append=True)
+                fallback = {"priority": FALLBACK_METRIC + link.index}
+                add_route(netlink, link.index, fallback | entry, append=True)
             source_routing.update(netlink, link.index, gateways=assigned.gateways)
-            neighbours.announce(request.netns, link, [address.partition("/")[0] for address in assigned.addresses])
+            announce(request.netns, link, [address.partition("/")[0] for address in assigned.addresses])
         return assigned
 
     @hookimpl

@@ -8,9 +8,9 @@ from ipaddress import ip_interface
 from typing import Final
 
 from dragoman_hookspecs import Dns, JsonObject, PodDevice, ReportAs, ReportPod
-from dragoman_kit import netns, pci, schema, vfio
-from dragoman_kit.configure import step
-from dragoman_kit.netlink import LinkInfo, Netlink
+from dragoman_kit import netns, schema
+from dragoman_kit.hardware import pci, vfio
+from dragoman_kit.netlink import LinkInfo, Netlink, step
 
 DEFAULT_INTERFACE: Final = "eth0"
 """What containerd and CRI-O call the link of the cluster's network."""

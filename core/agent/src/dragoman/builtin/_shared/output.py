@@ -9,7 +9,7 @@ from typing import Any
 import click
 import msgspec
 
-from dragoman_kit.terminal import table
+from dragoman_kit.commands.terminal import table
 
 
 def output_option(*more: str) -> Callable[[Callable[..., Any]], Callable[..., Any]]:

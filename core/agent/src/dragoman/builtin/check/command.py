@@ -10,7 +10,7 @@ import click
 from dragoman.builtin._shared import command_plugins
 from dragoman.builtin.check.files import check_paths
 from dragoman.cli import descriptors
-from dragoman_kit.terminal import printable
+from dragoman_kit.commands.terminal import printable
 
 _INPUT = click.Path(exists=True, allow_dash=True, path_type=Path)
 

@@ -23,8 +23,8 @@ from dragoman.model.installed import Installed
 from dragoman_allocator.validation.manifests import DRA_KINDS, POD_TEMPLATES
 from dragoman_allocator.validation.unknown_fields import closest
 from dragoman_hookspecs import Fault, JsonObject
-from dragoman_kit import manifests
-from dragoman_kit.manifests import title
+from dragoman_kit.commands import manifests
+from dragoman_kit.commands.manifests import title
 from dragoman_kit.schema import json_errors
 
 _CONFIG_KINDS: Final = (NODE_CONFIG, CLUSTER_CONFIG, fragment.KIND)

@@ -20,7 +20,8 @@ from dragoman.config.layers import Layer
 from dragoman.config.loading import Files, layer_name
 from dragoman.model.installed import Installed, section_schemas
 from dragoman_hookspecs import JsonObject
-from dragoman_kit import manifests, schema
+from dragoman_kit import schema
+from dragoman_kit.commands import manifests
 from dragoman_kit.labels import LabelSelector
 
 

@@ -15,7 +15,7 @@ from dragoman.model.devices.pools import PoolConfig, PoolFilter, assign, matches
 from dragoman.model.installed import Installed
 from dragoman_hookspecs import Device, DeviceManager, Inventory
 from dragoman_kit.entries import ATTRIBUTE
-from dragoman_kit.stacked._occupancy import Occupancy
+from dragoman_kit.managers._occupancy import Occupancy
 
 DEFAULT_POOL: Final = PoolConfig(name="dragoman.dev/fragments", filter=PoolFilter())
 """No pool of the settings can have this name."""

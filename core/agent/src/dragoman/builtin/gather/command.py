@@ -30,9 +30,9 @@ from dragoman.cli import descriptors
 from dragoman.cli.main import Options
 from dragoman.config.kinds import API_VERSION
 from dragoman_hookspecs import ApiRefused, Cluster, Descriptor, DragomanError, JsonObject, api_path
+from dragoman_kit.commands.terminal import printable
 from dragoman_kit.netlink import Netlink
 from dragoman_kit.redaction import redact, redact_text
-from dragoman_kit.terminal import printable
 
 _Parts = Mapping[str, Callable[[], Any]]
 """File names, and the functions that collect their content."""

@@ -12,9 +12,8 @@ from loguru import logger
 
 from dragoman.reconcile.context import EngineContext
 from dragoman_hookspecs import DeviceError, Link
-from dragoman_kit import identity, made
-from dragoman_kit.configure import step
-from dragoman_kit.netlink import Netlink
+from dragoman_kit.host import identity, made
+from dragoman_kit.netlink import Netlink, step
 
 
 async def delete_copies(context: EngineContext) -> None:

@@ -14,8 +14,7 @@ from dragoman.model.claims.sandboxes import Sandbox
 from dragoman.reconcile.context import EngineContext
 from dragoman_hookspecs import DeviceError, Netns
 from dragoman_kit import netns
-from dragoman_kit.configure import step
-from dragoman_kit.netlink import Netlink
+from dragoman_kit.netlink import Netlink, step
 
 ReadAddresses = Callable[[Netns], Awaitable[Collection[str]]]
 

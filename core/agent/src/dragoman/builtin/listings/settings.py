@@ -17,8 +17,8 @@ from dragoman.config import SettingsError
 from dragoman.config.layers import Path, walk
 from dragoman.config.loading import DEFAULTS
 from dragoman_hookspecs import DragomanError
+from dragoman_kit.commands.terminal import printable
 from dragoman_kit.schema import dotted
-from dragoman_kit.terminal import printable
 
 _PLAIN = re.compile(r"(?!(?:y|n|yes|no|on|off|true|false|null)\Z)[a-z][a-z0-9]*", re.IGNORECASE | re.ASCII)
 """Keys that YAML reads as strings without quotes."""

@@ -19,7 +19,7 @@ from dragoman.builtin._shared.views import ClusterOverview, NodeOverview, Overvi
 from dragoman.cli.main import Options
 from dragoman.model.problems import some
 from dragoman_hookspecs import Cluster, DragomanError
-from dragoman_kit.terminal import printable, table
+from dragoman_kit.commands.terminal import printable, table
 
 PROBLEMS_FOUND = 3
 """Exit code, as that of ``dragoman explain`` for a stuck pod; 1 means that the command itself failed."""

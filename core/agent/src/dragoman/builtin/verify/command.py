@@ -10,7 +10,7 @@ from dragoman.builtin._shared.agent_client import ask_for
 from dragoman.builtin._shared.output import plain, show
 from dragoman.builtin._shared.views import VerifyResult
 from dragoman.cli.main import Options
-from dragoman_kit.terminal import printable
+from dragoman_kit.commands.terminal import printable
 
 COLUMNS = ("claim", "device", "share", "ledger", "kernel", "kubelet", "claimStatus", "differences")
 

@@ -56,7 +56,7 @@ def sandbox(ctx: click.Context, settings_file: Path | None) -> None:
 @click.pass_obj
 def apply(options: Any, files: Sequence[Path]) -> None:
     """Create or change objects."""
-    from dragoman_kit import manifests  # noqa: PLC0415
+    from dragoman_kit.commands import manifests  # noqa: PLC0415
     from dragoman_testkit.sandbox.command._kinds import KINDS  # noqa: PLC0415
 
     objects = [each.body for each in manifests.unique(manifests.read(files, {kind.kind for kind in KINDS}))]

@@ -7,8 +7,8 @@ from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
 from dragoman_hookspecs import JsonObject
+from dragoman_kit.commands.terminal import table
 from dragoman_kit.documents import to_yaml
-from dragoman_kit.terminal import table
 
 Row = Sequence[Any]
 View = tuple[Sequence[str], Callable[[JsonObject], Row]]

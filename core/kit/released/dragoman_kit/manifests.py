@@ -1,0 +1,41 @@
+"""A released path. New code uses ``dragoman_kit.commands.manifests``."""
+
+from dragoman_kit.commands.manifests import (
+    LARGEST,
+    STDIN,
+    SUFFIXES,
+    File,
+    Manifest,
+    NoCluster,
+    Unreadable,
+    files,
+    none_of,
+    or_files,
+    parse,
+    read,
+    same,
+    source_name,
+    title,
+    unique,
+    within_limits,
+)
+
+__all__ = [
+    "LARGEST",
+    "STDIN",
+    "SUFFIXES",
+    "File",
+    "Manifest",
+    "NoCluster",
+    "Unreadable",
+    "files",
+    "none_of",
+    "or_files",
+    "parse",
+    "read",
+    "same",
+    "source_name",
+    "title",
+    "unique",
+    "within_limits",
+]

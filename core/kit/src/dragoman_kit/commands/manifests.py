@@ -1,0 +1,309 @@
+"""Kubernetes objects from files, folders and standard input. ``docs/manifests.md`` describes the accepted input."""
+
+from __future__ import annotations
+
+import re
+import sys
+from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
+from contextlib import AbstractContextManager, ExitStack, contextmanager
+from dataclasses import dataclass, field
+from pathlib import Path
+from typing import Any, BinaryIO, Final
+
+from dragoman_hookspecs import Cluster, DragomanError, JsonObject
+from dragoman_kit import documents
+from dragoman_kit.commands.terminal import printable, status_line
+from dragoman_kit.documents._errors import type_name
+
+__all__ = [
+    "STDIN",
+    "SUFFIXES",
+    "File",
+    "Manifest",
+    "Unreadable",
+    "files",
+    "none_of",
+    "or_files",
+    "read",
+    "same",
+    "source_name",
+    "title",
+    "unique",
+    "within_limits",
+]
+
+STDIN: Final = Path("-")
+SUFFIXES: Final = (".yaml", ".yml", ".json", ".jsonl", ".ndjson")
+"""Which files of a folder are read. The format is detected from the content."""
+LARGEST: Final = documents.MAX_ALIASED_VALUES
+
+_KIND: Final = re.compile(rb"""kind["']?\s*:\s*["']?(\w+?)(?:List)?\b""")
+_TEMPLATE: Final = re.compile(rb"\{\{|\{%")
+_CLUSTER_SCOPED: Final = frozenset({"ResourceSlice", "DeviceClass", "DeviceTaintRule", "Node", "Namespace"})
+
+
+class Unreadable(DragomanError):
+    """A manifest cannot be read."""
+
+
+class NoCluster(DragomanError):
+    """No cluster can be reached."""
+
+
+@dataclass(frozen=True, slots=True)
+class Manifest:
+    """One object, and its place for messages: ``file.yaml, document 2``."""
+
+    source: str
+    body: JsonObject
+    in_list: bool = field(default=False, compare=False)
+
+
+@dataclass(frozen=True, slots=True)
+class File:
+    """One input; ``in_folder`` if it was found in a folder rather than named."""
+
+    path: Path
+    content: bytes
+    in_folder: bool
+
+    @property
+    def name(self) -> str:
+        """What messages call it."""
+        return source_name(self.path)
+
+    def objects(self, kinds: Collection[str] | None = None) -> Iterable[Manifest]:
+        """Return its objects; see ``read`` for ``kinds``. Raises ``Unreadable``."""
+        if self.in_folder and kinds is not None:
+            with within_limits(self.name):
+                return _related(self.content, self.name, kinds)
+        return parse(self.content, self.name)
+
+
+def files(given: Iterable[Path], suffixes: Collection[str] = SUFFIXES) -> Iterator[File]:
+    """Yield files, the files below folders in name order, and standard input for ``-``. Raises ``Unreadable``."""
+    for path in given:
+        if path == STDIN or not path.is_dir():
+            yield File(path, _content(path), in_folder=False)
+            continue
+        for file in sorted(each for each in path.rglob("*") if each.suffix.lower() in suffixes and each.is_file()):
+            yield File(file, _content(file), in_folder=True)
+
+
+def read(given: Iterable[Path], kinds: Collection[str] | None = None) -> Iterator[Manifest]:
+    """Yield the objects in ``files(given)``, with lists flattened.
+
+    ``kinds`` are the kinds that the caller uses. With them, unrelated content of folders is skipped: documents that are
+    not Kubernetes objects and, with a warning, templates and invalid files that mention none of the kinds.
+    Raises ``Unreadable``.
+    """
+    for file in files(given):
+        yield from file.objects(kinds)
+
+
+def parse(text: bytes, source: str) -> Iterator[Manifest]:
+    """Yield the objects in the content of one file; ``source`` names it in errors. Raises ``Unreadable``."""
+    with within_limits(source):
+        for place, document in _documents(text, source):
+            yield from _flatten(place, document)
+
+
+def unique(found: Iterable[Manifest], namespace: str = "default") -> list[Manifest]:
+    """Return each object once; ``namespace`` is that of objects that name none.
+
+    Of two copies the one with the higher ``resourceVersion`` is kept, else the later one. Copies that differ cause a
+    warning on standard error.
+    """
+    kept: dict[object, Manifest] = {}
+    for manifest in found:
+        key = _identity(manifest.body, namespace) or object()
+        old, new = kept.setdefault(key, manifest), manifest
+        if old is new or same(old.body, new.body):
+            continue
+        if _revision(old) > _revision(new) > 0:
+            old, new = new, old
+        kept[key] = new
+        name = f"{new.body['kind']} {new.body['metadata']['name']}"
+        _warn(f"{name} is given twice with different content: using {new.source}, not {old.source}")
+    return list(kept.values())
+
+
+def source_name(path: Path) -> str:
+    """Return what messages call an input."""
+    return "standard input" if path == STDIN else str(path)
+
+
+def title(body: JsonObject) -> str:
+    """Name an object, however malformed: ``ResourceClaim net/a``."""
+    metadata = body["metadata"] if isinstance(body.get("metadata"), dict) else {}
+    kind = body["kind"] if isinstance(body.get("kind"), str) else "object"
+    parts = [metadata.get("namespace"), metadata.get("name") or metadata.get("generateName")]
+    return f"{kind} {'/'.join(str(part) for part in parts if part and not isinstance(part, dict | list))}".rstrip()
+
+
+@contextmanager
+def within_limits(source: str) -> Iterator[None]:
+    """Raise ``Unreadable``, which names ``source``, if the block runs out of stack or memory."""
+    try:
+        yield
+    except RecursionError:
+        raise Unreadable(f"{source} is nested too deeply") from None
+    except MemoryError:
+        raise Unreadable(f"{source} does not fit into memory: leave out objects, or allow more memory") from None
+
+
+@contextmanager
+def or_files(connect: Callable[[], AbstractContextManager[Cluster]]) -> Iterator[Cluster]:
+    """Connect, for a command that also takes manifests with ``-f``. Raises ``NoCluster``, which suggests that."""
+    with ExitStack() as stack:
+        try:
+            cluster = stack.enter_context(connect())
+        except DragomanError as error:
+            raise NoCluster(f"{error}; or give a cluster's manifests with -f") from error
+        yield cluster
+
+
+def none_of(given: Iterable[Path], kinds: Sequence[str], seen: Collection[str]) -> Unreadable:
+    """Return the error for files that hold no object of these kinds; ``seen`` are the kinds that they do hold.
+
+    Without it a mistyped path would look like a healthy cluster.
+    """
+    others = f", only {_listed(sorted(set(seen)), 'and')}" if seen else ", nor any other object"
+    return Unreadable(
+        f"{', '.join(map(source_name, given))}: read, but no {_listed(kinds, 'or')} is in it{others}: "
+        "give manifests of a cluster, as kubectl get -o yaml writes them"
+    )
+
+
+def _listed(names: Sequence[str], word: str) -> str:
+    *first, last = names
+    return f"{', '.join(first)} {word} {last}" if first else last
+
+
+def _content(path: Path) -> bytes:
+    try:
+        if path == STDIN:
+            return _read_limited(sys.stdin.buffer, path)
+        _check_size(path.stat().st_size, path)
+        with path.open("rb") as file:
+            return _read_limited(file, path)
+    except OSError as error:
+        raise Unreadable(f"{source_name(path)} cannot be read: {error.strerror or error}") from error
+
+
+def _read_limited(stream: BinaryIO, path: Path) -> bytes:
+    chunks, size = [], 0
+    with within_limits(source_name(path)):
+        while chunk := stream.read(1 << 24):
+            chunks.append(chunk)
+            size += len(chunk)
+            _check_size(size, path)
+        return b"".join(chunks)
+
+
+def _check_size(size: int, path: Path) -> None:
+    if size > documents.MAX_BYTES:
+        limit = f"{documents.MAX_BYTES >> 30} GiB"
+        raise Unreadable(f"{source_name(path)} is larger than the limit of {limit}: split it into several files")
+
+
+def _documents(text: bytes, source: str) -> Iterator[tuple[str, Any]]:
+    number = 0
+    try:
+        with status_line() as show:
+            parsed = documents.parse(text, progress=lambda done: show(f"reading {source}: {done:.0%}"))
+            for number, document in enumerate(parsed, start=1):
+                yield f"{source}, document {number}", document
+    except documents.DocumentError as error:
+        raise Unreadable(f"{source}, document {number + 1} cannot be read: {error}") from error
+
+
+def _related(text: bytes, source: str, kinds: Collection[str]) -> list[Manifest]:
+    try:
+        return [
+            manifest
+            for place, document in _documents(text, source)
+            if isinstance(document, dict) or _is_object_array(document)
+            for manifest in _flatten(place, document)
+            if _is_object(manifest.body, kinds)
+        ]
+    except Unreadable as error:
+        # Dropping the zero bytes lets the patterns match UTF-16 too.
+        narrow = text.replace(b"\0", b"")
+        relevant = any(found[1].decode() in kinds for found in _KIND.finditer(narrow))
+        # Skipping a damaged dump would give a wrong answer, whatever templates its annotations contain.
+        if relevant and (not _TEMPLATE.search(narrow) or b"resourceVersion" in narrow):
+            raise
+        _warn(f"skipped: {error}")
+        return []
+
+
+def _is_object(body: JsonObject, kinds: Collection[str]) -> bool:
+    """An object of a used kind counts even if its header is wrong, so that the caller can report that."""
+    if isinstance(body.get("kind"), str) and isinstance(body.get("apiVersion"), str):
+        return True
+    return any(key.lower() == "kind" and isinstance(value, str) and value in kinds for key, value in body.items())
+
+
+def _is_object_array(document: Any) -> bool:
+    """Such as the output of ``jq .items``."""
+    return isinstance(document, list) and all(isinstance(each, dict) and "kind" in each for each in document)
+
+
+def _flatten(source: str, document: Any, *, in_list: bool = False) -> Iterator[Manifest]:
+    if document is None:
+        return
+    if _is_object_array(document):
+        document = {"kind": "List", "items": document}
+    if not isinstance(document, dict):
+        hint = _hint(document) if isinstance(document, str) else ""
+        raise Unreadable(f"{source} is {type_name(document)} where an object of the API is expected{hint}")
+    kind, items = document.get("kind"), document.get("items")
+    if kind is None and items and _is_object_array(items):
+        # kubectl writes the kind after the items.
+        raise Unreadable(f"{source} has items but no kind: is the file cut off?")
+    if isinstance(kind, str) and kind != "List" and kind.strip(" .").lower() == "list":
+        raise Unreadable(f"{source} has the kind {kind!r}; did you mean List?")
+    if not (isinstance(kind, str) and kind.endswith("List")):
+        yield Manifest(source, document, in_list)
+        return
+    if not isinstance(items, list | None):
+        raise Unreadable(f"{source}: items is {type_name(items)} where a list is expected")
+    # Items of a typed list carry no kind of their own.
+    header = {"apiVersion": document.get("apiVersion"), "kind": kind.removesuffix("List")} if kind != "List" else {}
+    for number, item in enumerate(items or ()):
+        body = {**header, **item} if isinstance(item, dict) else item
+        yield from _flatten(f"{source}, item {number}", body, in_list=True)
+
+
+def _hint(text: str) -> str:
+    if text.startswith("NAME"):
+        return "; use kubectl get -o yaml, not its table"
+    if text.startswith(("//", "/*")):
+        return "; remove the comment, which JSON does not allow"
+    return "; replace its no-break spaces with ordinary ones" if "\N{NO-BREAK SPACE}" in text else ""
+
+
+def _identity(body: JsonObject, namespace: str) -> tuple[str, ...] | None:
+    match body:
+        case {"apiVersion": str(version), "kind": str(kind), "metadata": {"name": str(name)} as metadata} if name:
+            scope = "" if kind in _CLUSTER_SCOPED else str(metadata.get("namespace") or namespace)
+            return version.rpartition("/")[0], kind, scope, name
+    return None
+
+
+def same(one: JsonObject, other: JsonObject) -> bool:
+    """Compare two objects; those nested too deeply for that count as different."""
+    try:
+        return one == other
+    except RecursionError:
+        return False
+
+
+def _revision(manifest: Manifest) -> int:
+    text = str(manifest.body["metadata"].get("resourceVersion"))
+    return int(text) if re.fullmatch(r"[0-9]{1,20}", text) else 0
+
+
+def _warn(text: str) -> None:
+    sys.stderr.write(f"Warning: {printable(text)}\n")

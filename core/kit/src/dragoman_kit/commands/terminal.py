@@ -1,0 +1,78 @@
+"""Terminal output of commands: tables, a status line for slow work, and escaping of untrusted text."""
+
+from __future__ import annotations
+
+import json
+import re
+import shutil
+import sys
+import time
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from contextlib import contextmanager
+from typing import Final
+
+__all__ = ["printable", "status_line", "table"]
+
+_EMPTY: Final = "-"
+_MAX_WIDTH: Final = 120
+"""A longer cell overflows its column, so that it does not push the other rows off the screen."""
+_INTERVAL: Final = 0.1
+_ERASE_LINE: Final = "\r\x1b[K"
+
+
+@contextmanager
+def status_line(delay: float = 0.5) -> Iterator[Callable[[str], None]]:
+    """Yield a function that shows a text on standard error in place of the last one; erase it at the end.
+
+    Nothing is shown in the first ``delay`` seconds, or if standard error is not a terminal.
+    """
+    stream, due, shown = sys.stderr, time.monotonic() + delay, False
+    terminal = stream.isatty()
+
+    def show(text: str) -> None:
+        nonlocal due, shown
+        if terminal and (now := time.monotonic()) >= due:
+            due, shown = now + _INTERVAL, True
+            # A line that wraps cannot be erased.
+            stream.write(_ERASE_LINE + printable(text)[1 - shutil.get_terminal_size().columns :])
+            stream.flush()
+
+    try:
+        yield show
+    finally:
+        if shown:
+            stream.write(_ERASE_LINE)
+            stream.flush()
+
+
+def printable(text: str) -> str:
+    """Escape control characters, so that a name from a file or a cluster cannot drive the terminal."""
+    return text if text.isprintable() else "".join(c if c.isprintable() else ascii(c)[1:-1] for c in text)
+
+
+def table(columns: Sequence[str], rows: Iterable[Sequence[object]], *, omit_empty: bool = False) -> list[str]:
+    """Return the lines of a table with aligned columns. The column ``failedFrees`` is headed FAILED FREES.
+
+    A missing or empty value is ``-``, a boolean is ``yes`` or ``no``, and a list of strings is joined by commas.
+    ``omit_empty`` leaves out the columns in which no row has a value.
+    """
+    header = [re.sub(r"(?<=[a-z])(?=[A-Z])", " ", column).upper() for column in columns]
+    cells = zip(header, *(map(_cell, row) for row in rows), strict=True)
+    shown = [column for column in cells if not (omit_empty and set(column[1:]) == {_EMPTY})]
+    widths = [max((len(cell) for cell in column if len(cell) <= _MAX_WIDTH), default=0) for column in shown]
+    return ["  ".join(map(str.ljust, line, widths)).rstrip() for line in zip(*shown, strict=True)]
+
+
+def _cell(value: object) -> str:
+    match value:
+        case None:
+            text = ""
+        case bool():
+            text = "yes" if value else "no"
+        case list() | tuple() if all(isinstance(item, str) for item in value):
+            text = ", ".join(value)
+        case list() | tuple() | dict():
+            text = json.dumps(value, ensure_ascii=False) if value else ""
+        case _:
+            text = str(value)
+    return printable(text) or _EMPTY

@@ -1,0 +1,49 @@
+"""Strict JSON: one value, JSON Lines or concatenated values."""
+
+from __future__ import annotations
+
+import json
+import re
+from collections import Counter
+from collections.abc import Iterator
+from typing import Any, Final
+
+from dragoman_kit.documents._errors import DocumentError
+from dragoman_kit.documents._scalars import finite
+
+# Files joined with cat keep their byte order marks; \x1e separates records in RFC 7464.
+_SEPARATOR: Final = re.compile(r"(?:[\s\ufeff\x1e]|(?<![^\n])---(?!\S))*+")
+_SURROGATE: Final = re.compile(r"\\u[dD][89a-fA-F]")
+
+
+class NotJson(DocumentError):
+    """A syntax error: the text may still be YAML."""
+
+
+def documents(text: str) -> Iterator[Any]:
+    """Yield the values in ``text``. Raises ``DocumentError``."""
+    decoder = json.JSONDecoder(parse_constant=finite, parse_float=finite, object_pairs_hook=_object)
+    end = 0
+    try:
+        while (gap := _SEPARATOR.match(text, end)) and gap.end() < len(text):
+            value, end = decoder.raw_decode(text, gap.end())
+            if _SURROGATE.search(text, gap.end(), end):
+                # JSON can escape half of a surrogate pair, which no UTF-8 output can hold.
+                json.dumps(value, ensure_ascii=False).encode()
+            yield value
+    except json.JSONDecodeError as error:
+        problem = "the JSON ends early; is the file cut off?" if error.pos >= len(text) else error.msg
+        raise NotJson(f"{problem} (column {error.colno})", error.lineno) from None
+    except UnicodeEncodeError as error:
+        raise DocumentError(f"{error.object[error.start]!a} is half of a character") from None
+    except RecursionError:
+        raise DocumentError("it is nested too deeply") from None
+    except ValueError as error:
+        raise DocumentError(str(error)) from None
+
+
+def _object(pairs: list[tuple[str, Any]]) -> dict[str, Any]:
+    fields = dict(pairs)
+    if len(fields) < len(pairs):
+        raise ValueError(f"duplicate key {Counter(key for key, _ in pairs).most_common(1)[0][0]!r}")
+    return fields

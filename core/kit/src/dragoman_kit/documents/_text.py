@@ -1,0 +1,96 @@
+"""Detects the encoding and the format of an input, and writes YAML."""
+
+from __future__ import annotations
+
+import json
+import re
+from collections.abc import Callable, Iterator
+from typing import Any, Final
+
+import yaml
+
+from dragoman_kit.documents import _json_stream, _scalars, _yaml_events
+from dragoman_kit.documents._errors import DocumentError
+
+MAX_BYTES: Final = 1 << 30
+"""Size of one input."""
+
+_JSON_START: Final = re.compile(r'[\s\x1e]*+(?:---\s++)?(?:\[\s*+)?\{\s*+["}]')
+_RETRY_AS_YAML_BELOW: Final = 1 << 20
+"""Characters. A larger text that starts like JSON is a damaged dump, which YAML would only refuse more slowly."""
+_ARCHIVES: Final = (b"\x1f\x8b", b"PK\x03\x04", b"\x28\xb5\x2f\xfd", b"\xfd7zXZ")
+
+
+def parse(
+    data: bytes | str, *, json_scalars: bool = False, progress: Callable[[float], None] | None = None
+) -> Iterator[Any]:
+    """Yield the documents of YAML or JSON text as JSON values; an empty document is None.
+
+    Bytes may be UTF-8, UTF-16 or UTF-32. An alias is the same Python object as its anchor, so copy before changing a
+    value. With ``json_scalars``, unquoted ``yes``, ``on`` and ``0x10`` stay strings; without it they mean what they do
+    to kubectl. ``progress`` is called with the fraction of YAML read so far. Raises ``DocumentError``.
+    """
+    if len(data) > MAX_BYTES:
+        raise DocumentError(f"it is larger than the limit of {MAX_BYTES >> 30} GiB")
+    text = decode(data) if isinstance(data, bytes) else data
+    schema = _scalars.JSON if json_scalars else _scalars.KUBERNETES
+    if not _JSON_START.match(text):
+        yield from _yaml(text, schema, progress)
+    elif len(text) >= _RETRY_AS_YAML_BELOW:
+        yield from _json_stream.documents(text)
+    else:
+        yield from _json_or_yaml(text, schema)
+
+
+def decode(data: bytes) -> str:
+    """Decode UTF-8, UTF-16 or UTF-32, with or without a byte order mark. Raises ``DocumentError``."""
+    if data.startswith(_ARCHIVES):
+        raise DocumentError("it is compressed; unpack it first")
+    encoding = json.detect_encoding(data)
+    try:
+        return data.decode(encoding)
+    except UnicodeDecodeError as error:
+        problem = f"it is not {encoding.removesuffix('-sig').upper()} text (byte {error.start}); save it as UTF-8"
+        raise DocumentError(problem, data.count(b"\n", 0, error.start) + 1) from None
+
+
+def _yaml(text: str, schema: _scalars.Schema, progress: Callable[[float], None] | None) -> Iterator[Any]:
+    # Files joined with cat keep their byte order marks, which libyaml counts as indentation.
+    return _yaml_events.documents(text.replace("\n\ufeff", "\n").encode(errors="surrogatepass"), schema, progress)
+
+
+def _json_or_yaml(text: str, schema: _scalars.Schema) -> list[Any]:
+    try:
+        return list(_json_stream.documents(text))
+    except _json_stream.NotJson as error:
+        try:
+            return list(_yaml(text, schema, None))
+        except DocumentError:
+            raise error from None
+    except DocumentError as error:
+        try:
+            list(_yaml(text, schema, None))
+        except DocumentError as with_line:
+            # Only YAML's parser knows the line of a duplicate key.
+            if str(error) in str(with_line):
+                raise with_line from None
+        raise
+
+
+class _Dumper(getattr(yaml, "CSafeDumper", yaml.SafeDumper)):  # type: ignore[misc]  # libyaml is optional
+    def ignore_aliases(self, _data: object) -> bool:
+        return True
+
+
+# PyYAML leaves y, 1e3 and 08 unquoted, which Go's and YAML 1.2 readers take for a boolean and numbers.
+_Dumper.add_implicit_resolver(
+    f"{_scalars.TAG}float",
+    re.compile(r"(?:[yYnN]|0o[0-7]+|[-+]?(?:\.[0-9]+|[0-9]+(?:\.[0-9]*)?)(?:[eE][-+]?[0-9]+)?)\Z"),
+    list("yYnN-+.0123456789"),
+)
+
+
+def to_yaml(value: Any) -> str:
+    """Return a JSON value as block-style YAML, with keys in their order and without a final newline."""
+    text: str = yaml.dump(value, Dumper=_Dumper, sort_keys=False, allow_unicode=True, width=1 << 20)
+    return text.removesuffix("\n")

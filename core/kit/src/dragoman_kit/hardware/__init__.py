@@ -1,0 +1,19 @@
+"""The device behind a link, as sysfs and its driver show it.
+
+Each kind of hardware has a module: ``pci``, ``pci_drivers`` and ``vfio`` for PCI functions, ``vf_settings`` for SR-IOV,
+``rdma`` and ``rdma_only`` for RDMA devices, and ``queues`` for RX queues.
+"""
+
+from dragoman_kit.hardware._sriov_kernel import LinuxKernel, SriovKernel
+from dragoman_kit.hardware._sysfs import device_of, has_link_elsewhere, is_netvsc, link_count, name_of, with_lower_links
+
+__all__ = [
+    "LinuxKernel",
+    "SriovKernel",
+    "device_of",
+    "has_link_elsewhere",
+    "is_netvsc",
+    "link_count",
+    "name_of",
+    "with_lower_links",
+]

@@ -1,0 +1,174 @@
+"""Features, private flags, rings and channels of a link, through the ethtool ioctl (ethtool.h).
+
+The ioctl works on every supported kernel and reads a link's state in microseconds, so every snapshot can include it.
+"""
+
+from __future__ import annotations
+
+import array
+import contextlib
+import dataclasses
+import difflib
+import fnmatch
+import struct
+from collections.abc import Mapping, Sequence
+
+from dragoman_hookspecs import Channels, DeviceError, Ethtool, JsonObject, Rings, json_key
+from dragoman_kit.hardware._ethtool_ioctl import Ioctl
+from dragoman_kit.netlink import Rtnl, step
+
+_GSTRINGS, _GSSET_INFO = 0x1B, 0x37
+# The command that sets a group is one more than the command that gets it. Private flags can change the other limits,
+# so they come first.
+_GET = {"privateFlags": 0x27, "channels": 0x3C, "rings": 0x10, "features": 0x3A}
+_PRIVATE_FLAG_NAMES, _FEATURE_NAMES = 2, 4
+_NAME_BYTES = 32
+_FEATURE_BLOCKS = 8
+_U32 = 0xFFFFFFFF
+
+_ALIASES = {
+    alias: pattern
+    for *aliases, pattern in (
+        ("rx", "rx-checksumming", "rx-checksum"),
+        ("tx", "tx-checksumming", "tx-checksum-*"),
+        ("sg", "scatter-gather", "tx-scatter-gather*"),
+        ("tso", "tcp-segmentation-offload", "tx-tcp*-segmentation"),
+        ("gso", "generic-segmentation-offload", "tx-generic-segmentation"),
+        ("gro", "generic-receive-offload", "rx-gro"),
+        ("lro", "large-receive-offload", "rx-lro"),
+        ("rxvlan", "rx-vlan-offload", "rx-vlan-hw-parse"),
+        ("txvlan", "tx-vlan-offload", "tx-vlan-hw-insert"),
+        ("ntuple", "ntuple-filters", "rx-ntuple-filter"),
+        ("rxhash", "receive-hashing", "rx-hashing"),
+    )
+    for alias in aliases
+}
+"""The traditional names of ethtool(8), and the kernel's features that each stands for."""
+
+
+class Driver:
+    """The driver settings of the link ``name`` in the network namespace of ``netlink``."""
+
+    def __init__(self, netlink: Rtnl, name: str) -> None:
+        self._call = Ioctl(netlink, name).ethtool
+        self._name = name
+
+    def state(self) -> JsonObject:
+        """Return the kernel's numbers for each group of settings that the driver has, for ``restore``."""
+        state = {}
+        for group in _GET:
+            with contextlib.suppress(OSError):
+                state[group] = self._get(group)
+        return state
+
+    def features(self) -> JsonObject:
+        """Return the part of ``state`` that every link has. Raises ``OSError``."""
+        return {"features": self._get("features")}
+
+    def restore(self, group: str, values: list[int]) -> None:
+        """Set one group of ``state`` if it differs; many drivers reset the device for that. Raises ``OSError``."""
+        if self._get(group) != values:
+            self._set(group, values)
+
+    def apply(self, settings: Ethtool) -> None:
+        """Apply the ``ethtool`` parameter. Raises ``DeviceError`` naming what the driver does not accept."""
+        if settings.private_flags:
+            with step(f"set the private flags of link {self._name}"):
+                self._apply_private_flags(settings.private_flags)
+        for group, counts in (("channels", settings.channels), ("rings", settings.rings)):
+            if counts:
+                with step(f"set the {group} of link {self._name}"):
+                    self._apply_counts(group, counts)
+        if settings.features:
+            with step(f"set the features of link {self._name}"):
+                self._apply_features(settings.features)
+
+    def _apply_private_flags(self, flags: Mapping[str, bool]) -> None:
+        names = self._names(_PRIVATE_FLAG_NAMES)[:32]
+        if unknown := sorted(flags.keys() - names):
+            known = ", ".join(names) or "none"
+            raise DeviceError(f"link {self._name} has no private flag {unknown[0]!r}; its driver has {known}")
+        (bits,) = self._get("privateFlags")
+        for name, on in flags.items():
+            bits = _with_bits(bits, 1 << names.index(name), on=on)
+        self.restore("privateFlags", [bits])
+
+    def _apply_counts(self, group: str, counts: Rings | Channels) -> None:
+        reply = self._call(_GET[group], *[0] * 8)
+        values = reply[4:]
+        # The fields of both classes are in the kernel's order.
+        for index, (key, value) in enumerate(dataclasses.asdict(counts).items()):
+            if value is None:
+                continue
+            if value > reply[index]:
+                path = f"ethtool.{group}.{json_key(key)}"
+                raise DeviceError(f"{path} is {value}, but link {self._name} allows at most {reply[index]}")
+            values[index] = value
+        self.restore(group, values)
+
+    def _apply_features(self, features: Mapping[str, bool]) -> None:
+        names = self._names(_FEATURE_NAMES)
+        masks = {name: self._mask(name, names) for name in features}
+        exact = sum(mask for name, mask in masks.items() if name not in _ALIASES)
+        requested = self._get("features")
+        bits = _join(requested)
+        for name, on in features.items():
+            if name in _ALIASES:
+                masks[name] &= ~exact
+            bits = _with_bits(bits, masks[name], on=on)
+        self._set("features", [bits >> 32 * block & _U32 for block in range(len(requested))])
+        changeable, _, active = map(_join, self._features())
+        for name, on in features.items():
+            # Fixed features of a group such as "tx" count only if the group has no other.
+            mask = masks[name] & changeable or masks[name]
+            if on and name in ("tso", "tcp-segmentation-offload"):  # Its variants can stay on without it.
+                mask &= self._mask("tx-tcp-segmentation", names)
+            if mask and bool(active & mask) != on:
+                why = "it depends on another feature" if mask & changeable else "its driver does not allow that"
+                raise DeviceError(
+                    f"feature {name} of link {self._name} cannot be turned {'on' if on else 'off'}: {why}"
+                )
+
+    def _mask(self, name: str, names: Sequence[str]) -> int:
+        matching = fnmatch.filter(names, _ALIASES[name]) if name in _ALIASES else [name]
+        if mask := sum(1 << bit for bit, each in enumerate(names) if each in matching):
+            return mask
+        close = difflib.get_close_matches(name.lower(), [*names, *_ALIASES], n=1)
+        advice = f"did you mean {close[0]}?" if close else "ethtool -k lists them"
+        raise DeviceError(f"link {self._name} has no feature {name!r}; {advice}")
+
+    def _get(self, group: str) -> list[int]:
+        if group == "features":
+            changeable, requested, _ = self._features()
+            return [mask & bits for mask, bits in zip(changeable, requested, strict=True)]
+        return self._call(_GET[group], 0) if group == "privateFlags" else self._call(_GET[group], *[0] * 8)[4:]
+
+    def _set(self, group: str, values: list[int]) -> None:
+        if group == "features":
+            blocks = zip(self._features()[0], values, strict=True)
+            values = [len(values), *(word for block in blocks for word in block)]
+        elif group != "privateFlags":
+            values = self._call(_GET[group], *[0] * 8)[:4] + values
+        self._call(_GET[group] + 1, *values)
+
+    def _features(self) -> list[list[int]]:
+        """Return the changeable, the requested and the active features, each in words of 32 bits."""
+        blocks, *words = self._call(_GET["features"], _FEATURE_BLOCKS, *[0] * 4 * _FEATURE_BLOCKS)
+        return [words[column : 4 * blocks : 4] for column in range(3)]
+
+    def _names(self, string_set: int) -> list[str]:
+        mask = struct.unpack("=II", struct.pack("=Q", 1 << string_set))
+        count = self._call(_GSSET_INFO, 0, *mask, 0)[-1]
+        if not count:
+            return []
+        words = self._call(_GSTRINGS, string_set, count, *[0] * (count * _NAME_BYTES // 4))[2:]
+        names = struct.iter_unpack(f"{_NAME_BYTES}s", array.array("I", words))
+        return [name.partition(b"\0")[0].decode(errors="replace") for (name,) in names]
+
+
+def _join(words: Sequence[int]) -> int:
+    return sum(word << 32 * index for index, word in enumerate(words))
+
+
+def _with_bits(bits: int, mask: int, *, on: bool) -> int:
+    return bits | mask if on else bits & ~mask

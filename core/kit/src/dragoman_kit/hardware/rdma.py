@@ -1,0 +1,320 @@
+"""RDMA devices that come with a NIC or VF: discovery in sysfs, character devices, and moves between namespaces.
+
+In shared mode (``rdma system``) every network namespace sees every RDMA device, and a pod needs only the character
+devices. In exclusive mode the device has to move too.
+
+Only its hardware identifies a device. The kernel reuses names such as ``mlx5_4``, udev replaces them shortly after a
+driver is bound, and the character devices are renumbered at every move.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import errno
+from collections.abc import Collection, Iterable, Sequence
+from dataclasses import dataclass
+from pathlib import Path
+
+from dragoman_hookspecs import DeviceError, DeviceNode, JsonObject, Link, Netns, Record
+from dragoman_kit import netns as namespaces
+from dragoman_kit.hardware import _sysfs, pci
+from dragoman_kit.netlink import LinkInfo, Rtnl, step, wire
+from dragoman_kit.netlink._genl import messages, open_socket
+
+__all__ = [
+    "Instance",
+    "RdmaDevice",
+    "RdmaMover",
+    "devices",
+    "from_state",
+    "instances",
+    "is_exclusive",
+    "names_of",
+    "of_link",
+    "to_state",
+]
+
+STATE_KEY = "rdmaDevices"
+"""The key that ``to_state`` adds to a device's state."""
+
+# rdma_netlink.h: a message type is the client (RDMA_NL_NLDEV) in the upper bits and the command in the lower ten.
+_NETLINK_RDMA = 20
+_GET, _SET = (5 << 10 | command for command in (1, 2))
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RdmaDevice:
+    """An RDMA device on the host, such as ``mlx5_0``.
+
+    ``parent`` is the sysfs name of its hardware (a PCI address). ``links`` names the
+    Ethernet interfaces of its ports and is empty on InfiniBand.
+    """
+
+    name: str
+    parent: str
+    links: frozenset[str]
+    ports: int
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Instance:
+    """An RDMA device in any network namespace, with the name and character devices that it has now."""
+
+    name: str
+    parent: str
+    nodes: tuple[str, ...]
+
+
+def devices(sys: Path) -> list[RdmaDevice]:
+    """List the hardware RDMA devices in the sysfs mounted at ``sys``.
+
+    Software devices (rxe, siw) are left out: the kernel deletes them when their link changes namespace.
+    """
+    while True:
+        folders, found = _folders(sys), []
+        for folder in folders:
+            # Old kernels give rxe the hardware of its link, but only rxe has "parent".
+            if (parent := _parent(folder)) and not (folder / "parent").exists():
+                ports = _children(folder / "ports")
+                found.append(RdmaDevice(name=folder.name, parent=parent, links=_links(folder), ports=len(ports)))
+        if folders == _folders(sys):  # Otherwise one was renamed while it was read.
+            return found
+
+
+def instances(sys: Path) -> list[Instance]:
+    """List the hardware RDMA devices of all namespaces. sysfs hides one that is in a pod, but not its ``uverbs``."""
+    verbs = _children(sys / "class/infiniband_verbs")
+    parents = {name: parent for node in verbs if (name := _read(node / "ibdev")) and (parent := _parent(node))}
+    known = set(parents.values())
+    parents |= {device.name: device.parent for device in devices(sys) if device.parent not in known}
+    nodes = _character_devices(sys, parents)
+    return [Instance(name=name, parent=parent, nodes=tuple(nodes[name])) for name, parent in sorted(parents.items())]
+
+
+def names_of(sys: Path, parent: str) -> list[str]:
+    """Return the current names of the RDMA devices of some hardware, such as a PCI address, in any namespace."""
+    return [each.name for each in instances(sys) if each.parent == parent]
+
+
+def is_exclusive(sys: Path) -> bool:
+    """Return whether an RDMA device is visible only in the network namespace that it was moved to."""
+    return _read(sys / "module/ib_core/parameters/netns_mode") == "N"
+
+
+def of_parent(sys: Path, name: str) -> list[str]:
+    """Return the current names of the RDMA devices through which links on top of a host link can do RDMA.
+
+    Unlike ``of_link`` it includes shared devices: those with several ports, those under a bond or VLAN, software ones.
+    They stay on the host, so a pod can use them only in shared mode.
+    """
+    below = _sysfs.with_lower_links(sys, name)
+    functions = {pci.address_of_link(sys, link) for link in below} - {None}
+    return [
+        folder.name
+        for folder in _folders(sys)
+        if (links & below if (links := _links(folder)) else _parent(folder) in functions)
+    ]
+
+
+def of_link(known: Iterable[RdmaDevice], name: str, pci_address: str | None) -> list[str]:
+    """Return the names of the RDMA devices that serve only this link.
+
+    A device with several ports (mlx4) or on a bond is left out: it would expose the other links too.
+    """
+    return [
+        device.name
+        for device in known
+        if (device.links == {name} if device.links else device.parent == pci_address) and device.ports <= 1
+    ]
+
+
+def character_devices(sys: Path, name: str) -> list[str]:
+    """Return the paths that a program needs to use one RDMA device: its ``uverbs`` and ``umad`` nodes and ``rdma_cm``.
+
+    The kernel may renumber them at a reboot or when the device moves. ``issm`` is left out: it is
+    for subnet managers.
+    """
+    return _character_devices(sys, [name])[name]
+
+
+def device_nodes(sys: Path, names: Iterable[str]) -> tuple[DeviceNode, ...]:
+    """Return the character devices of these RDMA devices, each once, for ``ContainerEdits``."""
+    paths = {path for nodes in _character_devices(sys, names).values() for path in nodes}
+    return tuple(DeviceNode(path=path, permissions="rw") for path in sorted(paths))
+
+
+def to_state(found: Iterable[Instance]) -> JsonObject:
+    """Return the part of a device's state that records its RDMA devices; nothing if it has none."""
+    stored = [{"name": each.name, "parent": each.parent, "nodes": list(each.nodes)} for each in found]
+    return {STATE_KEY: stored} if stored else {}
+
+
+def from_state(state: JsonObject) -> list[Instance]:
+    """Return the RDMA devices as they were when ``to_state`` recorded them."""
+    stored = state.get(STATE_KEY, ())
+    return [Instance(name=each["name"], parent=each["parent"], nodes=tuple(each["nodes"])) for each in stored]
+
+
+def prepared_names(record: Record) -> list[str]:
+    """Return the names that a link's RDMA devices had when it was prepared or last recovered."""
+    target = record.prepared and record.prepared.target
+    return [each.name for each in target.companions if each.kind == RdmaMover.kind] if isinstance(target, Link) else []
+
+
+def of_record(known: Sequence[Instance], record: Record) -> list[Instance]:
+    """Return the RDMA devices of a prepared link, out of ``instances``."""
+    if not record.prepared or not isinstance(record.prepared.target, Link):
+        return []
+    names = prepared_names(record)
+    parents: Collection[str | None]
+    if stored := from_state((record.attached or record.prepared).state):
+        names, parents = [each.name for each in stored], {each.parent for each in stored}
+    else:
+        parents = {_sysfs.name_of(record.prepared.target.identity, record.snapshot)}
+    found = [each for each in known if each.parent in parents or None in parents]
+    # The name decides only if the hardware is unknown, or has further devices for its other links.
+    return [each for each in found if each.name in names] if None in parents or len(found) > len(names) else found
+
+
+class RdmaMover:
+    """The ``Mover`` that brings a link's RDMA devices along: ``NetdevManager(..., movers=[RdmaMover(sys)])``."""
+
+    kind = "rdma"
+
+    def __init__(self, sys: Path) -> None:
+        self._sys = sys
+
+    def find(self, link: LinkInfo) -> list[str]:
+        """Return the names of a host link's RDMA devices. Those of a netvsc link include its VF's."""
+        known = devices(self._sys)
+        if not known:
+            return []
+        links = _sysfs.with_lower_links(self._sys, link.name) if _sysfs.is_netvsc(link) else {link.name}
+        return sorted({name for each in links for name in of_link(known, each, pci.address_of_link(self._sys, each))})
+
+    def current(self, record: Record) -> list[str]:
+        """Return the names that the RDMA devices of a prepared link have now, on the host or in the pod."""
+        return [each.name for each in of_record(instances(self._sys), record)] if prepared_names(record) else []
+
+    def device_nodes(self, names: Iterable[str]) -> tuple[DeviceNode, ...]:
+        """Return the character devices of these RDMA devices, each once, for ``ContainerEdits``."""
+        return device_nodes(self._sys, names)
+
+    def recreates_link(self, snapshot: JsonObject) -> bool:
+        """Return whether moving its RDMA device deletes the link and creates it again, as it does for IPoIB."""
+        return snapshot["kind"] == "ipoib" and is_exclusive(self._sys)
+
+    def is_on_host(self, name: str) -> bool:
+        """Return whether the host sees the device. In shared mode it sees all. Raises ``DeviceError``."""
+        if not is_exclusive(self._sys):
+            return (self._sys / "class/infiniband" / name).exists()
+        with step(f"look for RDMA device {name}"), _open() as host:
+            return _index(host, name) is not None
+
+    def problem(self, before: Sequence[Instance], now: Sequence[Instance], *, attached: bool) -> str:
+        """Return why a pod can no longer use the devices that it was given, or "". A new name does no harm."""
+        if not now:
+            return " ".join(["RDMA device", *(each.name for each in before), "no longer exists"])
+        # The other nodes come and go with their kernel modules, which does not disturb a running program.
+        old, new = ({node for each in side for node in each.nodes if "uverbs" in node} for side in (before, now))
+        if old - new:
+            return f"RDMA device {now[0].name} is now {', '.join(sorted(new)) or 'without a uverbs node'}"
+        left = [each.name for each in now if self.is_on_host(each.name)] if attached and is_exclusive(self._sys) else []
+        return f"RDMA device {left[0]} has left the pod" if left else ""
+
+    def move_in(self, name: str, netns: Netns) -> None:
+        """Move a device into a pod. Does nothing in shared mode or if it is there. Raises ``DeviceError``."""
+        missing = DeviceError(f"RDMA device {name} is not on the host; check `rdma dev` on the node")
+        if not is_exclusive(self._sys):
+            if not self.is_on_host(name):
+                raise missing
+            return
+        if not any("uverbs" in node for node in character_devices(self._sys, name)):
+            raise DeviceError(f"RDMA device {name} has no uverbs node; run `modprobe ib_uverbs` on the node")
+        with step(f"move RDMA device {name} into the pod"), _open() as host, namespaces.opened(netns) as handle:
+            if _move(host, name, handle):
+                return
+            with namespaces.entered(handle), _open() as pod:
+                if _index(pod, name) is None:
+                    raise missing
+
+    def move_back(self, name: str, netns: Netns | None) -> None:
+        """Return a device to the calling thread's namespace. Raises ``DeviceError``.
+
+        Does nothing in shared mode, if the device is not in the pod, or if the pod's namespace is gone: the kernel
+        then returns the device itself.
+        """
+        if netns is None or not is_exclusive(self._sys):
+            return
+        with step(f"move RDMA device {name} back to the host"), contextlib.ExitStack() as stack:
+            try:
+                handle = stack.enter_context(namespaces.opened(netns))
+            except FileNotFoundError:
+                return
+            with namespaces.opened(namespaces.own()) as home, namespaces.entered(handle), _open() as pod:
+                _move(pod, name, home)
+
+
+def _character_devices(sys: Path, names: Iterable[str]) -> dict[str, list[str]]:
+    shared = ["rdma_cm"] if (sys / "class/misc/rdma_cm").exists() else []
+    nodes = {name: list(shared) for name in names}
+    for folder in (
+        (*sys.glob("class/infiniband_verbs/uverbs*"), *sys.glob("class/infiniband_mad/umad*")) if nodes else ()
+    ):
+        nodes.get(_read(folder / "ibdev"), []).append(folder.name)
+    return {name: [f"/dev/infiniband/{node}" for node in sorted(own)] for name, own in nodes.items()}
+
+
+def _open() -> Rtnl:
+    return Rtnl(connection=open_socket(_NETLINK_RDMA))
+
+
+def _index(socket: Rtnl, name: str) -> int | None:
+    kind = messages().RdmaDevice
+    listed = (wire.decode(kind, reply) for reply in socket.dump(kind, _GET, {}))
+    return next((device.get_attr("RDMA_INDEX") for device in listed if device.get_attr("RDMA_NAME") == name), None)
+
+
+def _move(socket: Rtnl, name: str, destination: int) -> bool:
+    """Return False if the socket's namespace has no such device."""
+    index = _index(socket, name)
+    if index is None:
+        return False
+    try:
+        socket.request(messages().RdmaDevice, _SET, {"RDMA_INDEX": index, "RDMA_NET_NS_FD": destination})
+    except OSError as error:
+        if error.errno != errno.EOPNOTSUPP:
+            raise
+        # The kernel moves only devices that it can take away from running programs, which excludes EFA.
+        raise DeviceError(f"the driver of RDMA device {name} cannot change namespace; use shared RDMA mode") from error
+    return True
+
+
+def _folders(sys: Path) -> list[Path]:
+    return _children(sys / "class/infiniband")
+
+
+def _children(folder: Path) -> list[Path]:
+    try:
+        return sorted(folder.iterdir())
+    except FileNotFoundError:
+        return []
+
+
+def _parent(folder: Path) -> str | None:
+    try:
+        return (folder / "device").resolve(strict=True).name
+    except OSError:
+        return None
+
+
+def _links(folder: Path) -> frozenset[str]:
+    names = [_read(folder / "parent"), *(_read(port / "gid_attrs/ndevs/0") for port in _children(folder / "ports"))]
+    return frozenset(filter(None, names))
+
+
+def _read(path: Path) -> str:
+    try:
+        return path.read_text(errors="surrogateescape").strip()
+    except OSError:
+        return ""

@@ -1,0 +1,157 @@
+"""RDMA devices that have no link, such as EFA and InfiniBand without IPoIB: their facts and their life cycle."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+from pathlib import Path
+
+from dragoman_hookspecs import (
+    Attached,
+    AttributeValue,
+    DeviceError,
+    InPlace,
+    JsonObject,
+    Netns,
+    Prepared,
+    Record,
+    Verified,
+)
+from dragoman_kit.hardware import _sysfs, rdma
+from dragoman_kit.hardware.rdma import Instance, RdmaMover
+
+__all__ = ["Facts", "RdmaOnly"]
+
+_ACTIVE = "ACTIVE"
+_HINTS = {"INIT": "no subnet manager has configured it", "DOWN": "check the cable and the switch port"}
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Facts:
+    """An RDMA device on the host. Of several ports, the first active one counts.
+
+    ``link_layer`` is ``InfiniBand``, ``Ethernet`` or, for EFA, ``Unknown``. ``state`` is a word such as ``ACTIVE``.
+    ``guid`` is the node GUID as ``ibv_devinfo`` prints it, and None if it is zero. ``speed`` is in Mbit/s.
+    """
+
+    name: str
+    link_layer: str | None
+    state: str | None
+    guid: str | None
+    speed: int | None
+
+    @classmethod
+    def read(cls, sys: Path, name: str) -> Facts:
+        """Read them from sysfs. What it does not show is None."""
+        folder = sys / "class/infiniband" / name
+        states = {port: _read(port / "state").rpartition(" ")[2] for port in sorted(folder.glob("ports/*"))}
+        port = min(states, key=lambda port: states[port] != _ACTIVE, default=folder / "ports/1")
+        guid, rate = _read(folder / "node_guid"), re.match(r"(\d+(\.\d+)?) Gb/sec", _read(port / "rate"))
+        return cls(
+            name=name,
+            link_layer=_read(port / "link_layer") or None,
+            state=states.get(port) or None,
+            guid=guid if guid.strip("0:") else None,
+            speed=round(float(rate[1]) * 1000) if rate and states.get(port) == _ACTIVE else None,
+        )
+
+    @property
+    def unhealthy(self) -> str:
+        """Why the device cannot carry traffic, or ""."""
+        if self.state in (None, _ACTIVE):
+            return ""
+        hint = f"; {_HINTS[self.state]}" if self.state in _HINTS else ""
+        return f"the port of RDMA device {self.name} is in state {self.state}{hint}"
+
+    def attributes(self) -> dict[str, AttributeValue]:
+        """Return the attributes to publish."""
+        values = {"linkLayer": self.link_layer, "guid": self.guid, "speed": self.speed}
+        known = {key: value for key, value in values.items() if value is not None}
+        return {"rdma": True, "rdmaDevice": self.name, "carrier": not self.unhealthy, **known}
+
+
+class RdmaOnly:
+    """Implements the hooks for such devices. All methods may raise ``DeviceError``.
+
+    In shared mode nothing is attached, so a claim can serve several pods and ``hostNetwork``. In exclusive mode the
+    device moves into one pod.
+    """
+
+    def __init__(self, sys: Path, mover: RdmaMover | None = None) -> None:
+        self._sys = sys
+        self._mover = mover or RdmaMover(sys)
+
+    def prepare(self, address: str) -> Prepared:
+        """Find the RDMA devices of a PCI function. Changes nothing, so it also serves recovery."""
+        found = [each for each in rdma.instances(self._sys) if each.parent == address]
+        if not found:
+            raise DeviceError(f"{address} has no RDMA device; check `rdma dev` and that its RDMA driver is loaded")
+        for each in found:
+            if not any("uverbs" in node for node in each.nodes):
+                raise DeviceError(f"RDMA device {each.name} has no uverbs node; run `modprobe ib_uverbs` on the node")
+            if not self._mover.is_on_host(each.name):
+                raise DeviceError(f"RDMA device {each.name} of {address} is in another network namespace")
+        state = rdma.to_state(found) | {"guid": Facts.read(self._sys, found[0].name).guid}
+        return Prepared(state=state, target=InPlace() if rdma.is_exclusive(self._sys) else None)
+
+    def current(self, record: Record, known: Sequence[Instance] | None = None) -> list[Instance]:
+        """Return a prepared function's RDMA devices as they are now. ``known`` is the result of ``rdma.instances``."""
+        parents = {each.parent for each in rdma.from_state(record.prepared.state)} if record.prepared else set()
+        return [each for each in (rdma.instances(self._sys) if known is None else known) if each.parent in parents]
+
+    def attach(self, record: Record, netns: Netns) -> Attached:
+        """Move the devices into the pod."""
+        assert record.prepared is not None
+        for each in (found := self.current(record)):
+            if _sysfs.link_count(self._sys, f"bus/pci/devices/{each.parent}"):
+                raise DeviceError(
+                    f"RDMA device {each.name} now has a link, which a move would delete; recreate the pod"
+                )
+            self._mover.move_in(each.name, netns)
+        if not found:
+            raise DeviceError(self._mover.problem(rdma.from_state(record.prepared.state), found, attached=False))
+        return Attached(interface="", state=record.prepared.state | rdma.to_state(self.current(record)))
+
+    def detach(self, record: Record, netns: Netns | None) -> JsonObject:
+        """Return the devices to the host, and return the new prepared state."""
+        assert record.prepared is not None
+        for each in self.current(record):
+            self._mover.move_back(each.name, netns)
+        for each in (found := self.current(record)):
+            if not self._mover.is_on_host(each.name):
+                raise DeviceError(f"RDMA device {each.name} is not back on the host yet; will retry")
+        return record.prepared.state | rdma.to_state(found)
+
+    def verify(self, record: Record, known: Sequence[Instance]) -> Verified:
+        """Compare a record with the result of ``rdma.instances``."""
+        prepared, attached = record.prepared, record.attached
+        if prepared is None or (record.netns and not attached):
+            return Verified()
+        before, now = rdma.from_state((attached or prepared).state), self.current(record, known)
+        if problem := self._mover.problem(before, now, attached=attached is not None):
+            return Verified(lost=problem)
+        if rdma.is_exclusive(self._sys) != (prepared.target is not None):
+            return Verified(lost="the node's RDMA namespace mode has changed")
+        if now == before:
+            return Verified()
+        if attached:
+            return Verified(attached=replace(attached, state=attached.state | rdma.to_state(now)))
+        return Verified(drift=(f"RDMA device {before[0].name} is now {now[0].name} with {', '.join(now[0].nodes)}",))
+
+    def attributes(self, record: Record) -> dict[str, AttributeValue]:
+        """Return the attributes that a reboot or a rebind can change, for ``device_metadata``.
+
+        They come from the record, which ``verify`` and recovery keep up to date.
+        """
+        state = holder.state if (holder := record.attached or record.prepared) else {}
+        name = min((each.name for each in rdma.from_state(state)), default=None)
+        values = {"rdmaDevice": name, "guid": state.get("guid")}
+        return {key: value for key, value in values.items() if value}
+
+
+def _read(path: Path) -> str:
+    try:
+        return path.read_text(errors="replace").strip()
+    except OSError:
+        return ""

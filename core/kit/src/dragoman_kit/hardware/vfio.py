@@ -1,0 +1,133 @@
+"""What a container gets for a PCI function: vfio and RDMA device nodes, and the SR-IOV device plugin's variables."""
+
+from __future__ import annotations
+
+import json
+import re
+from collections.abc import Container, Iterable, Iterator
+from dataclasses import dataclass, fields
+from pathlib import Path, PurePosixPath
+
+from dragoman_hookspecs import Allocation, ContainerEdits, Context, DeviceNode, Fault, Parameters, json_key
+from dragoman_kit.hardware import pci, pci_drivers, rdma
+from dragoman_kit.netlink import step
+
+__all__ = [
+    "VHOST_NET",
+    "Function",
+    "container_edits",
+    "group_node",
+    "parameter_faults",
+    "require_usable",
+    "resource_name_faults",
+    "vhost_nodes",
+]
+
+VHOST_NET = "/dev/vhost-net"
+TUN = "/dev/net/tun"
+
+_NO_IOMMU = "noiommu-"
+_RESOURCE_NAME = re.compile(r"([A-Za-z0-9.-]{1,253}/)?[A-Za-z0-9_.-]{1,63}")
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Function:
+    """A PCI function as a claim holds it.
+
+    ``resource_name`` names its variables; the default is ``<driver name>/<request>``. ``group_node`` is set under vfio.
+    ``rdma_devices`` are current names. ``vhost_net`` adds the nodes that DPDK needs for a virtio-user port.
+    """
+
+    allocation: Allocation
+    address: str
+    resource_name: str | None = None
+    group_node: str | None = None
+    rdma_devices: tuple[str, ...] = ()
+    vhost_net: bool = False
+
+
+def container_edits(context: Context, function: Function, others: Iterable[Function] = ()) -> ContainerEdits:
+    """Return the device nodes of a function and its ``PCIDEVICE_…`` variables.
+
+    CDI does not merge variables, so each also lists those ``others`` of the same claim that have the same variable.
+    """
+    claim = [each for each in (*others, function) if each.allocation.claim_uid == function.allocation.claim_uid]
+    claim.sort(key=lambda each: (each.allocation.request, each.address))
+    env: dict[str, str] = {}
+    for name in _variables(context, function):
+        info = {each.address: _info(context.host.sys, each) for each in claim if name in _variables(context, each)}
+        env |= {name: ",".join(info), f"{name}_INFO": json.dumps(info, separators=(",", ":"))}
+    nodes = list(rdma.device_nodes(context.host.sys, function.rdma_devices))
+    if host_path := function.group_node:
+        path = _in_container(host_path)
+        nodes.append(DeviceNode(path=pci_drivers.VFIO_CONTAINER, permissions="rw"))
+        nodes.append(DeviceNode(path=path, host_path=None if path == host_path else host_path, permissions="rw"))
+    return ContainerEdits(env=env, device_nodes=(*nodes, *(vhost_nodes() if function.vhost_net else ())))
+
+
+def vhost_nodes() -> tuple[DeviceNode, ...]:
+    """Return what the parameter ``needVhostNet`` adds."""
+    return tuple(DeviceNode(path=path, permissions="rw") for path in (VHOST_NET, TUN))
+
+
+def group_node(sysfs: Path, address: str) -> str:
+    """Like ``pci_drivers.vfio_group_node``, but also for a function that vfio has taken in its no-IOMMU mode."""
+    with step(f"read the IOMMU group of {address}"):
+        node = f"{_NO_IOMMU}{pci.read(sysfs, address).iommu_group}"
+    return (
+        f"/dev/vfio/{node}" if (sysfs / "class/vfio" / node).exists() else pci_drivers.vfio_group_node(sysfs, address)
+    )
+
+
+def require_usable(sysfs: Path, address: str) -> None:
+    """Raise ``DeviceError`` unless ``group_node`` will succeed once the function is bound to vfio-pci."""
+    if not pci_drivers.is_vfio(pci.driver(sysfs, address)):
+        pci_drivers.require_driver(sysfs, pci_drivers.VFIO_PCI)
+    # Without an IOMMU the function has no group until vfio creates one for it.
+    if (pci.device_path(sysfs, address) / "iommu_group").exists() or not _allows_no_iommu(sysfs):
+        group_node(sysfs, address)
+
+
+def parameter_faults(parameters: Parameters, usable: Container[str], message: str) -> Iterator[Fault]:
+    """Yield an error for each common parameter that is set although its field name is not in ``usable``."""
+    defaults = Parameters()
+    for name in (
+        each.name for each in fields(parameters) if each.name not in ("own", "report_as") and each.name not in usable
+    ):
+        if getattr(parameters, name) != getattr(defaults, name):
+            yield Fault(json_key(name), message)
+
+
+def resource_name_faults(resource_name: str | None) -> Iterator[Fault]:
+    """Yield an error if the parameter ``resourceName`` is malformed."""
+    if resource_name is not None and not _RESOURCE_NAME.fullmatch(resource_name):
+        yield Fault("resourceName", f"must look like example.com/dpdk, not {resource_name!r}")
+
+
+def _variables(context: Context, function: Function) -> set[str]:
+    """The device plugin keeps hyphens. A shell cannot read such a variable, so it is also set with underscores."""
+    resource = function.resource_name or f"{context.driver_name}/{function.allocation.request.partition('/')[0]}"
+    return {"PCIDEVICE_" + re.sub(other, "_", resource.upper()) for other in ("[^A-Z0-9]", "[^A-Z0-9-]")}
+
+
+def _info(sysfs: Path, function: Function) -> dict[str, dict[str, str]]:
+    """Return the function's entry in ``_INFO``, with the device plugin's keys."""
+    info = {"generic": {"deviceID": function.address}}
+    if function.group_node:
+        info["vfio"] = {"mount": pci_drivers.VFIO_CONTAINER, "dev-mount": _in_container(function.group_node)}
+    if function.rdma_devices:
+        paths = rdma.character_devices(sysfs, name := min(function.rdma_devices))
+        info["rdma"] = {PurePosixPath(path).name.rstrip("0123456789"): path for path in paths} | {"rdma_dev": name}
+    if function.vhost_net:
+        info["vhost"] = {"net-mount": VHOST_NET, "tun-mount": TUN}
+    return info
+
+
+def _in_container(host_path: str) -> str:
+    """Programs look for a group under its number, which is where the device plugin puts it in either mode."""
+    return host_path.replace(_NO_IOMMU, "")
+
+
+def _allows_no_iommu(sysfs: Path) -> bool:
+    switch = sysfs / "module/vfio/parameters/enable_unsafe_noiommu_mode"
+    return switch.exists() and switch.read_text().strip() == "Y"

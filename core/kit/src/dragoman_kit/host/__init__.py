@@ -1,0 +1,30 @@
+"""The host's links: which ones the node uses, and which ones a manager's settings select.
+
+The module ``identity`` finds a link after a rename, and ``parents`` finds those that a manager builds on. ``tags``
+and ``made`` name, create and delete Dragoman's own links. ``multipath`` takes a link out of the host's routes.
+"""
+
+from dragoman_kit.host._selectors import Selected, Selector, is_representor, select
+from dragoman_kit.host._uplinks import (
+    HostUse,
+    NodeEndpoints,
+    default_link,
+    host_addresses,
+    host_use,
+    node_endpoints,
+    set_node_endpoints,
+)
+
+__all__ = [
+    "HostUse",
+    "NodeEndpoints",
+    "Selected",
+    "Selector",
+    "default_link",
+    "host_addresses",
+    "host_use",
+    "is_representor",
+    "node_endpoints",
+    "select",
+    "set_node_endpoints",
+]

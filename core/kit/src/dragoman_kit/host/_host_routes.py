@@ -1,0 +1,123 @@
+"""The routes, nexthop objects and policy rules in a link's snapshot: which are recorded, and how they are restored."""
+
+from __future__ import annotations
+
+import ipaddress
+import socket
+from collections.abc import Iterable, Sequence
+
+from dragoman_hookspecs import JsonObject
+from dragoman_kit.host import _nexthop_objects, _route_order, identity, multipath
+from dragoman_kit.netlink import Entry, LinkInfo, Netlink, _configure, _prefilters
+from dragoman_kit.netlink._configure import noting
+
+# rtnetlink(7) and if_addr.h
+_PROTO_REDIRECT, _PROTO_KERNEL, _PROTO_RA = 1, 2, 9
+_TYPE_UNICAST = 1
+_FLAG_CLONED = 0x200
+_MAIN_TABLE, _LOCAL_TABLE = 254, 255
+_STANDING_TABLES = frozenset({253, _MAIN_TABLE, _LOCAL_TABLE})
+_IFA_F_NOPREFIXROUTE = 0x200
+_SUBNET_METRIC = {socket.AF_INET: 0, socket.AF_INET6: 256}
+
+
+def record(netlink: Netlink, link: LinkInfo, master: LinkInfo | None, addresses: Sequence[Entry]) -> JsonObject:
+    """Return ``routes`` and ``rules`` of a snapshot, and ``nexthops``, ``dead_hops`` and ``order`` if needed."""
+    if not link.up and identity.tag_of(link) is not None:
+        return {"routes": [], "rules": []}
+    table = (master and master.vrf_table) or _MAIN_TABLE
+    listed = netlink.routes(link.index, where=_prefilters.is_not_local_route)
+    routes = [
+        multipath.with_weights(_configure.as_request(entry)) | ({"nexthop": entry["nh_id"]} if "nh_id" in entry else {})
+        for entry in listed
+        if not _is_automatic(entry, addresses, table)
+    ]
+    # A link that is down keeps only its hops in IPv4 multipath routes.
+    optional = {
+        "dead_hops": [] if link.up else [entry for entry in routes if "multipath" in entry],
+        "nexthops": _nexthop_objects.record(netlink, link.index) if link.up else [],
+        "order": _route_order.record(netlink, link.index, listed),
+    }
+    routes = routes if link.up else []
+    return {"routes": routes, "rules": _rules(netlink, link, routes, addresses)} | {
+        key: entries for key, entries in optional.items() if entries
+    }
+
+
+def _is_automatic(route: Entry, addresses: Sequence[Entry], table: int) -> bool:
+    """Return whether the route returns by itself. The protocol is no proof: NetworkManager adds ``proto kernel``."""
+    if route["flags"] & _FLAG_CLONED or route["proto"] == _PROTO_REDIRECT:
+        return True
+    if route["proto"] not in (_PROTO_KERNEL, _PROTO_RA):
+        return False
+    if route["type"] != _TYPE_UNICAST or route["table"] == _LOCAL_TABLE:
+        return True
+    owners = [address for address in addresses if _configure.is_subnet_route(route, address)]
+    for address in owners:
+        place = (table, address.get("rt_priority") or _SUBNET_METRIC[address["family"]])
+        if not address["flags"] & _IFA_F_NOPREFIXROUTE and (route["table"], route.get("priority", 0)) == place:
+            return True
+    advertised = route["proto"] == _PROTO_RA or "expires" in _configure.as_request(route)
+    return advertised and not any(address["flags"] & _IFA_F_NOPREFIXROUTE for address in owners)
+
+
+def _rules(netlink: Netlink, link: LinkInfo, routes: Iterable[Entry], addresses: Sequence[Entry]) -> list[Entry]:
+    """Rules that name the link, send its addresses to one of its tables, or lead to a table that only it uses."""
+    tables = {entry["table"] for entry in routes} - _STANDING_TABLES
+    own = {number for number in tables if not any(_over_another(entry, link) for entry in netlink.table(number))}
+    names = {link.name, *link.altnames}
+    return [
+        entry
+        for entry in netlink.rules(where=bool if tables else _prefilters.mentioning(*names))
+        if names & {entry.get("iifname"), entry.get("oifname")}
+        or entry["table"] in own
+        or (entry["table"] in tables and _is_from(entry, addresses))
+    ]
+
+
+def _over_another(entry: Entry, link: LinkInfo) -> bool:
+    hops = entry.get("multipath") or [entry]
+    return entry["type"] == _TYPE_UNICAST and any(hop.get("oif") != link.index for hop in hops)
+
+
+def _is_from(rule: Entry, addresses: Iterable[Entry]) -> bool:
+    if "src" not in rule:
+        return False
+    network = ipaddress.ip_network((rule["src"], rule["src_len"]), strict=False)
+    return any(ipaddress.ip_address(entry.get("local") or entry["address"]) in network for entry in addresses)
+
+
+def restore(netlink: Netlink, index: int, former: JsonObject, failures: list[str]) -> None:
+    """Restore what ``record`` returned, on a link that has its addresses. Appends to ``failures``."""
+    # First what makes gateways reachable, which nexthop objects need as well.
+    direct = [entry for entry in former["routes"] if not entry.keys() & {"gateway", "via", "multipath", "nexthop"}]
+    for entry in direct:
+        with noting(failures, f"add route {_configure.describe_route(entry)}"):
+            _add(netlink, index, former["ifindex"], entry)
+    objects: set[int] = set()
+    with noting(failures, "restore its nexthop objects"):
+        objects = _nexthop_objects.restore(netlink, index, former.get("nexthops", ()))
+    for entry in _configure.in_order(entry for entry in former["routes"] if entry not in direct):
+        with noting(failures, f"add route {_configure.describe_route(entry)}"):
+            if entry.get("nexthop") in objects:
+                _nexthop_objects.add_route(netlink, entry)
+            elif not _nexthop_objects.is_routed(netlink, entry):
+                _add(netlink, index, former["ifindex"], {key: entry[key] for key in entry if key != "nexthop"})
+    with noting(failures, "put its routes ahead of those of other links"):
+        _route_order.restore(netlink, index, former.get("order", ()))
+    for entry in former["rules"]:
+        with noting(failures, f"add the rule of priority {entry.get('priority')} to table {entry['table']}"):
+            _configure.add_rule(netlink, entry)
+
+
+def _add(netlink: Netlink, index: int, former_index: int, entry: Entry) -> None:
+    if "multipath" in entry:
+        multipath.rejoin(netlink, index, former_index, entry)
+        return
+    # Other links can have a route with this destination and metric, as NetworkManager's fe80::/64. IPv6 routes with a
+    # gateway are then hops of one route.
+    is_hop = entry["family"] == socket.AF_INET6 and "gateway" in entry
+    try:
+        _configure.add_route(netlink, index, entry, former_index, append=not is_hop)
+    except FileExistsError:
+        multipath.rejoin(netlink, index, former_index, entry)

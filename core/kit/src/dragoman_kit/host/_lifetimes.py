@@ -1,0 +1,205 @@
+"""The addresses and routes of a snapshot that expire: those from DHCP, DHCPv6 and router advertisements.
+
+A daemon on the host renews them, and cannot while the link is in a pod. So a pod does not inherit them, and the host
+gets back only what is left of their lifetimes.
+"""
+
+from __future__ import annotations
+
+import ipaddress
+import math
+import socket
+import time
+from collections.abc import Sequence
+from dataclasses import dataclass
+from pathlib import Path
+
+from dragoman_hookspecs import DeviceError, JsonObject, Parameters
+from dragoman_kit.netlink import Entry, _configure, gateway_of
+
+_FOREVER = 0xFFFFFFFF
+_BOOT_ID = Path("/proc/sys/kernel/random/boot_id")
+_STAMPS_PER_SECOND, _STAMP_RANGE = 100, 2**32
+_STAMP_SKEW = 1.0
+"""Seconds by which the kernel's tick counter and ``time.monotonic`` may differ."""
+_PROTO_DHCP, _TYPE_UNICAST, _ON_LINK, _NO_PREFIX_ROUTE = 16, 1, 0x4, 0x200
+
+_USE_DHCP = "set dhcp: true, so that the pod takes the lease over and Dragoman renews it"
+_USE_AUTOCONF = (
+    'set interfaceSysctlIPv6: {accept_ra: "1", disable_ipv6: "0"}, so that the pod configures itself from router '
+    'advertisements, or accept_ra: "0" to do without; a DHCPv6 address that is reserved for the link can be listed in '
+    "addresses"
+)
+
+Network = ipaddress.IPv4Network | ipaddress.IPv6Network
+
+
+def expires(entry: Entry) -> bool:
+    """Return whether an address or a route of a snapshot has a finite lifetime."""
+    return "expires" in entry or entry.get("cacheinfo", {}).get("ifa_valid", _FOREVER) != _FOREVER
+
+
+def ip_of(entry: Entry) -> str:
+    """Return the link's own address of an entry, which for a point-to-point address is not ``address``."""
+    return str(entry.get("local", entry["address"]))
+
+
+def leased_ip(former: JsonObject) -> str | None:
+    """Return the IPv4 address that the host had from DHCP, if any."""
+    return next((ip_of(e) for e in former["addresses"] if e["family"] == socket.AF_INET and expires(e)), None)
+
+
+def inherited(former: JsonObject, parameters: Parameters, what: str) -> list[Entry]:
+    """Return the ``addresses``, ``routes`` or ``neighbours`` of a snapshot that the pod gets."""
+    return [entry for entry in former[what] if not expires(entry)] if what in parameters.inherit else []
+
+
+def check_inherit(former: JsonObject, parameters: Parameters) -> None:
+    """Raise ``DeviceError`` if something to inherit expires, unless the parameters say what takes its place."""
+    listed = {ipaddress.ip_interface(address).ip for address in parameters.addresses}
+    expiring = [
+        (entry["family"], f"address {ip_of(entry)}/{entry['prefixlen']}")
+        for entry in (former["addresses"] if "addresses" in parameters.inherit else ())
+        if expires(entry) and ipaddress.ip_address(ip_of(entry)) not in listed
+    ] + [
+        (entry["family"], f"route {_configure.describe_route(entry)}")
+        for entry in (former["routes"] if "routes" in parameters.inherit else ())
+        if expires(entry)
+    ]
+    problems = [
+        f"{', '.join(names)} would expire in the pod, where the node's {client} cannot renew it; {advice}"
+        for family, replaced, client, advice in (
+            (socket.AF_INET, parameters.dhcp, "DHCP client", _USE_DHCP),
+            (socket.AF_INET6, "accept_ra" in parameters.interface_sysctl_ipv6, "SLAAC or DHCPv6 client", _USE_AUTOCONF),
+        )
+        if not replaced and (names := [name for each, name in expiring if each == family])
+    ]
+    if problems:
+        raise DeviceError(f"cannot inherit from link {former['name']}: {'. Also, '.join(problems)}")
+
+
+def stamped(former: JsonObject) -> JsonObject:
+    """Add the present time to a new snapshot, if any lifetime in it counts from there."""
+    if not any(map(_counts_down, (*former["addresses"], *former["routes"]))):
+        return former
+    return former | {"taken": {"boot_id": _BOOT_ID.read_text().strip(), "seconds": _since_boot()}}
+
+
+def aged(former: JsonObject) -> JsonObject:
+    """Return a snapshot with the lifetimes that are left now, and without what has expired or depends on that."""
+    if not any(map(_counts_down, (*former["addresses"], *former["routes"]))):
+        return former
+    age = _age(former)
+    addresses = [_aged_address(entry, age) for entry in former["addresses"]]
+    lost = [entry for entry in addresses if expires(entry) and not entry["cacheinfo"]["ifa_valid"]]
+    addresses = [entry for entry in addresses if entry not in lost]
+    routes = [
+        entry | {"expires": _left(entry["expires"], age)} if expires(entry) else entry for entry in former["routes"]
+    ]
+    ended = [entry for entry in routes if entry.get("expires") == 0 or _came_with(entry, lost, addresses)]
+    routes = [entry for entry in routes if entry not in ended]
+    gateways = _Gateways(gone=[*map(_subnet, lost), *_on_link((), ended)], reachable=_on_link(addresses, routes))
+    lost_ips = set(map(ip_of, lost))
+    return former | {
+        "addresses": addresses,
+        "routes": [kept for entry in routes if (kept := _still_routable(entry, former["ifindex"], gateways))],
+        "nexthops": [entry for entry in former.get("nexthops", ()) if gateways.reach(_gateway_of(entry), entry)],
+        "rules": [rule for rule in former["rules"] if not _is_for(rule, lost_ips)],
+    }
+
+
+def _counts_down(entry: Entry) -> bool:
+    return expires(entry) or entry.get("cacheinfo", {}).get("ifa_preferred", 0) not in (0, _FOREVER)
+
+
+def _since_boot() -> float:
+    return time.clock_gettime(time.CLOCK_BOOTTIME)
+
+
+def _age(former: JsonObject) -> int:
+    """Return the seconds since a snapshot was taken. Where that is not known exactly, return more, never less."""
+    if taken := former.get("taken"):
+        same_boot = taken["boot_id"] == _BOOT_ID.read_text().strip()
+        return math.ceil(_since_boot() - taken["seconds"]) if same_boot else _FOREVER
+    # Older snapshots have no time, but cannot be older than the kernel's last update of one of their addresses.
+    now = (time.monotonic() + _STAMP_SKEW) * _STAMPS_PER_SECOND
+    ages = [
+        (now - entry["cacheinfo"]["tstamp"]) % _STAMP_RANGE for entry in former["addresses"] if "cacheinfo" in entry
+    ]
+    return math.ceil(min(ages) / _STAMPS_PER_SECOND) if ages else _FOREVER
+
+
+def _left(seconds: int, age: int) -> int:
+    return seconds if seconds == _FOREVER else max(seconds - age, 0)
+
+
+def _aged_address(entry: Entry, age: int) -> Entry:
+    if life := entry.get("cacheinfo"):
+        return entry | {"cacheinfo": life | {key: _left(life[key], age) for key in ("ifa_preferred", "ifa_valid")}}
+    return entry
+
+
+def _subnet(address: Entry) -> Network:
+    return ipaddress.ip_network((address["address"], address["prefixlen"]), strict=False)
+
+
+def _destination(route: Entry) -> Network | None:
+    return ipaddress.ip_network((route["dst"], route["dst_len"]), strict=False) if "dst" in route else None
+
+
+def _came_with(route: Entry, lost: Sequence[Entry], kept: Sequence[Entry]) -> bool:
+    """Return whether a route has a lost address as its source, is its subnet's, or is from the same lease."""
+    lost, kept = ([entry for entry in entries if entry["family"] == route["family"]] for entries in (lost, kept))
+    return bool(lost) and (
+        route.get("prefsrc") in set(map(ip_of, lost))
+        or _destination(route) in set(map(_subnet, lost)) - set(map(_subnet, kept))
+        or (route["proto"] == _PROTO_DHCP and not any(map(expires, kept)))
+    )
+
+
+def _on_link(addresses: Sequence[Entry], routes: Sequence[Entry]) -> list[Network]:
+    """Return the networks in which these addresses and routes make a gateway reachable."""
+    direct = [
+        _destination(route)
+        for route in routes
+        if route["type"] == _TYPE_UNICAST and not route.keys() & {"gateway", "via", "multipath"}
+    ]
+    subnets = [_subnet(entry) for entry in addresses if not entry["flags"] & _NO_PREFIX_ROUTE]
+    return subnets + [network for network in direct if network]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class _Gateways:
+    """The networks that are no longer on a link, and those that still are."""
+
+    gone: Sequence[Network]
+    reachable: Sequence[Network]
+
+    def reach(self, gateway: str | bytes | None, hop: Entry) -> bool:
+        """Return whether the kernel still accepts a hop with this gateway."""
+        if not gateway or hop["flags"] & _ON_LINK:
+            return True
+        ip = ipaddress.ip_address(gateway)
+        return any(ip in each for each in self.reachable) or not any(ip in each for each in self.gone)
+
+
+def _gateway_of(nexthop: Entry) -> bytes:
+    return bytes.fromhex(nexthop.get("gateway", ""))
+
+
+def _still_routable(route: Entry, index: int, gateways: _Gateways) -> Entry | None:
+    """Return a route without this link's hops to gateways that are no longer on it; None if it has no hop left."""
+
+    def works(hop: Entry) -> bool:
+        return hop.get("oif", index) != index or gateways.reach(gateway_of(hop), hop)
+
+    if "multipath" not in route:
+        return route if works(route) else None
+    hops = list(filter(works, route["multipath"]))
+    return route | {"multipath": hops} if hops else None
+
+
+def _is_for(rule: Entry, ips: set[str]) -> bool:
+    """Return whether a rule matches only packets from or to one of the addresses."""
+    length = 32 if rule["family"] == socket.AF_INET else 128
+    return any(rule.get(key) in ips and rule[f"{key}_len"] == length for key in ("src", "dst"))

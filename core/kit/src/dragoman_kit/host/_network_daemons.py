@@ -1,0 +1,91 @@
+"""Let NetworkManager or systemd-networkd configure a returning link that it had configured before.
+
+NetworkManager treats a new link that already has addresses as somebody else's ("connected (externally)"): it does not
+activate the link's profile, and nobody renews its DHCP lease. systemd-networkd adopts an existing address, but drops
+the metric of its subnet route. So such a link is left down and without addresses at first.
+
+The agent's container cannot see the host's daemons. They are recognised by the addresses that they made, and by their
+bringing the link up. If that does not happen, the snapshot is restored as usual.
+"""
+
+from __future__ import annotations
+
+import ipaddress
+import logging
+import socket
+import time
+
+from dragoman_hookspecs import DeviceError, JsonObject
+from dragoman_kit.host import _lifetimes
+from dragoman_kit.netlink import Entry, Netlink
+
+_IFA_F_NOPREFIXROUTE = 0x200
+_PROTO_BOOT = 3
+"""The protocol of ``ip route add``. The daemons' routes are ``kernel``, ``static``, ``dhcp`` or ``ra``."""
+_WAIT_SECONDS, _POLL_SECONDS = 7.0, 0.05
+"""Within the default timeout of ``detach_device``."""
+_ACTIVATION_SECONDS = 60.0
+
+_log = logging.getLogger(__name__)
+_waiting_since: dict[str, float] = {}
+"""By identity, the links whose activation is awaited over several attempts."""
+
+
+def has_configured(former: JsonObject) -> bool:
+    """Return whether a snapshot has an address that one of the daemons must add itself.
+
+    networkd gives its DHCP addresses a metric. NetworkManager sets ``noprefixroute`` on all addresses. Unlike others
+    who do, it also sets an IPv4 broadcast address, and creates the IPv6 link-local address itself.
+    """
+    return bool(former["up"]) and any(
+        "rt_priority" in entry
+        or "broadcast" in entry
+        or (_lifetimes.expires(entry) if entry["family"] == socket.AF_INET else _is_local(entry))
+        for entry in _its_addresses(former["addresses"])
+    )
+
+
+def hand_over(netlink: Netlink, index: int, former: JsonObject) -> JsonObject | None:
+    """Wait for the daemon, and return the part of the snapshot that it does not restore; None if it is not there.
+
+    Raises ``DeviceError`` for a retry, for up to a minute, while that part has to wait for the link's activation.
+    """
+    wanted = _kinds(_its_addresses(former["addresses"]))
+    deadline = time.monotonic() + _WAIT_SECONDS
+    while not (active := wanted <= _kinds(netlink.addresses(index))) and time.monotonic() < deadline:
+        time.sleep(_POLL_SECONDS)
+    if not ((link := netlink.link_at(index)) and link.up):
+        return None
+    rest = {
+        "addresses": [
+            entry for entry in former["addresses"] if not _its_addresses([entry]) and not _lifetimes.expires(entry)
+        ],
+        "routes": [
+            entry
+            for entry in former["routes"]
+            if entry["proto"] == _PROTO_BOOT or entry.keys() & {"multipath", "nexthop"}
+        ],
+    }
+    since = _waiting_since.pop(former["identity"], time.monotonic())
+    if not active and any(rest.values()) and time.monotonic() - since < _ACTIVATION_SECONDS:
+        _waiting_since[former["identity"]] = since
+        raise DeviceError(
+            f"link {former['name']} is back on the host, whose network daemon has not activated it yet; "
+            "the addresses and routes that are not in its configuration are added after that"
+        )
+    if not active:
+        _log.warning("link %s is back, but not configured yet; see nmcli device or networkctl", former["name"])
+    return former | rest | {"rules": []}
+
+
+def _its_addresses(addresses: list[Entry]) -> list[Entry]:
+    return [entry for entry in addresses if entry["flags"] & _IFA_F_NOPREFIXROUTE or "rt_priority" in entry]
+
+
+def _kinds(addresses: list[Entry]) -> set[tuple[int, bool]]:
+    """The addresses themselves can change with a new lease or an edited profile."""
+    return {(entry["family"], _is_local(entry)) for entry in addresses}
+
+
+def _is_local(entry: Entry) -> bool:
+    return ipaddress.ip_address(entry["address"]).is_link_local

@@ -1,0 +1,128 @@
+"""Record and restore the nexthop objects of a host link (ip-nexthop(8)).
+
+The kernel deletes them when the link goes down, takes them out of their groups, and deletes empty groups with their
+routes. Other members keep working, so nothing has to be withdrawn before a move.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import errno
+import logging
+import struct
+import threading
+import time
+from collections.abc import Iterable, Sequence
+
+from dragoman_kit.netlink import Entry, Netlink, _prefilters, _rtnl, wire
+
+_RTM_NEWNEXTHOP, _RTM_GETNEXTHOP = 104, 106
+_ONLINK = 0x4
+_MEMBER = struct.Struct("=I4s")
+"""``struct nexthop_grp``: an id, then the weight and reserved bytes."""
+_ROUTE_KEY = ("family", "dst", "dst_len", "tos", "priority")
+_SPELLED_OUT = ("nexthop", "oif", "gateway", "via", "multipath", "encap", "encap_type", "flow")
+_CARRIER_SECONDS, _POLL_SECONDS = 6.0, 0.05
+
+_log = logging.getLogger(__name__)
+_lock = threading.Lock()
+"""Two members of one group can return at the same time."""
+
+
+def record(netlink: Netlink, index: int) -> list[Entry]:
+    """Return the link's nexthops, followed by the groups that contain one."""
+    try:
+        if not netlink.dump(wire.NEXTHOP, _RTM_GETNEXTHOP, {"oif": index}):
+            return []
+    except OSError as error:
+        if error.errno == errno.EOPNOTSUPP:  # Before Linux 5.3.
+            return []
+        raise
+    objects = _objects(netlink).values()
+    own = {entry["id"]: entry for entry in objects if entry.get("oif") == index}
+    return [*own.values(), *(entry for entry in objects if own.keys() & _members(entry).keys())]
+
+
+def restore(netlink: Netlink, index: int, recorded: Sequence[Entry]) -> set[int]:
+    """Recreate nexthops under their ids and add them to their groups. Return the ids that routes can use again.
+
+    Left out are ids that were reused meanwhile, and all of them if the link gets no carrier: the kernel refuses a
+    nexthop then, and would have deleted it on the host too. Raises ``OSError``.
+    """
+    if not recorded:
+        return set()
+    if not _wait_for_carrier(netlink, index):
+        _log.warning("link %d has no carrier, so its nexthop objects are not restored; add them again", index)
+        return set()
+    restored: set[int] = set()
+    with _lock:
+        present = _objects(netlink)
+        for entry in recorded:
+            other = present.get(entry["id"])
+            if "group" in entry:
+                usable = _join(netlink, entry, other, restored)
+            elif other:
+                usable = (other.get("oif"), other.get("gateway")) == (index, entry.get("gateway"))
+            else:
+                usable = True
+                _write(netlink, entry | {"oif": index}, _rtnl.NLM_F_EXCL)
+            if usable:
+                restored.add(entry["id"])
+            else:
+                _log.warning("nexthop id %d of link %d was reused meanwhile and is not restored", entry["id"], index)
+    return restored
+
+
+def _join(netlink: Netlink, recorded: Entry, present: Entry | None, own: set[int]) -> bool:
+    known = _members(recorded)
+    if not own & known.keys() or (present and ("group" not in present or present["protocol"] != recorded["protocol"])):
+        return False
+    members = _members(present or {})
+    if missing := own & known.keys() - members.keys():
+        members |= {id_: known[id_] for id_ in missing}
+        # The order is lost if other members were away when the snapshot was taken.
+        order = [id_ for id_ in known if id_ in members] if members.keys() <= known.keys() else sorted(members)
+        group = b"".join(_MEMBER.pack(id_, members[id_]) for id_ in order)
+        _write(netlink, (present or recorded) | {"group": group.hex()}, _rtnl.NLM_F_REPLACE)
+    return True
+
+
+def add_route(netlink: Netlink, entry: Entry) -> None:
+    """Add a recorded route over its nexthop object, unless it exists. Raises ``OSError``."""
+    route = {key: value for key, value in entry.items() if key not in _SPELLED_OUT}
+    with contextlib.suppress(FileExistsError):
+        netlink.add_route(route | {"flags": 0, "nh_id": entry["nexthop"]}, append=True)
+
+
+def is_routed(netlink: Netlink, entry: Entry) -> bool:
+    """Return whether a route that was recorded with a nexthop object still exists, or again, with any such object."""
+    if "nexthop" not in entry:
+        return False
+    likely = netlink.table(entry["table"], family=entry["family"], where=_prefilters.may_share_destination(entry))
+    return any("nh_id" in other and all(other.get(key) == entry.get(key) for key in _ROUTE_KEY) for other in likely)
+
+
+def _objects(netlink: Netlink) -> dict[int, Entry]:
+    entries: Iterable[Entry] = (
+        wire.entry_of(wire.NEXTHOP, message) for message in netlink.dump(wire.NEXTHOP, _RTM_GETNEXTHOP, {})
+    )
+    return {entry["id"]: {key: entry[key] for key in entry if key != "unknown"} for entry in entries}
+
+
+def _members(entry: Entry) -> dict[int, bytes]:
+    return dict(_MEMBER.iter_unpack(bytes.fromhex(entry.get("group", ""))))
+
+
+def _write(netlink: Netlink, entry: Entry, flags: int) -> None:
+    request = entry | {key: bytes.fromhex(entry[key]) for key in ("group", "gateway", "encap") if key in entry}
+    request |= {"scope": 0, "flags": entry["flags"] & _ONLINK}
+    if "res_group" in entry:
+        request["res_group"] = {"attrs": [each for each in entry["res_group"]["attrs"] if each[0] != "UNKNOWN"]}
+    netlink.request(wire.NEXTHOP, _RTM_NEWNEXTHOP, request, _rtnl.NLM_F_CREATE | flags)
+
+
+def _wait_for_carrier(netlink: Netlink, index: int) -> bool:
+    deadline = time.monotonic() + _CARRIER_SECONDS
+    while (link := netlink.link_at(index)) and not link.carrier and time.monotonic() < deadline:
+        time.sleep(_POLL_SECONDS)
+    return bool(link and link.carrier)

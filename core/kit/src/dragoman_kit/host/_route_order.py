@@ -1,0 +1,69 @@
+"""Keep a link's IPv4 routes ahead of other links' routes with the same destination and metric.
+
+Linux uses the first of such routes and appends new ones, also the subnet routes of addresses. Of two links in one
+subnet, the host would otherwise change to the other when the first returns from a pod.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import socket
+from collections.abc import Iterable, Sequence
+
+from dragoman_hookspecs import JsonObject
+from dragoman_kit.netlink import Entry, Netlink, _configure, _prefilters, _rtnl, wire
+
+_RTM_NEWROUTE, _RTM_GETROUTE = 24, 26
+_TYPE_UNICAST, _PROTO_KERNEL = 1, 2
+_ONLINK = 0x4
+_KEY = ("table", "dst", "dst_len", "tos", "priority")
+
+
+def record(netlink: Netlink, index: int, routes: Iterable[Entry]) -> list[JsonObject]:
+    """Return those of a link's routes that are the first of several, each with the names of the others' links."""
+    found = []
+    own = [route for route in routes if _is_plain(route)]
+    for route, rivals in zip(own, _with_same_key(netlink, own), strict=True):
+        if not rivals or rivals[0].get("oif") != index:
+            continue
+        later = {rival.get("oif") or index for rival in rivals} - {index}
+        if names := sorted(link.name for oif in later if (link := netlink.link_at(oif))):
+            found.append({"route": _configure.as_request(route), "before": names})
+    return found
+
+
+def restore(netlink: Netlink, index: int, recorded: Sequence[JsonObject]) -> None:
+    """Move each route to the front if one that it preceded is there now. Idempotent. Raises ``OSError``."""
+    for each, rivals in zip(recorded, _with_same_key(netlink, [each["route"] for each in recorded]), strict=True):
+        first = netlink.link_at(rivals[0]["oif"]) if rivals and "oif" in rivals[0] else None
+        overtaken = first is not None and first.name in each["before"]
+        present = next((route for route in rivals if route.get("oif") == index), None)
+        if present is not None and overtaken:
+            route = _configure.as_request(present) | {"flags": present["flags"] & _ONLINK}
+            netlink.delete_route(route)
+            _prepend(netlink, route)
+        elif present is None and each["route"]["proto"] == _PROTO_KERNEL:
+            # An interrupted call may have deleted it, and nothing else adds it again. Its address may have expired.
+            with contextlib.suppress(OSError):
+                _prepend(netlink, each["route"] | {"oif": index, "flags": 0})
+
+
+def _is_plain(route: Entry) -> bool:
+    is_unicast = route["family"] == socket.AF_INET and route["type"] == _TYPE_UNICAST
+    return is_unicast and route.keys().isdisjoint({"multipath", "nh_id"})
+
+
+def _with_same_key(netlink: Netlink, routes: Sequence[Entry]) -> list[list[Entry]]:
+    """Return for each route all that compete with it, in the kernel's order."""
+    request = {"family": socket.AF_INET, "type": _TYPE_UNICAST}
+    messages = list(netlink.dump(wire.ROUTE, _RTM_GETROUTE, request)) if routes else []
+    found = []
+    for route in routes:
+        likely = filter(_prefilters.may_share_destination(route), messages)
+        entries = (wire.entry_of(wire.ROUTE, message) for message in likely)
+        found.append([entry for entry in entries if all(entry.get(key) == route.get(key) for key in _KEY)])
+    return found
+
+
+def _prepend(netlink: Netlink, route: Entry) -> None:
+    netlink.request(wire.ROUTE, _RTM_NEWROUTE, route, _rtnl.NLM_F_CREATE)

@@ -1,0 +1,151 @@
+"""Selectors, with which settings choose host links whose names differ between nodes."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection, Iterable, Iterator
+from dataclasses import dataclass, fields
+from fnmatch import fnmatchcase
+from pathlib import Path
+
+from dragoman_hookspecs import Fault, InvalidConfig
+from dragoman_hookspecs.values import MAC, PCI_ADDRESS, PCI_ID, MacAddress, PciAddress, PciId
+from dragoman_kit import hardware
+from dragoman_kit.hardware import pci
+from dragoman_kit.host import identity, tags
+from dragoman_kit.netlink import LinkInfo
+
+_REPRESENTOR = re.compile(r"(c\d+)?pf\d+([vs]f\d+)?")
+"""``phys_port_name`` of a switchdev representor (Documentation/networking/representors.rst)."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Selector:
+    """Selects the interfaces that match one value of every field given."""
+
+    if_names: tuple[str, ...] = ()
+    """Names or alternative names, with the wildcards `*`, `?` and `[...]`."""
+    drivers: tuple[str, ...] = ()
+    """Kernel drivers such as `mlx5_core`; for a virtual link its type, such as `veth`."""
+    vendor_ids: tuple[PciId, ...] = ()
+    """PCI vendor IDs in quotes, such as `"0x15b3"`."""
+    device_ids: tuple[PciId, ...] = ()
+    """PCI device IDs in quotes, such as `"0x1021"`."""
+    pci_addrs: tuple[PciAddress, ...] = ()
+    """PCI addresses, such as `0000:3b:00.1`."""
+    macs: tuple[MacAddress, ...] = ()
+    """MAC addresses, current or permanent."""
+    default_route: bool = False
+    """Only the link of the node's default route."""
+
+    def __post_init__(self) -> None:
+        if faults := tuple(self._faults()):
+            raise InvalidConfig(faults)
+
+    @property
+    def needs_link(self) -> bool:
+        """Whether it has fields that a device without an interface cannot match."""
+        return bool(self.if_names or self.macs)
+
+    def matches_name(self, link: LinkInfo) -> bool:
+        """Return whether the link passes ``ifNames`` and ``macs``, which need no look at sysfs."""
+        if self.macs and not self._has_mac(link):
+            return False
+        names = (link.name, *link.altnames)
+        return not self.if_names or any(fnmatchcase(name, pattern) for pattern in self.if_names for name in names)
+
+    def matches_hardware(self, driver: str | None, function: pci.PciDevice | None) -> bool:
+        """Return whether the other fields match."""
+        if self.drivers and driver not in self.drivers:
+            return False
+        if function is None:
+            return not (self.vendor_ids or self.device_ids or self.pci_addrs)
+        return (
+            (not self.vendor_ids or function.vendor in map(PCI_ID.parse, self.vendor_ids))
+            and (not self.device_ids or function.device in map(PCI_ID.parse, self.device_ids))
+            and (not self.pci_addrs or function.address in map(PCI_ADDRESS.parse, self.pci_addrs))
+        )
+
+    def asks_for_virtual(self, link: LinkInfo) -> bool:
+        """Return whether a virtual link is meant. A wildcard alone would also catch the CNI's links to other pods."""
+        return self.default_route or bool(self.if_names and self.drivers) or self.names_exactly(link, None)
+
+    def names_exactly(self, link: LinkInfo, function: pci.PciDevice | None) -> bool:
+        """Return whether the selector spells out the link's name, MAC or PCI address, without a wildcard."""
+        if function is not None and function.address in map(PCI_ADDRESS.parse, self.pci_addrs):
+            return True
+        return self._has_mac(link) or not {link.name, *link.altnames}.isdisjoint(self.if_names)
+
+    def _has_mac(self, link: LinkInfo) -> bool:
+        # A VLAN or ipvlan link has its parent's MAC.
+        is_own = link.kind not in ("vlan", "ipvlan")
+        return is_own and any(mac in (link.mac, link.permanent_mac) for mac in map(MAC.parse, self.macs))
+
+    def _faults(self) -> Iterator[Fault]:
+        if not any(getattr(self, each.name) for each in fields(Selector)):
+            yield Fault(
+                "", "needs at least one of ifNames, drivers, vendorIDs, deviceIDs, pciAddrs, macs and defaultRoute"
+            )
+        for key, texts, format_ in (
+            ("vendorIDs", self.vendor_ids, PCI_ID),
+            ("deviceIDs", self.device_ids, PCI_ID),
+            ("pciAddrs", self.pci_addrs, PCI_ADDRESS),
+            ("macs", self.macs, MAC),
+        ):
+            for index, text in enumerate(texts):
+                if message := format_.error(text):
+                    yield Fault(f"{key}[{index}]", message)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Selected:
+    """A link that a selector matches.
+
+    ``device`` is its hardware as ``hardware.device_of`` returns it. A virtual link has none, and its kind as
+    ``driver``. ``by_name``: a matching selector spells out its name or PCI address.
+    """
+
+    link: LinkInfo
+    driver: str | None
+    device: str | None = None
+    function: pci.PciDevice | None = None
+    by_name: bool = False
+
+
+def select(
+    sys: Path, selectors: Iterable[Selector], link: LinkInfo, default_route: Collection[int] = ()
+) -> Selected | None:
+    """Describe a host link if one of the selectors matches it. Raises ``OSError`` if its hardware cannot be read.
+
+    ``default_route`` holds the indexes of the links that ``defaultRoute`` stands for. Switchdev representors and the
+    links that Dragoman created never match.
+    """
+    candidates = [
+        each
+        for each in selectors
+        if each.matches_name(link) and (not each.default_route or link.index in default_route)
+    ]
+    if not candidates or identity.tag_of(link) is not None or tags.is_staging_name(link.name):
+        return None
+    device, driver, function = hardware.device_of(sys, link), link.kind, None
+    if device is None:
+        candidates = [each for each in candidates if each.asks_for_virtual(link)]
+    elif is_representor(sys, link.name):
+        return None
+    else:
+        bound, address = sys / device / "driver", pci.address_of_link(sys, link.name)
+        driver = bound.readlink().name if bound.is_symlink() else None
+        function = pci.read(sys, address) if address else None
+    if not (candidates := [each for each in candidates if each.matches_hardware(driver, function)]):
+        return None
+    by_name = any(each.names_exactly(link, function) for each in candidates)
+    return Selected(link=link, driver=driver, device=device, function=function, by_name=by_name)
+
+
+def is_representor(sys: Path, name: str) -> bool:
+    """Return whether a host link is the switchdev representor of a PF, VF or subfunction."""
+    try:
+        port = (sys / "class/net" / name / "phys_port_name").read_text(errors="replace")
+    except OSError:  # This is how a driver says that it has no port names.
+        return False
+    return _REPRESENTOR.fullmatch(port.strip()) is not None

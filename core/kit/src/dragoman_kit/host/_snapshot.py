@@ -1,0 +1,125 @@
+"""Record a link's state on the host as a JSON object, so that it can be restored when the link returns."""
+
+from __future__ import annotations
+
+from dragoman_hookspecs import HostPaths, JsonObject, Link
+from dragoman_kit import hardware, netns
+from dragoman_kit.hardware import _driver_settings, _ethtool
+from dragoman_kit.host import _host_routes, _lifetimes, identity
+from dragoman_kit.netlink import Entry, LinkInfo, Netlink, _ebpf, _prefilters, step, sysctl
+from dragoman_kit.netlink._linkinfo import OFFLOAD_SIZES
+
+_SNAPSHOT_VERSION = 1
+
+# if_addr.h: IFA_PROTO of addresses that the kernel makes itself (loopback, router advertisement, link-local).
+_ADDRESS_OF_KERNEL = frozenset({1, 2, 3})
+_IFA_F_TEMPORARY = 0x01
+_AF_INET6 = 10
+
+
+def snapshot(link: Link, *, host: HostPaths | None = None) -> JsonObject:
+    """Read the state of a link in the calling thread's namespace.
+
+    The object has ``version``, ``name``, ``ifindex``, ``identity``, ``kind`` (None for hardware), ``alias``, ``up``,
+    ``mtu``, ``mac``, ``master`` (a name or None), ``flags``, ``group``, ``queue_length``, ``altnames``, ``sysctls`` by
+    family, and the lists ``addresses``, ``routes``, ``rules`` and ``neighbours``, whose items are entries of
+    ``netlink.wire``. What the kernel creates by itself is left out. Other keys are optional, because older
+    snapshots lack them: further link attributes, ``offload_sizes``, ``ethtool``, ``driver``, ``programs`` (eBPF),
+    ``nexthops``, ``dead_hops``, ``order`` (of routes), ``proxies`` (neighbours) and ``device`` (its folder in sysfs).
+    If anything in it expires, ``taken`` says when it was read.
+
+    Raises ``LinkMissing``, ``ForeignLink``, or ``DeviceError`` when the kernel could not be asked.
+    """
+    with step(f"read link {link.name} on the host"), Netlink() as netlink:
+        found = identity.require(netlink, link.identity, link.name)
+        master, addresses = _master(netlink, found), netlink.addresses(found.index)
+        former = shown(link, found, master) | {
+            **_host_settings(netlink, found, host or HostPaths()),
+            **_host_routes.record(netlink, found, master, addresses),
+            "addresses": [entry for entry in addresses if _is_own_address(entry)],
+            "neighbours": netlink.neighbours(found.index, where=_prefilters.is_permanent_neighbour),
+        }
+        if found.up and (proxies := netlink.proxy_neighbours(found.index)):
+            former["proxies"] = proxies
+        return _lifetimes.stamped(former)
+
+
+def find_unchanged(netlink: Netlink, former: JsonObject) -> LinkInfo | None:
+    """Return the snapshot's link if it has the same name, identity, kind and MAC. This saves listing all links."""
+    link = netlink.link(former["name"])
+    same = link and (link.name, link.kind, link.mac) == (former["name"], former["kind"], former["mac"])
+    return link if link and same and identity.matches(former["identity"], link) else None
+
+
+def shown(link: Link, found: LinkInfo, master: LinkInfo | None) -> JsonObject:
+    """Return the part of a snapshot that needs no further request to the kernel."""
+    # A port of a bond or team has the master's MAC until it leaves.
+    has_masters_mac = master is not None and master.kind in ("bond", "team")
+    return remnant(link, found) | {
+        "name": found.name,
+        "up": found.up,
+        "mac": (has_masters_mac and found.permanent_mac) or found.mac,
+        "master": master.name if master else None,
+        "flags": found.flags,
+        "group": found.group,
+        "queue_length": found.queue_length,
+        "broadcast": found.broadcast,
+        "linkmode": found.linkmode,
+        "proto_down": found.proto_down,
+        "gso_max_segs": found.gso_max_segs,
+        "altnames": list(found.altnames),
+        "offload_sizes": {key: size for key in OFFLOAD_SIZES if (size := getattr(found, key)) is not None},
+    }
+
+
+def remnant(link: Link, found: LinkInfo) -> JsonObject:
+    """Return the best possible snapshot of a link that is already in a pod.
+
+    The link will be restored down and without addresses.
+    """
+    return {
+        "version": _SNAPSHOT_VERSION,
+        "name": link.name,
+        "ifindex": found.index,
+        "identity": link.identity,
+        "kind": found.kind,
+        "alias": found.alias,
+        "up": False,
+        "mtu": found.mtu,
+        "mac": found.permanent_mac or found.mac,
+        "master": None,
+        "sysctls": {},
+        "addresses": [],
+        "routes": [],
+        "rules": [],
+        "neighbours": [],
+    }
+
+
+def _host_settings(netlink: Netlink, link: LinkInfo, host: HostPaths) -> JsonObject:
+    driver = _ethtool.Driver(netlink, link.name)
+    programs = [list(program) for program in _ebpf.programs(link)]
+    if identity.tag_of(link) is not None:
+        # Nobody on the host has tuned a link that Dragoman created, but it can serve a second sandbox.
+        return {"programs": programs, "ethtool": driver.features()}
+    device = hardware.device_of(host.sys, link)
+    return {
+        "sysctls": sysctl.differing(host.proc, link.name, (netns.own().cookie, netlink.sysctl_fingerprint(link.index))),
+        "programs": programs,
+        "ethtool": driver.state(),
+        # A virtual link has none of these settings, or shows those of its parent.
+        "driver": _driver_settings.record(netlink, link) if device or link.kind is None else {},
+        "device": device,
+    }
+
+
+def _is_own_address(entry: Entry) -> bool:
+    if entry.get("proto") in _ADDRESS_OF_KERNEL:
+        return False
+    return not (entry["family"] == _AF_INET6 and entry["flags"] & _IFA_F_TEMPORARY)
+
+
+def _master(netlink: Netlink, link: LinkInfo) -> LinkInfo | None:
+    if link.master is None:
+        return None
+    return netlink.link_at(link.master)

@@ -1,0 +1,243 @@
+"""Which links the host uses, and which of them the node depends on.
+
+All functions look at the calling thread's namespace, and raise ``OSError`` or ``DumpInterrupted``: no answer is not an
+empty one.
+"""
+
+from __future__ import annotations
+
+import errno
+import ipaddress
+import socket
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+
+from dragoman_kit.host import _uppers
+from dragoman_kit.netlink import Entry, LinkInfo, Netlink, _nexthops, nlattr, step, wire
+
+_TYPE_UNICAST = 1
+_TABLE_MAIN = 254
+_RTM_GETADDR, _RTM_GETROUTE = 22, 26
+_IFA_ADDRESS, _IFA_LOCAL, _ADDRESS_HEADERS = 1, 2, 24
+_RTM_F_FIB_MATCH = 0x2000
+_DEAD, _LINK_DOWN = 0x1, 0x10
+_PREFERENCE_RANK = {1: 0, 0: 1, 3: 2}
+"""High, medium and low router preference (RFC 4191)."""
+_NO_ROUTE = (errno.ENETUNREACH, errno.EHOSTUNREACH, errno.EACCES, errno.EINVAL, errno.EAGAIN, errno.EOPNOTSUPP)
+"""What a lookup returns without a route, for one that rejects or drops, and on a host without that family."""
+
+
+@dataclass(frozen=True, slots=True)
+class HostUse:
+    """``reason`` is a sentence that names the link.
+
+    No device may take an ``essential`` link. Any other goes only to a device with ``selected_by_name``.
+    """
+
+    reason: str
+    essential: bool
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class NodeEndpoints:
+    """The node's primary IP address of each family, and the address and TCP port of each API server."""
+
+    addresses: tuple[str, ...] = ()
+    api_servers: tuple[tuple[str, int], ...] = ()
+
+
+_endpoints = NodeEndpoints()
+
+
+def set_node_endpoints(endpoints: NodeEndpoints) -> None:
+    """Set what ``host_use`` protects in this process. The agent calls this, so that managers get its answers."""
+    global _endpoints  # noqa: PLW0603 - a process serves one node, and no manager may have a rule of its own
+    _endpoints = endpoints
+
+
+def node_endpoints() -> NodeEndpoints:
+    """Return what the agent has set. It is empty until the agent knows the node."""
+    return _endpoints
+
+
+def host_use(netlink: Netlink, links: Sequence[LinkInfo], *, other_namespaces: bool = True) -> Mapping[str, HostUse]:
+    """Return the links that the host uses, by name. ``links`` are all of its links.
+
+    Essential are the links of the main table's best default routes, of the node's primary addresses and of the routes
+    to the API server, with all they are built on; ports of a bridge, bond or the like; and links under an upper link
+    that Dragoman did not create. Links with another default route, and ports of a VRF, are not essential.
+    ``other_namespaces`` also looks for upper links there, which costs about 0.5 ms for each pod.
+    """
+    by_index = {link.index: link for link in links}
+    defaults = _default_routes(netlink)
+    below = _below(links)
+    found: dict[str, HostUse] = {}
+
+    def add(index: int, what: str, *, essential: bool) -> None:
+        if link := by_index.get(index):
+            found.setdefault(link.name, HostUse(f"link {link.name} {what}", essential))
+
+    def add_with_lower(uses: Sequence[tuple[int, str]], *, essential: bool) -> None:
+        for index, what in uses:
+            add(index, what, essential=essential)
+        for index, what in uses:
+            for lower in _with_lower([index], below) if index in by_index else ():
+                add(lower, f"is part of {by_index[index].name}, which {what}", essential=essential)
+
+    add_with_lower(list(_node_links(netlink, defaults, _endpoints)), essential=True)
+    for upper in (*_uppers.here(links), *(_uppers.elsewhere() if other_namespaces else ())):
+        where = f"in network namespace {upper.namespace}" if upper.namespace else "of the host"
+        add(upper.lower, f"carries {_described(upper.link)} {where}", essential=True)
+    ports = [(link.index, by_index[link.master]) for link in links if link.master in by_index]
+    for index, master in ports:
+        add(index, f"is a port of {_described(master)} of the host", essential=master.kind != "vrf")
+    others = [(index, _default_route(route)) for route in defaults for index in _outgoing(route)]
+    add_with_lower(others, essential=False)
+    return found
+
+
+def default_link(netlink: Netlink, links: Sequence[LinkInfo]) -> LinkInfo | None:
+    """Return the link of the main table's best default route: of IPv4 if there is one, and of its first hop.
+
+    The answer stays the same while that link has no carrier.
+    """
+    defaults = _default_routes(netlink)
+    by_index = {link.index: link for link in links}
+    indexes = (index for route in _best(defaults) for index in _outgoing(route))
+    return next((by_index[index] for index in indexes if index in by_index), None)
+
+
+def host_addresses() -> list[str]:
+    """Return the addresses of all links, and the gateways of the default routes. Raises ``DeviceError`` instead."""
+    with step("read the node's addresses"), Netlink() as netlink:
+        hops = (hop for route in _default_routes(netlink) for hop in route.get("multipath") or [route])
+        found = list(filter(None, map(_nexthops.gateway_of, hops)))
+        # kube-proxy's IPVS mode adds an address for every Service, which is too many for pyroute2's decoder.
+        for message in netlink.dump(wire.ADDRESS, _RTM_GETADDR, {}):
+            attributes = dict(nlattr.split(message, _ADDRESS_HEADERS))
+            if packed := attributes.get(_IFA_LOCAL) or attributes.get(_IFA_ADDRESS):
+                found.append(str(ipaddress.ip_address(packed)))
+    return found
+
+
+def protected_links() -> frozenset[str]:
+    """Return the names of the links with a default route, and of those that they are built on.
+
+    Default routes of all tables and both families count, however they were learnt. A link is made of the ports of it
+    (bond, bridge, team, VRF) and of what it is stacked on (VLAN, macvlan; the other end of a veth pair), and so on.
+    To decide whether a link may go into a pod, use ``host_use``.
+    """
+    with Netlink() as netlink:
+        return protected_among(netlink, netlink.links())
+
+
+def protected_among(netlink: Netlink, links: Sequence[LinkInfo]) -> frozenset[str]:
+    """Like ``protected_links``, for a caller that has already listed all links."""
+    routes = _default_routes(netlink)
+    protected = _with_lower({index for entry in routes for index in _outgoing(entry)}, _below(links))
+    return frozenset(link.name for link in links if link.index in protected)
+
+
+def _default_routes(netlink: Netlink) -> list[Entry]:
+    routes = netlink.default_routes(type_=_TYPE_UNICAST)  # the kernel then skips the local routes of every link
+    return [route for route in routes if route["type"] == _TYPE_UNICAST]
+
+
+def _node_links(netlink: Netlink, defaults: Sequence[Entry], endpoints: NodeEndpoints) -> Iterator[tuple[int, str]]:
+    # While the best route has no carrier, the next one may be all that the node has.
+    for route in (*_best(defaults), *_best(filter(_has_carrier, defaults))):
+        yield from ((index, "carries a default route of the host") for index in _outgoing(route))
+    for address in endpoints.addresses:
+        yield from ((index, f"has the node's address {address}") for index in _holders(netlink, address))
+    for server, port in endpoints.api_servers:
+        for route in _routes_to(netlink, server, port, endpoints.addresses):
+            yield from ((index, f"carries the route to the API server at {server}") for index in _outgoing(route))
+
+
+def _best(defaults: Iterable[Entry]) -> list[Entry]:
+    """Return the main table's best routes of each family, IPv4 first. The kernel may use any of equal rank."""
+
+    def rank(route: Entry) -> tuple[int, int]:
+        return route.get("priority", 0), _PREFERENCE_RANK.get(route.get("pref", 0), 1)
+
+    main = [route for route in defaults if route["table"] == _TABLE_MAIN and not (route["src_len"] or route["tos"])]
+    return [
+        route for route in main if rank(route) == min(rank(each) for each in main if each["family"] == route["family"])
+    ]
+
+
+def _has_carrier(route: Entry) -> bool:
+    return any(not hop.get("flags", 0) & (_DEAD | _LINK_DOWN) for hop in route.get("multipath") or [route])
+
+
+def _default_route(route: Entry) -> str:
+    if route["table"] == _TABLE_MAIN:
+        return f"carries a default route with metric {route.get('priority', 0)}"
+    return f"carries a default route in table {route['table']}"
+
+
+def _family(address: str) -> int:
+    return socket.AF_INET6 if ":" in address else socket.AF_INET
+
+
+def _holders(netlink: Netlink, address: str) -> list[int]:
+    wanted = ipaddress.ip_address(address)
+    messages = netlink.dump(wire.ADDRESS, _RTM_GETADDR, {"family": _family(address)})
+    # kube-proxy's IPVS mode adds an address for every Service, so only likely messages are parsed.
+    entries = (wire.entry_of(wire.ADDRESS, message) for message in messages if wanted.packed in message)
+    return [each["index"] for each in entries if ipaddress.ip_address(each.get("local") or each["address"]) == wanted]
+
+
+def _routes_to(netlink: Netlink, server: str, port: int, node_addresses: Sequence[str]) -> Iterator[Entry]:
+    """Ask the kernel, so that policy rules apply.
+
+    A connection is routed once to choose its source address, and again with that. The kubelet's replies come from the
+    node's address.
+    """
+    chosen = [route["prefsrc"] for route in _look_up(netlink, server, port) if "prefsrc" in route]
+    for source in dict.fromkeys(("", *chosen, *node_addresses)):
+        if not source or _family(source) == _family(server):
+            yield from _nexthops.expanded(netlink, _look_up(netlink, server, port, source, all_hops=True))
+
+
+def _look_up(netlink: Netlink, destination: str, port: int, source: str = "", *, all_hops: bool = False) -> list[Entry]:
+    length = ipaddress.ip_address(destination).max_prefixlen
+    request: Entry = {"family": _family(destination), "dst": destination, "dst_len": length}
+    request |= {"ip_proto": socket.IPPROTO_TCP, "dport": port}
+    request |= {"src": source, "src_len": length} if source else {}
+    try:
+        replies = netlink.request(wire.ROUTE, _RTM_GETROUTE, request | {"flags": _RTM_F_FIB_MATCH * all_hops})
+    except OSError as error:
+        if error.errno not in _NO_ROUTE:
+            raise
+        return []
+    return [wire.entry_of(wire.ROUTE, reply) for reply in replies]
+
+
+def _described(link: LinkInfo) -> str:
+    return f"{link.kind or 'link'} {link.name}"
+
+
+def _outgoing(route: Entry) -> list[int]:
+    return [hop["oif"] for hop in route.get("multipath") or [route] if hop.get("oif")]
+
+
+def _below(links: Iterable[LinkInfo]) -> dict[int, set[int]]:
+    below: dict[int, set[int]] = {}
+    for link in links:
+        if link.master is not None:
+            below.setdefault(link.master, set()).add(link.index)
+        if link.lower is not None:
+            below.setdefault(link.index, set()).add(link.lower)
+    return below
+
+
+def _with_lower(uplinks: Iterable[int], below: Mapping[int, set[int]]) -> set[int]:
+    found: set[int] = set()
+    todo = list(uplinks)
+    while todo:
+        index = todo.pop()
+        if index not in found:
+            found.add(index)
+            todo += below.get(index, ())
+    return found

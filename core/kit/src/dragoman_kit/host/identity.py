@@ -1,0 +1,104 @@
+"""Stable link identities: Dragoman's own tag, a PCI address or a permanent MAC.
+
+An identity is a prefixed string: ``tag:…``, ``pci:0000:03:00.1``, ``mac:02:00:00:00:00:01``, or ``vmbus:<GUID>`` for a
+netvsc link whose VF has the same MAC. It survives a rename, a new interface index and a move to another namespace.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+
+from dragoman_hookspecs import ForeignLink, LinkMissing
+from dragoman_kit import hardware
+from dragoman_kit.netlink import LinkInfo, Netlink
+
+__all__ = ["ALIAS_PREFIX", "alias_of", "find", "identify", "matches", "of_tag", "require", "tag_of"]
+
+ALIAS_PREFIX = "dragoman:"
+"""A created link has its tag in its alias (``IFLA_IFALIAS``), which survives a move between namespaces."""
+
+
+def of_tag(tag: str) -> str:
+    """Return the identity of a link with that tag."""
+    return f"tag:{tag}"
+
+
+def alias_of(tag: str) -> str:
+    """Return the alias of a link with that tag."""
+    return ALIAS_PREFIX + tag
+
+
+def tag_of(link: LinkInfo) -> str | None:
+    """Return the tag of a link that Dragoman created, or None."""
+    return link.alias.removeprefix(ALIAS_PREFIX) if link.alias.startswith(ALIAS_PREFIX) else None
+
+
+def identify(link: LinkInfo) -> str:
+    """Return a link's tag, PCI address, permanent MAC or current MAC, in that order of preference."""
+    if (tag := tag_of(link)) is not None:
+        return of_tag(tag)
+    if link.parent_bus == "pci":
+        return f"pci:{link.parent_device}"
+    return f"mac:{link.permanent_mac or link.mac}"
+
+
+def matches(identity: str, link: LinkInfo) -> bool:
+    """Whether the link has that identity. The current MAC counts only if there is no permanent one."""
+    sort, _, value = identity.partition(":")
+    if sort == "tag":
+        return tag_of(link) == value
+    if sort in ("pci", "vmbus"):
+        return link.parent_bus == sort and link.parent_device == value
+    return sort == "mac" and (link.permanent_mac or link.mac or "").lower() == value.lower()
+
+
+def is_surely(identity: str, link: LinkInfo) -> bool:
+    """Whether the link has that identity unambiguously. Several links can share a current MAC."""
+    return matches(identity, link) and not hangs_on_mac(identity, link)
+
+
+def hangs_on_mac(identity: str, link: LinkInfo) -> bool:
+    """Whether changing the link's MAC would change its identity."""
+    return identity.startswith("mac:") and not link.permanent_mac
+
+
+def find(links: Iterable[LinkInfo], identity: str, mac: str | None = None) -> LinkInfo | None:
+    """Find the link with that identity; among several, the one with that MAC.
+
+    Raises ``ForeignLink`` when several claim it.
+    """
+    found = [link for link in links if matches(identity, link)]
+    # Stacked links inherit the hardware's MAC, but only the hardware has it as its permanent MAC. A pod with NET_ADMIN
+    # can also copy our tag to another link.
+    found = [link for link in found if link.permanent_mac] or found
+    found = [link for link in found if hardware.is_netvsc(link)] or found  # A VF can join it at any time.
+    found = [link for link in found if link.mac == mac] or found
+    if len(found) > 1:
+        names = ", ".join(link.name for link in found)
+        raise ForeignLink(f"identity {identity} belongs to several links ({names}); none of them is touched")
+    return found[0] if found else None
+
+
+def candidates(netlink: Netlink, identity: str) -> list[LinkInfo]:
+    """List the links that may have an identity, without parsing all the others."""
+    sort, _, value = identity.partition(":")
+    try:
+        needle = bytes.fromhex(value.replace(":", "")) if sort == "mac" else value
+    except ValueError:
+        return []
+    return netlink.links(mentioning=(needle,))
+
+
+def require(netlink: Netlink, identity: str, name: str) -> LinkInfo:
+    """Find the link with that identity, trying the given name first.
+
+    Raises ``LinkMissing`` if there is none, and ``ForeignLink`` if another link has taken its name.
+    """
+    other = netlink.link(name)
+    if other and is_surely(identity, other):
+        return other
+    if link := find(candidates(netlink, identity), identity):
+        return link
+    if other:
+        raise ForeignLink(f"link {name} is {identify(other)}, not {identity}; it is left as it is")
+    raise LinkMissing(f"link {name} ({identity}) does not exist on the host")

@@ -1,0 +1,197 @@
+"""Take one link's hops out of the host's multipath routes, and merge them back.
+
+Linux deletes a whole IPv4 multipath route when one of its links leaves the namespace or loses its driver. Links leave
+and return in any order, so each snapshot answers only for its own hops, and the others are read from the kernel.
+
+The kernel shows a route with one hop as a plain route, without its weight. While that hop is alone, the route therefore
+carries the weight in its ``cwnd`` metric, which TCP ignores unless it is locked (ip-route(8)). Unlike a file, this mark
+changes atomically with the route, and disappears when an administrator replaces the route or the node reboots.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import errno
+import ipaddress
+import socket
+import threading
+from collections.abc import Collection, Iterable, Sequence
+
+from dragoman_kit.netlink import Entry, Netlink, _configure, _prefilters, gateway_of
+
+__all__ = ["withdraw"]
+
+_MARK, _MARK_BASE, _MAX_WEIGHT = "RTAX_CWND", 1_000_000, 256
+_DEAD, _ONLINK = 0x1, 0x4
+_TYPE_UNICAST = 1
+_HOP_ATTRIBUTES = ("gateway", "via", "flow", "encap_type", "encap")
+_KEY = ("family", "dst", "dst_len", "src", "src_len", "tos", "table", "priority")
+_UNREACHABLE = (errno.ENETUNREACH, errno.EHOSTUNREACH, errno.ENETDOWN, errno.ENODEV)
+
+_lock = threading.Lock()
+"""Managers run on their own threads, and two links of one route can move at the same time."""
+
+
+def withdraw(netlink: Netlink, index: int) -> None:
+    """Remove a host link's hops from multipath routes, so that the other hops survive its move or unbinding.
+
+    Call it once the link's snapshot is stored; ``move_back`` restores the hops. A link that had such hops is left down.
+    Idempotent. Raises ``OSError``.
+    """
+    with _lock:
+        routes = netlink.routes(index, where=_prefilters.has_hops_or_metrics)
+        # The kernel itself updates the nexthop groups of routes that name one.
+        shared = [route for route in routes if "nh_id" not in route and "multipath" in with_weights(route)]
+        if not shared:
+            return
+        leaving = _addresses(netlink, index)
+        for route in shared:
+            _withdraw(netlink, route, index, leaving)
+        # Otherwise a link that returns before this one has left would add these hops again.
+        netlink.set_link(index, up=False)
+
+
+def _withdraw(netlink: Netlink, present: Entry, index: int, leaving: Collection[str]) -> None:
+    route = with_weights(_configure.as_request(present))
+    # The kernel refuses a dead hop in a new route.
+    others = [hop for hop in route["multipath"] if hop["oif"] != index and not hop["flags"] & _DEAD]
+    if not others:
+        return
+    if route["family"] == socket.AF_INET6 and (len(others) > 1 or not others[0]["hops"]):
+        return  # Each IPv6 hop is a route of its own, and there is no weight to keep.
+    if route.get("prefsrc") in leaving:
+        del route["prefsrc"]
+    _replace(netlink, present, _with_hops(route, others))
+
+
+def rejoin(netlink: Netlink, index: int, former_index: int, recorded: Entry) -> None:
+    """Merge a link's hops of a route from its snapshot into the host's route. Idempotent. Raises ``OSError``."""
+    known = [hop | {"oif": index} if hop["oif"] == former_index else hop for hop in _hops(recorded)]
+    own = [hop for hop in known if hop["oif"] == index]
+    with _lock:
+        present = _find(netlink, recorded, known)
+        hops = _hops(with_weights(present)) if present else []
+        if all(_among(hop, hops) for hop in own):
+            _delete_leftovers(netlink, recorded, hops)
+            return
+        if present and "multipath" not in with_weights(present):
+            hops = [hop | {"hops": each["hops"]} for hop in hops for each in known if _among(hop, [each])] or hops
+        hops = [hop for hop in hops if hop["oif"] != index and not hop["flags"] & _DEAD] + own
+        # Hops that nobody else will restore: the kernel deleted the whole route, or ``withdraw`` had to drop them.
+        lost = [hop for hop in known if not _among(hop, hops) and (not present or hop["flags"] & _DEAD)]
+        if lost := [hop for hop in lost if (link := netlink.link_at(hop["oif"])) and link.up]:
+            try:
+                _merge(netlink, present, recorded, _in_order(hops + lost, known), own)
+            except OSError as error:
+                if error.errno not in _UNREACHABLE:
+                    raise
+            else:
+                return
+        _merge(netlink, present, recorded, _in_order(hops, known), own)
+
+
+def _delete_leftovers(netlink: Netlink, recorded: Entry, hops: Sequence[Entry]) -> None:
+    """A daemon may have added its whole route again, behind the one hop that ``withdraw`` had left."""
+    for route in _with_key(netlink, recorded) if len(hops) > 1 else ():
+        if _mark(route) and "multipath" not in route and _among(_hops(route)[0], hops):
+            netlink.delete_route(_configure.as_request(route) | {"flags": 0})
+
+
+def _merge(netlink: Netlink, present: Entry | None, recorded: Entry, hops: list[Entry], own: list[Entry]) -> None:
+    route = with_weights(_configure.as_request(present)) if present else recorded
+    if "prefsrc" in recorded and "prefsrc" not in route:
+        route = route | {"prefsrc": recorded["prefsrc"]}
+    if "prefsrc" in route and route["prefsrc"] not in _addresses(netlink, 0):
+        # It belongs to a link that is still away, and returns with that link's snapshot.
+        route = {key: value for key, value in route.items() if key != "prefsrc"}
+    if present is None:
+        with contextlib.suppress(FileExistsError):
+            netlink.add_route(_with_hops(route, hops), append=True)
+    elif route["family"] == socket.AF_INET6 and {"prefsrc", "expires"} & route.keys() and not _mark(present):
+        # Each IPv6 hop can have its own source and lifetime. The kernel shows only the first's, so leave them alone.
+        source = {key: value for key, value in recorded.items() if key != "prefsrc" or value in _addresses(netlink, 0)}
+        netlink.add_route(_with_hops(source, own, mark=False), append=True)
+    else:
+        _replace(netlink, present, _with_hops(route, hops))
+
+
+def with_weights(route: Entry) -> Entry:
+    """Return a route that ``withdraw`` left with one hop as a multipath route, and any other route as it is."""
+    if "multipath" in route or not (weight := _mark(route)):
+        return route
+    metrics = [metric for metric in _metrics(route) if metric[0] != _MARK]
+    plain = {key: value for key, value in route.items() if key != "metrics"}
+    hops = [_hops(route)[0] | {"hops": weight - 1}]
+    return _with_hops(plain, hops, mark=False) | ({"metrics": {"attrs": metrics}} if metrics else {})
+
+
+def _mark(route: Entry) -> int:
+    """Return the weight in a route's mark, or 0."""
+    weight = int(dict(_metrics(route)).get(_MARK, 0)) - _MARK_BASE
+    return weight if 0 < weight <= _MAX_WEIGHT else 0
+
+
+def _metrics(route: Entry) -> list[tuple[str, int]]:
+    return list(route.get("metrics", {}).get("attrs", ()))
+
+
+def _hops(route: Entry) -> list[Entry]:
+    """Return the hops of any route. ``hops`` in each is the kernel's name for the weight minus one."""
+    if "multipath" in route:
+        return list(route["multipath"])
+    attributes = [[f"RTA_{key.upper()}", route[key]] for key in _HOP_ATTRIBUTES if key in route]
+    return [{"oif": route.get("oif"), "hops": 0, "flags": route["flags"] & _ONLINK, "attrs": attributes}]
+
+
+def _with_hops(route: Entry, hops: Sequence[Entry], *, mark: bool = True) -> Entry:
+    result = {key: value for key, value in route.items() if key not in ("oif", *_HOP_ATTRIBUTES)}
+    result |= {"flags": 0, "multipath": [hop | {"flags": hop["flags"] & _ONLINK} for hop in hops]}
+    needed = len(hops) == 1 and (route["family"] == socket.AF_INET or hops[0]["hops"])
+    if mark and needed and _MARK not in dict(_metrics(route)):
+        result["metrics"] = {"attrs": [*_metrics(route), [_MARK, _MARK_BASE + hops[0]["hops"] + 1]]}
+    return result
+
+
+def _among(hop: Entry, hops: Iterable[Entry]) -> bool:
+    return any((other["oif"], gateway_of(other)) == (hop["oif"], gateway_of(hop)) for other in hops)
+
+
+def _in_order(hops: Sequence[Entry], known: Sequence[Entry]) -> list[Entry]:
+    """Order hops as the snapshot does. If it was taken while some were away, their order is lost: sort by gateway."""
+    if all(_among(hop, known) for hop in hops):
+        return sorted(hops, key=lambda hop: [_among(hop, [each]) for each in known].index(True))
+    return sorted(hops, key=lambda hop: (ipaddress.ip_address(gateway_of(hop) or 0).packed, hop["oif"]))
+
+
+def _with_key(netlink: Netlink, route: Entry) -> list[Entry]:
+    """Return the routes with that destination, table and metric. IPv4 allows several, and uses the first."""
+    likely = netlink.table(route["table"], family=route["family"], where=_prefilters.may_share_destination(route))
+    return [other for other in likely if all(other.get(key) == route.get(key) for key in _KEY)]
+
+
+def _find(netlink: Netlink, recorded: Entry, known: Sequence[Entry]) -> Entry | None:
+    """Find what is left of a recorded route, preferring the one with most of its hops."""
+
+    def likeness(route: Entry) -> tuple[int, bool]:
+        # IPv6 merges all routes with a gateway by itself.
+        merges = route["family"] == socket.AF_INET6 and gateway_of(_hops(route)[0]) is not None
+        shared = route["proto"] == recorded["proto"] and "multipath" in with_weights(route)
+        return sum(_among(hop, known) for hop in _hops(route)), merges or shared
+
+    routes = [route for route in _with_key(netlink, recorded) if route["type"] == _TYPE_UNICAST]
+    return max((route for route in routes if "nh_id" not in route and any(likeness(route))), key=likeness, default=None)
+
+
+def _replace(netlink: Netlink, old: Entry, new: Entry) -> None:
+    if old["family"] == socket.AF_INET6 or _hops(_with_key(netlink, old)[0]) == _hops(old):
+        netlink.add_route(new, replace=True)
+        return
+    # A replacement would hit the first route with this key, which is somebody else's.
+    with contextlib.suppress(FileExistsError):
+        netlink.add_route(new, append=True)
+    netlink.delete_route(_configure.as_request(old) | {"flags": 0})
+
+
+def _addresses(netlink: Netlink, index: int) -> set[str]:
+    """Return the addresses of a link, or with index 0 those of all links."""
+    return {entry.get("local") or entry["address"] for entry in netlink.addresses(index)}

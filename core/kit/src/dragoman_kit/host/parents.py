@@ -1,0 +1,228 @@
+"""The host links that stay on the node while a manager builds on them: parents, PFs, NICs that lease queues.
+
+An entry of the setting ``ifaces`` chooses them by one name or by selectors.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from pathlib import Path
+
+from dragoman_hookspecs import AttributeValue, Fault, InvalidConfig
+from dragoman_hookspecs.rules import interface_name
+from dragoman_kit import hardware
+from dragoman_kit.hardware import pci
+from dragoman_kit.host import _uplinks, made, tags
+from dragoman_kit.host._selectors import Selector, is_representor, select
+from dragoman_kit.netlink import LinkInfo, Netlink
+
+__all__ = [
+    "Choice",
+    "Chosen",
+    "DefaultRoute",
+    "Resolution",
+    "Resolver",
+    "check_choices",
+    "choice_faults",
+    "find",
+    "label",
+    "stable_name",
+]
+
+Choice = str | tuple[Selector, ...]
+"""How an entry chooses its links: a name or alternative name, or selectors of which any may match."""
+
+_PAIRS = frozenset({"veth", "netkit"})
+"""Kinds whose ``lower`` is a peer and not a link below them."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Chosen:
+    """A link of the entry with index ``entry``. ``name`` is the name in the settings, or else its ``stable_name``.
+
+    ``by_name``: the entry spells out the link's name or PCI address.
+    """
+
+    entry: int
+    link: LinkInfo
+    name: str
+    by_name: bool
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Resolution:
+    """The chosen links in the order of the entries, and by index why an entry has none."""
+
+    chosen: tuple[Chosen, ...]
+    problems: Mapping[int, str]
+
+
+class DefaultRoute:
+    """The links that ``defaultRoute`` stands for in some entries.
+
+    With ``physical`` these are the NICs below the route's link, such as the ports of a bond.
+    """
+
+    def __init__(self, sys: Path, choices: Sequence[Choice], *, physical: bool = False) -> None:
+        self.is_used = any(each.default_route for choice in choices if not isinstance(choice, str) for each in choice)
+        self._sys = sys
+        self._physical = physical
+        self._index: int | None = None
+
+    def indexes(self, netlink: Netlink, links: Sequence[LinkInfo]) -> set[int]:
+        """Look among all ``links`` of the host. Raises ``OSError`` if the routes cannot be read."""
+        if not self.is_used:
+            return set()
+        # The route disappears while a lease is renewed or the card resets. Its last link stands in until it is back.
+        link = _uplinks.default_link(netlink, links) or next(
+            (each for each in links if each.index == self._index), None
+        )
+        self._index = link.index if link else None
+        if link is None:
+            return set()
+        nics = [each for each in below(link, links) if hardware.device_of(self._sys, each)] if self._physical else []
+        return {each.index for each in nics or [link]}
+
+    def problem(self, selectors: Sequence[Selector]) -> str:
+        """Return a message if these selectors need a default route and the last look found none, else ""."""
+        needed = any(each.default_route for each in selectors)
+        return "the node has no default route" if needed and self._index is None else ""
+
+
+class Resolver:
+    """Resolves the entries of ``ifaces`` to host links.
+
+    A link belongs to the entry that names it, or else to the first whose selectors match it. A VF of one of the node's
+    PFs may go to a pod at any time, so it matches only by exact name, PCI address or ``defaultRoute``.
+    The entries with an index in ``sharing`` get every link that they match, and keep none from other entries.
+    """
+
+    def __init__(
+        self, sys: Path, choices: Sequence[Choice], *, physical: bool = False, sharing: Collection[int] = ()
+    ) -> None:
+        self._sys = sys
+        self._sharing = frozenset(sharing)
+        self._choices = choices
+        self.default_route = DefaultRoute(sys, choices, physical=physical)
+
+    def resolve(self, netlink: Netlink, links: Sequence[LinkInfo]) -> Resolution:
+        """Choose among all ``links`` of the host. Raises ``OSError`` if the routes cannot be read."""
+        by_name, default_route = made.by_name(links), self.default_route.indexes(netlink, links)
+        named = {
+            entry: by_name[name]
+            for entry, name in enumerate(self._choices)
+            if isinstance(name, str) and name in by_name
+        }
+        owners = {link.index: entry for entry, link in named.items() if entry not in self._sharing}
+        chosen, problems, matching = list[Chosen](), dict[int, str](), dict[Choice, list[Chosen]]()
+        for entry, choice in enumerate(self._choices):
+            if not isinstance(choice, str):
+                if choice not in matching:
+                    matching[choice] = list(self._matches(entry, choice, links, default_route))
+                own = matches = [replace(each, entry=entry) for each in matching[choice]]
+                if entry not in self._sharing:
+                    own = [each for each in matches if owners.setdefault(each.link.index, entry) == entry]
+                chosen += own
+                if matches and not own:
+                    link = matches[0].link
+                    problems[entry] = f"its selectors match {link.name}, which belongs to ifaces[{owners[link.index]}]"
+                elif not own:
+                    problems[entry] = self.default_route.problem(choice) or "its selectors match no link"
+            elif entry in named:
+                chosen.append(Chosen(entry=entry, link=named[entry], name=choice, by_name=True))
+            else:
+                problems[entry] = "there is no such link"
+        return Resolution(chosen=tuple(chosen), problems=problems)
+
+    def _matches(
+        self, entry: int, selectors: Sequence[Selector], links: Sequence[LinkInfo], default_route: set[int]
+    ) -> Iterator[Chosen]:
+        routed = [each for each in selectors if each.default_route]
+        for link in links:
+            try:
+                found = select(self._sys, selectors, link, default_route)
+                if found and found.function and found.function.physical_function and not found.by_name:
+                    found = select(self._sys, routed, link, default_route)
+                if found:
+                    yield Chosen(entry=entry, link=link, name=stable_name(self._sys, link), by_name=found.by_name)
+            except OSError:  # The card is being unplugged, and its link event follows.
+                continue
+
+
+def stable_name(sys: Path, link: LinkInfo) -> str:
+    """Return a name for a host link that survives udev's renames and a reboot, and is a valid interface name.
+
+    That is its PCI address (``0000-3b-00-0``), or its permanent MAC (``0c42a1b2c3d4``) if it has no PCI function to
+    itself. A virtual link keeps the name that its administrator gave it. Raises ``OSError``.
+    """
+    if (device := hardware.device_of(sys, link)) is None:
+        return tags.fitting_name(link.name)
+    if address := _pci_address(device):
+        representors = sum(is_representor(sys, name) for name in pci.link_names(sys, address))
+        if hardware.link_count(sys, device) - representors <= 1 and not is_representor(sys, link.name):
+            return tags.fitting_name(re.sub("[:.]", "-", address))
+    return tags.fitting_name(link.permanent_mac.replace(":", "") if link.permanent_mac else link.name)
+
+
+def find(sys: Path, links: Sequence[LinkInfo], name: str) -> LinkInfo | None:
+    """Return the link that has a ``Chosen.name`` now. Raises ``OSError``."""
+    return made.by_name(links).get(name) or next((link for link in links if stable_name(sys, link) == name), None)
+
+
+def below(link: LinkInfo, links: Sequence[LinkInfo]) -> list[LinkInfo]:
+    """Return a link, its ports and the link that it is stacked on, and so on down to the hardware."""
+    found = [link]
+    for upper in found:
+        lower = None if upper.kind in _PAIRS else upper.lower
+        found += [each for each in links if (each.master == upper.index or each.index == lower) and each not in found]
+    return found
+
+
+def locality(sys: Path, parent: LinkInfo, links: Sequence[LinkInfo]) -> dict[str, AttributeValue]:
+    """Return the standard attributes for the PCIe root and the NUMA node, each if all NICs below ``parent`` agree.
+
+    The bus ID is left out: a link on a NIC is not that PCI device.
+    """
+    try:
+        addresses = [_pci_address(device) for link in below(parent, links) if (device := hardware.device_of(sys, link))]
+        nics = [pci.read(sys, address).standard_attributes() if address else {} for address in addresses]
+    except OSError:  # The card is being unplugged.
+        return {}
+    first = nics[0] if nics else {}
+    keys = (key for key in (pci.PCIE_ROOT, pci.NUMA_NODE) if key in first)
+    return {key: first[key] for key in keys if all(nic.get(key) == first[key] for nic in nics)}
+
+
+def label(entry: int, choice: Choice) -> str:
+    """Return how messages name an entry."""
+    return choice if isinstance(choice, str) else f"ifaces[{entry}]"
+
+
+def choice_faults(key: str, name: str, selectors: Sequence[Selector]) -> Iterator[Fault]:
+    """Yield the errors of an entry that needs either ``selectors`` or a ``name``, whose JSON key is ``key``."""
+    if bool(name) == bool(selectors):
+        yield Fault(key, "cannot be combined with selectors" if name else "is required unless selectors are given")
+    elif name and (message := interface_name(name)):
+        yield Fault(key, message)
+
+
+def check_choices(key: str, choices: Sequence[Choice]) -> None:
+    """Raise ``InvalidConfig`` if two entries have the same name, whose JSON key is ``key``, or the same selectors."""
+    faults = [
+        Fault(f"ifaces[{entry}].{key}", f"{choice} is listed twice")
+        if isinstance(choice, str)
+        else Fault(f"ifaces[{entry}].selectors", f"are the same as those of ifaces[{choices.index(choice)}]")
+        for entry, choice in enumerate(choices)
+        if choice and choice in choices[:entry]
+    ]
+    if faults:
+        raise InvalidConfig(faults)
+
+
+def _pci_address(device: str) -> str | None:
+    """Read the address from the device's path. A lookup by link name could meet a rename."""
+    path = Path(device)
+    name = path.parent.name if path.name.startswith("virtio") else path.name
+    return name if pci.is_address(name) else None

@@ -1,0 +1,72 @@
+"""Tags and names of the links that Dragoman creates."""
+
+from __future__ import annotations
+
+import hashlib
+import re
+
+from dragoman_hookspecs import Allocation
+from dragoman_hookspecs.rules import INTERFACE_NAME_BYTES, dns_label, interface_name
+from dragoman_kit.host.identity import ALIAS_PREFIX
+
+__all__ = ["device_name", "digest", "fitting_name", "is_staging_name", "owner", "staging_name", "tag"]
+
+_ALIAS_BYTES = 255
+"""IFALIASZ of the kernel, without the closing zero byte."""
+
+
+def digest(text: str, length: int) -> str:
+    """Return a stable hash of ``length`` hex digits."""
+    return hashlib.sha256(text.encode(errors="surrogateescape")).hexdigest()[:length]
+
+
+def owner(driver_name: str, manager: str) -> str:
+    """Return the tag prefix of one manager of one driver, so that two drivers can share a node."""
+    return f"{manager}-{digest(f'{driver_name}/{manager}', 8)}"
+
+
+def tag(owner_: str, allocation: Allocation) -> str:
+    """Return the tag of an allocation's link: owner, claim UID, request, device and, of a shareable device, share."""
+    parts = [owner_, allocation.claim_uid, allocation.request, allocation.device.name, allocation.share_id or ""]
+    text = "/".join(parts).rstrip("/")
+    if len(ALIAS_PREFIX) + len(text) <= _ALIAS_BYTES:
+        return text
+    return "/".join([owner_, allocation.claim_uid, digest(text, 32)])
+
+
+def staging_name(tag_: str) -> str:
+    """Return the temporary name of a link that is not tagged yet."""
+    return f"drg{digest(tag_, INTERFACE_NAME_BYTES - 3)}"
+
+
+def is_staging_name(name: str) -> bool:
+    """Return whether a link of that name is one that some manager is still creating."""
+    return re.fullmatch("drg[0-9a-f]{12}", name) is not None
+
+
+def fitting_name(stem: str, suffix: str = "") -> str:
+    """Join stem and suffix to an interface name. An invalid or long result is shortened and gets a hash."""
+    name = stem + suffix
+    if interface_name(name) is None:
+        return name
+    plain = "".join(char if char.isascii() and char.isalnum() else "-" for char in stem)
+    room = INTERFACE_NAME_BYTES - len(suffix) - 4
+    short = f"{plain[:room]}{digest(name, 4)}{suffix}"
+    return short if interface_name(short) is None else f"{plain[:7]}{digest(name, 8)}"
+
+
+def device_name(stem: str, suffix: str = "") -> str:
+    """Join stem and suffix to a DNS label. An invalid or long result is rewritten and gets a hash."""
+    label = _label(stem)
+    room = 63 - len(suffix)
+    if label and label == stem and len(label) <= room:
+        name = label + suffix
+    else:
+        name = f"{label[: room - 5].strip('-') or 'x'}-{digest(stem, 4)}{suffix}"
+    if dns_label(name) is None:
+        return name
+    return f"{_label(stem + suffix)[:54].strip('-') or 'x'}-{digest(stem + suffix, 8)}"
+
+
+def _label(text: str) -> str:
+    return "".join(char if char.isascii() and char.isalnum() else "-" for char in text.lower()).strip("-")

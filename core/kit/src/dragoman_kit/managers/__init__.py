@@ -1,0 +1,23 @@
+"""Base classes that implement the hooks of a device manager.
+
+``NetdevManager`` is for any device that is a link. ``StackedManager`` is for links on a parent interface, such as
+macvlan, ipvlan and vlan.
+"""
+
+from dragoman_kit.managers._companions import Mover
+from dragoman_kit.managers._netdev import NetdevManager
+from dragoman_kit.managers._parent_state import StackedParameters
+from dragoman_kit.managers._stacked import StackedManager
+from dragoman_kit.managers._stacked_settings import LINKS, NamedParent, Parent, check_distinct, vlan_ids
+
+__all__ = [
+    "LINKS",
+    "Mover",
+    "NamedParent",
+    "NetdevManager",
+    "Parent",
+    "StackedManager",
+    "StackedParameters",
+    "check_distinct",
+    "vlan_ids",
+]

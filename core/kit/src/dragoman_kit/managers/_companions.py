@@ -1,0 +1,173 @@
+"""Finds, moves and verifies what goes into a pod together with a host link, above all its RDMA devices."""
+
+from __future__ import annotations
+
+import contextlib
+from collections.abc import Callable, Sequence
+from dataclasses import replace
+from typing import Protocol
+
+from dragoman_hookspecs import (
+    Companion,
+    Device,
+    DeviceError,
+    HostPaths,
+    JsonObject,
+    Link,
+    LinkMissing,
+    Netns,
+    Record,
+    Verified,
+)
+from dragoman_kit import hardware
+from dragoman_kit.hardware import rdma
+from dragoman_kit.hardware.rdma import Instance, RdmaMover
+from dragoman_kit.host import identity, multipath
+from dragoman_kit.netlink import LinkInfo, Netlink, step
+from dragoman_kit.pod import move_back
+
+_DATAGRAM_MTU = 4092
+"""The largest MTU of an IPoIB link that is not in connected mode."""
+_ROUTING = ("addresses", "routes", "dead_hops", "nexthops", "rules", "neighbours")
+
+
+class Mover(Protocol):
+    """Moves one kind of ``Companion`` along with a host link. All methods may raise ``DeviceError``."""
+
+    kind: str
+
+    def find(self, link: LinkInfo) -> Sequence[str]:
+        """Return the names of the companions that must move with a host link."""
+
+    def move_in(self, name: str, netns: Netns) -> None:
+        """Move a companion into the pod; do nothing if it is there already."""
+
+    def move_back(self, name: str, netns: Netns | None) -> None:
+        """Return a companion to the host; do nothing if it is not in the pod. ``netns`` is None once that is gone."""
+
+
+class Companions:
+    """RDMA devices are looked up by their hardware each time; other companions keep the names that were prepared.
+
+    All methods may raise ``DeviceError``.
+    """
+
+    def __init__(self, host: HostPaths, movers: Sequence[Mover]) -> None:
+        self._host = host
+        self._movers = movers
+        self._rdma = next((mover for mover in movers if isinstance(mover, RdmaMover)), None)
+
+    def find(self, device: Device, target: Link, link: LinkInfo) -> tuple[Link, JsonObject]:
+        """Return the target with the companions of its link, and what the prepared state needs to find them again."""
+        if not self._movers:
+            return target, {}
+        found = tuple(Companion(kind=mover.kind, name=name) for mover in self._movers for name in mover.find(link))
+        names = {each.name for each in found if self._rdma and each.kind == self._rdma.kind}
+        if self._rdma and not names and device.attributes.get("rdma") is True:
+            raise DeviceError(_no_rdma_device(link.name))
+        own = [each for each in rdma.instances(self._host.sys) if each.name in names] if names else []
+        implied = all(each.parent == hardware.name_of(target.identity, None) for each in own)
+        return replace(target, companions=found), {} if implied else rdma.to_state(own)
+
+    def before_move_in(self, record: Record, former: JsonObject, netns: Netns) -> JsonObject:
+        """Move an RDMA device that recreates its link when it moves, and return the snapshot for the link."""
+        if not self._rdma or not rdma.prepared_names(record):
+            return former
+        if not (names := self._rdma.current(record)):
+            raise LinkMissing(_no_rdma_device(former["name"]))
+        if not self._rdma.recreates_link(former):
+            return former
+        if staying := list(filter(self._rdma.is_on_host, names)):
+            self._check_recreatable(former)
+            with step(f"take link {former['name']} out of the host's routes"), Netlink() as netlink:
+                multipath.withdraw(netlink, identity.require(netlink, former["identity"], former["name"]).index)
+            for name in staying:
+                self._rdma.move_in(name, netns)
+            # The new link has default settings. It is on the host, or since Linux 6.17 in the pod.
+            move_back(_in_passing(_recreated(former)), netns, host=self._host)
+        return _recreated(former)
+
+    def move_in(self, record: Record, netns: Netns) -> JsonObject:
+        """Move the companions after their link, and return what ``verify`` needs in the attached state."""
+        for mover, name in self._current(record):
+            mover.move_in(name, netns)
+        expected = self._rdma and rdma.prepared_names(record)
+        return rdma.to_state(rdma.of_record(rdma.instances(self._host.sys), record)) if expected else {}
+
+    def move_back(
+        self, record: Record, former: JsonObject, netns: Netns | None, move_link: Callable[[JsonObject], bool]
+    ) -> bool:
+        """Return the companions and the link to the host. ``move_link`` takes a snapshot, and decides the result."""
+        recreating = (
+            self._rdma if self._rdma and self._rdma_names(record) and self._rdma.recreates_link(former) else None
+        )
+        if recreating or (netns is None and former["kind"] == "ipoib"):  # A reboot recreates the link too.
+            former = _recreated(former)
+        if recreating and netns:
+            with contextlib.suppress(DeviceError):  # The call below meets the same errors, and must be reached.
+                move_link(_in_passing(former))
+        for mover, name in reversed(self._current(record)):
+            mover.move_back(name, netns)
+        if recreating and not all(map(recreating.is_on_host, self._rdma_names(record))):
+            raise DeviceError(f"the RDMA device of link {former['name']} is not back on the host yet")
+        return move_link(former)
+
+    def verify(self, records: Sequence[Record], results: Sequence[Verified]) -> list[Verified]:
+        """Add to each result what has become of the RDMA devices of an attached link."""
+        watched = [bool(self._rdma and record.attached and rdma.prepared_names(record)) for record in records]
+        known = rdma.instances(self._host.sys) if any(watched) else []
+        return [
+            self._verify(record, result, rdma.of_record(known, record)) if is_watched else result
+            for record, result, is_watched in zip(records, results, watched, strict=True)
+        ]
+
+    def _verify(self, record: Record, result: Verified, now: Sequence[Instance]) -> Verified:
+        attached = result.attached or record.attached
+        assert attached is not None
+        assert self._rdma is not None
+        # Earlier releases recorded nothing.
+        before = rdma.from_state(attached.state) or now
+        if not now and record.allocation.device.identity.startswith("vmbus:"):
+            # Azure withdraws the VF while it services the host. The netvsc link keeps working, so it must stay.
+            return replace(result, drift=(f"the VF of link {attached.interface} and its RDMA device are gone",))
+        if problem := self._rdma.problem(before, now, attached=True):
+            return replace(result, lost=problem)
+        state = attached.state | rdma.to_state(now)
+        return result if state == attached.state else replace(result, attached=replace(attached, state=state))
+
+    def _rdma_names(self, record: Record) -> list[str]:
+        return self._rdma.current(record) if self._rdma else []
+
+    def _current(self, record: Record) -> list[tuple[Mover, str]]:
+        target = record.prepared and record.prepared.target
+        prepared = target.companions if isinstance(target, Link) else ()
+        return [
+            (mover, name)
+            for mover in self._movers
+            for name in (
+                self._rdma_names(record)
+                if mover is self._rdma
+                else [each.name for each in prepared if each.kind == mover.kind]
+            )
+        ]
+
+    def _check_recreatable(self, former: JsonObject) -> None:
+        what = f"moving the RDMA device of link {former['name']} recreates the link"
+        if (device := former.get("device")) and hardware.link_count(self._host.sys, device) > 1:
+            raise DeviceError(f"{what} and would delete its partition links; remove them or use shared RDMA mode")
+        if former["mtu"] > _DATAGRAM_MTU:
+            raise DeviceError(f"{what} in datagram mode, with a smaller MTU; set that mode or use shared RDMA mode")
+
+
+def _recreated(former: JsonObject) -> JsonObject:
+    """An IPoIB address contains the number of a queue pair, and the driver refuses that of an earlier link."""
+    return former | {"mac": None}
+
+
+def _in_passing(former: JsonObject) -> JsonObject:
+    """A link that is about to leave the host or to be recreated must not take part in the host's routing."""
+    return former | {"up": False} | {key: [] for key in _ROUTING}
+
+
+def _no_rdma_device(link: str) -> str:
+    return f"link {link} has lost its RDMA device; check `rdma dev` and that the card's RDMA driver is loaded"

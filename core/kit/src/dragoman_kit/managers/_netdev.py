@@ -1,0 +1,264 @@
+"""``NetdevManager``: base of device managers whose devices are links that go into pods."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+from functools import partial
+from typing import Generic, TypeVar
+
+from dragoman_hookspecs import (
+    Allocation,
+    AttachDevice,
+    Attached,
+    CheckConfig,
+    Context,
+    DescribeDevice,
+    DetachDevice,
+    Device,
+    DeviceError,
+    FreeDevice,
+    InvalidConfig,
+    Inventory,
+    JsonObject,
+    Link,
+    LinkSource,
+    Metadata,
+    PlanDevice,
+    Prepared,
+    Record,
+    RecoverDevices,
+    Recovered,
+    Recovery,
+    SetupDevice,
+    Verified,
+    VerifyDevices,
+    WatchDevices,
+    hookimpl,
+)
+from dragoman_hookspecs.parameter_rules import check_parameters
+from dragoman_kit.host import identity, made, tags
+from dragoman_kit.managers import _host_link
+from dragoman_kit.managers._companions import Companions, Mover
+from dragoman_kit.netlink import LinkInfo, Netlink, step, watch_links
+from dragoman_kit.pod import Leases, _links, move_back, move_in, snapshot
+
+S = TypeVar("S")
+
+
+class NetdevManager(Generic[S]):
+    """Implements the hooks of a manager. A subclass lists its devices and, if it creates links, says how.
+
+    What happens depends on the device's ``LinkSource``. A host link is found by its ``identity``, moved and restored,
+    together with the companions that the ``movers`` find. A created link comes from ``make_link`` at setup and is
+    deleted at free; it carries a tag in its alias, and no link without that tag is ever deleted. For a device without
+    a link the hooks do nothing.
+
+    ``type`` must be the type in the manager's descriptor. It is part of the tag.
+    """
+
+    # Subclasses own every name that is not defined here yet, so additions must be name-mangled or module functions.
+    type = ""
+    __movers: Sequence[Mover] = ()
+
+    def __init__(self, context: Context, settings: S, *, movers: Sequence[Mover] = ()) -> None:
+        if not self.type:
+            raise DeviceError(f"manager {type(self).__name__} has no type; give it that of its descriptor")
+        self.context = context
+        self.settings = settings
+        self._owner = tags.owner(context.driver_name, self.type)
+        self._set_up: set[str] = set()
+        self.__recorded: set[str] = set()
+        """The tags that a recovery has named. The others in ``_set_up`` may be too new to have a record."""
+        self.__movers = movers
+        self.__leases = Leases(context.state_dir / "dhcp-leases", context.logger, wait=1.0)
+
+    def inventory(self) -> Inventory:
+        """Return all devices. Override this."""
+        raise NotImplementedError(f"manager {self.type} has no inventory")
+
+    def make_link(self, netlink: Netlink, name: str, allocation: Allocation) -> None:
+        """Create a device's link on the host under exactly that name. Override this if the manager creates links.
+
+        The link is tagged and renamed afterwards. Kernel errors (``OSError``) need not be caught.
+        """
+        raise DeviceError(f"manager {self.type} has no make_link and makes no link for device {allocation.device.name}")
+
+    def host_name(self, device: Device) -> str:
+        """Return the host-side name of a created link: the attribute ``kernelIfName``, or the device's name."""
+        return str(device.attributes.get("kernelIfName") or tags.fitting_name(device.name))
+
+    @hookimpl
+    def stop(self) -> None:
+        """Stop renewing DHCP leases. The next ``recover_devices``, here or in another agent, continues."""
+        self.__leases.stop()
+
+    @hookimpl
+    def discover_devices(self) -> Inventory:
+        """Return the devices, except those whose link name is taken by a foreign link."""
+        inventory = self.inventory()
+        if not any(map(_is_created, inventory.devices)):
+            return inventory
+        with step(f"look for links that are in the way of {self.type} devices"), Netlink() as netlink:
+            taken = made.by_name(netlink.links())
+        usable = tuple(device for device in inventory.devices if not self._is_blocked(taken, device))
+        return replace(inventory, devices=usable)
+
+    @hookimpl
+    def watch_devices(self, request: WatchDevices) -> None:
+        """Request a scan whenever links change."""
+        watch_links(request.changed, request.stopped)
+
+    @hookimpl
+    def check_config(self, request: CheckConfig) -> InvalidConfig | None:
+        """Check the common parameters, also for callers other than the agent."""
+        faults = check_parameters(request.allocation.parameters)
+        return InvalidConfig(faults) if faults else None
+
+    @hookimpl
+    def plan_device(self, request: PlanDevice) -> JsonObject:
+        """Choose the name and tag of a link that will be created."""
+        allocation = request.allocation
+        if not _is_created(allocation.device):
+            return {}
+        name = self.host_name(allocation.device)
+        if allocation.share_id:
+            name = tags.fitting_name(name, f"-{tags.digest(allocation.share_id, 6)}")
+        return {"name": name, "tag": tags.tag(self._owner, allocation)}
+
+    @hookimpl
+    def setup_device(self, request: SetupDevice) -> Prepared:
+        """Create or find the link."""
+        prepared, _ = self._prepare(request.allocation, request.plan)
+        return prepared
+
+    @hookimpl
+    def attach_device(self, request: AttachDevice) -> Attached:
+        """Move the link into the pod and configure it."""
+        record = request.record
+        prepared = _prepared(record)
+        assert isinstance(prepared.target, Link)
+        former = record.snapshot or snapshot(prepared.target, host=self.context.host)
+        host, companions = self.context.host, Companions(self.context.host, self.__movers)
+        former = companions.before_move_in(record, former, request.netns)
+        parameters, gateways = record.allocation.parameters, record.addresses.gateways if record.addresses else ()
+        attached = move_in(former, parameters, request.netns, host=host, leases=self.__leases, gateways=gateways)
+        return replace(attached, state=prepared.state | companions.move_in(record, request.netns))
+
+    @hookimpl
+    def detach_device(self, request: DetachDevice) -> JsonObject:
+        """Return the link to the host. ``gone`` in the state means that it was destroyed with the pod."""
+        record, host = request.record, self.context.host
+        state = {key: value for key, value in _prepared(record).state.items() if key != "gone"}
+        if record.snapshot is None:
+            return state
+        move_link = partial(
+            move_back,
+            target=request.netns,
+            host=host,
+            parameters=record.allocation.parameters,
+            leases=self.__leases,
+        )
+        found = Companions(host, self.__movers).move_back(record, record.snapshot, request.netns, move_link)
+        return state if found else {**state, "gone": True}
+
+    @hookimpl
+    def free_device(self, request: FreeDevice) -> None:
+        """Delete the link if it was created for this allocation."""
+        tag = tags.tag(self._owner, request.record.allocation)
+        if _is_created(request.record.allocation.device):
+            made.remove(tag)
+        self._set_up.discard(tag)
+        self.__recorded.discard(tag)
+
+    @hookimpl
+    def recover_devices(self, request: RecoverDevices) -> Sequence[Recovered]:
+        """Resume DHCP leases and recreate missing links. With complete records, also delete leftover links."""
+        self.__leases.resume()
+        named = {tags.tag(self._owner, record.allocation) for record in request.records}
+        self.__recorded |= named
+        if request.complete:
+            # The agent drops an outdated record without freeing it if another claim has the device in a pod.
+            self._set_up -= self.__recorded - named
+            self._set_up |= named
+            self.__recorded = named
+            # Pass the live set, not a copy: a concurrent setup adds to it before it creates its link.
+            for name in made.prune(self._owner, self._set_up):
+                self.context.logger.warning("link %s of a claim that is no longer known was deleted", name)
+        if not request.records:
+            return []
+        with step(f"look for the links of {self.type} devices"), Netlink() as netlink:
+            present = made.by_name(netlink.links())
+        return [self._recover(record, present) for record in request.records]
+
+    @hookimpl
+    def verify_devices(self, request: VerifyDevices) -> Sequence[Verified]:
+        """Report an attached link's new DHCP lease, and what has become of its RDMA devices."""
+        results = [Verified(attached=_links.current(record, self.__leases)) for record in request.records]
+        return Companions(self.context.host, self.__movers).verify(request.records, results)
+
+    @hookimpl
+    def device_metadata(self, request: DescribeDevice) -> Metadata:
+        """Replace the published link name, MAC and RDMA device, which a reboot or a rebind may have changed."""
+        return Metadata(attributes=_host_link.changed_attributes(request.record))
+
+    def _prepare(self, allocation: Allocation, plan: JsonObject) -> tuple[Prepared, bool]:
+        """Prepare a device, and also return whether a link was created."""
+        device = allocation.device
+        if device.effective_link_source is LinkSource.NONE:
+            return Prepared(), False
+        if device.effective_link_source is LinkSource.HOST:
+            return _host_link.prepare(device, Companions(self.context.host, self.__movers)), False
+        plan = plan or self.plan_device(PlanDevice(allocation=allocation))
+        name, tag = plan["name"], plan["tag"]
+        self._set_up.add(tag)
+        was_made = made.ensure(name, tag, lambda netlink, staging: self.make_link(netlink, staging, allocation))
+        return Prepared(state=plan, target=Link(name=name, identity=identity.of_tag(tag))), was_made
+
+    def _recover(self, record: Record, present: Mapping[str, LinkInfo]) -> Recovered:
+        # This thread cannot see a link that may be in a pod. The agent verifies those itself.
+        away = record.attached is not None or record.snapshot is not None
+        device, there = record.allocation.device, _is_there(record, present)
+        if away or device.effective_link_source is LinkSource.NONE or (there and _is_created(device)):
+            return Recovered(outcome=Recovery.INTACT)
+        try:
+            if record.prepared and there:
+                companions = Companions(self.context.host, self.__movers)
+                prepared, was_made = _host_link.refresh(device, record.prepared, present, companions), False
+            else:
+                prepared, was_made = self._prepare(record.allocation, record.plan)
+        except DeviceError as error:
+            return Recovered(outcome=Recovery.LOST, message=str(error))
+        if was_made or prepared != record.prepared:
+            return Recovered(outcome=Recovery.RESTORED, prepared=prepared)
+        return Recovered(outcome=Recovery.INTACT)
+
+    def _is_blocked(self, taken: Mapping[str, LinkInfo], device: Device) -> bool:
+        if not _is_created(device) or device.allow_multiple_allocations:
+            return False
+        link = taken.get(self.host_name(device))
+        if link is None or made.is_of(self._owner, link):
+            return False
+        self.context.logger.warning(
+            "device %s is not offered: link %s exists and is not ours; rename it", device.name, self.host_name(device)
+        )
+        return True
+
+
+def _is_created(device: Device) -> bool:
+    return device.effective_link_source is LinkSource.CREATED
+
+
+def _is_there(record: Record, present: Mapping[str, LinkInfo]) -> bool:
+    """Return whether the link is on the host under the name that was prepared."""
+    prepared = record.prepared
+    if prepared is None or not isinstance(prepared.target, Link) or "gone" in prepared.state:
+        return False
+    link = present.get(prepared.target.name)
+    return link is not None and link.name == prepared.target.name and identity.is_surely(prepared.target.identity, link)
+
+
+def _prepared(record: Record) -> Prepared:
+    if record.prepared is None:
+        raise DeviceError(f"device {record.allocation.device.name} was never set up")
+    return record.prepared

@@ -1,0 +1,111 @@
+"""What a prepared link has from its parent and a reboot or rebind can change: attributes and RDMA device nodes."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field, replace
+from functools import cached_property
+from pathlib import Path
+
+from dragoman_hookspecs import Allocation, AttributeValue, DeviceError, Prepared
+from dragoman_kit.hardware import rdma
+from dragoman_kit.host import parents
+from dragoman_kit.netlink import LinkInfo, Netlink, step
+
+_ATTRIBUTES, _RDMA_NODES = "parentAttributes", "rdmaNodes"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class StackedParameters:
+    """The parameters beside the common ones."""
+
+    # In shared mode these nodes open the whole RDMA device, past the link's VLAN and bandwidth limit.
+    parent_rdma: bool = field(default=False, metadata={"class_only": (True,)})
+    """Give the containers the character devices of the parent's RDMA device."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ParentState:
+    """``attributes`` override the published ones in the metadata. ``rdma_nodes`` are paths of character devices."""
+
+    attributes: Mapping[str, AttributeValue] = field(default_factory=dict)
+    rdma_nodes: tuple[str, ...] = ()
+
+    @classmethod
+    def of(cls, prepared: Prepared | None) -> ParentState:
+        """Read what ``store`` added."""
+        state = prepared.state if prepared else {}
+        return cls(attributes=state.get(_ATTRIBUTES, {}), rdma_nodes=tuple(state.get(_RDMA_NODES, ())))
+
+    def store(self, prepared: Prepared) -> Prepared:
+        """Return ``prepared`` with this state in place of an earlier one."""
+        own = {_ATTRIBUTES: dict(self.attributes), _RDMA_NODES: list(self.rdma_nodes)}
+        others = {key: value for key, value in prepared.state.items() if key not in own}
+        return replace(prepared, state=others | {key: value for key, value in own.items() if value})
+
+
+class ParentReader:
+    """One reading of the host, for any number of allocations."""
+
+    def __init__(self, sys: Path) -> None:
+        self._sys = sys
+        self._states: dict[str, ParentState] = {}
+
+    def state(self, allocation: Allocation) -> ParentState:
+        """Return the state that an allocation needs now. Raises ``DeviceError`` if it cannot have its RDMA device."""
+        name, published = parent_name(allocation), allocation.device.attributes
+        if name not in self._states:
+            with step(f"read the parent of device {allocation.device.name}"):
+                self._states[name] = self._read(name)
+        found = self._states[name]
+        changed = {key: value for key, value in found.attributes.items() if published.get(key, value) != value}
+        if not wants_rdma(allocation):
+            return ParentState(attributes=changed)
+        if not found.rdma_nodes:
+            raise DeviceError(f"device {allocation.device.name} cannot have parentRdma: {self._why_no_rdma(name)}")
+        return replace(found, attributes=changed | {"rdmaDevice": found.attributes["rdmaDevice"]})
+
+    @cached_property
+    def _links(self) -> list[LinkInfo]:
+        with Netlink() as netlink:
+            return netlink.links()
+
+    def _read(self, name: str) -> ParentState:
+        if (parent := parents.find(self._sys, self._links, name)) is None:
+            return ParentState()
+        attributes = parents.locality(self._sys, parent, self._links)
+        attributes["parentIfName"] = name if name in parent.altnames else parent.name
+        if devices := usable_rdma_devices(self._sys, parent):
+            attributes["rdmaDevice"] = devices[0]
+        nodes = tuple(node.path for node in rdma.device_nodes(self._sys, devices))
+        return ParentState(attributes=attributes, rdma_nodes=nodes)
+
+    def _why_no_rdma(self, name: str) -> str:
+        if (parent := self._states[name].attributes.get("parentIfName")) is None:
+            return f"its parent {name} is missing"
+        if rdma.is_exclusive(self._sys):
+            return (
+                "RDMA is in exclusive mode, in which pods cannot share a device; "
+                "run `rdma system set netns shared` on the node, or claim a VF"
+            )
+        return (
+            f"its parent {parent} has no RDMA device with a uverbs node; "
+            "load the card's RDMA driver and ib_uverbs, or select a device that has the attribute rdma"
+        )
+
+
+def parent_name(allocation: Allocation) -> str:
+    """Return the name by which ``parents.find`` finds an allocation's parent."""
+    return str(allocation.device.private.get("parent") or allocation.device.attributes["parentIfName"])
+
+
+def wants_rdma(allocation: Allocation) -> bool:
+    """Return whether the parameter ``parentRdma`` is set."""
+    own = allocation.parameters.own
+    return isinstance(own, StackedParameters) and own.parent_rdma
+
+
+def usable_rdma_devices(sys: Path, parent: LinkInfo) -> list[str]:
+    """Return the RDMA devices of a parent that a pod can open."""
+    names = [] if rdma.is_exclusive(sys) else rdma.of_parent(sys, parent.name)
+    return [name for name in names if any("uverbs" in path for path in rdma.character_devices(sys, name))]

@@ -1,0 +1,385 @@
+"""``StackedManager``: devices, health, VLANs and bandwidth limits of links on a parent interface."""
+
+from __future__ import annotations
+
+import errno
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
+from typing import Any, Protocol, TypeVar
+
+from dragoman_hookspecs import (
+    Allocation,
+    AttachDevice,
+    Attached,
+    AttributeValue,
+    CheckConfig,
+    ContainerEdits,
+    Context,
+    DescribeDevice,
+    DetachDevice,
+    Device,
+    DeviceError,
+    DeviceNode,
+    FreeDevice,
+    InvalidConfig,
+    Inventory,
+    JsonObject,
+    Match,
+    Metadata,
+    PlanDevice,
+    Prepared,
+    Record,
+    RecoverDevices,
+    Recovered,
+    Recovery,
+    SetupDevice,
+    Verified,
+    VerifyDevices,
+    WatchDevices,
+    hookimpl,
+)
+from dragoman_hookspecs.rules import INTERFACE_NAME_BYTES
+from dragoman_kit import entries
+from dragoman_kit.host import identity, made, parents, tags
+from dragoman_kit.managers._netdev import NetdevManager
+from dragoman_kit.managers._occupancy import Occupancy
+from dragoman_kit.managers._parent_state import ParentReader, ParentState, parent_name, usable_rdma_devices, wants_rdma
+from dragoman_kit.managers._stacked_settings import (
+    BANDWIDTH,
+    NamedParent,
+    Parent,
+    bits_per_second,
+    entry_name,
+    vlan_ids,
+)
+from dragoman_kit.managers._vlans import OnDemandVlans, VlanKey
+from dragoman_kit.netlink import LinkInfo, Netlink, step, watch_links
+from dragoman_kit.pod import _neighbours, _shaping
+
+P = TypeVar("P", bound=Parent)
+P_co = TypeVar("P_co", bound=Parent, covariant=True)
+
+# A link has one receive handler, which each of these kinds takes for itself, as a bridge or bond does.
+_RECEIVE_HANDLERS = {"macvlan": "macvlan", "macvtap": "macvlan", "ipvlan": "ipvlan", "ipvtap": "ipvlan"}
+
+
+class Settings(Protocol[P_co]):
+    """The settings of a ``StackedManager``."""
+
+    @property
+    def ifaces(self) -> Sequence[P_co]:
+        """The parents."""
+
+
+class StackedManager(NetdevManager[Settings[P]]):
+    """Creates links of the kernel's kind ``type`` on configured parents.
+
+    A subclass provides ``devices`` and ``link_options``. Hooks for different allocations may run concurrently.
+    """
+
+    def __init__(self, context: Context, settings: Settings[P]) -> None:
+        super().__init__(context, settings)
+        self._vlans = OnDemandVlans(self._owner, context.host.proc, context.host.sys)
+        self._kernel_support = False
+        named = [index for index, iface in enumerate(settings.ifaces) if entry_name(iface)]
+        self.__resolver = parents.Resolver(context.host.sys, [iface.choice for iface in settings.ifaces], sharing=named)
+
+    def devices(self, iface: P, parent: LinkInfo, links: Sequence[LinkInfo]) -> Iterator[Device]:
+        """Yield the devices of one parent, built with ``device``. ``links`` are all links of the host.
+
+        For a parent that selectors chose, ``iface.parent_if_name`` is its ``parents.stable_name``.
+        """
+        raise NotImplementedError
+
+    def link_options(self, allocation: Allocation) -> Mapping[str, Any]:
+        """Return the options of ``Netlink.add_link`` for an allocation's link."""
+        raise NotImplementedError
+
+    def lower_vlan(self, allocation: Allocation) -> VlanKey | None:
+        """Return the VLAN between the parent and an allocation's link, if there is one."""
+        return VlanKey(parent_name(allocation), allocation.parameters.vlan) if allocation.parameters.vlan else None
+
+    def device(self, iface: P, suffix: str, **attributes: AttributeValue) -> Device:
+        """Return a device named after its entry or parent and ``suffix``: the shared one, or one for a single link."""
+        parent, entry = iface.parent_if_name, entry_name(iface)
+        name = tags.device_name(entry or parent, suffix)
+        # Among hundreds of entries with similar names, the short hash of a fitting name would collide.
+        long = entry and len(name) > INTERFACE_NAME_BYTES
+        link = f"{name[:4]}{tags.digest(name, 11)}" if long else tags.fitting_name(entry or parent, suffix)
+        kernel_name = {} if iface.shared else {"kernelIfName": link}
+        return Device(
+            name=name,
+            identity=f"tag:{self.type}/{name}",
+            attributes={"ifName": name, "parentIfName": parent, **attributes, **kernel_name},
+            capacity=iface.capacity() if iface.shared else {},
+            allow_multiple_allocations=iface.shared,
+            filter_values={
+                "ifNames": frozenset({name, *kernel_name.values()}),
+                "pfNames": Match.ALWAYS,
+                "parentIfNames": parent,
+            },
+            private={"vlans": list(iface.vlans)} if iface.vlans else {},
+        )
+
+    def numbered_devices(self, iface: P, suffix: str, **attributes: AttributeValue) -> Iterator[Device]:
+        """Yield the shared device, or ``link_count`` devices numbered from 0."""
+        for number in ("",) if iface.shared else range(iface.link_count):
+            yield self.device(iface, f"{suffix}{number}", **attributes)
+
+    def inventory(self) -> Inventory:
+        """Return the devices of the parents that exist now, unhealthy where no link can be created."""
+        ifaces = self.settings.ifaces
+        if not any(iface.link_count for iface in ifaces):
+            return Inventory(devices=())
+        with step(f"look for the parents of {self.type} links"), Netlink() as netlink:
+            links = netlink.links()
+            self._kernel_support = self._kernel_support or _kernel_supports(self.type)
+            found = self.__resolver.resolve(netlink, links)
+            by_index = {chosen.link.index: chosen.link for chosen in found.chosen}
+            inherited = {index: _inherited(self.context, parent, links) for index, parent in by_index.items()}
+            devices = [
+                device
+                for chosen in found.chosen
+                for device in self.__devices_on(chosen, links, inherited[chosen.link.index])
+            ]
+        warnings = [
+            f"{self.type} devices on {parents.label(entry, iface.choice)} are not offered: {problem}"
+            for entry, problem in found.problems.items()
+            if (iface := ifaces[entry]).link_count and not (isinstance(iface, NamedParent) and iface.optional)
+        ]
+        return Inventory(devices=tuple(_first_come(self.type, devices)), warnings=tuple(warnings))
+
+    def __devices_on(
+        self, chosen: parents.Chosen, links: Sequence[LinkInfo], inherited: Mapping[str, AttributeValue]
+    ) -> Iterator[Device]:
+        iface, parent = self.settings.ifaces[chosen.entry], chosen.link
+        if not iface.link_count:
+            return
+        problem = self._problem(iface, parent, links)
+        entry = {entries.ATTRIBUTE: name} if (name := entry_name(iface)) else {}
+        for device in self.devices(_for_one_parent(iface, chosen), parent, links):
+            placed = replace(
+                device,
+                attributes={**inherited, **entry, **device.attributes},
+                depends_on=(parent.name,),
+                unhealthy=problem or device.unhealthy,
+                selected_by_name=chosen.by_name,
+            )
+            yield _on_selected(placed, chosen) if iface.selectors else placed
+
+    def _problem(self, iface: P, parent: LinkInfo, links: Sequence[LinkInfo]) -> str:
+        if not self._kernel_support:
+            return f"this kernel has no {self.type} links; install its module on the node"
+        if not _neighbours.is_ethernet(parent):
+            return f"parent {parent.name} is not an Ethernet link"
+        handler = _RECEIVE_HANDLERS.get(self.type)
+        for link in links:
+            # A vlan link gets its frames before a bridge sees them.
+            if link.index == parent.master and link.kind != "vrf" and (handler or link.kind != "bridge"):
+                return f"parent {parent.name} is a port of {link.kind} {link.name}; use {link.name} as the parent"
+            if not handler or iface.vlans or link.lower != parent.index:
+                continue
+            foreign = identity.tag_of(link) is None and not tags.is_staging_name(link.name)
+            if foreign and (link.passthru or _RECEIVE_HANDLERS.get(link.kind or "", handler) != handler):
+                return f"parent {parent.name} is taken by {link.kind} link {link.name}"
+        return ""
+
+    @hookimpl
+    def stop(self) -> None:
+        """Forget who uses the VLANs: another agent may serve claims before this one starts again."""
+        super().stop()
+        self._vlans = OnDemandVlans(self._owner, self.context.host.proc, self.context.host.sys)
+
+    @hookimpl
+    def watch_devices(self, request: WatchDevices) -> None:
+        """Follow links, and the RDMA devices that appear some time after them, unless no parent is configured."""
+        verbs, routed = self.context.host.sys / "class/infiniband_verbs", self.__resolver.default_route.is_used
+        if self.settings.ifaces:
+            watch_links(
+                request.changed, request.stopped, default_route=routed, poll=lambda: set(verbs.glob("*")) or None
+            )
+        request.stopped.wait()
+
+    @hookimpl
+    def check_config(self, request: CheckConfig) -> InvalidConfig | None:
+        """Refuse a VLAN that the settings do not offer."""
+        vlan, offered = request.allocation.parameters.vlan, request.device.private.get("vlans", ())
+        if vlan and vlan not in vlan_ids(offered):
+            has = f"VLANs {', '.join(map(str, offered))}" if offered else "no VLANs"
+            advice = (
+                f"add it to vlans of parent {request.device.attributes['parentIfName']} in the {self.type} settings"
+            )
+            return InvalidConfig.at("vlan", f"device {request.device.name} offers {has}; to use {vlan}, {advice}")
+        return super().check_config(request)
+
+    @hookimpl
+    def plan_device(self, request: PlanDevice) -> JsonObject:
+        """Refuse an MTU above the parent's before anything is created."""
+        allocation, mtu = request.allocation, request.allocation.parameters.mtu
+        if mtu is not None:
+            with step(f"look for the parent of device {allocation.device.name}"), Netlink() as netlink:
+                parent = _find_parent(self.context, netlink, allocation)
+            if parent is not None and mtu > parent.mtu:
+                raise DeviceError(
+                    f"device {allocation.device.name} cannot have an MTU of {mtu}: that of its parent {parent.name} is "
+                    f"{parent.mtu}; lower mtu in the parameters or raise it on the parent"
+                )
+        return super().plan_device(request)
+
+    @hookimpl
+    def setup_device(self, request: SetupDevice) -> Prepared:
+        """Look up the parent's RDMA device if the class asks for it, and create the link."""
+        if not wants_rdma(request.allocation):
+            return super().setup_device(request)
+        state = ParentReader(self.context.host.sys).state(request.allocation)
+        return state.store(super().setup_device(request))
+
+    def make_link(self, netlink: Netlink, name: str, allocation: Allocation) -> None:
+        """Create the link on the parent, or on the parent's VLAN."""
+        failed = f"device {allocation.device.name} cannot be set up"
+        parent = _find_parent(self.context, netlink, allocation)
+        if parent is None:
+            raise DeviceError(f"{failed}: its parent {parent_name(allocation)} is missing")
+        if key := self.lower_vlan(allocation):
+            parent = self._vlans.acquire(netlink, parent, key, self._tag(allocation))
+        try:
+            netlink.add_link(name, self.type, link=parent.index, **self.link_options(allocation))
+        except OSError as error:
+            if error.errno != errno.EBUSY:
+                raise
+            rule = "a link can carry macvlan links, carry ipvlan links, or be a bridge or bond port, but only one"
+            raise DeviceError(f"{failed}: {parent.name} is in other use; {rule}") from error
+
+    @hookimpl
+    def attach_device(self, request: AttachDevice) -> Attached:
+        """Attach the link and limit it to the bandwidth that its claim consumes."""
+        return super().attach_device(replace(request, record=_within_reservation(request.record)))
+
+    @hookimpl
+    def detach_device(self, request: DetachDevice) -> JsonObject:
+        """Return the link and remove its bandwidth limit."""
+        return super().detach_device(replace(request, record=_within_reservation(request.record)))
+
+    @hookimpl
+    def free_device(self, request: FreeDevice) -> None:
+        """Delete the link, and its VLAN if no other link uses that."""
+        super().free_device(request)
+        if key := self.lower_vlan(request.record.allocation):
+            self._vlans.release(key, self._tag(request.record.allocation))
+
+    @hookimpl
+    def recover_devices(self, request: RecoverDevices) -> Sequence[Recovered]:
+        """Recreate missing links with their VLANs, delete those that no record needs, and read the parents anew."""
+        allocations = (record.allocation for record in request.records)
+        users = {self._tag(each): key for each in allocations if (key := self.lower_vlan(each))}
+        self._vlans.recover(users, complete=request.complete)
+        outcomes, reader = super().recover_devices(request), ParentReader(self.context.host.sys)
+        return [_refreshed(reader, *pair) for pair in zip(request.records, outcomes, strict=True)]
+
+    @hookimpl
+    def verify_devices(self, request: VerifyDevices) -> Sequence[Verified]:
+        """Also check that a parent's RDMA device still has the nodes that the containers were given."""
+        results, reader = super().verify_devices(request), ParentReader(self.context.host.sys)
+        return [_verified(reader, *pair) for pair in zip(request.records, results, strict=True)]
+
+    @hookimpl
+    def device_metadata(self, request: DescribeDevice) -> Metadata:
+        """Name the RDMA device, and correct the parent's attributes if a reboot has changed them."""
+        return Metadata(attributes=ParentState.of(request.record.prepared).attributes)
+
+    @hookimpl
+    def container_edits(self, request: DescribeDevice) -> ContainerEdits:
+        """Add the character devices of the parent's RDMA device."""
+        paths = ParentState.of(request.record.prepared).rdma_nodes
+        return ContainerEdits(device_nodes=tuple(DeviceNode(path=path, permissions="rw") for path in paths))
+
+    def _tag(self, allocation: Allocation) -> str:
+        return tags.tag(self._owner, allocation)
+
+
+def _inherited(context: Context, parent: LinkInfo, links: Sequence[LinkInfo]) -> dict[str, AttributeValue]:
+    sys = context.host.sys
+    return parents.locality(sys, parent, links) | ({"rdma": True} if usable_rdma_devices(sys, parent) else {})
+
+
+def _for_one_parent(iface: P, chosen: parents.Chosen) -> P:
+    """Selectors can match several links, so the parent becomes part of the names of the devices."""
+    if not iface.selectors:
+        return iface
+    named: dict[str, Any] = {"name": f"{entry_name(iface)}-{chosen.name}"} if entry_name(iface) else {}
+    return replace(iface, parent_if_name=chosen.name, selectors=(), **named)
+
+
+def _first_come(manager: str, devices: Sequence[Device]) -> Iterator[Device]:
+    """Make a device unhealthy if it cannot share its parent with those of an earlier entry."""
+    occupancy = Occupancy()
+    for device in devices:
+        if conflict := occupancy.conflict(manager, device):
+            yield replace(device, unhealthy=device.unhealthy or conflict)
+        else:
+            occupancy.add(manager, device)
+            yield device
+
+
+def _on_selected(device: Device, chosen: parents.Chosen) -> Device:
+    """Publish the parent's present name. The device is named after its stable one, by which hooks find it."""
+    return replace(
+        device,
+        attributes={**device.attributes, "parentIfName": chosen.link.name},
+        filter_values={**device.filter_values, "parentIfNames": frozenset({chosen.link.name, *chosen.link.altnames})},
+        private={**device.private, "parent": chosen.name},
+    )
+
+
+def _find_parent(context: Context, netlink: Netlink, allocation: Allocation) -> LinkInfo | None:
+    name = parent_name(allocation)
+    if (link := netlink.link(name)) or "parent" not in allocation.device.private:
+        return link
+    return parents.find(context.host.sys, netlink.links(), name)
+
+
+def _refreshed(reader: ParentReader, record: Record, recovered: Recovered) -> Recovered:
+    prepared = recovered.prepared or record.prepared
+    if recovered.outcome is Recovery.LOST or prepared is None:
+        return recovered
+    try:
+        current = reader.state(record.allocation).store(prepared)
+    except DeviceError as error:
+        return Recovered(outcome=Recovery.LOST, message=str(error))
+    return recovered if current == prepared else Recovered(outcome=Recovery.RESTORED, prepared=current)
+
+
+def _verified(reader: ParentReader, record: Record, result: Verified) -> Verified:
+    if result.lost or not wants_rdma(record.allocation):
+        return result
+    try:
+        stored, current = ParentState.of(record.prepared), reader.state(record.allocation)
+    except DeviceError as error:
+        return replace(result, lost=str(error))
+    if current.rdma_nodes != stored.rdma_nodes:
+        now, before = (", ".join(state.rdma_nodes) for state in (current, stored))
+        return replace(result, lost=f"the RDMA device nodes of its parent are now {now}, not {before}")
+    # udev renames an RDMA device shortly after it appears. That concerns only the metadata.
+    drift = [
+        f"{key} is now {value}" for key, value in current.attributes.items() if stored.attributes.get(key) != value
+    ]
+    return replace(result, drift=(*result.drift, *drift))
+
+
+def _within_reservation(record: Record) -> Record:
+    """Return the record with a ``rateLimit`` of at most the bandwidth that it consumes."""
+    allocation = record.allocation
+    consumed = {name.rpartition("/")[2]: quantity for name, quantity in allocation.consumed_capacity.items()}
+    if not (reserved := bits_per_second(consumed.get(BANDWIDTH, ""))):
+        return record
+    parameters = replace(allocation.parameters, rate_limit=_shaping.capped(allocation.parameters.rate_limit, reserved))
+    return replace(record, allocation=replace(allocation, parameters=parameters))
+
+
+def _kernel_supports(kind: str) -> bool:
+    """Ask for a link without a parent. That always fails, but only after the kernel has loaded the kind's module."""
+    try:
+        made.probe_kind(kind)
+    except OSError as error:
+        return error.errno != errno.EOPNOTSUPP
+    return True

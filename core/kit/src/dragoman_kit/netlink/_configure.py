@@ -1,0 +1,180 @@
+"""Add addresses, routes, rules and neighbours idempotently, from the entries of a snapshot or of parameters."""
+
+from __future__ import annotations
+
+import contextlib
+import errno
+import ipaddress
+from collections.abc import Iterable, Iterator
+
+from dragoman_hookspecs import DeviceError, Route
+from dragoman_kit.netlink._netlink import Netlink
+from dragoman_kit.netlink.wire import Entry
+
+_AF_INET, _AF_INET6 = 2, 10
+_IFA_F_NODAD, _IFA_F_DEPRECATED = 0x02, 0x20
+# Flags that the kernel computes: secondary, DAD failed, deprecated, tentative, permanent, stable privacy.
+_IFA_F_COMPUTED = 0x01 | 0x08 | _IFA_F_DEPRECATED | 0x40 | 0x80 | 0x800
+_FOREVER = 0xFFFFFFFF
+_TABLE_MAIN, _PROTO_STATIC, _TYPE_UNICAST = 254, 4, 1
+_SCOPES = {"global": 0, "link": 253, "host": 254}
+_RTNH_F_ONLINK = 0x4
+_RULE_DETACHED = 0x8 | 0x10
+_IPV6_METRIC = 1024
+_TICKS_PER_SECOND = 100
+_CAPABILITIES = "this needs the capabilities CAP_NET_ADMIN and CAP_SYS_ADMIN on the host"
+
+
+@contextlib.contextmanager
+def step(what: str) -> Iterator[None]:
+    """Convert an ``OSError`` into ``DeviceError("cannot <what>: <reason>")``."""
+    try:
+        yield
+    except OSError as error:
+        needed = f" ({_CAPABILITIES})" if error.errno == errno.EPERM else ""
+        raise DeviceError(f"cannot {what}: {error.strerror or error}{needed}") from error
+
+
+@contextlib.contextmanager
+def noting(failures: list[str], what: str) -> Iterator[None]:
+    """Append a failure of the body to ``failures`` as ``"<what>: <reason>"``, so that later steps still run."""
+    try:
+        yield
+    except (OSError, DeviceError) as error:
+        failures.append(f"{what}: {getattr(error, 'strerror', None) or error}")
+
+
+def is_subnet_route(route: Entry, address: Entry) -> bool:
+    """Return whether a route leads directly to the subnet of an address, or to its peer."""
+    if route["dst_len"] != address["prefixlen"] or route.keys() & {"gateway", "via", "multipath"}:
+        return False
+    ips = {address["address"], address.get("local", address["address"])}
+    return any(str(ipaddress.ip_network((ip, route["dst_len"]), strict=False)[0]) == route.get("dst") for ip in ips)
+
+
+def address_entry(address: str) -> Entry:
+    """Return the entry of an address in CIDR form."""
+    interface = ipaddress.ip_interface(address)
+    family = _AF_INET if interface.version == 4 else _AF_INET6
+    prefix = interface.network.prefixlen
+    ip = str(interface.ip)
+    entry = {"family": family, "prefixlen": prefix, "local": ip, "address": ip, "flags": 0, "scope": 0}
+    # Programs that discover peers by broadcast read it from the address. A /31 has none (RFC 3021).
+    has_broadcast = interface.version == 4 and prefix < 31
+    return entry | {"broadcast": str(interface.network.broadcast_address)} if has_broadcast else entry
+
+
+def route_entry(route: Route) -> Entry:
+    """Return the entry of a route from the parameters."""
+    metric, route = route.metric, route.normalised()
+    destination = route.network
+    scope = route.scope or ("link" if destination.version == 4 and route.gateway is None else "global")
+    entry: Entry = {
+        "family": _AF_INET if destination.version == 4 else _AF_INET6,
+        "dst_len": destination.prefixlen,
+        "table": route.table or _TABLE_MAIN,
+        "proto": _PROTO_STATIC,
+        "type": _TYPE_UNICAST,
+        "scope": _SCOPES[scope],
+    }
+    if destination.prefixlen:
+        entry["dst"] = str(destination.network_address)
+    if metrics := [[key, size] for key, size in (("RTAX_MTU", route.mtu), ("RTAX_ADVMSS", route.advmss)) if size]:
+        entry["metrics"] = {"attrs": metrics}
+    optional = {"gateway": route.gateway, "prefsrc": route.source, "priority": metric}
+    return entry | {key: value for key, value in optional.items() if value is not None}
+
+
+def add_address(netlink: Netlink, index: int, entry: Entry, *, detect_duplicates: bool) -> None:
+    """Add an address unless it exists.
+
+    An IPv6 address skips duplicate detection, because the kernel refuses a route with a tentative source. With
+    ``detect_duplicates`` its flags are then restored, so that detection runs the next time the link comes up.
+    """
+    flags = entry["flags"] & ~_IFA_F_COMPUTED
+    wanted = {key: value for key, value in entry.items() if key not in ("proto", "cacheinfo")} | {"index": index}
+    if life := _life(entry):
+        wanted["cacheinfo"] = life
+    with contextlib.suppress(FileExistsError):
+        netlink.add_address(wanted | {"flags": flags | (_IFA_F_NODAD if entry["family"] == _AF_INET6 else 0)})
+        if entry["family"] == _AF_INET6 and detect_duplicates and not flags & _IFA_F_NODAD:
+            netlink.add_address(wanted | {"flags": flags}, replace=True)
+
+
+def _life(entry: Entry) -> Entry | None:
+    """Return the lifetimes of an address that expires or is deprecated. For IPv4 only a flag shows the latter."""
+    life: Entry | None = entry.get("cacheinfo")
+    if life is None:
+        return None
+    preferred = 0 if entry["flags"] & _IFA_F_DEPRECATED else life["ifa_preferred"]
+    return None if preferred == life["ifa_valid"] == _FOREVER else life | {"ifa_preferred": preferred}
+
+
+def in_order(routes: Iterable[Entry]) -> list[Entry]:
+    """Sort routes so that a gateway is reachable when its route is added: on-link ones first, else as given."""
+    return sorted(routes, key=lambda entry: any(key in entry for key in ("gateway", "via", "multipath")))
+
+
+def as_request(route: Entry) -> Entry:
+    """Return the entry that adds a listed route again, with its hops spelled out and its remaining lifetime."""
+    ticks = route["cacheinfo"]["rta_expires"] if "cacheinfo" in route else 0
+    expiry = {"expires": max(1, ticks // _TICKS_PER_SECOND)} if ticks > 0 else {}
+    return {key: value for key, value in route.items() if key not in ("cacheinfo", "nh_id")} | expiry
+
+
+def add_route(
+    netlink: Netlink, index: int, entry: Entry, former_index: int | None = None, *, append: bool = False
+) -> None:
+    """Add a route over the link unless the same route exists.
+
+    Raises ``FileExistsError`` when another route has its destination, table and metric; ``append`` adds it after that.
+    """
+    wanted = _over(entry, index, former_index)
+    try:
+        netlink.add_route(wanted)
+    except FileExistsError:
+        if any(_same_route(wanted, other) for other in netlink.routes(index)):
+            return
+        if not append:
+            raise
+        with contextlib.suppress(FileExistsError):
+            netlink.add_route(wanted, append=True)
+
+
+def add_rule(netlink: Netlink, entry: Entry) -> None:
+    """Add a policy rule unless it exists."""
+    with contextlib.suppress(FileExistsError):
+        netlink.add_rule(entry | {"flags": entry["flags"] & ~_RULE_DETACHED})
+
+
+def add_neighbour(netlink: Netlink, index: int, entry: Entry) -> None:
+    """Add a permanent neighbour."""
+    wanted = {key: value for key, value in entry.items() if key not in ("probes", "cacheinfo")}
+    netlink.add_neighbour(wanted | {"ifindex": index})
+
+
+def describe_route(entry: Entry) -> str:
+    """Describe a route for an error message."""
+    where = f"{entry['dst']}/{entry['dst_len']}" if "dst" in entry else "default"
+    gateway = f" via {entry['gateway']}" if "gateway" in entry else ""
+    return f"{where}{gateway} (table {entry['table']})"
+
+
+def _over(entry: Entry, index: int, former_index: int | None) -> Entry:
+    wanted = {key: value for key, value in entry.items() if key != "nexthop"}
+    wanted["flags"] = entry.get("flags", 0) & _RTNH_F_ONLINK
+    if "multipath" not in entry:
+        return wanted | {"oif": index}
+    hops = [
+        hop | {"oif": index if hop["oif"] == former_index else hop["oif"], "flags": hop["flags"] & _RTNH_F_ONLINK}
+        for hop in entry["multipath"]
+    ]
+    return {key: value for key, value in wanted.items() if key != "oif"} | {"multipath": hops}
+
+
+def _same_route(wanted: Entry, other: Entry) -> bool:
+    keys = ("family", "dst", "dst_len", "table", "tos", "gateway", "via")
+    metric = _IPV6_METRIC if wanted["family"] == _AF_INET6 else 0
+    return all(wanted.get(key, 0) == other.get(key, 0) for key in keys) and (
+        wanted.get("priority") or metric
+    ) == other.get("priority", 0)

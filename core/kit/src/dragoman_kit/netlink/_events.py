@@ -1,0 +1,62 @@
+"""Link events, which trigger scans."""
+
+from __future__ import annotations
+
+import sys
+import threading
+import time
+from collections.abc import Callable
+
+from dragoman_kit.netlink._prefilters import is_default_route
+from dragoman_kit.netlink._rtnl import Rtnl
+
+# rtnetlink.h
+_RTMGRP_LINK = 0x1
+DEFAULT_ROUTE_GROUPS = 0x10 | 0x40 | 0x400
+"""The multicast groups of IPv4 addresses and of IPv4 and IPv6 routes, for ``may_move_default_route``."""
+_RTM_NEWADDR, _RTM_NEWROUTE, _RTM_DELROUTE = 20, 24, 25
+_WAKE_SECONDS = 0.5
+"""Polling interval for ``stopped``; a watch hook must return within a second."""
+_POLL_SECONDS = 2.0
+
+
+def watch_links(
+    changed: Callable[[], None],
+    stopped: threading.Event,
+    *,
+    quiet: float = 0.1,
+    longest: float = 1.0,
+    default_route: bool = False,
+    poll: Callable[[], object] = lambda: None,
+) -> None:
+    """Call ``changed()`` after links of the calling thread's namespace changed, until ``stopped`` is set.
+
+    With ``default_route``, changes of default routes count too. ``poll`` reads what causes no event: it is called
+    every two seconds, and a new result counts as a change. So do events that the kernel could not deliver.
+
+    A burst becomes one call: after ``quiet`` seconds without a change, or ``longest`` seconds after the first one.
+    Raises ``OSError`` when the socket fails.
+    """
+    polled, poll_at = None, 0.0
+    with Rtnl(_RTMGRP_LINK | (DEFAULT_ROUTE_GROUPS if default_route else 0)) as socket:
+        while not stopped.is_set():
+            if time.monotonic() >= poll_at:
+                before, polled, poll_at = polled, poll(), time.monotonic() + _POLL_SECONDS
+                if polled != before:
+                    changed()
+            if not (socket.readable(_WAKE_SECONDS) and socket.drain(may_move_default_route)):
+                continue
+            deadline = time.monotonic() + longest
+            # Sleep instead of reading each event, so as not to slow a move into a pod by this same process.
+            while time.monotonic() < deadline and not stopped.wait(quiet) and socket.drain(may_move_default_route):
+                pass
+            changed()
+
+
+def may_move_default_route(event: bytes) -> bool:
+    """Return False for a new address and for other routes, which a CNI plugin changes all the time.
+
+    An IPv4 route disappears with its link or address, without an event of its own.
+    """
+    type_ = int.from_bytes(event[4:6], sys.byteorder)
+    return is_default_route(event) if type_ in (_RTM_NEWROUTE, _RTM_DELROUTE) else type_ != _RTM_NEWADDR

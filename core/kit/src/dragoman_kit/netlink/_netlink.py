@@ -1,0 +1,179 @@
+"""``Netlink``: links, addresses, routes, rules and neighbours of one network namespace."""
+
+from __future__ import annotations
+
+import contextlib
+import errno
+import socket
+from collections.abc import Iterator, Sequence
+from typing import Any, Self
+
+from dragoman_hookspecs.rules import INTERFACE_NAME_BYTES
+from dragoman_kit import netns
+from dragoman_kit.netlink import _nexthops, _prefilters, _rtnl, wire
+from dragoman_kit.netlink._linkinfo import LinkInfo, ListingParser, parse_link, parse_sysctls
+from dragoman_kit.netlink._prefilters import Prefilter
+from dragoman_kit.netlink.wire import Entry
+
+_IFF_UP = 0x1
+# RTM_NEW…; DEL is one more and GET two more.
+_RTM_LINK, _RTM_ADDRESS, _RTM_ROUTE, _RTM_NEIGHBOUR, _RTM_RULE = 16, 20, 24, 28, 32
+_RTM_SETLINK, _RTM_NEWLINKPROP, _RTM_DELLINKPROP = 19, 108, 109
+_RTEXT_FILTER_SKIP_STATS = 0x8
+_NTF_PROXY = 0x08
+_FAMILIES = (socket.AF_INET, socket.AF_INET6)
+_CREATE = _rtnl.NLM_F_CREATE | _rtnl.NLM_F_EXCL
+_REPLACE = _rtnl.NLM_F_CREATE | _rtnl.NLM_F_REPLACE
+_APPEND = _rtnl.NLM_F_CREATE | 0x800
+_LISTINGS = ListingParser()
+
+
+class Netlink(_rtnl.Rtnl):
+    """A handle on the network namespace that the calling thread is in when it is created.
+
+    A context manager, for one thread at a time. Requests that the kernel refuses raise ``OSError``
+    (``FileExistsError`` for a name in use, and so on). ``where`` is a test on the undecoded message, which saves
+    decoding those that the caller would drop.
+    """
+
+    @classmethod
+    @contextlib.contextmanager
+    def inside(cls, handle: int) -> Iterator[Self]:
+        """Open a handle on the namespace of a descriptor; the thread enters it only to create the socket."""
+        with netns.entered(handle):
+            netlink = cls()
+        with netlink:
+            yield netlink
+
+    def links(self, *, mentioning: Sequence[str | bytes] = ("",)) -> list[LinkInfo]:
+        """List all links. ``mentioning`` skips parsing those whose message has none of these values."""
+        messages = self.dump(wire.LINK, _RTM_LINK + 2, {"ext_mask": _RTEXT_FILTER_SKIP_STATS})
+        if not all(mentioning):
+            return _LISTINGS.parse(messages)
+        return [parse_link(message) for message in filter(_prefilters.mentioning(*mentioning), messages)]
+
+    def link(self, name: str) -> LinkInfo | None:
+        """Find a link by its name or one of its alternative names."""
+        # Both attributes find both kinds of name, but the first is limited in length.
+        fits = len(name.encode(errors="surrogateescape")) <= INTERFACE_NAME_BYTES
+        return self._link({"ifname" if fits else "alt_ifname": name})
+
+    def link_at(self, index: int) -> LinkInfo | None:
+        """Find a link by its index."""
+        return self._link({"index": index})
+
+    def sysctl_fingerprint(self, index: int) -> bytes:
+        """Return a link's IPv4 and IPv6 sysctls as the kernel's raw arrays, which are only good for comparing."""
+        (message,) = self.request(wire.LINK, _RTM_LINK + 2, {"index": index, "ext_mask": _RTEXT_FILTER_SKIP_STATS})
+        return parse_sysctls(message)
+
+    def _link(self, selector: Entry) -> LinkInfo | None:
+        wanted = {"ext_mask": _RTEXT_FILTER_SKIP_STATS, **selector}
+        try:
+            return parse_link(self.request(wire.LINK, _RTM_LINK + 2, wanted)[0])
+        except OSError as error:
+            # ERANGE: longer than any name can be. EINVAL: there are no alternative names before Linux 5.5.
+            if error.errno == errno.ENODEV or ("alt_ifname" in wanted and error.errno in (errno.ERANGE, errno.EINVAL)):
+                return None
+            raise
+
+    def add_link(self, name: str, kind: str, **options: Any) -> None:
+        """Create a link. ``options`` are pyroute2's, such as ``link`` (the parent's index) or ``macvlan_mode``."""
+        options = {"ifname": name, "kind": kind, **options}
+        self.request(wire.LINK, _RTM_LINK, wire.new_link(options), _CREATE)
+
+    def set_link(self, index: int, *, up: bool | None = None, **changes: Any) -> None:
+        """Change a link: ``up``, and attributes such as ``ifname``, ``mtu``, ``address``, ``ifalias``, ``master``,
+        ``net_ns_fd`` (with ``ifname``: moved and renamed in one step, so that names in use there do not matter).
+        """
+        entry: Entry = {"index": index, **changes}
+        if up is not None:
+            entry |= {"flags": _IFF_UP if up else 0, "change": _IFF_UP}
+        self.request(wire.LINK, _RTM_SETLINK, entry)
+
+    def delete_link(self, index: int) -> None:
+        """Delete a link."""
+        self.request(wire.LINK, _RTM_LINK + 1, {"index": index})
+
+    def add_altname(self, index: int, name: str) -> None:
+        """Give a link an alternative name."""
+        self.request(wire.LINK, _RTM_NEWLINKPROP, _altname(index, name), _CREATE)
+
+    def delete_altname(self, index: int, name: str) -> None:
+        """Remove an alternative name from a link."""
+        self.request(wire.LINK, _RTM_DELLINKPROP, _altname(index, name))
+
+    def addresses(self, index: int) -> list[Entry]:
+        """List the addresses of a link; with index 0, those of all links."""
+        return self._entries(wire.ADDRESS, _RTM_ADDRESS, {"index": index})
+
+    def add_address(self, entry: Entry, *, replace: bool = False) -> None:
+        """Add an address, or change the one that exists."""
+        self.request(wire.ADDRESS, _RTM_ADDRESS, entry, _REPLACE if replace else _CREATE)
+
+    def delete_address(self, entry: Entry) -> None:
+        """Delete an address."""
+        self.request(wire.ADDRESS, _RTM_ADDRESS + 1, entry)
+
+    def routes(self, index: int, *, where: Prefilter = bool) -> list[Entry]:
+        """List the routes over a link, of all tables; multipath routes among them."""
+        return self._routes({"oif": index}, where)
+
+    def table(self, number: int, *, family: int = socket.AF_UNSPEC, where: Prefilter = bool) -> list[Entry]:
+        """List the routes of one table; none where the table does not exist."""
+        found = []
+        for each in (family,) if family else _FAMILIES:
+            with contextlib.suppress(FileNotFoundError):
+                found += self._routes({"family": each, "table": number}, where)
+        return found
+
+    def default_routes(self, *, type_: int = 0) -> list[Entry]:
+        """List the default routes of all tables; with ``type_``, only those of that type (``RTN_*``)."""
+        requests = ({"family": family, "type": type_} for family in _FAMILIES)
+        return [route for request in requests for route in self._routes(request, _prefilters.is_default_route)]
+
+    def add_route(self, entry: Entry, *, replace: bool = False, append: bool = False) -> None:
+        """Add a route; ``FileExistsError`` when there is one with that destination, table and metric.
+
+        ``replace`` replaces the first such route instead. ``append`` adds the route after them, unless one is equal.
+        """
+        self.request(wire.ROUTE, _RTM_ROUTE, entry, _REPLACE if replace else _APPEND if append else _CREATE)
+
+    def delete_route(self, entry: Entry) -> None:
+        """Delete a route."""
+        self.request(wire.ROUTE, _RTM_ROUTE + 1, entry)
+
+    def rules(self, *, where: Prefilter = bool) -> list[Entry]:
+        """List the policy rules."""
+        return self._entries(wire.RULE, _RTM_RULE, {}, where)
+
+    def add_rule(self, entry: Entry) -> None:
+        """Add a policy rule."""
+        self.request(wire.RULE, _RTM_RULE, entry, _CREATE)
+
+    def delete_rule(self, entry: Entry) -> None:
+        """Delete a policy rule."""
+        self.request(wire.RULE, _RTM_RULE + 1, entry)
+
+    def neighbours(self, index: int, *, where: Prefilter = bool) -> list[Entry]:
+        """List the neighbours of a link."""
+        return self._entries(wire.NEIGHBOUR, _RTM_NEIGHBOUR, {"NDA_IFINDEX": index}, where)
+
+    def proxy_neighbours(self, index: int) -> list[Entry]:
+        """List the addresses for which a link answers ARP or NDP on behalf of others."""
+        return self._entries(wire.NEIGHBOUR, _RTM_NEIGHBOUR, {"NDA_IFINDEX": index, "flags": _NTF_PROXY})
+
+    def add_neighbour(self, entry: Entry) -> None:
+        """Add a neighbour, or change the one that exists."""
+        self.request(wire.NEIGHBOUR, _RTM_NEIGHBOUR, entry, _REPLACE)
+
+    def _routes(self, wanted: Entry, where: Prefilter) -> list[Entry]:
+        return _nexthops.expanded(self, self._entries(wire.ROUTE, _RTM_ROUTE, wanted, where))
+
+    def _entries(self, kind: wire.MessageClass, type_: int, wanted: Entry, where: Prefilter = bool) -> list[Entry]:
+        messages = self.dump(kind, type_ + 2, {"family": socket.AF_UNSPEC} | wanted)
+        return [wire.entry_of(kind, message) for message in filter(_prefilters.is_ip, filter(where, messages))]
+
+
+def _altname(index: int, name: str) -> Entry:
+    return {"index": index, "IFLA_PROP_LIST": {"attrs": [["IFLA_ALT_IFNAME", name]]}}

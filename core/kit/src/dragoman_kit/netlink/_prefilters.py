@@ -1,0 +1,60 @@
+"""Tests on undecoded rtnetlink messages, for what the kernel cannot leave out of a dump.
+
+A node may have a hundred thousand routes, and decoding one takes a hundred times longer than any of these.
+"""
+
+from __future__ import annotations
+
+import ipaddress
+import socket
+import sys
+from collections.abc import Callable
+
+from dragoman_kit.netlink import nlattr
+from dragoman_kit.netlink.wire import Entry
+
+Prefilter = Callable[[bytes], bool]
+
+# Offsets in a message with its netlink header (rtnetlink(7)).
+_FAMILY, _ROUTE_DST_LEN, _ROUTE_PROTO, _ROUTE_TYPE, _ROUTE_ATTRIBUTES = 16, 17, 21, 23, 28
+_NEIGHBOUR_STATE = slice(24, 26)
+
+_PROTO_KERNEL, _TYPE_UNICAST, _NUD_PERMANENT = 2, 1, 0x80
+_RTA_METRICS, _RTA_MULTIPATH = 8, 9
+
+
+def is_ip(message: bytes) -> bool:
+    """Return whether an address, route, rule or neighbour is of IPv4 or IPv6."""
+    return message[_FAMILY] in (socket.AF_INET, socket.AF_INET6)
+
+
+def is_default_route(message: bytes) -> bool:
+    """Return whether a route has no destination."""
+    return message[_ROUTE_DST_LEN] == 0
+
+
+def is_not_local_route(message: bytes) -> bool:
+    """Return False for the local, broadcast and multicast routes that the kernel adds by itself."""
+    return message[_ROUTE_PROTO] != _PROTO_KERNEL or message[_ROUTE_TYPE] == _TYPE_UNICAST
+
+
+def has_hops_or_metrics(message: bytes) -> bool:
+    """Return whether a route has several hops, or metrics such as ``mtu`` and ``cwnd``."""
+    return any(number in (_RTA_METRICS, _RTA_MULTIPATH) for number, _ in nlattr.split(message, _ROUTE_ATTRIBUTES))
+
+
+def may_share_destination(route: Entry) -> Prefilter:
+    """Return a test that passes every route with the destination of that one, and few others."""
+    length, packed = route["dst_len"], ipaddress.ip_address(route["dst"]).packed if "dst" in route else b""
+    return lambda message: message[_ROUTE_DST_LEN] == length and packed in message
+
+
+def is_permanent_neighbour(message: bytes) -> bool:
+    """Return whether a neighbour was added by hand."""
+    return bool(int.from_bytes(message[_NEIGHBOUR_STATE], sys.byteorder) & _NUD_PERMANENT)
+
+
+def mentioning(*values: str | bytes) -> Prefilter:
+    """Return a test for messages that contain one of the values anywhere."""
+    parts = [value.encode(errors="surrogateescape") if isinstance(value, str) else value for value in values]
+    return lambda message: any(map(message.__contains__, parts))

@@ -1,0 +1,80 @@
+"""Framing of netlink attributes (netlink(7)): length, type and value, padded to four bytes."""
+
+from __future__ import annotations
+
+import struct
+from collections.abc import Collection
+from typing import NamedTuple
+
+__all__ = ["pack", "split"]
+
+NESTED = 0x8000
+"""Flag in the type of an attribute whose value consists of attributes."""
+
+_HEADER = struct.Struct("=HH")
+_TYPE_MASK = 0x3FFF
+_MAX_SHAPES = 256
+
+
+def pack(type_: int, *parts: bytes) -> bytes:
+    """Return one attribute whose value is the concatenation of ``parts``."""
+    value = b"".join(parts)
+    return _HEADER.pack(len(value) + 4, type_) + value + bytes(-len(value) % 4)
+
+
+def split(data: bytes, offset: int = 0) -> list[tuple[int, bytes]]:
+    """Return the type, without flags, and the value of each attribute from ``offset`` on."""
+    found = []
+    unpack, last = _HEADER.unpack_from, len(data) - 4
+    while offset <= last:
+        length, type_ = unpack(data, offset)
+        found.append((type_ & _TYPE_MASK, data[offset + 4 : offset + length]))
+        offset += (length + 3) & ~3 or 4
+    return found
+
+
+class _Shape(NamedTuple):
+    headers: struct.Struct
+    expected: tuple[int, ...]
+    values: struct.Struct
+    types: tuple[int, ...]
+
+
+class Selector:
+    """Reads some types of attribute from many similar messages, much faster than ``split``. Thread-safe.
+
+    Messages about links of one kind have their attributes at the same offsets. Such a shape is compiled once into two
+    structs: one checks all headers, and the other reads the wanted values.
+    """
+
+    def __init__(self, types: Collection[int], offset: int = 0) -> None:
+        self._types = types
+        self._offset = offset
+        self._by_length: dict[int, list[_Shape]] = {}
+        self._count = 0
+
+    def select(self, data: bytes) -> tuple[tuple[int, ...], tuple[bytes, ...]]:
+        """Return the types and the values of the wanted attributes, in the message's order."""
+        for shape in self._by_length.get(len(data), ()):
+            if shape.headers.unpack_from(data) == shape.expected:
+                break
+        else:
+            if self._count >= _MAX_SHAPES:
+                self._by_length, self._count = {}, 0
+            self._by_length.setdefault(len(data), []).append(shape := self._compile(data))
+            self._count += 1
+        return shape.types, shape.values.unpack_from(data)
+
+    def _compile(self, data: bytes) -> _Shape:
+        headers = values = "="
+        offset, header_end, value_end, types = self._offset, 0, 0, []
+        for type_, value in split(data, offset):
+            headers += f"{offset - header_end}xI"
+            header_end = offset + 4
+            if type_ in self._types:
+                values += f"{header_end - value_end}x{len(value)}s"
+                value_end = header_end + len(value)
+                types.append(type_)
+            offset = header_end + len(value) + -len(value) % 4
+        check = struct.Struct(headers)
+        return _Shape(check, check.unpack_from(data), struct.Struct(values), tuple(types))

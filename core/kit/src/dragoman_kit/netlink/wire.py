@@ -1,0 +1,102 @@
+"""Conversion between rtnetlink(7) messages and plain JSON objects.
+
+An *entry* is one flattened message: its header fields, and its attributes by lower-case name without prefix
+(``RTA_GATEWAY`` is ``gateway``). It can be stored as JSON and sent again without loss. Where a field and an attribute
+share a name (``table``, ``flags``), the attribute is wider and wins.
+
+A message class is one of pyroute2's. ``LINK``, ``ADDRESS``, ``ROUTE``, ``NEXTHOP``, ``RULE``, ``NEIGHBOUR`` and
+``TRAFFIC_CONTROL`` in this module are such classes; pyroute2 is imported when one of them is first used.
+
+pyroute2 takes 0.1 ms for a small message. Most queries and their answers recur for every claim, so both are cached.
+"""
+
+from __future__ import annotations
+
+import functools
+import importlib
+import struct
+from typing import Any
+
+import msgspec
+
+from dragoman_hookspecs import JsonObject
+from dragoman_kit.netlink import nlattr
+
+__all__ = ["LINK", "TRAFFIC_CONTROL", "decode_attribute", "load"]  # noqa: F822 - from __getattr__
+
+Entry = JsonObject
+MessageClass = Any
+
+TABLE_COMPAT = 252
+"""RT_TABLE_COMPAT: the header's table field when the number needs the wider attribute."""
+
+_CLASSES = ("LINK", "ADDRESS", "ROUTE", "NEXTHOP", "RULE", "NEIGHBOUR", "TRAFFIC_CONTROL")
+_HEADER = struct.Struct("=IHHII")
+_RTM_KINDS, _RTM_GET = 4, 2
+_CACHED_MESSAGES = 256
+
+
+def __getattr__(name: str) -> MessageClass:
+    if name not in _CLASSES:
+        raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
+    return getattr(load(), name)
+
+
+@functools.cache
+def load() -> Any:
+    """Import and return ``pyroute_codec``. Call this at start-up to keep its 0.2 s out of the first request."""
+    return importlib.import_module("dragoman_kit.netlink._pyroute_codec")
+
+
+def decode(kind: MessageClass, data: bytes) -> Any:
+    """Decode one message into an instance of its class."""
+    message = _class(kind)(data)
+    message.decode()
+    return message
+
+
+def decode_attribute(kind: MessageClass, number: int, value: bytes, *, family: int = 0) -> Any:
+    """Decode one attribute of a message of that class. pyroute2 would spend time on each of the others too."""
+    body = bytes([family]).ljust(kind.get_size(), b"\0") + nlattr.pack(number, value)
+    return decode(kind, _HEADER.pack(_HEADER.size + len(body), 0, 0, 0, 0) + body)["attrs"][0][1]
+
+
+def encode(kind: MessageClass, entry: Entry, type_: int, flags: int, sequence: int) -> bytes:
+    """Encode an entry as a request. Keys that the class does not know are left out."""
+    if type_ % _RTM_KINDS == _RTM_GET and all(isinstance(value, int | str) for value in entry.values()):
+        body = _encode_query(_class(kind), *entry.items())
+        return _HEADER.pack(_HEADER.size + len(body), type_, flags, sequence, 0) + body
+    return bytes(load().encode(_class(kind), entry, type_, flags, sequence))
+
+
+def entry_of(kind: MessageClass, data: bytes) -> Entry:
+    """Flatten one message of that class."""
+    length, type_, *_ = _HEADER.unpack_from(data)
+    entry: Entry = msgspec.json.decode(_as_json(kind, _HEADER.pack(length, type_, 0, 0, 0) + data[_HEADER.size :]))
+    return entry
+
+
+def new_link(options: JsonObject) -> Entry:
+    """Return the entry that creates a link, from pyroute2's keywords: ``ifname``, ``kind``, ``link`` and so on."""
+    return dict(load().new_link(options))
+
+
+def narrow(key: str, value: int) -> int:
+    """Return what a one-byte header field holds when an attribute of the same name carries the full value."""
+    return TABLE_COMPAT if key == "table" and value > 0xFF else value & 0xFF
+
+
+def _class(kind: MessageClass) -> MessageClass:
+    """A ``layouts.Layout`` stands for a class."""
+    return kind if isinstance(kind, type) else kind.message_class
+
+
+@functools.lru_cache(maxsize=_CACHED_MESSAGES)
+def _encode_query(kind: MessageClass, *items: tuple[str, int | str]) -> bytes:
+    return bytes(load().encode(kind, dict(items), 0, 0, 0)[_HEADER.size :])
+
+
+@functools.lru_cache(maxsize=_CACHED_MESSAGES)
+def _as_json(kind: MessageClass, data: bytes) -> bytes:
+    """As text, so that every caller gets an entry of its own."""
+    return msgspec.json.encode(load().flatten(decode(kind, data)))

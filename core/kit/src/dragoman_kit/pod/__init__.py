@@ -1,0 +1,14 @@
+"""Move a link into a pod, apply the common parameters and DHCP there, and return the link to the host.
+
+``snapshot`` records the link on the host, ``move_in`` moves and configures it, and ``move_back`` restores the snapshot.
+The module ``source_routing`` keeps a link's routing table in line with addresses that change later.
+"""
+
+from dragoman_kit.host._snapshot import snapshot
+from dragoman_kit.pod._leases import Leases
+from dragoman_kit.pod._links import find_inside, move_in
+from dragoman_kit.pod._neighbours import announce
+from dragoman_kit.pod._restore import move_back
+from dragoman_kit.pod._routing import FALLBACK_METRIC
+
+__all__ = ["FALLBACK_METRIC", "Leases", "announce", "find_inside", "move_back", "move_in", "snapshot"]

@@ -1,0 +1,219 @@
+"""The exchanges of a DHCPv4 client (RFC 2131). ``leases`` decides when to send them.
+
+pyroute2 encodes the requests. Its decoder knows neither split options nor option overload, so replies are parsed here.
+"""
+
+from __future__ import annotations
+
+import ipaddress
+import secrets
+import socket
+import struct
+import threading
+import time
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from typing import Any
+
+from dragoman_kit.pod._packets import BROADCAST, IPV4, PacketSocket, checksum, receive
+
+_DISCOVER, _OFFER, _REQUEST, _DECLINE, _ACK, _NAK, _RELEASE = range(1, 8)
+_SERVER_PORT, _CLIENT_PORT, _UDP = 67, 68, 17
+_HEADER_BYTES, _MIN_BYTES = 28, 300
+_BROADCAST_FLAG = 0x8000
+_NO_ADDRESS, _EVERYONE = "0.0.0.0", "255.255.255.255"  # noqa: S104 - nothing listens on it
+_BOOTREPLY, _COOKIE = b"\x02", bytes([99, 130, 83, 99])
+_YIADDR, _SNAME, _FILE, _MAGIC, _OPTIONS = slice(16, 20), slice(44, 108), slice(108, 236), slice(236, 240), 240
+_PAD, _MASK, _ROUTER, _LEASE_TIME, _OVERLOAD, _TYPE, _SERVER_ID, _MESSAGE = 0, 1, 3, 51, 52, 53, 54, 56
+_RENEWAL_TIME, _REBINDING_TIME, _CLASSLESS_ROUTES, _END = 58, 59, 121, 255
+_REQUESTED = [_MASK, _CLASSLESS_ROUTES, _ROUTER, _LEASE_TIME, _RENEWAL_TIME, _REBINDING_TIME]
+_MIN_REPLY_BYTES, _MAX_REPLY_BYTES = 576, 1500
+_RETRANSMIT_SECONDS, _STOP_SECONDS = 1.0, 0.2
+_MIN_LEASE_SECONDS = 4
+
+
+class LeaseRefused(Exception):
+    """The server answered DHCPNAK: the address must not be used any more."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Lease:
+    """An address in CIDR form and its routes, each a destination and a gateway ("" for on-link).
+
+    Times are those of ``time.monotonic``, which all processes of one boot share.
+    """
+
+    address: str
+    routes: Sequence[Sequence[str]]
+    server: str
+    server_mac: str
+    renew_at: float
+    rebind_at: float
+    expires_at: float
+
+    @property
+    def ip(self) -> str:
+        """The address without its prefix length."""
+        return self.address.partition("/")[0]
+
+
+def open_socket(name: str) -> PacketSocket:
+    """Open a socket for DHCP on a link of the calling thread's namespace."""
+    return PacketSocket(name, IPV4, {0: 0x45, 9: _UDP, 22: 0, 23: _CLIENT_PORT})
+
+
+@dataclass(frozen=True, slots=True)
+class Client:
+    """``client_id`` empty: the MAC identifies the client. ``broadcast``: ask servers to broadcast their offers.
+
+    Servers leave out the options that do not fit into ``mtu`` bytes.
+    Methods raise ``OSError``; ``TimeoutError`` if there is no usable answer in time or ``stopped`` is set.
+    """
+
+    socket: PacketSocket
+    client_id: str
+    broadcast: bool
+    stopped: threading.Event
+    mtu: int = _MIN_REPLY_BYTES
+
+    def acquire(self, seconds: float, preferred: str | None = None) -> Lease:
+        """Get a new lease, for the ``preferred`` address if the server agrees. Also raises ``LeaseRefused``."""
+        deadline, xid = time.monotonic() + seconds, secrets.randbits(32)
+        discover = self._packet(xid, _DISCOVER, requested_ip=preferred, **self._wishes())
+        offer = self._exchange(xid, discover, BROADCAST, _OFFER, deadline)
+        request = self._packet(xid, _REQUEST, requested_ip=offer.ip, server_id=offer.server, **self._wishes())
+        return self._exchange(xid, request, BROADCAST, _ACK, deadline + _RETRANSMIT_SECONDS, offer.server)
+
+    def renew(self, lease: Lease, seconds: float) -> Lease:
+        """Extend a lease with its server, or with any after the rebinding time. Also raises ``LeaseRefused``."""
+        now, xid = time.monotonic(), secrets.randbits(32)
+        to, mac = (lease.server, bytes.fromhex(lease.server_mac)) if now < lease.rebind_at else (_EVERYONE, BROADCAST)
+        request = self._packet(xid, _REQUEST, lease.ip, to, **self._wishes())
+        return self._exchange(xid, request, mac, _ACK, now + seconds)
+
+    def release(self, lease: Lease) -> None:
+        """Return the address to the server."""
+        packet = self._packet(secrets.randbits(32), _RELEASE, lease.ip, lease.server, server_id=lease.server)
+        self.socket.send(packet, bytes.fromhex(lease.server_mac))
+
+    def decline(self, lease: Lease) -> None:
+        """Report that another host uses the address."""
+        packet = self._packet(secrets.randbits(32), _DECLINE, requested_ip=lease.ip, server_id=lease.server)
+        self.socket.send(packet, BROADCAST)
+
+    def _wishes(self) -> dict[str, Any]:
+        return {"parameter_list": _REQUESTED, "max_msg_size": min(max(self.mtu, _MIN_REPLY_BYTES), _MAX_REPLY_BYTES)}
+
+    def _exchange(
+        self, xid: int, packet: bytes, mac: bytes, expected: int, deadline: float, server: str | None = None
+    ) -> Lease:
+        send_at = began = time.monotonic()
+        while (now := time.monotonic()) < deadline and not self.stopped.is_set():
+            if now >= send_at:
+                self.socket.send(packet, mac)
+                send_at = now + _RETRANSMIT_SECONDS
+            for _, payload, sender in receive([self.socket], min(deadline - now, _STOP_SECONDS)):
+                message = payload[_HEADER_BYTES : int.from_bytes(payload[2:4])]
+                if message[4:8] == xid.to_bytes(4) and (lease := parse_reply(message, expected, sender, began, server)):
+                    return lease
+        raise TimeoutError("no DHCP server answered; check the server and the VLAN")
+
+    def _packet(self, xid: int, type_: int, source: str = _NO_ADDRESS, to: str = _EVERYONE, **options: Any) -> bytes:
+        mac = self.socket.mac.hex(":")
+        client_id = {"type": 0, "key": self.client_id.encode()} if self.client_id else {"type": 1, "key": mac}
+        options = {"message_type": type_, "client_id": client_id} | {k: v for k, v in options.items() if v}
+        flags = _BROADCAST_FLAG if self.broadcast and source == _NO_ADDRESS else 0
+        message = {"xid": xid, "flags": flags, "ciaddr": source, "chaddr": mac, "options": options}
+        body = _encode(message).ljust(_MIN_BYTES, b"\0")
+        start = struct.pack("!BBHIBB", 0x45, 0, _HEADER_BYTES + len(body), 0, 64, _UDP)
+        addresses = socket.inet_aton(source) + socket.inet_aton(to)
+        udp = struct.pack("!HHHH", _CLIENT_PORT, _SERVER_PORT, 8 + len(body), 0)
+        return start + checksum(start + addresses) + addresses + udp + body
+
+
+def parse_reply(data: bytes, expected: int, sender: bytes, began: float, server: str | None = None) -> Lease | None:
+    """Return the lease in a message of the ``expected`` type; None if it is another, malformed, or not from ``server``.
+
+    The lease's times count from ``began``. Raises ``LeaseRefused`` for a DHCPNAK in place of a DHCPACK.
+    """
+    try:
+        options = _options(data)
+        type_, replier = options[_TYPE][0], _address(options[_SERVER_ID])
+        if server not in (None, replier):
+            return None
+        if type_ == _NAK and expected == _ACK:
+            text = options.get(_MESSAGE, b"").rstrip(b"\0").decode(errors="replace")
+            raise LeaseRefused(f"DHCP server {replier} refused the request: {text!r}")
+        return _lease(_address(data[_YIADDR]), options, sender, began) if type_ == expected else None
+    except (ValueError, LookupError):
+        return None
+
+
+def _options(data: bytes) -> dict[int, bytes]:
+    """Return the options of a reply by code. The parts of a split one are joined in the order of RFC 3396."""
+    if data[:1] != _BOOTREPLY or data[_MAGIC] != _COOKIE:
+        raise ValueError("not a DHCP reply")
+    options: dict[int, bytes] = {}
+    _read_field(data[_OPTIONS:], options)
+    overload = int.from_bytes(options.get(_OVERLOAD, b"")[:1])
+    for bit, field in ((1, _FILE), (2, _SNAME)):
+        if overload & bit:
+            _read_field(data[field], options)
+    return options
+
+
+def _read_field(field: bytes, options: dict[int, bytes]) -> None:
+    while (field := field.lstrip(bytes([_PAD]))) and (code := field[0]) != _END:
+        end = 2 + field[1]
+        if end > len(field):
+            raise ValueError(f"option {code} is truncated")
+        options[code] = options.get(code, b"") + field[2:end]
+        field = field[end:]
+
+
+def _address(value: bytes) -> str:
+    """Return the first address of an option. Servers also repeat options that have a single value."""
+    return str(ipaddress.IPv4Address(value[:4]))
+
+
+def _seconds(value: bytes) -> int:
+    if len(value) < 4:
+        raise ValueError("a time has four bytes")
+    return int.from_bytes(value[:4])
+
+
+def _lease(ip: str, options: dict[int, bytes], sender: bytes, began: float) -> Lease | None:
+    address = ipaddress.IPv4Interface(f"{ip}/{_address(options[_MASK]) if _MASK in options else 32}")
+    if address.ip.is_unspecified or address.ip.is_multicast or address.ip.is_loopback:
+        return None
+    seconds = max(_seconds(options[_LEASE_TIME]), _MIN_LEASE_SECONDS)
+    rebind = min(_seconds(options.get(_REBINDING_TIME) or bytes(4)) or seconds, seconds * 7 / 8)
+    renew = min(_seconds(options.get(_RENEWAL_TIME) or bytes(4)) or seconds / 2, rebind)
+    # RFC 3442: classless routes replace the router option.
+    routes = list(_classless_routes(options.get(_CLASSLESS_ROUTES, b"")))
+    if not routes and any(options.get(_ROUTER, b"")[:4]):
+        routes = [("0.0.0.0/0", _address(options[_ROUTER]))]
+    return Lease(
+        address=str(address),
+        routes=routes,
+        server=_address(options[_SERVER_ID]),
+        server_mac=sender.hex(),
+        renew_at=began + renew,
+        rebind_at=began + rebind,
+        expires_at=began + seconds,
+    )
+
+
+def _classless_routes(data: bytes) -> Iterator[tuple[str, str]]:
+    while data:
+        end = 1 + (data[0] + 7) // 8
+        network = ipaddress.IPv4Network((data[1:end].ljust(4, b"\0"), data[0]), strict=False)
+        gateway = ipaddress.IPv4Address(data[end : end + 4])
+        yield str(network), "" if gateway.is_unspecified else str(gateway)
+        data = data[end + 4 :]
+
+
+def _encode(content: dict[str, Any]) -> bytes:
+    from pyroute2.dhcp.dhcp4msg import dhcp4msg  # noqa: PLC0415 - commands that load plugins must not import pyroute2
+
+    return bytes(dhcp4msg(content).encode().buf)

@@ -1,0 +1,44 @@
+"""Adapt the addresses, routes and rules in a link's snapshot to the pod that inherits them."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+
+from dragoman_hookspecs import JsonObject, Parameters
+from dragoman_kit.netlink import Entry, _configure
+
+_IFA_F_NOPREFIXROUTE = 0x200
+
+
+def address(entry: Entry, former: JsonObject, parameters: Parameters) -> Entry:
+    """Return a host address for the pod."""
+    # A label starts with the name that the link had on the host.
+    result = {"local": entry["address"]} | {key: value for key, value in entry.items() if key != "label"}
+    if "routes" not in parameters.inherit and any(_configure.is_subnet_route(each, entry) for each in former["routes"]):
+        # NetworkManager added the subnet route in the kernel's place. That route stays behind, so the kernel must.
+        result["flags"] &= ~_IFA_F_NOPREFIXROUTE
+    return result
+
+
+def route(entry: Entry, former_index: int, local: Collection[str]) -> Entry:
+    """Return a host route without a source that the pod lacks and without hops over other links."""
+    result = {key: value for key, value in entry.items() if key != "prefsrc" or value in local}
+    if "multipath" in entry:
+        result["multipath"] = [hop for hop in entry["multipath"] if hop["oif"] == former_index]
+    return result
+
+
+def rules(former: JsonObject, parameters: Parameters) -> list[Entry]:
+    """Return the rules that lead to the tables of inherited routes. A VRF takes all routes and needs none."""
+    if "routes" not in parameters.inherit or parameters.vrf:
+        return []
+    tables = {entry["table"] for entry in former["routes"]}
+    names = {"lo": "lo"} | dict.fromkeys(
+        (former["name"], *former.get("altnames", ())), parameters.pod_if_name or former["name"]
+    )
+    return [
+        entry | {key: names[entry[key]] for key in ("iifname", "oifname") if key in entry}
+        for entry in former["rules"]
+        # The host's other links do not exist in the pod, or are different links of the same name.
+        if entry["table"] in tables and all(entry.get(key, "lo") in names for key in ("iifname", "oifname"))
+    ]

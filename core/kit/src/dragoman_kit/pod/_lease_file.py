@@ -1,0 +1,60 @@
+"""The file in which one DHCP lease outlives the agent."""
+
+from __future__ import annotations
+
+import dataclasses
+import json
+from collections.abc import Sequence
+from dataclasses import dataclass
+from pathlib import Path
+
+from dragoman_hookspecs import Netns
+from dragoman_kit import files
+from dragoman_kit.netlink import Entry
+from dragoman_kit.pod._dhcp import Lease
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class LeasedLink:
+    """A link in a pod that uses DHCP. ``routes`` are its own IPv4 routes, which the kernel drops with the address.
+
+    ``host_ip`` is the address that the host had leased for the link. It is asked for first, and never released,
+    because the host gets it back.
+    """
+
+    identity: str
+    target: Netns
+    index: int
+    client_id: str
+    table: int
+    routes: Sequence[Entry]
+    detect_conflicts: bool
+    probe_on: int | None
+    host_ip: str | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class StoredLease:
+    """``applied``: whether the pod has got the lease's routes; None in the files of versions that did not record it."""
+
+    link: LeasedLink
+    lease: Lease
+    applied: bool | None
+
+
+def write(path: Path, stored: StoredLease) -> None:
+    """Replace the file. Raises ``OSError``."""
+    content = dataclasses.asdict(stored)
+    content["host_ip"] = content["link"].pop("host_ip")  # Earlier versions accept new keys only at the top.
+    files.write_atomic(path, json.dumps(content).encode(), durable=False)  # No pod survives a power loss.
+
+
+def read(path: Path) -> StoredLease:
+    """Read the file. Raises ``OSError``, or ``ValueError`` if it is damaged."""
+    content = json.loads(path.read_bytes())
+    try:
+        link = content["link"] | {"target": Netns(**content["link"]["target"]), "host_ip": content.get("host_ip")}
+        lease = content["lease"] | {"routes": [tuple(route) for route in content["lease"]["routes"]]}
+        return StoredLease(link=LeasedLink(**link), lease=Lease(**lease), applied=content.get("applied"))
+    except (KeyError, TypeError) as error:
+        raise ValueError(f"it is not a lease: {error!r}") from None

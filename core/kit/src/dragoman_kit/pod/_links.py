@@ -1,0 +1,160 @@
+"""Move a link into a pod's network namespace.
+
+These functions run in the calling thread's namespace, the host's. ``snapshot`` records the link's state on the host,
+``pod_link`` configures it in the pod, and ``restore`` brings it back.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import ipaddress
+import time
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+
+from dragoman_hookspecs import (
+    Attached,
+    AttachPending,
+    DeviceError,
+    HostPaths,
+    JsonObject,
+    Link,
+    Netns,
+    Parameters,
+    Record,
+    rules,
+)
+from dragoman_hookspecs.parameter_rules import MAX_ADDRESSES
+from dragoman_kit import netns
+from dragoman_kit.host import _lifetimes, identity, multipath
+from dragoman_kit.host._snapshot import find_unchanged, remnant
+from dragoman_kit.netlink import LinkInfo, Netlink, step
+from dragoman_kit.pod._leases import Leases
+from dragoman_kit.pod._pod_link import PodLink
+from dragoman_kit.pod._restore import move_back
+
+_SCOPE_LINK = 253
+
+
+def move_in(
+    former: JsonObject,
+    parameters: Parameters,
+    target: Netns,
+    *,
+    host: HostPaths | None = None,
+    leases: Leases | None = None,
+    gateways: Sequence[str] = (),
+) -> Attached:
+    """Move a link into a namespace under its final name and apply the parameters.
+
+    ``former`` is the result of ``snapshot``. The parameter ``dhcp`` needs ``leases``. Only that parameter and
+    ``detect_conflicts`` wait for the network. ``gateways`` are those of ``AssignedAddresses``.
+
+    Raises ``LinkMissing``, ``ForeignLink``, or ``DeviceError`` with the step that failed. After a failure the link is
+    restored on the host; if that fails too, the error has a note.
+
+    After ``AttachPending`` the link stays up in the pod and waits for its lease, because a switch port with spanning
+    tree starts over whenever the link goes down. Call again with the same arguments, or give up with ``move_back``.
+    """
+    name = parameters.pod_if_name or former["name"]
+    if fault := rules.interface_name(name):
+        raise DeviceError(f"link {former['name']} cannot go into the pod: {fault}")
+    _lifetimes.check_inherit(former, parameters)
+    host = host or HostPaths()
+    with step(f"attach link {former['name']}"), contextlib.ExitStack() as stack:
+        with step(f"open the network namespace of the pod for link {former['name']}"):
+            handle = stack.enter_context(netns.opened(target))
+        inside = stack.enter_context(Netlink.inside(handle))
+
+        def in_pod(probe_on: int | None) -> PodLink:
+            link = _in_pod(inside, name)
+            return PodLink(inside, link, former, parameters, target, handle, host.proc, probe_on, gateways)
+
+        if parameters.dhcp and leases and (waiting := leases.pending(former["identity"], target)):
+            with _undone_on_error(former, parameters, target, host, leases):
+                return _describe(inside, in_pod(waiting.probe_on).finish(leases, waiting.table))
+        outside = stack.enter_context(Netlink())
+        link = _check_on_host(outside, former, parameters)
+        with _undone_on_error(former, parameters, target, host, leases):
+            with step(f"move link {link.name} into the pod as {name}"):
+                multipath.withdraw(outside, link.index)
+                if name in link.altnames:
+                    outside.delete_altname(link.index, name)
+                outside.set_link(link.index, net_ns_fd=handle, ifname=name)
+            # The answer to an ARP probe has no destination address, so only an ipvlan link's parent receives it.
+            return _describe(inside, in_pod(link.lower if link.kind == "ipvlan" else None).configure(leases))
+
+
+@contextlib.contextmanager
+def _undone_on_error(
+    former: JsonObject, parameters: Parameters, target: Netns, host: HostPaths, leases: Leases | None
+) -> Iterator[None]:
+    try:
+        yield
+    except AttachPending:
+        raise
+    except BaseException as error:
+        try:
+            move_back(former, target, host=host, parameters=parameters, leases=leases)
+        except (DeviceError, OSError) as undoing:
+            error.add_note(f"and undoing it failed: {undoing}")
+        raise
+
+
+def current(record: Record, leases: Leases) -> Attached | None:
+    """Return what the pod sees if its DHCP address is no longer the one in ``record.attached``, else None.
+
+    While the link has no valid lease, the result has no address from DHCP. This does not ask the kernel, so what the
+    workload did to its link is not reported.
+    """
+    parameters, former, attached = record.allocation.parameters, record.snapshot, record.attached
+    if not (parameters.dhcp and former and attached) or (lease := leases.lease(former["identity"])) is None:
+        return None
+    inherited = _lifetimes.inherited(former, parameters, "addresses")
+    static = {address.partition("/")[0] for address in parameters.addresses} | set(map(_lifetimes.ip_of, inherited))
+    ips = [ip for ip in attached.ips if ":" in ip or ip.partition("/")[0] in static]
+    if time.monotonic() < lease.expires_at:
+        ips = [lease.address, *ips][:MAX_ADDRESSES]
+    return None if set(ips) == set(attached.ips) else replace(attached, ips=tuple(ips))
+
+
+def _check_on_host(outside: Netlink, former: JsonObject, parameters: Parameters) -> LinkInfo:
+    link = find_unchanged(outside, former) or identity.require(outside, former["identity"], former["name"])
+    if parameters.mac and identity.hangs_on_mac(former["identity"], link):
+        raise DeviceError(f"the MAC of link {link.name} cannot be changed: it has no other identity; leave out mac")
+    return link
+
+
+def find_inside(link: Link, target: Netns) -> tuple[JsonObject, Attached] | None:
+    """Find a link inside a namespace by its identity; None where it, or the namespace, is not there.
+
+    Returns a partial snapshot for ``move_back``, and what the pod sees.
+    Raises ``ForeignLink`` where several links claim the identity, or ``DeviceError``.
+    """
+    with step(f"look for link {link.name} in {target.path}"), contextlib.ExitStack() as stack:
+        try:
+            handle = stack.enter_context(netns.opened(target))
+        except FileNotFoundError:
+            return None
+        inside = stack.enter_context(Netlink.inside(handle))
+        found = identity.find(inside.links(), link.identity)
+        return (remnant(link, found), _describe(inside, found)) if found else None
+
+
+def _in_pod(inside: Netlink, name: str) -> LinkInfo:
+    link = inside.link(name)
+    if link is None:
+        raise DeviceError(f"link {name} vanished from the pod while it was configured")
+    return link
+
+
+def _describe(inside: Netlink, link: LinkInfo) -> Attached:
+    with step(f"read link {link.name} in the pod"):
+        addresses = inside.addresses(link.index)
+    ips = [
+        str(ipaddress.ip_interface(f"{entry.get('local', entry['address'])}/{entry['prefixlen']}"))
+        for entry in addresses
+        if entry["scope"] != _SCOPE_LINK
+    ]
+    # Inherited and autoconfigured addresses can exceed what a claim's status holds.
+    return Attached(interface=link.name, mac=link.mac, ips=tuple(ips[:MAX_ADDRESSES]))

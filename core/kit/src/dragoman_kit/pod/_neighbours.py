@@ -1,0 +1,128 @@
+"""Probe for addresses that are already in use, and announce new ones (RFC 5227, RFC 4861, RFC 4862).
+
+The functions work on an Ethernet link in the namespace ``target``. Addresses may have a prefix length.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import errno
+import ipaddress
+import struct
+import threading
+import time
+from collections.abc import Iterator, Sequence
+
+from dragoman_hookspecs import DeviceError, Netns
+from dragoman_kit import netns
+from dragoman_kit.netlink import LinkInfo, Netlink
+from dragoman_kit.pod._packets import ARP, BROADCAST, IPV6, PacketSocket, checksum, receive
+
+# RFC 5227 takes up to nine seconds. Hosts in a data centre answer within milliseconds, and a pod is waiting.
+_PROBES, _PROBE_SECONDS = 3, 0.1
+_CARRIER_SECONDS, _POLL_SECONDS = 8.0, 0.1
+
+_ARP_REQUEST = struct.pack("!HHBBH", 1, 0x0800, 6, 4, 1)
+_ICMPV6, _SOLICITATION, _ADVERTISEMENT = 58, 135, 136
+_ROUTER, _OVERRIDE = 0x80, 0x20
+_TARGET_MAC_OPTION = b"\x02\x01"
+_ALL_NODES = ipaddress.ip_address("ff02::1").packed
+_SOLICITED_NODES = ipaddress.ip_address("ff02::1:ff00:0").packed[:13]
+
+
+class AddressConflict(DeviceError):
+    """Another host on the link's network uses the address."""
+
+
+def is_ethernet(link: LinkInfo) -> bool:
+    """Return whether the link has a six-byte MAC."""
+    return (link.mac or "").count(":") == 5
+
+
+def probe(target: Netns, index: int, addresses: Sequence[str], *, host_link: int | None = None) -> None:
+    """Wait for carrier, then check for 0.3 s that no other host has one of the addresses.
+
+    The probes leave through the link ``index`` in ``target``, or through ``host_link`` in the calling thread's
+    namespace. Raises ``AddressConflict`` with the address and the other host's MAC, ``DeviceError`` or ``OSError``.
+    """
+    if host_link:
+        target, index = netns.own(), host_link
+    link = _wait_for_carrier(target, index)
+    if link is None:
+        raise OSError(errno.ENOLINK, "it has no carrier; check the cable")
+    if not is_ethernet(link):
+        raise DeviceError(f"link {link.name} is not Ethernet, so address conflicts cannot be detected on it")
+    with _sockets(target, link, addresses) as sockets:
+        for _ in range(_PROBES):
+            for ip, socket in sockets.items():
+                if socket.protocol == ARP:
+                    socket.send(_ARP_REQUEST + socket.mac + bytes(10) + ip, BROADCAST)
+                else:
+                    _send_icmp(socket, bytes(16), _SOLICITED_NODES + ip[13:], _SOLICITATION, bytes(4) + ip)
+            for protocol, payload, mac in receive(list(sockets.values()), _PROBE_SECONDS):
+                claimed = payload[14:18] if protocol == ARP else payload[48:64]
+                if claimed in sockets:
+                    raise AddressConflict(
+                        f"address {ipaddress.ip_address(claimed)} is already used by {mac.hex(':')} on the network of "
+                        f"link {link.name}; choose another address, or exclude this one from its pool"
+                    )
+
+
+def announce(target: Netns, link: LinkInfo, addresses: Sequence[str], *, router: bool = False) -> None:
+    """Send a gratuitous ARP request or an unsolicited neighbour advertisement for each address. Raises ``OSError``."""
+    flags = bytes([_OVERRIDE | (_ROUTER if router else 0), 0, 0, 0])
+    with _sockets(target, link, addresses) as sockets:
+        for ip, socket in sockets.items():
+            if socket.protocol == ARP:
+                socket.send(_ARP_REQUEST + socket.mac + ip + bytes(6) + ip, BROADCAST)
+            else:
+                _send_icmp(socket, ip, _ALL_NODES, _ADVERTISEMENT, flags + ip + _TARGET_MAC_OPTION + socket.mac)
+
+
+def announce_on_carrier(target: Netns, index: int, addresses: Sequence[str], *, router: bool = False) -> None:
+    """Announce in the background once the link in ``target`` has carrier, which takes hardware some seconds."""
+
+    def run() -> None:
+        with contextlib.suppress(OSError):  # The pod may end meanwhile.
+            if link := _wait_for_carrier(target, index):
+                time.sleep(_POLL_SECONDS)  # The kernel starts the link's queues just after it reports carrier.
+                announce(target, link, addresses, router=router)
+
+    threading.Thread(target=run, name="announce", daemon=True).start()
+
+
+def _wait_for_carrier(target: Netns, index: int) -> LinkInfo | None:
+    deadline = time.monotonic() + _CARRIER_SECONDS
+    while time.monotonic() < deadline:
+        # Opened for each look, because a socket would keep the namespace of a deleted pod alive.
+        with netns.opened(target) as handle, Netlink.inside(handle) as netlink:
+            link = netlink.link_at(index)
+        if link is None or link.carrier:
+            return link
+        time.sleep(_POLL_SECONDS)
+    return None
+
+
+@contextlib.contextmanager
+def _sockets(target: Netns, link: LinkInfo, addresses: Sequence[str]) -> Iterator[dict[bytes, PacketSocket]]:
+    """Yield the socket for each packed address; those of one family share it."""
+    ips = [ipaddress.ip_interface(address).ip for address in addresses]
+    with netns.opened(target) as handle, netns.entered(handle), contextlib.ExitStack() as stack:
+        sockets = {}
+        if any(ip.version == 4 for ip in ips):
+            sockets[4] = stack.enter_context(PacketSocket(link.name, ARP, {}))
+        if any(ip.version == 6 for ip in ips):
+            sockets[6] = stack.enter_context(PacketSocket(link.name, IPV6, {6: _ICMPV6, 40: _ADVERTISEMENT}))
+            sockets[6].join(link.index, _group_mac(_ALL_NODES))
+        yield {ip.packed: sockets[ip.version] for ip in ips}
+
+
+def _send_icmp(socket: PacketSocket, source: bytes, group: bytes, type_: int, body: bytes) -> None:
+    length, start = 4 + len(body), bytes([type_, 0])
+    check = checksum(source + group + struct.pack("!II", length, _ICMPV6) + start + body)
+    header = struct.pack("!IHBB", 6 << 28, length, _ICMPV6, 255) + source + group
+    socket.send(header + start + check + body, _group_mac(group))
+
+
+def _group_mac(group: bytes) -> bytes:
+    return b"\x33\x33" + group[12:]

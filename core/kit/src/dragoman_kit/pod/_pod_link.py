@@ -1,0 +1,251 @@
+"""Apply the common parameters to a link that has just been moved into a pod."""
+
+from __future__ import annotations
+
+import contextlib
+import socket
+from collections.abc import Sequence
+from dataclasses import dataclass
+from pathlib import Path
+
+from dragoman_hookspecs import DeviceError, JsonObject, Netns, Parameters, json_key
+from dragoman_kit import netns
+from dragoman_kit.hardware import _ethtool
+from dragoman_kit.host import _lifetimes, tags
+from dragoman_kit.netlink import Entry, LinkInfo, Netlink, _configure, _ebpf, step, sysctl
+from dragoman_kit.netlink._linkinfo import OFFLOAD_SIZES
+from dragoman_kit.pod import (
+    _cluster_routes,
+    _inherited,
+    _neighbours,
+    _routing,
+    _shaping,
+    _shared_subnets,
+    source_routing,
+)
+from dragoman_kit.pod._lease_file import LeasedLink
+from dragoman_kit.pod._leases import Leases
+
+_NUD_PERMANENT = 0x80
+_IFF_PROMISC, _IFF_ALLMULTI = 0x100, 0x200
+
+
+@dataclass(slots=True)
+class PodLink:
+    """A link that is still down. ``netlink``, ``target`` and the descriptor ``handle`` are the pod's namespace.
+
+    ``probe_on`` is the index of a host link that sends the conflict probes in this link's place. ``gateways`` are
+    those of the address provider.
+    """
+
+    netlink: Netlink
+    link: LinkInfo
+    former: JsonObject
+    parameters: Parameters
+    target: Netns
+    handle: int
+    proc: Path
+    probe_on: int | None
+    gateways: Sequence[str] = ()
+
+    def configure(self, leases: Leases | None) -> LinkInfo:
+        """Apply all parameters and return the link as it is then. Raises ``DeviceError`` with the failed step."""
+        addresses = [_configure.address_entry(address) for address in self.parameters.addresses]
+        inherited = self._inherited_addresses()
+        self._set_link()
+        if self.parameters.rate_limit:
+            _shaping.apply(self.netlink, self.link, self.former["identity"], self.parameters.rate_limit)
+        # Only these steps run inside: a thread started there would keep the namespace alive.
+        with netns.entered(self.handle):
+            self._set_driver()
+            table = self._join_vrf()
+            self._write_sysctls([*addresses, *inherited])
+        # The kernel announces the addresses that a link has when it comes up. Those to be probed must wait.
+        probing = bool(addresses) and self.parameters.detect_conflicts
+        self._add_addresses([] if probing else addresses)
+        self._separate_arp()
+        self._bring_up()
+        if probing:
+            with step(f"detect address conflicts on link {self.link.name}"):
+                _neighbours.probe(self.target, self.link.index, self.parameters.addresses, host_link=self.probe_on)
+            self._add_addresses(addresses)
+        self._add_addresses(inherited)
+        return self.finish(leases, table)
+
+    def finish(self, leases: Leases | None, table: int) -> LinkInfo:
+        """Run the steps of ``configure`` from DHCP on. After ``AttachPending`` this is called again."""
+        routes = self._routes(table)
+        if self.parameters.dhcp:
+            self._acquire_lease(leases, table, routes)
+        if self.parameters.keep_cluster_routes:  # before the default route changes, for a pod that already runs
+            with step(f"keep the cluster's routes on {_routing.CLUSTER_LINK}"):
+                _cluster_routes.keep(self.netlink, self.link.index, self.parameters.cluster_networks)
+        self._add_routing(routes)
+        self._route_by_source()
+        addresses = [_configure.address_entry(address) for address in self.parameters.addresses]
+        self._announce(
+            [*addresses, *self._inherited_addresses()], now=bool(addresses) and self.parameters.detect_conflicts
+        )
+        return self.link
+
+    def _set_link(self) -> None:
+        parameters, link = self.parameters, self.link
+        for what, key, value in (
+            ("the MTU", "mtu", parameters.mtu),
+            ("the MAC", "address", None if (parameters.mac or "").lower() == link.mac else parameters.mac),
+            ("txQueueLength", "txqlen", parameters.tx_queue_length),
+        ):
+            if value is not None:
+                change: JsonObject = {key: value}
+                with step(f"set {what} of link {link.name} to {value}"):
+                    self.netlink.set_link(link.index, **change)
+        for key, flag in (("promiscuous", _IFF_PROMISC), ("all_multicast", _IFF_ALLMULTI)):
+            if (wanted := getattr(parameters, key)) is not None:
+                with step(f"set {json_key(key)} of link {link.name}"):
+                    self.netlink.set_link(link.index, flags=flag if wanted else 0, change=flag)
+        for key in OFFLOAD_SIZES:
+            if (size := getattr(parameters, key)) is None:
+                continue
+            if getattr(link, key) is None:  # The kernel would ignore it silently.
+                raise DeviceError(f"this kernel is too old for {json_key(key)}; remove it from the parameters")
+            with step(f"set {json_key(key)} of link {link.name} to {size}"):
+                self.netlink.set_link(link.index, **{key: size})
+        if parameters.mac:
+            self.link = self.netlink.link_at(link.index) or link
+
+    def _set_driver(self) -> None:
+        if self.parameters.detach_ebpf:
+            with step(f"detach the eBPF programs of link {self.link.name}"):
+                _ebpf.detach_programs(self.netlink, self.link.index)
+        if self.parameters.ethtool:
+            _ethtool.Driver(self.netlink, self.link.name).apply(self.parameters.ethtool)
+
+    def _join_vrf(self) -> int:
+        """Return the table for routes that name none."""
+        if (vrf := self.parameters.vrf) is None:
+            return _routing.MAIN_TABLE
+        with step(f"put link {self.link.name} into VRF {vrf.name}"):
+            table = _routing.join_vrf(self.netlink, self.link.index, vrf)
+            # Otherwise a server that is not bound to the VRF cannot be reached over the link.
+            for name in ("tcp_l3mdev_accept", "udp_l3mdev_accept"):
+                (self.proc / "sys/net/ipv4" / name).write_text("1")
+        return table
+
+    def _write_sysctls(self, addresses: Sequence[Entry]) -> None:
+        parameters, name = self.parameters, self.link.name
+        families = {entry["family"] for entry in addresses}
+        ipv4, ipv6 = {}, {}
+        if socket.AF_INET in families:
+            with contextlib.suppress(DeviceError):  # Plain IPv4 also works with a read-only /proc/sys.
+                sysctl.write(self.proc, "ipv4", name, {"arp_notify": "1"})
+        in_routes = (f"{route.destination}{route.gateway}" for route in parameters.routes)
+        if socket.AF_INET6 in families or any(":" in text for text in in_routes):
+            # Runtimes turn IPv6 off in pods that have no IPv6 address of the cluster.
+            ipv6 = {"disable_ipv6": "0", "ndisc_notify": "1", "keep_addr_on_down": "1"}
+        if parameters.forwarding is not None:
+            ipv4["forwarding"] = value = str(int(parameters.forwarding))
+            folder = self.proc / "sys/net/ipv6/conf" / name
+            ipv6 |= {leaf: value for leaf in ("forwarding", "force_forwarding") if (folder / leaf).exists()}
+        sysctl.write(self.proc, "ipv4", name, {**ipv4, **parameters.interface_sysctl_ipv4})
+        sysctl.write(self.proc, "ipv6", name, {**ipv6, **parameters.interface_sysctl_ipv6})
+        sysctl.write_named(self.proc, name, parameters.pod_sysctls)
+
+    def _separate_arp(self) -> None:
+        """Before the link announces its addresses, other links of its subnet must stop answering for them."""
+        with step(f"read the addresses of the pod of link {self.link.name}"):
+            if not self.parameters.vrf and (peers := _shared_subnets.peers(self.netlink, self.link.index)):
+                _shared_subnets.separate_arp(self.netlink, [self.link.index, *peers])
+
+    def _bring_up(self) -> None:
+        with step(f"bring link {self.link.name} up"):
+            self.netlink.set_link(self.link.index, up=True)
+        if mtu := self.parameters.interface_sysctl_ipv6.get("mtu"):
+            # Getting carrier resets it to the link's MTU. Reading the link makes the kernel finish that first.
+            self.netlink.link_at(self.link.index)
+            with netns.entered(self.handle):
+                sysctl.write(self.proc, "ipv6", self.link.name, {"mtu": mtu})
+
+    def _inherited(self, what: str) -> Sequence[Entry]:
+        return _lifetimes.inherited(self.former, self.parameters, what)
+
+    def _inherited_addresses(self) -> list[Entry]:
+        return [_inherited.address(entry, self.former, self.parameters) for entry in self._inherited("addresses")]
+
+    def _add_addresses(self, entries: Sequence[Entry]) -> None:
+        for entry in entries:
+            with step(f"add address {entry['local']}/{entry['prefixlen']} to link {self.link.name}"):
+                _configure.add_address(self.netlink, self.link.index, entry, detect_duplicates=False)
+
+    def _written_routes(self) -> list[Entry]:
+        """With source routing alone, a default route without a metric serves only the link's own addresses."""
+        routes = [_configure.route_entry(route) for route in self.parameters.routes]
+        if self.parameters.source_routing and not self.parameters.keep_cluster_routes:
+            for route, entry in zip(self.parameters.routes, routes, strict=True):
+                if not entry["dst_len"] and not route.metric and entry["table"] == _routing.MAIN_TABLE:
+                    entry["table"] = source_routing.table_of(self.link.index)
+        return routes
+
+    def _routes(self, table: int) -> list[Entry]:
+        routes = self._written_routes()
+        if inherited := self._inherited("routes"):
+            local = {entry.get("local") or entry["address"] for entry in self.netlink.addresses(self.link.index)}
+            routes += [_inherited.route(entry, self.former["ifindex"], local) for entry in inherited]
+        return _configure.in_order(entry | {"table": table} if self.parameters.vrf else entry for entry in routes)
+
+    def _acquire_lease(self, leases: Leases | None, table: int, routes: Sequence[Entry]) -> None:
+        if leases is None:
+            raise DeviceError(f"the manager of link {self.link.name} does not support dhcp")
+        identity = self.former["identity"]
+        # A created link gets a new random MAC each time, or shares its parent's, so its claim identifies it.
+        by_claim = identity.startswith("tag:") and not self.parameters.mac
+        leased = LeasedLink(
+            identity=identity,
+            target=self.target,
+            index=self.link.index,
+            client_id=f"dragoman-{tags.digest(identity, 24)}" if by_claim else "",
+            table=table,
+            routes=[entry for entry in routes if entry["family"] == socket.AF_INET],
+            detect_conflicts=self.parameters.detect_conflicts,
+            probe_on=self.probe_on,
+            host_ip=_lifetimes.leased_ip(self.former),
+        )
+        with step(f"get an address for link {self.link.name}"):
+            leases.acquire(leased)
+
+    def _add_routing(self, routes: Sequence[Entry]) -> None:
+        for entry in routes:
+            with step(f"add route {_configure.describe_route(entry)} over link {self.link.name}"):
+                _routing.add_route(self.netlink, self.link.index, entry, self.former["ifindex"])
+        for rule in self.parameters.rules:
+            _routing.add_rule(self.netlink, rule)
+        for entry in _inherited.rules(self.former, self.parameters):
+            with step(f"add the inherited rule of priority {entry.get('priority', 0)} to table {entry['table']}"):
+                _configure.add_rule(self.netlink, entry)
+        written = [
+            {"family": socket.AF_INET6 if ":" in each.address else socket.AF_INET, "state": _NUD_PERMANENT}
+            | {"dst": each.address, "lladdr": each.mac}
+            for each in self.parameters.neighbours
+        ]
+        for entry in (*self._inherited("neighbours"), *written):
+            with step(f"add neighbour {entry['dst']} on link {self.link.name}"):
+                _configure.add_neighbour(self.netlink, self.link.index, entry)
+
+    def _route_by_source(self) -> None:
+        """Comes after the written rules, which therefore win over the derived ones of the same priority."""
+        with step(f"set up source routing for link {self.link.name}"):
+            if self.parameters.source_routing or self.parameters.keep_cluster_routes:
+                source_routing.enable(self.netlink, self.link)
+            source_routing.update(self.netlink, self.link.index, gateways=self.gateways, routes=self._written_routes())
+
+    def _announce(self, addresses: Sequence[Entry], *, now: bool) -> None:
+        """Announce where the kernel could not: after a probe, and on hardware, which comes up without carrier."""
+        if not (now or self.link.kind is None) or not _neighbours.is_ethernet(self.link):
+            return
+        ipv4, ipv6 = self.parameters.interface_sysctl_ipv4, self.parameters.interface_sysctl_ipv6
+        notify = {socket.AF_INET: ipv4.get("arp_notify"), socket.AF_INET6: ipv6.get("ndisc_notify")}
+        ips = [entry["local"] for entry in addresses if notify[entry["family"]] != "0"]
+        router = self.parameters.forwarding or ipv6.get("forwarding", "0") != "0"
+        if now:
+            _neighbours.announce(self.target, self.link, ips, router=router)
+        elif ips:
+            _neighbours.announce_on_carrier(self.target, self.link.index, ips, router=router)

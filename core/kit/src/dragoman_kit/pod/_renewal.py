@@ -1,0 +1,259 @@
+"""The DHCP client of one link: a thread that gets a lease, renews it, and keeps the pod in line with it."""
+
+from __future__ import annotations
+
+import contextlib
+import dataclasses
+import logging
+import socket
+import threading
+import time
+from collections.abc import Iterator
+from pathlib import Path
+
+from dragoman_hookspecs import DeviceError, Netns, Route
+from dragoman_kit import files, netns
+from dragoman_kit.netlink import Entry, LinkInfo, Netlink, _configure
+from dragoman_kit.pod import _dhcp, _lease_file, _neighbours, _routing, source_routing
+from dragoman_kit.pod._dhcp import Lease, LeaseRefused
+from dragoman_kit.pod._lease_file import LeasedLink, StoredLease
+
+ACQUIRE_SECONDS = 10.0
+"""How long one attempt waits for a server. Many servers ping an address for up to three seconds before offering it."""
+
+_RENEW_SECONDS = 3.0
+_MIN_DELAY, _MAX_DELAY = 1.0, 60.0
+_DECLINE_DELAY = 10.0  # RFC 2131, section 3.1
+_PROTO_STATIC, _PROTO_DHCP, _ON_LINK = 4, 16, 0x4
+_NO_ANSWER = (
+    "no DHCP server answered yet; the link stays up and the client keeps trying. A spanning-tree port forwards after "
+    "30 to 50 s; if it takes longer, check the cable, the VLAN and the server"
+)
+
+
+class _LinkGone(DeviceError):
+    """The link or its pod no longer exists."""
+
+
+class Renewal(threading.Thread):
+    """Keeps one link supplied with a lease. ``bound`` is set once it has the first; ``problem`` says why it has not."""
+
+    def __init__(
+        self,
+        path: Path,
+        link: LeasedLink,
+        logger: logging.Logger,
+        lease: Lease | None = None,
+        *,
+        applied: bool | None = None,
+    ) -> None:
+        super().__init__(name="dhcp", daemon=True)
+        self.path = path
+        self.link = link
+        self.lease = lease
+        self.problem = _NO_ANSWER
+        self.bound = threading.Event()
+        self.stopped = threading.Event()
+        self._applied = applied
+        self._logger = logger
+        self._began = time.monotonic()
+        if lease is not None:
+            self.bound.set()
+
+    def check(self) -> None:
+        """Raise ``DeviceError`` or ``OSError`` if DHCP can never work on the link."""
+        with self._client():
+            pass
+
+    def run(self) -> None:
+        """Work until ``stopped`` is set or the link is gone."""
+        delay = self._until_due() if self.lease and self._applied is not False else 0
+        while not self.stopped.wait(delay):
+            try:
+                self._refresh()
+                delay = self._until_due()
+            except _LinkGone:
+                # An agent that lacks the mount of the namespaces sees every pod as gone.
+                if Path(self.link.target.path).parent.exists():
+                    files.remove(self.path, durable=False)
+                return
+            except (OSError, DeviceError, LeaseRefused) as error:
+                delay = self._failed(error)
+
+    def release(self, target: Netns | None = None) -> None:
+        """Stop, notify the server if possible, and delete the file."""
+        self.stopped.set()
+        if self.is_alive():
+            self.join()
+        if target is not None and target.cookie == self.link.target.cookie:
+            self.link = dataclasses.replace(self.link, target=target)
+        if lease := self.lease:
+            with contextlib.suppress(OSError, DeviceError), self._client() as (inside, _, client):
+                if lease.ip != self.link.host_ip:
+                    client.release(lease)
+                self._remove_address(inside, lease)
+        files.remove(self.path, durable=False)
+
+    def _until_due(self) -> float:
+        assert self.lease is not None
+        return max(min(self.lease.renew_at, self.lease.expires_at) - time.monotonic(), _MIN_DELAY)
+
+    def _failed(self, error: Exception) -> float:
+        """Report a failed attempt, and return the seconds until the next."""
+        if not isinstance(error, TimeoutError):  # Silence after a conflict or a refusal usually has that cause.
+            self.problem = f"the DHCP client keeps trying: {getattr(error, 'strerror', None) or error}"
+        if self.lease is None:
+            delay = (time.monotonic() - self._began) / 30
+        else:
+            left = self.lease.expires_at - time.monotonic()
+            state = f"expires in {left:.0f} s" if left > 0 else "has ended"
+            if not self.stopped.is_set():
+                self._logger.warning("the DHCP lease of %s %s: %s", self.lease.ip, state, error)
+            delay = abs(left) / 4
+        least = _DECLINE_DELAY if isinstance(error, _neighbours.AddressConflict) else _MIN_DELAY
+        return min(max(delay, least), _MAX_DELAY)
+
+    def _refresh(self) -> None:
+        """Renew the lease, get a new one if it has ended, or finish applying it."""
+        with self._client() as (inside, link, client):
+            old = self.lease
+            if old is None or old.expires_at <= time.monotonic():
+                if old is not None:
+                    self._end(inside, old)
+                new = client.acquire(ACQUIRE_SECONDS, old.ip if old else self.link.host_ip)
+            elif self._applied is False:
+                new = old
+            else:
+                new = self._renew(inside, client, old)
+            if old is not None and old.address == new.address and time.monotonic() < old.expires_at:
+                self._extend(inside, old, new)
+            else:
+                self._bind(inside, link, client, new)
+        self.bound.set()
+
+    def _renew(self, inside: Netlink, client: _dhcp.Client, lease: Lease) -> Lease:
+        try:
+            return client.renew(lease, _RENEW_SECONDS)
+        except LeaseRefused:
+            self._end(inside, lease)
+            raise
+
+    def _end(self, inside: Netlink, lease: Lease) -> None:
+        # Stored first: the next agent would take the missing address of a valid lease for the workload's change.
+        self._store(dataclasses.replace(lease, expires_at=min(lease.expires_at, time.monotonic())), applied=False)
+        self._remove_address(inside, lease)
+        # The kernel keeps the routes if the link has another IPv4 address.
+        self._remove_routes(inside, keep=[])
+        self._update_source_routing(inside)
+
+    def _bind(self, inside: Netlink, link: LinkInfo, client: _dhcp.Client, new: Lease) -> None:
+        """Put an address on the link that it does not have now."""
+        if old := self.lease:
+            self._end(inside, old)
+        if self.link.detect_conflicts:
+            try:
+                _neighbours.probe(self.link.target, link.index, [new.ip], host_link=self.link.probe_on)
+            except _neighbours.AddressConflict:
+                client.decline(new)
+                raise
+        if old and old.address != new.address:
+            self._logger.warning("DHCP changed the address of a pod's link from %s to %s", old.address, new.address)
+        self._store(new, applied=False)
+        self._add_address(inside, new)
+        self._add_routes(inside, new, own=old is not None)
+        _neighbours.announce(self.link.target, link, [new.ip])
+        self._store(new, applied=True)
+
+    def _extend(self, inside: Netlink, old: Lease, new: Lease) -> None:
+        """Update lifetime and routes. What the workload has removed stays so, unless the server changes it."""
+        interrupted = self._applied is False
+        if interrupted or any(entry["address"] == new.ip for entry in inside.addresses(self.link.index)):
+            self._add_address(inside, new)
+            if not self._applied or old.routes != new.routes:
+                self._add_routes(inside, new, own=interrupted)
+        self._store(new, applied=True)
+
+    @contextlib.contextmanager
+    def _client(self) -> Iterator[tuple[Netlink, LinkInfo, _dhcp.Client]]:
+        if not netns.same(self.link.target):
+            raise _LinkGone("the pod ended while its link waited for DHCP")
+        with netns.opened(self.link.target) as handle, Netlink.inside(handle) as inside:
+            link = inside.link_at(self.link.index)
+            if link is None:
+                raise _LinkGone("the link vanished while it waited for DHCP")
+            if not _neighbours.is_ethernet(link):
+                raise DeviceError(f"link {link.name} is not Ethernet and cannot use dhcp")
+            with netns.entered(handle):
+                packets = _dhcp.open_socket(link.name)
+            with packets:
+                # An ipvlan link receives unicast only for addresses that it already has.
+                broadcast = link.kind == "ipvlan"
+                yield inside, link, _dhcp.Client(packets, self.link.client_id, broadcast, self.stopped, link.mtu)
+
+    def _store(self, lease: Lease, *, applied: bool) -> None:
+        self.lease, self._applied = lease, applied
+        try:
+            _lease_file.write(self.path, StoredLease(link=self.link, lease=lease, applied=applied))
+        except OSError as error:
+            # A running pod follows its lease even on a full disk. A new one waits: no later agent would renew it.
+            if not self.bound.is_set():
+                raise
+            self._logger.error("the DHCP lease of %s cannot be stored in %s: %s", lease.ip, self.path, error)  # noqa: TRY400 - no traceback needed
+
+    def _add_address(self, inside: Netlink, lease: Lease) -> None:
+        # Rounded up, so that the kernel never drops an address that still counts as valid here.
+        seconds = min(max(int(lease.expires_at - time.monotonic()), 0) + 2, 0xFFFFFFFF)
+        lifetime = {"cacheinfo": {"ifa_preferred": seconds, "ifa_valid": seconds}, "index": self.link.index}
+        inside.add_address(_configure.address_entry(lease.address) | lifetime, replace=True)
+
+    def _remove_address(self, inside: Netlink, lease: Lease) -> None:
+        with contextlib.suppress(OSError):
+            inside.delete_address(_configure.address_entry(lease.address) | {"index": self.link.index})
+
+    @property
+    def _metric(self) -> int:
+        # The server's default route must not take the pod off the cluster network unasked.
+        return _routing.FALLBACK_METRIC + self.link.index
+
+    def _add_routes(self, inside: Netlink, lease: Lease, *, own: bool) -> None:
+        """Replace the server's routes. With ``own``, also add the claim's, which went with the previous address."""
+        wanted = [
+            _configure.route_entry(
+                Route(destination=to, gateway=via or None, metric=self._metric, table=self.link.table)
+            )
+            | {"proto": _PROTO_DHCP, "flags": _ON_LINK if via else 0}
+            for to, via in lease.routes
+        ]
+        self._remove_routes(inside, keep=wanted)
+        for add, entries in ((_configure.add_route, wanted), (_routing.add_route, self.link.routes if own else ())):
+            for entry in entries:
+                try:
+                    add(inside, self.link.index, entry)
+                except OSError as error:
+                    route = _configure.describe_route(entry)
+                    self._logger.warning("route %s cannot be added with DHCP address %s: %s", route, lease.ip, error)
+        self._update_source_routing(inside)
+
+    def _update_source_routing(self, inside: Netlink) -> None:
+        written = [entry for entry in self.link.routes if entry["proto"] == _PROTO_STATIC]
+        try:
+            source_routing.update(inside, self.link.index, routes=written)
+        except OSError as error:
+            self._logger.warning("source routing cannot follow the DHCP lease of %s: %s", self.link.identity, error)
+
+    def _remove_routes(self, inside: Netlink, *, keep: list[Entry]) -> None:
+        """Remove the routes that any lease of this link has brought, except those in ``keep``."""
+        kept = set(map(_key, keep))
+        for entry in inside.routes(self.link.index):
+            ours = (entry["family"], entry["proto"], entry.get("priority")) == (
+                socket.AF_INET,
+                _PROTO_DHCP,
+                self._metric,
+            )
+            if ours and _key(entry) not in kept:
+                with contextlib.suppress(ProcessLookupError):  # ESRCH: it went with the address meanwhile
+                    inside.delete_route(entry | {"flags": entry["flags"] & _ON_LINK})
+
+
+def _key(route: Entry) -> tuple[object, ...]:
+    return route.get("dst"), route["dst_len"], route.get("gateway")

@@ -1,0 +1,288 @@
+"""Return a link from a pod to the host and restore its snapshot."""
+
+from __future__ import annotations
+
+import contextlib
+import errno
+import logging
+import time
+from collections.abc import Iterable
+from dataclasses import replace
+from typing import Any
+
+from dragoman_hookspecs import DeviceError, ForeignLink, HostPaths, JsonObject, Netns, Parameters
+from dragoman_kit import hardware, netns
+from dragoman_kit.hardware import _driver_settings
+from dragoman_kit.host import _host_routes, _lifetimes, _network_daemons, identity
+from dragoman_kit.host._snapshot import find_unchanged
+from dragoman_kit.netlink import LinkInfo, Netlink, _configure, _ebpf, step, sysctl
+from dragoman_kit.netlink._configure import noting
+from dragoman_kit.netlink._linkinfo import SETTABLE_FLAGS
+from dragoman_kit.pod import _cluster_routes, _inherited, _routing, _shaping, source_routing
+from dragoman_kit.pod._leases import Leases
+
+SPARE_NAME = "dragoman%d"
+"""The name of a returning link whose own name is taken. The kernel fills in a free number."""
+
+_HARDWARE_SECONDS = 2.0
+_POLL_SECONDS = 0.05
+_ATTRIBUTES = (
+    *("mtu", "mac", "broadcast", "alias", "flags", "group", "queue_length"),
+    *("linkmode", "proto_down", "gso_max_segs"),
+)
+_STACKED_KINDS = frozenset({"vlan", "macvlan", "macvtap", "ipvlan", "ipvtap", "macsec"})
+
+_log = logging.getLogger(__name__)
+
+
+def move_back(
+    former: JsonObject,
+    target: Netns | None,
+    *,
+    host: HostPaths | None = None,
+    parameters: Parameters | None = None,
+    leases: Leases | None = None,
+) -> bool:
+    """Move a link to the host and restore everything in its snapshot, ``former``. Return False if the link is gone.
+
+    The link is found by its identity in ``target``, or on the host, where the kernel puts hardware when a namespace is
+    destroyed. With the ``parameters`` and ``leases`` of ``move_in``, its rules, VRF and DHCP lease are removed too.
+    A link that NetworkManager or systemd-networkd had configured is first offered to it, which can take some seconds.
+
+    Raises ``DeviceError`` if hardware has not reappeared yet, or if a setting could not be restored (all others are).
+    Raises ``ForeignLink`` if another link has taken the name; ours is then restored under a spare name. Both can be
+    retried.
+    """
+    with step(f"bring link {former['name']} back to the host"), Netlink() as outside:
+        if leases and parameters and parameters.dhcp:
+            leases.release(former["identity"], target)
+        if target is not None:
+            _fetch(outside, former, target, parameters)
+        link = _on_host(outside, former, host or HostPaths())
+        if link is not None:
+            _restore(outside, link, former, host or HostPaths(), parameters)
+    return link is not None
+
+
+def _fetch(outside: Netlink, former: JsonObject, target: Netns, parameters: Parameters | None) -> None:
+    with contextlib.ExitStack() as stack:
+        try:
+            handle = stack.enter_context(netns.opened(target))
+        except FileNotFoundError:
+            return
+        home = stack.enter_context(netns.opened(netns.own()))
+        if netns.cookie(home) == netns.cookie(handle):
+            return
+        inside = stack.enter_context(Netlink.inside(handle))
+        links = inside.links()
+        if link := _among(links, former):
+            with step(f"move link {link.name} back to the host as {former['name']}"):
+                _delete_stacked(inside, link, links)
+                _driver_settings.restore_link_modes(inside, link, former)
+                _send_home(outside, inside, link, home, former)
+        if parameters and parameters.rate_limit:
+            _shaping.undo(inside, former["identity"])
+        if parameters:
+            _routing.undo(inside, parameters)
+            _routing.remove_rules(inside, _inherited.rules(former, parameters))
+            with contextlib.suppress(OSError):  # as in ``undo``
+                source_routing.prune(inside)
+                if parameters.keep_cluster_routes:
+                    _cluster_routes.prune(inside)
+
+
+def _delete_stacked(inside: Netlink, link: LinkInfo, links: Iterable[LinkInfo]) -> None:
+    """Delete the links that the pod created on top. They would stay connected while the next pod has the link."""
+    for other in links:
+        if other.lower == link.index and other.kind in _STACKED_KINDS and identity.tag_of(other) is None:
+            with contextlib.suppress(OSError):
+                inside.delete_link(other.index)
+
+
+def _send_home(outside: Netlink, inside: Netlink, link: LinkInfo, home: int, former: JsonObject) -> None:
+    name = SPARE_NAME if outside.link(former["name"]) else former["name"]
+    for altname in link.altnames:
+        # A name in use would block the move. The kernel also drops it when a namespace is destroyed.
+        if altname == former["name"] or outside.link(altname):
+            inside.delete_altname(link.index, altname)
+    try:
+        inside.set_link(link.index, net_ns_fd=home, ifname=name)
+    except FileExistsError:
+        # The name was taken meanwhile. The kernel may still have moved the link, without renaming it.
+        if _find(inside, former):
+            inside.set_link(link.index, net_ns_fd=home, ifname=SPARE_NAME)
+
+
+def _on_host(outside: Netlink, former: JsonObject, host: HostPaths) -> LinkInfo | None:
+    """Find the link on the host. Hardware reappears there some time after its namespace was deleted."""
+    if link := find_unchanged(outside, former):
+        return link
+    deadline = time.monotonic() + _HARDWARE_SECONDS
+    while True:
+        # Checked first, so that a link that arrives between the two calls is not taken for gone.
+        away = _is_away(former, host)
+        if (link := _find(outside, former)) or away is False:
+            return link
+        if time.monotonic() >= deadline:
+            break
+        time.sleep(_POLL_SECONDS)
+    if away:
+        address = former["identity"].partition(":")[2]
+        raise DeviceError(f"link {former['name']} ({address}) is not back on the host yet; will retry")
+    return None
+
+
+def _is_away(former: JsonObject, host: HostPaths) -> bool | None:
+    """Return whether the link may still exist in another namespace; None if the snapshot gives no way to check."""
+    if device := former.get("device"):
+        return hardware.has_link_elsewhere(host.sys, device)
+    if former["kind"] is not None:
+        return False
+    sort, _, address = former["identity"].partition(":")
+    return bool((host.sys / "bus/pci/devices" / address / "driver").exists()) if sort == "pci" else None
+
+
+def _find(netlink: Netlink, former: JsonObject) -> LinkInfo | None:
+    return _among(identity.candidates(netlink, former["identity"]), former)
+
+
+def _among(links: Iterable[LinkInfo], former: JsonObject) -> LinkInfo | None:
+    # A VLAN or ipvlan link has its parent's MAC, and must not be mistaken for the parent while that is away.
+    return identity.find((link for link in links if link.kind == former["kind"]), former["identity"], former["mac"])
+
+
+def _restore(
+    outside: Netlink, link: LinkInfo, former: JsonObject, host: HostPaths, parameters: Parameters | None
+) -> None:
+    failures: list[str] = []
+    named = link.name == former["name"] or _rename(outside, link, former)
+    name = former["name"] if named else _find_name(outside, former)
+    link = replace(link, name=name)
+    # First, because an XDP program limits the MTU, the channels and the features.
+    if "programs" in former:
+        with noting(failures, "detach the pod's eBPF programs"):
+            programs = (_ebpf.Program(*program) for program in former["programs"])
+            _ebpf.restore_programs(outside, link, programs, reattach=not (parameters and parameters.detach_ebpf))
+    _restore_attributes(outside, link, former, failures)
+    _restore_altnames(outside, link, former, failures)
+    with noting(failures, f"make it a port of {former['master']}"):
+        _enslave(outside, link, former["master"])
+    unfinished = _driver_settings.restore(outside, link, former, last_attempt=False)
+    for family, leaves in former["sysctls"].items():
+        for leaf, value in leaves.items():
+            with noting(failures, f"set net.{family}.conf.{name}.{leaf}"):
+                sysctl.write(host.proc, family, name, {leaf: value})
+    rest = _offer_to_daemon(outside, link, former)
+    if rest is None:
+        _restore_up_state(outside, link, former, failures)
+    # Some settings depend on later ones or need the link up, and igb rebuilds its RSS table when it comes up.
+    if unfinished or former.get("driver"):
+        failures += _driver_settings.restore(outside, link, former, last_attempt=True)
+    if rest is None:
+        _restore_network(outside, link, former, failures)
+    else:
+        _add_the_rest(outside, link, rest)
+    if failures:
+        raise DeviceError(f"link {former['name']} is back on the host, but Dragoman cannot {'; '.join(failures)}")
+    if not named and not former["identity"].startswith("tag:"):
+        raise ForeignLink(
+            f"link {former['name']} is back on the host as {name}: a foreign link has taken its name; rename that one"
+        )
+
+
+def _restore_attributes(outside: Netlink, link: LinkInfo, former: JsonObject, failures: list[str]) -> None:
+    """Write only what differs: a VF's driver may be forbidden to set a MAC. Older snapshots lack some keys."""
+    for key in _ATTRIBUTES:
+        value = former.get(key)
+        if value is not None and getattr(link, key) != (value.lower() if key == "mac" else value):
+            with noting(failures, f"set {key} to {value}"):
+                try:
+                    outside.set_link(link.index, **_change(key, value))
+                except OSError as error:
+                    # Then no pod has changed it either: an ipvlan link follows its parent's MAC.
+                    if (key, error.errno) != ("mac", errno.EOPNOTSUPP) or not former["identity"].startswith("tag:"):
+                        raise
+    sizes = former.get("offload_sizes", {})
+    if any(size != getattr(link, key) for key, size in sizes.items()):
+        with noting(failures, "restore its GSO and GRO sizes"):
+            outside.set_link(link.index, **sizes)
+
+
+def _offer_to_daemon(outside: Netlink, link: LinkInfo, former: JsonObject) -> JsonObject | None:
+    if not _network_daemons.has_configured(former):
+        return None
+    if link.up:  # It has taken the link already, and does not bring it up again after our rename.
+        outside.set_link(link.index, up=True)
+    return _network_daemons.hand_over(outside, link.index, former)
+
+
+def _restore_up_state(outside: Netlink, link: LinkInfo, former: JsonObject, failures: list[str]) -> None:
+    if dead_hops := former.get("dead_hops"):
+        # The kernel takes a hop only over a link that is up. It carried no traffic, so a failure is not worth a retry.
+        with contextlib.suppress(OSError):
+            outside.set_link(link.index, up=True)
+            _restore_network(outside, link, former | {"routes": dead_hops}, [])
+    with noting(failures, f"bring it {'up' if former['up'] else 'down'}"):
+        outside.set_link(link.index, up=former["up"])
+
+
+def _add_the_rest(outside: Netlink, link: LinkInfo, rest: JsonObject) -> None:
+    """Add what the daemon does not know. It may not fit the link's new addresses, and then never will."""
+    failures: list[str] = []
+    _restore_network(outside, link, rest, failures)
+    if failures:
+        _log.warning("link %s is back with its network daemon, but Dragoman cannot %s", link.name, "; ".join(failures))
+
+
+def _restore_network(outside: Netlink, link: LinkInfo, former: JsonObject, failures: list[str]) -> None:
+    former = _lifetimes.aged(former)
+    for entry in former["addresses"]:
+        with noting(failures, f"add address {entry['address']}/{entry['prefixlen']}"):
+            _configure.add_address(outside, link.index, entry, detect_duplicates=True)
+    _host_routes.restore(outside, link.index, former, failures)
+    for entry in (*former["neighbours"], *former.get("proxies", ())):
+        with noting(failures, f"add neighbour {entry['dst']}"):
+            _configure.add_neighbour(outside, link.index, entry)
+
+
+def _rename(outside: Netlink, link: LinkInfo, former: JsonObject) -> bool:
+    if (other := outside.link(former["name"])) and other.index != link.index:
+        return False
+    if link.up:
+        # Before Linux 6.2 a link cannot be renamed while it is up.
+        outside.set_link(link.index, up=False)
+    for entry in former["addresses"]:
+        # An earlier attempt may have restored them already, and a rename would change their labels.
+        with contextlib.suppress(OSError):
+            outside.delete_address(entry | {"index": link.index})
+    with contextlib.suppress(FileExistsError):
+        outside.set_link(link.index, ifname=former["name"])
+        return True
+    return False
+
+
+def _restore_altnames(outside: Netlink, link: LinkInfo, former: JsonObject, failures: list[str]) -> None:
+    wanted = former.get("altnames", link.altnames)
+    for name in set(link.altnames) - set(wanted):
+        with noting(failures, f"remove alternative name {name}"):
+            outside.delete_altname(link.index, name)
+    for name in wanted:
+        if outside.link(name) is None:
+            with noting(failures, f"add alternative name {name}"), contextlib.suppress(FileExistsError):
+                outside.add_altname(link.index, name)
+
+
+def _change(key: str, value: Any) -> JsonObject:
+    if key == "flags":
+        return {"flags": value, "change": SETTABLE_FLAGS}
+    return {{"mac": "address", "alias": "ifalias", "queue_length": "txqlen"}.get(key, key): value}
+
+
+def _enslave(outside: Netlink, link: LinkInfo, name: str | None) -> None:
+    if name and (master := outside.link(name)) and master.index != link.master:
+        outside.set_link(link.index, master=master.index)
+
+
+def _find_name(outside: Netlink, former: JsonObject) -> str:
+    link = _find(outside, former)
+    return link.name if link else former["name"]

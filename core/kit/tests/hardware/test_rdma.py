@@ -1,0 +1,65 @@
+"""RDMA discovery on a fake sysfs. Moves are tested in tests/lab."""
+
+import pytest
+
+from dragoman_kit.hardware import rdma
+
+
+@pytest.fixture
+def sys(tmp_path):
+    files = {
+        "class/infiniband/mlx5_0/ports/1/gid_attrs/ndevs/0": "ens1f0",
+        "class/infiniband/mlx5_1/node_type": "1: CA",
+        "class/infiniband/rxe0/parent": "eth1",
+        "bus/pci/devices/0000:3b:00.1/infiniband/mlx5_1/node_type": "1: CA",
+        "class/infiniband_verbs/uverbs0/ibdev": "mlx5_1",
+        "class/infiniband_verbs/uverbs1/ibdev": "mlx5_10",
+        "class/infiniband_mad/umad3/ibdev": "mlx5_1",
+        "class/infiniband_mad/issm3/ibdev": "mlx5_1",
+        "class/misc/rdma_cm/dev": "10:58",
+    }
+    for name, text in files.items():
+        (tmp_path / name).parent.mkdir(parents=True)
+        (tmp_path / name).write_text(text + "\n")
+    (tmp_path / "class/infiniband/mlx5_1/device").symlink_to(tmp_path / "bus/pci/devices/0000:3b:00.1")
+    (tmp_path / "0000:3b:00.0").mkdir()
+    (tmp_path / "class/infiniband/mlx5_0/device").symlink_to(tmp_path / "0000:3b:00.0")
+    return tmp_path
+
+
+def test_roce_and_infiniband_devices_are_found_but_software_ones_are_not(sys):
+    assert [(device.name, device.parent, device.links) for device in rdma.devices(sys)] == [
+        ("mlx5_0", "0000:3b:00.0", {"ens1f0"}),
+        ("mlx5_1", "0000:3b:00.1", set()),
+    ]
+    assert rdma.of_link(rdma.devices(sys), "ib0", "0000:3b:00.1") == ["mlx5_1"]
+    assert rdma.of_link(rdma.devices(sys), "ens1f0", "0000:3b:00.0") == ["mlx5_0"]
+    assert rdma.of_link(rdma.devices(sys), "eth1", None) == []
+
+
+def test_a_device_with_two_ports_goes_with_neither_link(sys):
+    for port in "12":
+        (sys / "class/infiniband/mlx5_1/ports" / port).mkdir(parents=True)
+    assert rdma.of_link(rdma.devices(sys), "ib0", "0000:3b:00.1") == []
+
+
+def test_a_device_gets_only_its_own_nodes_and_the_connection_manager(sys):
+    assert rdma.character_devices(sys, "mlx5_1") == [f"/dev/infiniband/{n}" for n in ("rdma_cm", "umad3", "uverbs0")]
+
+
+def test_a_host_without_rdma_has_no_devices(tmp_path):
+    assert rdma.devices(tmp_path) == []
+
+
+def test_a_parent_brings_the_devices_of_the_links_below_it_and_software_ones(sys):
+    for upper, lower in (("vlan7", "bond0"), ("bond0", "ens1f0")):
+        (sys / "class/net" / upper / f"lower_{lower}").mkdir(parents=True)
+    assert [rdma.of_parent(sys, name) for name in ("vlan7", "eth1", "eth2")] == [["mlx5_0"], ["rxe0"], []]
+
+
+def test_a_device_is_found_by_its_hardware_also_while_a_pod_hides_it(sys):
+    assert rdma.names_of(sys, "0000:3b:00.1") == ["mlx5_1"]
+    (sys / "0000:5e:00.0").mkdir()
+    (sys / "class/infiniband_verbs/uverbs1/device").symlink_to(sys / "0000:5e:00.0")
+    assert rdma.names_of(sys, "0000:5e:00.0") == ["mlx5_10"]
+    assert rdma.names_of(sys, "0000:5f:00.0") == []
