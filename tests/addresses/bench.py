@@ -18,10 +18,10 @@ from pathlib import Path
 from click.testing import CliRunner
 
 from dragoman.aio.clock import SystemClock
-from dragoman.builtin._shared.kube_cluster import KubeCluster
 from dragoman.cli.main import main as dragoman
 from dragoman.kube.client.access import Access
 from dragoman.kube.client.rest import KubeClient
+from dragoman.kube.cluster import KubeCluster
 from dragoman.kubelet.environment import prepare_environment
 from dragoman_addresses.ipset import IpSet
 from dragoman_addresses.pool.allocator import NodeAllocator

@@ -9,9 +9,9 @@ from dataclasses import replace
 import pytest
 
 from dragoman.aio.clock import SystemClock
-from dragoman.builtin._shared.kube_cluster import KubeCluster
 from dragoman.kube.client.access import Access
 from dragoman.kube.client.rest import KubeClient
+from dragoman.kube.cluster import KubeCluster
 from dragoman_addresses import pool_provider
 from dragoman_addresses.pool.blocks import holder_label
 from dragoman_hookspecs import AddressLease, AssignAddresses, Context, RecoverAddresses

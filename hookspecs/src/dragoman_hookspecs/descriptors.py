@@ -15,9 +15,11 @@ from pathlib import Path
 from types import MappingProxyType
 from typing import Any
 
+from dragoman_hookspecs._no_cluster import NoCluster
 from dragoman_hookspecs.allocations import Allocation, Parameters
 from dragoman_hookspecs.errors import Fault
 from dragoman_hookspecs.naming import json_key
+from dragoman_hookspecs.requests import Cluster
 from dragoman_hookspecs.results import Problem
 
 Schema = type[Any]
@@ -75,6 +77,11 @@ class Context:
     an empty list clears it. It never blocks, and any thread may call it. A node plugin's problems show on its node and
     in the cluster's status. A controller's show in the cluster's status while it holds the Lease. Both also become
     events and metrics, and neither affects readiness.
+
+    ``cluster`` is the API server, with the agent's rights. It works from the hook ``start`` until ``stop`` has
+    returned; then its watches end with an error. ``metrics(function)`` registers a function that returns Prometheus
+    text, and replaces an earlier one. Another thread calls it for each scrape while the plugin runs. Both serve node
+    plugins in the agent. Anywhere else ``cluster`` raises ``DragomanError`` and ``metrics`` does nothing.
     """
 
     node_name: str
@@ -84,6 +91,8 @@ class Context:
     host: HostPaths = field(default_factory=HostPaths)
     logger: logging.Logger = field(default_factory=lambda: logging.getLogger("dragoman.plugin"))
     report_problems: Callable[[Iterable[Problem]], None] = lambda _: None
+    cluster: Cluster = field(default_factory=NoCluster)
+    metrics: Callable[[Callable[[], str]], None] = lambda _: None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

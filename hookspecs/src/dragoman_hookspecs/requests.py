@@ -178,7 +178,7 @@ class RemoveMetadata:
 
 
 class Cluster(Protocol):
-    """Raw access to the API server for controllers. Objects are JSON objects; paths are API paths.
+    """Raw access to the API server. Objects are JSON objects; paths are API paths.
 
     Every call raises ``ApiRefused`` with the HTTP status for what the API server refuses (404: there is no such object,
     or the kind is not served; 409: it was changed or replaced; 422: not valid), and ``DragomanError`` where it does not
@@ -200,7 +200,7 @@ class Cluster(Protocol):
         """
 
     def apply(self, path: str, body: JsonObject) -> JsonObject:
-        """Server-side apply with the controller's name as field manager."""
+        """Server-side apply with the field manager ``dragoman-agent`` or ``dragoman-controller``."""
 
     def create(self, path: str, body: JsonObject) -> JsonObject:
         """Create an object in the collection at ``path``. Status 409 means that the name is taken."""

@@ -10,11 +10,11 @@ from typing import Any
 import pytest
 
 from dragoman.aio.tasks import cancel_and_wait
-from dragoman.builtin._shared.collection import PAGE, SYNCED, follow, read_all
-from dragoman.builtin._shared.kube_cluster import KubeCluster
 from dragoman.kube.client.access import Access
+from dragoman.kube.client.collection import PAGE, SYNCED, follow, read_all
 from dragoman.kube.client.errors import ApiError
 from dragoman.kube.client.rest import KubeClient
+from dragoman.kube.cluster import KubeCluster
 from dragoman_hookspecs import ApiRefused, Cluster, DragomanError, JsonObject
 from dragoman_testkit.fakes.clock import VirtualClock
 from dragoman_testkit.sandbox.apiserver import ApiServer

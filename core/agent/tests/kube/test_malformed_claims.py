@@ -11,13 +11,13 @@ from typing import Any
 import pytest
 from loguru import logger
 
-from dragoman.builtin._shared.collection import SYNCED, follow, read_all
-from dragoman.builtin._shared.kube_cluster import KubeCluster
 from dragoman.kube.claims.reader import ClaimReader
 from dragoman.kube.claims.status import StatusWriter
+from dragoman.kube.client.collection import SYNCED, follow, read_all
 from dragoman.kube.client.decoding import LEVELS, TOO_DEEP, read
 from dragoman.kube.client.rest import KubeClient
 from dragoman.kube.client.versions import Versions
+from dragoman.kube.cluster import KubeCluster
 from dragoman.kube.conditions import TransitionTimes
 from dragoman.model.claims.claim import ClaimRef
 from dragoman.model.claims.parameters import merge

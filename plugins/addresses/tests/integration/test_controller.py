@@ -6,9 +6,9 @@ import threading
 import pytest
 
 from dragoman.aio.clock import SystemClock
-from dragoman.builtin._shared.kube_cluster import KubeCluster
 from dragoman.kube.client.access import Access
 from dragoman.kube.client.rest import KubeClient
+from dragoman.kube.cluster import KubeCluster
 from dragoman_addresses.controller.loop import AddressController
 from dragoman_addresses.settings import ControllerSettings
 from dragoman_addresses.spec import API_VERSION

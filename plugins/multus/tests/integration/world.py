@@ -7,7 +7,7 @@ import threading
 from pathlib import Path
 
 from dragoman.aio.clock import SystemClock
-from dragoman.builtin._shared.kube_cluster import KubeCluster
+from dragoman.kube.cluster import KubeCluster
 from dragoman_hookspecs import Context, RunController
 from dragoman_multus._admission import admit
 from dragoman_multus._controller import loop

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 import contextlib
 from dataclasses import replace
 from importlib.metadata import version
@@ -22,6 +23,7 @@ from dragoman.handover.gate import Gate
 from dragoman.handover.services import GatedClaims, GatedSandboxes, LocalServices
 from dragoman.hooks import Hooks
 from dragoman.kube.client.rest import KubeClient
+from dragoman.kube.cluster import KubeCluster
 from dragoman.kubelet.plugin import KubeletPlugin
 from dragoman.kubelet.sockets import has_live_agent, is_listening
 from dragoman.ledger.ledger import Ledger
@@ -50,7 +52,9 @@ class Components:
         self.builtins = builtins = load_builtins(live.now)
         self.clock = SystemClock()
         self.clients = wiring.Clients.build(live.now, live.now.node, self.clock)
-        self.hooks = Hooks(plugins, wiring.limits(live.now), cluster=lambda: builtins.first(hookspecs.plugin_cluster))
+        loop = asyncio.get_running_loop()
+        self.cluster = KubeCluster(self.clients.kube.client, self.clock, loop, manager="dragoman-agent")
+        self.hooks = Hooks(plugins, wiring.limits(live.now), cluster=self.cluster)
         self.ledger = CurrentLedger(live.now)
         self.current = CurrentEngine()
         self.gate = Gate()

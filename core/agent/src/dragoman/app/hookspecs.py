@@ -26,7 +26,7 @@ from dragoman.model.errors import Failure
 from dragoman.model.installed import Installed
 from dragoman.model.problems import Problem
 from dragoman.model.services import Claims, Sandboxes
-from dragoman_hookspecs import Cluster, DragomanError, HealthReport, JsonObject, Taint
+from dragoman_hookspecs import DragomanError, HealthReport, JsonObject, Taint
 
 if TYPE_CHECKING:
     from dragoman.app.components import Components
@@ -60,11 +60,6 @@ async def start_failed(local: LocalLayers, error: DragomanError) -> None:
 
 
 # --- while the components are built; the first answer wins where only one can ----------------------------------------
-
-
-@hookspec
-def plugin_cluster() -> Cluster:
-    """Return the API access for an address provider. Without it, only those that need none work."""
 
 
 @hookspec

@@ -36,7 +36,7 @@ class AddressHooks:
     settings can be recovered just before its next assignment.
     """
 
-    def __init__(self, plugins: Callable[[], Sequence[PluginCalls]], cluster: Callable[[], Cluster | None]) -> None:
+    def __init__(self, plugins: Callable[[], Sequence[PluginCalls]], cluster: Cluster | None) -> None:
         self._plugins = plugins
         self._cluster = cluster
         self._leases: dict[str, AddressLease] = {}
@@ -129,7 +129,7 @@ class AddressHooks:
         async with self._recovering[type_]:
             if self._recovered.get(type_) is not (instance := calls.plugin.relay):
                 leases = tuple(lease for lease in self._leases.values() if lease.provider == type_)
-                request = RecoverAddresses(leases=leases, cluster=self._cluster(), unrecorded=self.unrecorded or tuple)
+                request = RecoverAddresses(leases=leases, cluster=self._cluster, unrecorded=self.unrecorded or tuple)
                 await calls.call("recover_addresses", request)
                 self._recovered[type_] = instance
 

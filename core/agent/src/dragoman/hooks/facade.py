@@ -90,13 +90,19 @@ class Hooks:
         clock: Clock | None = None,
         watch_clock: WatchClock | None = None,
         controllers: RunRequest | None = None,
-        cluster: Callable[[], Cluster | None] = lambda: None,
+        cluster: Cluster | None = None,
     ) -> None:
         def calls(plugin: LoadedPlugin) -> PluginCalls:
             return PluginCalls(plugin, limits or Limits(), inline=inline)
 
         self._life = Lifecycle(
-            plugins, calls, inline=inline, clock=clock, watch_clock=watch_clock, controllers=controllers
+            plugins,
+            calls,
+            inline=inline,
+            clock=clock,
+            watch_clock=watch_clock,
+            controllers=controllers,
+            cluster=cluster,
         )
         self.addresses = AddressHooks(lambda: self._life.served, cluster)
 

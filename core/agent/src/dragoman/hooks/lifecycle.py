@@ -19,6 +19,7 @@ from dragoman.hooks.watches import RealClock, Watch, WatchClock
 from dragoman.plugins import LoadedPlugin, PluginSet, PluginState, PluginStatus, Sections
 from dragoman_hookspecs import (
     ApplySettings,
+    Cluster,
     DragomanError,
     HealthReport,
     Record,
@@ -60,6 +61,7 @@ class Lifecycle:
         clock: Clock | None = None,
         watch_clock: WatchClock | None = None,
         controllers: RunRequest | None = None,
+        cluster: Cluster | None = None,
     ) -> None:
         self.served = [make_calls(plugin) for plugin in plugins]
         self.on_change: list[OnChange] = []
@@ -72,6 +74,7 @@ class Lifecycle:
         self._clock = clock or SystemClock()
         self._watch_clock = watch_clock or RealClock()
         self._controllers = controllers
+        self._cluster = cluster
         self._loop: asyncio.AbstractEventLoop | None = None
         self._started: set[PluginCalls] = set()
         self._watches: dict[PluginCalls, list[Watch]] = {}
@@ -133,10 +136,13 @@ class Lifecycle:
             self._retries[calls] = asyncio.create_task(self._retry(calls))
 
     async def _start_one(self, calls: PluginCalls) -> bool:
+        if self._cluster is not None:
+            calls.plugin.cluster.open(self._cluster)
         if calls.plugin.has("start"):
             try:
                 await calls.call("start", Start(records=self.records(calls.plugin.status.type)))
             except DragomanError as error:
+                calls.plugin.cluster.close()
                 calls.down = f"it is not started: {error}"
                 return False
         calls.down = ""
@@ -161,9 +167,10 @@ class Lifecycle:
             watch.stop()
         was_started = calls in self._started
         self._started.discard(calls)
-        if was_started and calls.plugin.has("stop"):
-            with contextlib.suppress(DragomanError):  # is in the log, and nothing else can be done
-                await calls.call("stop")
+        with contextlib.closing(calls.plugin.cluster):
+            if was_started and calls.plugin.has("stop"):
+                with contextlib.suppress(DragomanError):  # is in the log, and nothing else can be done
+                    await calls.call("stop")
         calls.down = ""
 
     async def _apply(self, calls: PluginCalls, sections: Sections) -> str:

@@ -22,9 +22,12 @@ from dragoman.plugins.hookcheck import hook_errors, implemented
 from dragoman.plugins.importing import Rejected, run_with_timeout
 from dragoman.plugins.redacting import redacted_errors
 from dragoman.plugins.sections import Sections, section_path
+from dragoman.plugins.services import MetricsSource, PluginCluster
 from dragoman_hookspecs import (
     PROJECT,
+    Commands,
     Context,
+    Controller,
     Descriptor,
     DragomanError,
     InvalidConfig,
@@ -67,6 +70,8 @@ class LoadedPlugin:
     enabled: bool
     relay: pluggy.HookRelay = field(repr=False)
     reported: ProblemReport = field(default_factory=ProblemReport, compare=False)
+    cluster: PluginCluster = field(default_factory=PluginCluster, compare=False)
+    metrics: MetricsSource = field(default_factory=MetricsSource, compare=False)
 
     def has(self, hook: str) -> bool:
         """Return whether the plugin implements a hook."""
@@ -265,10 +270,14 @@ def _create(
             raise Rejected(f"it is not configured: {error}", PluginState.DISABLED) from error
         raise Rejected(str(error), PluginState.INVALID_SETTINGS) from error
     create = redacted_errors(settings)(descriptor.create)
-    reported = ProblemReport()
-    plugin = run_with_timeout(
-        "create", lambda: create(replace(context(status.name), report_problems=reported.set), settings), timeout
-    )
+    reported, cluster, metrics = ProblemReport(), PluginCluster(), MetricsSource()
+
+    def own_context() -> Context:
+        base = replace(context(status.name), report_problems=reported.set)
+        on_node = not isinstance(descriptor, Controller | Commands)
+        return replace(base, cluster=cluster, metrics=metrics.set) if on_node else base
+
+    plugin = run_with_timeout("create", lambda: create(own_context(), settings), timeout)
     errors = run_with_timeout("reading its hooks", lambda: hook_errors(plugin, status.kind), timeout)
     if errors:
         raise Rejected("; ".join(errors))
@@ -279,6 +288,8 @@ def _create(
         enabled=enabled,
         relay=_register(plugin, status.name),
         reported=reported,
+        cluster=cluster,
+        metrics=metrics,
     )
 
 

@@ -108,6 +108,8 @@ class AddressProviderContract:
     def restart(self, tmp_path: Path, settings: object, cluster: Cluster | None) -> Iterator[Restart]:
         """A function that replaces the provider object and recovers it with the given leases."""
         context = Context(node_name="node-1", driver_name="net.example.com", state_dir=tmp_path, cdi_dir=tmp_path)
+        if cluster is not None:
+            context = replace(context, cluster=cluster)
         with contextlib.ExitStack() as running:
 
             def start(leases: Sequence[AddressLease]) -> RunningProvider:

@@ -108,7 +108,7 @@ class FakeHooks(Hooks):
 
     def __init__(self, *managers: FakeManager) -> None:
         self.fakes: dict[str, FakeManager] = {fake.type: fake for fake in managers}
-        self.addresses = AddressHooks(tuple, lambda: None)
+        self.addresses = AddressHooks(tuple, None)
         self.links: MemoryLinks | None = None
         """Where attach and detach move the links, if set."""
         self.calls: list[Call] = []

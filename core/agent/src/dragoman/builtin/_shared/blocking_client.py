@@ -8,9 +8,9 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 
 from dragoman.aio.clock import SystemClock
-from dragoman.builtin._shared.kube_cluster import KubeCluster
 from dragoman.kube.client.access import Access
 from dragoman.kube.client.rest import KubeClient
+from dragoman.kube.cluster import KubeCluster
 
 
 @contextmanager

@@ -15,7 +15,6 @@ from dragoman.aio.tasks import Background, run_until
 from dragoman.builtin._shared import server
 from dragoman.builtin._shared.api_objects import PROBLEMS_ANNOTATION
 from dragoman.builtin._shared.diagnosis import broken_plugins, reported_by_plugins
-from dragoman.builtin._shared.kube_cluster import KubeCluster
 from dragoman.builtin._shared.problems import ProblemEvents, problem_event, summary
 from dragoman.builtin.check.documents import check_document
 from dragoman.builtin.controller.leader_election import LeaderElection, Lease
@@ -24,6 +23,7 @@ from dragoman.builtin.events.writer import EventWriter
 from dragoman.hooks import Hooks
 from dragoman.kube.client.access import Access
 from dragoman.kube.client.rest import KubeClient
+from dragoman.kube.cluster import KubeCluster
 from dragoman.model.claims.status import Subject
 from dragoman.model.installed import Installed
 from dragoman.model.problems import Problem

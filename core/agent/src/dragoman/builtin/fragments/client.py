@@ -10,9 +10,9 @@ from loguru import logger
 
 from dragoman.aio.backoff import Backoff
 from dragoman.aio.clock import Clock
-from dragoman.builtin._shared.collection import SYNCED, follow
 from dragoman.builtin.fragments.fragment import essentials
 from dragoman.config.kinds import API_VERSION
+from dragoman.kube.client.collection import SYNCED, follow
 from dragoman.kube.client.errors import ApiError
 from dragoman.kube.client.rest import KubeClient
 from dragoman_hookspecs import JsonObject

@@ -12,6 +12,7 @@ from dragoman.builtin._shared.inspector import Inspector
 from dragoman.builtin.monitoring.listeners import Listeners
 from dragoman.builtin.monitoring.measured import MeasuredClaims, MeasuredSandboxes
 from dragoman.builtin.monitoring.metrics import AgentMetrics, Snapshot
+from dragoman.builtin.monitoring.plugin_metrics import Source
 from dragoman.builtin.monitoring.traffic import pod_links
 from dragoman.builtin_registry import hookimpl
 from dragoman.control.server import Call, Handler
@@ -89,4 +90,9 @@ class _Monitoring:
             pods_waiting=waiting or 0,
             api_requests=agent.clients.kube.client.requests,
             links=list(pod_links(ledger)) if ledger and live.now.monitoring.traffic_counters else (),
+            plugin_metrics=[
+                Source(each.status.name, each.metrics, render)
+                for each in agent.plugins
+                if each.cluster.is_open and (render := each.metrics.render)
+            ],
         )

@@ -17,6 +17,7 @@ from prometheus_client.core import CounterMetricFamily, GaugeMetricFamily
 from dragoman.builtin._shared.usage import fraction_used
 from dragoman.builtin._shared.views import DeviceView
 from dragoman.builtin.monitoring import traffic
+from dragoman.builtin.monitoring.plugin_metrics import TIMEOUT, PluginMetrics, Source, metric_names
 from dragoman.model.allocations.records import AllocationRow
 from dragoman.model.allocations.states import AllocationState
 from dragoman.model.problems import Problem
@@ -70,13 +71,15 @@ class Snapshot:
     api_requests: int = 0
     links: Sequence[traffic.PodLink] = ()
     """The links whose traffic counters are wanted."""
+    plugin_metrics: Sequence[Source] = ()
 
 
 class AgentMetrics:
     """Records operations and renders all metrics. Thread-safe."""
 
-    def __init__(self) -> None:
+    def __init__(self, plugin_timeout: float = TIMEOUT) -> None:
         self._version = version("dragoman")
+        self._plugins = PluginMetrics(plugin_timeout)
         self._registry = CollectorRegistry()
         ProcessCollector(registry=self._registry)
         labels, description = FAMILIES[_DURATIONS]
@@ -108,8 +111,10 @@ class AgentMetrics:
             yield family
 
     def text(self, snapshot: Snapshot) -> str:
-        """Return ``families`` in the text format."""
-        return generate_latest(_Collected(self.families(snapshot))).decode()
+        """Return ``families`` in the text format, followed by the metrics of plugins."""
+        own = list(self.families(snapshot))
+        of_plugins = self._plugins.text(snapshot.plugin_metrics, reserved={*FAMILIES, *metric_names(own)})
+        return generate_latest(_Collected(own)).decode() + of_plugins
 
     def _samples(self, state: Snapshot) -> dict[str, _Samples]:
         groups: dict[tuple[str, ...], list[DeviceView]] = collections.defaultdict(list)

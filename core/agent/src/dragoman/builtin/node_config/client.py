@@ -10,7 +10,7 @@ from loguru import logger
 
 from dragoman.aio.backoff import Backoff
 from dragoman.aio.clock import Clock
-from dragoman.builtin._shared.collection import Page
+from dragoman.kube.client.collection import Page
 from dragoman.kube.client.decoding import read
 from dragoman.kube.client.errors import ApiError
 from dragoman.kube.client.reflector import Position, Reflector

@@ -11,7 +11,6 @@ from loguru import logger
 from dragoman.aio.backoff import Backoff
 from dragoman.aio.clock import finished
 from dragoman.app.components import Components
-from dragoman.builtin._shared.kube_cluster import KubeCluster
 from dragoman.builtin_registry import hookimpl
 from dragoman.model.allocations.descriptions import is_available, metadata_device
 from dragoman.model.allocations.records import AllocationRow, AttachmentRow
@@ -132,14 +131,13 @@ class _PodReports:
             record = context.record(row, attachment)
             metadata = await agent.hooks.device_metadata(row.manager, record)
             described.append(PodDevice(record=record, metadata=metadata_device(row, attachment, metadata)))
-        loop = asyncio.get_running_loop()
         return ReportPod(
             namespace=sandbox.pod_namespace,
             name=sandbox.pod_name,
             uid=sandbox.pod_uid,
             netns=context.links.find_netns(sandbox.netns_path) if sandbox.netns_path else None,
             devices=tuple(described),
-            cluster=KubeCluster(agent.clients.kube.client, agent.clock, loop, manager="dragoman-agent"),
+            cluster=agent.cluster,
         )
 
 

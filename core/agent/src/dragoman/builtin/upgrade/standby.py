@@ -17,9 +17,9 @@ from loguru import logger
 from dragoman.aio.clock import Clock
 from dragoman.aio.wakeup import LogOnce, Wakeup
 from dragoman.builtin._shared.api_objects import Metadata, Pod, condition
-from dragoman.builtin._shared.collection import Page
 from dragoman.builtin._shared.views import Record
 from dragoman.handover.state import State
+from dragoman.kube.client.collection import Page
 from dragoman.kube.client.errors import ApiError
 from dragoman.kube.client.rest import KubeClient, decode
 from dragoman_hookspecs import DragomanError, api_path, field_selector

@@ -12,7 +12,7 @@ from typing import Any, Final, TypeVar
 
 from dragoman.aio.clock import Clock
 from dragoman.aio.timeouts import DEFAULT_WAIT, WaitPolicy
-from dragoman.builtin._shared.collection import follow, read_all
+from dragoman.kube.client.collection import follow, read_all
 from dragoman.kube.client.errors import ApiError, ServerUnavailable
 from dragoman.kube.client.rest import APPLY_PATCH, KubeClient, decode
 from dragoman_hookspecs import JsonObject

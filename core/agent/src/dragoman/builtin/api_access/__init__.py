@@ -1,1 +1,0 @@
-"""Gives address providers access to the API server."""

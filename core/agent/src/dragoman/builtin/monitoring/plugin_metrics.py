@@ -1,0 +1,101 @@
+"""The metrics of node plugins. One that fails, hangs or takes another's name loses only its own."""
+
+from __future__ import annotations
+
+import threading
+import time
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
+from concurrent.futures import Future
+from dataclasses import dataclass
+
+from loguru import logger
+from prometheus_client import Metric
+from prometheus_client.parser import text_string_to_metric_families
+
+from dragoman.aio.wakeup import LogOnce
+
+TIMEOUT = 2.0
+"""Seconds that a scrape waits for all plugins together. Prometheus gives up after 10 by default."""
+
+
+@dataclass(frozen=True, slots=True, eq=False)
+class Source:
+    """A running plugin's name, and its function. ``key`` is the same for as long as the plugin object is."""
+
+    plugin: str
+    key: object
+    render: Callable[[], str]
+
+
+@dataclass(frozen=True, slots=True)
+class _Text:
+    text: str
+    names: frozenset[str]
+
+
+class PluginMetrics:
+    """Calls each plugin's function in a thread of its own, and never twice at once. Thread-safe."""
+
+    def __init__(self, timeout: float) -> None:
+        self._timeout = timeout
+        self._calls: dict[object, Future[_Text]] = {}
+        self._warnings = LogOnce(lambda message: logger.warning("{}", message))
+        self._lock = threading.Lock()
+
+    def text(self, sources: Sequence[Source], reserved: Collection[str]) -> str:
+        """Return the texts that Prometheus can read together. ``reserved``: the names of the agent's metrics."""
+        with self._lock:
+            running = {key: call for key, call in self._calls.items() if not call.done()}
+            self._calls = calls = {each.key: running.get(each.key) or _start(each) for each in sources}
+        deadline, owners = time.monotonic() + self._timeout, dict.fromkeys(reserved, "the agent")
+        texts, errors = [], []
+        for source in sources:
+            call = calls[source.key]
+            if error := self._error(call, deadline) or _conflict(call.result().names, owners):
+                errors.append(f"the metrics of plugin {source.plugin} are left out: {error}")
+            else:
+                owners |= dict.fromkeys(call.result().names, f"plugin {source.plugin}")
+                texts.append(call.result().text)
+        with self._lock:
+            self._warnings.update(errors)
+        return "".join(texts)
+
+    def _error(self, call: Future[_Text], deadline: float) -> str | None:
+        try:
+            error = call.exception(max(0, deadline - time.monotonic()))
+        except TimeoutError:
+            return f"its function did not return within {self._timeout:g} s"
+        return None if error is None else f"its function failed, or did not return Prometheus text: {error!r}"
+
+
+def metric_names(families: Iterable[Metric]) -> frozenset[str]:
+    """Return the names that the text format has for these families and their samples."""
+    return frozenset(
+        name
+        for each in families
+        for name in (each.name + "_total" * (each.type == "counter"), *(sample.name for sample in each.samples))
+    )
+
+
+def _conflict(names: Iterable[str], owners: Mapping[str, str]) -> str | None:
+    return next((f"{name} is a metric of {owners[name]}" for name in sorted(names) if name in owners), None)
+
+
+def _start(source: Source) -> Future[_Text]:
+    call: Future[_Text] = Future()
+
+    def run() -> None:
+        try:
+            call.set_result(_read(source.render()))
+        except BaseException as error:  # noqa: BLE001 - a plugin may raise anything
+            call.set_exception(error)
+
+    threading.Thread(target=run, name=f"{source.plugin}-metrics", daemon=True).start()
+    return call
+
+
+def _read(text: str) -> _Text:
+    """Parse the text, because one malformed line makes Prometheus reject the whole scrape."""
+    text.encode()
+    names = metric_names(text_string_to_metric_families(text))
+    return _Text(f"{text.rstrip()}\n" if names else "", names)

@@ -1,0 +1,19 @@
+"""The default of ``Context.cluster``."""
+
+from __future__ import annotations
+
+from typing import NoReturn
+
+from dragoman_hookspecs.errors import DragomanError
+
+
+class NoCluster:
+    """A ``Cluster`` that never answers, which a plugin must handle anyway."""
+
+    def _fail(self, *_arguments: object, **_keywords: object) -> NoReturn:
+        raise DragomanError(
+            "Context.cluster has no API server here: only a node plugin in the agent has one. "
+            "A controller or command uses the request of its hook, and a test passes a cluster to its Context"
+        )
+
+    get = list = watch = apply = create = update = delete = _fail
