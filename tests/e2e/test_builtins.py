@@ -4,6 +4,7 @@ import pytest
 
 from dragoman.control.messages import RemoteError
 from dragoman_testkit.sandbox.agent_process import AgentFailed
+from tests.e2e import objects
 from tests.e2e.trial import eventually
 
 
@@ -32,3 +33,21 @@ async def test_the_life_cycle_runs_with_all_built_ins_blocked(make_trial):
     assert (trial.host_links(), list(trial.node.cdi_dir.rglob("*.json"))) == (links, [])
     assert trial.api.list("nodereports") == []
     assert await trial.agent.terminate() == 0
+
+
+async def test_parts_of_the_core_that_were_built_ins_cannot_be_blocked(make_trial):
+    trial = await make_trial(blockedPlugins=["builtin", "builtin.pod_reports"])
+    trial.agent.environ.update(trial.environ)
+    trial.apply(objects.device_class("lan", objects.manager_is("dummy"), {"reportAs": {"name": "red/lan"}}))
+    await trial.agent.launch()
+    await trial.until(lambda: bool(trial.published()), "the devices are published")
+    assert trial.agent.log.read_text().count("'builtin.pod_reports' has no effect; remove it") == 1
+
+    trial.start_pod("server", {"podIfName": "net1"}, objects.request("net", "lan"))
+    await trial.running("server")
+    annotations = trial.api.get("pods", "server", "default")["metadata"]["annotations"]
+    assert "red/lan" in annotations["k8s.v1.cni.cncf.io/network-status"]
+
+    more = len(trial.published()) + 1
+    trial.reload(deviceManagerConfigs=trial.with_dummies(more))
+    await trial.until(lambda: len(trial.published()) == more, "the new settings are in force")

@@ -26,6 +26,13 @@ T = TypeVar("T")
 PACKAGE = "dragoman.builtin"
 ALL = "builtin"
 """The name in ``blockedPlugins`` for all built-ins. That of a single one is ``builtin.<name>``."""
+_IN_CORE = {
+    "builtin-api-access": "the plugins' access to the API server",
+    "builtin-ledger-check": "the check of the ledger",
+    "builtin-pod-reports": "the report of a pod's networks",
+    "builtin-reload": "the reload of settings",
+}
+"""Parts of the core that were released as built-ins, by canonical name. ``blockedPlugins`` still accepts them."""
 
 hookspec = pluggy.HookspecMarker("dragoman_builtin")
 hookimpl = pluggy.HookimplMarker("dragoman_builtin")
@@ -34,6 +41,15 @@ hookimpl = pluggy.HookimplMarker("dragoman_builtin")
 def is_blocked(name: str, blocked: Collection[str]) -> bool:
     """Return whether ``blockedPlugins`` covers the built-in of this name."""
     return not {ALL, canonicalize_name(name)}.isdisjoint(map(canonicalize_name, blocked))
+
+
+def core_blocks(blocked: Collection[str]) -> list[str]:
+    """Return a warning for each entry of ``blockedPlugins`` that names a part of the core."""
+    return [
+        f"blockedPlugins: {name!r} has no effect; remove it: {part} is part of the core and is always on"
+        for name in blocked
+        if (part := _IN_CORE.get(canonicalize_name(name)))
+    ]
 
 
 class Builtins:

@@ -6,8 +6,8 @@ import pytest
 
 from dragoman.aio.clock import SystemClock
 from dragoman.app.live_settings import LiveSettings
+from dragoman.app.reload.reloader import Reloader
 from dragoman.builtin.node_config import last_applied
-from dragoman.builtin.reload.reloader import Reloader
 from dragoman.config import Source
 from dragoman.config.watching import FileWatcher
 from dragoman.model.installed import Installed

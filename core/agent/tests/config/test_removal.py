@@ -9,8 +9,8 @@ import pytest
 from dragoman.aio.clock import SystemClock
 from dragoman.app import wiring
 from dragoman.app.live_settings import LiveSettings
-from dragoman.builtin.reload.apply import apply_sections
-from dragoman.builtin.reload.reloader import Reloader
+from dragoman.app.reload.apply import apply_sections
+from dragoman.app.reload.reloader import Reloader
 from dragoman.config import Source
 from dragoman.hooks import Hooks
 from dragoman.plugins import PluginSet, PluginState, PluginStatus

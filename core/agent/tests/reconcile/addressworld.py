@@ -6,8 +6,8 @@ import asyncio
 import shutil
 from dataclasses import replace
 
-from dragoman.builtin.ledger_check.check import LedgerCheck
 from dragoman.hooks import Hooks
+from dragoman.ledger_check.check import LedgerCheck
 from dragoman.plugins import load_descriptors
 from dragoman_hookspecs import (
     LINK_PARAMETERS,

@@ -17,9 +17,14 @@ from dragoman.aio.tasks import Background, run_until
 from dragoman.app import hookspecs
 from dragoman.app.components import Components
 from dragoman.app.live_settings import LiveSettings
+from dragoman.app.reload.apply import apply_sections
+from dragoman.app.reload.reloader import Reloader
+from dragoman.builtin_registry import core_blocks
+from dragoman.config import Settings
 from dragoman.handover.state import State
 from dragoman.kube.client.rest import KubeClient
 from dragoman.model.errors import Unavailable
+from dragoman.model.installed import Installed
 from dragoman.plugins import PluginSet
 from dragoman.plugins.sections import section_path
 from dragoman.reconcile.engine import Engine
@@ -41,6 +46,8 @@ class Agent:
         self._serving = False
         parts.hooks.on_late_start(lambda type_: self._while_active.start(lambda: parts.recover_manager(type_)))
         live.on_change.append(self._settings_changed)
+        for warning in core_blocks(live.now.blocked_plugins):
+            logger.warning("{}", warning)
 
     async def run(self, stopped: asyncio.Event) -> None:
         """Serve until ``stopped`` is set. Raises the error that prevented becoming or staying the active agent."""
@@ -54,6 +61,8 @@ class Agent:
         parts = self._parts
         await parts.clients.kube.client.connect()
         self._builtins.notify(hookspecs.starting, tasks=self._until_shutdown)
+        reloader = Reloader(parts.live, parts.clock, self._find_plugins, self._apply_settings)
+        self._until_shutdown.start(reloader.watch_files, reloader.run)
         await (parts.takeover.run() if parts.takeover else parts.handover.take())
 
     async def open_ledger(self) -> None:
@@ -76,6 +85,7 @@ class Agent:
         """Connect to the runtime, register with the kubelet, then publish."""
         parts, tasks, engine = self._parts, self._while_active, self._parts.current.engine
         tasks.start(parts.devices.facts.run, parts.devices.inventory.run, engine.context.status.run)
+        parts.ledger_checks.begin()
         self._builtins.notify(hookspecs.activating, tasks=tasks)
         await (self.catch_up() if self._runtime else self._connect_runtime())
         await parts.devices.inventory.wait_first()
@@ -84,7 +94,7 @@ class Agent:
         await parts.kubelet.serve()
         parts.kubelet.register()
         self._serving = True
-        tasks.start(lambda: self._publish(engine), *engine.background())
+        tasks.start(lambda: self._publish(engine), *engine.background(), parts.ledger_checks.run)
         self._builtins.notify(hookspecs.serving)
         gc.collect()
         gc.freeze()  # what start-up allocated lives as long as the process; collecting it costs 100 ms each time
@@ -109,6 +119,19 @@ class Agent:
         await engine.rebuild.done()
         await self._parts.devices.publish()
 
+    def _find_plugins(self) -> Installed:
+        self._parts.plugins.find_new()
+        return self._parts.plugins.installed
+
+    async def _apply_settings(self, new: Settings) -> None:
+        parts = self._parts
+
+        def recover(manager: str) -> None:
+            self._until_shutdown.start(lambda: parts.recover_manager(manager))
+
+        extended = await asyncio.to_thread(parts.live.extend, new)
+        await apply_sections(parts.hooks, parts.plugins, parts.live, extended, recover)
+
     def _settings_changed(self) -> None:
         self._parts.devices.inventory.managers_changed()
         self._parts.devices.publisher.schedule()
@@ -130,6 +153,8 @@ class Agent:
         """Stop everything that changes devices, slices or claim status. The sockets stay open."""
         parts = self._parts
         self._builtins.notify(hookspecs.deactivating)
+        parts.ledger_checks.end()
+        parts.pod_reports.cancel()
         await self._while_active.stop()
         await parts.kubelet.pause()
         await parts.clients.kube.slices.pause()

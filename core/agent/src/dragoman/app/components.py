@@ -11,7 +11,9 @@ from dragoman.aio.clock import SystemClock
 from dragoman.app import hookspecs, wiring
 from dragoman.app.current_ledger import CurrentLedger
 from dragoman.app.devices import NodeDevices
+from dragoman.app.ledger_checks import LedgerChecks
 from dragoman.app.live_settings import LiveSettings
+from dragoman.app.pod_reports import PodReports
 from dragoman.app.problems import ReportedProblems
 from dragoman.builtin_registry import Builtins
 from dragoman.config import Settings
@@ -30,6 +32,7 @@ from dragoman.ledger.ledger import Ledger
 from dragoman.ledger.lock import NodeLock
 from dragoman.model.claims.status import Event
 from dragoman.model.errors import Unavailable
+from dragoman.model.problems import Problem
 from dragoman.nri.plugin import NriPlugin
 from dragoman.plugins import PluginSet
 from dragoman.reconcile.engine import CurrentEngine, Engine
@@ -57,6 +60,8 @@ class Components:
         self.hooks = Hooks(plugins, wiring.limits(live.now), cluster=self.cluster)
         self.ledger = CurrentLedger(live.now)
         self.current = CurrentEngine()
+        self.ledger_checks = LedgerChecks(self.current, self.hooks.addresses, self.clients.kube.node_claims)
+        self.pod_reports = PodReports(self.current, self.hooks, self.cluster, self.clients.cdi, self.clock)
         self.gate = Gate()
         self.problems = ReportedProblems(lambda new: builtins.call(hookspecs.problems_reported, problems=new))
         self.devices = NodeDevices(
@@ -122,8 +127,8 @@ class Components:
             on_freed=devices.inventory.returned,
             on_late_attach=lambda names: builtins.notify(hookspecs.devices_attached_late, devices=names),
             on_lost=lambda lost: builtins.notify(hookspecs.devices_lost, lost=lost),
-            on_reconciled=lambda uid: builtins.notify(hookspecs.claim_reconciled, uid=uid),
-            holds=lambda sandbox, seconds: builtins.call_async(hookspecs.hold_pod, sandbox=sandbox, seconds=seconds),
+            on_reconciled=self.pod_reports.claim_reconciled,
+            holds=self.pod_reports.holds,
             resync_runtime=self.nri.resync,
             complete_parameters=builtins.first(hookspecs.parameter_completer),
         )
@@ -134,6 +139,11 @@ class Components:
         )
         engine.claims.on_unprepare = lambda ref: builtins.notify(hookspecs.unprepare_started, ref=ref)
         return engine
+
+    def own_problems(self) -> list[Problem]:
+        """Return what is wrong with the ledger check, the pod reports and each built-in."""
+        of_core = filter(None, (self.ledger_checks.problem(), self.pod_reports.problem()))
+        return [*of_core, *self.builtins.call(hookspecs.own_problem)]
 
     def enqueue(self, event: Event) -> None:
         """Emit a Kubernetes event."""

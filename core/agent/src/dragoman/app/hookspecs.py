@@ -20,7 +20,6 @@ from dragoman.handover.coordinator import LockRequester
 from dragoman.kube.client.rest import KubeClient
 from dragoman.kubelet import rpc
 from dragoman.model.claims.claim import Claim, ClaimRef
-from dragoman.model.claims.sandboxes import Sandbox
 from dragoman.model.claims.status import Event
 from dragoman.model.errors import Failure
 from dragoman.model.installed import Installed
@@ -156,16 +155,6 @@ def devices_attached_late(devices: Iterable[str]) -> None:
 @hookspec
 def prepare_ended(ref: ClaimRef, claim: Claim | None, failure: Failure | None) -> None:
     """The kubelet is about to get this result. ``claim`` is None if it could not be read."""
-
-
-@hookspec
-def claim_reconciled(uid: str) -> None:
-    """A pass of the claim has ended."""
-
-
-@hookspec
-async def hold_pod(sandbox: Sandbox, seconds: float) -> str | None:
-    """A guard is about to open, or a container to be created. Return what the pod must wait for, if anything."""
 
 
 @hookspec

@@ -9,7 +9,7 @@ from collections.abc import Collection, Iterator
 from packaging.utils import canonicalize_name
 
 from dragoman import builtin
-from dragoman.builtin_registry import ALL, PACKAGE, is_blocked
+from dragoman.builtin_registry import ALL, PACKAGE, core_blocks, is_blocked
 from dragoman.model.installed import Installed
 from dragoman.model.spelling import letters, near_miss
 from dragoman.plugins import PluginState, PluginStatus
@@ -26,9 +26,9 @@ def blocked_builtins(blocked: Collection[str]) -> list[PluginStatus]:
 
 
 def ineffective_blocks(blocked: Collection[str], installed: Installed) -> Iterator[str]:
-    """Yield a warning for each entry that blocks nothing on this machine."""
+    """Yield a warning for each entry that blocks nothing on this machine, except those of ``core_blocks``."""
     for name in blocked:
-        if canonicalize_name(name) not in installed.by_name and not blocked_builtins([name]):
+        if canonicalize_name(name) not in installed.by_name and not (blocked_builtins([name]) or core_blocks([name])):
             yield f"blockedPlugins: {name!r} has no effect; {_advice(name, installed)}"
 
 

@@ -139,7 +139,7 @@ class Inspector:
             yield Problem(reason="PublishFailed", message=f"devices are not published: {error}", advice=advice)
         yield from diagnosis.publish_problems(self.agent.devices.publisher.state.warnings)
         yield from (problem for problem in self.agent.problems.current() if not problem.blocks_readiness)
-        yield from self.agent.builtins.call(hookspecs.own_problem)
+        yield from self.agent.own_problems()
         for (name, _), reason in self.agent.builtins.failures.items():
             advice = "the agent's log has the traceback; devices are served without it"
             yield Problem(reason="PluginFailed", message=f"plugin {name}: {reason}", advice=advice)

@@ -14,6 +14,7 @@ from dragoman.builtin.check.cluster_config import ClusterConfigSpec
 from dragoman.builtin.check.documents import Report, check_document, check_files
 from dragoman.builtin.check.results import Results
 from dragoman.builtin.fragments import fragment
+from dragoman.builtin_registry import core_blocks
 from dragoman.config import DEFAULT_FILE, Settings, SettingsError, Source, files
 from dragoman.config.kinds import CLUSTER_CONFIG, NODE_CONFIG
 from dragoman.config.layers import Layer
@@ -86,6 +87,7 @@ class SettingsInputs:
         self._results.notes += report.notes
         self._results.warnings += report.verdict.warnings
         if loaded := report.verdict.loaded:
+            self._results.warnings += core_blocks(loaded.settings.blocked_plugins)
             self._results.warnings += ineffective_blocks(loaded.settings.blocked_plugins, self._installed)
             for each in values.invisible_characters(loaded.raw):
                 origin = loaded.origin(each.path)

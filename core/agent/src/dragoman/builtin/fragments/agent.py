@@ -12,12 +12,12 @@ from packaging.utils import canonicalize_name
 from dragoman.aio.tasks import Background
 from dragoman.aio.wakeup import Wakeup
 from dragoman.app.components import Components
+from dragoman.app.reload.apply import apply_sections
 from dragoman.builtin.fragments import saved
 from dragoman.builtin.fragments.client import FragmentClient
 from dragoman.builtin.fragments.composition import Composition, compose
 from dragoman.builtin.fragments.fragment import KIND, Fragment, parse
 from dragoman.builtin.fragments.placement import Placement
-from dragoman.builtin.reload.apply import apply_sections
 from dragoman.builtin_registry import hookimpl
 from dragoman.config import Loaded, Settings
 from dragoman.model.installed import MANAGER_PART, Installed

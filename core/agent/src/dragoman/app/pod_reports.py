@@ -9,25 +9,21 @@ from dataclasses import dataclass, field
 from loguru import logger
 
 from dragoman.aio.backoff import Backoff
-from dragoman.aio.clock import finished
-from dragoman.app.components import Components
-from dragoman.builtin_registry import hookimpl
+from dragoman.aio.clock import Clock, finished
+from dragoman.hooks import Hooks
+from dragoman.host.cdi import CdiFolder
 from dragoman.model.allocations.descriptions import is_available, metadata_device
 from dragoman.model.allocations.records import AllocationRow, AttachmentRow
 from dragoman.model.claims.sandboxes import Sandbox
 from dragoman.model.errors import Failure
 from dragoman.model.problems import Problem, some
-from dragoman_hookspecs import PodDevice, ReportPod
+from dragoman.reconcile.engine import CurrentEngine
+from dragoman_hookspecs import Cluster, PodDevice, ReportPod
 
 FIRST_RETRY, LAST_RETRY = 0.5, 5.0
 """Seconds until a failed report is repeated."""
 
 Devices = Sequence[tuple[AllocationRow, AttachmentRow | None]]
-
-
-@hookimpl
-def extend_agent(agent: Components) -> object:
-    return _PodReports(agent)
 
 
 @dataclass(slots=True)
@@ -41,15 +37,21 @@ class _Pod:
     attempted: asyncio.Event = field(default_factory=asyncio.Event)
 
 
-class _PodReports:
-    def __init__(self, agent: Components) -> None:
-        self._agent = agent
+class PodReports:
+    """Calls ``report_pod`` of the writers, and holds a pod back until that has succeeded."""
+
+    def __init__(self, current: CurrentEngine, hooks: Hooks, cluster: Cluster, cdi: CdiFolder, clock: Clock) -> None:
+        self._current = current
+        self._hooks = hooks
+        self._cluster = cluster
+        self._cdi = cdi
+        self._clock = clock
         self._pods: dict[str, _Pod] = {}
         """By sandbox id."""
 
-    @hookimpl
     def claim_reconciled(self, uid: str) -> None:
-        context = self._agent.current.engine.context
+        """Report the pods of a claim whose pass has ended, if their devices have changed."""
+        context = self._current.engine.context
         rows = filter(_is_reported, context.ledger.of_claim(uid))
         users = {sandbox.id: sandbox for row in rows for sandbox in context.users(row)}
         for id_, pod in list(self._pods.items()):
@@ -58,26 +60,26 @@ class _PodReports:
         for sandbox in users.values():
             self._update(sandbox)
 
-    @hookimpl
-    async def hold_pod(self, sandbox: Sandbox, seconds: float) -> str | None:
-        running = self._agent.current.engine.context.sandboxes.running.get(sandbox.id)
+    async def holds(self, sandbox: Sandbox, seconds: float) -> Sequence[str]:
+        """Wait up to so long for the pod's report. Return what its first container must still wait for."""
+        running = self._current.engine.context.sandboxes.running.get(sandbox.id)
         if (running and running.has_containers) or (pod := self._update(sandbox)) is None:
-            return None
+            return ()
         # Guards outlive the agent, so after a restart they show that the pod has been reported.
         guarded = [row.key for row, _ in pod.devices if row.target]
-        if guarded and all(map(self._agent.clients.cdi.is_guard_open, guarded)):
-            return None
-        if pod.attempted.is_set() or await finished(self._agent.clock, seconds, pod.attempted.wait()):
-            return f"its networks to be reported: {pod.error}" if pod.error else None
-        return "its networks to be reported"
+        if guarded and all(map(self._cdi.is_guard_open, guarded)):
+            return ()
+        if pod.attempted.is_set() or await finished(self._clock, seconds, pod.attempted.wait()):
+            return [f"its networks to be reported: {pod.error}"] if pod.error else ()
+        return ["its networks to be reported"]
 
-    @hookimpl
-    def deactivating(self) -> None:
+    def cancel(self) -> None:
+        """Stop all reports, because the agent turns passive."""
         for id_ in list(self._pods):
             self._forget(id_)
 
-    @hookimpl
-    def own_problem(self) -> Problem | None:
+    def problem(self) -> Problem | None:
+        """Return why reports fail."""
         if not (failing := [pod for pod in self._pods.values() if pod.error]):
             return None
         message = f"the networks of pod {some([pod.sandbox.label for pod in failing])} are not reported"
@@ -86,7 +88,7 @@ class _PodReports:
 
     def _update(self, sandbox: Sandbox) -> _Pod | None:
         """Start a report if one is due. Return None if the pod has nothing to report, or lacks a device."""
-        engine = self._agent.current.engine
+        engine = self._current.engine
         rows = {row.key: row for row in engine.sandboxes.rows(sandbox) if _is_reported(row)}.values()
         ordered = sorted(rows, key=lambda row: (row.pod_claim_name or row.claim.name, row.position))
         devices = [(row, engine.context.ledger.attached(row.key)) for row in ordered]
@@ -110,14 +112,14 @@ class _PodReports:
         while True:
             devices = pod.devices
             try:
-                await self._agent.hooks.report_pod(await self._request(pod.sandbox, devices))
+                await self._hooks.report_pod(await self._request(pod.sandbox, devices))
             except Exception as error:  # noqa: BLE001 - without its task the pod would wait for good
                 failure = Failure(error)
                 if failure.is_bug and failure.reason != pod.error:
                     logger.opt(exception=error).error("cannot report {}", pod.sandbox)
                 pod.error = failure.reason
                 pod.attempted.set()
-                await self._agent.clock.sleep(backoff.next())
+                await self._clock.sleep(backoff.next())
             else:
                 if devices is pod.devices:
                     logger.bind(pod=pod.sandbox.label).debug("the networks of {} are reported", pod.sandbox)
@@ -126,10 +128,10 @@ class _PodReports:
                     return
 
     async def _request(self, sandbox: Sandbox, devices: Devices) -> ReportPod:
-        agent, context, described = self._agent, self._agent.current.engine.context, []
+        context, described = self._current.engine.context, []
         for row, attachment in devices:
             record = context.record(row, attachment)
-            metadata = await agent.hooks.device_metadata(row.manager, record)
+            metadata = await self._hooks.device_metadata(row.manager, record)
             described.append(PodDevice(record=record, metadata=metadata_device(row, attachment, metadata)))
         return ReportPod(
             namespace=sandbox.pod_namespace,
@@ -137,7 +139,7 @@ class _PodReports:
             uid=sandbox.pod_uid,
             netns=context.links.find_netns(sandbox.netns_path) if sandbox.netns_path else None,
             devices=tuple(described),
-            cluster=agent.cluster,
+            cluster=self._cluster,
         )
 
 

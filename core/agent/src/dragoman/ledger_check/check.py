@@ -11,8 +11,8 @@ from loguru import logger
 from dragoman.aio.backoff import Backoff
 from dragoman.aio.clock import wait_for
 from dragoman.aio.wakeup import LogOnce
-from dragoman.builtin.ledger_check.pods import ReadAddresses, UnrecordedAddresses
-from dragoman.builtin.ledger_check.rows import Rows, has_other_consumers
+from dragoman.ledger_check.pods import ReadAddresses, UnrecordedAddresses
+from dragoman.ledger_check.rows import Rows, has_other_consumers
 from dragoman.model.allocations.rebuild import own_entries
 from dragoman.model.claims.claim import Claim, NodeClaimsRead
 from dragoman.model.claims.sandboxes import Sandbox

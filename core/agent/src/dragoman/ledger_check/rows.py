@@ -13,7 +13,7 @@ from dataclasses import replace
 
 from loguru import logger
 
-from dragoman.builtin.ledger_check.pods import hosts, namespace_of
+from dragoman.ledger_check.pods import hosts, namespace_of
 from dragoman.model.allocations.rebuild import Node, rebuild_claim
 from dragoman.model.allocations.records import AllocationKey, AllocationRow
 from dragoman.model.claims.claim import Claim

@@ -1,0 +1,42 @@
+"""Runs one ledger check each time the agent becomes active, and holds the address providers back until it has ended."""
+
+from __future__ import annotations
+
+from dragoman.hooks.addresses import AddressHooks
+from dragoman.kube.claims.node_claims import NodeClaimReader
+from dragoman.ledger_check.check import LedgerCheck
+from dragoman.ledger_check.copies import delete_copies
+from dragoman.ledger_check.pods import read_addresses
+from dragoman.model.problems import Problem
+from dragoman.reconcile.engine import CurrentEngine
+
+
+class LedgerChecks:
+    """The agent calls ``begin`` when it has recovered, ``run`` once it serves, and ``end`` when it turns passive."""
+
+    def __init__(self, current: CurrentEngine, addresses: AddressHooks, claims: NodeClaimReader) -> None:
+        self._current = current
+        self._addresses = addresses
+        self._claims = claims
+        self._check: LedgerCheck | None = None
+        addresses.unrecorded = None
+
+    def begin(self) -> None:
+        """Make prepares wait for a new check."""
+        engine = self._current.engine
+        self._check = LedgerCheck(engine, self._claims.of_node, read_addresses)
+        engine.claims.before_prepare = self._check.before_prepare
+
+    async def run(self) -> None:
+        """Compare the ledger with claims and pods, then delete stray copies of links."""
+        if self._check:
+            await self._check.run()
+            await delete_copies(self._current.engine.context)
+
+    def end(self) -> None:
+        """Forget the result, because another agent may change the node."""
+        self._check = self._addresses.unrecorded = None
+
+    def problem(self) -> Problem | None:
+        """Return the running pods whose devices could not be restored."""
+        return self._check.problem() if self._check else None

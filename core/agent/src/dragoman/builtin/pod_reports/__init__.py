@@ -1,1 +1,0 @@
-"""Calls ``report_pod`` of the writers, and holds a pod back until that has succeeded."""
