@@ -80,21 +80,26 @@ def navigation(readme: Path, text: str) -> dict[str, dict[Path, str]]:
     return sections
 
 
-def api_pages() -> dict[str, str]:
-    """Return a page for each public module of the libraries that plugins build on."""
+def api_modules() -> list[str]:
+    """Return the modules of the API reference: those of the libraries that plugins build on."""
     packages = {
         "dragoman_hookspecs": ["", "hooks", "rules", "values"],
         "dragoman_kit": _kit_modules(),
         "dragoman_testkit": ["contract", "contract.base", "bench", "crashes", "netns", "sysfs", "sriov", "rdma"],
     }
-    modules = [f"{package}.{name}".rstrip(".") for package, names in packages.items() for name in names]
+    return [f"{package}.{name}".rstrip(".") for package, names in packages.items() for name in names]
+
+
+def api_pages() -> dict[str, str]:
+    """Return the API reference. A module's page shows the names in its ``__all__``, if it has one."""
+    modules = api_modules()
     pages = {f"api/{module}.rst": f"{module}\n{'=' * len(module)}\n\n.. automodule:: {module}\n" for module in modules}
     index = (WORKSPACE / "docs" / "site" / "api.rst").read_text("utf-8")
     return pages | {"api/index.rst": index + "".join(f"   {module}\n" for module in modules)}
 
 
 def _kit_modules() -> list[str]:
-    """Return the modules in the table of the kit's README."""
+    """Return the modules in the tables of the kit's README."""
     cells = re.findall(r"^\| (`.*?) \|", (WORKSPACE / "core" / "kit" / "README.md").read_text("utf-8"), re.MULTILINE)
     return sorted({name for cell in cells for name in re.findall("`(.*?)`", cell)})
 

@@ -8,8 +8,9 @@ import re
 import sys
 from importlib.metadata import entry_points
 from importlib.util import find_spec
+from pathlib import Path
 
-PACKAGES = ("dragoman_hookspecs", "dragoman_kit", "dragoman_allocator")
+PACKAGES = ("dragoman_hookspecs", "dragoman_allocator")
 MODULES = (
     "dragoman_testkit.bench",
     "dragoman_testkit.netns",
@@ -49,8 +50,20 @@ def resolve(path):
     return value
 
 
+def public_paths():
+    """Return every public name as ``module:name`` or ``module:Class.name``."""
+    return sorted(path for name in _modules() for path in _paths(importlib.import_module(name)))
+
+
+def kit_modules():
+    """Return the kit's public modules, without the paths that it only keeps for earlier releases."""
+    folders = [each for each in importlib.import_module("dragoman_kit").__path__ if Path(each).parent.name == "src"]
+    found = pkgutil.walk_packages(folders, "dragoman_kit.")
+    return [each.name for each in found if "._" not in each.name]
+
+
 def _modules():
-    yield from (*MODULES, *PACKAGES)
+    yield from (*MODULES, *PACKAGES, *kit_modules())
     for package in PACKAGES:
         # The allocator's subpackages export their API; the modules inside them are its implementation.
         found = pkgutil.iter_modules(importlib.import_module(package).__path__)
@@ -82,5 +95,5 @@ def _paths(module):
 
 
 if __name__ == "__main__":
-    for path in sorted(path for name in _modules() for path in _paths(importlib.import_module(name))):
+    for path in public_paths():
         sys.stdout.write(" ".join([path, *parameters(resolve(path))]) + "\n")

@@ -165,9 +165,11 @@ def test_the_pages_name_exactly_the_environments_of_tox():
     assert named - isolated == {"py", *sections}
 
 
-def test_contributing_shows_the_layers_that_are_enforced():
+@pytest.mark.parametrize("contract", ["layers", "kit-layers"])
+def test_contributing_shows_the_layers_that_are_enforced(contract):
     contracts = configparser.ConfigParser()
     contracts.read(WORKSPACE / ".importlinter")
-    layers = contracts["importlinter:contract:layers"]["layers"].removeprefix("\n__main__")
+    # The first line is the agent's __main__, or the kit's released paths.
+    _, _, layers = contracts[f"importlinter:contract:{contract}"]["layers"].strip().partition("\n")
 
     assert textwrap.indent(layers, "    ") in TEXT["CONTRIBUTING.md"]

@@ -10,6 +10,24 @@ import re
 
 from dragoman_hookspecs import values
 
+__all__ = [
+    "INTERFACE_NAME_BYTES",
+    "MTU_MAX",
+    "MTU_MIN",
+    "MTU_MIN_IPV6",
+    "dns_label",
+    "dns_subdomain",
+    "interface_address",
+    "interface_name",
+    "ip_address",
+    "mac_address",
+    "mtu",
+    "route_destination",
+    "sysctl_leaf",
+    "sysctl_value",
+    "vlan_id",
+]
+
 INTERFACE_NAME_BYTES = 15
 """IFNAMSIZ of the kernel, without the closing zero byte."""
 

@@ -1,4 +1,4 @@
-"""Aliases of the message classes in ``wire``, kept for compatibility. New code uses ``wire``."""
+"""A released path, with aliases of the message classes. New code uses ``dragoman_kit.netlink.wire``."""
 
 from __future__ import annotations
 

@@ -14,6 +14,8 @@ import msgspec
 
 from dragoman_hookspecs import ContainerEdits, DragomanError
 
+__all__ = ["InvalidCdiName", "edits_json", "minimum_version", "qualified", "spec"]
+
 _NAME = re.compile(r"[A-Za-z0-9]([A-Za-z0-9_.:-]*[A-Za-z0-9])?")
 _CLASS = re.compile(r"[A-Za-z]([A-Za-z0-9_-]*[A-Za-z0-9])?")
 _VENDOR = re.compile(r"[A-Za-z]([A-Za-z0-9_.-]*[A-Za-z0-9])?")

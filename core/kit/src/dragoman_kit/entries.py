@@ -10,6 +10,8 @@ from collections.abc import Iterator, Sequence
 from dragoman_hookspecs import Fault
 from dragoman_hookspecs.rules import dns_label
 
+__all__ = ["ATTRIBUTE", "name_faults"]
+
 ATTRIBUTE = "entry"
 """The attribute with the name of a device's entry."""
 

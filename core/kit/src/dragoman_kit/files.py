@@ -5,6 +5,8 @@ from __future__ import annotations
 import os
 from pathlib import Path
 
+__all__ = ["remove", "sync_folder", "write_atomic"]
+
 
 def write_atomic(path: Path, content: bytes, *, mode: int = 0o644, durable: bool = True) -> bool:
     """Replace ``path`` atomically with ``content``, and return whether anything was written.

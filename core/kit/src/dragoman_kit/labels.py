@@ -9,6 +9,8 @@ from typing import Literal
 
 from dragoman_hookspecs import Fault, InvalidConfig, rules
 
+__all__ = ["LabelRequirement", "LabelSelector"]
+
 _NAME = re.compile(r"[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?")
 
 

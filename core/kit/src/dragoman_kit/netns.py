@@ -16,6 +16,8 @@ from pathlib import Path
 
 from dragoman_hookspecs import Netns
 
+__all__ = ["cookie", "create", "entered", "fresh", "identify", "opened", "own", "remove", "same"]
+
 _CLONE_NEWNET = 0x40000000
 _NS_GET_NSTYPE = 0xB703
 _MS_BIND, _MNT_DETACH = 0x1000, 0x2

@@ -13,6 +13,8 @@ from typing import Any, Final
 
 from dragoman_hookspecs import Fault
 
+__all__ = ["REDACTED", "described", "is_secret", "redact", "redact_fault", "redact_text", "secrets_in"]
+
 REDACTED: Final = "<redacted>"
 
 _SECRET_KEY: Final = re.compile(

@@ -5,6 +5,8 @@ from __future__ import annotations
 from datetime import UTC, datetime
 from typing import Literal
 
+__all__ = ["format_time", "parse_time"]
+
 
 def format_time(
     time: float | datetime, precision: Literal["seconds", "milliseconds", "microseconds"] = "seconds"

@@ -1,4 +1,4 @@
-"""The released form of ``dragoman_kit.terminal.table``."""
+"""The released form of ``dragoman_kit.commands.terminal.table``."""
 
 from __future__ import annotations
 

@@ -1,6 +1,6 @@
 """Record and restore the settings of a NIC's driver. They all survive a move between network namespaces.
 
-A snapshot has the groups of ``ethtool.Driver`` under ``ethtool`` and all others under ``driver``, because earlier
+A snapshot has the groups of ``_ethtool.Driver`` under ``ethtool`` and all others under ``driver``, because earlier
 releases fail on a group that they do not know. A setting is written only if it differs: many writes reset the device.
 """
 

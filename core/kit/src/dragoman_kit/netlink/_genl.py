@@ -75,7 +75,7 @@ def _prefixed(kind: wire.MessageClass) -> wire.MessageClass:
 
 
 def messages() -> Any:
-    """Return the module ``extra_messages``, which imports pyroute2."""
+    """Return the module ``_extra_messages``, which imports pyroute2."""
     return importlib.import_module("dragoman_kit.netlink._extra_messages")
 
 

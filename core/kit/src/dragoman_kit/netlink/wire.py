@@ -44,7 +44,7 @@ def __getattr__(name: str) -> MessageClass:
 
 @functools.cache
 def load() -> Any:
-    """Import and return ``pyroute_codec``. Call this at start-up to keep its 0.2 s out of the first request."""
+    """Import pyroute2 and return the codec. Call this at start-up to keep its 0.2 s out of the first request."""
     return importlib.import_module("dragoman_kit.netlink._pyroute_codec")
 
 
@@ -87,7 +87,7 @@ def narrow(key: str, value: int) -> int:
 
 
 def _class(kind: MessageClass) -> MessageClass:
-    """A ``layouts.Layout`` stands for a class."""
+    """A released ``dragoman_kit.layouts.Layout`` stands for a class."""
     return kind if isinstance(kind, type) else kind.message_class
 
 

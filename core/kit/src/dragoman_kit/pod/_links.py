@@ -1,7 +1,7 @@
 """Move a link into a pod's network namespace.
 
 These functions run in the calling thread's namespace, the host's. ``snapshot`` records the link's state on the host,
-``pod_link`` configures it in the pod, and ``restore`` brings it back.
+``PodLink`` configures it in the pod, and ``move_back`` brings it back.
 """
 
 from __future__ import annotations
