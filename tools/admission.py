@@ -16,6 +16,7 @@ from typing import Any, get_args, get_origin
 
 import yaml
 
+from dragoman.model.claims import link_plugins
 from dragoman.model.claims.policy import Policy
 from dragoman_hookspecs import DeviceManager, Parameters, json_key, rules, values
 from dragoman_hookspecs.parameter_rules import MAX_ADDRESSES, MAX_RATE, MIN_RATE
@@ -91,6 +92,8 @@ def render() -> str:
         for key, hint in field_types(schema).items():
             hints.setdefault(key, []).extend(annotations_at(hint))
     del hints["own"]
+    # Nodes may have link plugins that the chart does not know, so only they check the values.
+    hints[link_plugins.KEY] = [Mapping[str, Mapping[str, Any] | None] | None]
     checks = {key: _check(found, key, f'p["{key}"]') for key, found in hints.items()}
     content = {key: {"condition": cel, "expected": text} for key, (cel, text) in checks.items()}
     return "# Written by tools/admission.py. Do not edit.\n" + yaml.safe_dump(content, width=110)

@@ -97,7 +97,7 @@ def chapter(hook: FunctionType) -> str:
     ]
     lines += [f"{purpose}\n", *(f"- *{question}*: {answer}" for question, answer in answers), ""]
     for each in signature.parameters.values():
-        lines += request(getattr(requests, str(each.annotation).removeprefix("req.")))
+        lines += request(getattr(dragoman_hookspecs, str(each.annotation).removeprefix("req.")))
     return "\n".join(lines)
 
 
@@ -126,7 +126,8 @@ def default(field: dataclasses.Field[Any]) -> str:
 def values() -> str:
     """Describe what hooks take and return beside their requests."""
     kinds = [kind for module in (descriptors, devices, allocations, results) for kind in vars(module).values()]
-    own = [kind for kind in [*kinds, requests.MetadataClaim, requests.MetadataDevice] if is_value(kind)]
+    others = requests.MetadataClaim, requests.MetadataDevice, dragoman_hookspecs.Attachment, dragoman_hookspecs.Pod
+    own = [kind for kind in [*kinds, *others] if is_value(kind)]
     return "\n".join(f"- {' '.join(request(kind)).strip()}" for kind in dict.fromkeys(own)) + "\n"
 
 

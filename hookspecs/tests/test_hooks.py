@@ -12,13 +12,17 @@ import pluggy
 import pytest
 
 import dragoman_hookspecs as api
-from dragoman_hookspecs import hooks, requests
+from dragoman_hookspecs import _link_plugins, hooks, requests
 
 SPECS: dict[str, Callable[..., Any]] = {
     name: value for name, value in vars(hooks).items() if hasattr(value, f"{api.PROJECT}_spec")
 }
 QUESTIONS = ["When:", "How often:", "May already be true:", "Never:", "Raises:"]
-REQUESTS = {"device_metadata": "DescribeDevice", "container_edits": "DescribeDevice"}
+REQUESTS = {
+    **dict.fromkeys(["device_metadata", "container_edits"], "DescribeDevice"),
+    **dict.fromkeys(["plan_link", "before_attach", "after_attach"], "AttachLink"),
+    **dict.fromkeys(["before_detach", "after_detach"], "DetachLink"),
+}
 """Hooks whose request is not named after them."""
 
 
@@ -41,8 +45,8 @@ def test_a_hook_is_a_plain_function_with_one_frozen_request_or_none(name: str) -
     assert len(parameters) <= 1
     for parameter in parameters:
         assert parameter.name == "request"
-        assert parameter.annotation == f"req.{request_of(name)}"
-        assert getattr(requests, request_of(name)).__dataclass_params__.frozen
+        assert parameter.annotation.removeprefix("req.") == request_of(name)
+        assert getattr(api, request_of(name)).__dataclass_params__.frozen
 
 
 def test_no_hook_takes_the_first_result_or_remembers_calls() -> None:
@@ -58,9 +62,10 @@ def test_pluggy_takes_all_hooks() -> None:
 
 
 def test_every_request_belongs_to_a_hook() -> None:
-    named = {name for name, value in vars(requests).items() if dataclasses.is_dataclass(value)}
-    own = {name for name in named if vars(requests)[name].__module__ == requests.__name__}
-    assert own - {"MetadataClaim", "MetadataDevice", "PodDevice"} == {
+    classes = [value for module in (requests, _link_plugins) for value in vars(module).values()]
+    modules = requests.__name__, _link_plugins.__name__
+    own = {each.__name__ for each in classes if dataclasses.is_dataclass(each) and each.__module__ in modules}
+    assert own - {"MetadataClaim", "MetadataDevice", "PodDevice", "Attachment", "Pod"} == {
         request_of(name) for name, spec in SPECS.items() if inspect.signature(spec).parameters
     }
 

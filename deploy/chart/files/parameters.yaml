@@ -135,6 +135,10 @@ leaveDown:
   condition: (type(p["leaveDown"]) == bool || (type(p["leaveDown"]) == string || type(p["leaveDown"]) == int) &&
     string(p["leaveDown"]).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
   expected: true or false
+linkPlugins:
+  condition: p["linkPlugins"] == null || type(p["linkPlugins"]) == map && p["linkPlugins"].all(v0, p["linkPlugins"][v0]
+    == null || type(p["linkPlugins"][v0]) == map && p["linkPlugins"][v0].all(v1, true))
+  expected: a map, each value a map, each value any value
 linkState:
   condition: p["linkState"] == null || type(p["linkState"]) == string && ["auto", "enable", "disable"].exists(c,
     c.lowerAscii() == p["linkState"].lowerAscii())

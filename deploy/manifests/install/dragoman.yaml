@@ -553,6 +553,12 @@ spec:
       message: >-
         parameter leaveDown must be true or false
     - expression: >-
+        variables.parameters.all(p, !("linkPlugins" in p) || p["linkPlugins"] == null || type(p["linkPlugins"]) == map
+        && p["linkPlugins"].all(v0, p["linkPlugins"][v0] == null || type(p["linkPlugins"][v0]) == map &&
+        p["linkPlugins"][v0].all(v1, true)))
+      message: >-
+        parameter linkPlugins must be a map, each value a map, each value any value
+    - expression: >-
         variables.parameters.all(p, !("linkState" in p) || p["linkState"] == null || type(p["linkState"]) == string &&
         ["auto", "enable", "disable"].exists(c, c.lowerAscii() == p["linkState"].lowerAscii()))
       message: >-
@@ -844,11 +850,11 @@ spec:
         ["addressFrom", "addresses", "allMulticast", "allowed", "clusterNetworks", "detachEbpf", "detectConflicts",
         "dhcp", "driver", "ethtool", "forwarding", "gatewayAddresses", "groIPv4MaxSize", "groMaxSize",
         "gsoIPv4MaxSize", "gsoMaxSize", "guid", "hairpin", "inherit", "interfaceSysctlIPv4", "interfaceSysctlIPv6",
-        "keepClusterRoutes", "leaveDown", "linkState", "locked", "mac", "maxTxRate", "minTxRate", "mtu", "namespaces",
-        "needVhostNet", "neighbours", "parentRdma", "podIfName", "podSysctls", "portIsolation", "preserveDefaultVlan",
-        "promiscuous", "promiscuousBridge", "rateLimit", "reportAs", "requestedAddresses", "resourceName", "routes",
-        "rules", "sourceRouting", "spoofCheck", "trust", "txQueueLength", "vlan", "vlanProtocol", "vlanQos",
-        "vlanTrunk", "vrf"]
+        "keepClusterRoutes", "leaveDown", "linkPlugins", "linkState", "locked", "mac", "maxTxRate", "minTxRate",
+        "mtu", "namespaces", "needVhostNet", "neighbours", "parentRdma", "podIfName", "podSysctls", "portIsolation",
+        "preserveDefaultVlan", "promiscuous", "promiscuousBridge", "rateLimit", "reportAs", "requestedAddresses",
+        "resourceName", "routes", "rules", "sourceRouting", "spoofCheck", "trust", "txQueueLength", "vlan",
+        "vlanProtocol", "vlanQos", "vlanTrunk", "vrf"]
     - name: unknown
       expression: >-
         variables.parameters.map(p, (p.map(k, k) +

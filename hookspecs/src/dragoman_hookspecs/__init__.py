@@ -1,12 +1,13 @@
 """The plugin API of Dragoman.
 
 A plugin is a distribution whose entry point in the group ``dragoman.plugins`` names a descriptor: ``DeviceManager``,
-``AddressProvider``, ``Writer``, ``Controller`` or ``Commands``. Import all types from this package. The hooks are
-specified in ``dragoman_hookspecs.hooks``.
+``LinkPlugin``, ``AddressProvider``, ``Writer``, ``Controller`` or ``Commands``. Import all types from this package. The
+hooks are specified in ``dragoman_hookspecs.hooks``.
 """
 
 from dragoman_hookspecs._api_paths import api_path, field_selector, label_selector
 from dragoman_hookspecs._claim_config import merge_parameters, select_parameters
+from dragoman_hookspecs._link_plugins import AttachLink, Attachment, CheckLink, DetachLink, Pod, SweepLinks, VerifyLinks
 from dragoman_hookspecs.allocations import (
     AddressLease,
     Allocation,
@@ -39,6 +40,7 @@ from dragoman_hookspecs.descriptors import (
     Descriptor,
     DeviceManager,
     HostPaths,
+    LinkPlugin,
     NoSettings,
     Plugin,
     Writer,
@@ -133,12 +135,15 @@ __all__ = [
     "AssignedAddresses",
     "AttachAddresses",
     "AttachDevice",
+    "AttachLink",
     "AttachPending",
     "Attached",
+    "Attachment",
     "AttributeValue",
     "Capacity",
     "Channels",
     "CheckConfig",
+    "CheckLink",
     "CheckObjects",
     "CheckParameters",
     "Cluster",
@@ -155,6 +160,7 @@ __all__ = [
     "Descriptor",
     "DetachAddresses",
     "DetachDevice",
+    "DetachLink",
     "Device",
     "DeviceError",
     "DeviceManager",
@@ -175,6 +181,7 @@ __all__ = [
     "JsonObject",
     "Link",
     "LinkMissing",
+    "LinkPlugin",
     "LinkSource",
     "Match",
     "Metadata",
@@ -192,6 +199,7 @@ __all__ = [
     "Parameters",
     "PlanDevice",
     "Plugin",
+    "Pod",
     "PodDevice",
     "Prepared",
     "Problem",
@@ -215,10 +223,12 @@ __all__ = [
     "RunController",
     "SetupDevice",
     "Start",
+    "SweepLinks",
     "Taint",
     "Target",
     "Verified",
     "VerifyDevices",
+    "VerifyLinks",
     "Version",
     "Vrf",
     "WatchDevices",

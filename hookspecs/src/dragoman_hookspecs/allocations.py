@@ -134,7 +134,8 @@ class Allocation:
 
     Use ``share_id`` to recognise a share: the device's sharing flag may have changed since. ``request`` is ``request``
     or ``request/subrequest``. ``device`` is the device as it was at prepare. ``consumed_capacity`` maps qualified names
-    to quantities.
+    to quantities. ``device_class`` is the class that the request names; it is empty if release 0.1.1 or an earlier
+    one prepared the device.
     """
 
     claim_uid: str
@@ -147,6 +148,7 @@ class Allocation:
     consumed_capacity: Mapping[str, str] = field(default_factory=dict)
     parameters: Parameters = field(default_factory=Parameters)
     admin_access: bool = False
+    device_class: str = ""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -163,11 +165,15 @@ class Link:
 
     ``name`` is its name on the host now; ``identity`` is compared with the kernel before every move.
     ``companions`` enter the pod after the link and return before it; for IPoIB the order is the reverse.
+
+    With ``created_in_pod`` the link is never on the host: ``attach_device`` creates it inside the pod with this
+    ``identity``, and ``detach_device`` deletes it. It has no snapshot, and is attached after the claim's other devices.
     """
 
     name: str
     identity: str
     companions: tuple[Companion, ...] = ()
+    created_in_pod: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

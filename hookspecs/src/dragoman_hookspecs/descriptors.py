@@ -138,6 +138,24 @@ class DeviceManager(Descriptor):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class LinkPlugin(Descriptor):
+    """Descriptor of a plugin that acts on any manager's links. A claim names it with ``linkPlugins: {<type>: {}}``.
+
+    ``type``: letters and digits in camelCase, like any parameter's name.
+    ``parameters``: a frozen dataclass with the keys of that object.
+    ``all_links``: it also acts on links whose parameters do not name it.
+    ``order``: steps run from the lowest order to the highest, then by type, and are undone in reverse.
+    ``concurrent``: how many calls for different links may overlap.
+    """
+
+    type: str
+    parameters: Schema = NoSettings
+    all_links: bool = False
+    order: int = 0
+    concurrent: int = 1
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class AddressProvider(Descriptor):
     """Descriptor of a plugin that assigns IP addresses. A claim selects it with ``addressFrom: {<type>: <source>}``.
 
@@ -170,4 +188,4 @@ class Commands(Descriptor):
     """Descriptor of a plugin that adds commands to the CLI, or checks to ``dragoman config check``."""
 
 
-Plugin = DeviceManager | AddressProvider | Writer | Controller | Commands
+Plugin = DeviceManager | LinkPlugin | AddressProvider | Writer | Controller | Commands

@@ -44,10 +44,14 @@ class WatchDevices:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CheckConfig:
-    """The allocation to check; ``allocation.parameters`` is its configuration."""
+    """The allocation to check; ``allocation.parameters`` is its configuration.
+
+    ``siblings``: the claim's other devices of this driver, whichever manager they have.
+    """
 
     device: Device
     allocation: Allocation
+    siblings: Sequence[Allocation] = ()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -72,10 +76,15 @@ class SetupDevice:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AttachDevice:
-    """The record, with the snapshot of the link's host side, and the pod's network namespace."""
+    """The record, with the snapshot of the link's host side, and the pod's network namespace.
+
+    ``siblings``: the claim's other devices of this driver, whichever manager they have. Those that are in the pod have
+    ``attached`` set. To wait for the others, raise ``AttachPending``. Their ``parameters.own`` is that manager's.
+    """
 
     record: Record
     netns: Netns
+    siblings: Sequence[Record] = ()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

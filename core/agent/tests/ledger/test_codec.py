@@ -13,7 +13,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from dragoman.model.allocations import codec
-from dragoman.model.allocations.records import AllocationKey, AllocationRow, AttachmentKey, AttachmentRow
+from dragoman.model.allocations.records import AllocationKey, AllocationRow, AttachmentKey, AttachmentRow, LinkPlan
 from dragoman.model.allocations.states import AllocationState, AttachmentState
 from dragoman.model.claims.claim import ClaimRef, Consumer
 from dragoman_hookspecs import (
@@ -96,7 +96,13 @@ devices = full(
 )
 targets = (
     st.none()
-    | full(Link, name=words, identity=words, companions=some(full(Companion, kind=words, name=words)))
+    | full(
+        Link,
+        name=words,
+        identity=words,
+        companions=some(full(Companion, kind=words, name=words)),
+        created_in_pod=st.booleans(),
+    )
     | full(InPlace, name=words)
 )
 allocation_keys = full(
@@ -104,6 +110,7 @@ allocation_keys = full(
 )
 allocation_rows = full(
     AllocationRow,
+    device_class=words,
     key=allocation_keys,
     claim=full(ClaimRef, uid=words, namespace=words, name=words),
     position=st.integers(0, 100),
@@ -128,6 +135,8 @@ allocation_rows = full(
 )
 attachment_rows = full(
     AttachmentRow,
+    link_plans=some(full(LinkPlan, type=words, plan=json_objects, pending=st.booleans())),
+    pod_labels=st.dictionaries(words, words, max_size=2),
     key=full(AttachmentKey, allocation=allocation_keys, sandbox_id=words),
     state=st.sampled_from(AttachmentState),
     pod_uid=words,

@@ -75,7 +75,9 @@ devices = st.builds(
 )
 companions = st.just(()) | st.tuples(st.builds(Companion, kind=texts, name=texts))
 targets = (
-    st.none() | st.builds(Link, name=texts, identity=texts, companions=companions) | st.builds(InPlace, name=texts)
+    st.none()
+    | st.builds(Link, name=texts, identity=texts, companions=companions, created_in_pod=st.booleans())
+    | st.builds(InPlace, name=texts)
 )
 rows = st.builds(
     AllocationRow,

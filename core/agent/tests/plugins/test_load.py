@@ -75,7 +75,7 @@ IMPORT_FAULTS = {
     "no such attribute": ("other = 1", "AttributeError"),
     "not a descriptor": (
         "plugin = {'type': 'dict'}",
-        "names a dict, which is not a descriptor (DeviceManager, AddressProvider, Writer",
+        "names a dict, which is not a descriptor (DeviceManager, LinkPlugin, AddressProvider, Writer",
     ),
     "a number": ("plugin = 3", "names an int, which is not a descriptor"),
     "the class instead of a descriptor": ("plugin = Manager", "names a type, which is not a descriptor"),

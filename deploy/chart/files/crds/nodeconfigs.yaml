@@ -1446,6 +1446,46 @@ spec:
                       ?){1,5})$
                     x-kubernetes-preserve-unknown-fields: true
                     nullable: true
+                  checkLink:
+                    pattern: ^(-?(0|[1-9][0-9]{0,17})([.][0-9]{1,20})?|([0-9]{1,20}([.][0-9]{1,20})? ?(ms|s|sec|m|min|h|d)
+                      ?){1,5})$
+                    x-kubernetes-preserve-unknown-fields: true
+                    nullable: true
+                  planLink:
+                    pattern: ^(-?(0|[1-9][0-9]{0,17})([.][0-9]{1,20})?|([0-9]{1,20}([.][0-9]{1,20})? ?(ms|s|sec|m|min|h|d)
+                      ?){1,5})$
+                    x-kubernetes-preserve-unknown-fields: true
+                    nullable: true
+                  beforeAttach:
+                    pattern: ^(-?(0|[1-9][0-9]{0,17})([.][0-9]{1,20})?|([0-9]{1,20}([.][0-9]{1,20})? ?(ms|s|sec|m|min|h|d)
+                      ?){1,5})$
+                    x-kubernetes-preserve-unknown-fields: true
+                    nullable: true
+                  afterAttach:
+                    pattern: ^(-?(0|[1-9][0-9]{0,17})([.][0-9]{1,20})?|([0-9]{1,20}([.][0-9]{1,20})? ?(ms|s|sec|m|min|h|d)
+                      ?){1,5})$
+                    x-kubernetes-preserve-unknown-fields: true
+                    nullable: true
+                  beforeDetach:
+                    pattern: ^(-?(0|[1-9][0-9]{0,17})([.][0-9]{1,20})?|([0-9]{1,20}([.][0-9]{1,20})? ?(ms|s|sec|m|min|h|d)
+                      ?){1,5})$
+                    x-kubernetes-preserve-unknown-fields: true
+                    nullable: true
+                  afterDetach:
+                    pattern: ^(-?(0|[1-9][0-9]{0,17})([.][0-9]{1,20})?|([0-9]{1,20}([.][0-9]{1,20})? ?(ms|s|sec|m|min|h|d)
+                      ?){1,5})$
+                    x-kubernetes-preserve-unknown-fields: true
+                    nullable: true
+                  verifyLinks:
+                    pattern: ^(-?(0|[1-9][0-9]{0,17})([.][0-9]{1,20})?|([0-9]{1,20}([.][0-9]{1,20})? ?(ms|s|sec|m|min|h|d)
+                      ?){1,5})$
+                    x-kubernetes-preserve-unknown-fields: true
+                    nullable: true
+                  sweepLinks:
+                    pattern: ^(-?(0|[1-9][0-9]{0,17})([.][0-9]{1,20})?|([0-9]{1,20}([.][0-9]{1,20})? ?(ms|s|sec|m|min|h|d)
+                      ?){1,5})$
+                    x-kubernetes-preserve-unknown-fields: true
+                    nullable: true
                   recoverAddresses:
                     pattern: ^(-?(0|[1-9][0-9]{0,17})([.][0-9]{1,20})?|([0-9]{1,20}([.][0-9]{1,20})? ?(ms|s|sec|m|min|h|d)
                       ?){1,5})$

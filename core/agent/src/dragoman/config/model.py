@@ -88,6 +88,14 @@ class Limits:
     verify_devices: Seconds = 10
     device_metadata: Seconds = 2
     container_edits: Seconds = 2
+    check_link: Seconds = 2
+    plan_link: Seconds = 5
+    before_attach: Seconds = 10
+    after_attach: Seconds = 10
+    before_detach: Seconds = 10
+    after_detach: Seconds = 10
+    verify_links: Seconds = 10
+    sweep_links: Seconds = 10
     recover_addresses: Seconds = 60
     assign_addresses: Seconds = 30
     release_addresses: Seconds = 30

@@ -40,7 +40,8 @@ class AddressHooks:
         self._plugins = plugins
         self._cluster = cluster
         self._leases: dict[str, AddressLease] = {}
-        self._complete = False
+        self.complete = False
+        """Whether the ledger is known to have every device that a pod has."""
         self.unrecorded: Callable[[], Collection[str]] | None = tuple
         """See ``RecoverAddresses``. While it is None, the leases count as incomplete."""
         self._released: set[str] = set()
@@ -57,7 +58,7 @@ class AddressHooks:
             self.forget_releases()
         # An assignment in progress has its answer here before it is in the ledger.
         self._leases = {each.id: each if each.assigned else self._leases.get(each.id, each) for each in leases}
-        self._complete = complete
+        self.complete = complete
         self._recovered.clear()
         for type_, calls in self._providers().items() if complete else ():
             with contextlib.suppress(DragomanError):  # logged by the call, and retried before the next assignment
@@ -75,7 +76,7 @@ class AddressHooks:
         calls = self._provider(lease.provider)
         if not calls.plugin.enabled:
             raise PluginMissing(f"address provider {lease.provider} is disabled: {calls.plugin.status.reason}")
-        if not self._complete:
+        if not self.complete:
             raise DeviceError("no address is assigned until the node's ledger is rebuilt; the kubelet will retry")
         await self._recover(lease.provider, calls)
         self._leases.setdefault(lease.id, lease)
@@ -96,7 +97,7 @@ class AddressHooks:
         lease = _lease(record)
         # Before the call, or a recovery that starts meanwhile would give the lease back to the provider.
         self._leases.pop(lease.id, None)
-        if not self._complete:
+        if not self.complete:
             self._released.add(lease.id)
         # A missing provider must not block the claim. If it comes back, recovery releases what no lease names.
         if calls := self._providers().get(lease.provider):

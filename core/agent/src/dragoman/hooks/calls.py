@@ -15,7 +15,18 @@ from dragoman.plugins import LoadedPlugin
 from dragoman_hookspecs import Allocation, AttachPending, DragomanError, InvalidConfig
 from dragoman_kit.redaction import described
 
-_HARMLESS = frozenset({"stop", "check_config", "plan_device", "device_metadata", "container_edits", "report_pod"})
+_HARMLESS = frozenset(
+    {
+        "stop",
+        "check_config",
+        "plan_device",
+        "device_metadata",
+        "container_edits",
+        "report_pod",
+        "check_link",
+        "plan_link",
+    }
+)
 """Hooks that change no device or file, however late they return."""
 
 
@@ -50,6 +61,14 @@ class Limits:
     verify_devices: float = 10.0
     device_metadata: float = 2.0
     container_edits: float = 2.0
+    check_link: float = 2.0
+    plan_link: float = 5.0
+    before_attach: float = 10.0
+    after_attach: float = 10.0
+    before_detach: float = 10.0
+    after_detach: float = 10.0
+    verify_links: float = 10.0
+    sweep_links: float = 10.0
     recover_addresses: float = 60.0
     assign_addresses: float = 30.0
     release_addresses: float = 30.0
@@ -101,6 +120,7 @@ class PluginCalls:
         self._readers = {
             "discover_devices": _runner(f"{plugin.status.name}-scan", 1, inline=inline),
             "verify_devices": _runner(f"{plugin.status.name}-verify", 1, inline=inline),
+            "verify_links": _runner(f"{plugin.status.name}-verify", 1, inline=inline),
         }
 
     def problem(self) -> str:
@@ -135,7 +155,7 @@ class PluginCalls:
             bound.warning(f"{hook} failed after {time.monotonic() - began:.3f} s: {error}")
             bound.opt(exception=error).debug(f"where {hook} failed")
             raise
-        if hook != "verify_devices":  # it runs every few seconds
+        if hook not in {"verify_devices", "verify_links"}:  # they run every few seconds
             bound.debug(f"{hook} took {time.monotonic() - began:.3f} s")
         return result
 

@@ -9,6 +9,7 @@ from dragoman.aio.clock import Clock
 from dragoman.hooks.addresses import AddressHooks
 from dragoman.hooks.calls import NOTHING, About, Limits, PluginCalls, PluginError, PluginMissing, PluginTimeout, about
 from dragoman.hooks.lifecycle import Applied, Lifecycle, RunRequest
+from dragoman.hooks.link_plugins import LinkHooks
 from dragoman.hooks.watches import WatchClock
 from dragoman.model.claims.parameters import Kind
 from dragoman.plugins import LoadedPlugin, PluginSet, PluginStatus, Sections
@@ -64,11 +65,12 @@ class ManagerInfo:
     enabled: bool
     """False stops new allocations. Devices in use keep working."""
     own_mac: Callable[[Allocation], bool] | None = None
+    in_place: bool = False
 
     @property
     def kind(self) -> Kind:
         """The parameters that its devices take."""
-        return Kind(type=self.type, applies=self.applies, own=self.parameters)
+        return Kind.of(self.type, self.applies, self.parameters, in_place=self.in_place)
 
 
 class Hooks:
@@ -104,6 +106,7 @@ class Hooks:
             controllers=controllers,
             cluster=cluster,
         )
+        self.link_plugins = LinkHooks(lambda: self._life.served, lambda: plugins.refused)
         self.addresses = AddressHooks(lambda: self._life.served, cluster)
 
     def managers(self) -> Sequence[ManagerInfo]:
@@ -168,12 +171,14 @@ class Hooks:
         inventory: Inventory = await self._of(type_).call("discover_devices")
         return inventory
 
-    async def check_config(self, type_: str, device: Device, allocation: Allocation) -> InvalidConfig | None:
+    async def check_config(
+        self, type_: str, device: Device, allocation: Allocation, siblings: Sequence[Allocation] = ()
+    ) -> InvalidConfig | None:
         """Check parameters; None is fine, also where the hook is absent."""
         calls = self._of(type_)
         if not calls.plugin.has("check_config"):
             return None
-        request = CheckConfig(device=device, allocation=allocation)
+        request = CheckConfig(device=device, allocation=allocation, siblings=siblings)
         try:
             refusal: InvalidConfig | None = await calls.call("check_config", request, about=about(allocation))
         except InvalidConfig as error:
@@ -199,10 +204,12 @@ class Hooks:
             raise PluginError(f"setup_device of {calls.plugin.status}{about(allocation)} {why}")
         return prepared
 
-    async def attach_device(self, type_: str, record: Record, netns: Netns) -> Attached:
+    async def attach_device(
+        self, type_: str, record: Record, netns: Netns, siblings: Sequence[Record] = ()
+    ) -> Attached:
         """Attach."""
         calls = self._with(type_, "attach_device")
-        request = AttachDevice(record=record, netns=netns)
+        request = AttachDevice(record=record, netns=netns, siblings=siblings)
         attached: Attached = await calls.call("attach_device", request, about=about(record.allocation))
         return attached
 
@@ -322,4 +329,5 @@ def _info(calls: PluginCalls) -> ManagerInfo:
         parameters=descriptor.parameters,
         enabled=calls.plugin.enabled,
         own_mac=descriptor.own_mac,
+        in_place=descriptor.in_place,
     )

@@ -35,6 +35,7 @@ _TYPES: dict[str, Any] = {
     "recover_devices": list[Recovered],
     "device_metadata": Metadata,
     "container_edits": ContainerEdits,
+    "plan_link": JsonObject,
     "assign_addresses": AssignedAddresses,
     "attach_addresses": AssignedAddresses,
     "write_metadata": WrittenMetadata,
@@ -57,6 +58,8 @@ def without_secrets(result: Any) -> Any:
     match result:
         case list() | tuple():
             return [without_secrets(each) for each in result]
+        case str():
+            result = redact_text(result)
         case InvalidConfig() if (faults := tuple(map(redact_fault, result.faults))) != result.faults:
             result = InvalidConfig(faults)
         case Inventory() if any(each.unhealthy for each in result.devices):
@@ -71,12 +74,12 @@ def without_secrets(result: Any) -> Any:
 
 
 def _errors(hook: str, request: Any, result: Any) -> Iterable[Fault]:
-    if hook == "check_config":
+    if hook in {"check_config", "check_link"}:
         return _type_error(result, InvalidConfig) if result is not None else ()
-    if hook == "recover_devices":
-        return _answer_errors(request.records, result, Recovered)
-    if hook == "verify_devices":
-        return _answer_errors(request.records, result, Verified)
+    if hook in {"recover_devices", "verify_devices"}:
+        return _answer_errors(request.records, result, Recovered if hook == "recover_devices" else Verified)
+    if hook == "verify_links":
+        return _listed(result, str) or _count_errors(request.links, result, "links")
     expected = _TYPES.get(hook)
     if expected is None:
         return ()
@@ -110,8 +113,7 @@ def _answer_errors(records: Sequence[object], result: Any, expected: type) -> It
     if faults := _listed(result, expected):
         yield from faults
         return
-    if len(result) != len(records):
-        yield Fault("", f"has {len(result)} answers for {len(records)} records")
+    yield from _count_errors(records, result, "records")
     for index, answer in enumerate(result):
         if isinstance(answer, Verified):
             yield from _state_errors(f"[{index}].attached", answer.attached)
@@ -119,6 +121,10 @@ def _answer_errors(records: Sequence[object], result: Any, expected: type) -> It
         yield from _state_errors(f"[{index}].prepared", answer.prepared)
         if answer.outcome is Recovery.RESTORED and answer.prepared is None:
             yield Fault(f"[{index}].prepared", "must hold the new state of a restored device")
+
+
+def _count_errors(asked: Sequence[object], result: Sequence[object], what: str) -> list[Fault]:
+    return [Fault("", f"has {len(result)} answers for {len(asked)} {what}")] if len(result) != len(asked) else []
 
 
 def _listed(result: object, expected: type) -> Sequence[Fault]:

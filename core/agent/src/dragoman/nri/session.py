@@ -47,6 +47,13 @@ _LIFECYCLE: Mapping[str, tuple[int, Callable[[bytes], pb.PodSandbox]]] = {
     "RemovePodSandbox": (pb.REMOVE_POD_SANDBOX, lambda payload: pb.RemovePodSandboxRequest.FromString(payload).pod),
 }
 _NEVER_FAILED = frozenset({*_LIFECYCLE, "StateChange"})
+_RUNTIME_LABELS = frozenset(
+    {
+        "io.cri-containerd.kind",
+        *(f"io.kubernetes.{each}" for each in ("pod.name", "pod.namespace", "pod.uid", "container.name")),
+    }
+)
+"""What the kubelet and the runtimes add to a pod's labels."""
 _Serve = Callable[[Sandbox, float], Awaitable[None]]
 
 
@@ -61,6 +68,7 @@ def sandbox_of(pod: pb.PodSandbox) -> Sandbox:
         netns_path=path or None,
         ips=tuple(pod.ips),
         runtime_handler=pod.runtime_handler,
+        labels={key: value for key, value in pod.labels.items() if key not in _RUNTIME_LABELS},
     )
 
 

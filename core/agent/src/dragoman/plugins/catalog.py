@@ -14,7 +14,7 @@ from dragoman.plugins.entrypoints import PluginState, PluginStatus, in_name_orde
 from dragoman.plugins.hookcheck import KINDS
 from dragoman.plugins.importing import Rejected, check_descriptor, import_descriptors
 from dragoman.plugins.sections import section_path
-from dragoman_hookspecs import AddressProvider, Descriptor, DeviceManager
+from dragoman_hookspecs import AddressProvider, Descriptor, DeviceManager, LinkPlugin
 
 
 @dataclass(frozen=True, slots=True)
@@ -83,6 +83,8 @@ class Catalog:
                 self._claim(descriptor, status, f"the device manager type {status.type}")
             if isinstance(descriptor, AddressProvider):
                 self._claim(descriptor, status, f"the address provider type {descriptor.type}")
+            if isinstance(descriptor, LinkPlugin):
+                self._claim(descriptor, status, f"the link plugin type {descriptor.type}")
         except Rejected as error:
             return Entry(status, error)
         return Entry(status, descriptor)

@@ -10,7 +10,16 @@ import inspect
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Any
 
-from dragoman_hookspecs import PROJECT, AddressProvider, Commands, Controller, Descriptor, DeviceManager, Writer
+from dragoman_hookspecs import (
+    PROJECT,
+    AddressProvider,
+    Commands,
+    Controller,
+    Descriptor,
+    DeviceManager,
+    LinkPlugin,
+    Writer,
+)
 from dragoman_hookspecs import hooks as specs
 
 _MARK = f"{PROJECT}_impl"
@@ -24,25 +33,33 @@ _WRITER = frozenset({"write_metadata", "remove_metadata"})
 _WRITER_OPTIONAL = frozenset({"prune_metadata", "report_pod"})
 _PROVIDER = frozenset({"recover_addresses", "assign_addresses", "release_addresses"})
 _PROVIDER_OPTIONAL = frozenset({"attach_addresses", "detach_addresses"})
+_LINK_STEPS = frozenset({"before_attach", "after_attach"})
+_LINK_OPTIONAL = frozenset({"check_link", "plan_link", "before_detach", "after_detach", "verify_links", "sweep_links"})
 _CONTROLLER = frozenset({"run_controller"})
 _CHECKS = frozenset({"register_checks"})
 
 KINDS: Mapping[type[Descriptor], str] = {
     DeviceManager: "manager",
+    LinkPlugin: "link",
     AddressProvider: "provider",
     Writer: "writer",
     Controller: "controller",
     Commands: "commands",
 }
+_OTHER_KINDS = {
+    "link": _LINK_STEPS | _LINK_OPTIONAL,
+    "provider": _PROVIDER | _PROVIDER_OPTIONAL,
+    "writer": _WRITER | _WRITER_OPTIONAL,
+    "controller": _CONTROLLER,
+    "commands": _CHECKS,
+}
 ALLOWED: Mapping[str, frozenset[str]] = {
-    "manager": frozenset(SPECS) - _WRITER - _WRITER_OPTIONAL - _CONTROLLER - _PROVIDER - _PROVIDER_OPTIONAL - _CHECKS,
-    "provider": _COMMON | _PROVIDER | _PROVIDER_OPTIONAL,
-    "writer": _COMMON | _WRITER | _WRITER_OPTIONAL,
-    "controller": _COMMON | _CONTROLLER,
-    "commands": _COMMON | _CHECKS,
+    "manager": frozenset(SPECS).difference(*_OTHER_KINDS.values()),
+    **{kind: _COMMON | hooks for kind, hooks in _OTHER_KINDS.items()},
 }
 REQUIRED: Mapping[str, frozenset[str]] = {
     "manager": frozenset({"discover_devices", "setup_device", "free_device", "recover_devices"}),
+    "link": frozenset(),
     "provider": _PROVIDER,
     "writer": _WRITER,
     "controller": _CONTROLLER,
@@ -64,6 +81,8 @@ def hook_errors(plugin: object, kind: str) -> Sequence[str]:
     suffices = (kind == "commands" and hooks >= _CHECKS) or (kind == "writer" and hooks - _COMMON == {"report_pod"})
     if not suffices and (missing := sorted(REQUIRED[kind] - hooks)):
         errors.append(f"lacks {', '.join(missing)}, which a {kind} must have")
+    if kind == "link" and not hooks & _LINK_STEPS:
+        errors.append("lacks before_attach and after_attach, of which a link plugin must have one")
     if hooks & _TOGETHER and not hooks >= _TOGETHER:
         errors.append(f"has {', '.join(hooks & _TOGETHER)} without {', '.join(_TOGETHER - hooks)}")
     return errors

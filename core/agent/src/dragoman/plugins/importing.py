@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import keyword
 import re
 import threading
 from collections.abc import Callable, Iterator, Sequence
@@ -18,6 +19,7 @@ from dragoman_hookspecs import (
     Descriptor,
     DeviceManager,
     DragomanError,
+    LinkPlugin,
 )
 from dragoman_kit.redaction import described
 from dragoman_kit.schema import UnusableSchema, check_schema, keys
@@ -91,13 +93,15 @@ def _descriptor_errors(descriptor: Descriptor) -> Iterator[str]:
     if not callable(descriptor.create):
         yield f"create is {descriptor.create!r}, which cannot be called"
     yield from _schema_errors("settings", descriptor.settings, frozenset({RESERVED_KEY}))
-    if isinstance(descriptor, DeviceManager | AddressProvider):
+    if isinstance(descriptor, DeviceManager | AddressProvider | LinkPlugin):
         yield from _type_errors(descriptor)
+    if isinstance(descriptor, LinkPlugin):
+        yield from _link_plugin_errors(descriptor)
     if isinstance(descriptor, DeviceManager):
         yield from _manager_errors(descriptor)
 
 
-def _type_errors(descriptor: DeviceManager | AddressProvider) -> Iterator[str]:
+def _type_errors(descriptor: DeviceManager | AddressProvider | LinkPlugin) -> Iterator[str]:
     if not isinstance(descriptor.type, str) or not _NAME.fullmatch(descriptor.type):
         yield f"type is {descriptor.type!r}: it must be letters, digits, '.', '_' and '-'"
     if type(descriptor.concurrent) is not int or descriptor.concurrent < 1:
@@ -109,6 +113,15 @@ def _manager_errors(manager: DeviceManager) -> Iterator[str]:
         yield f"applies names {', '.join(unknown)}: known are {', '.join(sorted(_PARAMETERS))}"
     if manager.parameters is not None:
         yield from _schema_errors("parameters", manager.parameters, COMMON_PARAMETERS | {"vlan"})
+
+
+def _link_plugin_errors(plugin: LinkPlugin) -> Iterator[str]:
+    # The type becomes the name of a field, in a class of all link plugins' parameters.
+    if not re.fullmatch("[a-z][A-Za-z0-9]*", str(plugin.type)) or keyword.iskeyword(plugin.type):
+        yield f"type is {plugin.type!r}: it is a parameter's name, so it must be camelCase and no keyword of Python"
+    if type(plugin.order) is not int:
+        yield f"order is {plugin.order!r}: it must be a whole number"
+    yield from _schema_errors("parameters", plugin.parameters, frozenset())
 
 
 def _schema_errors(what: str, cls: Any, taken: frozenset[str]) -> Iterator[str]:

@@ -11,17 +11,18 @@ from dragoman.model.allocations.records import AllocationKey, AllocationRow, unl
 from dragoman.model.allocations.states import AllocationState
 from dragoman.model.claims.claim import Claim
 from dragoman.model.errors import Failure, summarize
-from dragoman.reconcile import describe
+from dragoman.reconcile import describe, link_steps
 from dragoman.reconcile.context import EngineContext
-from dragoman_hookspecs import DeviceError, DragomanError, Prepared, Recovered, Verified
+from dragoman_hookspecs import Allocation, DeviceError, DragomanError, Prepared, Recovered, Verified
 
 
 async def prepare(context: EngineContext, claim: Claim) -> Mapping[str, tuple[str, ...]]:
     """Prepare all devices of a claim and return the metadata's CDI ids. A failure may leave PREPARING rows."""
-    installed = [info.kind for info in context.hooks.managers()]
+    installed = [info.kind for info in context.hooks.managers()] + context.hooks.link_plugins.installed()
     planned = plan_claim(claim, context.driver, context.pool, context.find, installed)
     for each in planned:
-        await _check_config(context, each)
+        await _check_config(context, each, [other.allocation for other in planned if other is not each])
+        await link_steps.check_config(context, each)
     if complete := context.complete_parameters:
         planned = [replace(each, parameters_json=await complete(each.parameters_json)) for each in planned]
     managers = {each.known.kind.type for each in planned}
@@ -42,6 +43,7 @@ async def prepare(context: EngineContext, claim: Claim) -> Mapping[str, tuple[st
             for index, row in enumerate(rows):
                 rows[index] = await _assign_addresses(context, row)
                 rows[index] = await _set_up(context, rows[index])
+                link_steps.check_target(rows[index])
             files = await describe.write_files(context, rows)
         except Exception:
             context.ledger.put_allocations(rows)  # free_device gets the results so far
@@ -50,10 +52,10 @@ async def prepare(context: EngineContext, claim: Claim) -> Mapping[str, tuple[st
     return files
 
 
-async def _check_config(context: EngineContext, planned: Planned) -> None:
+async def _check_config(context: EngineContext, planned: Planned, siblings: Sequence[Allocation]) -> None:
     manager, allocation = planned.known.kind.type, planned.allocation
     if not allocation.admin_access and (
-        error := await context.hooks.check_config(manager, allocation.device, allocation)
+        error := await context.hooks.check_config(manager, allocation.device, allocation, siblings)
     ):
         raise UnusableClaim(
             f"the parameters of request {allocation.request} do not fit device {planned.key.device} "

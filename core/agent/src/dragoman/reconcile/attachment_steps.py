@@ -3,18 +3,29 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Awaitable
+from collections.abc import Awaitable, Sequence
 from dataclasses import replace
 
 from loguru import logger
 
-from dragoman.hooks import PluginMissing
+from dragoman.hooks import LazyRecords, PluginMissing
 from dragoman.model.allocations.records import AllocationRow, AttachmentRow
 from dragoman.model.allocations.states import AttachmentState
 from dragoman.model.claims.sandboxes import Sandbox
 from dragoman.model.devices.host_links import as_prepared
+from dragoman.reconcile import link_steps
 from dragoman.reconcile.context import EngineContext
-from dragoman_hookspecs import AttachPending, DeviceError, DragomanError, InPlace, JsonObject, Link, Netns, Prepared
+from dragoman_hookspecs import (
+    AttachPending,
+    DeviceError,
+    DragomanError,
+    InPlace,
+    JsonObject,
+    Link,
+    Netns,
+    Prepared,
+    Record,
+)
 
 _GVISOR = frozenset({"runsc", "gvisor"})
 """The handler names of gVisor's documentation and of GKE. The runtime reports nothing else that identifies it."""
@@ -31,7 +42,7 @@ async def attach(context: EngineContext, row: AllocationRow, sandbox: Sandbox, *
     reads: list[Awaitable[JsonObject | None]] = []
     if check_names:
         reads.append(_check_names(context, row.claim.uid, sandbox, netns))
-    if isinstance(row.target, Link):
+    if isinstance(row.target, Link) and not row.created_in_pod:
         # Entering every pod's namespace is too slow here, and a move does not harm the upper links there.
         check = context.check_host_links([as_prepared(row.device, row.target)], other_namespaces=False)
         reads += [check, context.links.snapshot(row.target)]
@@ -41,8 +52,9 @@ async def attach(context: EngineContext, row: AllocationRow, sandbox: Sandbox, *
         if isinstance(result, BaseException):
             raise result
     snapshot = next((result for result in results if isinstance(result, dict)), None)  # the checks return None
-    attachment = AttachmentRow.of(row.key, sandbox, netns, snapshot)
+    attachment = await link_steps.plan(context, row, AttachmentRow.of(row.key, sandbox, netns, snapshot))
     context.ledger.put_attachments([attachment])
+    await link_steps.run(context, "before_attach", row, attachment)
     await finish_attach(context, row, attachment)
 
 
@@ -50,14 +62,26 @@ async def finish_attach(context: EngineContext, row: AllocationRow, attachment: 
     """Call the attach hooks that have not succeeded yet. May be repeated after ``AttachPending``."""
     record, netns, sandbox = context.record(row, attachment), attachment.netns, attachment.sandbox
     context.links.held.hold(row.key, netns)
-    attached = attachment.attached or await context.hooks.attach_device(row.manager, record, netns)
+    attached = attachment.attached or await context.hooks.attach_device(
+        row.manager, record, netns, _siblings(context, row)
+    )
     try:
         attached = await context.hooks.addresses.attach(record, netns, attached)
     except AttachPending:
         context.ledger.put_attachments([replace(attachment, attached=attached)])
         raise
-    context.ledger.put_attachments([replace(attachment, state=AttachmentState.ATTACHED, attached=attached)])
+    attachment = replace(attachment, attached=attached)
+    if attachment.link_plans:
+        context.ledger.put_attachments([attachment])  # to undo their steps, the plugins need the same addresses
+        await link_steps.run(context, "after_attach", row, attachment)
+    context.ledger.put_attachments([replace(attachment, state=AttachmentState.ATTACHED)])
     _log(row, sandbox, f"is in {sandbox}" + (f" as {attached.interface}" if attached.interface else ""))
+
+
+def _siblings(context: EngineContext, row: AllocationRow) -> Sequence[Record]:
+    others = [each for each in context.ledger.of_claim(row.claim.uid) if each.key != row.key]
+    attached = {each.key: context.ledger.attached(each.key) for each in others}
+    return LazyRecords(others, lambda each: context.record(each, attached[each.key]))
 
 
 async def _check_names(context: EngineContext, claim_uid: str, sandbox: Sandbox, netns: Netns) -> None:
@@ -101,7 +125,12 @@ async def detach(context: EngineContext, row: AllocationRow, attachment: Attachm
     try:
         has_path = context.links.find_netns(attachment.netns_path) == attachment.netns
         netns = attachment.netns if has_path else context.links.held.find(row.key)
+        # A plugin's failure must not keep the link in a namespace that is about to end.
+        errors = await link_steps.undo(context, "before_detach", row, attachment, netns)
         await _move_back(context, row, attachment, netns)
+        errors += await link_steps.undo(context, "after_detach", row, attachment, netns)
+        if errors:
+            raise errors[0]
     except DragomanError as error:
         ledger.put_attachments([replace(attachment, failure=str(error))])
         raise

@@ -39,7 +39,7 @@ class Action(enum.StrEnum):
     MARK_FREEING = "mark freeing"
     """Set all rows of the claim to `FREEING`."""
     DETACH = "detach"
-    """Close the guard, write `DETACHING`, call `detach_device`, delete the attachment."""
+    """Close the guard, write `DETACHING`, call `detach_device` between the link plugins' steps, delete the row."""
     FREE = "free"
     """Call `free_device` for detached devices in reverse order, release addresses, remove files, delete the rows."""
     PREPARE = "prepare"
@@ -49,13 +49,13 @@ class Action(enum.StrEnum):
     VERIFY = "verify"
     """Look for the link in the pod, by name or by identity."""
     CHECK = "check"
-    """Call `verify_devices` for the device, and store that it is lost, has drifted or has new addresses."""
+    """Call `verify_devices` and `verify_links`, and store that the device is lost, has drifted or has new addresses."""
     RESTORE = "restore"
     """Call `recover_devices` for the device."""
     REPAIR = "repair"
-    """Call `recover_devices` with the device where it is, and fail while `verify_devices` still finds drift."""
+    """Call `recover_devices` or the link plugins' steps with the device where it is, and fail while drift remains."""
     ATTACH = "attach"
-    """Write `ATTACHING` with a snapshot of the host side, call `attach_device`, write `ATTACHED`."""
+    """Write `ATTACHING` with a snapshot, call `attach_device` between the link plugins' steps, write `ATTACHED`."""
     WRITE_FILES = "write files"
     """Write the metadata, and the CDI specs of the devices that are not lost."""
     OPEN_GUARD = "open guard"
@@ -233,7 +233,7 @@ RULES: tuple[ClaimRule | DeviceRule, ...] = (
     ),
     DeviceRule(
         Action.REPAIR,
-        "a setting on the host differs from the parameters",
+        "a setting on the host differs from the parameters, or a link plugin has work to do on an attached link",
         lambda c, d: d.drifted and not d.missing and d.settled and c.prepared,
     ),
     DeviceRule(

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 from dragoman.model.allocations.placement import Candidate, choose_sandbox
 from dragoman.model.allocations.plan import allocated_keys
@@ -27,6 +27,7 @@ class _DeviceCache:
     pending: bool = False
     suspect: bool = False
     drift: tuple[str, ...] = ()
+    link_drift: Mapping[str, str] = field(default_factory=dict)
 
 
 class Observer:
@@ -60,12 +61,21 @@ class Observer:
         """The host-side settings that differ from the parameters, for the devices that have any."""
         return {key: device.drift for key, device in self._devices.items() if device.drift}
 
+    def link_drift(self, key: AllocationKey) -> Mapping[str, str]:
+        """Return what link plugins have to repair on a device's link, by plugin."""
+        return self._devices[key].link_drift
+
+    @property
+    def drifted(self) -> list[AllocationKey]:
+        """The devices that need a repair."""
+        return [key for key, device in self._devices.items() if device.drift or device.link_drift]
+
     def mark_stopped(self, sandbox_id: str) -> None:
         """Note that the runtime has stopped a sandbox."""
         self._stopped.add(sandbox_id)
 
     def mark_suspect(self, key: AllocationKey) -> None:
-        """Have the device's manager verify it."""
+        """Have the device's manager and link plugins verify it."""
         self._devices[key].suspect = True
 
     def invalidate_files(self) -> None:
@@ -110,13 +120,18 @@ class Observer:
         """Store the host-side settings that differ from the parameters."""
         self._devices[key].drift = drift
 
+    def record_link_drift(self, key: AllocationKey, drift: Mapping[str, str]) -> None:
+        """Store what link plugins have to repair."""
+        self._devices[key].link_drift = drift
+
     def _select(self, key: AllocationKey | None) -> Iterable[_DeviceCache]:
         return self._devices.values() if key is None else [self._devices[key]]
 
     def observe(self, goal: Goal, claim: Claim | None) -> ClaimState:
         """Return the claim's state. Never yields to the event loop, so the result is consistent."""
         ledger, table = self._context.ledger, self._context.sandboxes
-        rows = ledger.of_claim(self._uid)
+        # A link that is created in the pod may build on the others, so it comes last and leaves first.
+        rows = sorted(ledger.of_claim(self._uid), key=lambda row: row.created_in_pod)
         attachments = {row.key: each for row in rows if (each := ledger.attachment(row.key))}
         # An attachment's sandbox counts even if the runtime has not listed it: it may be newer than the list.
         sandboxes = {each.key.sandbox_id: each.sandbox for each in attachments.values()}
@@ -183,7 +198,7 @@ class Observer:
             attachable=row.target is not None,
             missing=bool(row.failure) or cached.missing,
             suspect=cached.suspect,
-            drifted=bool(cached.drift),
+            drifted=bool(cached.drift or cached.link_drift),
             opened=row.nodes_only and used,
             guard_open=cached.guard_open,
         )

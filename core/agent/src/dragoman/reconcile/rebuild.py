@@ -124,13 +124,15 @@ class LedgerRebuild:
                 continue
             if inside is not None:
                 snapshot, attached = inside
+                running = self._context.sandboxes.running.get(candidate.key.sandbox_id)
                 return replace(
                     candidate,
                     state=AttachmentState.ATTACHED,
-                    snapshot=last.snapshot if last and last.snapshot else snapshot,
+                    snapshot=None if row.created_in_pod else (last and last.snapshot) or snapshot,
+                    pod_labels=running.sandbox.labels if running and candidate.link_plans else {},
                     attached=replace(attached, state=(last.attached if last and last.attached else row.prepared).state),
                 )
-        return last if last and last.snapshot else None
+        return last if last and (last.snapshot or last.link_plans) else None
 
     def _candidates(self, row: AllocationRow) -> Iterator[AttachmentRow]:
         """Yield attachments to the pods that the claim is reserved for. Any other pod could forge the link's tag."""

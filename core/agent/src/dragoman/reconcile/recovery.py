@@ -52,6 +52,9 @@ class NodeRecovery:
             await self._recover_devices(info.type)
         await self._reconcile(ledger.allocations())
         await self.prune_files()
+        context.hooks.link_plugins.request_sweeps()
+        if context.hooks.link_plugins.loaded():
+            self._verifier.wakeup.set()
 
     async def recover_manager(self, type_: str) -> None:
         """Recover the devices of one manager."""

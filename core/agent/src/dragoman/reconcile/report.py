@@ -46,6 +46,10 @@ class Reporter:
         """Report that settings were changed on the host. After a quick repair, only this shows that it happened."""
         self._warn(row, "DeviceDrifted", f"it was changed on the host ({differences}); repairing it")
 
+    def link_drifted(self, row: AllocationRow, plugin: str, difference: str) -> None:
+        """Report that the work of a link plugin was changed."""
+        self._warn(row, "DeviceDrifted", f"link plugin {plugin} found a change ({difference}); repairing it")
+
     def report(
         self, sandbox: Sandbox | None, failed: Mapping[Step, Failure], drifted: Collection[AllocationKey]
     ) -> None:

@@ -36,6 +36,7 @@ class Sweeper:
     async def sweep(self, *, at_once: bool = False) -> None:
         """Reconcile every idle claim, and free the orphans; ``at_once`` without the grace time."""
         ledger, clock = self._context.ledger, self._context.clock
+        self._context.hooks.link_plugins.request_sweeps()
         before, self._orphaned_since = self._orphaned_since, {}
         for claim in dict.fromkeys(row.claim for row in ledger.allocations()):
             worker = self._workers[claim.uid]

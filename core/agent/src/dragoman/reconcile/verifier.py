@@ -1,4 +1,4 @@
-"""Asks the managers whether their prepared devices still match the ledger. The workers act on what changed."""
+"""Asks managers and link plugins whether the devices still match the ledger. The workers act on what changed."""
 
 from __future__ import annotations
 
@@ -10,14 +10,15 @@ from typing import NamedTuple
 from dragoman.aio.wakeup import Wakeup
 from dragoman.model.allocations.records import AllocationKey, AllocationRow, AttachmentRow
 from dragoman.model.allocations.states import AttachmentState
+from dragoman.reconcile import link_steps
 from dragoman.reconcile.context import EngineContext
 from dragoman.reconcile.worker import Workers
-from dragoman_hookspecs import DeviceError, DragomanError, Record
+from dragoman_hookspecs import DeviceError, DragomanError, LinkPlugin, Record
 
 INTERVAL = 3.0
 """Seconds between verifications. The kernel announces no change of a VF's settings or a queue's lease."""
 AFTER_FAILURE = 9.0
-"""Seconds for which a manager is left out after its hook failed, which is logged each time."""
+"""Seconds for which a plugin is left out after its hook failed, which is logged each time."""
 
 
 class _Subject(NamedTuple):
@@ -39,6 +40,7 @@ class Verifier:
     async def run(self) -> None:
         """Verify periodically and after each ``wakeup``, until cancelled."""
         rounds: dict[str, asyncio.Task[None]] = {}
+        link_rounds: dict[str, asyncio.Task[None]] = {}
         async with asyncio.TaskGroup() as group:
             while True:
                 await self.wakeup.wait(self._context.clock, INTERVAL)
@@ -47,6 +49,9 @@ class Verifier:
                 for info in self._context.hooks.managers():
                     if info.type not in rounds or rounds[info.type].done():
                         rounds[info.type] = group.create_task(self._round(info.type))
+                for type_, plugin in self._context.hooks.link_plugins.loaded().items():
+                    if type_ not in link_rounds or link_rounds[type_].done():
+                        link_rounds[type_] = group.create_task(self._link_round(plugin))
 
     def _without_namespace(self) -> Iterator[str]:
         """Yield the claims whose namespace only the agent keeps alive, because the runtime's event was lost."""
@@ -58,6 +63,27 @@ class Verifier:
 
     async def _round(self, manager: str) -> None:
         self._workers.request(await self.verify(manager))
+
+    async def _link_round(self, plugin: LinkPlugin) -> None:
+        results = await asyncio.gather(
+            link_steps.sweep(self._context, plugin), self._verify_links(plugin), return_exceptions=True
+        )
+        for error in filter(None, results):
+            if not isinstance(error, DragomanError):
+                raise error
+        if any(results):
+            await self._context.clock.sleep(AFTER_FAILURE)
+
+    async def _verify_links(self, plugin: LinkPlugin) -> None:
+        ledger = self._context.ledger
+        links = [(row, each) for row in ledger.allocations() if row.serves_pods and (each := ledger.attached(row.key))]
+        for (row, _), found in zip(links, await link_steps.differences(self._context, plugin, links), strict=True):
+            if ledger.allocation(row.key) is None:
+                continue
+            worker = self._workers[row.claim.uid]
+            if found != worker.observer.link_drift(row.key).get(plugin.type, ""):
+                worker.observer.mark_suspect(row.key)
+                worker.request()
 
     async def verify_recovered(self, manager: str) -> None:
         """Cover what ``recover_devices`` cannot see: the devices that are in a pod, or on their way in or out."""

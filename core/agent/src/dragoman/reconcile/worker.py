@@ -12,7 +12,7 @@ from dragoman.model.allocations.states import AllocationState
 from dragoman.model.claims.claim import Claim
 from dragoman.model.claims.sandboxes import DeviceUse
 from dragoman.model.errors import ClaimInUse, Failure
-from dragoman.reconcile import allocation_steps, attachment_steps, describe
+from dragoman.reconcile import allocation_steps, attachment_steps, describe, link_steps
 from dragoman.reconcile.context import EngineContext
 from dragoman.reconcile.decide import Action, ClaimState, Goal, Presence, Step, next_step
 from dragoman.reconcile.observe import Observer
@@ -103,18 +103,14 @@ class Worker:
             except Exception as error:  # noqa: BLE001 - a bug in one step must not end the retries
                 outcome.failed[step] = Failure(error, step.device.device if step.device else "")
         outcome.rows, outcome.files = tuple(context.ledger.of_claim(self._uid)), self.observer.files
-        self.reporter.report(self.observer.sandbox, outcome.failed, self.observer.drift.keys())
+        self.reporter.report(self.observer.sandbox, outcome.failed, self.observer.drifted)
         context.on_reconciled(self._uid)
 
     async def _claim_step(self, action: Action, state: ClaimState, request: Request, outcome: Outcome) -> None:
         context, ledger = self._context, self._context.ledger
         rows = ledger.of_claim(self._uid)
-        in_use = [
-            DeviceUse(row.key.device, sandbox)
-            for row, device in zip(rows, state.devices, strict=True)
-            if device.in_use
-            for sandbox in context.users(row)
-        ]
+        used = {device.key for device in state.devices if device.in_use}
+        in_use = [DeviceUse(row.key.device, each) for row in rows if row.key in used for each in context.users(row)]
         match action:
             case Action.REFUSE:
                 raise ClaimInUse(rows[0].claim, in_use, reallocated=request.goal is Goal.PREPARE)
@@ -147,6 +143,7 @@ class Worker:
                 await self._attach(row, attachment, outcome)
             case Action.DETACH, AttachmentRow():
                 observer.record_guard(key, is_open=False)
+                observer.record_link_drift(key, {})
                 await attachment_steps.detach(context, row, attachment)
             case Action.VERIFY, AttachmentRow():
                 await self._verify(row, attachment)
@@ -220,6 +217,15 @@ class Worker:
             self.reporter.drifted(row, "; ".join(drift))
         if result.attached is not None:
             observer.invalidate_files()
+        if not result.lost:
+            await self._check_link(row)
+
+    async def _check_link(self, row: AllocationRow) -> None:
+        known, found = self.observer.link_drift(row.key), await link_steps.verify(self._context, row)
+        self.observer.record_link_drift(row.key, found)
+        for type_, difference in found.items():
+            if difference not in (known.get(type_), link_steps.NOT_APPLIED):
+                self.reporter.link_drifted(row, type_, difference)
 
     async def _restore(self, row: AllocationRow) -> None:
         await allocation_steps.restore(self._context, row)
@@ -229,10 +235,15 @@ class Worker:
             self.observer.invalidate_guards(row.key)  # writing the files opens it
 
     async def _repair(self, row: AllocationRow) -> None:
-        await self._restore(row)
+        observer = self.observer
+        if row.key in observer.drift:
+            await self._restore(row)
+        await link_steps.repair(self._context, row, observer.link_drift(row.key))
         await self._check(row.key)
-        if drift := self.observer.drift.get(row.key):
+        if drift := observer.drift.get(row.key):
             raise DeviceError(f"{'; '.join(drift)}; correct that on the host, or recreate the pod")
+        if left := "; ".join(f"link plugin {type_}: {each}" for type_, each in observer.link_drift(row.key).items()):
+            raise DeviceError(f"{left}; the plugin cannot repair that, so recreate the pod")
 
     def _schedule_retry(self, outcome: Outcome) -> None:
         if self.retry is not None:

@@ -17,6 +17,7 @@ from typing import TypeVar, cast
 
 from dragoman.hooks import Hooks, ManagerInfo, PluginMissing
 from dragoman.hooks.addresses import AddressHooks
+from dragoman.hooks.link_plugins import LinkHooks
 from dragoman_hookspecs import (
     COMMON_PARAMETERS,
     Allocation,
@@ -109,6 +110,7 @@ class FakeHooks(Hooks):
     def __init__(self, *managers: FakeManager) -> None:
         self.fakes: dict[str, FakeManager] = {fake.type: fake for fake in managers}
         self.addresses = AddressHooks(tuple, None)
+        self.link_plugins = LinkHooks(tuple, tuple)
         self.links: MemoryLinks | None = None
         """Where attach and detach move the links, if set."""
         self.calls: list[Call] = []
@@ -195,7 +197,9 @@ class FakeHooks(Hooks):
         """Return the manager's ``inventory``."""
         return await self._run("discover_devices", type_, "", lambda: self._fake(type_).inventory)
 
-    async def check_config(self, type_: str, device: Device, allocation: Allocation) -> InvalidConfig | None:
+    async def check_config(
+        self, type_: str, device: Device, allocation: Allocation, siblings: Sequence[Allocation] = ()
+    ) -> InvalidConfig | None:
         """Accept any parameters."""
         return await self._run("check_config", type_, device.name, lambda: None, device, allocation)
 
@@ -217,7 +221,9 @@ class FakeHooks(Hooks):
 
         return await self._run("setup_device", type_, allocation.device.name, effect, allocation, plan)
 
-    async def attach_device(self, type_: str, record: Record, netns: Netns) -> Attached:
+    async def attach_device(
+        self, type_: str, record: Record, netns: Netns, siblings: Sequence[Record] = ()
+    ) -> Attached:
         """Attach under ``podIfName`` or the device's name."""
 
         def effect() -> Attached:

@@ -21,7 +21,6 @@ from dragoman.ledger.ledger import Ledger
 from dragoman.model.allocations.plan import Known
 from dragoman.model.allocations.records import AllocationRow
 from dragoman.model.claims.claim import AllocationResult, Claim, Consumer, OpaqueConfig, PrepareAnswer
-from dragoman.model.claims.parameters import Kind
 from dragoman.model.claims.sandboxes import Sandbox
 from dragoman.reconcile.context import EngineContext
 from dragoman.reconcile.engine import Engine
@@ -115,9 +114,8 @@ class FakeNode:
         for fake in self.hooks.fakes.values():
             for device in fake.inventory.devices:
                 if device.name == name:
-                    kind = Kind(type=fake.type, applies=fake.applies, own=fake.parameters)
                     info = fake.info()
-                    return Known(device=device, kind=kind, distribution=info.distribution, version=info.version)
+                    return Known(device=device, kind=info.kind, distribution=info.distribution, version=info.version)
         return None
 
     def claim(self, name: str, *device: str, pods: tuple[str, ...] = ("pod",), **changes: Any) -> Claim:

@@ -10,9 +10,9 @@ from dragoman.builtin.check import requests
 from dragoman.builtin.check.objects import opaque_configs
 from dragoman.builtin.check.parameters import ANY_DEVICE, Plugins, entry_errors
 from dragoman.cli import descriptors
-from dragoman.model.claims import policy
+from dragoman.model.claims import link_plugins, policy
 from dragoman.model.claims.claim import OpaqueConfig
-from dragoman.model.claims.parameters import COMMON_KEYS, covers
+from dragoman.model.claims.parameters import covers
 from dragoman.model.spelling import near_miss
 from dragoman_allocator.decode import decode
 from dragoman_allocator.objects import DeviceClass, DeviceSelector, ResourceClaim
@@ -50,10 +50,12 @@ def check(
         common = requests.errors_by_key(
             [replace(each, kinds=[ANY_DEVICE]) for each in found], entries, plugins, namespace
         )
-        certain = {fault: key for fault, key in common if key in COMMON_KEYS or not key}
+        certain = {fault: key for fault, key in common if key in ANY_DEVICE.keys or not key}
     else:
         # A class's policy may name the parameters of managers that only the nodes have.
         certain = {fault: key for fault, key in likely.items() if key not in policy.KEYS}
+    if _link_plugins_only_on_nodes(found, plugins):
+        certain = {fault: key for fault, key in certain.items() if key != link_plugins.KEY}
     doubts = [fault for fault, key in likely.items() if key not in certain.values()]
     if not likely:
         doubts += (fault for each in entries.values() if found for fault in entry_errors(each, plugins))
@@ -66,6 +68,11 @@ def check(
 @functools.cache
 def _plugins() -> Plugins:
     return Plugins.of(descriptors.installed(), ())
+
+
+def _link_plugins_only_on_nodes(found: Sequence[requests.Request], plugins: Plugins) -> bool:
+    """Whether the requests name a link plugin that is not installed here, which the nodes may have."""
+    return bool({name for each in found for name in link_plugins.named(each.values)} - {e.type for e in plugins.links})
 
 
 def _narrowed(request: requests.Request, types: Collection[str], plugins: Plugins) -> requests.Request:

@@ -18,30 +18,35 @@ from dragoman_hookspecs import (
     Fault,
     InvalidConfig,
     JsonObject,
+    LinkPlugin,
     link_names,
 )
 from dragoman_kit.schema import unknown_key
 
-ANY_DEVICE: Final = Kind(type="network", applies=COMMON_KEYS)
+ANY_DEVICE: Final = Kind.of("network", COMMON_KEYS, None, in_place=False)
 _EQUALITY: Final = re.compile(r"""device(\.driver|\.attributes\[[^]]*\]\.\w+)\s*==\s*["']([^"']*)["']""")
 
 
 @dataclass(frozen=True, slots=True)
 class Plugins:
-    """The installed device managers and address providers by type, and the pools in the given settings."""
+    """The installed plugins that parameters can name or belong to, and the pools in the given settings."""
 
     managers: Mapping[str, DeviceManager]
     kinds: Sequence[Kind]
     providers: Mapping[str, AddressProvider]
     pools: Sequence[JsonObject]
+    links: Sequence[LinkPlugin] = ()
 
     @classmethod
     def of(cls, installed: Sequence[Descriptor], pools: Sequence[JsonObject]) -> Plugins:
         """Collect them from descriptors and from the ``pools`` of valid settings."""
         managers = {each.type: each for each in installed if isinstance(each, DeviceManager)}
         providers = {each.type: each for each in installed if isinstance(each, AddressProvider)}
-        kinds = [Kind(type=each.type, applies=each.applies, own=each.parameters) for each in managers.values()]
-        return cls(managers, kinds or [ANY_DEVICE], providers, pools)
+        kinds = [
+            Kind.of(each.type, each.applies, each.parameters, in_place=each.in_place) for each in managers.values()
+        ]
+        links = [each for each in installed if isinstance(each, LinkPlugin)]
+        return cls(managers, kinds or [ANY_DEVICE], providers, pools, links)
 
     def selected(self, required: Mapping[str, str]) -> Sequence[Kind]:
         """Return the kinds of devices that can have these attribute values; all kinds if that is open."""
@@ -63,7 +68,7 @@ def entry_errors(config: OpaqueConfig, plugins: Plugins) -> list[Fault]:
     """Check one entry: a key is wrong if no kind of device that takes it accepts its value."""
     kinds, request = plugins.kinds, next(iter(config.requests), "")
     known = frozenset[str]().union(*(kind.keys for kind in kinds))
-    by_kind = [(kind, _errors_alone(config, request, kind, kinds)) for kind in kinds]
+    by_kind = [(kind, _errors_alone(config, request, kind, plugins)) for kind in kinds]
     faults = [
         fault
         for fault in dict.fromkeys(_as_unknown(fault, known) for _, faults in by_kind for fault in faults)
@@ -114,7 +119,7 @@ def request_errors(
                 kind,
                 others,
                 class_known=class_known,
-                installed=plugins.kinds,
+                installed=(*plugins.kinds, *plugins.links),
                 namespace=namespace,
             )
             verdicts.append(list(manager.check_parameters(parameters)) if manager and manager.check_parameters else [])
@@ -123,9 +128,9 @@ def request_errors(
     return min(verdicts, key=len)
 
 
-def _errors_alone(config: OpaqueConfig, request: str, kind: Kind, kinds: Sequence[Kind]) -> Sequence[Fault]:
+def _errors_alone(config: OpaqueConfig, request: str, kind: Kind, plugins: Plugins) -> Sequence[Fault]:
     try:
-        effective([config], config.driver, request, kind, kinds, class_known=False)
+        effective([config], config.driver, request, kind, plugins.kinds, class_known=False, installed=plugins.links)
     except InvalidConfig as error:
         return error.faults
     return []

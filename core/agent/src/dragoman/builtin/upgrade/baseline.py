@@ -11,7 +11,7 @@ BLOCKED = "UpgradeBlocked"
 """The reason under which both agents report that the new one does not take over."""
 
 _WORKING = frozenset({"loaded", "disabled", "degraded"})
-_NODE_KINDS = frozenset({"manager", "provider", "writer"})
+_NODE_KINDS = frozenset({"manager", "link", "provider", "writer"})
 _PATH_OF = {
     "RuntimeDisconnected": "nriSocket",
     "NotRegistered": "kubeletRoot",

@@ -79,6 +79,35 @@ class Status(msgspec.Struct, rename="camel"):
     devices: list[dict[str, Any]] | None = None
 
 
+class Request(msgspec.Struct, rename="camel"):
+    """``spec.devices.requests[]``, its ``exactly`` or a subrequest. In v1beta1 the request itself names the class."""
+
+    name: str = ""
+    device_class_name: str = ""
+    exactly: Request | None = None
+    first_available: list[Request] | None = None
+
+
+class Requests(msgspec.Struct):
+    """``spec.devices``."""
+
+    requests: list[Request] | None = None
+
+
+class Spec(msgspec.Struct):
+    """``spec``."""
+
+    devices: Requests | None = None
+
+    def classes(self) -> dict[str, str]:
+        """Return the device class of each ``request`` and ``request/subrequest``."""
+        found = {}
+        for each in (self.devices.requests if self.devices else None) or ():
+            found[each.name] = (each.exactly or each).device_class_name
+            found |= {f"{each.name}/{sub.name}": sub.device_class_name for sub in each.first_available or ()}
+        return found
+
+
 class Meta(msgspec.Struct, rename="camel"):
     """``metadata``."""
 
@@ -94,6 +123,7 @@ class ClaimObject(msgspec.Struct):
     """The fields of a ResourceClaim that a driver reads. They are the same in all API versions."""
 
     metadata: Meta = msgspec.field(default_factory=Meta)
+    spec: Spec | None = None
     status: Status | None = None
 
     def allocated(self) -> list[Result] | None:
@@ -164,11 +194,12 @@ def _read_error(ref: ClaimRef, error: ApiError) -> ClaimNotFound | Unavailable:
 def _claim(ref: ClaimRef, found: ClaimObject) -> Claim:
     status, results = found.status or Status(), found.allocated()
     devices = (status.allocation.devices if status.allocation else None) or Devices()
+    classes = (found.spec or Spec()).classes()
     return Claim(
         uid=ref.uid,
         namespace=ref.namespace,
         name=ref.name,
-        results=None if results is None else tuple(map(_result, results)),
+        results=None if results is None else tuple(_result(each, classes) for each in results),
         config=tuple(_config(entry, entry.opaque) for entry in devices.config or () if entry.opaque),
         reserved_for=tuple(map(_consumer, status.reserved_for or ())),
         entries=tuple(map(_entry, status.devices or ())),
@@ -178,7 +209,7 @@ def _claim(ref: ClaimRef, found: ClaimObject) -> Claim:
     )
 
 
-def _result(result: Result) -> AllocationResult:
+def _result(result: Result, classes: Mapping[str, str]) -> AllocationResult:
     return AllocationResult(
         request=result.request,
         driver=result.driver,
@@ -187,6 +218,7 @@ def _result(result: Result) -> AllocationResult:
         share_id=result.share_id or None,
         consumed_capacity={key: str(value) for key, value in (result.consumed_capacity or {}).items()},
         admin_access=bool(result.admin_access),
+        device_class=classes.get(result.request, ""),
     )
 
 

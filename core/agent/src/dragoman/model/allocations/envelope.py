@@ -59,7 +59,7 @@ _ADVERTISED = {
         "binding_failure_conditions",
     )
 }
-_LINK = {"name": "link", "identity": "identity", "companions": "companions"}
+_LINK = {"name": "link", "identity": "identity", "companions": "companions", "created_in_pod": "createdInPod"}
 _ATTACHMENT = {
     "pod_uid": "podUID",
     "pod_namespace": "podNamespace",
@@ -104,6 +104,8 @@ def encode(row: AllocationRow, attachment: AttachmentRow | None = None, boot_id:
     if attachment is not None:
         fields = _to_entry(msgspec.json.decode(codec.dump(attachment, without=("snapshot",))), _ATTACHMENT)
         data["attachment"] = {"bootID": boot_id, "sandbox": attachment.key.sandbox_id, **fields}
+        if attachment.link_plans:
+            data["attachment"]["linkPlugins"] = msgspec.to_builtins(list(attachment.link_plans))
         if attachment.snapshot is not None:
             data["snapshot"] = attachment.snapshot
     return data
@@ -145,6 +147,7 @@ def _decode(data: JsonObject, claim: Claim, result: AllocationResult, position: 
         state=AllocationState.PREPARED,
         consumed_capacity=result.consumed_capacity,
         admin_access=result.admin_access,
+        device_class=result.device_class,
         reserved_for=claim.reserved_for,
         pod_claim_name=claim.pod_claim_name,
         device=_device(data, device),
@@ -153,7 +156,11 @@ def _decode(data: JsonObject, claim: Claim, result: AllocationResult, position: 
         return Envelope(row=row, cut=cut)
     attachment = codec.load(
         AttachmentRow,
-        {**_from_entry(stored, _ATTACHMENT, *_ATTACHMENT.values()), "snapshot": data.get("snapshot")},
+        {
+            **_from_entry(stored, _ATTACHMENT, *_ATTACHMENT.values()),
+            "snapshot": data.get("snapshot"),
+            "link_plans": stored.get("linkPlugins", ()),
+        },
         key=AttachmentKey(allocation=row.key, sandbox_id=_of(stored["sandbox"], str)),
         state=AttachmentState.ATTACHED,
     )
@@ -187,7 +194,11 @@ def _flat_target(target: JsonObject | None) -> JsonObject | None:
     if target is None:
         return None
     link = target.get("link")
-    return dict(_without_empty(_to_entry(link, _LINK))) if link else {"inPlace": target["inPlace"]["name"]}
+    return _flat_link(link) if link else {"inPlace": target["inPlace"]["name"]}
+
+
+def _flat_link(link: JsonObject) -> JsonObject:
+    return {key: value for key, value in _without_empty(_to_entry(link, _LINK)).items() if value is not False}
 
 
 def _nested_target(target: JsonObject | None) -> JsonObject | None:

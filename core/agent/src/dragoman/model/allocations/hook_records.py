@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import hashlib
 from collections.abc import Hashable
 from copy import deepcopy
 from dataclasses import MISSING, fields, replace
@@ -11,9 +12,9 @@ from typing import Any, cast
 import msgspec
 
 from dragoman.model.allocations.records import AllocationRow, AttachmentRow
-from dragoman.model.claims import parameters
+from dragoman.model.claims import link_plugins, parameters
 from dragoman.model.claims.addresses import with_addresses
-from dragoman_hookspecs import Allocation, InvalidConfig, JsonObject, Parameters, Record
+from dragoman_hookspecs import Allocation, Attachment, InvalidConfig, JsonObject, LinkPlugin, Parameters, Pod, Record
 from dragoman_hookspecs.descriptors import Schema
 
 _IMMUTABLE = (type(None), str, int, tuple)
@@ -34,6 +35,7 @@ def to_record(row: AllocationRow, attachment: AttachmentRow | None, kind: parame
             consumed_capacity=dict(row.consumed_capacity),
             parameters=with_addresses(_parameters(row.parameters, kind.own if kind else None), row.addresses),
             admin_access=row.admin_access,
+            device_class=row.device_class,
         ),
         plan=_copy(row.plan),
         prepared=replace(row.prepared, state=_copy(row.prepared.state)) if row.prepared else None,
@@ -43,6 +45,32 @@ def to_record(row: AllocationRow, attachment: AttachmentRow | None, kind: parame
         addresses=row.addresses,
         netns=attachment.netns if attachment else None,
     )
+
+
+def to_attachment(row: AllocationRow, attachment: AttachmentRow, record: Record, plugin: LinkPlugin) -> Attachment:
+    """Return a link as one link plugin sees it."""
+    values, entry = link_plugins.named(row.parameters).get(plugin.type), attachment.link_plan(plugin.type)
+    key = " ".join((*msgspec.structs.astuple(row.key), attachment.key.sandbox_id))
+    return Attachment(
+        id=hashlib.sha256(key.encode()).hexdigest()[:32],
+        pod=Pod(
+            namespace=attachment.pod_namespace,
+            name=attachment.pod_name,
+            uid=attachment.pod_uid,
+            labels=dict(attachment.pod_labels),
+        ),
+        netns=attachment.netns,
+        interface=attachment.interface or row.interface,
+        manager=row.manager,
+        record=record,
+        parameters=None if values is None else decode_own(values, plugin.parameters),
+        plan=_copy(entry.plan) if entry else {},
+    )
+
+
+def decode_own(values: JsonObject, own: Schema) -> Any:
+    """Return an instance of a plugin's class for parameters that were valid at prepare. Never fails."""
+    return _parameters(values, own).own
 
 
 def _parameters(values: JsonObject, own: Schema | None) -> Parameters:

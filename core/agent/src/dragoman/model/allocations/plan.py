@@ -18,6 +18,7 @@ from dragoman_hookspecs import (
     DragomanError,
     InvalidConfig,
     JsonObject,
+    LinkPlugin,
     LinkSource,
     Parameters,
     link_names,
@@ -76,6 +77,7 @@ class Planned:
             reserved_for=claim.reserved_for,
             pod_claim_name=claim.pod_claim_name,
             plan=plan,
+            device_class=self.allocation.device_class,
         )
 
 
@@ -104,7 +106,11 @@ def allocated_keys(claim: Claim, driver: str) -> frozenset[AllocationKey]:
 
 
 def plan_claim(
-    claim: Claim, driver: str, pool: str, find: Callable[[str], Known | None], installed: Sequence[Kind] = ()
+    claim: Claim,
+    driver: str,
+    pool: str,
+    find: Callable[[str], Known | None],
+    installed: Sequence[Kind | LinkPlugin] = (),
 ) -> list[Planned]:
     """Plan the devices of a claim in the order of its allocation.
 
@@ -119,7 +125,14 @@ def plan_claim(
     known = [_find(claim, result, pool, find) for result in results]
     kinds = [each.kind for each in known]
     return [
-        _plan(claim, position, result, each, [kind for kind in kinds if kind.type != each.kind.type], installed)
+        _plan(
+            claim,
+            position,
+            result,
+            each,
+            [kind for kind in kinds if kind.type != each.kind.type],
+            installed,
+        )
         for position, (result, each) in enumerate(zip(results, known, strict=True))
     ]
 
@@ -140,7 +153,7 @@ def _plan(
     result: AllocationResult,
     known: Known,
     others: Sequence[Kind],
-    installed: Sequence[Kind],
+    installed: Sequence[Kind | LinkPlugin],
 ) -> Planned:
     values: JsonObject = {}
     parameters = Parameters()
@@ -168,6 +181,7 @@ def _plan(
         consumed_capacity=result.consumed_capacity,
         parameters=parameters,
         admin_access=result.admin_access,
+        device_class=result.device_class,
     )
     return Planned(
         key=key_of(claim, result), position=position, known=known, allocation=allocation, parameters_json=values

@@ -15,6 +15,7 @@ from dragoman_hookspecs import (
     Attached,
     Device,
     JsonObject,
+    Link,
     Netns,
     Prepared,
     Recovered,
@@ -70,11 +71,17 @@ class AllocationRow:
     prepared: Prepared | None = None
     addresses: AssignedAddresses | None = None
     failure: str = ""
+    device_class: str = ""
 
     @property
     def target(self) -> Target:
         """What is attached to a sandbox."""
         return self.prepared.target if self.prepared and not self.admin_access else None
+
+    @property
+    def created_in_pod(self) -> bool:
+        """Whether its link exists only inside a pod."""
+        return isinstance(self.target, Link) and self.target.created_in_pod
 
     @property
     def nodes_only(self) -> bool:
@@ -116,10 +123,20 @@ class AttachmentKey(msgspec.Struct, frozen=True, kw_only=True, order=True):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class LinkPlan:
+    """A link plugin that acts on an attachment. ``pending``: it came after the attach, and has not finished."""
+
+    type: str
+    plan: JsonObject = field(default_factory=dict)
+    pending: bool = False
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class AttachmentRow:
     """An allocation in a sandbox, or on its way in or out.
 
-    ``snapshot`` is the host side of the link before the move (None for a device that is used in place).
+    ``snapshot`` is the host side of the link before the move (None for a device that is not moved).
+    ``link_plans`` are in the order in which the plugins run. ``pod_labels`` are stored only for them.
     """
 
     key: AttachmentKey
@@ -132,6 +149,8 @@ class AttachmentRow:
     snapshot: JsonObject | None = None
     attached: Attached | None = None
     failure: str = ""
+    link_plans: tuple[LinkPlan, ...] = ()
+    pod_labels: Mapping[str, str] = field(default_factory=dict)
 
     @classmethod
     def of(
@@ -148,6 +167,10 @@ class AttachmentRow:
             netns_cookie=netns.cookie,
             snapshot=snapshot,
         )
+
+    def link_plan(self, type_: str) -> LinkPlan | None:
+        """Return the entry of one link plugin."""
+        return next((each for each in self.link_plans if each.type == type_), None)
 
     @property
     def sandbox(self) -> Sandbox:

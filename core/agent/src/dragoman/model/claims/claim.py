@@ -31,7 +31,7 @@ class ClaimRef:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AllocationResult:
-    """One entry of ``status.allocation.devices.results``."""
+    """One entry of ``status.allocation.devices.results``, with the class that its request names."""
 
     request: str
     driver: str
@@ -40,6 +40,7 @@ class AllocationResult:
     share_id: str | None = None
     consumed_capacity: Mapping[str, str] = field(default_factory=dict)
     admin_access: bool = False
+    device_class: str = ""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -9,9 +9,17 @@ from collections.abc import Collection, Sequence
 from dataclasses import dataclass, replace
 from typing import TypeVar
 
-from dragoman.model.claims import policy
+from dragoman.model.claims import link_plugins, policy
 from dragoman.model.claims.claim import OpaqueConfig
-from dragoman_hookspecs import Fault, InvalidConfig, JsonObject, Parameters, merge_parameters, select_parameters
+from dragoman_hookspecs import (
+    Fault,
+    InvalidConfig,
+    JsonObject,
+    LinkPlugin,
+    Parameters,
+    merge_parameters,
+    select_parameters,
+)
 from dragoman_hookspecs.descriptors import Schema
 from dragoman_hookspecs.parameter_rules import check_parameters, check_values
 from dragoman_kit import schema
@@ -29,6 +37,12 @@ class Kind:
     type: str
     applies: frozenset[str]
     own: Schema | None = None
+
+    @classmethod
+    def of(cls, type_: str, applies: frozenset[str], own: Schema | None, *, in_place: bool) -> Kind:
+        """Return the kind of a manager's devices. Link plugins act on the links of every manager that has any."""
+        shadowed = own is not None and link_plugins.KEY in schema.keys(own)
+        return cls(type=type_, applies=applies if in_place or shadowed else applies | {link_plugins.KEY}, own=own)
 
     @property
     def keys(self) -> frozenset[str]:
@@ -75,28 +89,31 @@ def effective(
     others: Collection[Kind] = (),
     *,
     class_known: bool = True,
-    installed: Collection[Kind] = (),
+    installed: Collection[Kind | LinkPlugin] = (),
     namespace: str | None = None,
 ) -> tuple[JsonObject, Parameters]:
     """Return the normalised parameters of a device of ``kind``, as JSON and decoded.
 
     ``others`` are the kinds of the claim's other devices: an entry may cover several kinds, and each takes the keys
     that apply to it. A key that applies to none of them is refused with the list of those that do.
-    A class may span managers, so its policy may name the parameters of all ``installed`` kinds.
+    A class may span managers, so its policy may name the parameters of all ``installed`` kinds and link plugins.
     Without ``class_known``, a class or a claim is checked alone: the policy must be valid, but is not enforced.
     ``namespace`` is the claim's, if it is known. Raises ``InvalidConfig`` with every fault and its path.
     """
-    schemas, own_keys = _schemas(kind, *others, *installed), schema.keys(kind.own) if kind.own else ()
+    plugins = [each for each in installed if isinstance(each, LinkPlugin)]
+    of_plugins, own_keys = link_plugins.schema_of(plugins), schema.keys(kind.own) if kind.own else ()
+    schemas = [*_schemas(kind, *others, *(each for each in installed if isinstance(each, Kind))), of_plugins]
     of_class, of_claim = _select(configs, driver, request)
     merged = _normalise(_merge(of_class, of_claim, own_keys), schemas)
     known = kind.keys.union(*(other.keys for other in others))
     faults = [_not_applicable(key, kind) for key in sorted(merged.keys() - known)]
+    faults += link_plugins.errors(merged, plugins) if link_plugins.KEY in kind.applies else []
     try:
         policies = policy.parse(of_class, schemas, policy.KEYS.difference(own_keys))
         faults += policy.namespace_violations(policies, namespace) if namespace else []
         if class_known:
             defaults = _normalise(_merge(of_class, (), own_keys), schemas)
-            faults += policy.violations(policies, defaults, merged, kind.own)
+            faults += policy.violations(policies, defaults, merged, kind.own, of_plugins)
     except InvalidConfig as error:
         faults += error.faults
     own = {key: value for key, value in merged.items() if key in kind.keys}
@@ -159,7 +176,10 @@ def _split(values: JsonObject, own: Schema | None) -> tuple[JsonObject, JsonObje
     # A manager's own parameter wins: the common one of that name may be newer than the manager.
     keys = COMMON_KEYS.difference(schema.keys(own)) if own else COMMON_KEYS
     common = {key: value for key, value in values.items() if key in keys}
-    return common, {key: value for key, value in values.items() if key not in keys}
+    rest = {key: value for key, value in values.items() if key not in keys}
+    if not (own and link_plugins.KEY in schema.keys(own)):
+        rest.pop(link_plugins.KEY, None)  # each link plugin gets its own
+    return common, rest
 
 
 def _decode(class_: type[T], values: JsonObject, faults: list[Fault]) -> T | None:

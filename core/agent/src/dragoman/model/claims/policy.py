@@ -115,10 +115,11 @@ def schema_for(key: str, schemas: Sequence[type]) -> type:
     return next((each for each in schemas if key in schema.field_types(each)), Parameters)
 
 
-def violations(policies: Sequence[Policy], of_class: JsonObject, merged: JsonObject, own: type | None) -> list[Fault]:
+def violations(policies: Sequence[Policy], of_class: JsonObject, merged: JsonObject, *own: type | None) -> list[Fault]:
     """Return what the claim may not ask for.
 
-    ``of_class`` and ``merged`` are the normalised parameters without and with the claim.
+    ``of_class`` and ``merged`` are the normalised parameters without and with the claim. ``own`` are the classes that
+    define parameters besides the common ones.
     """
     faults = _violations(policies, of_class, merged, own)
     return faults and _violations(policies, _by_meaning(of_class), _by_meaning(merged), own)
@@ -133,7 +134,9 @@ def _by_meaning(parameters: JsonObject) -> JsonObject:
     return parameters | {"routes": routes}
 
 
-def _violations(policies: Sequence[Policy], of_class: JsonObject, merged: JsonObject, own: type | None) -> list[Fault]:
+def _violations(
+    policies: Sequence[Policy], of_class: JsonObject, merged: JsonObject, own: Sequence[type | None]
+) -> list[Fault]:
     limits = [item for policy in policies for item in policy.allowed.items()]
     locked = {name for policy in policies for name in policy.locked}
     allowed = {name for name, _ in limits}
@@ -143,7 +146,7 @@ def _violations(policies: Sequence[Policy], of_class: JsonObject, merged: JsonOb
     faults += [Fault(name, reason) for name in unruled if (reason := _implied_lock(name, allowed | locked))]
     for name, limit in limits:
         faults += _outside(name, limit, _values(of_class, name), _values(merged, name))
-    for name, reserved in _class_only([own, Parameters], merged):
+    for name, reserved in _class_only([*own, Parameters], merged):
         faults += [
             Fault(path, f"can be {json.dumps(value)} only if the device class sets it or lists {name} under allowed")
             for path, value in _values(merged, name).items()

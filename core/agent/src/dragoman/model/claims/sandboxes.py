@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import dataclass, field
 
 
@@ -16,6 +17,7 @@ class Sandbox:
     netns_path: str | None
     ips: tuple[str, ...] = ()
     runtime_handler: str = ""
+    labels: Mapping[str, str] = field(default_factory=dict, compare=False)
     has_containers: bool = field(default=False, compare=False)
     """The runtime listed containers of it when the agent connected."""
 

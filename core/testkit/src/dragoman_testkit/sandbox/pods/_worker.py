@@ -154,6 +154,7 @@ class PodWorker:
             namespace=metadata["namespace"],
             name=metadata["name"],
             annotations=metadata.get("annotations") or {},
+            labels=metadata.get("labels") or {},
             host_network=bool(self.pod["spec"].get("hostNetwork")),
             # The sandbox has no RuntimeClass objects, so a class stands for the handler of its name.
             runtime_handler=self.pod["spec"].get("runtimeClassName", ""),

@@ -23,6 +23,8 @@ from dragoman_testkit.sandbox.runtime._container import CreateContainerError, Fa
 from dragoman_testkit.sandbox.runtime._netns import PodNetwork, _HostNetwork
 from dragoman_testkit.sandbox.runtime._nri import NriOptions, NriServer
 
+_KUBELET_LABELS = ("name", "namespace", "uid")
+
 
 class SandboxError(Exception):
     """The sandbox could not be created; the kubelet tries again with another."""
@@ -44,6 +46,7 @@ class FakeSandbox:
     containers: list[FakeContainer] = field(default_factory=list)
     runtime_handler: str = ""
     has_process: bool = True
+    labels: Mapping[str, str] = field(default_factory=dict)
 
     @property
     def netns_path(self) -> Path | None:
@@ -61,6 +64,7 @@ class FakeSandbox:
             uid=self.uid,
             namespace=self.namespace,
             annotations=self.annotations,
+            labels={**self.labels, **{f"io.kubernetes.pod.{key}": getattr(self, key) for key in _KUBELET_LABELS}},
             runtime_handler=self.runtime_handler,
             linux=pb.LinuxPodSandbox(namespaces=spaces),
             ips=self.ips,
@@ -128,11 +132,13 @@ class FakeRuntime:
         namespace: str,
         name: str,
         annotations: Mapping[str, str] | None = None,
+        labels: Mapping[str, str] | None = None,
         host_network: bool = False,
         runtime_handler: str = "",
     ) -> FakeSandbox:
         """Create a sandbox's network, then notify plugins. Raises ``SandboxError`` if one of them refuses."""
         sandbox = self._new_sandbox(uid, namespace, name, annotations or {}, host_network=host_network)
+        sandbox.labels = labels or {}
         sandbox.runtime_handler, sandbox.has_process = runtime_handler, not self.crio_order
         self.sandboxes[sandbox.id] = sandbox
         try:

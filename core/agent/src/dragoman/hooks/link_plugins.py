@@ -1,0 +1,126 @@
+"""Calls to link plugins."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Iterator, Sequence
+
+from dragoman.aio.locks import SharedLocks
+from dragoman.hooks.calls import PluginCalls, PluginMissing, PluginTimeout, about
+from dragoman.plugins import PluginState, PluginStatus
+from dragoman_hookspecs import (
+    AttachLink,
+    Attachment,
+    AttachPending,
+    CheckLink,
+    Descriptor,
+    DetachLink,
+    DeviceError,
+    DragomanError,
+    InvalidConfig,
+    JsonObject,
+    LinkPlugin,
+    SweepLinks,
+    VerifyLinks,
+)
+
+
+class LinkHooks:
+    """A hook that a plugin lacks does nothing. Errors name the plugin."""
+
+    def __init__(
+        self,
+        served: Callable[[], Sequence[PluginCalls]],
+        refused: Callable[[], Sequence[tuple[PluginStatus, Descriptor]]],
+    ) -> None:
+        self._refused = refused
+        self._served = served
+        self._sweeping = SharedLocks()
+        """Steps share their plugin's lock, so a sweep never removes what one of them has just created."""
+        self._swept: dict[str, object] = {}
+        """Plugin type to the plugin object (by its hook relay) that has swept since ``request_sweeps``."""
+
+    def installed(self) -> list[LinkPlugin]:
+        """Return the descriptors, also of plugins that could not be created."""
+        return [*self.loaded().values(), *(each for _, each in self._refused() if isinstance(each, LinkPlugin))]
+
+    def loaded(self) -> dict[str, LinkPlugin]:
+        """Return the plugins that can be called, by type and in the order of their steps."""
+        found = sorted((plugin for plugin, _ in self._loaded()), key=lambda each: (each.order, each.type))
+        return {each.type: each for each in found}
+
+    def wanted(self, named: Collection[str]) -> list[LinkPlugin]:
+        """Return the enabled plugins that act on a link whose parameters name these, in order."""
+        acting = (each for each in self.loaded().values() if each.all_links or each.type in named)
+        return [each for each in acting if self._calls(each).plugin.enabled]
+
+    def required(self, named: Collection[str]) -> list[LinkPlugin]:
+        """Like ``wanted``, but raise ``PluginMissing`` if the link would have to do without one."""
+        missing = set(named) - {each.type for each in self.wanted(named)}
+        unavailable = [(calls.plugin.status, plugin) for plugin, calls in self._loaded() if not calls.plugin.enabled]
+        for status, plugin in (*unavailable, *self._refused()):
+            broken = status.state is not PluginState.DISABLED
+            if isinstance(plugin, LinkPlugin) and (plugin.type in missing or (plugin.all_links and broken)):
+                raise PluginMissing(f"link plugin {plugin.type} is not available on this node: {status.reason}")
+        if missing:
+            raise PluginMissing(f"link plugin {min(missing)} is not installed on this node; install its distribution")
+        return self.wanted(named)
+
+    async def check(self, plugin: LinkPlugin, request: CheckLink) -> InvalidConfig | None:
+        """Return why the plugin refuses an allocation, or None."""
+        calls = self._calls(plugin)
+        if not calls.plugin.has("check_link"):
+            return None
+        try:
+            refusal: InvalidConfig | None = await calls.call("check_link", request, about=about(request.allocation))
+        except InvalidConfig as error:
+            return error
+        return refusal
+
+    async def step(self, plugin: LinkPlugin, hook: str, request: AttachLink | DetachLink) -> JsonObject:
+        """Call a hook for one link, and return its plan if it has one. Raises ``DeviceError``."""
+        calls = self._calls(plugin)
+        if not calls.plugin.has(hook):
+            return {}
+        subject, undoes = about(request.link.record.allocation), isinstance(request, DetachLink)
+        try:
+            async with self._sweeping.shared([plugin.type]):
+                if any(each.startswith("sweep_links") for each in calls.unfinished()):
+                    raise PluginTimeout("sweep_links has not returned yet")
+                plan: JsonObject = await calls.call(hook, request, about=subject, wait_for_abandoned=undoes)
+        except DragomanError as error:
+            # A step cannot be resumed: only a plan, which changes nothing, may ask to be repeated.
+            waits = hook == "plan_link" and isinstance(error, AttachPending)
+            raise (AttachPending if waits else DeviceError)(f"link plugin {plugin.type}: {error}") from error
+        return plan
+
+    def verifies(self, plugin: LinkPlugin) -> bool:
+        """Return whether the plugin can verify its work."""
+        return self._calls(plugin).plugin.has("verify_links")
+
+    async def verify(self, plugin: LinkPlugin, links: Sequence[Attachment]) -> Sequence[str]:
+        """Return what differs for each link, or ""."""
+        if not (links and self.verifies(plugin)):
+            return [""] * len(links)
+        found: Sequence[str] = await self._calls(plugin).call("verify_links", VerifyLinks(links=tuple(links)))
+        return found
+
+    def request_sweeps(self) -> None:
+        """Make every plugin's sweep due."""
+        self._swept.clear()
+
+    async def sweep(self, plugin: LinkPlugin, links: Callable[[], Sequence[Attachment]]) -> None:
+        """Sweep if that is due, which it is for each new plugin object. ``links`` is read once no step runs."""
+        calls = self._calls(plugin)
+        if not calls.plugin.has("sweep_links") or self._swept.get(plugin.type) is (instance := calls.plugin.relay):
+            return
+        async with self._sweeping.exclusive(plugin.type):
+            await calls.call("sweep_links", SweepLinks(links=tuple(links())))
+        self._swept[plugin.type] = instance
+
+    def _loaded(self) -> Iterator[tuple[LinkPlugin, PluginCalls]]:
+        return (
+            (plugin, calls) for calls in self._served() if isinstance(plugin := calls.plugin.descriptor, LinkPlugin)
+        )
+
+    def _calls(self, plugin: LinkPlugin) -> PluginCalls:
+        return next(calls for each, calls in self._loaded() if each.type == plugin.type)

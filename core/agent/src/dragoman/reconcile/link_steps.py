@@ -1,0 +1,164 @@
+"""The link plugins' part in each step. An attachment's row lists the plugins before the first of them runs."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Sequence
+from contextlib import suppress
+from dataclasses import replace
+
+from loguru import logger
+
+from dragoman.model.allocations.hook_records import decode_own, to_attachment
+from dragoman.model.allocations.plan import Planned, UnusableClaim
+from dragoman.model.allocations.records import AllocationRow, AttachmentRow, LinkPlan
+from dragoman.model.claims import link_plugins
+from dragoman.reconcile.context import EngineContext
+from dragoman_hookspecs import (
+    AttachLink,
+    Attachment,
+    CheckLink,
+    DetachLink,
+    DragomanError,
+    Link,
+    LinkPlugin,
+    LinkSource,
+    Netns,
+)
+
+NOT_APPLIED = "it has not run for this link yet"
+"""The difference of a plugin that was installed or enabled after the link was attached."""
+
+
+async def check_config(context: EngineContext, planned: Planned) -> None:
+    """Have the plugins check a device's parameters. Raises ``UnusableClaim`` or ``PluginMissing``."""
+    hooks, allocation, named = (
+        context.hooks.link_plugins,
+        planned.allocation,
+        link_plugins.named(planned.parameters_json),
+    )
+    if allocation.admin_access or (allocation.device.effective_link_source is LinkSource.NONE and not named):
+        return
+    # Whether the device has a link is not known yet, so a broken plugin for all links is left to the attach.
+    for plugin in hooks.required(named) if named else hooks.wanted(named):
+        parameters = decode_own(named[plugin.type], plugin.parameters) if plugin.type in named else None
+        request = CheckLink(allocation=allocation, manager=planned.known.kind.type, parameters=parameters)
+        if error := await hooks.check(plugin, request):
+            raise UnusableClaim(
+                f"link plugin {plugin.type} refuses request {allocation.request} (device {planned.key.device}): {error}"
+            )
+
+
+def check_target(row: AllocationRow) -> None:
+    """Refuse a device that needs a link plugin and has turned out to have no link. Raises ``UnusableClaim``."""
+    if (named := link_plugins.named(row.parameters)) and not isinstance(row.target, Link):
+        raise UnusableClaim(
+            f"request {row.key.request} names link plugin {min(named)}, but device {row.key.device} puts no link into "
+            f"the pod; remove {link_plugins.KEY}, or list the other requests in that entry of config"
+        )
+
+
+async def plan(context: EngineContext, row: AllocationRow, attachment: AttachmentRow) -> AttachmentRow:
+    """Return the attachment with its link plugins' plans. Changes nothing, and may raise ``AttachPending``."""
+    if not isinstance(row.target, Link):
+        return attachment
+    for plugin in context.hooks.link_plugins.required(link_plugins.named(row.parameters)):
+        attachment = await _with_plan(context, plugin, row, attachment)
+    return attachment
+
+
+async def _with_plan(
+    context: EngineContext, plugin: LinkPlugin, row: AllocationRow, attachment: AttachmentRow, *, late: bool = False
+) -> AttachmentRow:
+    if running := context.sandboxes.running.get(attachment.key.sandbox_id):
+        attachment = replace(attachment, pod_labels=running.sandbox.labels)
+    request = AttachLink(link=view(context, plugin, row, attachment))
+    entry = LinkPlan(
+        type=plugin.type, plan=await context.hooks.link_plugins.step(plugin, "plan_link", request), pending=late
+    )
+    return replace(attachment, link_plans=(*attachment.link_plans, entry))
+
+
+async def run(
+    context: EngineContext, hook: str, row: AllocationRow, attachment: AttachmentRow, only: Collection[str] = ()
+) -> None:
+    """Run ``before_attach`` or ``after_attach`` of each plugin in order."""
+    loaded = context.hooks.link_plugins.loaded() if attachment.link_plans else {}
+    for plugin in (loaded[each.type] for each in attachment.link_plans if not only or each.type in only):
+        await context.hooks.link_plugins.step(plugin, hook, AttachLink(link=view(context, plugin, row, attachment)))
+
+
+async def undo(
+    context: EngineContext, hook: str, row: AllocationRow, attachment: AttachmentRow, netns: Netns | None
+) -> list[DragomanError]:
+    """Run ``before_detach`` or ``after_detach`` of each plugin in reverse order, and return the errors."""
+    errors: list[DragomanError] = []
+    for each in reversed(attachment.link_plans):
+        # Removing a plugin is the way out if it fails for good, so a missing one must not hold the device.
+        if (plugin := context.hooks.link_plugins.loaded().get(each.type)) is None:
+            bound = logger.bind(claim=row.claim.label, device=row.key.device)
+            bound.warning("link plugin {} is not loaded, so its {} for {} is skipped", each.type, hook, row.interface)
+            continue
+        link = replace(view(context, plugin, row, attachment), netns=netns or attachment.netns)
+        try:
+            await context.hooks.link_plugins.step(plugin, hook, DetachLink(link=link, netns=netns))
+        except DragomanError as error:
+            errors.append(error)
+    return errors
+
+
+async def differences(
+    context: EngineContext, plugin: LinkPlugin, links: Sequence[tuple[AllocationRow, AttachmentRow]]
+) -> list[str]:
+    """Return what one plugin has to repair on each attached link, or "". Raises ``DragomanError``."""
+    hooks, found, applied = context.hooks.link_plugins, [""] * len(links), []
+    for index, (row, attachment) in enumerate(links):
+        if (entry := attachment.link_plan(plugin.type)) and not entry.pending:
+            applied.append(index)
+        elif isinstance(row.target, Link) and plugin in hooks.wanted(link_plugins.named(row.parameters)):
+            found[index] = NOT_APPLIED
+    if hooks.verifies(plugin):
+        results = await hooks.verify(plugin, [view(context, plugin, *links[index]) for index in applied])
+        for index, result in zip(applied, results, strict=True):
+            found[index] = result
+    return found
+
+
+async def verify(context: EngineContext, row: AllocationRow) -> dict[str, str]:
+    """Return what the plugins have to repair on one link, by plugin."""
+    found = {}
+    if attachment := context.ledger.attached(row.key):
+        for plugin in context.hooks.link_plugins.loaded().values():
+            with suppress(DragomanError):  # logged by the call; it must not stop the manager's repair
+                (found[plugin.type],) = await differences(context, plugin, [(row, attachment)])
+    return {type_: difference for type_, difference in found.items() if difference}
+
+
+async def repair(context: EngineContext, row: AllocationRow, types: Collection[str]) -> None:
+    """Run the steps of these plugins with the link in its pod."""
+    if not types or (attachment := context.ledger.attached(row.key)) is None:
+        return
+    for plugin in context.hooks.link_plugins.loaded().values():
+        if plugin.type in types and attachment.link_plan(plugin.type) is None:
+            attachment = await _with_plan(context, plugin, row, attachment, late=True)
+    context.ledger.put_attachments([attachment])
+    await run(context, "before_attach", row, attachment, types)
+    await run(context, "after_attach", row, attachment, types)
+    plans = tuple(replace(each, pending=False) if each.type in types else each for each in attachment.link_plans)
+    context.ledger.put_attachments([replace(attachment, link_plans=plans)])
+
+
+async def sweep(context: EngineContext, plugin: LinkPlugin) -> None:
+    """Let a plugin remove its leftovers if that is due, unless the ledger may lack links. Raises ``DragomanError``."""
+    ledger = context.ledger
+
+    def links() -> list[Attachment]:
+        own = (each for each in ledger.attachments() if each.link_plan(plugin.type))
+        return [view(context, plugin, row, each) for each in own if (row := ledger.allocation(each.key.allocation))]
+
+    if not ledger.rebuilt and context.hooks.addresses.complete:
+        await context.hooks.link_plugins.sweep(plugin, links)
+
+
+def view(context: EngineContext, plugin: LinkPlugin, row: AllocationRow, attachment: AttachmentRow) -> Attachment:
+    """Return a link as one plugin sees it."""
+    return to_attachment(row, attachment, context.record(row, attachment), plugin)

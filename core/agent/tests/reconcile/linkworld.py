@@ -1,0 +1,115 @@
+"""A node whose link plugins note each call, and where the link was at that moment."""
+
+import asyncio
+from dataclasses import dataclass, field
+
+from dragoman.hooks import Hooks
+from dragoman.plugins import Sections, load_descriptors
+from dragoman_hookspecs import Context, InvalidConfig, LinkPlugin, hookimpl
+from dragoman_testkit.fakes.node import opaque
+
+from .sandboxworld import run
+
+
+@dataclass(frozen=True)
+class Colour:
+    colour: str = "red"
+    metallic: bool = field(default=False, metadata={"class_only": (True,)})
+
+
+class Painter:
+    """``errors`` are raised by hook name. ``painted`` has the colour of each link's id."""
+
+    def __init__(self, name, world):
+        self.name, self.world = name, world
+        self.errors, self.painted, self.seen, self.sweeps = {}, {}, {}, []
+
+    def _note(self, hook, request):
+        inside = request.link.record.prepared.target.identity in self.world.node.links.inside
+        self.world.calls.append((hook, self.name, "pod" if inside else "host"))
+        self.seen[hook] = request
+        if error := self.errors.get(hook):
+            raise error
+
+    @hookimpl
+    def check_link(self, request):
+        return InvalidConfig.at("colour", "is not in stock") if colour(request) == "mauve" else None
+
+    @hookimpl
+    def plan_link(self, request):
+        self._note("plan_link", request)
+        return {"was": "grey"}
+
+    @hookimpl
+    def before_attach(self, request):
+        self._note("before_attach", request)
+
+    @hookimpl
+    def after_attach(self, request):
+        self._note("after_attach", request)
+        self.painted[request.link.id] = colour(request.link)
+
+    @hookimpl
+    def before_detach(self, request):
+        self._note("before_detach", request)
+        self.painted.pop(request.link.id, None)
+
+    @hookimpl
+    def after_detach(self, request):
+        self._note("after_detach", request)
+
+    @hookimpl
+    def verify_links(self, request):
+        return ["" if each.id in self.painted else "the paint is gone" for each in request.links]
+
+    @hookimpl
+    def sweep_links(self, request):
+        self.sweeps.append([each.pod.name for each in request.links])
+
+
+def colour(subject):
+    return subject.parameters.colour if subject.parameters else "clear"
+
+
+class World:
+    def __init__(self, node):
+        self.node, self.calls, self.painters, self._tasks = node, [], {}, []
+
+    async def start(self, settings=None, lost=False, **plugins):
+        """Start an agent that has a plugin for each keyword, whose value holds arguments of its descriptor."""
+        self.stop()
+        descriptors = []
+        for name, options in plugins.items():
+            painter = self.painters.setdefault(name, Painter(name, self))
+            create = lambda *_, painter=painter: painter  # noqa: E731 - binds the loop's variable
+            descriptors.append(
+                (name, LinkPlugin(type=name, settings_key=name, create=create, parameters=Colour, **options))
+            )
+        folder = self.node.folder
+        context = Context(node_name="n", driver_name="d", state_dir=folder, cdi_dir=folder)
+        loaded = load_descriptors(descriptors, Sections(others=settings or {}), context=lambda _: context)
+        hooks = Hooks(loaded, inline=True)
+        await hooks.start()
+        running = self.node.sandboxes.running()
+        self.node.hooks.link_plugins = hooks.link_plugins
+        node = self.node = self.node.restart(lost=lost)
+        await node.recover()
+        await node.sandboxes.synchronize(running)
+        self._tasks = [asyncio.create_task(work()) for work in (*node.engine.background(), node.status_queue.run)]
+        await node.clock.settle()
+
+    def stop(self):
+        for task in self._tasks:
+            task.cancel()
+
+    async def pod(self, plugins=None, name="a", device="dummy0", **parameters):
+        """Prepare a claim and run its sandbox."""
+        config = opaque({"podIfName": "net1", **parameters, **({"linkPlugins": plugins} if plugins else {})})
+        claim = self.node.claim(name, device, config=(config,))
+        assert (await self.node.prepare(claim)).error == ""
+        sandbox = self.node.sandbox(claim)
+        await run(self.node, sandbox)
+        return claim, sandbox
+
+    def events(self, reason):
+        return [each.message for each in self.node.events.events if each.reason == reason]

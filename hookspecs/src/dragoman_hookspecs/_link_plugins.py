@@ -1,0 +1,99 @@
+"""What a link plugin learns about a link, and the requests of its hooks."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from typing import Any
+
+from dragoman_hookspecs.allocations import Allocation, JsonObject, Netns, Record
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Pod:
+    """A pod. ``labels`` are those that it had when its sandbox was created; watch the pod to follow changes."""
+
+    namespace: str
+    name: str
+    uid: str
+    labels: Mapping[str, str] = field(default_factory=dict)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Attachment:
+    """One link in one pod, or on its way in or out, as one link plugin sees it.
+
+    ``id`` is 32 hexadecimal digits. It is the same in all hooks and after a restart, and differs for each sandbox.
+    ``netns`` is the pod's network namespace, and ``interface`` the link's name there.
+    ``manager`` is the type of the link's device manager, and ``record`` what that manager knows.
+    ``parameters`` is an instance of the descriptor's ``parameters`` class, or None if the claim does not name the
+    plugin. ``plan`` is the result of ``plan_link``.
+    """
+
+    id: str
+    pod: Pod
+    netns: Netns
+    interface: str
+    manager: str
+    record: Record
+    parameters: Any = None
+    plan: JsonObject = field(default_factory=dict)
+
+    @property
+    def network(self) -> str:
+        """The network's name: ``namespace/name`` of a Multus definition, another ``reportAs``, or the device class."""
+        allocation = self.record.allocation
+        return allocation.parameters.report_as.name if allocation.parameters.report_as else allocation.device_class
+
+    @property
+    def addresses(self) -> tuple[str, ...]:
+        """The link's addresses with their prefix lengths. Until it is configured, those from DHCP are missing."""
+        return self.record.attached.ips if self.record.attached else self.record.allocation.parameters.addresses
+
+    @property
+    def mac(self) -> str | None:
+        """The link's MAC address. Until it is configured, None unless the parameters set one."""
+        return self.record.attached.mac if self.record.attached else self.record.allocation.parameters.mac
+
+    @property
+    def host_name(self) -> str | None:
+        """The link's name on the host, before it enters the pod and after it returns. None if it is never there."""
+        return self.record.snapshot["name"] if self.record.snapshot else None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CheckLink:
+    """The allocation, the type of its manager, and ``parameters`` as in ``Attachment``."""
+
+    allocation: Allocation
+    manager: str
+    parameters: Any = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AttachLink:
+    """The link to act on. ``link.record.attached`` is set once it is configured in the pod."""
+
+    link: Attachment
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DetachLink:
+    """The link that leaves, and the pod's network namespace, or None once that is gone."""
+
+    link: Attachment
+    netns: Netns | None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class VerifyLinks:
+    """Links that are in their pods, and for which the plugin's steps have run."""
+
+    links: Sequence[Attachment]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SweepLinks:
+    """All of the plugin's links on this node, also those on their way in or out."""
+
+    links: Sequence[Attachment]
