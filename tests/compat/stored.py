@@ -51,8 +51,6 @@ class Release:
 
 RELEASES = (Release("14ee1fc", pods=4), Release("cd141498", pods=7))
 SINCE_0_1_1 = RELEASES[1:]
-WITH_CARDS = [each for each in RELEASES if each.cards.exists()]
-"""Cards are recorded apart, in the lab."""
 
 
 @contextmanager

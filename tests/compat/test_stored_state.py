@@ -30,7 +30,7 @@ from dragoman_testkit import netns
 from dragoman_testkit.bench import Bench, context
 from dragoman_testkit.contract.addresses import RunningProvider
 from dragoman_testkit.sriov import SimulatedCard
-from tests.compat.stored import RELEASES, SINCE_0_1_1, WITH_CARDS, descriptor, opened, records
+from tests.compat.stored import RELEASES, SINCE_0_1_1, descriptor, opened, records
 
 _ETH_P_IP = 0x0800
 
@@ -57,7 +57,7 @@ def pod():
 @pytest.mark.parametrize(
     ("file", "counts"),
     [pytest.param(each.node, (each.pods, each.pods), id=f"{each}-node") for each in RELEASES]
-    + [pytest.param(each.cards, (4, 3), id=f"{each}-cards") for each in WITH_CARDS],
+    + [pytest.param(each.cards, (4, 3), id=f"{each}-cards") for each in RELEASES],
 )
 def test_the_ledger_opens_whole(file, counts):
     with closing(sqlite3.connect(f"file:{file}?immutable=1", uri=True)) as database:
@@ -160,7 +160,7 @@ def test_a_dhcp_lease_is_renewed_and_released(stored, pod, tmp_path):
 
 
 @pytest.mark.kernel
-@pytest.mark.parametrize("stored", WITH_CARDS, ids=str)
+@pytest.mark.parametrize("stored", RELEASES, ids=str)
 @pytest.mark.parametrize(("name", "index", "vlan", "driver"), [("link", 0, 100, "igbvf"), ("vfio", 1, 200, "vfio-pci")])
 def test_a_vf_is_recovered_after_a_reboot_and_freed(stored, tmp_path, name, index, vlan, driver):
     record = replace(records(stored.cards)[name], snapshot=None, attached=None, netns=None)

@@ -10,7 +10,7 @@ import dragoman_sriov
 from dragoman_hookspecs import Recovery, Verified
 from dragoman_testkit import netns
 from dragoman_testkit.bench import Bench
-from tests.compat.stored import WITH_CARDS, records
+from tests.compat.stored import RELEASES, records
 from tests.lab.hardware import NICS, add_netdevsim, ip, sh
 from tests.lab.rdma import rdma_devices
 from tests.lab.sriov import vfs
@@ -18,7 +18,7 @@ from tests.lab.sriov import vfs
 pytestmark = [
     pytest.mark.extended,
     pytest.mark.usefixtures("nics"),
-    pytest.mark.parametrize("stored", WITH_CARDS, ids=str),
+    pytest.mark.parametrize("stored", RELEASES, ids=str),
 ]
 
 
