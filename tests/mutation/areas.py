@@ -22,8 +22,11 @@ AREAS = {
         survivors=0,
     ),
     "tenant-rules": Area(
-        sources=("dragoman/model/claims/policy.py", "dragoman/model/claims/parameters.py"),
-        tests=("core/agent/tests/model/test_parameters.py", "core/agent/tests/model/test_tenant_policy.py"),
+        sources=tuple(f"dragoman/model/claims/{name}.py" for name in ("policy", "parameters", "link_plugins")),
+        tests=tuple(
+            f"core/agent/tests/model/test_{name}.py"
+            for name in ("parameters", "tenant_policy", "link_plugin_parameters")
+        ),
         survivors=17,
     ),
     "host-links": Area(

@@ -23,14 +23,16 @@ def reader(client: KubeClient, versions: Versions, clock: VirtualClock) -> Claim
     return ClaimReader(client, versions, clock, TransitionTimes())
 
 
-def make_claim(server: ApiServer, status: dict[str, Any] | None = None, *, pod_claim: str = "nic") -> ClaimRef:
+def make_claim(
+    server: ApiServer, status: dict[str, Any] | None = None, *, pod_claim: str = "nic", requests: Any = None
+) -> ClaimRef:
     annotations = {"resource.kubernetes.io/pod-claim-name": pod_claim}
     claim = server.create(
         {
             "apiVersion": "resource.k8s.io/v1",
             "kind": "ResourceClaim",
             "metadata": {"name": "c", "namespace": "ns", "annotations": annotations},
-            "spec": {"devices": {"requests": [{"name": "r", "exactly": {"deviceClassName": "net"}}]}},
+            "spec": {"devices": {"requests": requests or [{"name": "r", "exactly": {"deviceClassName": "net"}}]}},
         }
     )
     if status is not None:
@@ -166,3 +168,12 @@ async def test_one_read_is_one_request(server: ApiServer, client: KubeClient, re
     before = client.requests
     await reader.read(ref)
     assert client.requests == before + 1
+
+
+@pytest.mark.parametrize("version", ["v1", "v1beta2", "v1beta1"])
+async def test_each_result_has_the_class_of_its_request_or_subrequest(server, reader, version):
+    server.serve_versions((version,))
+    choices = [{"name": "first", "deviceClassName": "vf"}, {"name": "sub", "deviceClassName": "macvlan"}]
+    requests = [{"name": "r", "firstAvailable": choices}, {"name": "g", "exactly": {"deviceClassName": "gpu"}}]
+    claim = await reader.read(make_claim(server, FULL_STATUS, requests=requests))
+    assert [each.device_class for each in claim.results] == ["macvlan", "gpu"]

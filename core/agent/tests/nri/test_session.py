@@ -312,3 +312,9 @@ async def test_work_that_does_not_end_is_cancelled_when_the_plugin_stops(runtime
 
 def _network(path: str) -> pb.LinuxPodSandbox:
     return pb.LinuxPodSandbox(namespaces=[pb.LinuxNamespace(type="network", path=path)])
+
+
+def test_a_sandbox_has_the_pods_labels_without_those_of_the_kubelet_and_the_runtime() -> None:
+    own = {"app": "db", "app.kubernetes.io/name": "db"}
+    added = {"io.kubernetes.pod.uid": "u", "io.kubernetes.container.name": "POD", "io.cri-containerd.kind": "sandbox"}
+    assert sandbox_of(pb.PodSandbox(id="s", labels=own | added)).labels == own

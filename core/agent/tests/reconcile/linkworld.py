@@ -1,7 +1,7 @@
 """A node whose link plugins note each call, and where the link was at that moment."""
 
 import asyncio
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 
 from dragoman.hooks import Hooks
 from dragoman.plugins import Sections, load_descriptors
@@ -14,7 +14,6 @@ from .sandboxworld import run
 @dataclass(frozen=True)
 class Colour:
     colour: str = "red"
-    metallic: bool = field(default=False, metadata={"class_only": (True,)})
 
 
 class Painter:

@@ -21,10 +21,10 @@ async def world(node):
     world.stop()
 
 
-async def refusal(world, plugins, of_class=None):
-    config = opaque(of_class or {}, source="FromClass"), opaque({"linkPlugins": plugins})
+async def refusal(world, plugins):
+    config = (opaque({"linkPlugins": plugins}),)
     error = (await world.node.prepare(world.node.claim("a", "dummy0", config=config))).error
-    assert not error or not any((await world.node.left()).values())
+    assert not any((await world.node.left()).values())
     return error
 
 
@@ -157,35 +157,15 @@ async def test_no_link_enters_a_pod_while_a_plugin_for_all_links_has_invalid_set
 
 
 @pytest.mark.parametrize(
-    ("plugins", "of_class", "message"),
+    ("plugins", "message"),
     [
-        ({"piant": {}}, {}, "linkPlugins.piant: no link plugin of this name is installed: did you mean paint?"),
-        ({"firewall": {}}, {}, "linkPlugins.firewall: no link plugin of this name is installed (there is paint)"),
-        ({"paint": {"color": "red"}}, {}, "linkPlugins.paint.color"),
-        ({"paint": "red"}, {}, "linkPlugins.paint: must be"),
-        (["paint"], {}, "linkPlugins: must be"),
-        ({"paint": {"colour": "mauve"}}, {}, "link plugin paint refuses request net (device dummy0): colour: is not"),
-        ({"paint": {"metallic": "yes"}}, {}, "linkPlugins.paint.metallic: can be true only if the device class"),
-        (PAINT, {"locked": ["*"]}, "linkPlugins.paint: is locked"),
-        (PAINT, {"locked": ["linkPlugins"]}, "linkPlugins: is locked"),
-        ({"paint": None}, {"linkPlugins": PAINT, "locked": ["linkPlugins.paint"]}, "linkPlugins.paint: is locked"),
-        (None, {"linkPlugins": PAINT, "locked": ["linkPlugins.paint"]}, "linkPlugins.paint: is locked"),
-        (PAINT, {"locked": ["linkPlugins.piant"]}, "names no parameter"),
-        (
-            {"paint": {"colour": "pink"}},
-            {"allowed": {"linkPlugins.paint.colour": {"values": ["red"]}}},
-            'linkPlugins.paint.colour: is "pink", but the device class allows "red"',
-        ),
+        ({"firewall": {}}, "linkPlugins.firewall: no link plugin of this name is installed (there is paint)"),
+        ({"paint": {"colour": "mauve"}}, "link plugin paint refuses request net (device dummy0): colour: is not"),
     ],
 )
-async def test_a_claim_is_refused_with_the_place_of_its_mistake(world, plugins, of_class, message):
+async def test_a_claim_is_refused_with_the_place_of_its_mistake(world, plugins, message):
     await world.start(paint={})
-    assert message in await refusal(world, plugins, of_class)
-
-
-async def test_a_claim_may_drop_a_plugin_that_the_class_has_not_locked(world):
-    await world.start()
-    assert await refusal(world, {"paint": None}, {"linkPlugins": PAINT}) == ""
+    assert message in await refusal(world, plugins)
 
 
 async def test_a_device_without_a_link_is_refused_only_if_it_names_a_plugin(world):

@@ -1,0 +1,109 @@
+"""``linkPlugins`` is validated and ruled like a manager's own parameters."""
+
+from dataclasses import dataclass, field
+
+import pytest
+
+from dragoman.model.claims import link_plugins
+from dragoman.model.claims.claim import OpaqueConfig
+from dragoman.model.claims.parameters import COMMON_KEYS, Kind, effective
+from dragoman_hookspecs import InvalidConfig, LinkPlugin
+
+
+@dataclass(frozen=True)
+class Mirror:
+    snap_length: int = 128
+    everything: bool = field(default=False, metadata={"class_only": (True,)})
+
+
+@dataclass(frozen=True)
+class Older:
+    link_plugins: str = ""
+
+
+MIRROR = LinkPlugin(type="portMirror", settings_key="m", create=print, parameters=Mirror)
+PLAIN = LinkPlugin(type="audit", settings_key="a", create=print)
+VF = Kind.of("vf", COMMON_KEYS, None, in_place=False)
+QUEUE = Kind.of("queue", frozenset(), None, in_place=True)
+ON = {"portMirror": {}}
+NOT_INSTALLED = "no link plugin of this name is installed"
+
+
+def result(value, of_class=None, kind=VF, others=(), installed=(MIRROR, PLAIN)):
+    entries = {"FromClass": of_class or {}, "FromClaim": {"linkPlugins": value}}
+    configs = [OpaqueConfig(source=source, driver="d", parameters=each) for source, each in entries.items()]
+    return effective(configs, "d", "net", kind, others, installed=installed)
+
+
+def errors(*arguments, **options):
+    with pytest.raises(InvalidConfig) as caught:
+        result(*arguments, **options)
+    return [str(each) for each in caught.value.faults]
+
+
+def test_a_claim_adds_to_the_entries_of_its_class_and_values_get_their_normal_form():
+    of_class = {"linkPlugins": {"portMirror": {"everything": "yes"}}}
+    values, _ = result({"portMirror": {"snapLength": "64"}, "audit": {}}, of_class)
+    assert link_plugins.named(values) == {"portMirror": {"everything": True, "snapLength": 64}, "audit": {}}
+
+
+@pytest.mark.parametrize("value", [None, {"portMirror": None}])
+@pytest.mark.parametrize("installed", [(), (MIRROR,)])
+def test_null_takes_away_a_plugin_that_the_class_has_not_locked(value, installed):
+    values, _ = result(value, {"linkPlugins": ON}, installed=installed)
+    assert link_plugins.named(values) == {}
+
+
+@pytest.mark.parametrize(
+    ("name", "installed", "rest"),
+    [
+        ("portMiror", (MIRROR, PLAIN), ": did you mean portMirror?"),
+        ("firewall", (MIRROR, PLAIN), " (there is audit, portMirror): correct the name, or install its distribution"),
+        ("firewall", (), ": correct the name, or install its distribution"),
+    ],
+)
+def test_a_plugin_that_is_not_installed_is_named_once(name, installed, rest):
+    assert errors({name: {"any": 1}}, installed=installed) == [f"linkPlugins.{name}: {NOT_INSTALLED}{rest}"]
+
+
+def test_all_mistakes_are_reported_together():
+    found = errors({"portMirror": {"snapLen": 1}, "firewall": {}, "audit": {"level": 1}})
+    assert [each.partition(":")[0].removeprefix("linkPlugins.") for each in found] == [
+        "audit.level",
+        "firewall",
+        "portMirror.snapLen",
+    ]
+
+
+@pytest.mark.parametrize(
+    ("value", "of_class", "start"),
+    [
+        ({"portMirror": True}, {}, "linkPlugins.portMirror: must be"),
+        (["portMirror"], {}, "linkPlugins: must be"),
+        ({"portMirror": {"everything": "on"}}, {}, "linkPlugins.portMirror.everything: can be true only if"),
+        (ON, {"locked": ["*"]}, "linkPlugins.portMirror: is locked"),
+        (ON, {"locked": ["linkPlugins"]}, "linkPlugins: is locked"),
+        ({"portMirror": None}, {"linkPlugins": ON, "locked": ["linkPlugins.portMirror"]}, "linkPlugins.portMirror: is"),
+        (None, {"linkPlugins": ON, "locked": ["linkPlugins.portMirror"]}, "linkPlugins.portMirror: is locked"),
+        (None, {"linkPlugins": ON, "locked": ["*"]}, "linkPlugins.portMirror: is locked"),
+        (ON, {"locked": ["linkPlugins.mirror"]}, "locked[0]: 'linkPlugins.mirror' names no parameter"),
+        (
+            {"portMirror": {"snapLength": "9000"}},
+            {"allowed": {"linkPlugins.portMirror.snapLength": {"max": 256}}},
+            "linkPlugins.portMirror.snapLength: is 9000, but the device class allows at most 256",
+        ),
+    ],
+)
+def test_wrong_types_and_what_the_class_forbids_are_refused(value, of_class, start):
+    (error,) = errors(value, of_class)
+    assert error.startswith(start)
+
+
+def test_a_device_that_adds_no_link_takes_none_but_may_share_an_entry_with_one_that_does():
+    assert errors(ON, kind=QUEUE)[0].startswith("linkPlugins: does not apply to a queue device")
+    assert result(ON, kind=QUEUE, others=[VF])[0] == {}
+
+
+def test_a_manager_that_already_has_a_parameter_of_this_name_keeps_it():
+    _, parameters = result("a,b", kind=Kind.of("older", COMMON_KEYS, Older, in_place=False))
+    assert parameters.own == Older("a,b")
