@@ -9,7 +9,7 @@ MODULE = """
 import json
 from dataclasses import dataclass
 from dragoman_hookspecs import *
-from dragoman_kit.manager import NetdevManager
+from dragoman_kit.managers import NetdevManager
 
 @dataclass(frozen=True)
 class Settings:

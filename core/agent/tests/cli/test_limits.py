@@ -37,7 +37,7 @@ def test_a_few_lines_whose_aliases_expand_to_a_million_values(tmp_path, command)
 LIMITED = """
 import resource, sys
 from pathlib import Path
-from dragoman_kit import manifests
+from dragoman_kit.commands import manifests
 used = int(Path("/proc/self/statm").read_text().split()[0]) * resource.getpagesize()
 resource.setrlimit(resource.RLIMIT_AS, (used + (48 << 20),) * 2)
 try:
