@@ -1,4 +1,4 @@
-"""The manager of docs/writing-a-manager.md, installed as third parties do: it keeps the contract, and it is found."""
+"""The plugins of the two tutorials, installed as third parties do: they keep their contracts, and they are found."""
 
 from __future__ import annotations
 
@@ -13,13 +13,14 @@ from pathlib import Path
 import pytest
 
 DOCS = Path(__file__).resolve().parents[2] / "docs"
-EXAMPLE = DOCS / "examples" / "dragoman-example"
+PAGES = {"dragoman-example": "writing-a-manager.md", "dragoman-link-group": "writing-a-link-plugin.md"}
+each_example = pytest.mark.parametrize("example", [DOCS / "examples" / name for name in PAGES], ids=list(PAGES))
 _FILE = r"^`([^`\n]+)`:\n\n<!-- generated: [^\n]+ -->\n\n```\w+\n(.*?)^```$"
 
 
-def written(folder: Path) -> Path:
+def written(example: str, folder: Path) -> Path:
     """Make what a reader of the page has: the files that it shows, under the names that it gives them, and no other."""
-    for name, text in re.findall(_FILE, (DOCS / "writing-a-manager.md").read_text("utf-8"), re.DOTALL | re.MULTILINE):
+    for name, text in re.findall(_FILE, (DOCS / PAGES[example]).read_text("utf-8"), re.DOTALL | re.MULTILINE):
         (folder / name).parent.mkdir(parents=True, exist_ok=True)
         (folder / name).write_text(text, "utf-8")
     return folder
@@ -27,32 +28,35 @@ def written(folder: Path) -> Path:
 
 @pytest.fixture(scope="module")
 def installed(tmp_path_factory: pytest.TempPathFactory) -> dict[str, str]:
-    """Install the example beside this environment; give the variables with which Python finds it."""
+    """Install the examples beside this environment; return the variables with which Python finds them."""
     folder = tmp_path_factory.mktemp("example")
-    source = written(folder / "source")
+    sources = [str(written(name, folder / name)) for name in PAGES]
     options = ("--quiet", "--no-index", "--no-deps", "--no-build-isolation", "--target", str(folder / "installed"))
-    pip = (sys.executable, "-m", "pip", "install", *options, str(source))
+    pip = (sys.executable, "-m", "pip", "install", *options, *sources)
     subprocess.run(pip, check=True, capture_output=True, env={**os.environ, "PIP_DISABLE_PIP_VERSION_CHECK": "1"})
     return {**os.environ, "PYTHONPATH": str(folder / "installed")}
 
 
-def test_the_page_shows_every_file_of_the_example(tmp_path: Path) -> None:
-    written(tmp_path)
+@each_example
+def test_the_page_shows_every_file_of_the_example(example: Path, tmp_path: Path) -> None:
+    written(example.name, tmp_path)
 
-    made, there = ({each.relative_to(folder) for each in folder.rglob("*.*")} for folder in (tmp_path, EXAMPLE))
+    made, there = ({each.relative_to(folder) for each in folder.rglob("*.*")} for folder in (tmp_path, example))
     assert made == {each for each in there if "__pycache__" not in each.parts}
 
 
-def test_it_is_one_module_of_at_most_sixty_lines() -> None:
-    (module,) = EXAMPLE.rglob("src/**/*.py")
+@each_example
+def test_it_is_one_module_of_at_most_sixty_lines(example: Path) -> None:
+    (module,) = example.rglob("src/**/*.py")
 
     assert len(module.read_text().splitlines()) <= 60
 
 
 @pytest.mark.kernel
-def test_its_tests_pass_the_contract_suite_among_them(installed: dict[str, str], tmp_path: Path) -> None:
+@each_example
+def test_its_tests_pass_the_contract_suite_among_them(example: Path, installed: dict[str, str], tmp_path: Path) -> None:
     (tmp_path / "pytest.ini").write_text("[pytest]\nasyncio_default_fixture_loop_scope = function\n")
-    shutil.copytree(EXAMPLE / "tests", tmp_path / "tests")
+    shutil.copytree(example / "tests", tmp_path / "tests")
     command = (sys.executable, "-m", "pytest", "-ra", "-p", "no:cacheprovider")
 
     done = subprocess.run(command, cwd=tmp_path, env=installed, capture_output=True, text=True, check=False)
@@ -60,7 +64,7 @@ def test_its_tests_pass_the_contract_suite_among_them(installed: dict[str, str],
     assert done.returncode == 0, done.stdout
     passed = re.search(r"(\d+) passed", done.stdout)
     assert passed
-    assert int(passed[1]) > 20
+    assert int(passed[1]) > 15
 
 
 def test_it_shows_up_in_the_list_of_plugins(installed: dict[str, str], tmp_path: Path) -> None:

@@ -21,6 +21,8 @@ TEXT = {
     for path in sorted(WORKSPACE.glob(pattern))
 }
 FIRST_CLAIM = "docs/first-claim.md"
+LINK_PLUGIN = "docs/writing-a-link-plugin.md"
+"""Its manifest needs its plugin, so the end-to-end tests check and run it."""
 CLAIM = "apiVersion: resource.k8s.io/v1\nkind: ResourceClaim\nmetadata: {name: fragment}\nspec:\n  devices:\n"
 REQUESTS = "requests: [{name: net, exactly: {deviceClassName: any}}]\n"
 
@@ -111,7 +113,7 @@ def test_every_page_is_linked_from_its_index(index, folder):
     assert pages - {target for target, _ in links(index)} == set()
 
 
-@pytest.mark.parametrize("page", [page for page in TEXT if blocks(page, "yaml")])
+@pytest.mark.parametrize("page", [page for page in TEXT if blocks(page, "yaml") and page != LINK_PLUGIN])
 def test_settings_and_manifests_pass_config_check(page, tmp_path):
     done = config_check(blocks(page, "yaml"), tmp_path)
 

@@ -19,6 +19,8 @@ from dragoman_testkit.contract._attach import AttachTests
 from dragoman_testkit.contract._crashes import CrashTests
 from dragoman_testkit.contract._describe import DescribeTests
 from dragoman_testkit.contract._life_cycle import LifeCycle
+from dragoman_testkit.contract._link_bench import LinkBench
+from dragoman_testkit.contract._link_plugins import LinkPluginContract
 from dragoman_testkit.contract._observed import ObservedDevice, reconfigure_link
 from dragoman_testkit.contract._prepare import PrepareTests
 from dragoman_testkit.contract._restart import RestartTests
@@ -26,7 +28,14 @@ from dragoman_testkit.contract.addresses import AddressProviderContract
 from dragoman_testkit.contract.in_place import InPlaceDevices
 from dragoman_testkit.contract.inventory import InventoryTests
 
-__all__ = ["AddressProviderContract", "ManagerContract", "ObservedDevice", "reconfigure_link"]
+__all__ = [
+    "AddressProviderContract",
+    "LinkBench",
+    "LinkPluginContract",
+    "ManagerContract",
+    "ObservedDevice",
+    "reconfigure_link",
+]
 
 # Modules that have moved can still be imported under their earlier names.
 __path__.append(str(Path(__file__).with_name("_renamed")))

@@ -1,0 +1,50 @@
+"""Find the link of a link plugin's request, wherever it is."""
+
+from __future__ import annotations
+
+import contextlib
+from collections.abc import Iterator
+
+from dragoman_hookspecs import Attachment, JsonObject, Link
+from dragoman_kit import netns
+from dragoman_kit.host import identity
+from dragoman_kit.host._snapshot import find_unchanged
+from dragoman_kit.netlink import LinkInfo, Netlink
+
+
+@contextlib.contextmanager
+def open_link(attachment: Attachment) -> Iterator[tuple[Netlink, LinkInfo | None]]:
+    """Yield a handle on the namespace that has the link now, the pod's or the host's, and the link.
+
+    The link is found by its identity, so it may have any name. It is None if it was destroyed, or if its manager has
+    yet to create it in the pod; the handle is then the host's. Raises ``ForeignLink`` if several links claim the
+    identity.
+    """
+    prepared, former = attachment.record.prepared, attachment.record.snapshot
+    target = prepared.target if prepared else None
+    with Netlink() as host, contextlib.ExitStack() as stack:
+        if not isinstance(target, Link):
+            yield host, None
+        # The host comes first, because a pod can copy the identity to a link of its own.
+        elif former and (link := find_unchanged(host, former)):
+            yield host, link
+        elif (pod := _pod_netlink(stack, attachment)) and (link := _find(pod, target, former)):
+            yield pod, link
+        else:
+            yield host, _find(host, target, former)
+
+
+def _pod_netlink(stack: contextlib.ExitStack, attachment: Attachment) -> Netlink | None:
+    try:
+        handle = stack.enter_context(netns.opened(attachment.netns))
+    except FileNotFoundError:
+        return None
+    return stack.enter_context(Netlink.inside(handle))
+
+
+def _find(netlink: Netlink, target: Link, former: JsonObject | None) -> LinkInfo | None:
+    # A VLAN or ipvlan link has its parent's MAC, and must not be mistaken for the parent.
+    links = [
+        each for each in identity.candidates(netlink, target.identity) if not former or each.kind == former["kind"]
+    ]
+    return identity.find(links, target.identity, former["mac"] if former else None)
