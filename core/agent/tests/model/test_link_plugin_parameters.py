@@ -107,3 +107,18 @@ def test_a_device_that_adds_no_link_takes_none_but_may_share_an_entry_with_one_t
 def test_a_manager_that_already_has_a_parameter_of_this_name_keeps_it():
     _, parameters = result("a,b", kind=Kind.of("older", COMMON_KEYS, Older, in_place=False))
     assert parameters.own == Older("a,b")
+
+
+ONLY_LENGTH = {"locked": ["*"], "allowed": {"linkPlugins.portMirror.snapLength": {}}}
+
+
+@pytest.mark.parametrize("value", [None, {"portMirror": None}])
+def test_a_claim_that_may_only_change_a_parameter_cannot_take_its_plugin_away(value):
+    (error,) = errors(value, ONLY_LENGTH | {"linkPlugins": {"portMirror": {"snapLength": 64}}})
+    assert error.startswith("linkPlugins.portMirror: is locked")
+
+
+@pytest.mark.parametrize("of_class", [{}, {"linkPlugins": ON}])
+def test_a_claim_may_set_the_allowed_parameter_of_a_plugin_that_has_none_from_the_class(of_class):
+    values, _ = result({"portMirror": {"snapLength": 64}}, ONLY_LENGTH | of_class)
+    assert link_plugins.named(values) == {"portMirror": {"snapLength": 64}}

@@ -16,6 +16,7 @@ from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
+from dragoman.model.claims import link_plugins
 from dragoman_hookspecs import Fault, InvalidConfig, JsonObject, Parameters, Route, json_key
 from dragoman_hookspecs.rules import dns_label
 from dragoman_hookspecs.sysctl_rules import check_sysctl_name
@@ -242,7 +243,13 @@ def _changes(before: JsonObject, after: JsonObject) -> Iterator[str]:
         elif value is not None:
             yield name, path, repr(value)
 
-    yield from sorted({name for name, _, _ in set(leaves(before, "", ())) ^ set(leaves(after, "", ()))})
+    def settings(parameters: JsonObject) -> set[tuple[str, object, str]]:
+        # That the class names a link plugin is a setting of its own, whichever parameters the plugin has.
+        kept = link_plugins.named(before).keys() & link_plugins.named(parameters)
+        bare: list[JsonObject] = [{link_plugins.KEY: {name: {}}} for name in kept]
+        return {leaf for each in (parameters, *bare) for leaf in leaves(each, "", ())}
+
+    yield from sorted({name for name, _, _ in settings(before) ^ settings(after)})
 
 
 def _covered(name: str, rules: Iterable[str]) -> bool:
