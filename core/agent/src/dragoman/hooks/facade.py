@@ -106,7 +106,7 @@ class Hooks:
             controllers=controllers,
             cluster=cluster,
         )
-        self.link_plugins = LinkHooks(lambda: self._life.served, lambda: plugins.refused)
+        self.link_plugins = LinkHooks(lambda: self._life.served, self._life.not_served, self._life.settled)
         self.addresses = AddressHooks(lambda: self._life.served, cluster)
 
     def managers(self) -> Sequence[ManagerInfo]:

@@ -20,6 +20,7 @@ from dragoman.plugins import LoadedPlugin, PluginSet, PluginState, PluginStatus,
 from dragoman_hookspecs import (
     ApplySettings,
     Cluster,
+    Descriptor,
     DragomanError,
     HealthReport,
     Record,
@@ -98,6 +99,17 @@ class Lifecycle:
                 await self._stop_one(calls)
                 calls.close()
             self._loop = None
+
+    async def settled(self, calls: PluginCalls) -> None:
+        """Wait while a change of settings stops or starts this plugin."""
+        if calls not in self._started and not calls.down:
+            async with self._changing:
+                pass
+
+    def not_served(self) -> list[tuple[PluginStatus, Descriptor]]:
+        """Return the plugins that could not be created, or that another thread has only just created."""
+        refused, served = self._plugins.refused, [calls.plugin.descriptor for calls in self.served]
+        return [*refused, *((each.status, each.descriptor) for each in self._plugins if each.descriptor not in served)]
 
     def statuses(self) -> Sequence[PluginStatus]:
         """Return every plugin's status, including failed starts, crashed controllers and hanging calls."""

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Iterator, Sequence
+import asyncio
+from collections.abc import Awaitable, Callable, Collection, Iterator, Sequence
 
 from dragoman.aio.locks import SharedLocks
 from dragoman.hooks.calls import PluginCalls, PluginMissing, PluginTimeout, about
@@ -31,7 +32,9 @@ class LinkHooks:
         self,
         served: Callable[[], Sequence[PluginCalls]],
         refused: Callable[[], Sequence[tuple[PluginStatus, Descriptor]]],
+        settled: Callable[[PluginCalls], Awaitable[None]] = lambda _: asyncio.sleep(0),
     ) -> None:
+        self._settled = settled
         self._refused = refused
         self._served = served
         self._sweeping = SharedLocks()
@@ -60,16 +63,24 @@ class LinkHooks:
         for status, plugin in (*unavailable, *self._refused()):
             broken = status.state is not PluginState.DISABLED
             if isinstance(plugin, LinkPlugin) and (plugin.type in missing or (plugin.all_links and broken)):
-                raise PluginMissing(f"link plugin {plugin.type} is not available on this node: {status.reason}")
+                raise _unavailable(plugin, status)
         if missing:
             raise PluginMissing(f"link plugin {min(missing)} is not installed on this node; install its distribution")
         return self.wanted(named)
+
+    def broken(self, type_: str) -> PluginMissing | None:
+        """Return why a plugin is not loaded, unless it was removed or turned off."""
+        for status, plugin in self._refused():
+            if isinstance(plugin, LinkPlugin) and plugin.type == type_ and status.state is not PluginState.DISABLED:
+                return _unavailable(plugin, status)
+        return None
 
     async def check(self, plugin: LinkPlugin, request: CheckLink) -> InvalidConfig | None:
         """Return why the plugin refuses an allocation, or None."""
         calls = self._calls(plugin)
         if not calls.plugin.has("check_link"):
             return None
+        await self._settled(calls)
         try:
             refusal: InvalidConfig | None = await calls.call("check_link", request, about=about(request.allocation))
         except InvalidConfig as error:
@@ -84,6 +95,7 @@ class LinkHooks:
         subject, undoes = about(request.link.record.allocation), isinstance(request, DetachLink)
         try:
             async with self._sweeping.shared([plugin.type]):
+                await self._settled(calls)
                 if any(each.startswith("sweep_links") for each in calls.unfinished()):
                     raise PluginTimeout("sweep_links has not returned yet")
                 plan: JsonObject = await calls.call(hook, request, about=subject, wait_for_abandoned=undoes)
@@ -101,7 +113,8 @@ class LinkHooks:
         """Return what differs for each link, or ""."""
         if not (links and self.verifies(plugin)):
             return [""] * len(links)
-        found: Sequence[str] = await self._calls(plugin).call("verify_links", VerifyLinks(links=tuple(links)))
+        await self._settled(calls := self._calls(plugin))
+        found: Sequence[str] = await calls.call("verify_links", VerifyLinks(links=tuple(links)))
         return found
 
     def request_sweeps(self) -> None:
@@ -111,11 +124,14 @@ class LinkHooks:
     async def sweep(self, plugin: LinkPlugin, links: Callable[[], Sequence[Attachment]]) -> None:
         """Sweep if that is due, which it is for each new plugin object. ``links`` is read once no step runs."""
         calls = self._calls(plugin)
-        if not calls.plugin.has("sweep_links") or self._swept.get(plugin.type) is (instance := calls.plugin.relay):
+        if not calls.plugin.has("sweep_links") or self._swept.get(plugin.type) is calls.plugin.relay:
             return
         async with self._sweeping.exclusive(plugin.type):
-            await calls.call("sweep_links", SweepLinks(links=tuple(links())))
-        self._swept[plugin.type] = instance
+            await self._settled(calls)
+            if not calls.unfinished():  # a step that has timed out still runs, without the lock
+                instance = calls.plugin.relay
+                await calls.call("sweep_links", SweepLinks(links=tuple(links())))
+                self._swept[plugin.type] = instance
 
     def _loaded(self) -> Iterator[tuple[LinkPlugin, PluginCalls]]:
         return (
@@ -124,3 +140,8 @@ class LinkHooks:
 
     def _calls(self, plugin: LinkPlugin) -> PluginCalls:
         return next(calls for each, calls in self._loaded() if each.type == plugin.type)
+
+
+def _unavailable(plugin: LinkPlugin, status: PluginStatus) -> PluginMissing:
+    reason = status.reason or "it has not been started yet"
+    return PluginMissing(f"link plugin {plugin.type} is not available on this node: {reason}")

@@ -147,15 +147,17 @@ class PluginSet:
     def retry_rejected(self, sections: Sections) -> list[LoadedPlugin]:
         """Try to create the plugins that are not loaded, and return those that now are."""
         revived: list[LoadedPlugin] = []
-        waiting, self.refused = self.refused, ()
+        # Other threads must find each plugin in one of the two lists at all times.
+        waiting, refused = self.refused, []
         for status, descriptor in waiting:
             try:
                 revived.append(_create(status, descriptor, sections, self._context, self._catalog.timeout))
             except Rejected as error:
-                self.refused += ((self._reject(status, error), descriptor),)
+                refused.append((self._reject(status, error), descriptor))
             else:
                 self._record(status, revived[-1].status)
         self.loaded += tuple(revived)
+        self.refused = (*refused, *self.refused[len(waiting) :])
         found = (status for status in self.statuses if status.state is not PluginState.NOT_AVAILABLE)
         self.statuses = (*found, *self._unclaimed(sections))
         return revived
@@ -270,7 +272,7 @@ def _create(
             raise Rejected(f"it is not configured: {error}", PluginState.DISABLED) from error
         raise Rejected(str(error), PluginState.INVALID_SETTINGS) from error
     create = redacted_errors(settings)(descriptor.create)
-    reported, cluster, metrics = ProblemReport(), PluginCluster(), MetricsSource()
+    reported, cluster, metrics = ProblemReport(), PluginCluster(), MetricsSource(settings)
 
     def own_context() -> Context:
         base = replace(context(status.name), report_problems=reported.set)

@@ -6,6 +6,7 @@ import threading
 from collections.abc import Callable, Sequence
 
 from dragoman.model.errors import Unavailable
+from dragoman.plugins.redacting import redacted_errors
 from dragoman_hookspecs import Cluster, JsonObject
 
 _NOT_RUNNING = "the plugin is not running: Context.cluster works from the hook start until the hook stop has returned"
@@ -91,10 +92,12 @@ class _AnyOf(threading.Event):
 class MetricsSource:
     """The function that one plugin object registered last. It returns Prometheus text."""
 
-    render: Callable[[], str] | None = None
+    def __init__(self, settings: object = None) -> None:
+        self._settings = settings
+        self.render: Callable[[], str] | None = None
 
     def set(self, render: Callable[[], str]) -> None:
         """Replace it, from any thread. Raises ``TypeError``."""
         if not callable(render):
             raise TypeError(f"metrics takes a function that returns Prometheus text, not {type(render).__name__}")
-        self.render = render
+        self.render = redacted_errors(self._settings)(render)
