@@ -258,7 +258,7 @@ def plan_link(request: AttachLink) -> JsonObject:  # type: ignore[empty-body]
     When: before any plugin's ``before_attach``, with the link on the host. The plan is stored before the steps run.
     How often: once per attempt to attach.
     May already be true: the link is in its pod, because the plugin was installed or enabled later.
-    Never: change anything.
+    Never: change anything, or return a secret or more than a few hundred bytes: the claim's status holds a copy.
     Raises: after ``AttachPending`` the link stays where it is, and the call is repeated every second. Any other error
     fails the attempt. The pod's containers wait meanwhile.
     """

@@ -74,7 +74,7 @@ class World:
     def __init__(self, node):
         self.node, self.calls, self.painters, self._tasks = node, [], {}, []
 
-    async def start(self, settings=None, lost=False, **plugins):
+    async def start(self, settings=None, lost=False, listed=True, **plugins):
         """Start an agent that has a plugin for each keyword, whose value holds arguments of its descriptor."""
         self.stop()
         descriptors = []
@@ -93,7 +93,8 @@ class World:
         self.node.hooks.link_plugins = hooks.link_plugins
         node = self.node = self.node.restart(lost=lost)
         await node.recover()
-        await node.sandboxes.synchronize(running)
+        if listed:
+            await node.sandboxes.synchronize(running)
         self._tasks = [asyncio.create_task(work()) for work in (*node.engine.background(), node.status_queue.run)]
         await node.clock.settle()
 

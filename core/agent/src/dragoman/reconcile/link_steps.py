@@ -78,12 +78,10 @@ async def _with_plan(
     return replace(attachment, link_plans=(*attachment.link_plans, entry))
 
 
-async def run(
-    context: EngineContext, hook: str, row: AllocationRow, attachment: AttachmentRow, only: Collection[str] = ()
-) -> None:
+async def run(context: EngineContext, hook: str, row: AllocationRow, attachment: AttachmentRow) -> None:
     """Run ``before_attach`` or ``after_attach`` of each plugin in order."""
     loaded = context.hooks.link_plugins.loaded() if attachment.link_plans else {}
-    for plugin in (loaded[each.type] for each in attachment.link_plans if not only or each.type in only):
+    for plugin in (loaded[each.type] for each in attachment.link_plans):
         await context.hooks.link_plugins.step(plugin, hook, AttachLink(link=view(context, plugin, row, attachment)))
 
 
@@ -93,8 +91,11 @@ async def undo(
     """Run ``before_detach`` or ``after_detach`` of each plugin in reverse order, and return the errors."""
     errors: list[DragomanError] = []
     for each in reversed(attachment.link_plans):
-        # Removing a plugin is the way out if it fails for good, so a missing one must not hold the device.
         if (plugin := context.hooks.link_plugins.loaded().get(each.type)) is None:
+            if broken := context.hooks.link_plugins.broken(each.type):
+                errors.append(broken)
+                continue
+            # Removing a plugin is the way out if it fails for good, so a missing one must not hold the device.
             bound = logger.bind(claim=row.claim.label, device=row.key.device)
             bound.warning("link plugin {} is not loaded, so its {} for {} is skipped", each.type, hook, row.interface)
             continue
@@ -115,7 +116,8 @@ async def differences(
         if (entry := attachment.link_plan(plugin.type)) and not entry.pending:
             applied.append(index)
         elif isinstance(row.target, Link) and plugin in hooks.wanted(link_plugins.named(row.parameters)):
-            found[index] = NOT_APPLIED
+            # Only the runtime knows the pod's labels, and after a restart its list may still be on the way.
+            found[index] = NOT_APPLIED if entry or attachment.key.sandbox_id in context.sandboxes.running else ""
     if hooks.verifies(plugin):
         results = await hooks.verify(plugin, [view(context, plugin, *links[index]) for index in applied])
         for index, result in zip(applied, results, strict=True):
@@ -134,16 +136,25 @@ async def verify(context: EngineContext, row: AllocationRow) -> dict[str, str]:
 
 
 async def repair(context: EngineContext, row: AllocationRow, types: Collection[str]) -> None:
-    """Run the steps of these plugins with the link in its pod."""
-    if not types or (attachment := context.ledger.attached(row.key)) is None:
-        return
+    """Run the steps of these plugins with the link in its pod. One that fails does not hold up the others."""
+    errors = []
     for plugin in context.hooks.link_plugins.loaded().values():
-        if plugin.type in types and attachment.link_plan(plugin.type) is None:
-            attachment = await _with_plan(context, plugin, row, attachment, late=True)
-    context.ledger.put_attachments([attachment])
-    await run(context, "before_attach", row, attachment, types)
-    await run(context, "after_attach", row, attachment, types)
-    plans = tuple(replace(each, pending=False) if each.type in types else each for each in attachment.link_plans)
+        if plugin.type in types and (attachment := context.ledger.attached(row.key)):
+            try:
+                await _repair(context, plugin, row, attachment)
+            except DragomanError as error:
+                errors.append(error)
+    if errors:
+        raise errors[0]
+
+
+async def _repair(context: EngineContext, plugin: LinkPlugin, row: AllocationRow, attachment: AttachmentRow) -> None:
+    if attachment.link_plan(plugin.type) is None:
+        attachment = await _with_plan(context, plugin, row, attachment, late=True)
+        context.ledger.put_attachments([attachment])
+    for hook in ("before_attach", "after_attach"):
+        await context.hooks.link_plugins.step(plugin, hook, AttachLink(link=view(context, plugin, row, attachment)))
+    plans = tuple(replace(each, pending=False) if each.type == plugin.type else each for each in attachment.link_plans)
     context.ledger.put_attachments([replace(attachment, link_plans=plans)])
 
 

@@ -17,7 +17,7 @@ from dragoman.reconcile.context import EngineContext
 from dragoman.reconcile.decide import Action, ClaimState, Goal, Presence, Step, next_step
 from dragoman.reconcile.observe import Observer
 from dragoman.reconcile.report import Reporter
-from dragoman_hookspecs import AttachPending, DeviceError, LinkMissing
+from dragoman_hookspecs import AttachPending, DeviceError, DragomanError, LinkMissing
 
 FIRST_RETRY, LAST_RETRY = 0.5, 10.0
 """Seconds until a pass with failed steps is repeated; the delay doubles from the first to the last."""
@@ -207,7 +207,11 @@ class Worker:
         observer, row = self.observer, self._context.ledger.allocation(key)
         assert row is not None
         observer.record_check_started(key)
-        result = await allocation_steps.verify(self._context, row)
+        try:
+            result = await allocation_steps.verify(self._context, row)
+        except DragomanError:
+            await self._check_link(row)  # what a link plugin guards must not depend on the manager
+            raise
         known, drift = observer.drift.get(key, ()), () if result.lost else result.drift
         observer.record_drift(key, drift)
         if result.lost:
@@ -236,9 +240,11 @@ class Worker:
 
     async def _repair(self, row: AllocationRow) -> None:
         observer = self.observer
-        if row.key in observer.drift:
-            await self._restore(row)
-        await link_steps.repair(self._context, row, observer.link_drift(row.key))
+        try:
+            if row.key in observer.drift:
+                await self._restore(row)
+        finally:
+            await link_steps.repair(self._context, row, observer.link_drift(row.key))
         await self._check(row.key)
         if drift := observer.drift.get(row.key):
             raise DeviceError(f"{'; '.join(drift)}; correct that on the host, or recreate the pod")
