@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import hashlib
 import ipaddress
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Annotated, Any
 
@@ -161,13 +161,14 @@ class Companion:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Link:
-    """The prepared device is a host interface that will be moved into the pod.
+    """The prepared device is a link for the pod, normally a host interface that will be moved there.
 
     ``name`` is its name on the host now; ``identity`` is compared with the kernel before every move.
     ``companions`` enter the pod after the link and return before it; for IPoIB the order is the reverse.
 
     With ``created_in_pod`` the link is never on the host: ``attach_device`` creates it inside the pod with this
-    ``identity``, and ``detach_device`` deletes it. It has no snapshot, and is attached after the claim's other devices.
+    ``identity``, and ``detach_device`` deletes it. It has no snapshot, and is attached after the claim's other devices
+    and detached before them. Whenever one of those is attached again, core verifies this link.
     """
 
     name: str
@@ -269,7 +270,11 @@ class Record:
     plan alone. ``state_version`` is the version of the distribution that wrote the state. ``snapshot`` is the link's
     state on the host before the move, and ``attached`` the result of attach; both are None while the device is
     detached. A snapshot without ``attached`` means that an attach is unfinished or could not be undone, so the device
-    may be in a pod. ``netns`` is the network namespace of that pod, which may have ended.
+    may be in a pod. ``netns`` is the network namespace of that pod, which may have ended. A link that is
+    ``created_in_pod`` never has a snapshot, and may be in a pod whenever ``netns`` is set.
+
+    ``siblings`` is set for ``attach_device``, ``verify_devices`` and ``recover_devices``. It has the claim's other
+    devices as in ``CheckConfig``, each with its own manager's ``parameters.own``. Those in a pod have ``attached`` set.
     """
 
     allocation: Allocation
@@ -280,6 +285,7 @@ class Record:
     attached: Attached | None = None
     addresses: AssignedAddresses | None = None
     netns: Netns | None = None
+    siblings: Sequence[Record] = field(default=(), compare=False, repr=False)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

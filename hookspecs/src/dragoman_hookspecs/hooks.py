@@ -198,7 +198,8 @@ def verify_devices(request: req.VerifyDevices) -> Sequence[Verified]:  # type: i
     checks that a link is in its pod.
     How often: any number of times, concurrently with other hooks. Read what the records share, such as a PF, once.
     May already be true: a record is being attached, detached or freed. Core asks again before it acts on a result.
-    Never: change anything, or report what a pod did to its own link.
+    Never: change anything, or report what a pod did to its own link. A link that is ``created_in_pod`` reports as drift
+    a sibling that has to rejoin it.
     Raises: any error is logged, and the devices stay as they are.
     """
 

@@ -46,7 +46,7 @@ class WatchDevices:
 class CheckConfig:
     """The allocation to check; ``allocation.parameters`` is its configuration.
 
-    ``siblings``: the claim's other devices of this driver, whichever manager they have.
+    ``siblings``: the claim's other devices of this driver, whichever manager they have, except for admin access.
     """
 
     device: Device
@@ -78,13 +78,11 @@ class SetupDevice:
 class AttachDevice:
     """The record, with the snapshot of the link's host side, and the pod's network namespace.
 
-    ``siblings``: the claim's other devices of this driver, whichever manager they have. Those that are in the pod have
-    ``attached`` set. To wait for the others, raise ``AttachPending``. Their ``parameters.own`` is that manager's.
+    To wait for one of ``record.siblings``, raise ``AttachPending``.
     """
 
     record: Record
     netns: Netns
-    siblings: Sequence[Record] = ()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

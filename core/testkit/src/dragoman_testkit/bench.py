@@ -7,7 +7,7 @@ import json
 import threading
 import time
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Any, TypeVar
 
@@ -65,10 +65,14 @@ Strayed = WrongNamespace
 
 @dataclass(frozen=True, slots=True)
 class Bench:
-    """One run of a manager. ``limit`` is the timeout of each call in seconds."""
+    """One run of a manager. ``limit`` is the timeout of each call in seconds.
+
+    For each of ``sibling_requests``, the claim has another device, whose link in the pod has the request's name.
+    """
 
     manager: Any
     limit: float
+    sibling_requests: Sequence[str] = field(default=(), kw_only=True)  # subclasses may add required fields
 
     @classmethod
     def of(
@@ -119,7 +123,7 @@ class Bench:
     def remember(self, record: Record) -> Record:
         """Take the snapshot that precedes each attach. Return the resulting record."""
         assert record.prepared is not None
-        if not isinstance(record.prepared.target, Link):
+        if not isinstance(record.prepared.target, Link) or record.prepared.target.created_in_pod:
             return record
         return replace(record, snapshot=durable(within(self.limit, "snapshot", snapshot, record.prepared.target)))
 
@@ -128,13 +132,26 @@ class Bench:
 
         An attach that is pending is repeated, and undone if it is still pending after ``limit`` seconds.
         """
-        record = self.remember(record)
+        record = replace(self.remember(record), siblings=self.sibling_records(record.allocation, netns))
         try:
             attached = self._finish_attach(AttachDevice(record=record, netns=netns))
         except AttachPending:
             self.detach(replace(record, netns=netns), netns)
             raise
         return replace(record, netns=netns, attached=replace(attached, state=durable(attached.state)))
+
+    def sibling_records(self, allocation: Allocation, netns: Netns | None = None) -> list[Record]:
+        """Return the other devices of an allocation's claim, attached to that namespace if one is given."""
+        devices = [Device(name=name, identity=f"tag:sibling/{name}") for name in self.sibling_requests]
+        return [
+            Record(
+                allocation=replace(allocation, request=each.name, device=each, share_id=None, parameters=Parameters()),
+                prepared=Prepared(target=Link(name=each.name, identity=each.identity)),
+                attached=Attached(interface=each.name) if netns else None,
+                netns=netns,
+            )
+            for each in devices
+        ]
 
     def _finish_attach(self, request: AttachDevice) -> Attached:
         deadline = time.monotonic() + self.limit

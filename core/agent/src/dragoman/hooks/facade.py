@@ -204,12 +204,10 @@ class Hooks:
             raise PluginError(f"setup_device of {calls.plugin.status}{about(allocation)} {why}")
         return prepared
 
-    async def attach_device(
-        self, type_: str, record: Record, netns: Netns, siblings: Sequence[Record] = ()
-    ) -> Attached:
+    async def attach_device(self, type_: str, record: Record, netns: Netns) -> Attached:
         """Attach."""
         calls = self._with(type_, "attach_device")
-        request = AttachDevice(record=record, netns=netns, siblings=siblings)
+        request = AttachDevice(record=record, netns=netns)
         attached: Attached = await calls.call("attach_device", request, about=about(record.allocation))
         return attached
 

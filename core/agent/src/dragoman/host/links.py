@@ -97,6 +97,10 @@ class HostLinks:
         """
         await self._run(pod.move_back, snapshot, namespace, host=self._host)
 
+    async def delete_inside(self, link: Link, namespace: Netns) -> None:
+        """Delete a link that was created in a pod, if it is still there. Raises ``ForeignLink`` or ``DeviceError``."""
+        await self._run(pod.delete_inside, link, namespace)
+
     async def topology(self, *, other_namespaces: bool = True) -> Topology:
         """Read the host's links and what uses them. Raises ``DeviceError``.
 

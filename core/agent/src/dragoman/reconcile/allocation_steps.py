@@ -21,7 +21,8 @@ async def prepare(context: EngineContext, claim: Claim) -> Mapping[str, tuple[st
     installed = [info.kind for info in context.hooks.managers()] + context.hooks.link_plugins.installed()
     planned = plan_claim(claim, context.driver, context.pool, context.find, installed)
     for each in planned:
-        await _check_config(context, each, [other.allocation for other in planned if other is not each])
+        siblings = [other.allocation for other in planned if other is not each and not other.allocation.admin_access]
+        await _check_config(context, each, siblings)
         await link_steps.check_config(context, each)
     if complete := context.complete_parameters:
         planned = [replace(each, parameters_json=await complete(each.parameters_json)) for each in planned]
@@ -103,7 +104,7 @@ async def _set_up(context: EngineContext, row: AllocationRow) -> AllocationRow:
 
 async def restore(context: EngineContext, row: AllocationRow) -> None:
     """Have the manager recreate or find a missing device. Raises ``DeviceError`` if it is lost."""
-    record = context.record(row, context.ledger.attachment(row.key))
+    record = context.with_siblings(row, context.record(row, context.ledger.attachment(row.key)))
     (answer,) = await context.hooks.recover_devices(row.manager, [record])
     row = await recovered(context, row, answer)
     context.ledger.put_allocations([row])
@@ -134,7 +135,8 @@ async def recovered(context: EngineContext, row: AllocationRow, answer: Recovere
 async def verify(context: EngineContext, row: AllocationRow) -> Verified:
     """Return what the manager finds, and store a loss or new addresses."""
     attachment = context.ledger.attachment(row.key)
-    (result,) = await context.hooks.verify_devices(row.manager, [context.record(row, attachment)])
+    record = context.with_siblings(row, context.record(row, attachment))
+    (result,) = await context.hooks.verify_devices(row.manager, [record])
     if result.lost:
         context.ledger.put_allocations([replace(row, failure=result.lost)])
     elif attachment is not None and result.attached is not None:

@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Awaitable, Sequence
+from collections.abc import Awaitable
 from dataclasses import replace
 
 from loguru import logger
 
-from dragoman.hooks import LazyRecords, PluginMissing
+from dragoman.hooks import PluginMissing
 from dragoman.model.allocations.records import AllocationRow, AttachmentRow
 from dragoman.model.allocations.states import AttachmentState
 from dragoman.model.claims.sandboxes import Sandbox
@@ -24,7 +24,6 @@ from dragoman_hookspecs import (
     Link,
     Netns,
     Prepared,
-    Record,
 )
 
 _GVISOR = frozenset({"runsc", "gvisor"})
@@ -63,7 +62,7 @@ async def finish_attach(context: EngineContext, row: AllocationRow, attachment: 
     record, netns, sandbox = context.record(row, attachment), attachment.netns, attachment.sandbox
     context.links.held.hold(row.key, netns)
     attached = attachment.attached or await context.hooks.attach_device(
-        row.manager, record, netns, _siblings(context, row)
+        row.manager, context.with_siblings(row, record), netns
     )
     try:
         attached = await context.hooks.addresses.attach(record, netns, attached)
@@ -76,12 +75,6 @@ async def finish_attach(context: EngineContext, row: AllocationRow, attachment: 
         await link_steps.run(context, "after_attach", row, attachment)
     context.ledger.put_attachments([replace(attachment, state=AttachmentState.ATTACHED)])
     _log(row, sandbox, f"is in {sandbox}" + (f" as {attached.interface}" if attached.interface else ""))
-
-
-def _siblings(context: EngineContext, row: AllocationRow) -> Sequence[Record]:
-    others = [each for each in context.ledger.of_claim(row.claim.uid) if each.key != row.key]
-    attached = {each.key: context.ledger.attached(each.key) for each in others}
-    return LazyRecords(others, lambda each: context.record(each, attached[each.key]))
 
 
 async def _check_names(context: EngineContext, claim_uid: str, sandbox: Sandbox, netns: Netns) -> None:
@@ -149,6 +142,8 @@ async def _move_back(
     except PluginMissing:
         if attachment.snapshot is not None:
             await context.links.restore(attachment.snapshot, netns)
+        elif netns and isinstance(row.target, Link) and row.created_in_pod:
+            await context.links.delete_inside(row.target, netns)  # its addresses are about to be released
     else:
         context.ledger.put_allocations([replace(row, prepared=Prepared(state=state, target=row.target))])
 

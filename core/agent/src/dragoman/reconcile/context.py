@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 
 from dragoman.aio.clock import Clock
 from dragoman.aio.locks import Changes, KeyedLocks, SharedLocks
-from dragoman.hooks import Hooks, PluginMissing
+from dragoman.hooks import Hooks, LazyRecords, PluginMissing
 from dragoman.ledger.ledger import Ledger
 from dragoman.model.allocations.hook_records import to_record
 from dragoman.model.allocations.placement import SandboxTable
@@ -69,6 +69,14 @@ class EngineContext:
     def record(self, row: AllocationRow, attachment: AttachmentRow | None = None) -> Record:
         """Return a row as hooks see it."""
         return to_record(row, attachment, self.kind(row.manager))
+
+    def with_siblings(self, row: AllocationRow, record: Record) -> Record:
+        """Return a row's record with the claim's other devices as they are now."""
+        others = [each for each in self.ledger.of_claim(row.claim.uid) if each.key != row.key and not each.admin_access]
+        if not others:
+            return record
+        attached = {each.key: self.ledger.attached(each.key) for each in others}
+        return replace(record, siblings=LazyRecords(others, lambda each: self.record(each, attached[each.key])))
 
     def records(self, manager: str) -> Sequence[Record]:
         """Return the records of one manager."""

@@ -101,6 +101,9 @@ class Links(Protocol):
     async def restore(self, snapshot: JsonObject, netns: Netns | None) -> None:
         """Return a link to the host as it was. A link that is gone for good is success."""
 
+    async def delete_inside(self, link: Link, netns: Netns, /) -> None:
+        """Delete a link that was created in a pod, if it is still there."""
+
     async def topology(self, *, other_namespaces: bool = True) -> Topology:
         """Read the host's links and what uses them; ``other_namespaces`` includes upper links there."""
 

@@ -132,7 +132,7 @@ class LedgerRebuild:
                     pod_labels=running.sandbox.labels if running and candidate.link_plans else {},
                     attached=replace(attached, state=(last.attached if last and last.attached else row.prepared).state),
                 )
-        return last if last and (last.snapshot or last.link_plans) else None
+        return last if last and (last.snapshot or last.link_plans or row.created_in_pod) else None
 
     def _candidates(self, row: AllocationRow) -> Iterator[AttachmentRow]:
         """Yield attachments to the pods that the claim is reserved for. Any other pod could forge the link's tag."""

@@ -112,7 +112,7 @@ class NodeRecovery:
             rows = [row for row in context.held() if row.manager == type_ and row.state is AllocationState.PREPARED]
             if ledger.rebuilt and not rows:
                 return
-            records = [context.record(row, ledger.attachment(row.key)) for row in rows]
+            records = [context.with_siblings(row, context.record(row, ledger.attachment(row.key))) for row in rows]
             try:
                 answers = await context.hooks.recover_devices(type_, records, complete=not ledger.rebuilt)
                 pairs = zip(rows, answers, strict=True)

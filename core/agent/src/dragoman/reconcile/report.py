@@ -18,6 +18,11 @@ from dragoman.reconcile.status_queue import UNATTACHED_DELAY, WRITE_DELAY
 from dragoman_hookspecs import AttachPending
 
 
+def drift_place(row: AllocationRow) -> str:
+    """Return where the settings are that the device's manager verifies."""
+    return "in the pod" if row.created_in_pod else "on the host"
+
+
 class Reporter:
     """Reports on one claim."""
 
@@ -43,8 +48,8 @@ class Reporter:
         self._publish(self._context.ledger.of_claim(self._uid))
 
     def drifted(self, row: AllocationRow, differences: str) -> None:
-        """Report that settings were changed on the host. After a quick repair, only this shows that it happened."""
-        self._warn(row, "DeviceDrifted", f"it was changed on the host ({differences}); repairing it")
+        """Report that settings were changed. After a quick repair, only this shows that it happened."""
+        self._warn(row, "DeviceDrifted", f"it was changed {drift_place(row)} ({differences}); repairing it")
 
     def link_drifted(self, row: AllocationRow, plugin: str, difference: str) -> None:
         """Report that the work of a link plugin was changed."""

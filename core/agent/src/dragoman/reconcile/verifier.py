@@ -101,8 +101,9 @@ class Verifier:
             return []
         if not (subjects := self._subjects_of(manager)):
             return []
+        records = [context.with_siblings(each.row, each.record) for each in subjects]
         try:
-            results = await context.hooks.verify_devices(manager, [each.record for each in subjects])
+            results = await context.hooks.verify_devices(manager, records)
         except DragomanError:
             self._failed_at[manager] = now
             return []

@@ -16,7 +16,7 @@ from dragoman.reconcile import allocation_steps, attachment_steps, describe, lin
 from dragoman.reconcile.context import EngineContext
 from dragoman.reconcile.decide import Action, ClaimState, Goal, Presence, Step, next_step
 from dragoman.reconcile.observe import Observer
-from dragoman.reconcile.report import Reporter
+from dragoman.reconcile.report import Reporter, drift_place
 from dragoman_hookspecs import AttachPending, DeviceError, DragomanError, LinkMissing
 
 FIRST_RETRY, LAST_RETRY = 0.5, 10.0
@@ -190,6 +190,14 @@ class Worker:
                 raise
         else:
             observer.invalidate_files()
+            self._suspect_upper_links(row)
+
+    def _suspect_upper_links(self, row: AllocationRow) -> None:
+        """Have the links that may build on a device verified, so that it rejoins them in this pass."""
+        ledger = self._context.ledger
+        for other in ledger.of_claim(self._uid):
+            if other.created_in_pod and other.key != row.key and ledger.attached(other.key):
+                self.observer.mark_suspect(other.key)
 
     async def _verify(self, row: AllocationRow, attachment: AttachmentRow) -> None:
         observer = self.observer
@@ -247,7 +255,7 @@ class Worker:
             await link_steps.repair(self._context, row, observer.link_drift(row.key))
         await self._check(row.key)
         if drift := observer.drift.get(row.key):
-            raise DeviceError(f"{'; '.join(drift)}; correct that on the host, or recreate the pod")
+            raise DeviceError(f"{'; '.join(drift)}; correct that {drift_place(row)}, or recreate the pod")
         if left := "; ".join(f"link plugin {type_}: {each}" for type_, each in observer.link_drift(row.key).items()):
             raise DeviceError(f"{left}; the plugin cannot repair that, so recreate the pod")
 
@@ -255,8 +263,11 @@ class Worker:
         if self.retry is not None:
             self.retry.cancel()
         if outcome.failed and outcome.rows and not self._pool.draining:
-            pending = any(isinstance(failure.error, AttachPending) for failure in outcome.failed.values())
-            self.retry = asyncio.create_task(self._retry_later(pending=pending))
+            pending = {step.device for step, each in outcome.failed.items() if isinstance(each.error, AttachPending)}
+            if not all(isinstance(each.error, AttachPending) for each in outcome.failed.values()):
+                # A link that waits for a broken sibling must not cancel its backoff: each attempt resets the hardware.
+                pending -= {row.key for row in outcome.rows if row.created_in_pod}
+            self.retry = asyncio.create_task(self._retry_later(pending=bool(pending)))
         else:
             self.retry = None
             self._backoff.reset()

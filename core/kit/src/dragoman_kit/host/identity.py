@@ -71,6 +71,7 @@ def find(links: Iterable[LinkInfo], identity: str, mac: str | None = None) -> Li
     # Stacked links inherit the hardware's MAC, but only the hardware has it as its permanent MAC. A pod with NET_ADMIN
     # can also copy our tag to another link.
     found = [link for link in found if link.permanent_mac] or found
+    found = [link for link in found if tag_of(link) is None] or found  # A bridge or bond of ours has a port's MAC.
     found = [link for link in found if hardware.is_netvsc(link)] or found  # A VF can join it at any time.
     found = [link for link in found if link.mac == mac] or found
     if len(found) > 1:

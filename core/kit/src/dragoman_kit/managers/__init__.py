@@ -1,10 +1,11 @@
 """Base classes that implement the hooks of a device manager.
 
 ``NetdevManager`` is for any device that is a link. ``StackedManager`` is for links on a parent interface, such as
-macvlan, ipvlan and vlan.
+macvlan, ipvlan and vlan. ``InPodManager`` is for links that are created inside the pod, such as a bond.
 """
 
 from dragoman_kit.managers._companions import Mover
+from dragoman_kit.managers._in_pod import InPodManager
 from dragoman_kit.managers._netdev import NetdevManager
 from dragoman_kit.managers._parent_state import StackedParameters
 from dragoman_kit.managers._stacked import StackedManager
@@ -12,6 +13,7 @@ from dragoman_kit.managers._stacked_settings import LINKS, NamedParent, Parent, 
 
 __all__ = [
     "LINKS",
+    "InPodManager",
     "Mover",
     "NamedParent",
     "NetdevManager",

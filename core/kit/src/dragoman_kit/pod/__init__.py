@@ -2,10 +2,12 @@
 
 ``snapshot`` records the link on the host, ``move_in`` moves and configures it, and ``move_back`` restores the snapshot.
 ``open_link`` finds the link for a link plugin, in the pod or on the host.
+``delete_inside`` deletes a link that was created in the pod.
 The module ``source_routing`` keeps a link's routing table in line with addresses that change later.
 """
 
 from dragoman_kit.host._snapshot import snapshot
+from dragoman_kit.pod._created import delete_inside
 from dragoman_kit.pod._leases import Leases
 from dragoman_kit.pod._links import find_inside, move_in
 from dragoman_kit.pod._neighbours import announce
@@ -13,4 +15,14 @@ from dragoman_kit.pod._open_link import open_link
 from dragoman_kit.pod._restore import move_back
 from dragoman_kit.pod._routing import FALLBACK_METRIC
 
-__all__ = ["FALLBACK_METRIC", "Leases", "announce", "find_inside", "move_back", "move_in", "open_link", "snapshot"]
+__all__ = [
+    "FALLBACK_METRIC",
+    "Leases",
+    "announce",
+    "delete_inside",
+    "find_inside",
+    "move_back",
+    "move_in",
+    "open_link",
+    "snapshot",
+]

@@ -72,7 +72,7 @@ def move_in(
 
         if parameters.dhcp and leases and (waiting := leases.pending(former["identity"], target)):
             with _undone_on_error(former, parameters, target, host, leases):
-                return _describe(inside, in_pod(waiting.probe_on).finish(leases, waiting.table))
+                return describe(inside, in_pod(waiting.probe_on).finish(leases, waiting.table))
         outside = stack.enter_context(Netlink())
         link = _check_on_host(outside, former, parameters)
         with _undone_on_error(former, parameters, target, host, leases):
@@ -82,7 +82,7 @@ def move_in(
                     outside.delete_altname(link.index, name)
                 outside.set_link(link.index, net_ns_fd=handle, ifname=name)
             # The answer to an ARP probe has no destination address, so only an ipvlan link's parent receives it.
-            return _describe(inside, in_pod(link.lower if link.kind == "ipvlan" else None).configure(leases))
+            return describe(inside, in_pod(link.lower if link.kind == "ipvlan" else None).configure(leases))
 
 
 @contextlib.contextmanager
@@ -108,9 +108,11 @@ def current(record: Record, leases: Leases) -> Attached | None:
     workload did to its link is not reported.
     """
     parameters, former, attached = record.allocation.parameters, record.snapshot, record.attached
-    if not (parameters.dhcp and former and attached) or (lease := leases.lease(former["identity"])) is None:
+    target = record.prepared.target if record.prepared else None
+    link = former["identity"] if former else target.identity if isinstance(target, Link) else None
+    if not (parameters.dhcp and link and attached) or (lease := leases.lease(link)) is None:
         return None
-    inherited = _lifetimes.inherited(former, parameters, "addresses")
+    inherited = _lifetimes.inherited(former, parameters, "addresses") if former else []
     static = {address.partition("/")[0] for address in parameters.addresses} | set(map(_lifetimes.ip_of, inherited))
     ips = [ip for ip in attached.ips if ":" in ip or ip.partition("/")[0] in static]
     if time.monotonic() < lease.expires_at:
@@ -138,7 +140,7 @@ def find_inside(link: Link, target: Netns) -> tuple[JsonObject, Attached] | None
             return None
         inside = stack.enter_context(Netlink.inside(handle))
         found = identity.find(inside.links(), link.identity)
-        return (remnant(link, found), _describe(inside, found)) if found else None
+        return (remnant(link, found), describe(inside, found)) if found else None
 
 
 def _in_pod(inside: Netlink, name: str) -> LinkInfo:
@@ -148,7 +150,8 @@ def _in_pod(inside: Netlink, name: str) -> LinkInfo:
     return link
 
 
-def _describe(inside: Netlink, link: LinkInfo) -> Attached:
+def describe(inside: Netlink, link: LinkInfo) -> Attached:
+    """Return what the pod sees of a link."""
     with step(f"read link {link.name} in the pod"):
         addresses = inside.addresses(link.index)
     ips = [

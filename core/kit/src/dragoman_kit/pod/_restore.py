@@ -15,7 +15,7 @@ from dragoman_kit import hardware, netns
 from dragoman_kit.hardware import _driver_settings
 from dragoman_kit.host import _host_routes, _lifetimes, _network_daemons, identity
 from dragoman_kit.host._snapshot import find_unchanged
-from dragoman_kit.netlink import LinkInfo, Netlink, _configure, _ebpf, step, sysctl
+from dragoman_kit.netlink import Entry, LinkInfo, Netlink, _configure, _ebpf, step, sysctl
 from dragoman_kit.netlink._configure import noting
 from dragoman_kit.netlink._linkinfo import SETTABLE_FLAGS
 from dragoman_kit.pod import _cluster_routes, _inherited, _routing, _shaping, source_routing
@@ -80,15 +80,20 @@ def _fetch(outside: Netlink, former: JsonObject, target: Netns, parameters: Para
                 _delete_stacked(inside, link, links)
                 _driver_settings.restore_link_modes(inside, link, former)
                 _send_home(outside, inside, link, home, former)
-        if parameters and parameters.rate_limit:
-            _shaping.undo(inside, former["identity"])
         if parameters:
-            _routing.undo(inside, parameters)
-            _routing.remove_rules(inside, _inherited.rules(former, parameters))
-            with contextlib.suppress(OSError):  # as in ``undo``
-                source_routing.prune(inside)
-                if parameters.keep_cluster_routes:
-                    _cluster_routes.prune(inside)
+            undo_shared(inside, former["identity"], parameters, _inherited.rules(former, parameters))
+
+
+def undo_shared(inside: Netlink, identity_: str, parameters: Parameters, inherited_rules: Iterable[Entry] = ()) -> None:
+    """Undo what a link's parameters changed in its pod besides the link, which has left."""
+    if parameters.rate_limit:
+        _shaping.undo(inside, identity_)
+    _routing.undo(inside, parameters)
+    _routing.remove_rules(inside, inherited_rules)
+    with contextlib.suppress(OSError):  # as in ``undo``
+        source_routing.prune(inside)
+        if parameters.keep_cluster_routes:
+            _cluster_routes.prune(inside)
 
 
 def _delete_stacked(inside: Netlink, link: LinkInfo, links: Iterable[LinkInfo]) -> None:

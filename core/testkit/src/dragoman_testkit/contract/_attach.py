@@ -13,6 +13,7 @@ import pytest
 from dragoman_hookspecs import DeviceError, LinkSource, Record, Recovered, Recovery
 from dragoman_kit.netlink import Netlink
 from dragoman_testkit.bench import Bench, allocate, host_links
+from dragoman_testkit.contract._observed import link_names
 from dragoman_testkit.contract.base import ContractBase, target_link, without_index
 from dragoman_testkit.descriptors import held
 from dragoman_testkit.netns import Pod
@@ -35,6 +36,7 @@ class AttachTests(ContractBase):
         assert attached.attached.interface == (self.parameters().pod_if_name or target_link(movable).name)
         assert target_link(movable).name not in host_links()
         back = bench.detach(attached, pod.netns)
+        assert attached.attached.interface not in link_names(pod)
         assert without_index(host_links()) == without_index(before)
         assert held() - descriptors == set()
         bench.free(back)

@@ -10,6 +10,7 @@ import pytest
 
 from dragoman_hookspecs import AttachDevice, LinkSource, Record, Recovery
 from dragoman_testkit.bench import Bench, allocate, host_links
+from dragoman_testkit.contract._observed import is_created_in_pod, link_names
 from dragoman_testkit.contract.base import ContractBase, without_index
 from dragoman_testkit.crashes import crash_after
 
@@ -65,12 +66,14 @@ class CrashTests(ContractBase):
         before, record = without_index(host_links()), movable
         for changes in itertools.count():
             with self.new_pod() as pod:
-                half = bench.remember(record)
+                inside, siblings = link_names(pod), bench.sibling_records(record.allocation, pod.netns)
+                half = replace(bench.remember(record), netns=pod.netns, siblings=siblings)
                 crashed = crash_after(changes, bench.call, "attach_device", AttachDevice(record=half, netns=pod.netns))
                 later = self.start_manager(tmp_path)
                 assert later.recover(half, complete=True)[0].outcome is Recovery.INTACT, "it may be inside the pod"
                 record = later.detach(half, pod.netns)
                 assert without_index(host_links()) == before, f"crashed after {changes} changes"
+                assert not is_created_in_pod(record) or link_names(pod) == inside, f"crashed after {changes} changes"
             if not crashed:
                 return
 
@@ -80,9 +83,10 @@ class CrashTests(ContractBase):
         before, record = without_index(host_links()), movable
         for changes in itertools.count():
             with self.new_pod() as pod:
-                attached = bench.attach(record, pod.netns)
+                inside, attached = link_names(pod), bench.attach(record, pod.netns)
                 crashed = crash_after(changes, bench.detach, attached, pod.netns)
                 record = self.start_manager(tmp_path).detach(attached, pod.netns)
                 assert without_index(host_links()) == before, f"crashed after {changes} changes"
+                assert not is_created_in_pod(record) or link_names(pod) == inside, f"crashed after {changes} changes"
             if not crashed:
                 return

@@ -10,7 +10,7 @@ import pytest
 from dragoman_hookspecs import InPlace, Link, Record, Recovery, Verified, hooks
 from dragoman_kit.netlink import Netlink
 from dragoman_testkit.bench import Bench, allocate, host_links
-from dragoman_testkit.contract._observed import assert_described
+from dragoman_testkit.contract._observed import assert_described, is_created_in_pod
 from dragoman_testkit.contract.base import ContractBase, target
 from dragoman_testkit.netns import Pod
 
@@ -141,7 +141,7 @@ def _run_pod(suite: ContractBase, bench: Bench, record: Record) -> tuple[Record,
         left = next((link for link in _pod_links(pod).values() if link[:1] == found[:1]), found)
         view = _PodView(
             link=found[_MAC + 1 :],
-            mac=found[_MAC] if found else None,
+            mac=found[_MAC] if found and not is_created_in_pod(record) else None,
             settings=settings,
             changed_mac=bool(found) and left[_MAC] != found[_MAC],
         )

@@ -7,9 +7,9 @@ import re
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field
 
-from dragoman_hookspecs import AttributeValue, ContainerEdits, Metadata, Record
+from dragoman_hookspecs import AttributeValue, ContainerEdits, Link, Metadata, Record
 from dragoman_kit.netlink import Netlink, address_entry
-from dragoman_testkit.bench import Bench
+from dragoman_testkit.bench import Bench, host_links
 from dragoman_testkit.netns import Pod
 
 _POD_MAC = "02:00:00:00:f0:02"
@@ -29,6 +29,18 @@ class ObservedDevice:
     mac: str | None = None
     attributes: Mapping[str, AttributeValue] = field(default_factory=dict)
     settings: object = None
+
+
+def is_created_in_pod(record: Record) -> bool:
+    """Return whether the device's link exists only inside a pod."""
+    target = record.prepared.target if record.prepared else None
+    return isinstance(target, Link) and target.created_in_pod
+
+
+def link_names(pod: Pod) -> set[str]:
+    """Return the names of a pod's links."""
+    with pod.entered():
+        return set(host_links())
 
 
 def reconfigure_link(record: Record, pod: Pod) -> None:

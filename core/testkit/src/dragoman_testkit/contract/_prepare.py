@@ -11,6 +11,7 @@ from dragoman_hookspecs import CheckConfig, DeviceError, Link, Record, Recovery
 from dragoman_hookspecs.rules import interface_name
 from dragoman_kit.netlink import Netlink
 from dragoman_testkit.bench import Bench, allocate, host_links
+from dragoman_testkit.contract._observed import is_created_in_pod
 from dragoman_testkit.contract.base import FOREIGN_MAC, ContractBase, target, target_link
 
 
@@ -22,7 +23,8 @@ class PrepareTests(ContractBase):
         allocation = allocate(bench.scan().devices[0], self.parameters())
         for _ in range(2):
             if bench.has("check_config"):
-                request = CheckConfig(device=allocation.device, allocation=allocation)
+                siblings = [each.allocation for each in bench.sibling_records(allocation)]
+                request = CheckConfig(device=allocation.device, allocation=allocation, siblings=siblings)
                 assert bench.call("check_config", request) is None
         assert bench.plan(allocation) == bench.plan(allocation)
         assert host_links() == before
@@ -35,7 +37,7 @@ class PrepareTests(ContractBase):
     def test_the_target_exists_under_a_good_name(self, movable: Record) -> None:
         name = target_link(movable).name
         assert interface_name(name) is None
-        assert name in host_links()
+        assert (name in host_links()) != is_created_in_pod(movable)
 
     def test_freeing_leaves_the_host_as_it_was_and_freeing_again_is_nothing(self, bench: Bench) -> None:
         before = self.host_state()
@@ -62,7 +64,7 @@ class PrepareTests(ContractBase):
         kept = target(second)
         bench.free(first)
         assert bench.recover(second)[0].outcome is Recovery.INTACT
-        assert not isinstance(kept, Link) or kept.name in host_links()
+        assert not isinstance(kept, Link) or kept.created_in_pod or kept.name in host_links()
 
     def test_two_allocations_have_two_targets(self, bench: Bench) -> None:
         first, second = self.two(bench)
@@ -75,6 +77,8 @@ class PrepareTests(ContractBase):
         bench.free(record)
         if not isinstance(target(record), Link) or target_link(record).name in before:
             pytest.skip("the manager creates no link")
+        if is_created_in_pod(record):
+            pytest.skip("the link is never on the host")
         name = target_link(record).name
         with Netlink() as netlink:
             netlink.add_link(name, "ifb", address=FOREIGN_MAC)

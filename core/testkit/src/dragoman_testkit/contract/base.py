@@ -4,26 +4,32 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from contextlib import AbstractContextManager, contextmanager
+from dataclasses import replace
 from pathlib import Path
 from typing import Any, ClassVar
 
 import pytest
 
 from dragoman_hookspecs import DeviceManager, HostPaths, Link, Parameters, Record
+from dragoman_kit.host import identity
 from dragoman_kit.netlink import Netlink
 from dragoman_testkit import netns as namespaces
 from dragoman_testkit.bench import Bench, allocate, host_links
-from dragoman_testkit.contract._observed import ObservedDevice
+from dragoman_testkit.contract._observed import ObservedDevice, is_created_in_pod
 from dragoman_testkit.netns import Pod
 
 FOREIGN_MAC = "02:00:00:00:f0:01"
 
 
 class ContractBase:
-    """Base of the suite. ``limit`` is the timeout of each hook in seconds."""
+    """Base of the suite. ``limit`` is the timeout of each hook in seconds.
+
+    ``sibling_requests`` names the claim's other requests that the manager needs. Each pod has a veth link for each.
+    """
 
     descriptor: ClassVar[DeviceManager]
     limit: ClassVar[float] = 30.0
+    sibling_requests: ClassVar[tuple[str, ...]] = ()
 
     def settings(self) -> object:
         """Return settings with which there is at least one device. Override where the defaults have none."""
@@ -49,6 +55,8 @@ class ContractBase:
 
     def lose_link(self, record: Record) -> None:
         """Make the prepared link disappear. Override for hardware, which cannot be deleted: unbind its driver."""
+        if is_created_in_pod(record):
+            pytest.skip("the link is never on the host")
         with Netlink() as netlink:
             link = netlink.link(target_link(record).name)
             assert link is not None
@@ -95,6 +103,8 @@ class ContractBase:
         """Create a pod's namespace."""
         with namespaces.pod() as pod:
             self.prepare_pod(pod)
+            for name in self.sibling_requests:
+                _add_sibling(pod, name)
             yield pod
 
     def host_state(self) -> tuple[object, object]:
@@ -115,7 +125,8 @@ class ContractBase:
 
     def start_manager(self, folder: Path) -> Bench:
         """Create and start the manager again, as after a restart of the agent."""
-        return self.life(folder)
+        bench = self.life(folder)
+        return replace(bench, sibling_requests=self.sibling_requests) if self.sibling_requests else bench
 
     def life(self, folder: Path) -> Bench:
         """The earlier name of ``start_manager``, which calls it because a subclass may have overridden it."""
@@ -133,6 +144,16 @@ class ContractBase:
 
 Ground = ContractBase
 """Its earlier name."""
+
+
+def _add_sibling(pod: Pod, name: str) -> None:
+    with pod.entered(), Netlink() as netlink:
+        netlink.add_link(name, "veth")
+        link = netlink.link(name)
+        assert link is not None
+        assert link.lower is not None
+        netlink.set_link(link.index, ifalias=identity.alias_of(f"sibling/{name}"), up=True)
+        netlink.set_link(link.lower, up=True)
 
 
 def target(record: Record) -> object:

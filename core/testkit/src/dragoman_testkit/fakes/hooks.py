@@ -221,9 +221,7 @@ class FakeHooks(Hooks):
 
         return await self._run("setup_device", type_, allocation.device.name, effect, allocation, plan)
 
-    async def attach_device(
-        self, type_: str, record: Record, netns: Netns, siblings: Sequence[Record] = ()
-    ) -> Attached:
+    async def attach_device(self, type_: str, record: Record, netns: Netns) -> Attached:
         """Attach under ``podIfName`` or the device's name."""
 
         def effect() -> Attached:

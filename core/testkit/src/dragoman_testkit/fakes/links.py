@@ -133,6 +133,11 @@ class MemoryLinks:
         self.take_out(snapshot["identity"])
         self.restored.append(snapshot)
 
+    async def delete_inside(self, link: Link, netns: Netns) -> None:
+        """Delete a link that ``put_inside`` has put there."""
+        if await self.find_inside(link, netns):
+            self.take_out(link.identity)
+
     def host_addresses(self) -> tuple[str, ...]:
         """Return no addresses."""
         return ()

@@ -78,7 +78,7 @@ class Verification:
         await self._read_links()
         for info in self._context.hooks.managers():
             found = [
-                (each, self._context.record(each.row, each.attachment))
+                (each, self._context.with_siblings(each.row, self._context.record(each.row, each.attachment)))
                 for each in self._found.values()
                 if each.row and each.row.serves_pods and each.row.manager == info.type and not each.row.failure
             ]

@@ -1,0 +1,85 @@
+"""Create a link inside a pod, configure it as ``move_in`` does, and delete it."""
+
+from __future__ import annotations
+
+import contextlib
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import dataclass
+
+from dragoman_hookspecs import Attached, DeviceError, HostPaths, Link, Netns, Parameters
+from dragoman_kit import netns
+from dragoman_kit.host import made
+from dragoman_kit.host._snapshot import remnant
+from dragoman_kit.netlink import LinkInfo, Netlink, step
+from dragoman_kit.pod import _links
+from dragoman_kit.pod._leases import Leases
+from dragoman_kit.pod._pod_link import PodLink
+from dragoman_kit.pod._restore import undo_shared
+
+
+@dataclass(frozen=True, slots=True)
+class OpenPod:
+    """A pod's network namespace, with a descriptor and a netlink handle for it."""
+
+    target: Netns
+    handle: int
+    netlink: Netlink
+
+    def create(self, link: Link, parameters: Parameters, make: Callable[[Netlink, str], None]) -> None:
+        """Create and tag the link. What an interrupted attempt has left is deleted first, as it may be half set up."""
+        if made.find(self.netlink.links(), _tag(link)):
+            self.delete(link, parameters)
+        with netns.entered(self.handle):
+            made.ensure(parameters.pod_if_name or link.name, _tag(link), make)
+
+    def require(self, link: Link) -> LinkInfo:
+        """Return the link. Raises ``DeviceError``."""
+        if (found := made.find(self.netlink.links(), _tag(link))) is None:
+            raise DeviceError(f"link {link.name} vanished from the pod while it was configured")
+        return found
+
+    def configure(
+        self, link: Link, parameters: Parameters, host: HostPaths, leases: Leases, gateways: Sequence[str]
+    ) -> Attached:
+        """Apply the parameters. After ``AttachPending``, the next call continues with the DHCP lease."""
+        found = self.require(link)
+        steps = PodLink(
+            self.netlink, found, remnant(link, found), parameters, self.target, self.handle, host.proc, None, gateways
+        )
+        waiting = leases.pending(link.identity, self.target)
+        return _links.describe(
+            self.netlink, steps.finish(leases, waiting.table) if waiting else steps.configure(leases)
+        )
+
+    def delete(self, link: Link, parameters: Parameters | None) -> None:
+        """Delete the link, also one that is not tagged yet, and undo what its parameters changed besides."""
+        with netns.entered(self.handle):
+            made.remove(_tag(link))
+        if parameters:
+            undo_shared(self.netlink, link.identity, parameters)
+
+
+@contextlib.contextmanager
+def open_pod(target: Netns) -> Iterator[OpenPod | None]:
+    """Open a pod's namespace. Yields None if it has ended."""
+    with contextlib.ExitStack() as stack:
+        try:
+            handle = stack.enter_context(netns.opened(target))
+        except FileNotFoundError:
+            handle = None
+        yield None if handle is None else OpenPod(target, handle, stack.enter_context(Netlink.inside(handle)))
+
+
+def delete_inside(link: Link, target: Netns, *, parameters: Parameters | None = None) -> None:
+    """Delete a link that was created in a pod, if it and the pod are still there. Only a link with its tag is deleted.
+
+    With its ``parameters``, its rules, VRF and rate limit are removed too, and the pod gets its default route back.
+    Raises ``ForeignLink`` if several links have the tag, or ``DeviceError``.
+    """
+    with step(f"delete link {link.name} in its pod"), open_pod(target) as pod:
+        if pod is not None:
+            pod.delete(link, parameters)
+
+
+def _tag(link: Link) -> str:
+    return link.identity.removeprefix("tag:")
