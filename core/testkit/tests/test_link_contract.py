@@ -83,6 +83,17 @@ class Correct:
         self.release(lambda name: name not in {each.id for each in request.links})
 
 
+class WaitsOnce(Correct):
+    asked = False
+
+    @hookimpl
+    def plan_link(self, request):
+        if not self.asked:
+            self.asked = True
+            raise AttachPending("not yet")
+        return super().plan_link(request)
+
+
 FAULTS = []
 
 
@@ -298,6 +309,10 @@ class TestCorrect(LinkPluginContract):
 
     def simulate_drift(self, link):
         set_length(link, 7)
+
+    def test_a_plan_that_is_pending_is_repeated(self, restart, link):
+        self.descriptor = replace(self.descriptor, create=WaitsOnce)
+        assert restart().plan(link).plan == {"length": length_of(link)}
 
     @pytest.mark.parametrize(("faulty", "test", "arguments"), FAULTS)
     def test_a_faulty_plugin_fails(self, request, faulty, test, arguments):

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import contextlib
+import time
 import uuid
 from collections.abc import Iterator
 from dataclasses import replace
@@ -16,6 +17,7 @@ from dragoman_testkit.bench import Bench, allocate, durable
 from dragoman_testkit.netns import Pod
 
 _HOST_GROUP = 99
+_PENDING_SECONDS = 0.02
 
 
 class LinkBench:
@@ -39,10 +41,18 @@ class LinkBench:
         return self._bench.call(hook, request) if self.has(hook) else None
 
     def plan(self, link: Attachment) -> Attachment:
-        """Return the link with its plan, which has been through JSON as in the ledger."""
-        plan = self.call("plan_link", AttachLink(link=link)) if self.has("plan_link") else {}
+        """Return the link with its plan, which has been through JSON as in the ledger. Waits while it is pending."""
+        plan = self._finish_plan(AttachLink(link=link)) if self.has("plan_link") else {}
         assert isinstance(plan, dict), f"plan_link must return a JSON object: {plan!r}"
         return replace(link, plan=durable(plan))
+
+    def _finish_plan(self, request: AttachLink) -> object:
+        deadline = time.monotonic() + self._bench.limit
+        while time.monotonic() < deadline:
+            with contextlib.suppress(AttachPending):
+                return self.call("plan_link", request)
+            time.sleep(_PENDING_SECONDS)
+        return self.call("plan_link", request)
 
     def step(self, hook: str, link: Attachment) -> None:
         """Call ``before_attach`` or ``after_attach``."""
