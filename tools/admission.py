@@ -1,7 +1,7 @@
 """Writes deploy/chart/files/parameters.yaml: the CEL checks of the chart's admission policy, by parameter.
 
-Keys and types come from ``Parameters`` and from the managers under plugins/, which must be installed. Spellings come
-from ``dragoman_hookspecs.values``. Other checks are restated below;
+Keys and types come from ``Parameters`` and from the managers and link plugins under plugins/, which must be installed.
+Spellings come from ``dragoman_hookspecs.values``. Other checks are restated below;
 tests/cluster/daemonset/test_admission.py compares their verdicts with those of ``config check``.
 """
 
@@ -9,7 +9,7 @@ from __future__ import annotations
 
 import dataclasses
 import json
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from importlib.metadata import entry_points
 from pathlib import Path
 from typing import Any, get_args, get_origin
@@ -18,7 +18,7 @@ import yaml
 
 from dragoman.model.claims import link_plugins
 from dragoman.model.claims.policy import Policy
-from dragoman_hookspecs import DeviceManager, Parameters, json_key, rules, values
+from dragoman_hookspecs import Descriptor, DeviceManager, LinkPlugin, Parameters, json_key, rules, values
 from dragoman_hookspecs.parameter_rules import MAX_ADDRESSES, MAX_RATE, MIN_RATE
 from dragoman_hookspecs.sysctl_rules import POD_SYSCTL
 from dragoman_kit.schema import annotations_at, field_types, format_of, types_at
@@ -88,24 +88,35 @@ _CEL_TYPES = {"boolean": ["bool"], "integer": ["int"], "number": ["int", "double
 def render() -> str:
     """Return the content of the file."""
     hints: dict[str, list[Any]] = {}
-    for schema in (Parameters, *_own_schemas(), Policy):
+    plugins = list(_standard_plugins())
+    own = [each.parameters for each in plugins if isinstance(each, DeviceManager) and each.parameters]
+    for schema in (Parameters, *own, Policy):
         for key, hint in field_types(schema).items():
             hints.setdefault(key, []).extend(annotations_at(hint))
     del hints["own"]
-    # Nodes may have link plugins that the chart does not know, so only they check the values.
-    hints[link_plugins.KEY] = [Mapping[str, Mapping[str, Any] | None] | None]
     checks = {key: _check(found, key, f'p["{key}"]') for key, found in hints.items()}
+    checks[link_plugins.KEY] = link_plugins_check(each for each in plugins if isinstance(each, LinkPlugin))
     content = {key: {"condition": cel, "expected": text} for key, (cel, text) in checks.items()}
     return "# Written by tools/admission.py. Do not edit.\n" + yaml.safe_dump(content, width=110)
 
 
-def _own_schemas() -> Iterator[type]:
+def link_plugins_check(plugins: Iterable[LinkPlugin]) -> Check:
+    """Return the check of ``linkPlugins``. Other names than these pass, because nodes may have further plugins."""
+    key = link_plugins.KEY
+    value = f'p["{key}"]'
+    condition, text = _check([Mapping[str, Mapping[str, Any] | None] | None], key, value)
+    for plugin in plugins:
+        own, expected = _check([plugin.parameters, type(None)], f"{key}.{plugin.type}", f'{value}["{plugin.type}"]')
+        condition = f'({condition}) && (type({value}) != map || !("{plugin.type}" in {value}) || {own})'
+        text += f"; {plugin.type}: {expected}"
+    return condition, text
+
+
+def _standard_plugins() -> Iterator[Descriptor]:
     installed = entry_points(group="dragoman.plugins")
     for project in sorted(WORKSPACE.glob("plugins/*/pyproject.toml")):
         loaded = installed[project.parent.name].load()
-        for plugin in loaded if isinstance(loaded, tuple) else [loaded]:
-            if isinstance(plugin, DeviceManager) and plugin.parameters:
-                yield plugin.parameters
+        yield from loaded if isinstance(loaded, tuple) else [loaded]
 
 
 def _check(hints: list[Any], path: str, value: str) -> Check:
