@@ -16,7 +16,9 @@ import yaml
 from hatchling.builders.wheel import WheelBuilder
 
 from dragoman.kubelet.environment import prepare_environment
+from dragoman_kit import netns
 from dragoman_kit.files import write_atomic
+from dragoman_kit.netlink import Netlink
 from tests.cluster import cache
 from tests.e2e import objects, thirdparty
 from tests.e2e.trial import eventually
@@ -182,3 +184,42 @@ async def test_the_empty_slice_of_a_node_without_devices_is_deleted(released_pyt
         await trial.start()
 
         assert trial.slices() == []
+
+
+@pytest.mark.parametrize("release", [LAST], ids=lambda release: release[:7])
+async def test_a_rollback_leaves_a_link_plugins_work_in_pods_and_refuses_new_claims_that_name_it(released_python):
+    grouped = {"podIfName": "net1", "linkPlugins": {"group": {"id": 7}}}
+
+    def group_in(pod):
+        with netns.opened(str(trial.node.pods.netns(pod))) as handle, Netlink.inside(handle) as netlink:
+            return netlink.link("net1").group
+
+    async with workplace() as make:
+        trial = await make(podUid=str(uuid.uuid4()))
+        old = trial.another_agent("old", podUid=str(uuid.uuid4()))
+        old.python, new = released_python, trial.agent
+        thirdparty.install_link_group(trial.node.folder / "site")
+        new.environ.update(thirdparty.path(trial.node.folder / "site"))
+        await trial.start()
+        trial.apply(objects.claim("shared", objects.devices([objects.request()], [objects.config(grouped)])))
+        trial.apply(objects.pod("first", claims={"nic": "shared"}))
+        await trial.running("first")
+
+        assert await new.terminate() == 0  # the release lacks other plugins here, so it would refuse a handover
+        trial.agent = old
+        await trial.start()
+        assert group_in("first") == 7
+        trial.start_pod("refused", grouped)
+        await trial.until(lambda: "linkPlugins" in str(trial.events("refused", "FailedPrepare")), "it is refused")
+
+        trial.apply(objects.pod("second", claims={"nic": "shared"}))
+        await trial.until(lambda: trial.waits("second"), "the second pod has the prepared claim")
+        trial.delete_pod("first")
+        await trial.running("second")
+        assert group_in("second") == 0
+
+        trial.agent = new
+        await trial.start()
+        await eventually(lambda: group_in("second") == 7, "the plugin reaches the pod that started without it")
+        await trial.running("refused")
+        await trial.clean()

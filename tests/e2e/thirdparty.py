@@ -10,6 +10,7 @@ from dragoman_hookspecs import JsonObject
 
 API = "dragoman-hookspecs>=0.1,<0.2"
 _ROOT = Path(__file__).parents[2]
+LINK_GROUP = _ROOT / "docs" / "examples" / "dragoman-link-group"
 
 
 def install(folder: Path, name: str, source: str, requires: str = API) -> None:
@@ -21,6 +22,12 @@ def install(folder: Path, name: str, source: str, requires: str = API) -> None:
     metadata = f"Metadata-Version: 2.1\nName: dragoman-{name}\nVersion: 1.2.3\nRequires-Dist: {requires}\n"
     (info / "METADATA").write_text(metadata)
     (info / "entry_points.txt").write_text(f"[dragoman.plugins]\n{name} = dragoman_{name}:plugin\n")
+
+
+def install_link_group(folder: Path) -> None:
+    """Install the link plugin of the tutorial."""
+    source = (LINK_GROUP / "src" / "dragoman_link_group" / "__init__.py").read_text()
+    install(folder, "link_group", source, "dragoman-hookspecs>=0.1.2,<0.2")
 
 
 def path(folder: Path) -> dict[str, str]:

@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 import asyncio
-from dataclasses import dataclass, fields
+import importlib
+from dataclasses import dataclass, fields, replace
 from typing import Any
 
 from dragoman.aio.clock import SystemClock
@@ -24,7 +25,7 @@ from dragoman.reconcile.context import EngineContext
 from dragoman.reconcile.engine import CurrentEngine, Engine
 from dragoman.reconcile.status_queue import StatusQueue
 from dragoman_dummy import plugin as dummy
-from dragoman_hookspecs import Context, Device, DeviceManager, Inventory, NoSettings
+from dragoman_hookspecs import Context, DetachDevice, Device, DeviceManager, Inventory, JsonObject, NoSettings, hookimpl
 from dragoman_kit.managers import NetdevManager
 from dragoman_macvlan import plugin as macvlan
 from dragoman_metadata.writer import plugin as metadata
@@ -48,10 +49,19 @@ class Nic(NetdevManager[NoSettings]):
         """Return the one that stands for hardware, wherever it is."""
         return Inventory(devices=(Device(name="eth1", identity=f"mac:{NIC_MAC}", link="eth1"),))
 
+    @hookimpl
+    def detach_device(self, request: DetachDevice) -> JsonObject:
+        """Restore all but the link's group, so that only the link plugin's undo brings that back."""
+        snapshot = {key: value for key, value in request.record.snapshot.items() if key != "group"}
+        return super().detach_device(replace(request, record=replace(request.record, snapshot=snapshot)))
+
 
 nic = DeviceManager(type=Nic.type, settings_key="nic", settings=NoSettings, create=Nic)
+group = importlib.import_module("docs.examples.dragoman-link-group.src.dragoman_link_group").plugin
 
-PLUGINS = (("dummy", dummy), ("macvlan", macvlan), ("metadata", metadata), ("nic", nic), ("card", card))
+PLUGINS = tuple(
+    {"dummy": dummy, "macvlan": macvlan, "metadata": metadata, "nic": nic, "card": card, "group": group}.items()
+)
 SECTIONS = Sections(
     managers={
         "dummy": {"count": 6, "linkKind": MADE_KIND},
@@ -103,7 +113,7 @@ class AgentRun:
         self.boundaries = boundaries or Boundaries()
         self.clock = SystemClock()
         self.hooks = CountedHooks(_plugins(world), UNHURRIED)
-        self.hooks.boundaries = self.boundaries
+        self.hooks.count_with(self.boundaries)
         self.links = HostLinks()
         self.current = CurrentEngine()
         gate = Gate()
@@ -160,7 +170,7 @@ class AgentRun:
     async def become_active(self) -> None:
         """Scan the devices; an agent that was active before catches up with missed runtime events."""
         for info in self.hooks.managers():
-            kind = Kind(type=info.type, applies=info.applies, own=info.parameters)
+            kind = Kind.of(info.type, info.applies, info.parameters, in_place=False)
             for device in (await self.hooks.discover_devices(info.type)).devices:
                 self._devices[device.name] = Known(
                     device=device, kind=kind, distribution=info.distribution, version=info.version

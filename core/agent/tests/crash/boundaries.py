@@ -114,6 +114,15 @@ class CountedHooks(Hooks):
 
     boundaries: Boundaries
 
+    def count_with(self, boundaries: Boundaries) -> None:
+        """Report the boundaries of all calls from now on, also those of link plugins."""
+        self.boundaries, step = boundaries, self.link_plugins.step
+
+        async def counted(plugin: Any, hook: str, request: Any) -> Any:
+            return await self._counted(hook, lambda _: step(plugin, hook, request))(request.link.record)
+
+        self.link_plugins.step = counted
+
     def __getattribute__(self, name: str) -> Any:
         found = super().__getattribute__(name)
         return self._counted(name, found) if name in CALLS else found

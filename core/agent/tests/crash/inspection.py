@@ -57,6 +57,7 @@ def _own(link: LinkInfo) -> dict[str, Any]:
         "up": link.up,
         "mtu": link.mtu,
         "mac": link.mac,
+        "group": link.group,
         "master": link.master,
         "rp_filter": _sysctl(link.name, "rp_filter"),
         "forwarding": _sysctl(link.name, "forwarding"),
@@ -184,7 +185,8 @@ def _is_gone(row: AllocationRow) -> bool:
 
 def _made(target: Link) -> Picture:
     """The expected state of a created link that waits for its pod: it is down, and it carries its tag."""
-    return {"alias": f"dragoman:{target.identity.removeprefix('tag:')}", "up": False, "addresses": set(), "mtu": 1500}
+    alias = f"dragoman:{target.identity.removeprefix('tag:')}"
+    return {"alias": alias, "up": False, "addresses": set(), "mtu": 1500, "group": 0}
 
 
 def _compare_link(name: str, now: Picture, wanted: Picture) -> Iterator[str]:

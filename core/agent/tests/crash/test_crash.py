@@ -44,6 +44,7 @@ UNTOUCHED = {
     "driver-reloaded": {"netlink"},
 }
 """The kinds of boundary that a scenario does not have."""
+LINK_PLUGIN_HOOKS = {"attach": ("plan_link", "before_attach", "after_attach"), "detach": ("after_detach",)}
 
 
 @pytest.fixture
@@ -75,6 +76,8 @@ def test_wherever_the_agent_dies_nothing_is_left_wrong_and_no_guard_is_open_with
     assert not told, "\n".join([f"{len(told)} of {report['tried']} places", *told])
     kinds = {"commit", "hook", "netlink", "file"} - UNTOUCHED.get(scenario, set())
     assert {label.split()[0] for label in boundaries} == kinds
+    for hook in LINK_PLUGIN_HOOKS.get(scenario, ()):
+        assert {f"hook after {hook} eth1", f"hook after {hook} dummy0"} <= set(boundaries)
     assert not list(folder.iterdir())
 
 

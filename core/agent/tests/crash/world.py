@@ -1,7 +1,8 @@
 """A host with links, pods and a folder, that outlives every agent on it; and the claims of a cluster.
 
 ``eth1`` stands for hardware: known by its MAC, with addresses, routes, a rule, a neighbour and sysctls of its own that
-have to come back. ``up0`` is the uplink of the node and parent of macvlan links.
+have to come back. ``up0`` is the uplink of the node and parent of macvlan links. The tutorial's link plugin acts on
+``eth1``, which is borrowed, and on ``dummy0``, which is created.
 """
 
 from __future__ import annotations
@@ -33,6 +34,7 @@ MADE_KIND = "ifb"
 PARAMETERS: Mapping[str, Mapping[str, Any]] = {
     "eth1": {
         "podIfName": "net1",
+        "linkPlugins": {"group": {"id": 7}},
         "mtu": 1300,
         "addresses": ["192.0.2.10/24", "2001:db8:1::10/64"],
         "routes": [
@@ -42,20 +44,22 @@ PARAMETERS: Mapping[str, Mapping[str, Any]] = {
     },
     "dummy0": {
         "podIfName": "net2",
+        "linkPlugins": {"group": {"id": 8}},
         "addresses": ["192.0.2.129/32"],
         "interfaceSysctlIPv4": {"forwarding": "1"},
     },
 }
 
-_PLAIN = {"mtu": 1500, "addresses": set(), "routes": set(), "forwarding": "0"}
+_PLAIN = {"mtu": 1500, "group": 0, "addresses": set(), "routes": set(), "forwarding": "0"}
 _INSIDE: Mapping[str, Mapping[str, Any]] = {
     "eth1": {
         "name": "net1",
+        "group": 7,
         "mtu": 1300,
         "addresses": {"192.0.2.10/24", "2001:db8:1::10/64"},
         "routes": {"203.0.113.0/24 via 192.0.2.1 table 254", "198.18.0.0/15 table 254"},
     },
-    "dummy0": {"name": "net2", "addresses": {"192.0.2.129/32"}, "forwarding": "1"},
+    "dummy0": {"name": "net2", "group": 8, "addresses": {"192.0.2.129/32"}, "forwarding": "1"},
 }
 
 
@@ -197,7 +201,7 @@ def _links() -> None:
 def _add_nic(host: Netlink) -> None:
     host.add_link("eth1", "veth", peer="switch1", address=NIC_MAC)
     host.set_link(host.link("switch1").index, address="02:00:00:00:00:03", up=True)
-    host.set_link(host.link("eth1").index, mtu=1400, up=True)
+    host.set_link(host.link("eth1").index, mtu=1400, group=5, up=True)
     _dress(host, host.link("eth1").index)
     sysctl = Path("/proc/sys/net/ipv4/conf/eth1/rp_filter")
     with netns.opened(netns.own()):
