@@ -47,6 +47,13 @@ async def parameter_is_locked(node):
     await node.recreate("app", "strict")
 
 
+@not_prepared("no link plugin of this name is installed", naming=["linkPlugins.firewall"])
+async def link_plugin_is_missing(node):
+    node.pod("app", "dummy", linkPlugins={"firewall": {}})
+    yield
+    await node.recreate("app", "dummy")
+
+
 @fault("PodNotReported", naming=["default/app"], also=WAITING)
 async def annotation_cannot_be_written(node):
     node.apply(objects.device_class("reported", objects.manager_is("dummy"), {"reportAs": {"name": "default/lan"}}))
