@@ -25,7 +25,12 @@ async def parent_disappears(node):
     await eventually(lambda: "net1" in node.pod_links("app"), "the link is back")
 
 
-@fault("ClaimFailing", "correct that on the host", naming=["02:00:00:00:00:bb"], events=["DeviceDrifted"])
+@fault(
+    "ClaimFailing",
+    "correct that … or recreate the pod",
+    naming=["on the host", "02:00:00:00:00:bb"],
+    events=["DeviceDrifted"],
+)
 async def another_operator_changes_a_vf(node):
     pf = await card.plug_in(node)
     await node.running_pod("app", "sr-iov", mac="02:00:00:00:00:aa")
