@@ -6,12 +6,52 @@ import uuid
 from dragoman_kit.hardware.vf_settings import VfSettings
 from dragoman_testkit.sandbox.pods import no_delay
 from dragoman_testkit.sysfs import write_files
-from tests.e2e import objects
+from tests.e2e import objects, thirdparty
 from tests.e2e.trial import eventually
 from tests.faults import card
 from tests.faults.fault import fault
 from tests.faults.node import add_nics, ip
 from tests.faults.stand_ins import ALREADY_REPAIRED
+
+_LINK_PLUGIN = """
+from dragoman_hookspecs import LinkPlugin, hookimpl
+
+class Rules:
+    def __init__(self, context, settings):
+        self.file = context.state_dir / "rules"
+
+    @hookimpl
+    def after_attach(self):
+        self.file.touch()
+
+    @hookimpl
+    def verify_links(self, request):
+        return [self.file.read_text() for _ in request.links]
+
+plugin = LinkPlugin(type="rules", settings_key="rules", create=Rules)
+"""
+
+
+async def _pod_with_link_plugin(node):
+    thirdparty.install(node.node.folder / "site", "rules", _LINK_PLUGIN)
+    await node.restart_healthy()
+    await node.running_pod("app", "dummy", linkPlugins={"rules": {}})
+
+
+@fault("LinkPluginMissing", naming=["link plugin rules", "default/app"])
+async def link_plugin_is_blocked_while_a_pod_uses_it(node):
+    await _pod_with_link_plugin(node)
+    await node.restart(blockedPlugins=["rules"])
+    yield
+    await node.restart(blockedPlugins=None)
+
+
+@fault("LinkPluginFailing", naming=["link plugin rules", "FileNotFoundError"])
+async def link_plugin_cannot_verify(node):
+    await _pod_with_link_plugin(node)
+    (file := node.node.state_dir / "plugins" / "rules" / "rules").unlink()
+    yield
+    file.touch()
 
 
 @fault("ClaimFailing", naming=["net1 disappeared", "default/app"], events=["DeviceLost", "LinkLost"])

@@ -4,6 +4,7 @@ from dataclasses import replace
 
 import pytest
 
+from dragoman.builtin.claim_problems.tracker import ClaimProblems
 from dragoman_hookspecs import AttachPending, DeviceError, Pod, Prepared
 from dragoman_testkit.fakes.node import opaque
 
@@ -238,3 +239,16 @@ async def test_nothing_is_swept_until_the_ledger_has_been_compared_with_the_pods
     await world.start(paint={})
     await world.node.clock.advance(310)
     assert world.painters["paint"].sweeps == []
+
+
+async def test_status_names_the_pods_of_a_plugin_that_was_removed_until_they_end(world):
+    await world.start(paint={})
+    _, sandbox = await world.pod(PAINT)
+    await world.pod(None, "b", "dummy1")
+    assert ClaimProblems(world.node.engine).current() == []
+    await world.start()
+
+    (problem,) = ClaimProblems(world.node.engine).current()
+    assert (problem.reason, problem.message.endswith("its work for default/a-pod")) == ("LinkPluginMissing", True)
+    await world.node.sandboxes.stop_sandbox(sandbox, BUDGET)
+    assert ClaimProblems(world.node.engine).current() == []

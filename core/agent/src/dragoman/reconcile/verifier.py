@@ -35,6 +35,8 @@ class Verifier:
         self._workers = workers
         self._subjects: dict[str, dict[AllocationKey, _Subject]] = {}
         self._failed_at: dict[str, float] = {}
+        self.link_errors: dict[str, str] = {}
+        """Why a link plugin's last verification or sweep failed, by its type."""
         self.wakeup = Wakeup()
 
     async def run(self) -> None:
@@ -68,11 +70,15 @@ class Verifier:
         results = await asyncio.gather(
             link_steps.sweep(self._context, plugin), self._verify_links(plugin), return_exceptions=True
         )
-        for error in filter(None, results):
+        errors = [each for each in results if each is not None]
+        for error in errors:
             if not isinstance(error, DragomanError):
                 raise error
-        if any(results):
+        if errors:
+            self.link_errors[plugin.type] = "; ".join(map(str, errors))
             await self._context.clock.sleep(AFTER_FAILURE)
+        else:
+            self.link_errors.pop(plugin.type, None)
 
     async def _verify_links(self, plugin: LinkPlugin) -> None:
         ledger = self._context.ledger

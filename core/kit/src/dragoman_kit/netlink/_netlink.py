@@ -85,6 +85,8 @@ class Netlink(_rtnl.Rtnl):
     def set_link(self, index: int, *, up: bool | None = None, **changes: Any) -> None:
         """Change a link: ``up``, and attributes such as ``ifname``, ``mtu``, ``address``, ``ifalias``, ``master``,
         ``net_ns_fd`` (with ``ifname``: moved and renamed in one step, so that names in use there do not matter).
+
+        The names are those of ``IFLA_`` in if_link.h, in lower case and without that prefix.
         """
         entry: Entry = {"index": index, **changes}
         if up is not None:

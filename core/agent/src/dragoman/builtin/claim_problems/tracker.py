@@ -70,7 +70,7 @@ class ClaimProblems:
 
     def current(self) -> list[Problem]:
         """Return the problems."""
-        return [*self._of_claims(), *self._of_pods(), *self._of_status()]
+        return [*self._of_claims(), *self._of_pods(), *self._of_link_plugins(), *self._of_status()]
 
     def pods_waiting(self) -> int:
         """Count the pods that lack a device or whose claim could not be prepared."""
@@ -105,6 +105,22 @@ class ClaimProblems:
                 for reason in worker.reporter.waiting.values():
                     advice = "see the pod's events"
                     yield Problem(reason="PodWaiting", message=reason, advice=advice, claim=uid)
+
+    def _of_link_plugins(self) -> Iterator[Problem]:
+        attachments, loaded = self._context.ledger.attachments(), self._context.hooks.link_plugins.loaded()
+        for type_ in sorted({plan.type for each in attachments for plan in each.link_plans} - loaded.keys()):
+            pods = some(sorted({each.sandbox.label for each in attachments if each.link_plan(type_)}))
+            yield Problem(
+                reason="LinkPluginMissing",
+                message=f"link plugin {type_} is not loaded, so nothing verifies or undoes its work for {pods}",
+                advice="install it again, or replace those pods; dragoman plugins shows why it is not loaded",
+            )
+        for type_, error in self.engine.verifier.link_errors.items():
+            yield Problem(
+                reason="LinkPluginFailing",
+                message=f"link plugin {type_} cannot verify its links or remove its leftovers: {error}",
+                advice="remove the cause; it is retried",
+            )
 
     def _of_status(self) -> Iterator[Problem]:
         if errors := [
