@@ -138,6 +138,26 @@ async def test_a_recreated_slice_is_owned_by_the_current_node(
     assert server.list("resourceslices")[0]["metadata"]["ownerReferences"][0]["uid"] == uid
 
 
+async def test_the_slices_of_a_deleted_node_come_back_only_with_the_node(
+    server: ApiServer, publisher: SlicePublisher, clock: VirtualClock
+) -> None:
+    node = {"apiVersion": "v1", "kind": "Node", "metadata": {"name": NODE}}
+    server.create(node)
+    await publisher.publish(pool("a"))
+    server.delete("nodes", NODE)
+    await watching(server)
+    wipe(server)
+    await noticed(clock)
+    with pytest.raises(Unavailable, match=f"until Node {NODE}, their owner, can be read"):
+        await publisher.publish(pool("a", "b"))
+    assert server.list("resourceslices") == []
+
+    uid = server.create(node)["metadata"]["uid"]
+    await clock.advance(60)
+    await server.until(lambda: published(server) == ["a", "b"])
+    assert server.list("resourceslices")[0]["metadata"]["ownerReferences"][0]["uid"] == uid
+
+
 @pytest.mark.parametrize("ending", ["cut", "expire", "compact", "restart"])
 async def test_what_is_deleted_while_no_watch_runs_is_not_missed(
     server: ApiServer, publisher: SlicePublisher, clock: VirtualClock, ending: str

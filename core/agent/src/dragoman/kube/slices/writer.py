@@ -12,6 +12,7 @@ from dragoman.kube.client.versions import Api
 from dragoman.kube.slices.cache import SliceList, SliceObject
 from dragoman.kube.slices.compare import flat
 from dragoman.kube.slices.plan import StoredSlice
+from dragoman.model.errors import Unavailable
 from dragoman_hookspecs import JsonObject, api_path, field_selector
 
 
@@ -23,6 +24,7 @@ class SliceWriter:
         self._driver = driver
         self._node = node
         self._owner: list[JsonObject] = []
+        self._has_seen_node = False
 
     @property
     def selector(self) -> str:
@@ -73,8 +75,12 @@ class SliceWriter:
         try:
             node = decode(path, await self._client.get(path), dict[str, Any])
         except ApiError as error:
+            if self._has_seen_node:
+                # Nothing would delete a slice without an owner once the machine is gone too.
+                raise Unavailable(f"slices wait until Node {self._node}, their owner, can be read: {error}") from error
             logger.bind(node=self._node).warning("slices are published without an owner: {}", error)
             return None
+        self._has_seen_node = True
         return str(node["metadata"]["uid"])
 
     def _body(self, api: Api, metadata: JsonObject, pool: JsonObject, content: JsonObject) -> JsonObject:
