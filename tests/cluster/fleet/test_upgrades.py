@@ -242,6 +242,7 @@ def test_old_agents_do_not_ask_for_a_restart_during_a_stopped_rollout(fleet):
 @pytest.mark.extended
 def test_an_account_without_rights_stops_at_the_first_node(fleet):
     fleet.run(STANDARD)
+    fleet.install(STANDARD)  # an earlier test may have left a larger surge
     daemon_set = ["--namespace", helm.NAME, "daemonset/dragoman-agent"]
     change = {"spec": {"template": {"spec": {"serviceAccountName": "default"}}}}
     try:
