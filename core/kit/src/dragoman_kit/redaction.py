@@ -60,7 +60,7 @@ _SIMPLE_VALUE: Final = re.compile(rf"""\s*+b?(\\*+["'])(?P<value>[^"'\\]*+)\1{_E
 _NO_VALUE: Final = re.compile(rf" ?(?:null|None|[Tt]rue|[Ff]alse)(?=[,}}]|\n|\Z)| ?{REDACTED}(?=; |\n|\Z)")
 _COMPLAINT: Final = re.compile(
     r" (?:is missing|is required|is not a known key|is locked by the device class|(?P<value_follows>must be"
-    r"(?: (?:text|a whole number|a number|a list|an object|true|false|null|or))++, not(?= )))"
+    r"(?>(?: (?:text|a whole number|a number|a list|an object|true|false|null|or))+), not(?= )))"
 )
 """What our validators say about a key. It stays, so that an error about a password can still be understood."""
 _QUOTED: Final = re.compile(r"""['"].*['"]""", re.DOTALL)

@@ -46,7 +46,7 @@ _COMPOSED: Final = {
 }  # fmt: skip
 """Classes that Go has since 1.25 and RE2 lacks: their members, and whether the class is their complement."""
 _TOKEN: Final = re.compile(
-    rf"(?P<brackets>\[\^?+\]?+(?:\[:\^?\w+:\]|\\.|[^\]\\])*+\]?)|{_QUOTED_OR_ESCAPED.pattern}", re.DOTALL
+    rf"(?P<brackets>\[\^?+\]?+(?>(?:\[:\^?\w+:\]|\\.|[^\]\\])*)\]?)|{_QUOTED_OR_ESCAPED.pattern}", re.DOTALL
 )
 
 

@@ -12,7 +12,7 @@ from dragoman_kit.documents._errors import DocumentError
 from dragoman_kit.documents._scalars import finite
 
 # Files joined with cat keep their byte order marks; \x1e separates records in RFC 7464.
-_SEPARATOR: Final = re.compile(r"(?:[\s\ufeff\x1e]|(?<![^\n])---(?!\S))*+")
+_SEPARATOR: Final = re.compile(r"(?>(?:[\s\ufeff\x1e]++|(?<![^\n])---(?!\S))*)")
 _SURROGATE: Final = re.compile(r"\\u[dD][89a-fA-F]")
 
 
