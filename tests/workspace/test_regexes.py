@@ -4,7 +4,7 @@ import re
 from pathlib import Path
 
 WORKSPACE = Path(__file__).resolve().parents[2]
-POSSESSIVE_GROUP = re.compile(r"(?<![(\\])\) ?(?:[*+?]|\{[\d,]+\})\+")
+POSSESSIVE_GROUP = re.compile(r"(?<![(\\])\)(?:[*+?]|\{[\d,]+\})\+")
 
 
 def test_no_group_has_a_possessive_quantifier():
