@@ -76,8 +76,8 @@ AREAS = {
     "bridge": Area(
         sources=("dragoman_bridge/_[!_]*.py",),
         tests=("plugins/bridge/tests", "-k", "not TestCreatedBridge"),
-        # A third need what only tests/lab has: a bridge that filters VLANs. Most others change an unused field of a
-        # BPF instruction, or a condition that only saves a read. This counts only 393 of the 650 mutants.
-        survivors=60,
+        # Half need what only tests/lab has: a bridge that filters VLANs. Most others change an unused field of a
+        # BPF instruction, a guard against None, or a condition that only saves a read.
+        survivors=111,
     ),
 }
