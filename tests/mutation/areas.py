@@ -27,7 +27,8 @@ AREAS = {
             f"core/agent/tests/model/test_{name}.py"
             for name in ("parameters", "tenant_policy", "link_plugin_parameters")
         ),
-        survivors=17,
+        # Six are in a cached function, which mutmut never runs again.
+        survivors=35,
     ),
     "host-links": Area(
         sources=("dragoman/model/devices/host_links.py", "dragoman_kit/host/_uplinks.py"),

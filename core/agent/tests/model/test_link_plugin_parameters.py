@@ -122,3 +122,11 @@ def test_a_claim_that_may_only_change_a_parameter_cannot_take_its_plugin_away(va
 def test_a_claim_may_set_the_allowed_parameter_of_a_plugin_that_has_none_from_the_class(of_class):
     values, _ = result({"portMirror": {"snapLength": 64}}, ONLY_LENGTH | of_class)
     assert link_plugins.named(values) == {"portMirror": {"snapLength": 64}}
+
+
+@pytest.mark.parametrize("own", [None, Mirror])
+def test_every_manager_that_adds_links_takes_link_plugins_beside_its_parameters(own):
+    kind = Kind.of("vf", frozenset({"mtu"}), own, in_place=False)
+    values, parameters = result(ON, {"mtu": 9000}, kind=kind)
+    assert (values, parameters.own) == ({"mtu": 9000, "linkPlugins": ON}, own and own())
+    assert "linkPlugins" not in Kind.of("queue", frozenset(), own, in_place=True).keys
