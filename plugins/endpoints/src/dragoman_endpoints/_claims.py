@@ -11,10 +11,10 @@ import ipaddress
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 
-from dragoman_hookspecs import JsonObject, merge_parameters, select_parameters, values
+from dragoman_hookspecs import JsonObject, merge_parameters, values
+from dragoman_kit.claims import ReportedDevice, reported_devices
 
 Address = ipaddress.IPv4Address | ipaddress.IPv6Address
-_STATUS_VERSION = "status.dragoman.dev/v1"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -35,30 +35,26 @@ class Link:
 def read_links(claim: JsonObject, driver: str) -> tuple[Link, ...] | None:
     """Return the driver's devices that a pod has now, or None."""
     links: list[Link] = []
-    for entry in (claim.get("status") or {}).get("devices") or ():
+    for device in reported_devices(claim, driver):
         # The API server validates neither data nor parameters, and one malformed claim must not stop the controller.
-        with contextlib.suppress(KeyError, TypeError, ValueError, AttributeError, StopIteration):
-            if entry["driver"] == driver and entry["data"]["apiVersion"] == _STATUS_VERSION:
-                links += _links(claim, entry)
+        with contextlib.suppress(KeyError, TypeError, ValueError, AttributeError):
+            links += _links(claim, device)
     return tuple(links) or None
 
 
-def _links(claim: JsonObject, entry: JsonObject) -> list[Link]:
-    allocation, data = claim["status"]["allocation"]["devices"], entry["data"]
-    keys = ("driver", "pool", "device", "shareID")
-    result = next(each for each in allocation["results"] if all(each.get(key) == entry.get(key) for key in keys))
-    if result.get("adminAccess"):
-        return []
-    of_class, of_claim = select_parameters(allocation.get("config") or (), result["driver"], result["request"])
-    present = [each for each in _hosts(entry["networkData"].get("ips")) if _is_routable(each)]
-    addresses, refused = _vetted(present, data.get("addresses") or {}, of_class, of_claim)
-    attached = (data.get("attachment") or {}).get("podUID")
+def _links(claim: JsonObject, device: ReportedDevice) -> list[Link]:
+    present, assigned = [each for each in _hosts(device.ips) if _is_routable(each)], device.data.get("addresses") or {}
+    addresses, refused = _vetted(present, assigned, device.class_parameters, device.claim_parameters)
     # A vfio device is attached to no pod: every pod of the claim can open it.
-    pods = [attached] if attached else [each["uid"] for each in claim["status"]["reservedFor"]]
-    device_class = _device_class(claim, result["request"])
-    definition = str((merge_parameters(of_class).get("reportAs") or {}).get("name", ""))
+    pods = [device.pod_uid] if device.pod_uid else [str(each["uid"]) for each in claim["status"]["reservedFor"]]
     return [
-        Link(pod_uid=str(uid), device_class=device_class, definition=definition, addresses=addresses, refused=refused)
+        Link(
+            pod_uid=uid,
+            device_class=device.device_class,
+            definition=device.report_as,
+            addresses=addresses,
+            refused=refused,
+        )
         for uid in pods
     ]
 
@@ -81,14 +77,6 @@ def _vetted(
             trusted.add(address)
     refused = static - trusted
     return tuple(each for each in present if each in trusted), tuple(each for each in present if each in refused)
-
-
-def _device_class(claim: JsonObject, request: str) -> str:
-    name, _, subrequest = request.partition("/")
-    found = next(each for each in claim["spec"]["devices"]["requests"] if each["name"] == name)
-    if subrequest:
-        found = next(each for each in found["firstAvailable"] if each["name"] == subrequest)
-    return str(found.get("exactly", found)["deviceClassName"])  # v1beta1 has no "exactly"
 
 
 def _hosts(addresses: Iterable[str] | None) -> list[Address]:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import time
 from collections.abc import Callable
 from functools import partial
 from http import HTTPStatus
@@ -20,8 +19,6 @@ _DISCOVERY = "/apis/discovery.k8s.io/v1"
 _SLICES = api_path(f"{_DISCOVERY}/endpointslices", labels=MANAGED)
 _CLAIMS = tuple(f"/apis/resource.k8s.io/{version}/resourceclaims" for version in ("v1", "v1beta2", "v1beta1"))
 _BATCH_SECONDS = 0.1
-_REPEAT_SECONDS = 600.0
-"""Events expire, so those of a lasting mistake are written again."""
 
 
 def run(request: RunController, context: Context) -> None:
@@ -37,7 +34,7 @@ class _Reconciler:
         self._cluster = controllers.RepairLimiter(cluster)
         self._logger = logger = context.logger
         self._queue = WorkQueue(self._reconcile, logger, workers=4)
-        self._warned: dict[str, dict[tuple[str, Notice], float]] = {}
+        self._notices = controllers.Notices[str](self._cluster)
         self._services = Index[str, Service](_namespace)
         self._slices = Index[str, JsonObject](_namespace)
         self._pods = Index[str, Pod](_namespace)
@@ -122,18 +119,10 @@ class _Reconciler:
         self._cluster.update(api_path(collection, body["metadata"]["name"]), body)
 
     def _warn(self, key: str, service: Service | None, notices: list[Notice]) -> None:
-        due = self._warned.pop(key, {})
-        if service is None or not notices:
-            return
-        subject = {"apiVersion": "v1", "kind": "Service", "namespace": service.namespace}
-        subject |= {"name": service.name, "uid": service.uid}
-        due = {(service.uid, each): due.get((service.uid, each), 0.0) for each in notices}
-        for (uid, notice), moment in due.items():
-            if moment <= time.monotonic():
-                controllers.warn(self._cluster, subject, notice.reason, notice.message)
-                due[uid, notice] = time.monotonic() + _REPEAT_SECONDS
-        self._warned[key] = due
-        self._queue.add(key, after=_REPEAT_SECONDS)
+        about = [("v1", "Service", service.namespace, service.name, service.uid)] if service else []
+        found = [controllers.Notice(*subject, each.reason, each.message) for subject in about for each in notices]
+        if (delay := self._notices.report(key, found)) is not None:
+            self._queue.add(key, after=delay)
 
 
 def _namespace(key: str, _value: object) -> list[str]:

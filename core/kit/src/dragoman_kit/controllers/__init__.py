@@ -9,8 +9,9 @@ the controller from fighting with another program.
 from dragoman_kit.controllers._events import record_event, warn
 from dragoman_kit.controllers._index import Index
 from dragoman_kit.controllers._informer import Informer
+from dragoman_kit.controllers._notices import Notice, Notices
 from dragoman_kit.controllers._repair_limiter import RepairLimiter
 from dragoman_kit.controllers._run import run
 from dragoman_kit.controllers._work_queue import WorkQueue
 
-__all__ = ["Index", "Informer", "RepairLimiter", "WorkQueue", "record_event", "run", "warn"]
+__all__ = ["Index", "Informer", "Notice", "Notices", "RepairLimiter", "WorkQueue", "record_event", "run", "warn"]

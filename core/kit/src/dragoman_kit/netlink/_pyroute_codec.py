@@ -6,6 +6,7 @@ from typing import Any
 
 import pyroute2  # noqa: F401 - before its modules, or this import and another thread's can wait for each other
 from pyroute2.netlink import nla_base, nla_slot, nlmsg
+from pyroute2.netlink.nfnetlink import nfgen_msg
 from pyroute2.netlink.rtnl.fibmsg import fibmsg
 from pyroute2.netlink.rtnl.ifaddrmsg import ifaddrmsg
 from pyroute2.requests.link import LinkFieldFilter, LinkIPRouteFilter
@@ -25,6 +26,7 @@ NEXTHOP: MessageClass = _messages.Nexthop
 RULE: MessageClass = fibmsg
 NEIGHBOUR: MessageClass = _messages.Neighbour
 TRAFFIC_CONTROL: MessageClass = _messages.TrafficControl
+NETFILTER: MessageClass = type("Netfilter", (nfgen_msg,), {"prefix": "_", "nla_map": (("_UNSPEC", "none"),)})
 
 
 def encode(kind: MessageClass, entry: Entry, type_: int, flags: int, sequence: int) -> bytes:

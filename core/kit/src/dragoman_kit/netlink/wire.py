@@ -5,7 +5,8 @@ An *entry* is one flattened message: its header fields, and its attributes by lo
 share a name (``table``, ``flags``), the attribute is wider and wins.
 
 A message class is one of pyroute2's. ``LINK``, ``ADDRESS``, ``ROUTE``, ``NEXTHOP``, ``RULE``, ``NEIGHBOUR`` and
-``TRAFFIC_CONTROL`` in this module are such classes; pyroute2 is imported when one of them is first used.
+``TRAFFIC_CONTROL`` in this module are such classes, and so is ``NETFILTER``, the header of nfnetlink's messages.
+pyroute2 is imported when one of them is first used.
 
 pyroute2 takes 0.1 ms for a small message. Most queries and their answers recur for every claim, so both are cached.
 """
@@ -22,7 +23,7 @@ import msgspec
 from dragoman_hookspecs import JsonObject
 from dragoman_kit.netlink import nlattr
 
-__all__ = ["LINK", "TRAFFIC_CONTROL", "decode_attribute", "load"]  # noqa: F822 - from __getattr__
+__all__ = ["LINK", "NETFILTER", "TRAFFIC_CONTROL", "decode_attribute", "load"]  # noqa: F822 - from __getattr__
 
 Entry = JsonObject
 MessageClass = Any
@@ -30,7 +31,7 @@ MessageClass = Any
 TABLE_COMPAT = 252
 """RT_TABLE_COMPAT: the header's table field when the number needs the wider attribute."""
 
-_CLASSES = ("LINK", "ADDRESS", "ROUTE", "NEXTHOP", "RULE", "NEIGHBOUR", "TRAFFIC_CONTROL")
+_CLASSES = ("LINK", "ADDRESS", "ROUTE", "NEXTHOP", "RULE", "NEIGHBOUR", "TRAFFIC_CONTROL", "NETFILTER")
 _HEADER = struct.Struct("=IHHII")
 _RTM_KINDS, _RTM_GET = 4, 2
 _CACHED_MESSAGES = 256

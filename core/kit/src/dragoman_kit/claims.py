@@ -1,0 +1,73 @@
+"""The devices that a ResourceClaim's status reports, for controllers and commands."""
+
+from __future__ import annotations
+
+import contextlib
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+from dragoman_hookspecs import JsonObject, merge_parameters, select_parameters
+
+__all__ = ["ReportedDevice", "reported_devices"]
+
+_STATUS_VERSION = "status.dragoman.dev/v1"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ReportedDevice:
+    """A prepared device. Of all this, a tenant can write only ``claim_parameters``.
+
+    ``report_as`` is the name that its class reports, such as a Multus definition's ``namespace/name``, or empty.
+    ``pod_uid`` is the pod that it is attached to. It is empty before that, and for a device with nothing to attach.
+    ``ips`` have a prefix length. The parameters are in the order in which they merge. ``data`` is the status entry's.
+    """
+
+    name: str
+    device_class: str
+    report_as: str
+    pod_uid: str
+    interface: str
+    ips: tuple[str, ...]
+    class_parameters: Sequence[JsonObject]
+    claim_parameters: Sequence[JsonObject]
+    data: JsonObject
+
+
+def reported_devices(claim: JsonObject, driver: str) -> list[ReportedDevice]:
+    """Return the driver's devices in a claim of any API version, except for admin access and malformed entries."""
+    found = []
+    for entry in (claim.get("status") or {}).get("devices") or ():
+        # The API server validates neither data nor parameters, and one malformed claim must not stop a controller.
+        with contextlib.suppress(KeyError, TypeError, ValueError, AttributeError, StopIteration):
+            is_ours = entry["driver"] == driver and entry["data"]["apiVersion"] == _STATUS_VERSION
+            if is_ours and (device := _device(claim, entry)):
+                found.append(device)
+    return found
+
+
+def _device(claim: JsonObject, entry: JsonObject) -> ReportedDevice | None:
+    allocation, network = claim["status"]["allocation"]["devices"], entry.get("networkData") or {}
+    keys = ("driver", "pool", "device", "shareID")
+    result = next(each for each in allocation["results"] if all(each.get(key) == entry.get(key) for key in keys))
+    if result.get("adminAccess"):
+        return None
+    of_class, of_claim = select_parameters(allocation.get("config") or (), result["driver"], result["request"])
+    return ReportedDevice(
+        name=str(result["device"]),
+        device_class=_device_class(claim, result["request"]),
+        report_as=str((merge_parameters(of_class).get("reportAs") or {}).get("name", "")),
+        pod_uid=str((entry["data"].get("attachment") or {}).get("podUID") or ""),
+        interface=str(network.get("interfaceName") or ""),
+        ips=tuple(network.get("ips") or ()),
+        class_parameters=of_class,
+        claim_parameters=of_claim,
+        data=entry["data"],
+    )
+
+
+def _device_class(claim: JsonObject, request: str) -> str:
+    name, _, subrequest = request.partition("/")
+    found = next(each for each in claim["spec"]["devices"]["requests"] if each["name"] == name)
+    if subrequest:
+        found = next(each for each in found["firstAvailable"] if each["name"] == subrequest)
+    return str(found.get("exactly", found)["deviceClassName"])  # v1beta1 has no "exactly"
