@@ -1187,6 +1187,52 @@ spec:
                         description: Hold pods back while the agent may not write it. Otherwise they start without it then.
                         nullable: true
                     nullable: true
+                  policy:
+                    type: object
+                    description: Enforcement of MultiNetworkPolicy on the node.
+                    x-kubernetes-preserve-unknown-fields: true
+                    properties:
+                      enabled:
+                        pattern: ^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$
+                        minimum: 0
+                        maximum: 1
+                        x-kubernetes-preserve-unknown-fields: true
+                        description: '`false` turns it off. Devices in use keep working.'
+                        nullable: true
+                      unenforceable:
+                        type: string
+                        enum:
+                        - report
+                        - refuse
+                        - REPORT
+                        - REFUSE
+                        - Report
+                        - Refuse
+                        description: What happens to a selected pod that can bypass its rules, such as one with vfio, RDMA
+                          or `NET_ADMIN`.
+                        nullable: true
+                      required:
+                        pattern: ^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$
+                        minimum: 0
+                        maximum: 1
+                        x-kubernetes-preserve-unknown-fields: true
+                        description: Hold pods back while the agent has no list of policies and may not read them. Otherwise
+                          they start open then.
+                        nullable: true
+                    nullable: true
+                  policyController:
+                    type: object
+                    description: Settings of a plugin that has none.
+                    x-kubernetes-preserve-unknown-fields: true
+                    properties:
+                      enabled:
+                        pattern: ^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$
+                        minimum: 0
+                        maximum: 1
+                        x-kubernetes-preserve-unknown-fields: true
+                        description: '`false` turns it off. Devices in use keep working.'
+                        nullable: true
+                    nullable: true
                   poolStatus:
                     type: object
                     description: The controller that answers pool status requests.
@@ -1447,6 +1493,11 @@ spec:
                     x-kubernetes-preserve-unknown-fields: true
                     nullable: true
                   checkLink:
+                    pattern: ^(-?(0|[1-9][0-9]{0,17})([.][0-9]{1,20})?|([0-9]{1,20}([.][0-9]{1,20})? ?(ms|s|sec|m|min|h|d)
+                      ?){1,5})$
+                    x-kubernetes-preserve-unknown-fields: true
+                    nullable: true
+                  admitDevice:
                     pattern: ^(-?(0|[1-9][0-9]{0,17})([.][0-9]{1,20})?|([0-9]{1,20}([.][0-9]{1,20})? ?(ms|s|sec|m|min|h|d)
                       ?){1,5})$
                     x-kubernetes-preserve-unknown-fields: true

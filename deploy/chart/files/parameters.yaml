@@ -136,9 +136,11 @@ leaveDown:
     string(p["leaveDown"]).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
   expected: true or false
 linkPlugins:
-  condition: p["linkPlugins"] == null || type(p["linkPlugins"]) == map && p["linkPlugins"].all(v0, p["linkPlugins"][v0]
-    == null || type(p["linkPlugins"][v0]) == map && p["linkPlugins"][v0].all(v1, true))
-  expected: a map, each value a map, each value any value
+  condition: (p["linkPlugins"] == null || type(p["linkPlugins"]) == map && p["linkPlugins"].all(v0, p["linkPlugins"][v0]
+    == null || type(p["linkPlugins"][v0]) == map && p["linkPlugins"][v0].all(v1, true))) && (type(p["linkPlugins"])
+    != map || !("policy" in p["linkPlugins"]) || p["linkPlugins"]["policy"] == null || type(p["linkPlugins"]["policy"])
+    == map && p["linkPlugins"]["policy"].all(k, k in []))
+  expected: 'a map, each value a map, each value any value; policy: {}'
 linkState:
   condition: p["linkState"] == null || type(p["linkState"]) == string && ["auto", "enable", "disable"].exists(c,
     c.lowerAscii() == p["linkState"].lowerAscii())

@@ -7,7 +7,16 @@ hooks are specified in ``dragoman_hookspecs.hooks``.
 
 from dragoman_hookspecs._api_paths import api_path, field_selector, label_selector
 from dragoman_hookspecs._claim_config import merge_parameters, select_parameters
-from dragoman_hookspecs._link_plugins import AttachLink, Attachment, CheckLink, DetachLink, Pod, SweepLinks, VerifyLinks
+from dragoman_hookspecs._link_plugins import (
+    AdmitDevice,
+    AttachLink,
+    Attachment,
+    CheckLink,
+    DetachLink,
+    Pod,
+    SweepLinks,
+    VerifyLinks,
+)
 from dragoman_hookspecs.allocations import (
     AddressLease,
     Allocation,
@@ -128,6 +137,7 @@ __all__ = [
     "PROJECT",
     "AddressLease",
     "AddressProvider",
+    "AdmitDevice",
     "Allocation",
     "ApiRefused",
     "ApplySettings",

@@ -71,6 +71,14 @@ class CheckLink:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class AdmitDevice:
+    """A device that has been set up, and the type of its manager. ``record.prepared.target`` shows if it has a link."""
+
+    record: Record
+    manager: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class AttachLink:
     """The link to act on. ``link.record.attached`` is set once it is configured in the pod."""
 

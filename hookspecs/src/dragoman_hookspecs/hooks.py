@@ -15,7 +15,7 @@ from collections.abc import Sequence
 import pluggy
 
 from dragoman_hookspecs import requests as req
-from dragoman_hookspecs._link_plugins import AttachLink, CheckLink, DetachLink, SweepLinks, VerifyLinks
+from dragoman_hookspecs._link_plugins import AdmitDevice, AttachLink, CheckLink, DetachLink, SweepLinks, VerifyLinks
 from dragoman_hookspecs.allocations import AssignedAddresses, Attached, ContainerEdits, JsonObject, Metadata, Prepared
 from dragoman_hookspecs.devices import Inventory
 from dragoman_hookspecs.errors import InvalidConfig
@@ -249,6 +249,18 @@ def check_link(request: CheckLink) -> InvalidConfig | None:
     May already be true: nothing.
     Never: change anything.
     Raises: ``InvalidConfig``, raised or returned, fails the claim and is shown to the user.
+    """
+
+
+@hookspec
+def admit_device(request: AdmitDevice) -> None:
+    """Refuse a device that would escape the plugin, such as one under vfio. Optional, for a plugin for all links.
+
+    When: during prepare, after ``setup_device``, for every device with or without a link, except for admin access.
+    How often: once per prepare attempt.
+    May already be true: nothing.
+    Never: change anything.
+    Raises: any error fails the claim, and the kubelet retries.
     """
 
 

@@ -89,6 +89,7 @@ class Limits:
     device_metadata: Seconds = 2
     container_edits: Seconds = 2
     check_link: Seconds = 2
+    admit_device: Seconds = 5
     plan_link: Seconds = 5
     before_attach: Seconds = 10
     after_attach: Seconds = 10

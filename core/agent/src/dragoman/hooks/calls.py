@@ -24,6 +24,7 @@ _HARMLESS = frozenset(
         "container_edits",
         "report_pod",
         "check_link",
+        "admit_device",
         "plan_link",
     }
 )
@@ -62,6 +63,7 @@ class Limits:
     device_metadata: float = 2.0
     container_edits: float = 2.0
     check_link: float = 2.0
+    admit_device: float = 5.0
     plan_link: float = 5.0
     before_attach: float = 10.0
     after_attach: float = 10.0

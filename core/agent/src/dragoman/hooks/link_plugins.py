@@ -9,6 +9,7 @@ from dragoman.aio.locks import SharedLocks
 from dragoman.hooks.calls import PluginCalls, PluginMissing, PluginTimeout, about
 from dragoman.plugins import PluginState, PluginStatus
 from dragoman_hookspecs import (
+    AdmitDevice,
     AttachLink,
     Attachment,
     AttachPending,
@@ -86,6 +87,16 @@ class LinkHooks:
         except InvalidConfig as error:
             return error
         return refusal
+
+    async def admit(self, request: Callable[[], AdmitDevice]) -> None:
+        """Let each plugin for all links refuse a device that has been set up. Raises ``DeviceError``."""
+        for plugin in self.wanted(()):
+            if (calls := self._calls(plugin)).plugin.has("admit_device"):
+                await self._settled(calls)
+                try:
+                    await calls.call("admit_device", each := request(), about=about(each.record.allocation))
+                except DragomanError as error:
+                    raise DeviceError(f"link plugin {plugin.type}: {error}") from error
 
     async def step(self, plugin: LinkPlugin, hook: str, request: AttachLink | DetachLink) -> JsonObject:
         """Call a hook for one link, and return its plan if it has one. Raises ``DeviceError``."""

@@ -29,6 +29,8 @@ PLUGIN_KEYS = (
     "multus",
     "multusCommands",
     "multusStatus",
+    "policy",
+    "policyController",
     "poolStatus",
     "pools",
     "sandbox",

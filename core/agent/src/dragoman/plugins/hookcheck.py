@@ -34,7 +34,9 @@ _WRITER_OPTIONAL = frozenset({"prune_metadata", "report_pod"})
 _PROVIDER = frozenset({"recover_addresses", "assign_addresses", "release_addresses"})
 _PROVIDER_OPTIONAL = frozenset({"attach_addresses", "detach_addresses"})
 _LINK_STEPS = frozenset({"before_attach", "after_attach"})
-_LINK_OPTIONAL = frozenset({"check_link", "plan_link", "before_detach", "after_detach", "verify_links", "sweep_links"})
+_LINK_OPTIONAL = frozenset(
+    {"check_link", "admit_device", "plan_link", "before_detach", "after_detach", "verify_links", "sweep_links"}
+)
 _CONTROLLER = frozenset({"run_controller"})
 _CHECKS = frozenset({"register_checks"})
 

@@ -44,7 +44,7 @@ async def prepare(context: EngineContext, claim: Claim) -> Mapping[str, tuple[st
             for index, row in enumerate(rows):
                 rows[index] = await _assign_addresses(context, row)
                 rows[index] = await _set_up(context, rows[index])
-                link_steps.check_target(rows[index])
+                await link_steps.admit(context, rows[index])
             files = await describe.write_files(context, rows)
         except Exception:
             context.ledger.put_allocations(rows)  # free_device gets the results so far

@@ -14,6 +14,7 @@ from dragoman.model.allocations.records import AllocationRow, AttachmentRow, Lin
 from dragoman.model.claims import link_plugins
 from dragoman.reconcile.context import EngineContext
 from dragoman_hookspecs import (
+    AdmitDevice,
     AttachLink,
     Attachment,
     CheckLink,
@@ -48,13 +49,15 @@ async def check_config(context: EngineContext, planned: Planned) -> None:
             )
 
 
-def check_target(row: AllocationRow) -> None:
-    """Refuse a device that needs a link plugin and has turned out to have no link. Raises ``UnusableClaim``."""
+async def admit(context: EngineContext, row: AllocationRow) -> None:
+    """Refuse a device that has turned out not to suit the link plugins. Raises ``UnusableClaim`` or ``DeviceError``."""
     if (named := link_plugins.named(row.parameters)) and not isinstance(row.target, Link):
         raise UnusableClaim(
             f"request {row.key.request} names link plugin {min(named)}, but device {row.key.device} puts no link into "
             f"the pod; remove {link_plugins.KEY}, or list the other requests in that entry of config"
         )
+    if not row.admin_access:
+        await context.hooks.link_plugins.admit(lambda: AdmitDevice(record=context.record(row), manager=row.manager))
 
 
 async def plan(context: EngineContext, row: AllocationRow, attachment: AttachmentRow) -> AttachmentRow:

@@ -1,0 +1,146 @@
+"""Watches policies, and pods, claims and namespaces only while there is one."""
+
+from __future__ import annotations
+
+import threading
+from collections.abc import Callable
+from functools import partial
+from http import HTTPStatus
+from typing import Any, Final
+
+from dragoman_hookspecs import Cluster, Context, NoSettings, RunController, api_path, hookimpl
+from dragoman_kit import controllers
+from dragoman_kit.controllers import Index, Informer, WorkQueue
+from dragoman_policy import _findings
+from dragoman_policy._classes import read_class
+from dragoman_policy._controller.peer_sets import PeerSets
+from dragoman_policy._controller.reports import Reports
+from dragoman_policy._devices import read_devices
+from dragoman_policy._grants import queries_of
+from dragoman_policy._names import PEER_SETS, POLICIES
+from dragoman_policy._peers import DRIVER_LABEL, Shard, read_shard
+from dragoman_policy._pods import read_pod
+from dragoman_policy._policy import Policy, read_policy
+from dragoman_policy._topology import Topology
+
+_VERSIONS: Final = ("v1", "v1beta2", "v1beta1")
+_DEFINITIONS: Final = "/apis/k8s.cni.cncf.io/v1/network-attachment-definitions"
+_BATCH_SECONDS: Final = 0.05
+_REPORT_SECONDS: Final = 1.0
+
+
+class PolicyController:
+    """The controller's hook."""
+
+    def __init__(self, context: Context, settings: NoSettings) -> None:
+        self._context = context
+
+    @hookimpl
+    def run_controller(self, request: RunController) -> None:
+        """Run until stopped. Without the kind, or the right to read it, it waits, and does not affect readiness."""
+        while not request.stopped.is_set():
+            _Reconciler(request.cluster, self._context).wait_for_work(request.stopped)
+            if not request.stopped.is_set():
+                _Reconciler(request.cluster, self._context).run(request.stopped)
+                self._context.report_problems(())
+
+
+class _Reconciler:
+    def __init__(self, cluster: Cluster, context: Context) -> None:
+        driver, logger = context.driver_name, context.logger
+        self._lock = threading.Lock()
+        """Guards the topology."""
+        self._topology = topology = Topology()
+        self._peer_sets = PeerSets(controllers.RepairLimiter(cluster), driver)
+        self._reports = Reports(cluster, context)
+        self._sets = WorkQueue(self._reconcile_set, logger, workers=4)
+        self._checks = WorkQueue(self._check_policy, logger, workers=2)
+        self._by_peers = Index[str, Policy](lambda _, policy: queries_of(policy))
+        self._by_network = Index[str, Policy](lambda _, policy: policy.networks)
+        self._shards = Index[str, Shard](lambda _, shard: [shard.query])
+        self._served = Index[str, frozenset[str]](lambda _, networks: networks)
+        self._by_peers.listeners.append(self._enqueue_set)
+        self._shards.listeners.append(self._enqueue_set)
+        self._served.listeners.append(self._network_changed)
+        informer: Callable[..., Informer[Any]] = partial(
+            Informer,
+            cluster,
+            tolerate={HTTPStatus.NOT_FOUND, HTTPStatus.FORBIDDEN},
+            on_refusal=lambda error: logger.info("waiting for a kind, or for the right to watch it: %s", error),
+        )
+        self._policies: Informer[Policy] = informer(
+            POLICIES,
+            transform=read_policy,
+            indexes=[self._by_peers, self._by_network],
+            on_change=lambda key, *_: self._checks.add(key),
+        )
+        own_sets = api_path(PEER_SETS, labels={DRIVER_LABEL: driver})
+        self._stored = informer(own_sets, transform=read_shard, indexes=[self._shards], optional=True)
+        self._definitions = informer(
+            _DEFINITIONS, transform=bool, on_change=lambda key, *_: self._network_changed(key), optional=True
+        )
+        self._inputs = (
+            informer(*_versions("deviceclasses"), transform=partial(read_class, driver=driver), indexes=[self._served]),
+            informer(
+                "/api/v1/namespaces",
+                transform=lambda body: body["metadata"].get("labels") or {},
+                on_change=partial(self._store, topology.set_namespace),
+            ),
+            informer(
+                *_versions("resourceclaims"),
+                transform=partial(read_devices, driver=driver),
+                on_change=partial(self._store, topology.set_claim),
+            ),
+            informer("/api/v1/pods", transform=read_pod, on_change=partial(self._store, topology.set_pod)),
+        )
+
+    def wait_for_work(self, stopped: threading.Event) -> None:
+        controllers.run(stopped, [self._policies, self._stored], until=self._has_work)
+
+    def run(self, stopped: threading.Event) -> None:
+        informers = [self._policies, self._stored, self._definitions, *self._inputs]
+        controllers.run(stopped, informers, [self._sets, self._checks], until=lambda: not self._has_work())
+
+    def _has_work(self) -> bool:
+        return bool(self._policies.snapshot() or self._stored.snapshot())
+
+    def _store(self, setter: Callable[[str, Any], set[str]], key: str, _old: object, new: object) -> None:
+        with self._lock:
+            changed = setter(key, new)
+        for name in changed:
+            if "/" in name:  # a policy's key
+                self._checks.add(name, after=_REPORT_SECONDS)
+            else:
+                self._enqueue_set(name)
+
+    def _enqueue_set(self, id_: str) -> None:
+        self._sets.add(id_, after=_BATCH_SECONDS)
+
+    def _network_changed(self, network: str) -> None:
+        for policy in self._by_network.get(network):
+            self._checks.add(policy.key, after=_REPORT_SECONDS)
+
+    def _reconcile_set(self, id_: str) -> None:
+        policy = self._by_peers.first(id_)
+        query = queries_of(policy)[id_] if policy else None
+        with self._lock:
+            self._topology.watch(id_, query)
+            members = self._topology.members(query) if query else None
+        self._peer_sets.write(id_, members, {each.index: each.members for each in self._shards.get(id_)})
+
+    def _check_policy(self, key: str) -> None:
+        policy = self._policies.get(key)
+        with self._lock:
+            self._topology.watch(key, policy.subjects if policy else None)
+            findings = list(_findings.of_pods(self._topology.select(policy.subjects))) if policy else []
+        if policy:
+            is_served = all(self._served.first(each) for each in policy.networks)
+            served = policy.networks if is_served else self._served.snapshot()
+            definitions = [each for each in policy.networks if self._definitions.get(each)]
+            findings += _findings.of_policy(policy, served, definitions)
+        if (delay := self._reports.report(key, policy, findings)) is not None:
+            self._checks.add(key, after=delay)
+
+
+def _versions(plural: str) -> list[str]:
+    return [f"/apis/resource.k8s.io/{version}/{plural}" for version in _VERSIONS]

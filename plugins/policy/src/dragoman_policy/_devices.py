@@ -1,0 +1,56 @@
+"""What policy needs to know of a claim's devices. Tenants cannot write the status that this comes from."""
+
+from __future__ import annotations
+
+import contextlib
+from dataclasses import dataclass
+
+from dragoman_hookspecs import JsonObject, merge_parameters, values
+from dragoman_kit.claims import ReportedDevice, reported_devices
+from dragoman_policy import _bypass
+from dragoman_policy._names import PLUGIN_TYPE, networks_of
+from dragoman_policy._peers import canonical
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Device:
+    """A device that is in use.
+
+    ``pod_uid`` is empty if every pod of the claim can open it. ``filtered``: the node's link plugin acts on it.
+    ``bypass`` says how its traffic passes by the rules, if it does.
+    """
+
+    pod_uid: str
+    networks: frozenset[str]
+    interface: str
+    addresses: tuple[str, ...]
+    filtered: bool
+    bypass: str
+
+
+def read_devices(claim: JsonObject, driver: str) -> tuple[Device, ...] | None:
+    """Return the driver's devices that a pod has now, or None."""
+    found = []
+    for each in reported_devices(claim, driver):
+        with contextlib.suppress(KeyError, TypeError, ValueError, AttributeError):
+            if each.pod_uid or not each.data["target"]:
+                found.append(_device(each))
+    return tuple(found) or None
+
+
+def _device(reported: ReportedDevice) -> Device:
+    target, attachment = reported.data["target"] or {}, reported.data.get("attachment") or {}
+    parameters = merge_parameters([*reported.class_parameters, *reported.claim_parameters])
+    return Device(
+        pod_uid=reported.pod_uid,
+        networks=networks_of(reported.device_class, reported.report_as),
+        interface=reported.interface,
+        addresses=tuple(map(canonical, reported.ips)),
+        filtered=any(each["type"] == PLUGIN_TYPE for each in attachment.get("linkPlugins") or ()),
+        bypass=_bypass.of_device(
+            reported.name,
+            has_link="link" in target,
+            companions=[each["kind"] for each in target.get("companions") or ()],
+            parent_rdma=values.BOOLEAN.normalise(parameters.get("parentRdma")) is True,
+        ),
+    )

@@ -1,0 +1,74 @@
+"""What is wrong with a policy, or keeps it from being enforced. Pure."""
+
+from __future__ import annotations
+
+import difflib
+from collections.abc import Collection, Iterable, Iterator
+from dataclasses import dataclass
+from typing import Final
+
+from dragoman_policy._names import FOR_CLASSES, FOR_DEFINITIONS, describe
+from dragoman_policy._pods import PodInfo
+from dragoman_policy._policy import Policy
+from dragoman_policy._topology import Endpoint
+
+INVALID: Final = "PolicyInvalid"
+UNKNOWN_NETWORK: Final = "PolicyNetworkUnknown"
+NOT_SERVED: Final = "PolicyNetworkNotServed"
+BYPASSED: Final = "PolicyNotEnforceable"
+OFF: Final = "PolicyNotEnforced"
+
+ADVICE: Final = {
+    INVALID: "correct the policy; a part with a mistake allows nothing",
+    UNKNOWN_NETWORK: "correct the policy's annotation, or create the network",
+    NOT_SERVED: "see the definition's status, or let Multus's own enforcer filter that network",
+    BYPASSED: "filter that traffic in the switch, or set pluginConfigs.policy.unenforceable to refuse such pods",
+    OFF: "turn enforcement on with the chart value plugins.policy.enforce, and check 'dragoman plugins' on the node",
+}
+
+
+@dataclass(frozen=True, slots=True)
+class Finding:
+    """``message`` is about ``pod`` if that is set, and otherwise about the policy."""
+
+    reason: str
+    message: str
+    pod: PodInfo | None = None
+
+
+def of_policy(policy: Policy, served: Collection[str], definitions: Collection[str]) -> Iterator[Finding]:
+    """Yield the policy's own mistakes. ``served`` are the networks of the classes, ``definitions`` all that exist."""
+    if policy.faults:
+        yield Finding(INVALID, "; ".join(map(str, policy.faults[:5])))
+    elif not policy.networks:
+        yield Finding(UNKNOWN_NETWORK, f"it has no effect without the annotation {FOR_DEFINITIONS} or {FOR_CLASSES}")
+    for network in sorted(each for each in policy.networks if each not in served):
+        if network in definitions:
+            yield Finding(NOT_SERVED, f"Dragoman does not serve {describe(network)}, and filters nothing on it")
+        else:
+            yield Finding(UNKNOWN_NETWORK, f"{describe(network)} does not exist{_guess(network, served)}")
+
+
+def _guess(network: str, served: Collection[str]) -> str:
+    def name(each: str) -> str:
+        return each.rpartition("/" if "/" in each else ":")[2]
+
+    # A definition comes after its generated class, so it wins among equal names.
+    by_name = {name(each): each for each in sorted(served, key=lambda each: ("/" in each, each))}
+    if not (close := difflib.get_close_matches(name(network), by_name, n=1, cutoff=0.8)):
+        return ""
+    found = by_name[close[0]]
+    other_kind = "" if ("/" in found) == ("/" in network) else FOR_DEFINITIONS if "/" in found else FOR_CLASSES
+    return f"; did you mean {describe(found)}{f', which goes into the annotation {other_kind}' if other_kind else ''}?"
+
+
+def of_pods(selected: Iterable[Endpoint]) -> Iterator[Finding]:
+    """Yield why the rules do not bind these endpoints. Links from Multus are left to its own enforcer."""
+    for each in selected:
+        if each.device is None:
+            continue
+        if bypass := each.device.bypass or each.pod.bypass:
+            yield Finding(BYPASSED, bypass, each.pod)
+        if not (each.device.filtered or each.device.bypass):
+            message = f"its link {each.interface} is open, because the link plugin policy is off on {each.pod.node}"
+            yield Finding(OFF, message, each.pod)

@@ -1,0 +1,134 @@
+"""What the policies allow on one link, in the terms that both the kernel's rules and ``policy check`` use. Pure."""
+
+from __future__ import annotations
+
+import ipaddress
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+
+from dragoman_kit.labels import LabelSelector
+from dragoman_policy import _spec
+from dragoman_policy._peers import PodQuery, PortName
+from dragoman_policy._pods import PodInfo
+from dragoman_policy._policy import Direction, Policy, Rule
+
+Span = tuple[int, int]
+"""The first and the last of some consecutive addresses or ports."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Grant:
+    """Allows a connection that meets all of its conditions; None is no condition.
+
+    The far end's address must be in ``blocks`` of its IP version, and in the answer to ``peers``. If that query has a
+    port, the destination port must be the one of that answer.
+    """
+
+    policy: str
+    rule: int
+    blocks: Mapping[int, tuple[Span, ...]] | None = None
+    peers: PodQuery | None = None
+    protocol: str | None = None
+    ports: tuple[Span, ...] | None = None
+
+
+Grants = Mapping[Direction, Sequence[Grant]]
+"""Has the directions in which a link is isolated."""
+
+
+def selecting(policies: Iterable[Policy], pod: PodInfo, networks: frozenset[str]) -> list[Policy]:
+    """Return the policies that select a pod's link on these networks, by name."""
+    found = (each for each in policies if each.namespace == pod.namespace and each.networks & networks)
+    return sorted((each for each in found if each.selector.matches(pod.labels)), key=lambda each: each.name)
+
+
+def grants_of(policies: Iterable[Policy], pod: PodInfo) -> Grants:
+    """Return what the policies that select a link allow."""
+    found: dict[Direction, list[Grant]] = {}
+    for policy in policies:
+        for direction, rules in policy.rules.items():
+            grants = found.setdefault(direction, [])
+            grants += (each for rule in rules for each in _grants(policy, direction, rule, pod))
+    return found
+
+
+def queries_of(policy: Policy) -> dict[str, PodQuery]:
+    """Return, by id, every query that the policy's grants have for any pod."""
+    found: dict[str, PodQuery] = {}
+    for direction, rules in policy.rules.items():
+        for rule in rules:
+            grants = [*_peer_grants(policy, rule), *_named_egress(policy, direction, rule)]
+            found |= {each.peers.id: each.peers for each in grants if each.peers}
+    return found
+
+
+def _grants(policy: Policy, direction: Direction, rule: Rule, pod: PodInfo) -> Iterator[Grant]:
+    ports = _ports(rule.ports, pod if direction is Direction.INGRESS else None)
+    for grant in _peer_grants(policy, rule):
+        if not rule.ports:
+            yield grant
+        yield from (replace(grant, protocol=protocol, ports=spans) for protocol, spans in ports.items())
+    yield from _named_egress(policy, direction, rule)
+
+
+def _peer_grants(policy: Policy, rule: Rule) -> Iterator[Grant]:
+    grant = Grant(policy=policy.name, rule=rule.index)
+    if not rule.peers:
+        yield grant
+    if blocks := [each.ip_block for each in rule.peers if each.ip_block]:
+        yield replace(grant, blocks=_addresses(blocks))
+    for peer in rule.peers:
+        if not peer.ip_block:
+            query = PodQuery(networks=policy.networks, pods=peer.pod_selector or LabelSelector())
+            if peer.namespace_selector is None:
+                yield replace(grant, peers=replace(query, namespace=policy.namespace))
+            else:
+                yield replace(grant, peers=replace(query, namespaces=peer.namespace_selector))
+
+
+def _named_egress(policy: Policy, direction: Direction, rule: Rule) -> Iterator[Grant]:
+    """A port name is the destination's, so each peer is narrowed to the pods that have it."""
+    names = [PortName(each.port, each.protocol) for each in rule.ports if isinstance(each.port, str)]
+    for name in dict.fromkeys(names) if direction is Direction.EGRESS else ():
+        for grant in _peer_grants(policy, rule):
+            query = replace(grant.peers or PodQuery(networks=policy.networks), port=name)
+            yield replace(grant, peers=query, protocol=name.protocol)
+
+
+def _ports(ports: Iterable[_spec.Port], destination: PodInfo | None) -> dict[str, tuple[Span, ...]]:
+    found: dict[str, list[Span]] = {}
+    for each in ports:
+        spans = found.setdefault(each.protocol, [])
+        if each.port is None:
+            spans.append((0, _spec.MAX_PORT))
+        elif isinstance(each.port, int):
+            spans.append((each.port, each.end_port or each.port))
+        elif destination:
+            spans += ((number, number) for number in destination.port_numbers(PortName(each.port, each.protocol)))
+    return {protocol: _merged(spans) for protocol, spans in found.items() if spans}
+
+
+def _addresses(blocks: Iterable[_spec.IpBlock]) -> dict[int, tuple[Span, ...]]:
+    found: dict[int, list[Span]] = {}
+    for block in blocks:
+        outer, excepted = block.networks
+        spans, (start, end) = found.setdefault(outer.version, []), _span(outer)
+        for first, last in _merged(map(_span, excepted)):
+            spans.append((start, first - 1))
+            start = last + 1
+        spans.append((start, end))
+    return {version: merged for version, spans in found.items() if (merged := _merged(spans))}
+
+
+def _span(network: ipaddress.IPv4Network | ipaddress.IPv6Network) -> Span:
+    return int(network.network_address), int(network.broadcast_address)
+
+
+def _merged(spans: Iterable[Span]) -> tuple[Span, ...]:
+    merged: list[Span] = []
+    for first, last in sorted(each for each in spans if each[0] <= each[1]):
+        if merged and first <= merged[-1][1] + 1:
+            merged[-1] = (merged[-1][0], max(last, merged[-1][1]))
+        else:
+            merged.append((first, last))
+    return tuple(merged)

@@ -1,0 +1,34 @@
+"""API paths, annotations, and the names of networks."""
+
+from __future__ import annotations
+
+from typing import Final
+
+PLUGIN_TYPE: Final = "policy"
+
+API_VERSION: Final = "k8s.cni.cncf.io/v1beta1"
+KIND: Final = "MultiNetworkPolicy"
+POLICIES: Final = f"/apis/{API_VERSION}/multi-networkpolicies"
+PEER_SETS: Final = "/apis/dragoman.dev/v1alpha1/peersets"
+
+FOR_DEFINITIONS: Final = "k8s.v1.cni.cncf.io/policy-for"
+FOR_CLASSES: Final = "dragoman.dev/policy-for-class"
+"""An annotation of its own, which other enforcers do not read."""
+
+_CLASS: Final = "class:"
+
+
+def class_network(device_class: str) -> str:
+    """Return the name of a class's network. That of a definition is ``namespace/name``."""
+    return f"{_CLASS}{device_class}"
+
+
+def networks_of(device_class: str, report_as: str) -> frozenset[str]:
+    """Return the names under which a policy can mean a device: its class, and the definition that the class reports."""
+    return frozenset({class_network(device_class), *([report_as] if "/" in report_as else ())})
+
+
+def describe(network: str) -> str:
+    """Return a network's name for a message."""
+    is_class = "/" not in network
+    return f"DeviceClass {network.removeprefix(_CLASS)}" if is_class else f"NetworkAttachmentDefinition {network}"

@@ -1,0 +1,79 @@
+"""The answers to the queries that this node's links use, from one watch that selects only those."""
+
+from __future__ import annotations
+
+import threading
+from collections.abc import Callable, Set
+from typing import NamedTuple
+from urllib.parse import urlencode
+
+from dragoman_hookspecs import Context
+from dragoman_kit.controllers import Index, Informer
+from dragoman_policy._names import PEER_SETS
+from dragoman_policy._node.policies import REFUSALS
+from dragoman_policy._peers import DRIVER_LABEL, QUERY_LABEL, Member, Shard, read_shard
+
+
+class _Watch(NamedTuple):
+    queries: Set[str]
+    informer: Informer[Shard]
+    shards: Index[str, Shard]
+    answers: dict[str, tuple[list[Shard], frozenset[Member]]]
+    """So that all links share one object for an answer."""
+
+
+class Peers:
+    """Calls ``changed(query id)`` when an answer may have changed. Only ``get`` and ``stop`` are thread-safe."""
+
+    def __init__(self, context: Context, changed: Callable[[str], object]) -> None:
+        self._context = context
+        self._changed = changed
+        self._watch: _Watch | None = None
+        self._stopped = threading.Event()
+
+    def get(self, query: str) -> frozenset[Member] | None:
+        """Return a query's members, or None if they are not known."""
+        if (watch := self._watch) is None:
+            return None
+        shards = watch.shards.get(query)
+        if not any(each.index == 0 for each in shards):
+            return None
+        if (known := watch.answers.get(query)) is None or known[0] != shards:
+            known = watch.answers[query] = shards, frozenset[Member]().union(*(each.members for each in shards))
+        return known[1]
+
+    def follow(self, queries: Set[str]) -> None:
+        """Watch these instead. The previous watch serves until the new one has its list, which this waits for."""
+        previous = self._watch
+        if queries == (previous.queries if previous else set()):
+            return
+        self._watch = self._listed(queries) if queries else None
+        if previous:
+            previous.informer.stop()
+        if self._stopped.is_set():
+            self.stop()
+        for each in queries:
+            self._changed(each)
+
+    def stop(self) -> None:
+        """End the watch, also one that ``follow`` is waiting for."""
+        self._stopped.set()
+        if self._watch:
+            self._watch.informer.stop()
+
+    def _listed(self, queries: Set[str]) -> _Watch:
+        selector = f"{DRIVER_LABEL}={self._context.driver_name},{QUERY_LABEL} in ({','.join(sorted(queries))})"
+        shards = Index[str, Shard](lambda _, shard: [shard.query])
+        shards.listeners.append(self._changed)
+        informer = Informer(
+            self._context.cluster,
+            f"{PEER_SETS}?{urlencode({'labelSelector': selector})}",
+            transform=read_shard,
+            indexes=[shards],
+            tolerate=REFUSALS,
+            on_refusal=lambda error: self._context.logger.warning("cannot watch the peers of policies: %s", error),
+        )
+        informer.start()
+        while not informer.wait(0.25) and not self._stopped.is_set():
+            pass
+        return _Watch(queries, informer, shards, {})

@@ -1,0 +1,141 @@
+"""The hooks of the link plugin."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+
+from prometheus_client import generate_latest
+from prometheus_client.metrics_core import CounterMetricFamily, Metric
+
+from dragoman_hookspecs import (
+    AdmitDevice,
+    AttachLink,
+    AttachPending,
+    Context,
+    DetachLink,
+    DeviceError,
+    JsonObject,
+    Link,
+    Record,
+    SweepLinks,
+    VerifyLinks,
+    api_path,
+    hookimpl,
+)
+from dragoman_policy import _bypass
+from dragoman_policy._grants import selecting
+from dragoman_policy._names import KIND
+from dragoman_policy._node.enforcer import Enforcer, networks_of_record
+from dragoman_policy._pods import PodInfo, read_pod
+from dragoman_policy._policy import Policy
+from dragoman_policy._settings import PolicySettings
+
+
+class PolicyPlugin:
+    """The steps do what must be done before a link enters or after it has left. ``Enforcer`` does the rest."""
+
+    def __init__(self, context: Context, settings: PolicySettings) -> None:
+        self._context = context
+        self._settings = settings
+        self._enforcer: Enforcer
+
+    @hookimpl
+    def start(self) -> None:
+        """Watch policies at once where they are expected. Otherwise a node without devices makes no request."""
+        self._enforcer = Enforcer(self._context, self._settings)
+        self._context.metrics(lambda: generate_latest(self).decode())
+        if self._settings.required or self._enforcer.policies.has_stored:
+            self._enforcer.activate()
+
+    @hookimpl
+    def stop(self) -> None:
+        """End the watches. The rules stay."""
+        self._enforcer.stop()
+
+    @hookimpl
+    def admit_device(self, request: AdmitDevice) -> None:
+        """Refuse a device whose traffic no rule can filter, if the settings say so."""
+        self._enforcer.activate()
+        if self._settings.unenforceable == "refuse" and _bypass_of(request.record):
+            policies, allocation = self._policies(request.record), request.record.allocation
+            pods = self._read_pods(allocation.claim_namespace) if policies else ()
+            _refuse(request.record, policies, (each for each in pods if allocation.claim_name in each.claims))
+
+    @hookimpl
+    def plan_link(self, request: AttachLink) -> JsonObject:
+        """Wait for a list of policies, and refuse a pod that could get past its rules, if the settings say so."""
+        link = request.link
+        policies = self._policies(link.record)
+        # A link that is already in its pod is better off with rules than without.
+        if policies and self._settings.unenforceable == "refuse" and link.record.attached is None:
+            pods = self._read_pods(link.pod.namespace, link.pod.name)
+            _refuse(link.record, policies, (each for each in pods if each.uid == link.pod.uid))
+        return {}
+
+    @hookimpl
+    def before_attach(self, request: AttachLink) -> None:
+        """Load the rules, which match the name that the link will have."""
+        self._enforcer.enforce(request.link)
+
+    @hookimpl
+    def after_detach(self, request: DetachLink) -> None:
+        """Remove the rules."""
+        self._enforcer.release(request.link, request.netns)
+
+    @hookimpl
+    def verify_links(self, request: VerifyLinks) -> list[str]:
+        """Report rules that were removed or changed, or cannot be updated."""
+        return [self._enforcer.verify(each) for each in request.links]
+
+    @hookimpl
+    def sweep_links(self, request: SweepLinks) -> None:
+        """Forget the links that ended without their steps."""
+        self._enforcer.sweep(request.links)
+
+    def collect(self) -> Iterator[Metric]:
+        """Yield the metrics, for Prometheus's client."""
+        dropped = CounterMetricFamily(
+            "dragoman_policy_dropped_packets",
+            "Packets that a network policy has dropped on a pod's link.",
+            labels=("namespace", "pod", "interface", "direction"),
+        )
+        for link, counters in self._enforcer.dropped():
+            for direction, packets in counters.items():
+                dropped.add_metric((link.pod.namespace, link.pod.name, link.interface, direction), packets)
+        yield dropped
+
+    def _policies(self, record: Record) -> list[Policy]:
+        """Return those for a device's network in its namespace. Raises ``AttachPending``."""
+        self._enforcer.activate()
+        self._enforcer.policies.wait()
+        if (policies := self._enforcer.policies.of(record.allocation.claim_namespace)) is None:
+            problem = self._enforcer.policies.problem()
+            reason = f"{problem.message}; {problem.advice}" if problem else "it waits for the API server"
+            raise AttachPending(f"this node has never had the list of {KIND} objects: {reason}")
+        return [each for each in policies if each.networks & networks_of_record(record)]
+
+    def _read_pods(self, namespace: str, name: str = "") -> list[PodInfo]:
+        fields = {"spec.nodeName": self._context.node_name} | ({"metadata.name": name} if name else {})
+        bodies = self._context.cluster.list(api_path("/api/v1/namespaces", namespace, "pods", fields=fields))
+        return list(filter(None, map(read_pod, bodies)))
+
+
+def _bypass_of(record: Record) -> str:
+    target = record.prepared.target if record.prepared else None
+    return _bypass.of_device(
+        record.allocation.device.name,
+        has_link=isinstance(target, Link),
+        companions=[each.kind for each in target.companions] if isinstance(target, Link) else (),
+        parent_rdma=getattr(record.allocation.parameters.own, "parent_rdma", False),
+    )
+
+
+def _refuse(record: Record, policies: list[Policy], pods: Iterable[PodInfo]) -> None:
+    for pod in pods:
+        if (bypass := _bypass_of(record) or pod.bypass) and (
+            found := selecting(policies, pod, networks_of_record(record))
+        ):
+            raise DeviceError(
+                f"{KIND} {found[0].name} selects pod {pod.name}, but {bypass}; this cluster refuses such pods, so "
+                "change the pod, or leave it out of the policy"
+            )

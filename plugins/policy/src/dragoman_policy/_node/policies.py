@@ -1,0 +1,141 @@
+"""The node's list of all policies: from the API server, or else the last complete one from disk."""
+
+from __future__ import annotations
+
+import json
+import time
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass
+from functools import cached_property
+from http import HTTPStatus
+from typing import Final
+
+from dragoman_hookspecs import ApiRefused, Context, DragomanError, JsonObject, Problem
+from dragoman_kit import files
+from dragoman_kit.controllers import Informer
+from dragoman_policy._names import API_VERSION, KIND, POLICIES
+from dragoman_policy._policy import Policy, read_policy, trimmed
+
+REFUSALS: Final = frozenset(
+    {HTTPStatus.UNAUTHORIZED, HTTPStatus.FORBIDDEN, HTTPStatus.NOT_FOUND, HTTPStatus.METHOD_NOT_ALLOWED}
+)
+_FRESH_SECONDS: Final = 2.0
+"""How long after its start the watch is waited for, because the list on disk may be from before a long downtime."""
+
+
+@dataclass(frozen=True)
+class _Entry:
+    """A policy as text. Only those of namespaces with pods on this node are ever decoded."""
+
+    namespace: str
+    text: str
+
+    @classmethod
+    def of(cls, body: JsonObject) -> _Entry:
+        return cls(body["metadata"]["namespace"], json.dumps(trimmed(body), separators=(",", ":")))
+
+    @cached_property
+    def policy(self) -> Policy:
+        return read_policy(json.loads(self.text))
+
+
+class Policies:
+    """Calls ``changed(namespace)`` after each change, with None if it may concern any namespace. Thread-safe."""
+
+    def __init__(self, context: Context, changed: Callable[[str | None], object], *, required: bool) -> None:
+        self._context = context
+        self._changed = changed
+        self._required = required
+        self._path = context.state_dir / "policies.json"
+        self._stored = self._read()
+        self._is_served = True
+        self._fresh_by = 0.0
+        self._informer = Informer(
+            context.cluster,
+            POLICIES,
+            transform=_Entry.of,
+            on_change=lambda key, *_: changed(key.partition("/")[0]),
+            tolerate=REFUSALS,
+            on_refusal=self._refused,
+            optional=True,
+        )
+
+    @property
+    def has_stored(self) -> bool:
+        """Whether the list on disk has a policy."""
+        return bool(self._stored)
+
+    @property
+    def is_current(self) -> bool:
+        """Whether the API server has answered since the start."""
+        return self._informer.synced or self._informer.refusal is not None
+
+    def start(self) -> None:
+        """Watch in the background."""
+        self._fresh_by = time.monotonic() + _FRESH_SECONDS
+        self._informer.start()
+
+    def stop(self) -> None:
+        """End the watch."""
+        self._informer.stop()
+
+    def wait(self) -> None:
+        """Give the watch a moment for its first list."""
+        if self._informer.error is None:
+            try:
+                self._informer.wait(max(0.0, self._fresh_by - time.monotonic()))
+            except DragomanError as error:
+                self._context.logger.warning("cannot watch %s objects: %s", KIND, error)
+
+    def of(self, namespace: str) -> list[Policy] | None:
+        """Return a namespace's policies, or None if the node has never had a list."""
+        entries = self._entries()
+        if entries is None:
+            refusal = self._informer.refusal
+            return [] if refusal and refusal.status == HTTPStatus.FORBIDDEN and not self._required else None
+        return [each.policy for each in entries.values() if each.namespace == namespace]
+
+    def save(self) -> None:
+        """Write the list to disk if it has changed. Raises ``DragomanError``."""
+        if (entries := self._entries()) is not None and entries != self._stored:
+            try:
+                files.write_atomic(self._path, f"[{','.join(each.text for each in entries.values())}]".encode())
+            except OSError as error:
+                raise DragomanError(f"cannot store the list of policies: {error}") from error
+            self._stored = entries
+
+    def problem(self) -> Problem | None:
+        """Return why the list is not kept up to date, unless that is an outage of the API server."""
+        if not (error := self._informer.error or (self._is_served and self._informer.refusal)):
+            return None
+        result = "it keeps its last list" if self._entries() is not None else "it enforces none"
+        result = "pods with extra links wait" if self.of("") is None else result
+        return Problem(
+            reason="PoliciesUnreadable",
+            message=f"the agent cannot watch {KIND} objects, so {result}: {error}",
+            advice="grant it the rights of agent-access.yaml, or set pluginConfigs.policy.enabled to false",
+        )
+
+    def _entries(self) -> Mapping[str, _Entry] | None:
+        if self._informer.refusal and not self._is_served:
+            return {}
+        return self._informer.snapshot() if self._informer.synced else self._stored
+
+    def _refused(self, refusal: ApiRefused) -> None:
+        self._is_served = refusal.status != HTTPStatus.NOT_FOUND
+        if refusal.status == HTTPStatus.FORBIDDEN:  # also the answer for a kind that does not exist
+            try:
+                self._context.cluster.get(f"/apis/{API_VERSION}")
+            except DragomanError as error:
+                self._is_served = not (isinstance(error, ApiRefused) and error.status == HTTPStatus.NOT_FOUND)
+        self._changed(None)
+
+    def _read(self) -> Mapping[str, _Entry] | None:
+        try:
+            bodies = json.loads(self._path.read_bytes())
+            return {"{namespace}/{name}".format(**each["metadata"]): _Entry.of(each) for each in bodies}
+        except FileNotFoundError:
+            return None
+        except (OSError, ValueError, KeyError, TypeError) as error:
+            self._context.logger.warning("%s cannot be read, and is replaced by the next list: %s", self._path, error)
+            return None

@@ -1,0 +1,31 @@
+"""The descriptors. Every ``dragoman`` command imports them, so an implementation is imported when it is created."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from pkgutil import resolve_name
+
+from dragoman_hookspecs import Context, Controller, LinkPlugin
+from dragoman_policy._names import PLUGIN_TYPE
+from dragoman_policy._settings import PolicySettings
+
+
+def _lazy(name: str) -> Callable[[Context, object], object]:
+    def create(context: Context, settings: object) -> object:
+        return resolve_name(f"dragoman_policy.{name}")(context, settings)
+
+    return create
+
+
+link_plugin = LinkPlugin(
+    type=PLUGIN_TYPE,
+    settings_key="policy",
+    settings=PolicySettings,
+    create=_lazy("_node.plugin:PolicyPlugin"),
+    all_links=True,
+    order=-100,  # first in and last out, so that no other plugin's step sends or receives unfiltered
+    concurrent=4,
+)
+# A section of its own, because it reports the selected pods while the link plugin is turned off.
+controller = Controller(settings_key="policyController", create=_lazy("_controller.loop:PolicyController"))
+plugin = (link_plugin, controller)

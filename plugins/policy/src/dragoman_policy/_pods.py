@@ -1,0 +1,103 @@
+"""What policy needs to know of a pod."""
+
+from __future__ import annotations
+
+import contextlib
+import json
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass, field
+from typing import Final, NamedTuple
+
+from dragoman_hookspecs import JsonObject
+from dragoman_policy import _bypass
+from dragoman_policy._peers import PortName, canonical
+
+_NETWORKS: Final = "k8s.v1.cni.cncf.io/networks"
+_STATUS: Final = "k8s.v1.cni.cncf.io/network-status"
+_CONVERTED: Final = "multus"
+"""The claim that stands for Multus's annotation. Unlike a label, it cannot be removed."""
+
+
+class ContainerPort(NamedTuple):
+    """A port that has a name."""
+
+    name: str
+    protocol: str
+    number: int
+
+
+class MultusLink(NamedTuple):
+    """A link that Multus has given the pod."""
+
+    network: str
+    interface: str
+    addresses: tuple[str, ...]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PodInfo:
+    """``claims`` are names of ResourceClaims. ``bypass`` says how the pod can get past its rules, if it can."""
+
+    namespace: str
+    name: str
+    uid: str
+    labels: Mapping[str, str] = field(default_factory=dict)
+    node: str = ""
+    ports: tuple[ContainerPort, ...] = ()
+    claims: tuple[str, ...] = ()
+    multus_links: tuple[MultusLink, ...] = ()
+    bypass: str = ""
+
+    @property
+    def key(self) -> str:
+        """``namespace/name``."""
+        return f"{self.namespace}/{self.name}"
+
+    def port_numbers(self, port: PortName) -> list[int]:
+        """Return the numbers of a port name. Each container can have its own."""
+        return [each.number for each in self.ports if (each.name, each.protocol) == port]
+
+
+def read_pod(body: JsonObject) -> PodInfo | None:
+    """Return None for a pod that has ended, or has no extra network."""
+    metadata, spec, status = body["metadata"], body.get("spec") or {}, body.get("status") or {}
+    if status.get("phase") in ("Succeeded", "Failed"):
+        return None
+    references = [*(spec.get("resourceClaims") or ()), *(status.get("resourceClaimStatuses") or ())]
+    references.append(status.get("extendedResourceClaimStatus") or {})
+    claims = tuple(name for each in references if (name := each.get("resourceClaimName")))
+    namespace, annotations = metadata.get("namespace") or "default", metadata.get("annotations") or {}
+    of_multus = _NETWORKS in annotations and all(each.get("name") != _CONVERTED for each in references)
+    links = tuple(_multus_links(annotations.get(_STATUS, "[]"), namespace)) if of_multus else ()
+    if not (claims or links):
+        return None
+    sidecars = [each for each in spec.get("initContainers") or () if each.get("restartPolicy") == "Always"]
+    ports = [port for each in (*(spec.get("containers") or ()), *sidecars) for port in each.get("ports") or ()]
+    return PodInfo(
+        namespace=namespace,
+        name=metadata["name"],
+        uid=metadata.get("uid", ""),
+        labels=metadata.get("labels") or {},
+        node=spec.get("nodeName", ""),
+        ports=tuple(
+            ContainerPort(each["name"], each.get("protocol") or "TCP", each["containerPort"])
+            for each in ports
+            if each.get("name")
+        ),
+        claims=claims,
+        multus_links=links,
+        bypass=_bypass.of_pod(body),
+    )
+
+
+def _multus_links(text: str, namespace: str) -> Iterator[MultusLink]:
+    """The pod's owner can write anything here."""
+    try:
+        entries = json.loads(text)
+    except (ValueError, RecursionError):
+        return
+    for entry in entries if isinstance(entries, list) else ():
+        with contextlib.suppress(KeyError, TypeError, ValueError, AttributeError):
+            if not entry.get("default"):
+                name = entry["name"] if entry["name"].count("/") else f"{namespace}/{entry['name']}"
+                yield MultusLink(name, str(entry.get("interface", "")), tuple(map(canonical, entry.get("ips") or ())))

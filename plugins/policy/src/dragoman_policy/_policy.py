@@ -1,0 +1,158 @@
+"""A MultiNetworkPolicy as it is enforced. The API server checks little of it, so a mistake must not open a pod."""
+
+from __future__ import annotations
+
+import contextlib
+import enum
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass
+from typing import Any
+
+from dragoman_hookspecs import Fault, InvalidConfig, JsonObject, rules
+from dragoman_kit import schema
+from dragoman_kit.labels import LabelSelector
+from dragoman_policy import _spec
+from dragoman_policy._names import FOR_CLASSES, FOR_DEFINITIONS, class_network
+from dragoman_policy._peers import PodQuery
+
+_ANNOTATIONS = (FOR_DEFINITIONS, FOR_CLASSES)
+
+
+class Direction(enum.StrEnum):
+    """Who opens the connection: a peer, or the selected pod."""
+
+    INGRESS = "ingress"
+    EGRESS = "egress"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Rule:
+    """One valid entry of ``ingress`` or ``egress``, at ``index``. No peers, or no ports, means all."""
+
+    index: int
+    peers: tuple[_spec.Peer, ...]
+    ports: tuple[_spec.Port, ...]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Policy:
+    """``rules`` has the directions that the policy isolates.
+
+    ``faults`` are its mistakes. A rule with one allows nothing. After one in the rest of the spec, the policy isolates
+    every pod that it may have meant, and allows nothing.
+    """
+
+    namespace: str
+    name: str
+    uid: str
+    networks: frozenset[str]
+    selector: LabelSelector
+    rules: Mapping[Direction, tuple[Rule, ...]]
+    faults: tuple[Fault, ...] = ()
+
+    @property
+    def key(self) -> str:
+        """``namespace/name``."""
+        return f"{self.namespace}/{self.name}"
+
+    @property
+    def subjects(self) -> PodQuery:
+        """The pods that it selects."""
+        return PodQuery(networks=self.networks, namespace=self.namespace, pods=self.selector)
+
+
+def trimmed(body: JsonObject) -> JsonObject:
+    """Return the parts of an object that ``read_policy`` reads."""
+    metadata = _object(body.get("metadata"))
+    annotations = _object(metadata.get("annotations"))
+    kept: JsonObject = {key: metadata[key] for key in ("namespace", "name", "uid") if key in metadata}
+    kept["annotations"] = {key: annotations[key] for key in _ANNOTATIONS if key in annotations}
+    return {"metadata": kept, "spec": body.get("spec")}
+
+
+def read_policy(body: JsonObject) -> Policy:
+    """Read any object, valid or not."""
+    metadata, faults = _object(body.get("metadata")), list[Fault]()
+    namespace = str(metadata.get("namespace") or "default")
+    networks = frozenset(_networks(_object(metadata.get("annotations")), namespace, faults))
+    data = _without_nulls({} if body.get("spec") is None else body["spec"])
+    try:
+        spec = schema.decode(_spec.Spec, data, "spec")
+    except InvalidConfig as error:
+        faults += error.faults
+        spec = _closed(_object(data))
+    types = {Direction(each.lower()) for each in spec.policy_types}
+    types = types or {Direction.INGRESS, *([Direction.EGRESS] if spec.egress else ())}
+    found = {each: tuple(_rules(each, spec, faults)) for each in Direction}
+    return Policy(
+        namespace=namespace,
+        name=str(metadata.get("name", "")),
+        uid=str(metadata.get("uid", "")),
+        networks=networks,
+        selector=spec.pod_selector,
+        rules={each: found[each] for each in Direction if each in types},
+        faults=tuple(faults),
+    )
+
+
+def _closed(data: JsonObject) -> _spec.Spec:
+    """Return a spec without rules that selects at least the pods, and isolates at least the directions, of ``data``."""
+    selector, labels = LabelSelector(), {"matchLabels": _object(data.get("podSelector")).get("matchLabels", {})}
+    for attempt in (labels, data.get("podSelector", {})):
+        with contextlib.suppress(InvalidConfig):
+            selector = schema.decode(LabelSelector, attempt)
+    types = data.get("policyTypes") or ["Ingress", *(["Egress"] if data.get("egress") else ())]
+    try:
+        return _spec.Spec(
+            pod_selector=selector, policy_types=schema.decode(_spec.Spec, {"policyTypes": types}).policy_types
+        )
+    except InvalidConfig:
+        return _spec.Spec(pod_selector=selector, policy_types=("Ingress", "Egress"))
+
+
+def _rules(direction: Direction, spec: _spec.Spec, faults: list[Fault]) -> Iterator[Rule]:
+    for index, entry in enumerate(spec.ingress if direction is Direction.INGRESS else spec.egress):
+        path = f"spec.{direction}[{index}]"
+        try:
+            if direction is Direction.INGRESS:
+                ingress = schema.decode(_spec.IngressRule, entry, path)
+                yield Rule(index=index, peers=ingress.from_, ports=ingress.ports)
+            else:
+                egress = schema.decode(_spec.EgressRule, entry, path)
+                yield Rule(index=index, peers=egress.to, ports=egress.ports)
+        except InvalidConfig as error:
+            faults += error.faults
+
+
+def _networks(annotations: JsonObject, namespace: str, faults: list[Fault]) -> Iterator[str]:
+    for key in _ANNOTATIONS:
+        path, text = schema.dotted(("metadata", "annotations", key)), annotations.get(key) or ""
+        if not isinstance(text, str):
+            faults.append(Fault(path, 'must be text, with commas between the names, such as "storage,backup"'))
+            continue
+        for entry in filter(None, map(str.strip, text.split(","))):
+            if key == FOR_CLASSES and not rules.dns_subdomain(entry):
+                yield class_network(entry)
+            elif key == FOR_DEFINITIONS and (definition := _definition(entry, namespace)):
+                yield definition
+            else:
+                form = "a DeviceClass's name" if key == FOR_CLASSES else "a definition's name or namespace/name"
+                faults.append(Fault(path, f"{entry[:64]!r} is not {form}"))
+
+
+def _definition(entry: str, own_namespace: str) -> str:
+    namespace, slash, name = map(str.strip, entry.rpartition("/"))
+    if rules.dns_subdomain(name) or (slash and rules.dns_label(namespace)):
+        return ""
+    return f"{namespace or own_namespace}/{name}"
+
+
+def _object(value: object) -> JsonObject:
+    return value if isinstance(value, dict) else {}
+
+
+def _without_nulls(value: Any, depth: int = 12) -> Any:
+    """The API server drops them. No valid spec is deeper than ``depth``."""
+    if depth and isinstance(value, dict):
+        return {key: _without_nulls(each, depth - 1) for key, each in value.items() if each is not None}
+    return [_without_nulls(each, depth - 1) for each in value] if depth and isinstance(value, list) else value

@@ -1,0 +1,22 @@
+"""What ``dragoman sandbox`` needs in place of the chart. The entry point group is ``dragoman.sandbox``."""
+
+from __future__ import annotations
+
+from dragoman_hookspecs import JsonObject
+
+KINDS = (
+    {
+        "group": "k8s.cni.cncf.io",
+        "version": "v1beta1",
+        "kind": "MultiNetworkPolicy",
+        "plural": "multi-networkpolicies",
+        "short_names": ("policies", "policy", "multi-policy"),
+    },
+    {"group": "dragoman.dev", "version": "v1alpha1", "kind": "PeerSet", "plural": "peersets", "namespaced": False},
+)
+SETTINGS: JsonObject = {}
+
+
+def admit_pod(pod: JsonObject, settings: JsonObject) -> JsonObject:
+    """Return the pod unchanged."""
+    return pod

@@ -1,0 +1,20 @@
+"""The settings of the link plugin."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field
+from typing import Literal
+
+from dragoman_hookspecs import HOST_ONLY
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PolicySettings:
+    """Enforcement of MultiNetworkPolicy on the node."""
+
+    unenforceable: Literal["report", "refuse"] = "report"
+    """What happens to a selected pod that can bypass its rules, such as one with vfio, RDMA or `NET_ADMIN`."""
+    required: bool = False
+    """Hold pods back while the agent has no list of policies and may not read them. Otherwise they start open then."""
+    nft: str = field(default="nft", metadata=HOST_ONLY)
+    """The name or path of nftables' program."""
