@@ -88,9 +88,9 @@ def test_the_id_of_a_query_does_not_depend_on_how_it_is_written():
     assert ids({"matchLabels": {"app": "web"}}) != ids({"matchExpressions": [expression | {"operator": "NotIn"}]})
 
 
-KEYS = st.sampled_from(
-    ["podSelector", "namespaceSelector", "ipBlock", "cidr", "except", "ports", "port", "endPort", "protocol", "from", "to", "ingress", "egress", "policyTypes", "matchLabels", "matchExpressions", "key", "operator", "values"]
-)
+WORDS = """podSelector namespaceSelector ipBlock cidr except ports port endPort protocol from to ingress egress
+    policyTypes matchLabels matchExpressions key operator values"""
+KEYS = st.sampled_from(WORDS.split())
 LEAVES = st.none() | st.booleans() | st.integers() | st.text(max_size=4) | st.sampled_from(["Egress", "::/0", "In"])
 JSON = st.recursive(LEAVES, lambda inner: st.lists(inner, max_size=3) | st.dictionaries(KEYS, inner, max_size=3))
 
