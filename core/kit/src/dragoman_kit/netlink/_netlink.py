@@ -169,6 +169,10 @@ class Netlink(_rtnl.Rtnl):
         """Add a neighbour, or change the one that exists."""
         self.request(wire.NEIGHBOUR, _RTM_NEIGHBOUR, entry, _REPLACE)
 
+    def delete_neighbour(self, entry: Entry) -> None:
+        """Delete a neighbour."""
+        self.request(wire.NEIGHBOUR, _RTM_NEIGHBOUR + 1, entry)
+
     def _routes(self, wanted: Entry, where: Prefilter) -> list[Entry]:
         return _nexthops.expanded(self, self._entries(wire.ROUTE, _RTM_ROUTE, wanted, where))
 
