@@ -58,6 +58,14 @@ class LinkPluginContract:
         """Return the plugin's context. Override to add a ``cluster``."""
         return context(folder)
 
+    def create_link(self, number: int) -> None:
+        """Override to lend another kind of link than veth: ``eth<number>``, with the MAC 02:00:00:00:f1:0<number>."""
+        add_host_link(number)
+
+    def describe_link(self, link: Attachment) -> Attachment:
+        """Override to change what the plugin learns about a link, such as its manager or its device's attributes."""
+        return link
+
     def prepare_host(self, netlink: Netlink) -> None:
         """Override to create what the plugin needs on the host."""
 
@@ -85,8 +93,8 @@ class LinkPluginContract:
             return bench
 
         with namespaces.private_host(), contextlib.ExitStack() as stack:
-            add_host_link(1)
-            add_host_link(2)
+            self.create_link(1)
+            self.create_link(2)
             with Netlink() as netlink:
                 self.prepare_host(netlink)
             yield start
@@ -106,14 +114,14 @@ class LinkPluginContract:
     @pytest.fixture
     def link(self, pod: Pod) -> Attachment:
         """The host's ``eth1``, about to become ``net1`` with 192.0.2.1/24."""
-        return describe(1, pod, self.parameters())
+        return self.describe_link(describe(1, pod, self.parameters()))
 
     @pytest.fixture
     def other(self, bench: LinkBench) -> Iterator[Attachment]:
         """The host's ``eth2``, about to become ``net1`` with 192.0.2.2/24 in another pod."""
         del bench
         with namespaces.pod() as pod:
-            yield describe(2, pod, self.parameters())
+            yield self.describe_link(describe(2, pod, self.parameters()))
 
     @pytest.fixture
     def state(self, tmp_path: Path) -> Callable[..., dict[str, object]]:
@@ -200,7 +208,7 @@ class LinkPluginContract:
         _destroy(link)
         bench.verify(link)
         bench.detach(link)
-        add_host_link(1)
+        self.create_link(1)
         assert state(link) == before
 
     def test_a_detach_works_after_the_pod_has_renamed_the_link(
@@ -271,7 +279,7 @@ class LinkPluginContract:
         bench.sweep(other)
         assert state(other) == before, "sweep_links must keep what a given link needs"
         _destroy(bench.attach(link))
-        add_host_link(1)
+        self.create_link(1)
         later = restart()
         later.sweep(other)
         assert state(other) == before, "sweep_links must remove what a link has left on the host"
