@@ -2,6 +2,7 @@
 
 import ast
 import importlib
+from importlib.metadata import entry_points
 from pathlib import Path
 
 import pytest
@@ -41,8 +42,9 @@ def undocumented(paths):
 
 def test_every_new_public_name_is_in_the_api_reference():
     released = {line.split()[0] for file in RELEASED.rglob("api.txt") for line in file.read_text().splitlines()}
+    descriptors = {each.value for each in entry_points(group="dragoman.plugins")}
 
-    missing = undocumented(path for path in public_paths() if path not in released)
+    missing = undocumented(path for path in public_paths() if path not in released and path not in descriptors)
 
     assert not missing, "\n".join([ADVICE, *missing])
 

@@ -553,11 +553,19 @@ spec:
       message: >-
         parameter leaveDown must be true or false
     - expression: >-
-        variables.parameters.all(p, !("linkPlugins" in p) || p["linkPlugins"] == null || type(p["linkPlugins"]) == map
-        && p["linkPlugins"].all(v0, p["linkPlugins"][v0] == null || type(p["linkPlugins"][v0]) == map &&
-        p["linkPlugins"][v0].all(v1, true)))
+        variables.parameters.all(p, !("linkPlugins" in p) || ((p["linkPlugins"] == null || type(p["linkPlugins"]) ==
+        map && p["linkPlugins"].all(v0, p["linkPlugins"][v0] == null || type(p["linkPlugins"][v0]) == map &&
+        p["linkPlugins"][v0].all(v1, true))) && (type(p["linkPlugins"]) != map || !("nodeAccess" in p["linkPlugins"])
+        || p["linkPlugins"]["nodeAccess"] == null || type(p["linkPlugins"]["nodeAccess"]) == map &&
+        p["linkPlugins"]["nodeAccess"].all(k, k in ["enabled"]) && (!("enabled" in p["linkPlugins"]["nodeAccess"]) ||
+        (type(p["linkPlugins"]["nodeAccess"]["enabled"]) == bool || (type(p["linkPlugins"]["nodeAccess"]["enabled"])
+        == string || type(p["linkPlugins"]["nodeAccess"]["enabled"]) == int) &&
+        string(p["linkPlugins"]["nodeAccess"]["enabled"]).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$")))))
+        && (type(p["linkPlugins"]) != map || !("policy" in p["linkPlugins"]) || p["linkPlugins"]["policy"] == null ||
+        type(p["linkPlugins"]["policy"]) == map && p["linkPlugins"]["policy"].all(k, k in [])))
       message: >-
-        parameter linkPlugins must be a map, each value a map, each value any value
+        parameter linkPlugins must be a map, each value a map, each value any value; nodeAccess: {enabled: true or
+        false}; policy: {}
     - expression: >-
         variables.parameters.all(p, !("linkState" in p) || p["linkState"] == null || type(p["linkState"]) == string &&
         ["auto", "enable", "disable"].exists(c, c.lowerAscii() == p["linkState"].lowerAscii()))

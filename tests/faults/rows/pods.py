@@ -8,7 +8,7 @@ from dragoman_testkit.sysfs import add_symlink
 from tests.e2e import objects
 from tests.faults import card
 from tests.faults.fault import fault
-from tests.faults.node import ip
+from tests.faults.node import add_nics, ip
 
 WAITING = ["dragoman_pods_waiting"]
 not_prepared = partial(fault, "PrepareFailed", also=WAITING)
@@ -70,6 +70,18 @@ async def driver_of_the_parameters_is_misspelt(node):
     node.apply(objects.pod("app", templates={"nic": "app"}))
     yield
     await node.recreate("app", "dummy", mtu=1400)
+
+
+@not_attached("turn node access off", naming=["parent bare0 has no address", "default/app"])
+async def parent_has_no_address_for_node_access(node):
+    add_nics("bare0")
+    await node.offer("bare0-mv0", macvlan={"ifaces": [{"parentIfName": "bare0"}]})
+    access = {"linkPlugins": {"nodeAccess": {"enabled": True}}}
+    node.apply(objects.device_class("reached", objects.manager_is("macvlan"), access))
+    node.pod("app", "reached", addresses=["192.0.2.5/24"])
+    yield
+    ip("address add 192.0.2.100/24 dev bare0")
+    await node.running("app")
 
 
 @not_attached("has no network namespace of its own", naming=["default/app"])

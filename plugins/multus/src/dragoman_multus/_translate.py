@@ -9,7 +9,7 @@ from dataclasses import replace
 from dragoman_hookspecs import Fault, InvalidConfig, JsonObject, rules, values
 from dragoman_kit.hardware import vfio
 from dragoman_kit.labels import LabelSelector
-from dragoman_multus import _chained, _cluster_routes, _go_json, _ipam, _links
+from dragoman_multus import _chained, _cluster_routes, _go_json, _ipam, _links, _node_access
 from dragoman_multus._go_json import Fields, Findings, parse_cidr, shown
 from dragoman_multus._names import (
     KEEP_ROUTES_ANNOTATION,
@@ -81,6 +81,7 @@ def translate(definition: JsonObject, namespace: str = "default", *, keep_cluste
         annotated=_flag(annotations, KEEP_ROUTES_ANNOTATION),
         default=keep_cluster_routes,
     )
+    network = _node_access.enabled(network) if _flag(annotations, _node_access.ANNOTATION) else network
     findings.errors += (
         Fault("spec.config", f"gives an invalid parameter {fault}")
         for fault in parameter_faults(class_parameters(network))

@@ -29,6 +29,7 @@ PLUGIN_KEYS = (
     "multus",
     "multusCommands",
     "multusStatus",
+    "nodeAccess",
     "policy",
     "policyController",
     "poolStatus",

@@ -9,7 +9,7 @@ from ipaddress import ip_network
 from typing import Final, get_args
 
 from dragoman_hookspecs import values
-from dragoman_multus import _spans
+from dragoman_multus import _node_access, _spans
 from dragoman_multus._controller.settings import ALL, MultusSettings, NamespaceRule, Privilege
 from dragoman_multus._links import UNTAGGED
 from dragoman_multus._network import Link, Network
@@ -103,6 +103,7 @@ def _privileges(network: Network, *, limits_ipv4: bool) -> list[str]:
     # A VF's spoof check is a privilege when it is off.
     used = parameters | {"spoofCheck": parameters.get("spoofCheck") is False}
     used["passthru"] = any(each["mode"] == "passthru" for each in entries)
+    used["nodeAccess"] = _node_access.PLUGIN in parameters.get("linkPlugins", {})
     # A subnet manager assigns partitions by GUID.
     used["guid"] = parameters.get("guid") or "infiniband-guid" in network.accepts
     # A DHCP server can assign any address, and with proxy ARP a pod answers for any.

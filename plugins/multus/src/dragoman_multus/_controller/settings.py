@@ -18,6 +18,7 @@ Privilege = Literal[
     "driver",
     "gatewayAddresses",
     "guid",
+    "nodeAccess",
     "passthru",
     "podSysctls",
     "preserveDefaultVlan",

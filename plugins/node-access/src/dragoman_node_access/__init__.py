@@ -1,0 +1,15 @@
+"""Link plugin that lets a node and its own macvlan or ipvlan pods reach each other."""
+
+from __future__ import annotations
+
+from dragoman_hookspecs import LinkPlugin
+from dragoman_node_access._plugin import TYPE, NodeAccess, NodeAccessParameters
+
+__all__ = ["plugin"]
+
+plugin = LinkPlugin(
+    type=TYPE,
+    settings_key=TYPE,
+    parameters=NodeAccessParameters,
+    create=lambda context, _: NodeAccess(context),
+)

@@ -1,0 +1,29 @@
+"""Permanent neighbour entries, which take the place of ARP and neighbour discovery. Raises ``OSError``."""
+
+from __future__ import annotations
+
+from contextlib import suppress
+from ipaddress import ip_address
+
+from dragoman_kit.netlink import Netlink
+from dragoman_node_access._routes import Ip, family_of
+
+_PERMANENT = 0x80
+
+
+def read(netlink: Netlink, index: int) -> dict[Ip, str]:
+    """Return the MAC of each permanent neighbour of a link."""
+    entries = (each for each in netlink.neighbours(index) if each["state"] & _PERMANENT)
+    return {ip_address(each["dst"]): each.get("lladdr", "") for each in entries}
+
+
+def add(netlink: Netlink, index: int, address: Ip, mac: str | None) -> None:
+    """Add or replace an entry."""
+    entry = {"family": family_of(address), "ifindex": index, "dst": str(address)}
+    netlink.add_neighbour(entry | {"state": _PERMANENT, "lladdr": mac})
+
+
+def remove(netlink: Netlink, index: int, address: Ip) -> None:
+    """Remove an entry if it exists."""
+    with suppress(FileNotFoundError):
+        netlink.delete_neighbour({"family": family_of(address), "ifindex": index, "dst": str(address)})

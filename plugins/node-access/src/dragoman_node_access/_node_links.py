@@ -1,0 +1,116 @@
+"""The node link: the node's own macvlan or ipvlan link on a parent, which all pods there share.
+
+It has no address, and a route to each pod. A route's metric names the pod's link that needs it, so the kernel has the
+whole state, and deleting the node link removes all of it. Methods raise ``OSError`` or ``DeviceError``.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from contextlib import suppress
+
+from dragoman_hookspecs import Context, Route
+from dragoman_kit.host import identity, made, tags
+from dragoman_kit.netlink import Entry, LinkInfo, Netlink, route_entry, sysctl
+from dragoman_node_access import _neighbours, _routes
+from dragoman_node_access._routes import NodeRoute
+
+_PREFIX = "drgnode"
+_NOARP, _MULTICAST = 0x80, 0x1000
+_MTU_WITHOUT_IPV6 = 68
+_IPVLAN_L2 = 0
+
+# Without an address, either mode of rp_filter admits only the sources that are routed over the link.
+_IPV4 = {"arp_ignore": "8", "rp_filter": "2", "forwarding": "0"}
+_IPV6 = {"addr_gen_mode": "1", "accept_ra": "0", "disable_ipv6": "0"}
+
+
+class NodeLinks:
+    """The node links of one driver. Each is known by the index of its parent."""
+
+    def __init__(self, context: Context, plugin: str) -> None:
+        self._context = context
+        self._owner = tags.owner(context.driver_name, plugin)
+
+    def find(self, netlink: Netlink, parent: int) -> LinkInfo | None:
+        """Return the parent's node link, if it has one."""
+        tag = self._tag(parent)
+        link = netlink.link(_name(tag))
+        if link and identity.tag_of(link) == tag:
+            return link
+        return identity.find(netlink.links(mentioning=(tag,)), identity.of_tag(tag))
+
+    def mac(self, parent: LinkInfo, kind: str) -> str | None:
+        """Return the node link's MAC. udev would replace a random one, and a recreated link must have the same."""
+        if kind == "ipvlan":
+            return parent.mac
+        return bytes.fromhex("02" + tags.digest(f"{self._context.node_name}/{self._tag(parent.index)}", 10)).hex(":")
+
+    def ensure(self, netlink: Netlink, parent: LinkInfo, kind: str) -> LinkInfo:
+        """Create and configure the parent's node link. It sends nothing by itself, so other machines never see it."""
+        tag, proc = self._tag(parent.index), self._context.host.proc
+        mac = self.mac(parent, kind)
+        options = {"macvlan_mode": "bridge", "address": mac} if kind == "macvlan" else {"ipvlan_mode": _IPVLAN_L2}
+
+        def create(host: Netlink, name: str) -> None:
+            host.add_link(name, kind, link=parent.index, mtu=_MTU_WITHOUT_IPV6, **options)
+
+        made.ensure(_name(tag), tag, create)
+        link = identity.require(netlink, identity.of_tag(tag), _name(tag))
+        # IPv6 starts only now, or a node that forwards would join the routers' group and report that on the wire.
+        netlink.set_link(link.index, flags=0, change=_MULTICAST)
+        netlink.set_link(link.index, mtu=parent.mtu)
+        if link.mac != mac:
+            netlink.set_link(link.index, address=mac)
+        sysctl.write(proc, "ipv4", link.name, _IPV4)
+        if (proc / "sys/net/ipv6/conf" / link.name).exists():
+            sysctl.write(proc, "ipv6", link.name, _IPV6)
+        netlink.set_link(link.index, up=True)
+        # An ARP request would announce the node's address with this MAC. ipvlan clears the flag when it comes up.
+        netlink.set_link(link.index, flags=_NOARP, change=_NOARP)
+        return link
+
+    def prune(self, netlink: Netlink, parent: int, is_needed: Callable[[NodeRoute], bool]) -> None:
+        """Remove the routes that are not needed with their neighbours, and the node link with its last route."""
+        link = self.find(netlink, parent)
+        routes = _routes.over(netlink, link.index) if link else []
+        kept = {route.destination[0] for route in routes if is_needed(route)}
+        if link is None or not kept:
+            made.remove(self._tag(parent))
+            return
+        for route in routes:
+            if not is_needed(route):
+                with suppress(ProcessLookupError):  # ESRCH: it went with its source address meanwhile
+                    netlink.delete_route(_entry(route))
+        for address in _neighbours.read(netlink, link.index).keys() - kept:
+            _neighbours.remove(netlink, link.index, address)
+
+    def parents(self, netlink: Netlink) -> set[int]:
+        """Return the parents that have a node link, also an unfinished one."""
+        return {
+            link.lower
+            for link in netlink.links()
+            if link.lower and (made.is_of(self._owner, link) or link.name == tags.staging_name(self._tag(link.lower)))
+        }
+
+    def _tag(self, parent: int) -> str:
+        return f"{self._owner}/{parent}"
+
+
+def is_ready(link: LinkInfo, parent: LinkInfo, mac: str | None) -> bool:
+    """Return whether a node link is as ``ensure`` leaves it."""
+    return link.up and bool(link.flags & _NOARP) and (link.mtu, link.mac) == (parent.mtu, mac)
+
+
+def add_route(netlink: Netlink, index: int, route: NodeRoute) -> None:
+    """Add a route over a node link, or change its source."""
+    netlink.add_route(_entry(route) | {"oif": index, "prefsrc": str(route.source)}, replace=True)
+
+
+def _entry(route: NodeRoute) -> Entry:
+    entry = route_entry(Route(destination=str(route.destination), table=route.table, metric=route.metric))
+    return entry | {"oif": route.link}
+
+
+def _name(tag: str) -> str:
+    return _PREFIX + tags.digest(tag, 8)

@@ -1,0 +1,109 @@
+"""Decide what a pod's addresses need, from the addresses and routes that the node has on their parent."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Sequence
+from dataclasses import dataclass
+from ipaddress import ip_address, ip_network
+from pathlib import Path
+
+from dragoman_kit.netlink import Entry, LinkInfo, Netlink
+from dragoman_node_access import _routes
+from dragoman_node_access._routes import Ip, NodeRoute
+
+# if_addr.h
+_TEMPORARY, _DEPRECATED, _TENTATIVE = 0x01, 0x20, 0x40
+_SCOPE_LINK = 253
+_STRICT = 1
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Access:
+    """The routes that one pod's link needs on the node, and the node's addresses that the pod must find.
+
+    ``problem`` says why there are none. Without it, none are needed, because the administrator's link serves the pod.
+    """
+
+    routes: frozenset[NodeRoute] = frozenset()
+    node_addresses: frozenset[Ip] = frozenset()
+    problem: str = ""
+
+
+class Parent:
+    """A link of the node that carries pods' links of one ``kind``, as it was when read. Raises ``OSError``."""
+
+    def __init__(self, netlink: Netlink, proc: Path, link: LinkInfo, kind: str) -> None:
+        self.link = link
+        self.kind = kind
+        self._netlink = netlink
+        self._proc = proc
+        # An expiring address serves as the source only if there is no other.
+        usable = filter(_is_usable, netlink.addresses(link.index))
+        entries = sorted(usable, key=lambda each: each["flags"] & _DEPRECATED)
+        self.addresses = [ip_address(each.get("local") or each["address"]) for each in entries]
+
+    def carries(self, link: LinkInfo | None) -> bool:
+        """Return whether a link of the node reaches the pods on this parent."""
+        return link is not None and (link.kind, link.lower) == (self.kind, self.link.index)
+
+    def no_address(self, where: str = "") -> str:
+        """Return the message for a parent without a usable address."""
+        return (
+            f"parent {self.link.name} has no address{where}; give the node one on that link, or turn node access off "
+            f"for this network"
+        )
+
+    def access(self, addresses: Sequence[Ip], routes: Sequence[NodeRoute], *, over: int | None, metric: int) -> Access:
+        """Return what these addresses need. ``routes`` cover them; those ``over`` the node link are left out.
+
+        An address gets a route in each table that would send its packets out of the parent. So the node's source
+        routing keeps working, and a pod never attracts what the node sends elsewhere.
+        """
+        if not addresses:
+            return Access(problem="the pod's link has no address")
+        wanted, is_served = set[NodeRoute](), False
+        for address in addresses:
+            best = _routes.best((each for each in routes if each.link != over or over is None), address)
+            # A second way to the pod would make rp_filter drop what arrives on the administrator's link.
+            others = {each.link for each in best if each.link} - {self.link.index}
+            if any(self.carries(self._netlink.link_at(index)) for index in others):
+                is_served = True
+                continue
+            wanted |= {
+                NodeRoute(destination=ip_network(address), table=each.table, metric=metric, link=over, source=source)
+                for each in best
+                if each.link == self.link.index and (source := self._source(each))
+            }
+        versions = {each.destination.version for each in wanted}
+        if problem := self._problem(addresses, versions) if wanted or not is_served else "":
+            return Access(problem=problem)
+        own = frozenset(each for each in self.addresses if each.version in versions)
+        return Access(routes=frozenset(wanted), node_addresses=own)
+
+    def _source(self, route: NodeRoute) -> Ip | None:
+        """Return the address from which the node reaches the other hosts of that route."""
+        own = [each for each in self.addresses if each.version == route.destination.version]
+        return min(own, key=lambda each: (each != route.source, each not in route.destination), default=None)
+
+    def _problem(self, addresses: Sequence[Ip], versions: Collection[int]) -> str:
+        name = self.link.name
+        if not self.link.up:
+            return f"parent {name} is down"
+        if self.link.master:
+            return f"parent {name} is in a VRF; use a parent outside it, or turn node access off for this network"
+        if not versions:
+            return self.no_address(f" in the subnet of {' or '.join(map(str, addresses))}")
+        # ipvlan delivers a pod's packets on the parent, while the route back leads over the node link.
+        if self.kind == "ipvlan" and 4 in versions and self._rp_filter() == _STRICT:
+            return f"rp_filter of parent {name} is strict and would drop an ipvlan pod's packets; set it to 2 there"
+        return ""
+
+    def _rp_filter(self) -> int:
+        folder = self._proc / "sys/net/ipv4/conf"
+        return max(int((folder / name / "rp_filter").read_text()) for name in ("all", self.link.name))
+
+
+def _is_usable(address: Entry) -> bool:
+    # IPv4 uses the flag of temporary addresses for secondary ones.
+    unusable = _TEMPORARY | _TENTATIVE if ":" in address["address"] else 0
+    return bool(address["scope"] < _SCOPE_LINK and not address["flags"] & unusable)

@@ -1,0 +1,221 @@
+"""The hooks. The node sends to a pod through its node link, and the pod sends to that link's MAC."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
+from ipaddress import ip_address, ip_interface
+
+from dragoman_hookspecs import (
+    AttachLink,
+    Attachment,
+    CheckLink,
+    Context,
+    DetachLink,
+    DeviceError,
+    InvalidConfig,
+    SweepLinks,
+    VerifyLinks,
+    hookimpl,
+)
+from dragoman_kit.host import host_addresses, node_endpoints
+from dragoman_kit.netlink import LinkInfo, Netlink, step
+from dragoman_kit.pod import open_link
+from dragoman_node_access import _neighbours, _node_links, _routes
+from dragoman_node_access._parent import Access, Parent
+from dragoman_node_access._routes import Ip, NodeRoute
+
+TYPE = "nodeAccess"
+
+_MODES = {"macvlan": "bridge", "ipvlan": "l2"}
+_METRICS = range(1 << 16, 1 << 31)
+"""Above the usual ones, so that a route which the administrator adds later wins."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class NodeAccessParameters:
+    """Parameters of the link plugin."""
+
+    enabled: bool = field(metadata={"class_only": (True,)})
+    """The node and the pod reach each other on the link's network."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class _Host:
+    """The node's side of one parent. ``routes`` cover the pods' addresses, and ``own`` lead over the node link."""
+
+    parent: Parent
+    routes: Sequence[NodeRoute]
+    node_link: LinkInfo | None
+    own: Sequence[NodeRoute]
+    neighbours: Mapping[Ip, str]
+
+    def access(self, link: Attachment) -> Access:
+        over = self.node_link.index if self.node_link else None
+        return self.parent.access(_addresses(link), self.routes, over=over, metric=_metric(link))
+
+    def receivers(self, access: Access) -> set[Ip]:
+        """Return the addresses whose packets go to this link. Of links that share one, the lowest metric gets them."""
+        return {
+            route.destination[0]
+            for route in access.routes
+            if not any(each.metric < route.metric and each.destination == route.destination for each in self.own)
+        }
+
+
+class NodeAccess:
+    """Keeps no state. The plan has the index of the parent, which a pod cannot change."""
+
+    def __init__(self, context: Context) -> None:
+        self._proc = context.host.proc
+        self._node_links = _node_links.NodeLinks(context, TYPE)
+
+    @hookimpl
+    def check_link(self, request: CheckLink) -> InvalidConfig | None:
+        """Refuse a link that a node link cannot reach."""
+        if not request.parameters.enabled:
+            return None
+        mode, common = request.allocation.device.attributes.get("mode"), request.allocation.parameters
+        if request.manager not in _MODES:
+            problem = f"serves macvlan and ipvlan links, not those of manager {request.manager}"
+        elif mode != _MODES[request.manager]:
+            problem = f"needs {request.manager} mode {_MODES[request.manager]}, not {mode}"
+        elif not (common.addresses or common.address_from or common.dhcp):
+            problem = "needs the pod's address; set addresses, addressFrom or dhcp"
+        else:
+            return None
+        return InvalidConfig.at(f"linkPlugins.{TYPE}", problem)
+
+    @hookimpl
+    def plan_link(self, request: AttachLink) -> dict[str, int]:
+        """Find the parent, and refuse one on which the node is not, before the link asks for a lease."""
+        link = request.link
+        if not link.parameters.enabled:
+            return {}
+        with step(f"find the parent of link {link.interface}"), Netlink() as netlink, open_link(link) as (_, found):
+            index = found and (found.lower_elsewhere[1] if found.lower_elsewhere else found.lower)
+            if not index or (lower := netlink.link_at(index)) is None:
+                raise DeviceError(f"link {link.interface} or its parent is missing")
+            parent = Parent(netlink, self._proc, lower, link.manager)
+            if not parent.addresses and not any(
+                parent.carries(each) and _routes.over(netlink, each.index) for each in netlink.links()
+            ):
+                raise DeviceError(parent.no_address())
+        return {"parent": index}
+
+    @hookimpl
+    def after_attach(self, request: AttachLink) -> None:
+        """Add what the link's addresses need, and remove what earlier addresses of pod or parent needed."""
+        link = request.link
+        if not link.plan:
+            return
+        with step(f"connect the node to link {link.interface}"), Netlink() as netlink, open_link(link) as (pod, found):
+            if found is None or (host := self._read(netlink, [link]).get(link.plan["parent"])) is None:
+                return  # Its manager reports a lost link.
+            access = _guarded(host.access(link))
+            if access.routes:
+                node_link = self._node_links.ensure(netlink, host.parent.link, link.manager)
+                for address in host.receivers(access):
+                    _neighbours.add(netlink, node_link.index, address, found.mac)
+                for address in access.node_addresses:
+                    _neighbours.add(pod, found.index, address, self._node_links.mac(host.parent.link, link.manager))
+                for route in access.routes:
+                    _node_links.add_route(netlink, node_link.index, route)
+            for address in self._outdated(link, host, access, _neighbours.read(pod, found.index)):
+                _neighbours.remove(pod, found.index, address)
+            self._release(netlink, link, keep=access)
+        if access.problem:
+            raise DeviceError(access.problem)
+
+    @hookimpl
+    def after_detach(self, request: DetachLink) -> None:
+        """Remove the link's routes. The pod's neighbour entries went when the link left."""
+        if request.link.plan:
+            with step(f"remove the node's routes to link {request.link.interface}"), Netlink() as netlink:
+                self._release(netlink, request.link, keep=Access())
+
+    @hookimpl
+    def verify_links(self, request: VerifyLinks) -> list[str]:
+        """Compare node and pods with what their present addresses need."""
+        with step("read the node's routes to its pods"), Netlink() as netlink:
+            hosts = self._read(netlink, [link for link in request.links if link.plan])
+            return [self._difference(link, hosts.get(link.plan.get("parent", 0))) for link in request.links]
+
+    @hookimpl
+    def sweep_links(self, request: SweepLinks) -> None:
+        """Remove the routes and node links of links that have ended."""
+        metrics = {_metric(link) for link in request.links}
+        with step("remove the node's routes to former pods"), Netlink() as netlink:
+            for parent in self._node_links.parents(netlink):
+                self._node_links.prune(netlink, parent, lambda route: route.metric in metrics)
+
+    def _read(self, netlink: Netlink, links: Sequence[Attachment]) -> dict[int, _Host]:
+        """Read each parent once, and the node's routes once for all."""
+        routes = _routes.covering(netlink, {ip for link in links for ip in _addresses(link)}) if links else []
+        hosts = {}
+        for index, kind in {link.plan["parent"]: link.manager for link in links}.items():
+            if parent := netlink.link_at(index):
+                node_link = self._node_links.find(netlink, index)
+                hosts[index] = _Host(
+                    parent=Parent(netlink, self._proc, parent, kind),
+                    routes=routes,
+                    node_link=node_link,
+                    own=_routes.over(netlink, node_link.index) if node_link else (),
+                    neighbours=_neighbours.read(netlink, node_link.index) if node_link else {},
+                )
+        return hosts
+
+    def _release(self, netlink: Netlink, link: Attachment, *, keep: Access) -> None:
+        metric, kept = _metric(link), {(route.destination, route.table) for route in keep.routes}
+        self._node_links.prune(
+            netlink, link.plan["parent"], lambda each: each.metric != metric or (each.destination, each.table) in kept
+        )
+
+    def _outdated(self, link: Attachment, host: _Host, access: Access, neighbours: Mapping[Ip, str]) -> set[Ip]:
+        """Return the pod's entries for addresses that the node no longer has. Those of the parameters stay."""
+        mac = self._node_links.mac(host.parent.link, link.manager)
+        written = {ip_address(each.address) for each in link.record.allocation.parameters.neighbours}
+        return {address for address in neighbours if neighbours[address] == mac} - access.node_addresses - written
+
+    def _difference(self, link: Attachment, host: _Host | None) -> str:
+        try:
+            with open_link(link) as (pod, found):
+                if host is None or found is None:
+                    return ""
+                return next(self._differences(link, host, found, _neighbours.read(pod, found.index)), "")
+        except (OSError, DeviceError) as error:
+            return f"the pod's link cannot be read: {error}"
+
+    def _differences(self, link: Attachment, host: _Host, found: LinkInfo, in_pod: Mapping[Ip, str]) -> Iterator[str]:
+        access, metric, parent = host.access(link), _metric(link), host.parent.link
+        mac = self._node_links.mac(parent, link.manager)
+        if access.problem:
+            yield access.problem
+        if access.routes and not (host.node_link and _node_links.is_ready(host.node_link, parent, mac)):
+            yield f"the node's link to the pods on {parent.name} is missing or was changed"
+        for route in access.routes ^ {each for each in host.own if each.metric == metric}:
+            yield f"the node's route to {route.destination[0]} is missing or outdated"
+        for address in host.receivers(access):
+            if host.neighbours.get(address) != found.mac:
+                yield f"the node's neighbour entry for {address} is missing or outdated"
+        missing = {address for address in access.node_addresses if in_pod.get(address) != mac}
+        for address in missing | self._outdated(link, host, access, in_pod):
+            yield f"the pod's neighbour entry for {address} is missing or outdated"
+
+
+def _guarded(access: Access) -> Access:
+    """Refuse an address whose route would cut the node off."""
+    vital = set(map(ip_address, (*host_addresses(), *(server for server, _ in node_endpoints().api_servers))))
+    if taken := vital.intersection(route.destination[0] for route in access.routes):
+        return Access(problem=f"{taken.pop()} belongs to the node, its router or the API server; use another address")
+    return access
+
+
+def _addresses(link: Attachment) -> list[Ip]:
+    """Those that the agent has assigned. One that a pod adds by itself must not attract the node's traffic."""
+    addresses = (ip_interface(each).ip for each in link.addresses)
+    return [each for each in addresses if each.version == 4 or not each.is_link_local]
+
+
+def _metric(link: Attachment) -> int:
+    return _METRICS[int(link.id, 16) % len(_METRICS)]

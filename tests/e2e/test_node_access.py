@@ -1,0 +1,85 @@
+"""Node access with the whole agent: who may ask for it, a converted definition, DHCP and a killed agent."""
+
+import contextlib
+import socket
+
+import pytest_asyncio
+
+from dragoman_kit import netns
+from dragoman_testkit import netns as namespaces
+from dragoman_testkit._dhcp_server import Offer, serving
+from tests.e2e import objects
+from tests.e2e.test_dhcp import ip
+from tests.e2e.test_multus_networks import apply_converted, definition, pod
+from tests.e2e.trial import UPLINK, eventually
+from tests.e2e.workplace import workplace
+
+NODE = "192.0.2.100"
+ACCESS = {"linkPlugins": {"nodeAccess": {"enabled": True}}}
+
+
+@pytest_asyncio.fixture(loop_scope="session", scope="module")
+async def node():
+    async with workplace() as make:
+        trial = await make()
+        trial.offer_uplink()
+        trial.apply(objects.device_class("reached", objects.manager_is("macvlan"), ACCESS))
+        ip(f"address add {NODE}/24 dev {UPLINK}")
+        await trial.start()
+        yield trial
+
+
+def node_links(node):
+    return [name for name in node.host_links() if name.startswith("drgnode")]
+
+
+def reaches(node, name, address, port=7000):
+    """Return whether the node can open a TCP connection to a pod."""
+    with netns.opened(str(node.node.pods.netns(name))) as handle, netns.entered(handle):
+        server = socket.create_server(("0.0.0.0", port))
+    with server, contextlib.suppress(OSError), socket.create_connection((address, port), timeout=0.5):
+        return True
+    return False
+
+
+async def end(node, name):
+    node.delete_pod(name)
+    await node.ended(name)
+
+
+async def test_a_claim_needs_the_permission_of_its_class(node):
+    node.start_pod("tenant", ACCESS | {"addresses": ["192.0.2.5/24"]}, objects.request("net", "uplink"))
+    await node.until(lambda: node.events("tenant", "FailedPrepare"), "the claim is refused")
+    assert "nodeAccess.enabled: can be true only if the device class" in node.events("tenant", "FailedPrepare")[0]
+    await end(node, "tenant")
+
+
+async def test_a_converted_pod_is_reached_without_the_agent_and_leaves_nothing(node):
+    ipam = {"type": "static", "addresses": [{"address": "192.0.2.5/24", "gateway": "192.0.2.1"}]}
+    plugins = {"type": "macvlan", "master": UPLINK, "ipam": ipam}, {"type": "sbr"}
+    network = definition("ceph", *plugins, annotations={"multus.dragoman.dev/node-access": "true"})
+    apply_converted(node, network, pod("ceph"))
+    await node.running("ceph")
+    await node.agent.kill()
+    assert reaches(node, "ceph", "192.0.2.5")
+
+    node.delete_pod("ceph")
+    await node.agent.start()
+    await node.ended("ceph")
+    assert node_links(node) == []
+
+
+async def test_the_node_follows_a_pods_lease(node):
+    with namespaces.pod() as machine, contextlib.ExitStack() as stack:
+        ip(f"link add dhcp link {UPLINK} netns {machine.netns.path} type macvlan mode bridge")
+        with machine.entered():
+            ip("link set dhcp up", "address add 192.0.2.1/24 dev dhcp")
+            server = stack.enter_context(serving("dhcp", Offer(address="192.0.2.50/24")))
+        node.start_pod("leased", {"dhcp": True}, objects.request("net", "reached"))
+        await node.running("leased")
+        assert reaches(node, "leased", "192.0.2.50")
+
+        server.change(address="192.0.2.60/24")
+        await eventually(lambda: reaches(node, "leased", "192.0.2.60"), "the node reaches the new address")
+        await eventually(lambda: "192.0.2.50" not in ip("route show"), "the old route is gone")
+        await end(node, "leased")
