@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 
 from dragoman_hookspecs import LINK_PARAMETERS, Allocation, Device, DeviceManager, Inventory, NoSettings
-from dragoman_kit.managers import InPodManager
+from dragoman_kit.managers import InPodManager, Port
 from dragoman_kit.netlink import Netlink
 
 
@@ -25,9 +26,9 @@ class PodBridges(InPodManager[NoSettings]):
         """Return the bridge."""
         return Inventory(devices=(Device(name="pod-bridge0", identity="tag:pod-bridge0"),))
 
-    def make_link(self, netlink: Netlink, name: str, allocation: Allocation) -> None:
+    def make_link(self, netlink: Netlink, name: str, allocation: Allocation, ports: Sequence[Port]) -> None:
         """Create the bridge."""
-        del allocation
+        del allocation, ports
         netlink.add_link(name, "bridge")
 
     def port_requests(self, allocation: Allocation) -> tuple[str, ...]:

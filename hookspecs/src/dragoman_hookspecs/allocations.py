@@ -169,12 +169,16 @@ class Link:
     With ``created_in_pod`` the link is never on the host: ``attach_device`` creates it inside the pod with this
     ``identity``, and ``detach_device`` deletes it. It has no snapshot, and is attached after the claim's other devices
     and detached before them. Whenever one of those is attached again, core verifies this link.
+
+    ``redundant_ports`` names requests of the claim, of whose devices such a link needs only one. While the link and
+    one of them are in the pod, containers can start without the others.
     """
 
     name: str
     identity: str
     companions: tuple[Companion, ...] = ()
     created_in_pod: bool = False
+    redundant_ports: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

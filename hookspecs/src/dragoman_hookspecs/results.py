@@ -31,7 +31,7 @@ class HealthReport:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Problem:
-    """Something that an operator should fix, for ``Context.report_problems``.
+    """Something that an operator should fix, for ``Context.report_problems`` or ``Verified.problems``.
 
     ``reason`` is a CamelCase constant of up to 63 characters: it becomes a metric label and the reason of an event, so
     it never holds a name. ``message`` says what is wrong and where, ``advice`` what to do. Raises ``ValueError``.
@@ -78,11 +78,14 @@ class Verified:
     ``drift``: the host-side settings that differ from the parameters, such as ``vlan is 0, not 100``. Core calls
     ``recover_devices`` with the device where it is, verifies again, and reports the differences that remain.
     ``attached``: what the pod sees now, if the manager has changed it since the attach, as a new DHCP lease does.
+    ``problems``: what is wrong although the device works, such as a bond's member without carrier. Each becomes an
+    event of the pod, and shows in ``dragoman status`` for as long as it is returned.
     """
 
     lost: str = ""
     drift: tuple[str, ...] = ()
     attached: Attached | None = None
+    problems: tuple[Problem, ...] = ()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

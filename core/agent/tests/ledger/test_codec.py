@@ -102,6 +102,7 @@ targets = (
         identity=words,
         companions=some(full(Companion, kind=words, name=words)),
         created_in_pod=st.booleans(),
+        redundant_ports=some(words),
     )
     | full(InPlace, name=words)
 )

@@ -76,7 +76,8 @@ devices = st.builds(
 companions = st.just(()) | st.tuples(st.builds(Companion, kind=texts, name=texts))
 targets = (
     st.none()
-    | st.builds(Link, name=texts, identity=texts, companions=companions, created_in_pod=st.booleans())
+    | st.builds(Link, name=texts, identity=texts, companions=companions)
+    | st.builds(Link, name=texts, identity=texts, created_in_pod=st.just(True), redundant_ports=st.tuples(texts))
     | st.builds(InPlace, name=texts)
 )
 rows = st.builds(

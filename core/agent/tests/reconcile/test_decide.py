@@ -44,6 +44,8 @@ TABLE = {
     "steady": (RUNNING, IN_POD, None),
     "restart": ({}, IN_POD | {"presence": Presence.UNCHECKED, "guard_open": None}, "verify"),
     "stale guard": ({}, {"guard_open": None}, "close guard"),
+    "lost redundant port": ({}, {"covered": True, "guard_open": True}, None),
+    "lost redundant port after a restart": ({}, {"covered": True, "guard_open": None}, "open guard"),
     "link deleted": (RUNNING, IN_POD | {"presence": Presence.LINK_GONE}, "detach"),
     "namespace ended": ({}, IN_POD | {"presence": Presence.NAMESPACE_GONE}, "detach"),
     "sandbox stopped": ({}, IN_POD | {"misplaced": True}, "detach"),

@@ -1,16 +1,20 @@
 """A link that is created in the pod, over the other devices of its claim."""
 
 import asyncio
+from dataclasses import replace
 
 import pytest
 
 from dragoman_hookspecs import (
     Attached,
     AttachPending,
+    ContainerEdits,
     DeviceError,
+    DeviceNode,
     Inventory,
     Link,
     Prepared,
+    Problem,
     Recovered,
     Recovery,
     Verified,
@@ -23,18 +27,23 @@ from .rebuildworld import is_empty, lost, telling
 from .sandboxworld import BUDGET, gate, prepared, run
 
 BOND = Link(name="bond0", identity="tag:bond0", created_in_pod=True)
+REDUNDANT = replace(BOND, redundant_ports=("r1", "r2"))
 MEMBERS = {"dummy0", "dummy1"}
+VERBS = "/dev/infiniband/uverbs0"
 
 
 class Bond:
     """A scripted manager that knows its members only from ``record.siblings``."""
 
     def __init__(self, node_of):
-        self.joined = set()
+        self.joined, self.target, self.problems = set(), BOND, ()
         answers = {name: getattr(self, name) for name in ("attach_device", "detach_device", "verify_devices")}
-        answers |= {"recover_devices": self.recover_devices, "setup_device": lambda *_: Prepared(target=BOND)}
+        answers |= {"recover_devices": self.recover_devices, "setup_device": lambda *_: Prepared(target=self.target)}
         self.node = node_of(
-            FakeManager(inventory=Inventory(devices=devices(*sorted(MEMBERS)))),
+            FakeManager(
+                inventory=Inventory(devices=devices(*sorted(MEMBERS))),
+                answers={"container_edits": lambda *_: ContainerEdits(device_nodes=(DeviceNode(path=VERBS),))},
+            ),
             FakeManager(type="bond", inventory=Inventory(devices=devices("bond0")), answers=answers),
         )
         self.links, self.hooks = self.node.links, self.node.hooks
@@ -53,7 +62,8 @@ class Bond:
         return {}
 
     def verify_devices(self, records):
-        return [Verified(drift=tuple(present(each) - self.joined) if each.attached else ()) for each in records]
+        drift = (tuple(present(each) - self.joined) if each.attached else () for each in records)
+        return [Verified(drift=each, problems=self.problems) for each in drift]
 
     def recover_devices(self, records):
         self.joined.update(*(present(each) for each in records if each.attached))
@@ -135,6 +145,67 @@ async def test_a_member_that_stays_away_leaves_the_link_healthy(bond):
     await bond.lose("dummy0")
     assert await bond.node.engine.verifier.verify("bond") == []
     assert (set(bond.node.lost), bond.joined) == ({"dummy0"}, {"dummy1"})
+
+
+@pytest.mark.parametrize("hook", ["attach_device", "detach_device"])
+@pytest.mark.parametrize("target", [BOND, REDUNDANT], ids=["needed", "redundant"])
+async def test_containers_start_without_a_lost_member_only_if_it_is_redundant(bond, target, hook):
+    async def state():
+        return await gate(bond.node, bond.sandbox) is None, len(await bond.node.guards())
+
+    bond.target = target
+    await bond.start()
+    bond.hooks.fail(hook, DeviceError("its card is gone"), device="dummy0", times=99)
+    await bond.lose("dummy0")
+    expected = (True, 3) if target is REDUNDANT else (False, 2)
+    assert await state() == expected
+    assert (set(bond.node.lost), bool(bond.node.sandboxes.waiting())) == ({"dummy0"}, target is BOND)
+    for row in bond.node.ledger.allocations():
+        await bond.node.cdi.close_guard(row.key)  # as a runtime may at its restart
+    await bond.restart()
+    assert await state() == expected
+
+
+async def test_containers_wait_for_every_member_at_first_and_while_all_are_lost(bond):
+    bond.target = REDUNDANT
+    bond.hooks.fail("attach_device", DeviceError("busy"), device="dummy1")
+    await bond.start()
+    assert "busy" in await gate(bond.node, bond.sandbox)
+    await bond.node.clock.advance(3)
+    for name in sorted(MEMBERS):
+        bond.hooks.fail("attach_device", DeviceError("its card is gone"), device=name, times=99)
+        await bond.lose(name)
+    assert "dummy0, dummy1" in await gate(bond.node, bond.sandbox)
+    assert len(await bond.node.guards()) == 1
+
+
+async def test_a_container_gets_no_device_nodes_of_a_lost_member(bond):
+    def with_nodes():
+        return sum(VERBS in path.read_text() for path in bond.node.folder.rglob("*-device_*.json"))
+
+    bond.target = REDUNDANT
+    await bond.start()
+    held = bond.hooks.hold("detach_device", manager="dummy")
+    bond.hooks.fail("attach_device", DeviceError("its card is gone"), device="dummy0")
+    losing = asyncio.create_task(bond.lose("dummy0"))
+    await bond.node.clock.settle()
+    assert (with_nodes(), len(await bond.node.guards())) == (1, 3)
+    held.set()
+    await losing
+    await bond.node.sandboxes.synchronize([bond.sandbox])
+    await bond.node.clock.advance(3)
+    await bond.assert_works()
+    assert with_nodes() == 2
+
+
+async def test_a_problem_of_a_working_link_is_one_event_each_time_it_appears(bond):
+    await bond.start()
+    degraded = (Problem(reason="Degraded", message="a member is down", advice="check the cable"),)
+    for bond.problems in (degraded, degraded, (), degraded):
+        assert await bond.node.engine.verifier.verify("bond") == []
+    found = [(each.reason, each.message) for each in bond.node.events.events]
+    assert found == [("Degraded", "device bond0: a member is down; check the cable")] * 2
+    await bond.assert_works()
 
 
 async def test_the_periodic_verification_sees_the_siblings_as_they_are_now(bond):

@@ -40,7 +40,7 @@ class Bridges(InPodManager):
     def inventory(self):
         return Inventory(devices=tuple(Device(name=name, identity=f"tag:{name}") for name in ("br0", "br1")))
 
-    def make_link(self, netlink, name, allocation):
+    def make_link(self, netlink, name, allocation, ports):
         netlink.add_link(name, "bridge")
 
     def port_requests(self, allocation):
@@ -114,6 +114,13 @@ class TestBridges(ManagerContract):
         assert bench.verify(record) == [Verified(drift=("right is not a port of net1",))]
         assert bench.recover(record)[0].outcome is Recovery.INTACT
         assert (ports(inside), bench.verify(record)) == ({"right"}, [Verified()])
+
+    def test_a_mac_that_the_link_takes_from_another_port_is_reported(self, bench, prepared, pod, inside):
+        for name, mac in {"left": "02:00:00:00:00:01", "right": "02:00:00:00:00:02"}.items():
+            inside.set_link(inside.link(name).index, address=mac)
+        record = bench.attach(prepared, pod.netns)
+        inside.delete_link(inside.link("left").index)
+        assert bench.verify(record) == [Verified(attached=replace(record.attached, mac="02:00:00:00:00:02"))]
 
     def test_a_port_is_not_taken_from_another_master(self, bench, prepared, pod, inside):
         inside.add_link("other", "bridge")

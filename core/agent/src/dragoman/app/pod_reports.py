@@ -91,7 +91,8 @@ class PodReports:
         engine = self._current.engine
         rows = {row.key: row for row in engine.sandboxes.rows(sandbox) if _is_reported(row)}.values()
         ordered = sorted(rows, key=lambda row: (row.pod_claim_name or row.claim.name, row.position))
-        devices = [(row, engine.context.ledger.attached(row.key)) for row in ordered]
+        found = ((row, engine.context.ledger.attached(row.key)) for row in ordered)
+        devices = [(row, at) for row, at in found if at or not engine.context.cover(row)]
         here = (is_available(row, at) and (at is None or at.key.sandbox_id == sandbox.id) for row, at in devices)
         if not devices or not all(here) or engine.workers.draining:
             return None

@@ -18,6 +18,7 @@ from dragoman_hookspecs import (
     JsonObject,
     Metadata,
     Prepared,
+    Problem,
     Recovered,
     Recovery,
     Verified,
@@ -68,8 +69,11 @@ def without_secrets(result: Any) -> Any:
             result = replace(result, unhealthy=redact_text(result.unhealthy))
         case HealthReport() | Recovered() if result.message:
             result = replace(result, message=redact_text(result.message))
-        case Verified() if result.lost or result.drift:
-            result = replace(result, lost=redact_text(result.lost), drift=tuple(map(redact_text, result.drift)))
+        case Problem():
+            result = replace(result, message=redact_text(result.message), advice=redact_text(result.advice))
+        case Verified() if result.lost or result.drift or result.problems:
+            drift, problems = (tuple(without_secrets(each)) for each in (result.drift, result.problems))
+            result = replace(result, lost=redact_text(result.lost), drift=drift, problems=problems)
     return result
 
 

@@ -17,6 +17,7 @@ from dragoman.reconcile import link_steps
 from dragoman.reconcile.context import EngineContext
 from dragoman_hookspecs import (
     AttachPending,
+    ContainerEdits,
     DeviceError,
     DragomanError,
     InPlace,
@@ -112,7 +113,10 @@ async def is_present(context: EngineContext, row: AllocationRow, attachment: Att
 async def detach(context: EngineContext, row: AllocationRow, attachment: AttachmentRow) -> None:
     """Return a device to the host. After a failure the row keeps its snapshot, however late the link comes back."""
     ledger = context.ledger
-    await context.cdi.close_guard(row.key)
+    if context.cover(row):
+        await context.cdi.write_device(row.key, ContainerEdits())  # its device nodes may become another device's
+    else:
+        await context.cdi.close_guard(row.key)
     attachment = replace(attachment, state=AttachmentState.DETACHING)
     ledger.put_attachments([attachment])
     try:

@@ -78,6 +78,15 @@ class EngineContext:
         attached = {each.key: self.ledger.attached(each.key) for each in others}
         return replace(record, siblings=LazyRecords(others, lambda each: self.record(each, attached[each.key])))
 
+    def cover(self, row: AllocationRow) -> AttachmentRow | None:
+        """Return the attachment of a link that works without this device, because another of its ports is there."""
+        rows, attached = self.ledger.of_claim(row.claim.uid), self.ledger.attached
+        for link in (each for each in rows if each.serves_pods and each.has_redundant_port(row)):
+            others = (each for each in rows if each.key != row.key and link.has_redundant_port(each))
+            if (attachment := attached(link.key)) and any(attached(each.key) for each in others):
+                return attachment
+        return None
+
     def records(self, manager: str) -> Sequence[Record]:
         """Return the records of one manager."""
         return [self.record(row, self.ledger.attachment(row.key)) for row in self.held() if row.manager == manager]

@@ -90,6 +90,8 @@ class DeviceState:
     presence: Presence | None = None
     misplaced: bool = False
     """It is attached to another sandbox than the one that should have the claim."""
+    covered: bool = False
+    """It is a redundant port that is not in the pod, of a link that works there without it."""
     guard_open: bool | None = False
     """None: unknown."""
 
@@ -248,8 +250,8 @@ RULES: tuple[ClaimRule | DeviceRule, ...] = (
     ),
     DeviceRule(
         Action.CLOSE_GUARD,
-        "the guard of a device that is in no pod may be open",
-        lambda _, d: d.attachable and d.attachment is None and d.guard_open is not False,
+        "the guard of a device that is in no pod may be open, unless it is a redundant port",
+        lambda _, d: d.attachable and d.attachment is None and not d.covered and d.guard_open is not False,
     ),
     ClaimRule(
         Action.WRITE_FILES,
@@ -258,9 +260,12 @@ RULES: tuple[ClaimRule | DeviceRule, ...] = (
     ),
     DeviceRule(
         Action.OPEN_GUARD,
-        "the link is in the right pod and the files are written",
+        "the link is in the right pod, or is a redundant port of one that works there, and the files are written",
         lambda c, d: (
-            d.presence is Presence.PRESENT and not d.guard_open and not d.misplaced and c.files_written and c.prepared
+            (d.covered or (d.presence is Presence.PRESENT and not d.misplaced))
+            and not d.guard_open
+            and c.files_written
+            and c.prepared
         ),
     ),
 )

@@ -200,6 +200,7 @@ class Observer:
             suspect=cached.suspect,
             drifted=bool(cached.drift or cached.link_drift),
             opened=row.nodes_only and used,
+            covered=self._context.ledger.attached(row.key) is None and self._context.cover(row) is not None,
             guard_open=cached.guard_open,
         )
         if attachment is not None:

@@ -15,7 +15,7 @@ from dragoman.reconcile import describe
 from dragoman.reconcile.context import EngineContext
 from dragoman.reconcile.decide import Action, Step
 from dragoman.reconcile.status_queue import UNATTACHED_DELAY, WRITE_DELAY
-from dragoman_hookspecs import AttachPending
+from dragoman_hookspecs import AttachPending, Problem
 
 
 def drift_place(row: AllocationRow) -> str:
@@ -39,6 +39,8 @@ class Reporter:
         self.waiting: dict[str, str] = {}
         """Why a sandbox lacks devices of the claim, by sandbox id."""
         self.unhealthy: dict[str, str] = {}
+        self.warnings: dict[AllocationKey, Sequence[Problem]] = {}
+        """What managers find wrong with devices that work."""
 
     def lost(self, row: AllocationRow, reason: str) -> None:
         """Report a lost device at once, since restoring it may take long."""
@@ -54,6 +56,13 @@ class Reporter:
     def link_drifted(self, row: AllocationRow, plugin: str, difference: str) -> None:
         """Report that the work of a link plugin was changed."""
         self._warn(row, "DeviceDrifted", f"link plugin {plugin} found a change ({difference}); repairing it")
+
+    def verified(self, row: AllocationRow, problems: Sequence[Problem]) -> None:
+        """Take the problems that the device's manager finds now, and report those that are new."""
+        for problem in problems:
+            if problem not in self.warnings.get(row.key, ()):
+                self._warn(row, problem.reason, "; ".join(filter(None, (problem.message, problem.advice))))
+        self.warnings[row.key] = problems
 
     def report(
         self, sandbox: Sandbox | None, failed: Mapping[Step, Failure], drifted: Collection[AllocationKey]
@@ -71,7 +80,13 @@ class Reporter:
             reasons = [each.reason for step, each in failed.items() if step.device in (row.key, None)]
             if problem := "; ".join(filter(None, [self._lost.get(row.key), *reasons])):
                 self.problems[row.key] = problem
-        blocking = (each for step, each in failed.items() if step.action not in (Action.CHECK, Action.REPAIR))
+        self.warnings = {row.key: self.warnings.get(row.key, ()) for row in rows if row.serves_pods}
+        covered = {row.key for row in rows if self._context.cover(row) and not ledger.attached(row.key)}
+        blocking = (
+            each
+            for step, each in failed.items()
+            if step.action not in (Action.CHECK, Action.REPAIR) and step.device not in covered
+        )
         self._report_waiting(rows, sandbox, summarize(blocking))
         self._publish(rows)
 

@@ -100,7 +100,7 @@ class SandboxService:
         inside = {
             each.key.allocation for each in ledger.attachments_in(sandbox.id) if ledger.attached(each.key.allocation)
         }
-        if missing := sorted(row.key.device for row in self.rows(sandbox) if row.target and row.key not in inside):
+        if missing := sorted(row.key.device for row in self._needed(sandbox) if row.key not in inside):
             return f"{waits} {', '.join(missing)}: {self.waiting().get(sandbox.id, 'attaching has not finished')}"
         if holds := await self._context.holds(sandbox, deadline - self._context.clock.monotonic()):
             return f"{waits} {holds[0]}"
@@ -158,7 +158,7 @@ class SandboxService:
     def _warn_if_started(self, sandbox: Sandbox) -> None:
         """Report the devices that a pod with containers has not received. A lost one has been reported as such."""
         inside = {each.key.allocation for each in self._context.ledger.attachments_in(sandbox.id)}
-        missing = [row for row in self.rows(sandbox) if row.target and row.key not in inside and not row.failure]
+        missing = [row for row in self._needed(sandbox) if row.key not in inside and not row.failure]
         if missing:
             message = (
                 f"containers have started without {', '.join(f'device {r.key.device} of {r.claim}' for r in missing)}, "
@@ -196,6 +196,12 @@ class SandboxService:
         ledger, running = self._context.ledger, self._table.running.get(sandbox.id)
         named = [row for uid in running.claims for row in ledger.of_claim(uid)] if running else []
         return [row for row in (*ledger.of_pod(sandbox.pod_uid), *named) if row.serves_pods]
+
+    def _needed(self, sandbox: Sandbox) -> list[AllocationRow]:
+        """Return the devices that must be in the sandbox before a container starts."""
+        context = self._context
+        covered = {row.key for row in self.rows(sandbox) if (by := context.cover(row)) and by.sandbox.id == sandbox.id}
+        return [row for row in self.rows(sandbox) if row.target and row.key not in covered]
 
     def _claims(self, sandbox: Sandbox) -> list[str]:
         attached = [each.key.allocation.claim_uid for each in self._context.ledger.attachments_in(sandbox.id)]

@@ -28,7 +28,7 @@ class _Subject(NamedTuple):
 
 
 class Verifier:
-    """Takes no claim's lock, so a result may be out of date: it only marks the device as suspect."""
+    """Takes no claim's lock, so a result may be out of date: it only warns, and marks devices as suspect."""
 
     def __init__(self, context: EngineContext, workers: Workers) -> None:
         self._context = context
@@ -117,7 +117,10 @@ class Verifier:
         for (row, attachment, _), result in zip(subjects, results, strict=True):
             if context.ledger.allocation(row.key) is None:
                 continue
-            observer = self._workers[row.claim.uid].observer
+            worker = self._workers[row.claim.uid]
+            observer = worker.observer
+            if context.ledger.attachment(row.key) is attachment:  # otherwise the next round has newer ones
+                worker.reporter.verified(row, result.problems)
             readdressed = attachment is not None and result.attached not in (None, attachment.attached)
             if result.lost or readdressed or result.drift != observer.drift.get(row.key, ()):
                 observer.mark_suspect(row.key)

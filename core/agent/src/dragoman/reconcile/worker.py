@@ -142,7 +142,8 @@ class Worker:
             case Action.ATTACH, _:
                 await self._attach(row, attachment, outcome)
             case Action.DETACH, AttachmentRow():
-                observer.record_guard(key, is_open=False)
+                if not context.cover(row):
+                    observer.record_guard(key, is_open=False)
                 observer.record_link_drift(key, {})
                 await attachment_steps.detach(context, row, attachment)
             case Action.VERIFY, AttachmentRow():
@@ -153,14 +154,15 @@ class Worker:
                 await self._restore(row)
             case Action.REPAIR, _:
                 await self._repair(row)
-            case Action.OPEN_GUARD, AttachmentRow():
-                await self._open_guard(key, attachment)
+            case Action.OPEN_GUARD, _:
+                await self._open_guard(key, context.ledger.attached(key) or context.cover(row))
             case Action.CLOSE_GUARD, None:
                 await (context.cdi.close_guard(key) if row.target else context.cdi.remove_device(key))
                 observer.record_guard(key, is_open=False)
 
-    async def _open_guard(self, key: AllocationKey, attachment: AttachmentRow) -> None:
+    async def _open_guard(self, key: AllocationKey, attachment: AttachmentRow | None) -> None:
         context = self._context
+        assert attachment is not None
         if holds := await context.holds(attachment.sandbox, HOLD_TIMEOUT):
             raise AttachPending(f"{attachment.sandbox} waits for {holds[0]}")
         await context.cdi.open_guard(key, attachment.netns)

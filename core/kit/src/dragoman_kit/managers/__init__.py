@@ -5,7 +5,7 @@ macvlan, ipvlan and vlan. ``InPodManager`` is for links that are created inside 
 """
 
 from dragoman_kit.managers._companions import Mover
-from dragoman_kit.managers._in_pod import InPodManager
+from dragoman_kit.managers._in_pod import InPodManager, Port
 from dragoman_kit.managers._netdev import NetdevManager
 from dragoman_kit.managers._parent_state import StackedParameters
 from dragoman_kit.managers._stacked import StackedManager
@@ -18,6 +18,7 @@ __all__ = [
     "NamedParent",
     "NetdevManager",
     "Parent",
+    "Port",
     "StackedManager",
     "StackedParameters",
     "check_distinct",

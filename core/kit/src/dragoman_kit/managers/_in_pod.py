@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 import contextlib
-from collections.abc import Collection, Sequence
-from dataclasses import replace
+from collections.abc import Collection, Iterable, Sequence
+from dataclasses import dataclass, replace
 from typing import Generic, TypeVar
 
 from dragoman_hookspecs import (
@@ -16,6 +16,7 @@ from dragoman_hookspecs import (
     Context,
     DetachDevice,
     DeviceError,
+    Fault,
     FreeDevice,
     InvalidConfig,
     Inventory,
@@ -24,6 +25,7 @@ from dragoman_hookspecs import (
     LinkSource,
     Netns,
     Prepared,
+    Problem,
     Record,
     RecoverDevices,
     Recovered,
@@ -34,12 +36,21 @@ from dragoman_hookspecs import (
     hookimpl,
 )
 from dragoman_hookspecs.parameter_rules import check_parameters
+from dragoman_kit.hardware.pci_drivers import is_vfio
 from dragoman_kit.host import identity, tags
 from dragoman_kit.netlink import LinkInfo, Netlink, step
 from dragoman_kit.pod import Leases, _links, delete_inside
 from dragoman_kit.pod._created import OpenPod, open_pod
 
 S = TypeVar("S")
+
+
+@dataclass(frozen=True, slots=True)
+class Port:
+    """A device whose link is to be a port. ``link`` is None while it is not in the pod."""
+
+    allocation: Allocation
+    link: LinkInfo | None = None
 
 
 class InPodManager(Generic[S]):
@@ -49,11 +60,13 @@ class InPodManager(Generic[S]):
     created once all of those are in the pod, and gets the common parameters as a moved link does. A port that is lost
     rejoins when it returns. No link without the tag is ever deleted.
 
-    ``type`` must be the type in the manager's descriptor. It is part of the tag.
+    ``type`` must be the type in the manager's descriptor. It is part of the tag. With ``redundant``, the link
+    works with any one of its ports, so containers can start while others are lost.
     """
 
     # Subclasses own every name that is not defined here yet, so additions must be name-mangled or module functions.
     type = ""
+    redundant = False
 
     def __init__(self, context: Context, settings: S) -> None:
         if not self.type:
@@ -68,16 +81,31 @@ class InPodManager(Generic[S]):
         """Return all devices. Override this."""
         raise NotImplementedError(f"manager {self.type} has no inventory")
 
-    def make_link(self, netlink: Netlink, name: str, allocation: Allocation) -> None:
+    def make_link(self, netlink: Netlink, name: str, allocation: Allocation, ports: Sequence[Port]) -> None:
         """Create the link under exactly that name, and leave it down. ``netlink`` is the pod's. Override this.
 
-        The link is tagged and renamed afterwards. Kernel errors (``OSError``) need not be caught.
+        It is tagged and renamed afterwards, and the ports join. Kernel errors (``OSError``) need not be caught.
         """
         raise NotImplementedError(f"manager {self.type} has no make_link")
 
     def port_requests(self, allocation: Allocation) -> Collection[str]:
         """Return the claim's requests whose links become ports, in the order in which they join. By default none."""
         del allocation
+        return ()
+
+    def check_ports(self, allocation: Allocation, ports: Sequence[Port]) -> Iterable[Fault]:
+        """Return why the link cannot work with these ports. The claim is then not prepared."""
+        del allocation, ports
+        return ()
+
+    def waits_for(self, link: LinkInfo) -> str:
+        """Return why the configured link is not ready for containers yet, or "". It is asked again every second."""
+        del link
+        return ""
+
+    def problems(self, record: Record, link: LinkInfo, ports: Sequence[Port]) -> Iterable[Problem]:
+        """Return what to warn of while the link is in its pod. It is called at each verification."""
+        del record, link, ports
         return ()
 
     def add_port(self, netlink: Netlink, link: LinkInfo, port: LinkInfo) -> None:
@@ -99,13 +127,15 @@ class InPodManager(Generic[S]):
         """Check the common parameters, and that the claim has a link for each port."""
         if faults := check_parameters(request.allocation.parameters):
             return InvalidConfig(faults)
+        ports: list[Port] = []
         for name in self.port_requests(request.allocation):
-            devices = [each.device for each in request.siblings if _is_of(name, each)]
-            if not devices:
+            if not (found := [each for each in request.siblings if _is_of(name, each)]):
                 return InvalidConfig.at("", f"port {name} must be another request of this claim and driver; add it")
-            if any(each.effective_link_source is LinkSource.NONE for each in devices):
+            if not all(map(_has_link, found)):
                 return InvalidConfig.at("", _no_link(name))
-        return None
+            ports += map(Port, found)
+        faults = list(self.check_ports(request.allocation, ports))
+        return InvalidConfig(faults) if faults else None
 
     @hookimpl
     def setup_device(self, request: SetupDevice) -> Prepared:
@@ -114,32 +144,33 @@ class InPodManager(Generic[S]):
         suffix = f"-{tags.digest(allocation.share_id, 6)}" if allocation.share_id else ""
         tag = tags.tag(tags.owner(self.context.driver_name, self.type), allocation)
         name = tags.fitting_name(allocation.device.name, suffix)
-        return Prepared(target=Link(name=name, identity=identity.of_tag(tag), created_in_pod=True))
+        return Prepared(target=self.__complete(Link(name=name, identity=identity.of_tag(tag)), allocation))
 
     @hookimpl
     def attach_device(self, request: AttachDevice) -> Attached:
-        """Wait for the ports, then create and configure the link.
-
-        A repeated call keeps the link, so an override can call this and raise ``AttachPending`` until it has carrier.
-        """
+        """Wait for the ports, then create and configure the link. A repeated call keeps it."""
         record, target = request.record, request.netns
         prepared, link = _prepared(record)
         allocation, parameters = record.allocation, record.allocation.parameters
         with step(f"create link {parameters.pod_if_name or link.name} in the pod"), open_pod(target) as pod:
             if pod is None:
                 raise DeviceError(f"link {link.name} cannot be created: the pod's network namespace has ended")
-            ports = self.__all_ports(pod, record)
+            ports = self.__ports(pod.netlink.links(), record, target)
+            if absent := next((each.allocation for each in ports if each.link is None), None):
+                raise AttachPending(f"it waits for its port, device {absent.device.name} of request {absent.request}")
             configured = self.__configured.get(link.identity) == target
             if not (configured or self.__leases.pending(link.identity, target)):
-                pod.create(link, parameters, lambda netlink, name: self.make_link(netlink, name, allocation))
-            self.__join(pod, pod.require(link), ports)
+                pod.create(link, parameters, lambda netlink, name: self.make_link(netlink, name, allocation, ports))
+            self.__join(pod, pod.require(link), [each.link for each in ports if each.link])
             if configured:
                 attached = _links.describe(pod.netlink, pod.require(link))
             else:
                 gateways = record.addresses.gateways if record.addresses else ()
                 attached = pod.configure(link, parameters, self.context.host, self.__leases, gateways)
-        self.__configured[link.identity] = target
-        return replace(attached, state=prepared.state)
+            self.__configured[link.identity] = target
+            if reason := self.waits_for(ready := pod.require(link)):
+                raise AttachPending(reason)
+        return replace(attached, mac=ready.mac, state=prepared.state)
 
     @hookimpl
     def detach_device(self, request: DetachDevice) -> JsonObject:
@@ -165,28 +196,17 @@ class InPodManager(Generic[S]):
 
     @hookimpl
     def verify_devices(self, request: VerifyDevices) -> Sequence[Verified]:
-        """Report a new DHCP lease, and the ports that have to rejoin. The agent itself reports a port that is lost."""
-        return [
-            Verified(attached=_links.current(record, self.__leases), drift=self.__drift(record))
-            for record in request.records
-        ]
+        """Report a new DHCP lease or MAC, the ports that have to rejoin, and the subclass's ``problems``."""
+        return [self.__verify(record) for record in request.records]
 
-    def __members(self, record: Record) -> list[Record]:
+    def __complete(self, link: Link, allocation: Allocation) -> Link:
+        redundant = tuple(self.port_requests(allocation)) if self.redundant else ()
+        return replace(link, created_in_pod=True, redundant_ports=redundant)
+
+    def __ports(self, links: Sequence[LinkInfo], record: Record, target: Netns) -> list[Port]:
         names = self.port_requests(record.allocation)
-        return [each for name in names for each in record.siblings if _is_of(name, each.allocation)]
-
-    def __all_ports(self, pod: OpenPod, record: Record) -> list[LinkInfo]:
-        links, ports = pod.netlink.links(), []
-        for member in self.__members(record):
-            request = member.allocation.request
-            if not (member.prepared and isinstance(member.prepared.target, Link)):
-                raise DeviceError(_no_link(request))
-            if (port := _find_port(links, member, pod.target)) is None:
-                raise AttachPending(
-                    f"it waits for its port, device {member.allocation.device.name} of request {request}"
-                )
-            ports.append(port)
-        return ports
+        members = (each for name in names for each in record.siblings if _is_of(name, each.allocation))
+        return [Port(each.allocation, _find_port(links, each, target)) for each in members]
 
     def __join(self, pod: OpenPod, link: LinkInfo, ports: Sequence[LinkInfo]) -> None:
         for port in ports:
@@ -198,35 +218,57 @@ class InPodManager(Generic[S]):
                 elif master != link.index:
                     raise DeviceError(f"link {port.name} cannot join {link.name}: it is in another bond, bridge or VRF")
 
-    def __loose_ports(self, pod: OpenPod, record: Record) -> list[LinkInfo]:
-        """Return the ports that are in the pod without a master. One that the pod has put elsewhere stays there."""
-        links = pod.netlink.links()
-        ports = (_find_port(links, member, pod.target) for member in self.__members(record))
-        return [port for port in ports if port and port.master is None]
-
-    def __drift(self, record: Record) -> tuple[str, ...]:
-        if record.attached and record.netns and self.__members(record):
+    def __verify(self, record: Record) -> Verified:
+        leased = _links.current(record, self.__leases)
+        if record.attached and record.netns:
             # What one pod does to its links must not stop the verification of all others.
             with contextlib.suppress(DeviceError, OSError), open_pod(record.netns) as pod:
-                if pod and (ports := self.__loose_ports(pod, record)):
-                    name = pod.require(_prepared(record)[1]).name
-                    return tuple(f"{port.name} is not a port of {name}" for port in ports)
-        return ()
+                links = pod.netlink.links() if pod else []
+                if link := identity.find(links, _prepared(record)[1].identity):
+                    ports = self.__ports(links, record, record.netns)
+                    seen = leased or record.attached
+                    if any(each.link and each.link.mac == link.mac for each in ports):  # Else the pod has set it.
+                        seen = replace(seen, mac=link.mac)
+                    return Verified(
+                        attached=None if seen == record.attached else seen,
+                        drift=tuple(f"{port.name} is not a port of {link.name}" for port in _loose(ports)),
+                        problems=tuple(self.problems(record, link, ports)),
+                    )
+        return Verified(attached=leased)
 
     def __recover(self, record: Record) -> Recovered:
         prepared, link = _prepared(record)
-        if record.netns and self.__drift(record):
+        if record.attached and record.netns:
             try:
                 with step(f"repair link {link.name}"), open_pod(record.netns) as pod:
                     if pod is not None:
-                        self.__join(pod, pod.require(link), self.__loose_ports(pod, record))
+                        self.__rejoin(pod, record)
             except DeviceError as error:  # The link still works, and the next verification reports the port.
                 self.context.logger.warning("%s", error)
-        if link.created_in_pod:
+        # An agent of release 0.1.1 writes the record again without the fields that it does not know.
+        if (complete := self.__complete(link, record.allocation)) == link:
             return Recovered(outcome=Recovery.INTACT)
-        # An agent of release 0.1.1 has written the record again, without the field that it does not know.
-        restored = replace(prepared, target=replace(link, created_in_pod=True))
-        return Recovered(outcome=Recovery.RESTORED, prepared=restored)
+        return Recovered(outcome=Recovery.RESTORED, prepared=replace(prepared, target=complete))
+
+    def __rejoin(self, pod: OpenPod, record: Record) -> None:
+        links, mac = pod.netlink.links(), record.allocation.parameters.mac
+        link = identity.find(links, _prepared(record)[1].identity)
+        if link and (loose := _loose(self.__ports(links, record, pod.target))):
+            self.__join(pod, link, loose)
+            if mac and link.mac != mac.lower():  # A bond forgets its MAC with its last port.
+                pod.netlink.set_link(link.index, address=mac)
+
+
+def _loose(ports: Sequence[Port]) -> list[LinkInfo]:
+    """Return the ports that are in the pod without a master. One that the pod has put elsewhere stays there."""
+    return [each.link for each in ports if each.link and each.link.master is None]
+
+
+def _has_link(allocation: Allocation) -> bool:
+    """For a PCI function, the parameter ``driver`` counts more than the driver that it has now."""
+    if driver := getattr(allocation.parameters.own, "driver", None):
+        return not is_vfio(str(driver))
+    return allocation.device.effective_link_source is not LinkSource.NONE
 
 
 def _is_of(request: str, allocation: Allocation) -> bool:
@@ -234,13 +276,15 @@ def _is_of(request: str, allocation: Allocation) -> bool:
 
 
 def _no_link(request: str) -> str:
-    return f"request {request} cannot be a port: its device puts no link into the pod; select a device that does"
+    return f"request {request} cannot be a port: its device has no link in the pod, as under vfio; use a kernel link"
 
 
 def _find_port(links: Sequence[LinkInfo], member: Record, target: Netns) -> LinkInfo | None:
     """Find a sibling's link by its name, because a bond can change the MAC that identifies it, or by its identity."""
     link = member.prepared.target if member.prepared else None
-    if member.attached is None or member.netns != target or not isinstance(link, Link):
+    if not isinstance(link, Link):
+        raise DeviceError(_no_link(member.allocation.request))
+    if member.attached is None or member.netns != target:
         return None
     named = next((each for each in links if each.name == member.attached.interface), None)
     masters = {each.master for each in links}  # They have the MAC of a port, possibly of one that has left.

@@ -70,7 +70,7 @@ class ClaimProblems:
 
     def current(self) -> list[Problem]:
         """Return the problems."""
-        return [*self._of_claims(), *self._of_pods(), *self._of_link_plugins(), *self._of_status()]
+        return [*self._of_claims(), *self._of_pods(), *self._of_devices(), *self._of_link_plugins(), *self._of_status()]
 
     def pods_waiting(self) -> int:
         """Count the pods that lack a device or whose claim could not be prepared."""
@@ -105,6 +105,13 @@ class ClaimProblems:
                 for reason in worker.reporter.waiting.values():
                     advice = "see the pod's events"
                     yield Problem(reason="PodWaiting", message=reason, advice=advice, claim=uid)
+
+    def _of_devices(self) -> Iterator[Problem]:
+        for uid, worker in self._workers.items():
+            for row in self._context.ledger.of_claim(uid):
+                for each in worker.reporter.warnings.get(row.key, ()):
+                    message = f"device {row.key.device} of {row.claim}: {each.message}"
+                    yield Problem(reason=each.reason, message=message, advice=each.advice, claim=uid)
 
     def _of_link_plugins(self) -> Iterator[Problem]:
         attachments, loaded = self._context.ledger.attachments(), self._context.hooks.link_plugins.loaded()

@@ -59,7 +59,9 @@ _ADVERTISED = {
         "binding_failure_conditions",
     )
 }
-_LINK = {"name": "link", "identity": "identity", "companions": "companions", "created_in_pod": "createdInPod"}
+_LINK = {"name": "link"} | {
+    name: json_key(name) for name in ("identity", "companions", "created_in_pod", "redundant_ports")
+}
 _ATTACHMENT = {
     "pod_uid": "podUID",
     "pod_namespace": "podNamespace",

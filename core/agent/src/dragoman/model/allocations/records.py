@@ -8,7 +8,7 @@ from dataclasses import dataclass, field, replace
 import msgspec
 
 from dragoman.model.allocations.states import AllocationState, AttachmentState
-from dragoman.model.claims.claim import ClaimRef, Consumer
+from dragoman.model.claims.claim import ClaimRef, Consumer, base_request
 from dragoman.model.claims.sandboxes import Sandbox
 from dragoman_hookspecs import (
     AssignedAddresses,
@@ -107,6 +107,11 @@ class AllocationRow:
     def expects_more_pods(self) -> bool:
         """Whether the claim is a PodGroup's, or was not generated from a template."""
         return self.pod_claim_name is None or any(consumer.resource != "pods" for consumer in self.reserved_for)
+
+    def has_redundant_port(self, other: AllocationRow) -> bool:
+        """Return whether another device of the claim is one of those of which this link needs only one."""
+        ports = self.target.redundant_ports if isinstance(self.target, Link) else ()
+        return other.key.request in ports or base_request(other.key.request) in ports
 
     def recovered(self, answer: Recovered) -> AllocationRow:
         """Return the row after its manager's answer to ``recover_devices``."""
