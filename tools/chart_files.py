@@ -78,6 +78,8 @@ _RULES: Mapping[str, JsonObject] = {
     "*.netdev.selectors[].defaultRoute": {"not": {"anyOf": _TRUE}},
     "*.count": {"minimum": 0},
     "*.bridges[].name": _DNS_LABEL,
+    "*.bonds[].name": _DNS_LABEL,
+    "*.bonds[].count": _between(0, 4096),
     "*.nodeTag.tags[].name": _DNS_LABEL,
     "*.bridges[].ifName": _INTERFACE,
     "*.bridges[].count": _between(0, 1023),

@@ -17,6 +17,7 @@ NUMBERS = [-1, 0, 0.001, 0.5, 1, 61, 601, 3601, 4095, 65536, 86401, 604801, 1000
 ITEMS = {
     "pools": {"name": "a"},
     "bridges": {"name": "br0"},
+    "bonds": {"name": "a"},
     "tags": {"name": "a"},
     "networks": {"name": "a", "binary": "/a"},
     "selectors": {"drivers": ["ice"]},

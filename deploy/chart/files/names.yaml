@@ -1,7 +1,7 @@
 # Written by tools/docs.py. Do not edit.
-deviceManagerConfigs: [bridge, dummy, ipvlan, macvlan, netdev, nodeTag, rxQueue, sriov, vlan]
-managerTypes: [bridge, dummy, ipvlan, macvlan, netdev, nodeTag, rxQueue, sr-iov, vlan]
+deviceManagerConfigs: [bond, bridge, dummy, ipvlan, macvlan, netdev, nodeTag, rxQueue, sriov, vlan]
+managerTypes: [bond, bridge, dummy, ipvlan, macvlan, netdev, nodeTag, rxQueue, sr-iov, vlan]
 pluginConfigs: [addressController, addressPools, clusterConfig, cniIpam, endpoints, metadata, multus, multusStatus, nodeAccess,
   policy, policyController, poolStatus]
-plugins: [addresses, bridge, cluster-config, dummy, endpoints, explain, ipvlan, macvlan, metadata, multus, netdev, node-access,
+plugins: [addresses, bond, bridge, cluster-config, dummy, endpoints, explain, ipvlan, macvlan, metadata, multus, netdev, node-access,
   policy, pool-status, rxqueue, sriov, vlan]

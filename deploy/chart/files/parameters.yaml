@@ -7,6 +7,10 @@ addresses:
   condition: (type(p["addresses"]) == list && p["addresses"].all(v0, type(v0) == string && isCIDR(v0))) && size(p["addresses"])
     <= 16
   expected: a list of at most 16 addresses such as 192.0.2.1/24
+allMembersActive:
+  condition: (type(p["allMembersActive"]) == bool || (type(p["allMembersActive"]) == string || type(p["allMembersActive"])
+    == int) && string(p["allMembersActive"]).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
+  expected: true or false
 allMulticast:
   condition: p["allMulticast"] == null || (type(p["allMulticast"]) == bool || (type(p["allMulticast"]) == string
     || type(p["allMulticast"]) == int) && string(p["allMulticast"]).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
@@ -27,6 +31,10 @@ allowed:
     == string || type(p["allowed"][v0]["required"]) == int) && string(p["allowed"][v0]["required"]).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))))'
   expected: 'a map, each value {values: a list, each item any value; min: an integer or a rate; max: an integer
     or a rate; within: a list, each item a prefix without host bits, or an IP address; required: true or false}'
+bondMode:
+  condition: type(p["bondMode"]) == string && ["balance-rr", "active-backup", "balance-xor", "broadcast", "802.3ad",
+    "balance-tlb", "balance-alb"].exists(c, c.lowerAscii() == p["bondMode"].lowerAscii())
+  expected: balance-rr or active-backup or balance-xor or broadcast or 802.3ad or balance-tlb or balance-alb
 clusterNetworks:
   condition: 'type(p["clusterNetworks"]) == list && p["clusterNetworks"].all(v0, type(v0) == string && (isCIDR(v0)
     ? cidr(v0) == cidr(v0).masked() : isIP(v0) && !ip(v0).isUnspecified()))'
@@ -42,6 +50,10 @@ detectConflicts:
 dhcp:
   condition: (type(p["dhcp"]) == bool || (type(p["dhcp"]) == string || type(p["dhcp"]) == int) && string(p["dhcp"]).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
   expected: true or false
+downDelay:
+  condition: (type(p["downDelay"]) == int || (type(p["downDelay"]) == string || type(p["downDelay"]) == double)
+    && string(p["downDelay"]).matches("^(-?(0|[1-9][0-9]{0,17}))$"))
+  expected: a whole number
 driver:
   condition: p["driver"] == null || type(p["driver"]) == string && ["kernel", "vfio-pci"].exists(c, c.lowerAscii()
     == p["driver"].lowerAscii())
@@ -80,6 +92,10 @@ ethtool:
   expected: '{features: a map, each value true or false; privateFlags: a map, each value true or false; rings: {rx:
     a whole number; rxMini: a whole number; rxJumbo: a whole number; tx: a whole number}; channels: {rx: a whole
     number; tx: a whole number; other: a whole number; combined: a whole number}}'
+failOverMac:
+  condition: p["failOverMac"] == null || type(p["failOverMac"]) == string && ["none", "active", "follow"].exists(c,
+    c.lowerAscii() == p["failOverMac"].lowerAscii())
+  expected: none or active or follow
 forwarding:
   condition: p["forwarding"] == null || (type(p["forwarding"]) == bool || (type(p["forwarding"]) == string || type(p["forwarding"])
     == int) && string(p["forwarding"]).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
@@ -131,6 +147,10 @@ keepClusterRoutes:
   condition: (type(p["keepClusterRoutes"]) == bool || (type(p["keepClusterRoutes"]) == string || type(p["keepClusterRoutes"])
     == int) && string(p["keepClusterRoutes"]).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
   expected: true or false
+lacpRate:
+  condition: p["lacpRate"] == null || type(p["lacpRate"]) == string && ["slow", "fast"].exists(c, c.lowerAscii()
+    == p["lacpRate"].lowerAscii())
+  expected: slow or fast
 leaveDown:
   condition: (type(p["leaveDown"]) == bool || (type(p["leaveDown"]) == string || type(p["leaveDown"]) == int) &&
     string(p["leaveDown"]).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
@@ -160,6 +180,12 @@ maxTxRate:
   condition: p["maxTxRate"] == null || (type(p["maxTxRate"]) == int || (type(p["maxTxRate"]) == string || type(p["maxTxRate"])
     == double) && string(p["maxTxRate"]).matches("^(-?(0|[1-9][0-9]{0,17})|[0-9]{1,20}([.][0-9]{1,20})? ?([kKMgGtT](([bB][iI][tT])[sS]?(/s)?|b(ps|/s)?)?|m?(([bB][iI][tT])[sS]?(/s)?|b(ps|/s)?)))$"))
   expected: whole Mbit/s such as 500 or 10Gbit
+members:
+  condition: type(p["members"]) == list && p["members"].all(v0, type(v0) == string)
+  expected: a list, each item a string
+miimon:
+  condition: (type(p["miimon"]) == int || (type(p["miimon"]) == string || type(p["miimon"]) == double) && string(p["miimon"]).matches("^(-?(0|[1-9][0-9]{0,17}))$"))
+  expected: a whole number
 minTxRate:
   condition: p["minTxRate"] == null || (type(p["minTxRate"]) == int || (type(p["minTxRate"]) == string || type(p["minTxRate"])
     == double) && string(p["minTxRate"]).matches("^(-?(0|[1-9][0-9]{0,17})|[0-9]{1,20}([.][0-9]{1,20})? ?([kKMgGtT](([bB][iI][tT])[sS]?(/s)?|b(ps|/s)?)?|m?(([bB][iI][tT])[sS]?(/s)?|b(ps|/s)?)))$"))
@@ -292,6 +318,10 @@ spoofCheck:
   condition: p["spoofCheck"] == null || (type(p["spoofCheck"]) == bool || (type(p["spoofCheck"]) == string || type(p["spoofCheck"])
     == int) && string(p["spoofCheck"]).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
   expected: true or false
+tlbDynamicLb:
+  condition: p["tlbDynamicLb"] == null || (type(p["tlbDynamicLb"]) == bool || (type(p["tlbDynamicLb"]) == string
+    || type(p["tlbDynamicLb"]) == int) && string(p["tlbDynamicLb"]).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
+  expected: true or false
 trust:
   condition: p["trust"] == null || (type(p["trust"]) == bool || (type(p["trust"]) == string || type(p["trust"])
     == int) && string(p["trust"]).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))
@@ -301,6 +331,9 @@ txQueueLength:
     || type(p["txQueueLength"]) == double) && string(p["txQueueLength"]).matches("^(-?(0|[1-9][0-9]{0,17}))$")))
     && int(p["txQueueLength"]) >= 0 && int(p["txQueueLength"]) <= 1000000
   expected: an integer from 0 to 1000000
+upDelay:
+  condition: (type(p["upDelay"]) == int || (type(p["upDelay"]) == string || type(p["upDelay"]) == double) && string(p["upDelay"]).matches("^(-?(0|[1-9][0-9]{0,17}))$"))
+  expected: a whole number
 vlan:
   condition: p["vlan"] == null || ((type(p["vlan"]) == int || (type(p["vlan"]) == string || type(p["vlan"]) == double)
     && string(p["vlan"]).matches("^(-?(0|[1-9][0-9]{0,17}))$"))) && int(p["vlan"]) >= 0 && int(p["vlan"]) <= 4094
@@ -325,3 +358,7 @@ vrf:
     && int(p["vrf"]["table"]) >= 1 && int(p["vrf"]["table"]) <= 4294967295)
   expected: '{name: an interface name of at most 15 characters, without /, : and %, and not lo; table: an integer
     from 1 to 4294967295}'
+xmitHashPolicy:
+  condition: p["xmitHashPolicy"] == null || type(p["xmitHashPolicy"]) == string && ["layer2", "layer3+4", "layer2+3",
+    "encap2+3", "encap3+4", "vlan+srcmac"].exists(c, c.lowerAscii() == p["xmitHashPolicy"].lowerAscii())
+  expected: layer2 or layer3+4 or layer2+3 or encap2+3 or encap3+4 or vlan+srcmac

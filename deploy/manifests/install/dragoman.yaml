@@ -367,6 +367,12 @@ spec:
       message: >-
         parameter addresses must be a list of at most 16 addresses such as 192.0.2.1/24
     - expression: >-
+        variables.parameters.all(p, !("allMembersActive" in p) || (type(p["allMembersActive"]) == bool ||
+        (type(p["allMembersActive"]) == string || type(p["allMembersActive"]) == int) &&
+        string(p["allMembersActive"]).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$")))
+      message: >-
+        parameter allMembersActive must be true or false
+    - expression: >-
         variables.parameters.all(p, !("allMulticast" in p) || p["allMulticast"] == null || (type(p["allMulticast"]) ==
         bool || (type(p["allMulticast"]) == string || type(p["allMulticast"]) == int) &&
         string(p["allMulticast"]).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$")))
@@ -396,6 +402,13 @@ spec:
         max: an integer or a rate; within: a list, each item a prefix without host bits, or an IP address; required:
         true or false}
     - expression: >-
+        variables.parameters.all(p, !("bondMode" in p) || type(p["bondMode"]) == string && ["balance-rr",
+        "active-backup", "balance-xor", "broadcast", "802.3ad", "balance-tlb", "balance-alb"].exists(c, c.lowerAscii()
+        == p["bondMode"].lowerAscii()))
+      message: >-
+        parameter bondMode must be balance-rr or active-backup or balance-xor or broadcast or 802.3ad or balance-tlb
+        or balance-alb
+    - expression: >-
         variables.parameters.all(p, !("clusterNetworks" in p) || type(p["clusterNetworks"]) == list &&
         p["clusterNetworks"].all(v0, type(v0) == string && (isCIDR(v0) ? cidr(v0) == cidr(v0).masked() : isIP(v0) &&
         !ip(v0).isUnspecified())))
@@ -419,6 +432,11 @@ spec:
         string(p["dhcp"]).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$")))
       message: >-
         parameter dhcp must be true or false
+    - expression: >-
+        variables.parameters.all(p, !("downDelay" in p) || (type(p["downDelay"]) == int || (type(p["downDelay"]) ==
+        string || type(p["downDelay"]) == double) && string(p["downDelay"]).matches("^(-?(0|[1-9][0-9]{0,17}))$")))
+      message: >-
+        parameter downDelay must be a whole number
     - expression: >-
         variables.parameters.all(p, !("driver" in p) || p["driver"] == null || type(p["driver"]) == string &&
         ["kernel", "vfio-pci"].exists(c, c.lowerAscii() == p["driver"].lowerAscii()))
@@ -469,6 +487,11 @@ spec:
         parameter ethtool must be {features: a map, each value true or false; privateFlags: a map, each value true or
         false; rings: {rx: a whole number; rxMini: a whole number; rxJumbo: a whole number; tx: a whole number};
         channels: {rx: a whole number; tx: a whole number; other: a whole number; combined: a whole number}}
+    - expression: >-
+        variables.parameters.all(p, !("failOverMac" in p) || p["failOverMac"] == null || type(p["failOverMac"]) ==
+        string && ["none", "active", "follow"].exists(c, c.lowerAscii() == p["failOverMac"].lowerAscii()))
+      message: >-
+        parameter failOverMac must be none or active or follow
     - expression: >-
         variables.parameters.all(p, !("forwarding" in p) || p["forwarding"] == null || (type(p["forwarding"]) == bool
         || (type(p["forwarding"]) == string || type(p["forwarding"]) == int) &&
@@ -547,6 +570,11 @@ spec:
       message: >-
         parameter keepClusterRoutes must be true or false
     - expression: >-
+        variables.parameters.all(p, !("lacpRate" in p) || p["lacpRate"] == null || type(p["lacpRate"]) == string &&
+        ["slow", "fast"].exists(c, c.lowerAscii() == p["lacpRate"].lowerAscii()))
+      message: >-
+        parameter lacpRate must be slow or fast
+    - expression: >-
         variables.parameters.all(p, !("leaveDown" in p) || (type(p["leaveDown"]) == bool || (type(p["leaveDown"]) ==
         string || type(p["leaveDown"]) == int) &&
         string(p["leaveDown"]).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$")))
@@ -590,6 +618,16 @@ spec:
         ?([kKMgGtT](([bB][iI][tT])[sS]?(/s)?|b(ps|/s)?)?|m?(([bB][iI][tT])[sS]?(/s)?|b(ps|/s)?)))$")))
       message: >-
         parameter maxTxRate must be whole Mbit/s such as 500 or 10Gbit
+    - expression: >-
+        variables.parameters.all(p, !("members" in p) || type(p["members"]) == list && p["members"].all(v0, type(v0)
+        == string))
+      message: >-
+        parameter members must be a list, each item a string
+    - expression: >-
+        variables.parameters.all(p, !("miimon" in p) || (type(p["miimon"]) == int || (type(p["miimon"]) == string ||
+        type(p["miimon"]) == double) && string(p["miimon"]).matches("^(-?(0|[1-9][0-9]{0,17}))$")))
+      message: >-
+        parameter miimon must be a whole number
     - expression: >-
         variables.parameters.all(p, !("minTxRate" in p) || p["minTxRate"] == null || (type(p["minTxRate"]) == int ||
         (type(p["minTxRate"]) == string || type(p["minTxRate"]) == double) &&
@@ -774,6 +812,12 @@ spec:
       message: >-
         parameter spoofCheck must be true or false
     - expression: >-
+        variables.parameters.all(p, !("tlbDynamicLb" in p) || p["tlbDynamicLb"] == null || (type(p["tlbDynamicLb"]) ==
+        bool || (type(p["tlbDynamicLb"]) == string || type(p["tlbDynamicLb"]) == int) &&
+        string(p["tlbDynamicLb"]).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$")))
+      message: >-
+        parameter tlbDynamicLb must be true or false
+    - expression: >-
         variables.parameters.all(p, !("trust" in p) || p["trust"] == null || (type(p["trust"]) == bool ||
         (type(p["trust"]) == string || type(p["trust"]) == int) &&
         string(p["trust"]).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$")))
@@ -786,6 +830,11 @@ spec:
         && int(p["txQueueLength"]) <= 1000000)
       message: >-
         parameter txQueueLength must be an integer from 0 to 1000000
+    - expression: >-
+        variables.parameters.all(p, !("upDelay" in p) || (type(p["upDelay"]) == int || (type(p["upDelay"]) == string
+        || type(p["upDelay"]) == double) && string(p["upDelay"]).matches("^(-?(0|[1-9][0-9]{0,17}))$")))
+      message: >-
+        parameter upDelay must be a whole number
     - expression: >-
         variables.parameters.all(p, !("vlan" in p) || p["vlan"] == null || ((type(p["vlan"]) == int ||
         (type(p["vlan"]) == string || type(p["vlan"]) == double) &&
@@ -820,6 +869,12 @@ spec:
       message: >-
         parameter vrf must be {name: an interface name of at most 15 characters, without /, : and %, and not lo;
         table: an integer from 1 to 4294967295}
+    - expression: >-
+        variables.parameters.all(p, !("xmitHashPolicy" in p) || p["xmitHashPolicy"] == null ||
+        type(p["xmitHashPolicy"]) == string && ["layer2", "layer3+4", "layer2+3", "encap2+3", "encap3+4",
+        "vlan+srcmac"].exists(c, c.lowerAscii() == p["xmitHashPolicy"].lowerAscii()))
+      message: >-
+        parameter xmitHashPolicy must be layer2 or layer3+4 or layer2+3 or encap2+3 or encap3+4 or vlan+srcmac
 ---
 # Source: dragoman/templates/admission.yaml
 apiVersion: admissionregistration.k8s.io/v1
@@ -855,14 +910,15 @@ spec:
         .map(c, c.opaque.parameters)
     - name: known
       expression: >-
-        ["addressFrom", "addresses", "allMulticast", "allowed", "clusterNetworks", "detachEbpf", "detectConflicts",
-        "dhcp", "driver", "ethtool", "forwarding", "gatewayAddresses", "groIPv4MaxSize", "groMaxSize",
-        "gsoIPv4MaxSize", "gsoMaxSize", "guid", "hairpin", "inherit", "interfaceSysctlIPv4", "interfaceSysctlIPv6",
-        "keepClusterRoutes", "leaveDown", "linkPlugins", "linkState", "locked", "mac", "maxTxRate", "minTxRate",
-        "mtu", "namespaces", "needVhostNet", "neighbours", "parentRdma", "podIfName", "podSysctls", "portIsolation",
+        ["addressFrom", "addresses", "allMembersActive", "allMulticast", "allowed", "bondMode", "clusterNetworks",
+        "detachEbpf", "detectConflicts", "dhcp", "downDelay", "driver", "ethtool", "failOverMac", "forwarding",
+        "gatewayAddresses", "groIPv4MaxSize", "groMaxSize", "gsoIPv4MaxSize", "gsoMaxSize", "guid", "hairpin",
+        "inherit", "interfaceSysctlIPv4", "interfaceSysctlIPv6", "keepClusterRoutes", "lacpRate", "leaveDown",
+        "linkPlugins", "linkState", "locked", "mac", "maxTxRate", "members", "miimon", "minTxRate", "mtu",
+        "namespaces", "needVhostNet", "neighbours", "parentRdma", "podIfName", "podSysctls", "portIsolation",
         "preserveDefaultVlan", "promiscuous", "promiscuousBridge", "rateLimit", "reportAs", "requestedAddresses",
-        "resourceName", "routes", "rules", "sourceRouting", "spoofCheck", "trust", "txQueueLength", "vlan",
-        "vlanProtocol", "vlanQos", "vlanTrunk", "vrf"]
+        "resourceName", "routes", "rules", "sourceRouting", "spoofCheck", "tlbDynamicLb", "trust", "txQueueLength",
+        "upDelay", "vlan", "vlanProtocol", "vlanQos", "vlanTrunk", "vrf", "xmitHashPolicy"]
     - name: unknown
       expression: >-
         variables.parameters.map(p, (p.map(k, k) +

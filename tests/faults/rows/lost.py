@@ -12,6 +12,7 @@ from tests.faults import card
 from tests.faults.fault import fault
 from tests.faults.node import add_nics, ip
 from tests.faults.stand_ins import ALREADY_REPAIRED
+from tests.lab.bond import bonded
 
 _LINK_PLUGIN = """
 from dragoman_hookspecs import LinkPlugin, hookimpl
@@ -125,6 +126,28 @@ async def manager_is_missing_after_a_reboot(node):
     yield
     await node.restart(blockedPlugins=None)
     await node.running("app")
+
+
+async def _pod_with_bond(lab, *parents):
+    macvlan = {"ifaces": [{"parentIfName": each, "shared": True, "count": 2} for each in ("virt0", "virt1")]}
+    await lab.offer("bond", "virt0-mv", "virt1-mv", deviceManagerConfigs={"macvlan": macvlan} | bonded.BONDS)
+    bonded.start(lab, by="parentIfName", on=dict(zip(("net1", "net2"), parents, strict=True)))
+    await lab.running("app")
+
+
+@fault("BondDegraded", naming=["bond0 has 1 of 2 members", "request net1 is down"], lab=True)
+async def member_of_a_bond_fails(lab):
+    await _pod_with_bond(lab, "virt0", "virt1")
+    await lab.sh("ip link set net1 down", "app")
+    yield
+    await lab.sh("ip link set net1 up", "app")
+
+
+@fault("BondNotRedundant", naming=["share virt0"], lab=True)
+async def members_of_a_bond_share_a_parent(lab):
+    await _pod_with_bond(lab, "virt0", "virt0")
+    yield
+    await lab.end("app")
 
 
 @fault("ClaimFailing", "is not back on the host yet", naming=["virt0"], lab=True)

@@ -77,6 +77,44 @@ spec:
                   ignored.
                 x-kubernetes-preserve-unknown-fields: true
                 properties:
+                  bond:
+                    type: object
+                    description: Settings of the bond manager.
+                    x-kubernetes-preserve-unknown-fields: true
+                    properties:
+                      enabled:
+                        pattern: ^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$
+                        minimum: 0
+                        maximum: 1
+                        x-kubernetes-preserve-unknown-fields: true
+                        description: '`false` turns it off. Devices in use keep working.'
+                        nullable: true
+                      bonds:
+                        type: array
+                        description: The entries, each with a name of its own.
+                        items:
+                          type: object
+                          description: The right to build bonds. A claim chooses their members and mode.
+                          x-kubernetes-preserve-unknown-fields: true
+                          properties:
+                            name:
+                              type: string
+                              description: A DNS label that names the devices, and is their attribute `entry`.
+                              nullable: true
+                            count:
+                              pattern: ^(-?(0|[1-9][0-9]{0,17}))$
+                              x-kubernetes-int-or-string: true
+                              description: How many bonds the node's pods can have.
+                              nullable: true
+                            shared:
+                              pattern: ^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$
+                              minimum: 0
+                              maximum: 1
+                              x-kubernetes-preserve-unknown-fields: true
+                              description: Offer one device for all bonds. Otherwise each is a device, which needs no `DRAConsumableCapacity`.
+                              nullable: true
+                        nullable: true
+                    nullable: true
                   bridge:
                     type: object
                     description: Settings of the bridge manager.

@@ -6,6 +6,7 @@ Written by tools/docs.py. Do not edit.
 from collections.abc import Mapping
 
 MANAGER_TYPES: Mapping[str, str] = {
+    "bond": "bond",
     "bridge": "bridge",
     "dummy": "dummy",
     "ipvlan": "ipvlan",

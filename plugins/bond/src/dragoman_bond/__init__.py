@@ -1,0 +1,22 @@
+"""Device manager for bonds that are built inside a pod, over other links of the same claim."""
+
+from __future__ import annotations
+
+from dragoman_bond._manager import Bonds
+from dragoman_bond._parameters import BondParameters, check, own
+from dragoman_bond._settings import BondSettings
+from dragoman_hookspecs import LINK_PARAMETERS, DeviceManager
+
+__all__ = ["plugin"]
+
+plugin = DeviceManager(
+    type=Bonds.type,
+    settings_key="bond",
+    settings=BondSettings,
+    create=Bonds,
+    applies=LINK_PARAMETERS - {"inherit"},
+    parameters=BondParameters,
+    check_parameters=check,
+    own_mac=lambda allocation: own(allocation.parameters).sets_macs,
+    concurrent=16,  # An attach may wait for DHCP.
+)

@@ -1,0 +1,107 @@
+"""The hooks of the bond manager. The kernel fails over by itself, so nothing here is on the path of a failure."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Iterator, Sequence
+
+from dragoman_bond import _members
+from dragoman_bond._parameters import check, own
+from dragoman_bond._settings import BondEntry, BondSettings
+from dragoman_hookspecs import (
+    Allocation,
+    Capacity,
+    Context,
+    Device,
+    DeviceError,
+    Fault,
+    Inventory,
+    Match,
+    Problem,
+    Record,
+    RequestPolicy,
+)
+from dragoman_kit import entries
+from dragoman_kit.host import made, tags
+from dragoman_kit.managers import InPodManager, Port
+from dragoman_kit.netlink import LinkInfo, Netlink
+
+_SETTLE_SECONDS = 10.0
+"""How long the members of a new bond may take to get carrier before that is worth a warning."""
+
+
+class Bonds(InPodManager[BondSettings]):
+    """The devices are fixed by the settings. Each claim of one gets a new bond in its pod."""
+
+    type = "bond"
+    redundant = True
+
+    def __init__(self, context: Context, settings: BondSettings) -> None:
+        super().__init__(context, settings)
+        self._kernel_has_bonds = False
+        self._settling: dict[str, float] = {}
+        """When the recent bonds were created, by claim."""
+
+    def inventory(self) -> Inventory:
+        """Return the devices, which are unhealthy if the kernel cannot create bonds."""
+        offered = [entry for entry in self.settings.bonds if entry.count]
+        problem = self._probe() if offered and not self._kernel_has_bonds else ""
+        return Inventory(devices=tuple(device for entry in offered for device in _devices(entry, problem)))
+
+    def port_requests(self, allocation: Allocation) -> Sequence[str]:
+        """Return the members."""
+        return own(allocation.parameters).members
+
+    def check_ports(self, allocation: Allocation, ports: Sequence[Port]) -> Iterator[Fault]:
+        """Refuse what cannot work."""
+        yield from check(allocation.parameters)
+        yield from _members.faults(allocation, [each.allocation for each in ports])
+
+    def make_link(self, netlink: Netlink, name: str, allocation: Allocation, ports: Sequence[Port]) -> None:
+        """Create the bond. It forces its MTU on the members, past the checks of their managers, so it is no larger."""
+        limit, request = min((each.link.mtu, each.allocation.request) for each in ports if each.link)
+        if (mtu := allocation.parameters.mtu or limit) > limit:
+            raise DeviceError(f"the bond's mtu {mtu} exceeds the {limit} of request {request}; set mtu for that, too")
+        netlink.add_link(name, "bond", mtu=mtu, **own(allocation.parameters).kernel_options())
+        self._settling[allocation.claim_uid] = time.monotonic()
+
+    def add_port(self, netlink: Netlink, link: LinkInfo, port: LinkInfo) -> None:
+        """The kernel takes only a member that is down, and brings it up itself."""
+        netlink.set_link(port.index, up=False)
+        netlink.set_link(port.index, master=link.index)
+
+    def waits_for(self, link: LinkInfo) -> str:
+        """Hold the containers until the bond can carry traffic."""
+        return "" if link.carrier else f"no member of {link.name} has carrier yet"
+
+    def problems(self, record: Record, link: LinkInfo, ports: Sequence[Port]) -> Iterator[Problem]:
+        """Warn of members that fail together or have failed."""
+        yield from _members.shared_uplinks([each.allocation for each in ports])
+        for claim, created in list(self._settling.items()):
+            if time.monotonic() > created + _SETTLE_SECONDS:
+                self._settling.pop(claim, None)
+        if record.allocation.claim_uid not in self._settling:
+            yield from _members.unusable(link, ports)
+
+    def _probe(self) -> str:
+        """A failure is tried again at each scan: the module may get installed."""
+        try:
+            made.probe_kind("bond")
+        except OSError as error:
+            return f"the kernel cannot create bonds ({error.strerror}); load the module bonding on the node"
+        self._kernel_has_bonds = True
+        return ""
+
+
+def _devices(entry: BondEntry, problem: str) -> Iterator[Device]:
+    one_each = RequestPolicy(default="1", valid_values=("1",))
+    for name in [entry.name] if entry.shared else [tags.device_name(entry.name, f"-{n}") for n in range(entry.count)]:
+        yield Device(
+            name=name,
+            identity=f"tag:{Bonds.type}/{name}",
+            attributes={"ifName": name, entries.ATTRIBUTE: entry.name},
+            capacity={"links": Capacity(value=str(entry.count), policy=one_each)} if entry.shared else {},
+            allow_multiple_allocations=entry.shared,
+            filter_values={"ifNames": name, "pfNames": Match.ALWAYS, "parentIfNames": Match.ALWAYS},
+            unhealthy=problem,
+        )

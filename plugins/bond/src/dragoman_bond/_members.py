@@ -1,0 +1,100 @@
+"""Which devices can be members of a bond, and what makes a bond less redundant than it looks.
+
+A plugin cannot import another, so members are known by their attributes and by the names of their parameters.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from ipaddress import ip_interface
+
+from dragoman_bond._parameters import own
+from dragoman_hookspecs import Allocation, Fault, Parameters, Problem
+from dragoman_kit.managers import Port
+from dragoman_kit.netlink import LinkInfo
+
+_KEEP_MACS = "use bondMode: active-backup with failOverMac: active"
+
+
+def faults(bond: Allocation, members: Sequence[Allocation]) -> Iterator[Fault]:
+    """Yield why the bond cannot work with these members."""
+    if len(members) < 2:
+        yield Fault("members", f"must name requests of this claim with at least two devices, not {len(members)}")
+    for member in members:
+        if reason := _why_unfit(bond.parameters, member):
+            yield Fault("members", f"{_label(member)} {reason}")
+    if own(bond.parameters).sets_macs:
+        for uplink, names in _sharing([each for each in members if _is_kind(each, "macvlan")]):
+            reason = f"{names} would get the same MAC, which {uplink} allows only once"
+            yield Fault("members", f"{reason}; use two parents, or {_KEEP_MACS}")
+
+
+def _why_unfit(bond: Parameters, member: Allocation) -> str:
+    parameters = member.parameters
+    if _is_kind(member, "ipvlan"):
+        return "is an ipvlan link, which receives only for addresses of its own; use macvlan"
+    if parameters.vrf:
+        return "cannot be in a VRF and a bond; set vrf only for the bond's request"
+    if parameters.dhcp or _shares_subnet(bond, parameters):
+        return "would have addresses that take traffic past the bond; set them only for the bond's request"
+    return _why_mac_is_fixed(member) if own(bond).sets_macs else ""
+
+
+def _why_mac_is_fixed(member: Allocation) -> str:
+    attributes, of_vf = member.device.attributes, member.parameters.own
+    if attributes.get("linkLayer") == "InfiniBand":
+        return f"is an InfiniBand link, whose address this mode would have to change; {_KEEP_MACS}"
+    if "pfPciBusID" in attributes and hasattr(of_vf, "trust") and not (of_vf.trust or of_vf.spoof_check is False):
+        return f"is a VF without trust, whose MAC this mode changes; set trust: true in its class, or {_KEEP_MACS}"
+    return ""
+
+
+def _shares_subnet(bond: Parameters, member: Parameters) -> bool:
+    ours, theirs = ({ip_interface(address).network for address in each.addresses} for each in (bond, member))
+    return bool(ours & theirs or (bond.address_from and bond.address_from == member.address_from))
+
+
+def shared_uplinks(members: Sequence[Allocation]) -> Iterator[Problem]:
+    """Yield a warning for each PF or parent that several members depend on."""
+    for uplink, names in _sharing(members):
+        yield Problem(
+            reason="BondNotRedundant",
+            message=f"{names} share {uplink}, so they fail together",
+            advice="offer devices of another port, and demand different ones with distinctAttribute",
+        )
+
+
+def unusable(bond: LinkInfo, ports: Sequence[Port]) -> Iterator[Problem]:
+    """Yield a warning if members carry no traffic."""
+    if reasons := [f"{_label(each.allocation)} {why}" for each in ports if (why := _why_unusable(bond, each.link))]:
+        left = len(ports) - len(reasons)
+        yield Problem(
+            reason="BondDegraded",
+            message=f"{bond.name} has {left} of {len(ports)} members: {', and '.join(reasons)}",
+            advice="check the port and its cable; a member is used again when it returns",
+        )
+
+
+def _why_unusable(bond: LinkInfo, link: LinkInfo | None) -> str:
+    if link is None:
+        return "is lost"
+    if link.master != bond.index:
+        return "has left the bond"
+    return "" if link.carrier else "has no carrier" if link.up else "is down"
+
+
+def _sharing(members: Sequence[Allocation]) -> Iterator[tuple[str, str]]:
+    """Yield each PF or parent of more than one member, with those members."""
+    users: dict[str, list[str]] = {}
+    for member in members:
+        for uplink in member.device.depends_on:
+            users.setdefault(uplink, []).append(_label(member))
+    return ((uplink, " and ".join(names)) for uplink, names in users.items() if len(names) > 1)
+
+
+def _is_kind(member: Allocation, manager: str) -> bool:
+    return member.device.identity.startswith(f"tag:{manager}/")
+
+
+def _label(member: Allocation) -> str:
+    return f"device {member.device.name} of request {member.request}"

@@ -1,0 +1,1 @@
+"""Bonds in the pod."""
