@@ -98,7 +98,14 @@ def generated(kind):
 
 
 def claim_spec(*classes):
-    requests = [{"name": f"net{index}", "exactly": {"deviceClassName": name}} for index, name in enumerate(classes)]
+    """A tuple of classes is a request with these choices."""
+
+    def request(names):
+        if isinstance(names, str):
+            return {"exactly": {"deviceClassName": names}}
+        return {"firstAvailable": [{"name": f"c{index}", "deviceClassName": name} for index, name in enumerate(names)]}
+
+    requests = [{"name": f"net{index}", **request(names)} for index, names in enumerate(classes)]
     return {"devices": {"requests": requests}}
 
 
@@ -166,7 +173,8 @@ def test_it_deletes_only_the_unallocated_claims_of_converted_pods(accounts):
     status = {"status": {"allocation": {"devices": {"results": [result]}}}}
     accounts.admin.patch("ResourceClaim", allocated["metadata"]["name"], status, sub="status")
     kept = [allocated, claim("multus.a.lan", "gpu"), claim(), claim("multus.a.lan", pod_claim="net")]
-    kept += [claim("multus.a.lan", owners=())]
+    kept += [claim("multus.a.lan", owners=()), claim(("multus.a.lan", "gpu"))]
 
     assert accounts.may("DELETE", claim("multus.a.lan", "multus.a.san"))
+    assert accounts.may("DELETE", claim(("multus.a.vf", "multus.a.vf"), "multus.a.bond"))
     assert [accounts.may("DELETE", each) for each in kept] == [False] * len(kept)

@@ -62,7 +62,8 @@ spec:
         variables.before[?"resource.kubernetes.io/pod-claim-name"].orValue("") == "multus" &&
         dyn(oldObject).metadata.?ownerReferences.orValue([]).exists(owner, owner.kind == "Pod") &&
         dyn(variables.requests) != null && size(variables.requests) > 0 &&
-        variables.requests.all(each, each.?exactly.?deviceClassName.orValue("").startsWith("multus."))
+        variables.requests.all(each, each.?firstAvailable.orValue([each.?exactly.orValue({})]).all(choice,
+        choice.?deviceClassName.orValue("").startsWith("multus.")))
       message: the controller deletes only the unallocated claims that were generated for the networks of converted pods
       reason: Forbidden
 ---

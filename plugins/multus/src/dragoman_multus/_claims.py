@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from ipaddress import IPv4Interface, IPv6Interface
 
 from dragoman_hookspecs import Fault, JsonObject
-from dragoman_multus import _addressing, _cluster_routes
+from dragoman_multus import _addressing, _bonds, _cluster_routes
 from dragoman_multus._annotation import MAX_ATTACHMENTS, Attachment
 from dragoman_multus._go_json import Fields, Findings
 from dragoman_multus._names import class_name, tag_class_name
@@ -52,7 +52,10 @@ def claim_spec(attachments: Sequence[Attachment], networks: Mapping[NetworkName,
     # The routes that one link keeps on eth0 are more specific than the default routes of all.
     findings.notes += () if is_kept else moved
     requests += _tag_requests([networks[each.network] for each in attachments if each.network in networks], findings)
-    return Claim(spec={"devices": {"requests": requests, "config": configs}}, notes=findings.check())
+    devices = {"requests": requests, "config": configs}
+    if len(configs) == len(attachments):
+        _bonds.connect(devices, attachments, networks, findings)
+    return Claim(spec={"devices": devices}, notes=findings.check())
 
 
 def _tag_requests(attached: Sequence[Network], findings: Findings) -> list[JsonObject]:

@@ -17,6 +17,9 @@ UNTAGGED = range(1)
 """The untagged network, among the VLANs of a link or a rule."""
 _LINKS_PER_PARENT = 1000
 _BRIDGE_MTU = 1500  # of a veth
+_BOND_MTU = 1500
+_BOND_MODES = ("balance-rr", "active-backup", "balance-xor", "broadcast", "802.3ad", "balance-tlb", "balance-alb")
+_HASH_POLICIES = ("layer2", "layer2+3", "layer3+4", "encap2+3", "encap3+4", "vlan+srcmac")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -241,6 +244,42 @@ def _ib_sriov(plugin: Fields, resource: str) -> Main:
     return Main(link=_vf(plugin, "ib-sriov", resource), parameters=parameters)
 
 
+def _bond(plugin: Fields, _resource: str) -> Main:
+    members = tuple(each.link_name("name") for each in plugin.sections("links"))
+    if len(members) < 2 or not all(members) or len(set(members)) < len(members):
+        plugin.error("links", 'must name two or more interfaces, each once: [{"name": "net1"}, {"name": "net2"}]')
+    for key in ("mode", "miimon"):
+        if plugin.raw(key) in (None, ""):
+            plugin.error(key, "is required")
+    mode, fail_over_mac = plugin.choice("mode", *_BOND_MODES), plugin.number("failOverMac", 0, 2) or 0
+    dynamic, policy = plugin.number("tlbDynamicLb", 0, 1), plugin.choice("xmitHashPolicy", *_HASH_POLICIES)
+    balances_load = mode in ("balance-tlb", "balance-alb")
+    hashes = balances_load or mode in ("balance-xor", "802.3ad")
+    if dynamic is not None and not balances_load:
+        plugin.error("tlbDynamicLb", "needs the mode balance-tlb or balance-alb")
+    for key, applies in (("failOverMac", mode == "active-backup"), ("xmitHashPolicy", hashes)):
+        if not applies:
+            plugin.drop(f"ignored, as by the kernel, in mode {mode}", key)
+    parameters = {
+        "bondMode": mode,
+        "failOverMac": ("none", "active", "follow")[fail_over_mac] if mode == "active-backup" else None,
+        "miimon": plugin.parsed("miimon", plugin.text("miimon"), _milliseconds, 'milliseconds, such as "100"'),
+        "mtu": mtu(plugin) or _BOND_MTU,
+        "xmitHashPolicy": policy if policy and hashes else None,
+        "tlbDynamicLb": None if dynamic is None else bool(dynamic),
+        "allMembersActive": bool(plugin.number("allSlavesActive", 0, 1)) or None,
+    }
+    attributes, settings = _offered("bond", "bonds", {"count": _LINKS_PER_PARENT}, "bond")
+    link = Link(plugin="bond", attributes=attributes, settings=settings, members=members)
+    return Main(link=link, parameters=parameters)
+
+
+def _milliseconds(text: str) -> int:
+    if not re.fullmatch("[+]?[0-9]{1,9}", text):
+        raise ValueError(text)
+    return int(text)
+
+
 READERS: Mapping[str, Callable[[Fields, str], Main]] = {
     "macvlan": _macvlan,
     "ipvlan": _ipvlan,
@@ -250,4 +289,5 @@ READERS: Mapping[str, Callable[[Fields, str], Main]] = {
     "host-device": _host_device,
     "sriov": _sriov,
     "ib-sriov": _ib_sriov,
+    "bond": _bond,
 }

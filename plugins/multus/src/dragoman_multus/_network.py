@@ -49,7 +49,8 @@ class Link:
     ``plugin`` is the main CNI plugin. ``parent`` is the host link that it uses: a master, a bridge, or the name or
     address of a host device. It is empty for the default route's link, and for devices chosen by ``resource_name``.
     ``vlans`` are all VLANs that the pod can reach. ``attributes`` are those that the device must have, and
-    ``settings`` is the part of ``deviceManagerConfigs`` that offers the device.
+    ``settings`` is the part of ``deviceManagerConfigs`` that offers the device. ``members`` are the pod's interfaces
+    that a bond joins.
     """
 
     plugin: str
@@ -58,6 +59,7 @@ class Link:
     vlans: tuple[range, ...] = ()
     resource_name: str = ""
     settings: JsonObject = field(default_factory=dict)
+    members: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -9,7 +9,7 @@ from dataclasses import replace
 from dragoman_hookspecs import Fault, InvalidConfig, JsonObject, rules, values
 from dragoman_kit.hardware import vfio
 from dragoman_kit.labels import LabelSelector
-from dragoman_multus import _chained, _cluster_routes, _go_json, _ipam, _links, _node_access
+from dragoman_multus import _bonds, _chained, _cluster_routes, _go_json, _ipam, _links, _node_access
 from dragoman_multus._go_json import Fields, Findings, parse_cidr, shown
 from dragoman_multus._names import (
     KEEP_ROUTES_ANNOTATION,
@@ -68,6 +68,7 @@ def translate(definition: JsonObject, namespace: str = "default", *, keep_cluste
         network = replace(
             _chained.READERS[kind](plugin, network), chained=(*network.chained, kind.removeprefix("cnv-"))
         )
+    network = _bonds.without_ignored_mac(main, network)
     main.section("args").finish(main.text("type"), free_form=True)
     for plugin in (main, *chained):
         plugin.skip("cniVersion", "cniVersions", "name", "capabilities")
@@ -148,6 +149,9 @@ def _foreign(main: Fields, chained: Sequence[Fields]) -> Iterator[Fault]:
         elif kind and kind not in known:
             message = f"the {role} plugin {shown(kind)} has no translation and stays with Multus"
             yield Fault(plugin.path("type"), f"{message}; {_alternatives(kind, known)}")
+    if main.text("type") == "bond" and not main.flag("linksInContainer"):
+        message = "a bond of the node's own links stays with Multus; attach them with host-device, and set this to true"
+        yield Fault(main.path("linksInContainer"), message)
 
 
 def _alternatives(kind: str, known: Collection[str]) -> str:

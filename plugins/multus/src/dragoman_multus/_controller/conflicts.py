@@ -106,6 +106,8 @@ def conflicts(own: Footprint, others: Iterable[Footprint]) -> tuple[Fault, ...]:
 
 def _wire(network: Network) -> Wire:
     link = network.link
+    if link.members:  # Each pod chooses their networks, so the wire is unknown.
+        return Wire(f"bond {network.name}", 0)
     vlan = link.vlans[0][0] if link.plugin == _VLAN else network.parameters.get("vlan", 0)
     if link.plugin == "bridge" and vlan == 1:  # a bridge's default VLAN, which untagged ports are in
         vlan = 0

@@ -42,16 +42,19 @@ def violations(network: Network, settings: MultusSettings) -> Iterator[str]:
 
 def _device(link: Link) -> tuple[str, str]:
     """Return the rule's list that covers the link, and the name that must be in it."""
+    if link.members:
+        return "privileged", "bond"
     if link.resource_name:
         return "resources", link.resource_name
     return _LISTS.get(link.plugin, "devices"), link.parent
 
 
 def _forbidden(network: Network, rule: NamespaceRule) -> Iterator[tuple[str, str]]:
-    key, name = _device(network.link)
-    if not any(_matches(name, each) for each in getattr(rule, key)):
-        yield f"{key.removesuffix('s')} {name}" if name else "the link of the default route", key
-    yield from ((each, "vlans") for each in _vlans_outside(network, rule))
+    if not network.link.members:  # A bond is on the wires of its members, whose own definitions are checked.
+        key, name = _device(network.link)
+        if not any(_matches(name, each) for each in getattr(rule, key)):
+            yield f"{key.removesuffix('s')} {name}" if name else "the link of the default route", key
+        yield from ((each, "vlans") for each in _vlans_outside(network, rule))
     subnets = [span(ip_network(each)) for each in rule.subnets]
     yield from ((each, "subnets") for each in dict.fromkeys(_addresses_outside(network, subnets)))
     if ALL not in rule.privileged:
@@ -104,6 +107,8 @@ def _privileges(network: Network, *, limits_ipv4: bool) -> list[str]:
     used = parameters | {"spoofCheck": parameters.get("spoofCheck") is False}
     used["passthru"] = any(each["mode"] == "passthru" for each in entries)
     used["nodeAccess"] = _node_access.PLUGIN in parameters.get("linkPlugins", {})
+    # A bond takes its addresses to any network that the pod may use, also to those of other namespaces.
+    used["bond"] = bool(network.link.members)
     # A subnet manager assigns partitions by GUID.
     used["guid"] = parameters.get("guid") or "infiniband-guid" in network.accepts
     # A DHCP server can assign any address, and with proxy ARP a pod answers for any.

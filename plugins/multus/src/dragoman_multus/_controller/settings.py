@@ -14,6 +14,7 @@ ALL_SUBNETS: Final = ("0.0.0.0/0", "::/0")
 
 Privilege = Literal[
     "*",
+    "bond",
     "dhcp",
     "driver",
     "gatewayAddresses",
@@ -77,7 +78,7 @@ def _shared(*privileged: Privilege) -> NamespaceRule:
     return NamespaceRule(**lists, vlans=("0-4094",), privileged=privileged)
 
 
-_DEFAULT_RULES: Final = {"default": _shared("guid"), "kube-system": _shared(ALL)}
+_DEFAULT_RULES: Final = {"default": _shared("bond", "guid"), "kube-system": _shared(ALL)}
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
