@@ -112,7 +112,7 @@ properties:
       replicas: *count
       <<: *pod
   crds:
-    properties: {install: *flag, keep: *flag}
+    properties: {install: *flag, keep: *flag, ipamClaims: *flag}
   admission:
     properties:
       enabled: *flag

@@ -130,6 +130,8 @@ crds:
   # Keep the CRDs, and with them your ClusterConfigs and AddressPools, when Helm removes them from the release or
   # uninstalls it. Argo CD always keeps them.
   keep: false
+  # Install the CRD of IPAMClaims, for virtual machines, if the cluster lacks it. The chart never changes or removes it.
+  ipamClaims: false
 
 # Checks the parameters of claims, templates and classes when they are created.
 admission:

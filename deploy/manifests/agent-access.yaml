@@ -98,6 +98,9 @@ rules:
   - apiGroups: [dragoman.dev]
     resources: [addressreservations]
     verbs: [get, list, watch, create, update]
+  - apiGroups: [k8s.cni.cncf.io]
+    resources: [ipamclaims]
+    verbs: [get]
   # For pools that share their ranges with whereabouts.
   - apiGroups: [whereabouts.cni.cncf.io]
     resources: [ippools, overlappingrangeipreservations]
@@ -153,13 +156,28 @@ spec:
       expression: >-
         request.resource.resource == "addressblocks" && request.operation == "UPDATE" &&
         ["labels", "finalizers", "ownerReferences"].all(key, dyn(object).metadata[?key] == dyn(oldObject).metadata[?key])
+    - name: nodes
+      expression: request.userInfo.extra["authentication.kubernetes.io/node-name"]
+    # The holders on other nodes, after and before the write.
+    - name: others
+      expression: >-
+        [object, oldObject].map(o, o == null ? [] : [dyn(o.spec), dyn(o.spec).?second.orValue({})].filter(h,
+        h.?nodeName.orValue("") != "" && !(h.nodeName in variables.nodes)).map(h,
+        ["nodeName", "lease", "podName", "podUID", "instance"].map(key, string(h[?key].orValue("")))))
+    # During a migration, a node adds or removes itself beside the other, and leaves that its addresses.
+    - name: sharesReservation
+      expression: >-
+        request.resource.resource == "addressreservations" && request.operation == "UPDATE" &&
+        oldObject.spec.owner.kind == "IPAMClaim" && variables.others[0] == variables.others[1] &&
+        object.spec.?addresses == oldObject.spec.?addresses &&
+        "dragoman.dev/address-in-use" in dyn(object).metadata.?finalizers.orValue([])
   validations:
     # The blocks of stable addresses, and reservations that are not in use, belong to no node.
     - expression: >-
-        variables.annotatesBlock || [object, oldObject].all(o, o == null ||
-        request.resource.resource.startsWith("address") && o.spec.?nodeName.orValue("") == "" ||
-        (request.resource.resource == "nodeconfigs" ? request.name : o.spec.?nodeName.orValue(""))
-        in request.userInfo.extra["authentication.kubernetes.io/node-name"])
+        request.resource.resource.startsWith("address") ?
+        variables.annotatesBlock || variables.others.all(each, size(each) == 0) || variables.sharesReservation :
+        [object, oldObject].all(o, o == null ||
+        (request.resource.resource == "nodeconfigs" ? request.name : o.spec.?nodeName.orValue("")) in variables.nodes)
       messageExpression: '"the agent of a node writes " + request.resource.resource + " of that node only"'
       reason: Forbidden
     # Otherwise one node could take the name of another's report.

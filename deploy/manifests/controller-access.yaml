@@ -94,6 +94,23 @@ rules:
   - apiGroups: [resource.k8s.io]
     resources: [resourceclaims]
     verbs: [get]
+  # Show the addresses of an IPAMClaim in its status, and free them when it is deleted.
+  - apiGroups: [k8s.cni.cncf.io]
+    resources: [ipamclaims]
+    verbs: [get, list, watch]
+  - apiGroups: [k8s.cni.cncf.io]
+    resources: [ipamclaims/status]
+    verbs: [update]
+  # Keep whereabouts from assigning stable addresses.
+  - apiGroups: [whereabouts.cni.cncf.io]
+    resources: [ippools, overlappingrangeipreservations]
+    verbs: [list, watch]
+  - apiGroups: [whereabouts.cni.cncf.io]
+    resources: [ippools]
+    verbs: [create, update]
+  - apiGroups: [whereabouts.cni.cncf.io]
+    resources: [overlappingrangeipreservations]
+    verbs: [create, delete]
 ---
 # Source: dragoman/templates/controller-access.yaml
 apiVersion: rbac.authorization.k8s.io/v1

@@ -53,6 +53,7 @@ _PLACES: dict[str, tuple[str, str, bool]] = {
     "ConfigFragment": ("apis/dragoman.dev/v1alpha1", "configfragments", False),
     "ClusterConfig": ("apis/dragoman.dev/v1alpha1", "clusterconfigs", False),
     "AddressPool": ("apis/dragoman.dev/v1alpha1", "addresspools", False),
+    "IPAMClaim": ("apis/k8s.cni.cncf.io/v1alpha1", "ipamclaims", True),
     "AddressBlock": ("apis/dragoman.dev/v1alpha1", "addressblocks", False),
     "AddressReservation": ("apis/dragoman.dev/v1alpha1", "addressreservations", False),
     "DeviceTaintRule": (_DRA, "devicetaintrules", False),

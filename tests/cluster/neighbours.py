@@ -14,7 +14,7 @@ import json
 import ssl
 import threading
 from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from http import HTTPStatus
 from typing import Self
 
@@ -183,19 +183,38 @@ class KubeVirt(Controller):
         return True
 
 
-@contextlib.contextmanager
-def injector(node: Node, namespace: str) -> Iterator[None]:
-    """Run a mutating webhook for the new pods of a namespace, over HTTPS on the API server's loopback.
+Mutation = Callable[[Api, Object], Object]
+"""Returns the changed parts of a pod, by their JSON pointers."""
+
+
+def injector(node: Node, namespace: str) -> contextlib.AbstractContextManager[None]:
+    """Run a webhook for the new pods of a namespace.
 
     network-resources-injector 61d01b9, pkg/webhook/webhook.go: from the definitions that the annotation names, a pod
     gets their node selector, limits for their resources, and with those /etc/podnetinfo. Other pods pass unchanged.
     """
-    control_plane, name = node.control_plane, "network-resources-injector-config"
+    return _webhook(node, namespace, "network-resources-injector-config", ["CREATE"], _injected)
+
+
+def ipam_extensions(node: Node, namespace: str) -> contextlib.AbstractContextManager[None]:
+    """Run a webhook for the new and the changed pods of a namespace.
+
+    kubevirt/ipam-extensions edb24dec, pkg/ipamclaimswebhook/podmutator.go: in a virtual machine's pod, each entry of
+    the annotation whose definition has allowPersistentIPs gets the name of an IPAMClaim, which pkg/claims/claims.go
+    makes of the names of the machine and its network. A pod without the annotation passes unchanged.
+    """
+    return _webhook(node, namespace, "ipam-claims", ["CREATE", "UPDATE"], _with_references)
+
+
+@contextlib.contextmanager
+def _webhook(node: Node, namespace: str, name: str, operations: Sequence[str], mutate: Mutation) -> Iterator[None]:
+    """Serve over HTTPS on the API server's loopback."""
+    control_plane = node.control_plane
     certificate = parts.authority(control_plane.disk)  # it is valid for 127.0.0.1
     tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
     tls.load_cert_chain(certificate, certificate.with_suffix(".key"))
     with control_plane.spaces.network():
-        server = _Webhook(node.connect().within(namespace))
+        server = _Webhook(node.connect().within(namespace), mutate)
     server.socket = tls.wrap_socket(server.socket, server_side=True)
     webhook = {
         "name": f"{name}.k8s.io",
@@ -203,7 +222,7 @@ def injector(node: Node, namespace: str) -> Iterator[None]:
         "sideEffects": "None",
         "timeoutSeconds": 30,
         "namespaceSelector": {"matchLabels": {"kubernetes.io/metadata.name": namespace}},
-        "rules": [{"operations": ["CREATE"], "apiGroups": ["apps", ""], "apiVersions": ["v1"], "resources": ["pods"]}],
+        "rules": [{"operations": operations, "apiGroups": ["apps", ""], "apiVersions": ["v1"], "resources": ["pods"]}],
         "clientConfig": {
             "url": f"https://127.0.0.1:{server.server_port}/mutate",
             "caBundle": base64.b64encode(certificate.read_bytes()).decode(),
@@ -217,7 +236,7 @@ def injector(node: Node, namespace: str) -> Iterator[None]:
         api.request("POST", api.path("Pod"), objects.pod("probe"), query={"dryRun": "All"})
         return server.reviews > before
 
-    threading.Thread(target=server.serve_forever, name="injector").start()
+    threading.Thread(target=server.serve_forever, name=name).start()
     try:
         api.create(head | {"metadata": {"name": name}, "webhooks": [webhook]})
         until(is_called, "the API server calls the webhook")
@@ -232,8 +251,9 @@ def injector(node: Node, namespace: str) -> Iterator[None]:
 
 
 class _Webhook(http.server.ThreadingHTTPServer):
-    def __init__(self, api: Api) -> None:
+    def __init__(self, api: Api, mutate: Mutation) -> None:
         super().__init__(("127.0.0.1", 0), _Review)
+        self.mutate = mutate
         self.api = api
         self.reviews = 0
 
@@ -245,8 +265,8 @@ class _Review(http.server.BaseHTTPRequestHandler):
         review = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
         request = review.pop("request")
         response = {"uid": request["uid"], "allowed": True}
-        if (spec := _injected(self.server.api, request["object"])) != request["object"]["spec"]:
-            patch = json.dumps([{"op": "replace", "path": "/spec", "value": spec}])
+        if changes := self.server.mutate(self.server.api, request["object"]):
+            patch = json.dumps([{"op": "replace", "path": path, "value": value} for path, value in changes.items()])
             response |= {"patchType": "JSONPatch", "patch": base64.b64encode(patch.encode()).decode()}
         body = json.dumps(review | {"response": response}).encode()
         self.server.reviews += 1
@@ -260,7 +280,24 @@ class _Review(http.server.BaseHTTPRequestHandler):
         pass
 
 
+def _with_references(api: Api, pod: Object) -> Object:
+    annotations = _annotations(pod)
+    if not ((machine := annotations.get("kubevirt.io/domain")) and (text := annotations.get(NETWORKS))):
+        return {}
+    entries = json.loads(text)
+    for entry in entries:
+        if any(json.loads(each["spec"]["config"]).get("allowPersistentIPs") for each in _definitions(api, [entry])):
+            entry["ipam-claim-reference"] = f"{machine}.{entry['name']}"
+    changed = annotations | {NETWORKS: json.dumps(entries, separators=(",", ":"))}
+    return {} if entries == json.loads(text) else {"/metadata/annotations": changed}
+
+
 def _injected(api: Api, pod: Object) -> Object:
+    spec = _injected_spec(api, pod)
+    return {} if spec == pod["spec"] else {"/spec": spec}
+
+
+def _injected_spec(api: Api, pod: Object) -> Object:
     spec: Object = copy.deepcopy(pod["spec"])
     text = _annotations(pod).get(NETWORKS, "")
     entries = (

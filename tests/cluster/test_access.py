@@ -93,6 +93,50 @@ def test_the_account_cannot_take_a_stable_address_or_a_block_from_another_node(c
         case.node.kubectl("delete", "addressblock/theirs", "addressreservation/theirs")
 
 
+@pytest.mark.extended
+def test_in_a_migration_the_account_adds_and_removes_only_its_own_node(case: Case) -> None:
+    crd = f"--filename={DEPLOY / 'crds' / 'addressreservations.yaml'}"
+    case.node.kubectl("apply", "--server-side", "--force-conflicts", crd)
+    case.node.kubectl("wait", "--for=condition=Established", crd)
+    account = case.api.bearing(agents.request_token(case.node))
+    ours, theirs = ({"nodeName": node, "lease": node} for node in (files.NODE, "elsewhere"))
+    in_use = ["dragoman.dev/address-in-use"]
+
+    def body(kind: str, finalizers: list[str] = in_use, **fields: object) -> Object:
+        spec = {"pool": "p", "namespace": "n", "owner": {"kind": kind, "name": "c"}, "device": ""}
+        head = {"apiVersion": "dragoman.dev/v1alpha1", "kind": "AddressReservation"}
+        metadata = {"name": kind.lower(), "finalizers": finalizers}
+        return head | {"metadata": metadata, "spec": spec | {"mac": "02:00:00:00:00:01"} | fields}
+
+    def put(wanted: Object) -> None:
+        name = wanted["metadata"]["name"]
+        stored = case.api.get("AddressReservation", name) or {}
+        changed = wanted | {"metadata": stored["metadata"] | wanted["metadata"]}
+        account.request("PUT", account.path("AddressReservation", name), changed)
+
+    case.create(body("IPAMClaim", **theirs), body("ResourceClaim", **theirs))
+    try:
+        for refused in (
+            body("ResourceClaim", **theirs, second=ours),
+            body("IPAMClaim", **ours),
+            body("IPAMClaim", **theirs, second={"nodeName": "third", "lease": "third"}),
+            body("IPAMClaim", **theirs | {"lease": "other"}, second=ours),
+            body("IPAMClaim", **theirs, second=ours, addresses=["192.0.2.9"]),
+            body("IPAMClaim", [], **theirs, second=ours),
+        ):
+            with pytest.raises(ApiError, match="of that node only"):
+                put(refused)
+        put(body("IPAMClaim", **theirs, second=ours))
+        case.api.patch("AddressReservation", "ipamclaim", {"spec": ours | {"second": theirs}})
+        with pytest.raises(ApiError, match="of that node only"):
+            put(body("IPAMClaim", **ours))
+        put(body("IPAMClaim", **theirs))
+    finally:
+        for name in ("ipamclaim", "resourceclaim"):
+            case.api.patch("AddressReservation", name, {"metadata": {"finalizers": None}})
+            case.api.delete("AddressReservation", name)
+
+
 REQUESTS: dict[str, Callable[[Api], object]] = {
     "list all claims": lambda account: account.list("ResourceClaim", everywhere=True),
     "change a node": lambda account: account.patch("Node", files.NODE, {"metadata": {"labels": {"a": "b"}}}),

@@ -143,6 +143,12 @@ interfaceSysctlIPv6:
     == string || type(p["interfaceSysctlIPv6"][v0]) == bool || type(p["interfaceSysctlIPv6"][v0]) == int) && string(p["interfaceSysctlIPv6"][v0]).matches("^([\\s\\S]*)$")))
     && p["interfaceSysctlIPv6"].all(k, k.matches("^[a-z0-9_]+$") && p["interfaceSysctlIPv6"][k] != "")
   expected: a map from names such as arp_filter to numbers
+ipamClaim:
+  condition: p["ipamClaim"] == null || type(p["ipamClaim"]) == map && p["ipamClaim"].all(k, k in ["name", "network"])
+    && (!("name" in p["ipamClaim"]) || p["ipamClaim"]["name"] == null || type(p["ipamClaim"]["name"]) == string)
+    && (!("network" in p["ipamClaim"]) || p["ipamClaim"]["network"] == null || type(p["ipamClaim"]["network"]) ==
+    string)
+  expected: '{name: a string; network: a string}'
 keepClusterRoutes:
   condition: (type(p["keepClusterRoutes"]) == bool || (type(p["keepClusterRoutes"]) == string || type(p["keepClusterRoutes"])
     == int) && string(p["keepClusterRoutes"]).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$"))

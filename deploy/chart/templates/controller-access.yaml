@@ -84,6 +84,25 @@ rules:
   - apiGroups: [resource.k8s.io]
     resources: [resourceclaims]
     verbs: [get]
+  # Show the addresses of an IPAMClaim in its status, and free them when it is deleted.
+  - apiGroups: [k8s.cni.cncf.io]
+    resources: [ipamclaims]
+    verbs: [get, list, watch]
+  - apiGroups: [k8s.cni.cncf.io]
+    resources: [ipamclaims/status]
+    verbs: [update]
+  # Keep whereabouts from assigning stable addresses.
+  - apiGroups: [whereabouts.cni.cncf.io]
+    resources: [ippools, overlappingrangeipreservations]
+    verbs: [list, watch]
+  {{- if dig "addresses" "writeWhereabouts" true .Values.plugins }}
+  - apiGroups: [whereabouts.cni.cncf.io]
+    resources: [ippools]
+    verbs: [create, update]
+  - apiGroups: [whereabouts.cni.cncf.io]
+    resources: [overlappingrangeipreservations]
+    verbs: [create, delete]
+  {{- end }}
   {{- end }}
   {{- if include "dragoman.multusEnabled" . }}
   # multus: translate definitions and annotate them with the result, and create the templates that converted pods name.

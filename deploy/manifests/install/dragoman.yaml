@@ -564,6 +564,13 @@ spec:
       message: >-
         parameter interfaceSysctlIPv6 must be a map from names such as arp_filter to numbers
     - expression: >-
+        variables.parameters.all(p, !("ipamClaim" in p) || p["ipamClaim"] == null || type(p["ipamClaim"]) == map &&
+        p["ipamClaim"].all(k, k in ["name", "network"]) && (!("name" in p["ipamClaim"]) || p["ipamClaim"]["name"] ==
+        null || type(p["ipamClaim"]["name"]) == string) && (!("network" in p["ipamClaim"]) ||
+        p["ipamClaim"]["network"] == null || type(p["ipamClaim"]["network"]) == string))
+      message: >-
+        parameter ipamClaim must be {name: a string; network: a string}
+    - expression: >-
         variables.parameters.all(p, !("keepClusterRoutes" in p) || (type(p["keepClusterRoutes"]) == bool ||
         (type(p["keepClusterRoutes"]) == string || type(p["keepClusterRoutes"]) == int) &&
         string(p["keepClusterRoutes"]).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$")))
@@ -913,9 +920,9 @@ spec:
         ["addressFrom", "addresses", "allMembersActive", "allMulticast", "allowed", "bondMode", "clusterNetworks",
         "detachEbpf", "detectConflicts", "dhcp", "downDelay", "driver", "ethtool", "failOverMac", "forwarding",
         "gatewayAddresses", "groIPv4MaxSize", "groMaxSize", "gsoIPv4MaxSize", "gsoMaxSize", "guid", "hairpin",
-        "inherit", "interfaceSysctlIPv4", "interfaceSysctlIPv6", "keepClusterRoutes", "lacpRate", "leaveDown",
-        "linkPlugins", "linkState", "locked", "mac", "maxTxRate", "members", "miimon", "minTxRate", "mtu",
-        "namespaces", "needVhostNet", "neighbours", "parentRdma", "podIfName", "podSysctls", "portIsolation",
+        "inherit", "interfaceSysctlIPv4", "interfaceSysctlIPv6", "ipamClaim", "keepClusterRoutes", "lacpRate",
+        "leaveDown", "linkPlugins", "linkState", "locked", "mac", "maxTxRate", "members", "miimon", "minTxRate",
+        "mtu", "namespaces", "needVhostNet", "neighbours", "parentRdma", "podIfName", "podSysctls", "portIsolation",
         "preserveDefaultVlan", "promiscuous", "promiscuousBridge", "rateLimit", "reportAs", "requestedAddresses",
         "resourceName", "routes", "rules", "sourceRouting", "spoofCheck", "tlbDynamicLb", "trust", "txQueueLength",
         "upDelay", "vlan", "vlanProtocol", "vlanQos", "vlanTrunk", "vrf", "xmitHashPolicy"]

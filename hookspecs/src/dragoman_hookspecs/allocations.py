@@ -80,6 +80,18 @@ def _specified(text: str | None) -> str | None:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class IpamClaim:
+    """Names the IPAMClaim, in the claim's namespace, for which the address provider keeps the addresses.
+
+    ``network`` is the ``spec.network`` that it must have; by default the name of the source in ``addressFrom``.
+    """
+
+    # Such addresses outlive the claim, so a quota for claims does not limit them.
+    name: str | None = field(default=None, metadata={"class_only": ("*",)})
+    network: str | None = field(default=None, metadata={"class_only": ("*",)})
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class Parameters:
     """The validated parameters of one device, merged key by key from its class and then its claim.
 
@@ -124,6 +136,7 @@ class Parameters:
     # The programs may enforce the node's network policy, and detaching them cannot be undone.
     detach_ebpf: bool = field(default=False, metadata={"class_only": (True,)})
     requested_addresses: tuple[Annotated[str, HOST_ADDRESS], ...] = field(default=(), metadata={"class_only": ("*",)})
+    ipam_claim: IpamClaim | None = None
     report_as: ReportAs | None = None
     own: Any = None
 
@@ -233,6 +246,7 @@ class AssignedAddresses:
     ``state`` is the provider's own JSON; it also appears in the claim's status, so it must hold no secret.
     ``mac`` is for a link that has a MAC of its own (``DeviceManager.own_mac``) and no parameter ``mac``.
     ``gateways`` are the routers of the addresses' subnets. They add no route, except in the table of ``sourceRouting``.
+    ``shared``: another link has the addresses on purpose, so this one neither probes nor announces them.
     """
 
     addresses: tuple[str, ...] = ()
@@ -242,6 +256,7 @@ class AssignedAddresses:
     gateways: tuple[IpAddress, ...] = ()
     state: JsonObject = field(default_factory=dict)
     mac: str | None = None
+    shared: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

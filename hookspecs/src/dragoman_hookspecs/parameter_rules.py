@@ -171,6 +171,10 @@ def _requests(parameters: Parameters, *, complete: bool) -> _Findings:
         yield "requestedAddresses", "takes at most one address of each IP family"
     if requested and complete and not parameters.address_from:
         yield "requestedAddresses", "needs addressFrom to name a pool; for static addresses, use addresses"
+    if parameters.ipam_claim and (name := parameters.ipam_claim.name) is not None:
+        yield "ipamClaim.name", rules.dns_subdomain(name)
+        if complete and not parameters.address_from:
+            yield "ipamClaim", "needs addressFrom to name a pool"
 
 
 def _combinations(parameters: Parameters) -> _Findings:

@@ -17,6 +17,7 @@ from dragoman_hookspecs import (
     Context,
     DetachAddresses,
     DeviceError,
+    IpamClaim,
     RecoverAddresses,
     Route,
     rules,
@@ -89,6 +90,10 @@ def test_a_refused_claim_never_reaches_the_plugin(tmp_path):
         running.assign(running.request(namespace="other"))
     with pytest.raises(DeviceError, match="K8S_POD_NAME"):
         running.assign(replace(running.request(), pod_name="a;IP=192.0.2.1"))
+    allocation = (request := running.request()).allocation
+    parameters = replace(allocation.parameters, ipam_claim=IpamClaim(name="web"))
+    with pytest.raises(DeviceError, match="cannot keep addresses for an IPAMClaim"):
+        running.assign(replace(request, allocation=replace(allocation, parameters=parameters)))
     assert not (tmp_path / "ipam.log").exists()
 
 

@@ -27,7 +27,12 @@ def conflicts(*claims, nodes=()):
 
 ONE, TWO = {"node": "a", "parent": "eth1"}, {"node": "b", "parent": "ens7"}
 BYSTANDER = {"address": "192.0.2.6/24", **TWO}
+WEB = {"ipamClaim": {"name": "web"}}
 DUPLICATES = {
+    "other IPAMClaims": [pooled("x", **WEB), pooled("y", ipamClaim={"name": "db"})],
+    "an IPAMClaim's and a plain one": [pooled("x", **WEB), pooled("y")],
+    "IPAMClaims of two namespaces": [pooled("x", **WEB), pooled("y", namespace="other", **WEB)],
+    "static beside an IPAMClaim": [static("x", **WEB), static("y", **WEB)],
     "static, other spelling": [static("x", address="2001:db8::1/64"), static("y", address="2001:DB8:0::1/48")],
     "static, same link on two nodes": [static("x", vlan=5), static("y", vlan=5, node="b")],
     "static on one bridge": [static("x", manager="bridge"), static("y", manager="bridge")],
@@ -38,6 +43,7 @@ DUPLICATES = {
 }
 NO_DUPLICATES = {
     "other address": [static("x"), static("y", address="192.0.2.6/24")],
+    "a migration": [pooled("x", **WEB, **ONE), pooled("y", **WEB, **TWO)],
     "other VLAN": [static("x", vlan=5), static("y", vlan=6)],
     "other parent": [static("x"), static("y", parent="eth2")],
     "bridges of two nodes": [static("x", manager="bridge"), static("y", manager="bridge", node="b")],

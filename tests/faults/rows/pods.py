@@ -39,6 +39,23 @@ async def parameter_is_invalid(node):
     await node.recreate("app", "dummy", mtu=1400)
 
 
+@not_prepared("name another IPAMClaim", naming=["web.lan", "wan"])
+async def ipam_claim_is_for_another_network(node):
+    def ipam_claim(name, network):
+        head = {"apiVersion": "k8s.cni.cncf.io/v1alpha1", "kind": "IPAMClaim"}
+        return head | {"metadata": {"name": name, "namespace": "default"}, "spec": {"network": network}}
+
+    pool = {"apiVersion": "dragoman.dev/v1alpha1", "kind": "AddressPool", "metadata": {"name": "guests"}}
+    parameters = {"addressFrom": {"pool": "guests"}, "allowed": {"ipamClaim.name": {}}}
+    node.apply(pool | {"spec": {"ranges": [{"cidr": "198.51.100.0/24"}]}})
+    node.apply(objects.device_class("guests", objects.manager_is("dummy"), parameters))
+    node.apply(ipam_claim("web.lan", "wan"))
+    node.apply(ipam_claim("web.guests", "guests"))
+    node.pod("app", "guests", ipamClaim={"name": "web.lan"})
+    yield
+    await node.recreate("app", "guests", ipamClaim={"name": "web.guests"})
+
+
 @not_prepared("is locked", naming=["mtu"])
 async def parameter_is_locked(node):
     node.apply(objects.device_class("strict", objects.manager_is("dummy"), {"mtu": 1400, "locked": ["mtu"]}))

@@ -42,3 +42,10 @@ def test_a_route_to_the_own_subnet_and_a_repeated_one_are_dropped():
     first, fallback = route("default"), route("default", "192.0.2.3", metric=9)
     own = route("192.0.2.0/24"), route("2001:db8::/64", "2001:db8::1")
     assert merged((*own, first, route("0.0.0.0/0", "192.0.2.2", metric=0), fallback)) == (first, fallback)
+
+
+def test_shared_addresses_are_neither_probed_nor_announced_whatever_the_claim_says():
+    written = Parameters(detect_conflicts=True, interface_sysctl_ipv4={"arp_notify": "1", "arp_filter": "1"})
+    found = with_addresses(written, AssignedAddresses(addresses=ADDRESSES[:1], shared=True))
+    assert (found.detect_conflicts, found.interface_sysctl_ipv6) == (False, {})
+    assert found.interface_sysctl_ipv4 == {"arp_notify": "0", "arp_filter": "1"}

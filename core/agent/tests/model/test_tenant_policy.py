@@ -32,6 +32,7 @@ RANGE = {"allowed": {"addresses": {"within": ["192.0.2.64/26", "2001:db8::/64"]}
 ROUTES = {"allowed": {"routes.destination": {"within": ["10.0.0.0/16"]}}}
 POOLS = {"allowed": {"addressFrom.pool": {"values": ["red"]}}}
 REQUESTS = {"addressFrom": {"pool": "red"}, "allowed": {"requestedAddresses": {"within": ["192.0.2.64/26"]}}}
+GUESTS = {"addressFrom": {"pool": "red"}, "allowed": {"ipamClaim.name": {}}}
 NO_FORWARDING = {V4: {"forwarding": "0"}, "locked": [f"{V4}.forwarding"]}
 SOMAXCONN = {"net.core.somaxconn": 500}
 RATES = {"allowed": {"rateLimit.egress": {"max": "1G", "required": True}}}
@@ -58,6 +59,7 @@ def faults(*entries, **options):
         (ROUTES, {"routes": [{"destination": "10.0.5.0/24"}]}),
         (POOLS, {"addressFrom": {"pool": "red"}}),
         (REQUESTS, {"requestedAddresses": ["192.0.2.70/24"]}),
+        (GUESTS | {"ipamClaim": {"network": "blue"}, "locked": ["*"]}, {"ipamClaim": {"name": "web.lan"}}),
         (NO_FORWARDING, {V4: {"forwarding": "0", "arp_filter": "1"}}),
         (ONLY, {"podIfName": "net1", "mtu": 9000, V4: {"arp_filter": "1"}}),
         ({"locked": ["addresses"], "allowed": {"dhcp": {}}}, {"dhcp": True}),
@@ -123,6 +125,10 @@ def test_a_claim_within_the_rules_is_accepted(of_class, of_claim):
         (REQUESTS, {"requestedAddresses": ["192.0.2.70", "192.0.2.71"]}, "requestedAddresses", "one address of each"),
         ({"addressFrom": {"pool": "red"}}, {"requestedAddresses": ["::2"]}, "requestedAddresses[0]", "only if the"),
         ({"allowed": {"requestedAddresses": {}}}, {"requestedAddresses": ["::2"]}, "requestedAddresses", "needs addr"),
+        ({"addressFrom": {"pool": "red"}}, {"ipamClaim": {"name": "web"}}, "ipamClaim.name", "only if the"),
+        (GUESTS, {"ipamClaim": {"name": "web", "network": "blue"}}, "ipamClaim.network", "only if the"),
+        (GUESTS, {"ipamClaim": {"name": "../web"}}, "ipamClaim.name", "DNS"),
+        ({"allowed": {"ipamClaim.name": {}}}, {"ipamClaim": {"name": "web"}}, "ipamClaim", "needs addressFrom"),
         (POOLS, {"addressFrom": {"pool": "blue"}}, "addressFrom.pool", '"red"'),
         (POOLS, {"addressFrom": {"cni": "blue"}}, "addressFrom.cni", "restricts addressFrom.pool"),
         (POOLS, {"addresses": ["192.0.2.1/24"]}, "addresses", "restricts addressFrom.pool"),

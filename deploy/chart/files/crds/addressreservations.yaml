@@ -20,14 +20,15 @@ spec:
         - {name: Pool, type: string, jsonPath: .spec.pool}
         - {name: Addresses, type: string, jsonPath: .spec.addresses}
         - {name: Node, type: string, jsonPath: .spec.nodeName}
+        - {name: Second, type: string, jsonPath: .spec.second.nodeName, priority: 1}
         - {name: MAC, type: string, jsonPath: .spec.mac, priority: 1}
         - {name: Device, type: string, jsonPath: .spec.device, priority: 1}
         - {name: Age, type: date, jsonPath: .metadata.creationTimestamp}
       schema:
         openAPIV3Schema:
           description: >-
-            The stable addresses of one device of a StatefulSet pod or a named claim. Agents create these objects, and
-            the controller deletes them.
+            The stable addresses of one device of a StatefulSet pod, a named claim or an IPAMClaim. Agents create these
+            objects, and the controller deletes them.
           type: object
           required: [spec]
           properties:
@@ -46,11 +47,14 @@ spec:
                   type: object
                   required: [kind, name]
                   properties:
-                    kind: {type: string, enum: [StatefulSet, ResourceClaim]}
+                    kind: {type: string, enum: [StatefulSet, ResourceClaim, IPAMClaim]}
                     name: {type: string, maxLength: 253}
                     ordinal: {type: integer, minimum: 0}
+                    uid: {type: string, maxLength: 64}
                 device:
-                  description: The claim's name in a StatefulSet pod, the request, and the position in that request.
+                  description: >-
+                    The claim's name in a StatefulSet pod, the request, and the position in that request. For an
+                    IPAMClaim, the kind and name of the workload whose pods have the addresses.
                   type: string
                   maxLength: 253
                 addresses:
@@ -63,7 +67,7 @@ spec:
                   type: string
                   pattern: ^[0-9a-f][02468ace](:[0-9a-f]{2}){5}$
                 nodeName:
-                  description: The node on which the addresses may be in use. No other node gets them meanwhile.
+                  description: The node on which the addresses may be in use. Only a migration's target gets them meanwhile.
                   type: string
                   maxLength: 253
                 podName: {type: string, maxLength: 253}
@@ -72,7 +76,21 @@ spec:
                   description: The allocation on that node.
                   type: string
                   maxLength: 64
+                instance:
+                  description: The same for the two pods of a migration, such as the UID of their VirtualMachineInstance.
+                  type: string
+                  maxLength: 64
                 nonce:
                   description: Changes whenever a node takes the reservation.
                   type: string
                   maxLength: 64
+                second:
+                  description: The target of a migration. It takes the place of the source once that has ended.
+                  type: object
+                  required: [nodeName, lease]
+                  properties:
+                    nodeName: {type: string, maxLength: 253}
+                    podName: {type: string, maxLength: 253}
+                    podUID: {type: string, maxLength: 64}
+                    lease: {type: string, maxLength: 64}
+                    instance: {type: string, maxLength: 64}

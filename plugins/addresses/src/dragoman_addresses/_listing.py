@@ -23,10 +23,13 @@ from dragoman_kit.documents import to_yaml
 
 def _kept(body: JsonObject) -> list[Usage]:
     reservation = Reservation(body)
-    owner, holder = reservation.owner, reservation.holder
+    owner, node = reservation.owner, next((each.node for each in reservation.holders), "")
     pod, claim = ("", owner.name) if owner.ordinal is None else (owner.instance, "")
-    common = {"pool": body["spec"]["pool"], "namespace": reservation.namespace, "node": holder.node if holder else ""}
-    return [Usage(address=each, source="pool", pod=pod, claim=claim, **common) for each in reservation.addresses]
+    pool, namespace = reservation.pool, reservation.namespace
+    return [
+        Usage(address=each, source="pool", pool=pool, namespace=namespace, node=node, pod=pod, claim=claim)
+        for each in reservation.addresses
+    ]
 
 
 _READERS: dict[str, Callable[[JsonObject], object]] = {

@@ -110,8 +110,6 @@ class _PoolSpec:
     whereabouts: WhereaboutsSpec | None = None
 
     def __post_init__(self) -> None:
-        if self.stable and self.whereabouts:
-            raise InvalidConfig.at("stable", "cannot be combined with whereabouts, which would assign a kept address")
         if not self.ranges:
             raise InvalidConfig.at("ranges", "needs at least one range")
         bounds = [each.bounds() for each in self.ranges]

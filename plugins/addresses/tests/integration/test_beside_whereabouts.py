@@ -152,3 +152,16 @@ def test_without_the_right_to_write_stale_entries_are_skipped_and_a_duplicate_is
     until(lambda: world.reasons("a") == ["AddressAssignedByWhereabouts"], "the duplicate is reported")
     agent.release(lease)
     until(lambda: not world.reasons("a"), "the problem has ended")
+
+
+def test_a_stable_address_stays_out_of_its_reach_between_two_pods(world, whereabouts):
+    world.edit(f"{POOLS}/shared", stable=True)
+    agent = world.agent("a")
+    whereabouts.add("old", SUBNET)
+    with pytest.raises(DeviceError, match=f"whereabouts has assigned the requested address {FIRST}"):
+        agent.assign(*world.schedule("db-1", "a", pool="shared", requested=(FIRST,)))
+    lease = agent.assign(*world.schedule("db-0", "a", pool="shared"))
+    agent.release(lease)
+    until(lambda: None in world.holders(), "the pod has ended")
+    assert (host(lease), whereabouts.add("next", SUBNET)) == (SECOND, "203.0.113.3")
+    assert host(agent.assign(*world.schedule("db-0", "a", pool="shared"))) == SECOND

@@ -33,7 +33,7 @@ def delete_with_a_foreign_finalizer(world):
 
 
 def give_to_another_node(world):
-    stored(world).held_by(Holder(node="b", lease="theirs", pod="", pod_uid=""), "other").write(world.api)
+    stored(world).with_holders([Holder(node="b", lease="theirs", pod="", pod_uid="", label="other")]).write(world.api)
 
 
 MEANWHILE = {
@@ -48,7 +48,7 @@ MEANWHILE = {
 @pytest.mark.parametrize(("event", "holders"), MEANWHILE.values(), ids=MEANWHILE)
 def test_a_node_that_returns_does_not_take_its_reservation_back(world, caplog, event, holders):
     _, lease = left_behind(world)
-    stored(world).released().write(world.api)
+    stored(world).with_holders(()).write(world.api)
     event(world)
     world.agent("a", lease)
     until(lambda: "was taken from this node" in caplog.text or world.holders() != holders, "the node has looked")
@@ -57,9 +57,9 @@ def test_a_node_that_returns_does_not_take_its_reservation_back(world, caplog, e
 
 def test_a_node_that_returns_holds_a_free_reservation_again_until_the_lease_ends(world):
     _, lease = left_behind(world)
-    stored(world).released().write(world.api)
+    stored(world).with_holders(()).write(world.api)
     agent = world.agent("a", lease)
-    assert until(lambda: stored(world).holder, "it is held").lease == lease.id
+    assert until(lambda: stored(world).holders, "it is held")[0].lease == lease.id
     agent.release(lease)
     until(lambda: world.holders() == [None], "it is released")
 
@@ -74,7 +74,7 @@ def test_a_repeated_assignment_gets_the_same_even_while_the_reservation_is_being
 
 def test_a_reservation_that_is_being_deleted_gets_no_new_holder(world):
     left_behind(world)
-    stored(world).released().write(world.api)
+    stored(world).with_holders(()).write(world.api)
     delete_with_a_foreign_finalizer(world)
     with pytest.raises(DeviceError, match="is being changed or deleted"):
         world.agent("b").assign(*world.schedule("db-0", "b"))
@@ -90,7 +90,7 @@ def test_a_successor_on_the_same_node_waits_without_advice_to_taint_it(world):
 
 def test_an_address_that_a_pod_has_without_a_lease_is_not_assigned_again(world):
     _, lease = left_behind(world)
-    stored(world).released().write(world.api)
+    stored(world).with_holders(()).write(world.api)
     agent = world.agent("a", unrecorded=lambda: [lease.assigned.addresses[1].partition("/")[0]])
     with pytest.raises(DeviceError, match="is still in a pod on this node"):
         agent.assign(*world.schedule("db-0", "a"))
@@ -147,7 +147,7 @@ def test_a_restarted_node_notices_when_its_reservation_is_released_by_mistake(wo
     world.api.delete(f"{PODS}/db-1")
     world.agent("a", lease)
     until(lambda: world.holders() == ["a", None], "the node has looked at both")
-    Reservation(world.api.list(RESERVATIONS)[0]).released().write(world.api)
+    Reservation(world.api.list(RESERVATIONS)[0]).with_holders(()).write(world.api)
     until(lambda: world.holders() == ["a", None], "it is held again")
 
 
@@ -227,7 +227,8 @@ def test_after_a_401_the_node_still_sees_a_write_that_took_effect_late(world):
     agent.release(lease)
     until(lambda: world.holders() == [None], "the reservation is released")
     until(lambda: cluster.count("watch", "addressreservations") == 2, "the node watches again")
-    assert stored(world).held_by(Holder(node="a", lease="late", pod="", pod_uid=""), label).write(world.api)
+    late = Holder(node="a", lease="late", pod="", pod_uid="", label=label)
+    assert stored(world).with_holders([late]).write(world.api)
     until(lambda: world.holders() == [None], "it is released again")
 
 

@@ -12,7 +12,8 @@ from .world import CLAIMS, DRIVER, OWNER, PODS
 
 
 def identified(world, request):
-    return identify(world.api, request, DRIVER)
+    identity = identify(world.api, request, DRIVER)
+    return identity and identity.blank
 
 
 def edit_claim(world, request, **metadata):

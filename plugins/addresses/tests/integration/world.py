@@ -64,10 +64,12 @@ class World:
         request = RunController(cluster=self.api, stopped=self.stopped)
         threading.Thread(target=controller.run_controller, args=(request,), daemon=True).start()
 
-    def schedule(self, pod, node, *, claim=None, count=1, owner=OWNER, pool="stable", requested=()):
+    def schedule(self, pod, node, *, claim=None, count=1, owner=OWNER, pool="stable", requested=(), **parameters):
         """Replace the pod, as a forced deletion does, and return the request for each of its devices."""
         self.api.delete(f"{PODS}/{pod}")
-        uid = self.api.create(PODS, {"metadata": {"name": pod, "ownerReferences": [owner]}, "spec": {}})
+        uid = self.api.create(
+            PODS, {"metadata": {"name": pod, "ownerReferences": [owner] if owner else []}, "spec": {}}
+        )
         uid = uid["metadata"]["uid"]
         generated = {"generateName": f"{pod}-", "annotations": {"resource.kubernetes.io/pod-claim-name": "nic"}}
         if claim:
@@ -86,7 +88,7 @@ class World:
                 request="net",
                 pool=node,
                 device=Device(name=each, identity=f"tag:{each}"),
-                parameters=Parameters(address_from={"pool": pool}, requested_addresses=requested),
+                parameters=Parameters(address_from={"pool": pool}, requested_addresses=requested, **parameters),
             )
             for each in devices
         ]

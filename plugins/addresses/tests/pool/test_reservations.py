@@ -16,7 +16,7 @@ from dragoman_addresses.pool._reservations import (
 from dragoman_hookspecs import ApiRefused
 
 MEMBER, CLAIM = Owner(kind="StatefulSet", name="db", ordinal=0), Owner(kind="ResourceClaim", name="uplink")
-HOLDER = Holder(node="a", lease="lease", pod="db-0", pod_uid="uid")
+HOLDER = Holder(node="a", lease="lease", pod="db-0", pod_uid="uid", label="label")
 
 
 def blank(owner=MEMBER):
@@ -38,16 +38,16 @@ def test_macs_are_random_unicast_and_locally_administered():
 def test_holding_and_releasing_leave_the_labels_and_finalizers_of_others():
     body = blank().body
     theirs = Reservation(body | {"metadata": body["metadata"] | {"labels": {"team": "db"}, "finalizers": ["backup"]}})
-    held = theirs.held_by(HOLDER, "label").held_by(HOLDER, "label")
-    assert (held.holder, held.body["metadata"]["finalizers"]) == (HOLDER, ["backup", "dragoman.dev/address-in-use"])
+    held = theirs.with_holders([HOLDER]).with_holders([HOLDER])
+    assert (*held.holders, held.body["metadata"]["finalizers"]) == (HOLDER, ["backup", "dragoman.dev/address-in-use"])
     assert held.body["metadata"]["labels"] == {"team": "db", "dragoman.dev/holder": "label"}
-    assert held.released() == theirs
-    assert blank().released().holder is None
+    assert held.without(HOLDER) == theirs
+    assert blank().without(HOLDER).holders == ()
 
 
 def test_holding_again_is_a_change_so_that_an_earlier_release_conflicts():
-    held = blank().held_by(HOLDER, "label")
-    assert held.held_by(HOLDER, "label") != held
+    held = blank().with_holders([HOLDER])
+    assert held.with_holders([HOLDER]) != held
 
 
 def test_an_address_that_was_edited_into_nonsense_is_ignored():

@@ -11,7 +11,7 @@ from dragoman_addresses import ipset
 from dragoman_addresses.pool._whereabouts import Whereabouts
 from dragoman_addresses.pool.allocator import NodeAllocator
 from dragoman_addresses.spec import read_pool
-from dragoman_hookspecs import ApiRefused, DeviceError, InvalidConfig
+from dragoman_hookspecs import ApiRefused, DeviceError
 from tests.addresses.objects import address_pool
 
 from .cluster import node_blocks
@@ -266,8 +266,3 @@ def test_a_node_without_shared_pools_asks_once_and_one_whose_whereabouts_was_rem
     ip_pools.status = 404
     node.update(pool())
     assert not node.shared.has_entries
-
-
-def test_stable_addresses_cannot_be_shared():
-    with pytest.raises(InvalidConfig, match="stable: cannot be combined with whereabouts"):
-        pool(stable=True)

@@ -42,7 +42,10 @@ KUBEVIRT: Final = (
         "A moved VM gets its networks when its pod starts. A hot-plug or unplug leaves that pod as it is, with the "
         "event NetworkChangeNeedsNewPod."
     ),
-    "Migrate or restart the VM after such a change. Moved pods do not need the bridge marker.",
+    (
+        "Migrate or restart the VM after such a change. Moved pods do not need the bridge marker. List definitions "
+        "with allowPersistentIPs in multus.leftToMultus until Multus is gone, or their VMs wait."
+    ),
 )
 CLUSTER_AUTOSCALER: Final = (
     (

@@ -33,6 +33,7 @@ class Attachment:
     default_route: tuple[Ip, ...] | None = None
     rate_limit: JsonObject = field(default_factory=dict)
     guid: str | None = None
+    ipam_claim: str = ""
     maps_ports: bool = False
     replaces_addresses: bool = False
     tuning: tuple[str, ...] = ()
@@ -80,7 +81,7 @@ def _attachment(entry: Fields, namespace: str, position: int) -> Attachment:
     if entry.text("namespace") and (message := rules.dns_label(network.namespace)):
         entry.error("namespace", message)
     entry.refuse("a pod cannot choose its device; select it in the definition", "deviceID")
-    entry.drop("ignored, as under Multus, because only OVN reads it", "ipam-claim-reference")
+    ipam_claim = entry.text("ipam-claim-reference")
     arguments = entry.section("cni-args")
     ips, from_arguments = (each.each("ips", _address, "a list of IP addresses") for each in (entry, arguments))
     interface, old_spelling = entry.link_name("interface"), entry.link_name("interfaceRequest")
@@ -99,6 +100,7 @@ def _attachment(entry: Fields, namespace: str, position: int) -> Attachment:
         default_route=None if entry.raw("default-route") is None else gateways,
         rate_limit=limit,
         guid=guid,
+        ipam_claim=ipam_claim,
         maps_ports=maps_ports,
         replaces_addresses=bool(from_arguments and not ips),
         tuning=tuning,

@@ -100,6 +100,10 @@ def _link_parameters(entry: Fields, attachment: Attachment, network: Network) ->
             found[PARAMETER_OF_KEY[key]] = value
         elif value:
             entry.note(key, f"ignored, as under Multus, because no plugin of {network.name} takes it")
+    if attachment.ipam_claim and "ipam-claim-reference" in network.accepts:
+        found["ipamClaim"] = {"name": attachment.ipam_claim}
+    elif attachment.ipam_claim:
+        entry.note("ipam-claim-reference", f"ignored, because {network.name} has no range with allowPersistentIPs")
     if attachment.maps_ports and "portMappings" in network.accepts:
         advice = f"use a hostPort, which leads to eth0, or list {network.name.name} in multus.leftToMultus"
         entry.error("portMappings", f"Dragoman does not forward the node's ports to a link; {advice}")

@@ -118,8 +118,9 @@ class Network:
     """A translated definition. ``_objects`` turns it into manifests.
 
     ``parameters`` are those of the class that do not depend on addresses. ``accepts`` has the optional keys of a pod's
-    annotation that its plugins act on: ``mac``, ``bandwidth``, ``infiniband-guid``, ``portMappings``, and ``ips`` if
-    they replace the static addresses. ``is_gateway``: the bridge has the gateway's address. ``is_default_gateway``: it
+    annotation that its plugins act on: ``mac``, ``bandwidth``, ``infiniband-guid``, ``portMappings``,
+    ``ipam-claim-reference``, and ``ips`` if they replace the static addresses.
+    ``is_gateway``: the bridge has the gateway's address. ``is_default_gateway``: it
     also gets the pod's default route. ``marker`` is the resource by which KubeVirt's bridge marker would choose nodes.
     ``keeps_cluster_routes``: Services stay on eth0, also if a pod's annotation gives the link the default route.
     """

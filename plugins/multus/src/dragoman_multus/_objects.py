@@ -74,6 +74,8 @@ def _allowed(network: Network) -> JsonObject:
     """Allow what a pod's annotation can set under Multus. ``default-route`` changes the routes."""
     allowed: JsonObject = {"podIfName": {}, "routes": {}} | ({"members": {}} if network.link.members else {})
     allowed |= {parameter: {} for key, parameter in PARAMETER_OF_KEY.items() if key in network.accepts}
+    if "ipam-claim-reference" in network.accepts:
+        allowed["ipamClaim.name"] = {}
     if network.keeps_cluster_routes or (network.source_routing and not network.source_routing.table):
         allowed["keepClusterRoutes"] = {}
     if network.ipam.plugin == "host-local":

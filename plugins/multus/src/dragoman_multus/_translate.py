@@ -9,7 +9,7 @@ from dataclasses import replace
 from dragoman_hookspecs import Fault, InvalidConfig, JsonObject, rules, values
 from dragoman_kit.hardware import vfio
 from dragoman_kit.labels import LabelSelector
-from dragoman_multus import _bonds, _chained, _cluster_routes, _go_json, _ipam, _links, _node_access
+from dragoman_multus import _bonds, _chained, _cluster_routes, _go_json, _ipam, _links, _node_access, _persistent_ips
 from dragoman_multus._go_json import Fields, Findings, parse_cidr, shown
 from dragoman_multus._names import (
     KEEP_ROUTES_ANNOTATION,
@@ -63,6 +63,7 @@ def translate(definition: JsonObject, namespace: str = "default", *, keep_cluste
     if foreign := list(_foreign(main, chained)):
         raise StaysWithMultus(foreign)
     network = _main(main, name, _annotation(annotations, RESOURCE_ANNOTATION), config.text("name") or name.name)
+    network = _persistent_ips.read(config, main, network)
     for plugin in chained:
         kind = plugin.text("type")
         network = replace(

@@ -63,6 +63,8 @@ class CniProvider:
         network = self._network(lease)
         if network.namespaces and namespace not in network.namespaces:
             raise DeviceError(f"CNI network {network.name} does not allow namespace {namespace}; add it to namespaces")
+        if (reference := request.allocation.parameters.ipam_claim) and reference.name:
+            raise DeviceError(f"CNI network {network.name} cannot keep addresses for an IPAMClaim; use an AddressPool")
         # Some plugins key an address by pod and interface, so two devices of a pod must never pass the same name.
         interface = request.allocation.parameters.pod_if_name or f"dra{lease.id[:12]}"
         state = {"interface": interface, "args": _args(request)}

@@ -119,8 +119,14 @@ class Conflicts:
 def _among(usages: list[Usage]) -> Iterator[Duplicate]:
     by_pod = {each.pod_uid: each for each in usages if each.live and each.pod_uid} if len(usages) > 1 else {}
     for usage in by_pod.values():
-        if other := next((each for each in by_pod.values() if each is not usage), None):
+        if other := next((each for each in by_pod.values() if each is not usage and not _migrates(usage, each)), None):
             yield Duplicate(usage, other)
+
+
+def _migrates(one: Usage, other: Usage) -> bool:
+    """Nodes give the address of an IPAMClaim to a second pod only as the target of a migration."""
+    first, second = ((each.namespace, each.pool, each.ipam_claim) for each in (one, other))
+    return bool(one.ipam_claim) and first == second
 
 
 def _holder(holder: Usage | str) -> str:

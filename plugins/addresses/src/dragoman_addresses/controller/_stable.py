@@ -11,8 +11,8 @@ from collections import defaultdict
 from dragoman_addresses import ipset
 from dragoman_addresses.controller._watches import BATCH_SECONDS, BlockRecord, NodeRecord, Watches
 from dragoman_addresses.pool._reservations import (
+    IPAM_CLAIM,
     KIND,
-    RESERVATIONS,
     Holder,
     Reservation,
     find,
@@ -40,7 +40,7 @@ class Reservations:
         self._logger = context.logger
         self._settings = settings
         self._nodes = watches.nodes
-        self._reservations = watches.add(RESERVATIONS, transform=Reservation, optional=True)
+        self._reservations = watches.reservations
         self._blocks: defaultdict[str, dict[str, BlockRecord]] = defaultdict(dict)
         self._missing: dict[str, tuple[str, float]] = {}
         """By reservation: its version, and since when the node or owner of that version has been missing."""
@@ -64,7 +64,7 @@ class Reservations:
         # A Node that comes back needs no look now: each reservation has its next one queued.
         if new is None or new.out_of_service:
             for name, each in self._reservations.snapshot().items():
-                if each.holder and each.holder.node == node:
+                if any(holder.node == node for holder in each.holders):
                     self._queue.add(name)
 
     def _reconcile(self, name: str) -> None:
@@ -73,13 +73,16 @@ class Reservations:
         former = self._missing.pop(name, None)
         if reservation is None:
             return
-        version, holder = reservation.body["metadata"]["resourceVersion"], reservation.holder
-        if not holder and "lease" in reservation.body["spec"]:  # an administrator removed nodeName
-            reservation.released().write(self._cluster)
+        version, spec = reservation.body["metadata"]["resourceVersion"], reservation.body["spec"]
+        if "lease" in spec and not spec.get("nodeName"):  # an administrator removed it
+            reservation.with_holders(reservation.holders).write(self._cluster)
             return
         since = former[1] if former and former[0] == version else time.monotonic()
         waited = time.monotonic() - since
-        if self._check_holder(reservation, holder, waited) if holder else self._check_owner(reservation, waited):
+        missing = [self._check_holder(reservation, each, waited) for each in reservation.holders]
+        if not missing and reservation.owner.kind != IPAM_CLAIM:  # those are watched
+            missing.append(self._check_owner(reservation, waited))
+        if any(missing):
             self._missing[name] = version, since
 
     def _match_blocks(self, name: str, cached: Reservation | None, blocks: list[BlockRecord]) -> None:
@@ -108,7 +111,7 @@ class Reservations:
             # A node that starts again runs the pods that still exist, without asking for their addresses.
             if has_pod(self._cluster, reservation.namespace, holder):
                 self._queue.add(reservation.name, after=_POD_SECONDS)
-            elif reservation.released().write(self._cluster):
+            elif reservation.without(holder).write(self._cluster):
                 self._logger.warning("took %s from node %s, which counts as shut down", reservation.name, holder.node)
         return node is None
 
@@ -125,9 +128,8 @@ class Reservations:
             unwanted, retention = True, 0
         if not unwanted or waited < retention:
             self._queue.add(reservation.name, after=min(max(retention, 1), _OWNER_SECONDS))
-        elif (current := read_reservation(self._cluster, reservation.name)) and not current.holder:
-            # If a node takes it just now, its finalizer keeps it until that pod ends.
-            self._cluster.delete(api_path(RESERVATIONS, reservation.name), uid=reservation.uid)
+        else:
+            reservation.delete_if_unused(self._cluster)
         return unwanted
 
     def _has_ordinal(self, namespace: str, name: str, ordinal: int) -> bool:

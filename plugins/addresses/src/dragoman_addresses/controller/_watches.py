@@ -11,7 +11,7 @@ from typing import Any, TypeVar
 
 from dragoman_addresses import ipset
 from dragoman_addresses.controller import claims
-from dragoman_addresses.pool._reservations import is_out_of_service
+from dragoman_addresses.pool._reservations import RESERVATIONS, Reservation, is_out_of_service
 from dragoman_addresses.pool.blocks import network_of
 from dragoman_addresses.spec import BLOCKS, POOLS, Pool, StoredPool
 from dragoman_hookspecs import Cluster, JsonObject, values
@@ -71,6 +71,7 @@ class Watches:
         self.blocks = self.add(BLOCKS, transform=block_record)
         self.claims = self.add(*claims.CLAIMS, transform=self._claim_record)
         self.nodes = self.add(NODES, transform=node_record, optional=True)
+        self.reservations = self.add(RESERVATIONS, transform=Reservation, optional=True)
 
     def add(self, *paths: str, transform: Callable[[JsonObject], _T | None], optional: bool = False) -> Informer[_T]:
         """Watch one more kind. Unless it is ``optional``, the whole controller waits for its CRD and the right."""

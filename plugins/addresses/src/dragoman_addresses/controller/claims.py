@@ -34,7 +34,7 @@ class Usage:
 
     ``source`` is ``static``, ``dhcp``, ``link`` (inherited or autoconfigured) or a provider's type. Only an address
     from a pool has ``pool``, its lease's ``state``, and a number on its network. ``link`` is None for a device that
-    leads nowhere. ``live``: a pod has the device now.
+    leads nowhere. ``live``: a pod has the device now. ``ipam_claim`` names the IPAMClaim that keeps the address.
     """
 
     address: int
@@ -50,6 +50,7 @@ class Usage:
     pod_uid: str = ""
     interface: str = ""
     live: bool = True
+    ipam_claim: str = ""
 
 
 def usages(claim: JsonObject, network_of_pool: Callable[[str], str] = lambda _: "") -> tuple[Usage, ...]:
@@ -88,6 +89,7 @@ def _of_device(claim: JsonObject, entry: JsonObject, network_of_pool: Callable[[
             pod_uid=str(attachment.get("podUID") or pod.get("uid", "")),
             interface=str(seen.get("interfaceName", "")),
             live=bool(attachment or ips),
+            ipam_claim=str((config.get("ipamClaim") or {}).get("name") or "") if source == "pool" else "",
         )
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import threading
 from collections.abc import Iterable
+from contextlib import closing
 from dataclasses import replace
 from typing import Any
 
@@ -11,9 +12,11 @@ from prometheus_client import generate_latest
 
 from dragoman_addresses.controller._accounting import Accounting
 from dragoman_addresses.controller._duplicates import Duplicates
+from dragoman_addresses.controller._ipam_claims import IpamClaims
 from dragoman_addresses.controller._missing_nodes import MissingNodes
 from dragoman_addresses.controller._stable import Reservations
 from dragoman_addresses.controller._watches import Watches
+from dragoman_addresses.controller._whereabouts import KeptEntries
 from dragoman_addresses.settings import ControllerSettings
 from dragoman_hookspecs import Context, Problem, RunController, hookimpl
 from dragoman_kit import controllers
@@ -37,10 +40,13 @@ class AddressController:
         duplicates = Duplicates(cluster, self._context_of(Duplicates), watches)
         reservations = Reservations(cluster, self._context, watches, self._settings)
         missing_nodes = MissingNodes(cluster, self._context, watches, self._settings.grace_seconds)
+        ipam_claims = IpamClaims(controllers.RepairLimiter(cluster), self._context, watches)
+        entries = KeptEntries(cluster, self._context_of(KeptEntries), watches)
         request.metrics(lambda: "".join(generate_latest(each).decode() for each in (accounting, duplicates)))
         queues: list[controllers.WorkQueue[Any]] = [*accounting.queues, *duplicates.queues]
-        queues += (*reservations.queues, *missing_nodes.queues)
-        controllers.run(request.stopped, watches.informers, queues)
+        queues += (*reservations.queues, *missing_nodes.queues, *ipam_claims.queues, *entries.queues)
+        with closing(ipam_claims), closing(entries):
+            controllers.run(request.stopped, watches.informers, queues)
 
     def _context_of(self, part: object) -> Context:
         """Return a context whose ``report_problems`` replaces only the problems of that part."""

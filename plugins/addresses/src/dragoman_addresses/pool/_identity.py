@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import hashlib
 import re
+from typing import NamedTuple
 
 from dragoman_addresses.pool._reservations import Owner, Reservation, find_claim, find_pod, new_reservation
 from dragoman_hookspecs import Allocation, AssignAddresses, Cluster, DeviceError, JsonObject
@@ -11,15 +12,22 @@ from dragoman_hookspecs import Allocation, AssignAddresses, Cluster, DeviceError
 _POD_CLAIM_NAME = "resource.kubernetes.io/pod-claim-name"
 
 
-def identify(cluster: Cluster, request: AssignAddresses, driver: str) -> Reservation | None:
-    """Return the device's reservation as it would be created, or None if it has no lasting identity."""
+class Identity(NamedTuple):
+    """A device's reservation as it would be created, and the ``instance`` of its ``Holder``."""
+
+    blank: Reservation
+    instance: str = ""
+
+
+def identify(cluster: Cluster, request: AssignAddresses, driver: str) -> Identity | None:
+    """Return the identity of a device in a stable pool, or None if it has no lasting one."""
     allocation = request.allocation
     namespace = allocation.claim_namespace
     claim = find_claim(cluster, namespace, allocation.claim_name)
     if claim is None or claim["metadata"]["uid"] != allocation.claim_uid:
         raise DeviceError(f"claim {namespace}/{allocation.claim_name} was deleted while it was prepared")
     metadata, device = claim["metadata"], _device(claim, allocation, driver)
-    if not (metadata.get("generateName") or any(each["kind"] == "Pod" for each in _owners(claim))):
+    if not (metadata.get("generateName") or any(each["kind"] == "Pod" for each in owners(claim))):
         owner = Owner(kind="ResourceClaim", name=allocation.claim_name)
     elif (pod := find_pod(cluster, namespace, request.pod_name)) and (member := _member(pod)):
         owner, device = member, f"{_pod_claim_name(pod, claim)}/{device}"
@@ -28,15 +36,16 @@ def identify(cluster: Cluster, request: AssignAddresses, driver: str) -> Reserva
     pool = request.lease.source
     digest = hashlib.sha256(repr((driver, pool, namespace, owner.kind, owner.instance, device)).encode()).hexdigest()
     name = f"{namespace}.{owner.instance[:150].rstrip('.-')}.{digest[:12]}"
-    return new_reservation(name, pool, namespace, owner, device)
+    return Identity(new_reservation(name, pool, namespace, owner, device))
 
 
-def _owners(body: JsonObject) -> list[JsonObject]:
+def owners(body: JsonObject) -> list[JsonObject]:
+    """Return an object's owner references."""
     return body["metadata"].get("ownerReferences") or []
 
 
 def _member(pod: JsonObject) -> Owner | None:
-    for each in _owners(pod):
+    for each in owners(pod):
         ordinal = re.fullmatch(rf"{re.escape(each['name'])}-(0|[1-9][0-9]{{0,9}})", pod["metadata"]["name"])
         if ordinal and (each["apiVersion"], each["kind"]) == ("apps/v1", "StatefulSet"):
             return Owner(kind="StatefulSet", name=each["name"], ordinal=int(ordinal[1]))

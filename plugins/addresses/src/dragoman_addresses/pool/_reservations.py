@@ -3,12 +3,16 @@
 Its name follows from the owner, so the API server keeps it unique. A node becomes its holder by an update that names
 the version it read, so at most one node has the addresses. Each address is also an AddressBlock that belongs to the
 reservation instead of a node, which keeps every other agent, of any release, from assigning it.
+
+The reservation of an IPAMClaim has a second holder during a migration. That becomes the first when the first leaves,
+so a program that knows only one holder still sees that the addresses are in use.
 """
 
 from __future__ import annotations
 
 import contextlib
 import secrets
+from collections.abc import Sequence
 from dataclasses import dataclass
 from http import HTTPStatus
 
@@ -22,17 +26,38 @@ RESERVATIONS = f"/apis/{API_VERSION}/addressreservations"
 STATE_KEY = "reservation"
 """Key of the reservation's name in the state of a lease."""
 OUT_OF_SERVICE = "node.kubernetes.io/out-of-service"
+IPAM_CLAIM = "IPAMClaim"
+SECOND_LABEL = "dragoman.dev/second-holder"
+_LABELS = (HOLDER_LABEL, SECOND_LABEL)
+_HOLDER_KEYS = ("nodeName", "lease", "podName", "podUID", "instance", "nonce", "second")
 _FINALIZER = "dragoman.dev/address-in-use"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Holder:
-    """The lease that has the addresses. ``pod`` is the first pod of its claim, or empty."""
+    """The lease that has the addresses. ``pod`` is the first pod of its claim, or empty.
+
+    ``label`` is the value by which the node finds its reservations. ``instance`` is the same for the source and the
+    target of a migration, and empty for a pod that cannot migrate.
+    """
 
     node: str
     lease: str
     pod: str
     pod_uid: str
+    label: str = ""
+    instance: str = ""
+
+    @classmethod
+    def of(cls, fields: JsonObject, label: str) -> Holder:
+        """The inverse of ``fields``."""
+        lease, pod, pod_uid, instance = (fields.get(key, "") for key in ("lease", "podName", "podUID", "instance"))
+        return cls(node=fields["nodeName"], lease=lease, pod=pod, pod_uid=pod_uid, label=label, instance=instance)
+
+    def fields(self) -> JsonObject:
+        """Return its part of the reservation's spec."""
+        fields = {"nodeName": self.node, "lease": self.lease, "podName": self.pod, "podUID": self.pod_uid}
+        return fields | ({"instance": self.instance} if self.instance else {})
 
 
 @dataclass(frozen=True, slots=True)
@@ -58,9 +83,17 @@ class Reservation:
         return str(self.body["spec"]["namespace"])
 
     @property
+    def pool(self) -> str:
+        return str(self.body["spec"]["pool"])
+
+    @property
     def owner(self) -> Owner:
         owner = self.body["spec"]["owner"]
-        return Owner(kind=owner["kind"], name=owner["name"], ordinal=owner.get("ordinal"))
+        return Owner(kind=owner["kind"], name=owner["name"], ordinal=owner.get("ordinal"), uid=owner.get("uid", ""))
+
+    @property
+    def device(self) -> str:
+        return str(self.body["spec"]["device"])
 
     @property
     def mac(self) -> str:
@@ -75,35 +108,29 @@ class Reservation:
         return tuple(found)
 
     @property
-    def holder(self) -> Holder | None:
-        spec = self.body["spec"]
-        if not spec.get("nodeName"):
-            return None
-        pod, pod_uid = spec.get("podName", ""), spec.get("podUID", "")
-        return Holder(node=spec["nodeName"], lease=spec.get("lease", ""), pod=pod, pod_uid=pod_uid)
+    def holders(self) -> tuple[Holder, ...]:
+        spec, labels = self.body["spec"], self.body["metadata"].get("labels") or {}
+        places = zip((spec, spec.get("second") or {}), _LABELS, strict=True)
+        return tuple(Holder.of(fields, labels.get(key, "")) for fields, key in places if fields.get("nodeName"))
 
-    def held_by(self, holder: Holder, label: str) -> Reservation:
-        """Return it with a holder. While it has one, deleting it only marks it."""
+    def with_holders(self, holders: Sequence[Holder]) -> Reservation:
+        """Return it with up to two holders. While it has one, deleting it only marks it."""
         metadata = self.body["metadata"]
-        metadata = metadata | {
-            "labels": (metadata.get("labels") or {}) | {HOLDER_LABEL: label},
-            "finalizers": list(dict.fromkeys([*(metadata.get("finalizers") or ()), _FINALIZER])),
-        }
-        # An update that changed nothing would keep the version, and a release still under way could then succeed.
-        spec = {"nodeName": holder.node, "lease": holder.lease, "nonce": secrets.token_hex(8)}
-        spec |= {"podName": holder.pod, "podUID": holder.pod_uid}
-        return Reservation(self.body | {"metadata": metadata, "spec": self.body["spec"] | spec})
-
-    def released(self) -> Reservation:
-        """Return it without a holder."""
-        metadata = self.body["metadata"]
-        metadata = metadata | {
-            "labels": {key: value for key, value in (metadata.get("labels") or {}).items() if key != HOLDER_LABEL},
-            "finalizers": [each for each in metadata.get("finalizers") or () if each != _FINALIZER],
-        }
-        held = ("nodeName", "lease", "nonce", "podName", "podUID")
-        spec = {key: value for key, value in self.body["spec"].items() if key not in held}
+        labels = {key: value for key, value in (metadata.get("labels") or {}).items() if key not in _LABELS}
+        labels |= zip(_LABELS, (each.label for each in holders), strict=False)
+        finalizers = [each for each in metadata.get("finalizers") or () if each != _FINALIZER]
+        spec = {key: value for key, value in self.body["spec"].items() if key not in _HOLDER_KEYS}
+        if holders:
+            finalizers.append(_FINALIZER)
+            # An update that changed nothing would keep the version, and a release still under way could then succeed.
+            spec |= holders[0].fields() | {"nonce": secrets.token_hex(8)}
+            spec |= {"second": holders[1].fields()} if holders[1:] else {}
+        metadata = metadata | {"labels": labels, "finalizers": finalizers}
         return Reservation(self.body | {"metadata": metadata, "spec": spec})
+
+    def without(self, holder: Holder) -> Reservation:
+        """Return it without one of its holders."""
+        return self.with_holders([each for each in self.holders if each != holder])
 
     def with_addresses(self, addresses: tuple[int, ...]) -> Reservation:
         """Return it with other addresses."""
@@ -127,14 +154,23 @@ class Reservation:
                 return None
             raise
 
+    def delete_if_unused(self, cluster: Cluster) -> None:
+        """If a node takes it just now, its finalizer keeps it until that pod ends. Raises ``DragomanError``."""
+        if (current := read_reservation(cluster, self.name)) and not current.holders:
+            cluster.delete(api_path(RESERVATIONS, self.name), uid=self.uid)
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Owner:
-    """A ``ResourceClaim``, or one ordinal of a ``StatefulSet``. Names count, not UIDs: owners are recreated."""
+    """A ``ResourceClaim``, one ordinal of a ``StatefulSet``, or an ``IPAMClaim``.
+
+    Only the last has a ``uid``. The others keep their addresses when they are recreated.
+    """
 
     kind: str
     name: str
     ordinal: int | None = None
+    uid: str = ""
 
     @property
     def instance(self) -> str:
@@ -142,13 +178,15 @@ class Owner:
         return self.name if self.ordinal is None else f"{self.name}-{self.ordinal}"
 
     def __str__(self) -> str:
-        return f"{'claim' if self.ordinal is None else 'pod'} {self.instance}"
+        noun = IPAM_CLAIM if self.kind == IPAM_CLAIM else "claim" if self.ordinal is None else "pod"
+        return f"{noun} {self.instance}"
 
 
 def new_reservation(name: str, pool: str, namespace: str, owner: Owner, device: str) -> Reservation:
     """Return a reservation that is not stored yet, with a random, locally administered MAC."""
     mac = bytes([secrets.randbits(6) << 2 | 0b10]) + secrets.token_bytes(5)
     of_owner = {"kind": owner.kind, "name": owner.name} | ({} if owner.ordinal is None else {"ordinal": owner.ordinal})
+    of_owner |= {"uid": owner.uid} if owner.uid else {}
     spec = {"pool": pool, "namespace": namespace, "owner": of_owner, "device": device, "mac": mac.hex(":")}
     return Reservation({"metadata": {"name": name}, "spec": spec})
 

@@ -3,16 +3,21 @@
 from __future__ import annotations
 
 import threading
-from collections.abc import Mapping
+import time
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from http import HTTPStatus
 
 from dragoman_addresses import ipset
 from dragoman_addresses.ipset import IpSet
+from dragoman_addresses.pool._identity import Identity
+from dragoman_addresses.pool._ipam_claims import check_user, is_migration
 from dragoman_addresses.pool._requested import obtain
 from dragoman_addresses.pool._reservations import (
+    IPAM_CLAIM,
     OUT_OF_SERVICE,
     RESERVATIONS,
+    SECOND_LABEL,
     STATE_KEY,
     Holder,
     Reservation,
@@ -22,7 +27,8 @@ from dragoman_addresses.pool._reservations import (
     read_reservation,
 )
 from dragoman_addresses.pool._waiting import Busy, Exhausted
-from dragoman_addresses.pool.blocks import HOLDER_LABEL, State, holder_label
+from dragoman_addresses.pool._whereabouts import KEPT, Whereabouts
+from dragoman_addresses.pool.blocks import HOLDER_LABEL, NodeBlocks, State, holder_label
 from dragoman_addresses.pool.cache import ANY_REFUSAL
 from dragoman_addresses.spec import Pool
 from dragoman_hookspecs import (
@@ -38,7 +44,7 @@ from dragoman_hookspecs import (
 )
 from dragoman_kit.controllers import Informer, WorkQueue
 
-_NOT_SET_UP = (HTTPStatus.NOT_FOUND, HTTPStatus.FORBIDDEN)
+_NOT_SET_UP = (HTTPStatus.NOT_FOUND, HTTPStatus.FORBIDDEN, HTTPStatus.UNPROCESSABLE_ENTITY)
 _RECHECK_SECONDS = 5.0
 _WATCH_RETRY_SECONDS = 2.0
 _LONGEST_DELAY = 300.0
@@ -61,6 +67,7 @@ class StableAddresses:
         self._cluster = cluster
         self._logger = context.logger
         self._node = context.node_name
+        self._driver = context.driver_name
         self._label = holder_label(context.driver_name, context.node_name)
         self._unrecorded = known.unrecorded
         states = {each.id: each.assigned.state for each in known.leases if each.assigned}
@@ -69,104 +76,123 @@ class StableAddresses:
         self._leases = dict.fromkeys(each.id for each in known.leases if not each.assigned) | self._assigned
         """The same with unfinished assignments; None if the previous run began one."""
         self._ended: dict[str, str] = {}
-        """Leases that were released here, by reservation."""
+        """Names of reservations by the leases that were released here."""
         self._closed = threading.Event()
         self._queue = WorkQueue(self._work, self._logger, workers=4, max_backoff=_RECHECK_SECONDS)
-        self._path = api_path(RESERVATIONS, labels={HOLDER_LABEL: self._label})
-        self._informer = Informer(
-            cluster,
-            self._path,
-            transform=lambda body: Reservation(body).holder,
-            on_change=lambda name, *_: self._queue.add(name),
-            tolerate=ANY_REFUSAL,
-            retry_seconds=_WATCH_RETRY_SECONDS,
-        )
-        self._watching = threading.Lock()
+        self._informers = {
+            key: Informer(
+                cluster,
+                api_path(RESERVATIONS, labels={key: self._label}),
+                transform=lambda body: Reservation(body).holders,
+                on_change=lambda name, *_: self._queue.add(name),
+                tolerate=ANY_REFUSAL,
+                retry_seconds=_WATCH_RETRY_SECONDS,
+            )
+            for key in (HOLDER_LABEL, SECOND_LABEL)
+        }
+        """By the label that names this node. One selector cannot ask for either of two labels."""
+        self._unstarted = dict(self._informers)
         self._leftovers_delay = 1.0
         for name in (_LEFTOVERS, *self._assigned.values()):
             self._queue.add(name)
         self._queue.start(self._closed)
 
-    def assign(self, request: AssignAddresses, blank: Reservation, pool: Pool, choices: Choices) -> AssignedAddresses:
+    def assign(self, request: AssignAddresses, identity: Identity, pool: Pool, choices: Choices) -> AssignedAddresses:
         """Hold the reservation, and return its addresses. Raises ``Busy`` or another ``DragomanError``."""
+        blank = identity.blank
         holder = Holder(node=self._node, lease=request.lease.id, pod=request.pod_name, pod_uid=request.pod_uid)
+        holder = replace(holder, label=self._label, instance=identity.instance)
         self._leases[holder.lease] = blank.name
-        self._watch()
+        self._watch(HOLDER_LABEL)
         try:
-            reservation = self._hold(read_reservation(self._cluster, blank.name) or blank, holder)
+            found = read_reservation(self._cluster, blank.name) or blank
+            check_user(found, blank)
+            reservation = self._hold(found, holder)
         except ApiRefused as error:
             if error.status not in _NOT_SET_UP:
                 raise
             advice = "install the AddressReservation CRD and the agent's rights to it"
-            raise DeviceError(f"AddressPool {pool.name} is stable, but {error}; {advice}") from error
-        assigned = pool.configuration(self._addresses(reservation, pool, choices))
+            raise DeviceError(f"AddressPool {pool.name} cannot keep addresses: {error}; {advice}") from error
+        shared = len(reservation.holders) > 1
+        addresses = _in_use(reservation, pool) if shared else self._choose(reservation, pool, choices)
+        assigned = pool.configuration(addresses)
         self._assigned[holder.lease] = blank.name
-        return replace(assigned, mac=reservation.mac, state=assigned.state | {STATE_KEY: blank.name})
+        # A guest has a MAC of its own. With that of the source, a target would draw the traffic to its switch port.
+        mac = None if blank.owner.kind == IPAM_CLAIM else reservation.mac
+        return replace(assigned, mac=mac, shared=shared, state=assigned.state | {STATE_KEY: blank.name})
 
     def release(self, lease: str) -> None:
         """Give up a lease's reservation in the background, so that a pod can end while the API server is away."""
         self._assigned.pop(lease, None)
         if lease in self._leases:
             if name := self._leases.pop(lease):
-                self._ended[name] = lease
+                self._ended[lease] = name
             self._queue.add(name or _LEFTOVERS)
 
     def close(self) -> None:
         """Stop: what is held from now on may be the next agent's."""
         self._closed.set()
         self._queue.stop()
-        self._informer.stop()
+        for informer in self._informers.values():
+            informer.stop()
 
     def _hold(self, found: Reservation, holder: Holder) -> Reservation:
         what = f"the stable address {', '.join(str(ipset.ip(each)) for each in found.addresses)}".rstrip()
-        if (other := found.holder) and (other.node, other.lease) != (holder.node, holder.lease):
-            advice = f"if that node is shut down, taint it with {OUT_OF_SERVICE}=nodeshutdown:NoExecute"
-            raise Busy(
-                f"{what} of {found.owner} may still be in use by an earlier pod on node {other.node}; this pod starts "
-                f"once that node has released it{'' if other.node == self._node else f'; {advice}'}"
-            )
+        holders = [holder if (each.node, each.lease) == (holder.node, holder.lease) else each for each in found.holders]
+        if holder not in holders:
+            if holders and not is_migration(self._cluster, found, holders, holder):
+                raise Busy(f"{what} of {found.owner} {self._why_held(holders)}")
+            holders.append(holder)
         if self._is_in_a_pod(found):
             raise Busy(f"{what} of {found.owner} is still in a pod on this node; this pod starts once that has ended")
-        if (found.deleted and not other) or not (held := found.held_by(holder, self._label).write(self._cluster)):
+        if holder in holders[1:]:
+            self._watch(SECOND_LABEL)
+        if (found.deleted and not found.holders) or not (held := found.with_holders(holders).write(self._cluster)):
             raise Busy(f"AddressReservation {found.name} is being changed or deleted; the kubelet will retry")
         return held
 
-    def _addresses(self, reservation: Reservation, pool: Pool, choices: Choices) -> tuple[int, ...]:
-        """Return an address of each family, in a block of the reservation. Only its holder changes its blocks."""
+    def _why_held(self, holders: Sequence[Holder]) -> str:
+        users, awaited = f"an earlier pod on node {holders[0].node}", "that node"
+        if len(holders) > 1:
+            users, awaited = " and ".join(f"pod {each.pod} on node {each.node}" for each in holders), "one of them"
+        why = f"may still be in use by {users}; this pod starts once {awaited} has released it"
+        if all(each.node == self._node for each in holders):
+            return why
+        return f"{why}; if that node is shut down, taint it with {OUT_OF_SERVICE}=nodeshutdown:NoExecute"
+
+    def _choose(self, reservation: Reservation, pool: Pool, choices: Choices) -> tuple[int, ...]:
+        """Return the addresses of a reservation that has no other holder, and record them for whereabouts."""
+
+        def allocate(free: Pool) -> tuple[int, ...]:
+            nonlocal reservation
+            reservation = self._with_addresses(reservation, free, choices)
+            return reservation.addresses
+
+        return Whereabouts(self._cluster, KEPT, self._driver, time.monotonic).assign(pool, allocate)
+
+    def _with_addresses(self, reservation: Reservation, pool: Pool, choices: Choices) -> Reservation:
+        """Store an address of each family, in a block of the reservation. Only its sole holder changes its blocks."""
         blocks = reservation.blocks(self._cluster)
         for body in self._cluster.list(blocks.path):
             blocks.observe("ADDED", body)
-        earlier, chosen = reservation.addresses, []
+        earlier, stored = reservation.addresses, reservation
         # Such a block is from an attempt that was interrupted, and may have lost against another node's.
         for unlisted in [each for each in blocks.blocks.values() if each.network.start not in earlier]:
             blocks.give_back(unlisted)
-        for family, usable in pool.usable.items():
-            address = choices.requested.get(family) or next((each for each in earlier if each in usable), None)
-            if address is None:
-                candidates = usable - choices.held - choices.avoided
-                if (block := blocks.take(candidates, 1)) is None:
-                    raise Exhausted(pool, family, candidates)
-                address = block.network.start
-            elif address in choices.held:
-                raise DeviceError(
-                    f"the stable address {ipset.ip(address)} of {reservation.owner} is in use by a node or as a static "
-                    f"address; remove it there, or exclude it from AddressPool {pool.name} to get another"
-                )
-            else:
-                obtain(blocks, address)
-            chosen.append(address)
-        addresses = tuple(chosen)
-        if addresses != reservation.addresses and not reservation.with_addresses(addresses).write(self._cluster):
-            raise Busy(f"AddressReservation {reservation.name} is being changed; the kubelet will retry")
+        addresses = tuple(_address(reservation, blocks, pool, family, choices) for family in pool.usable)
+        if addresses != earlier:
+            if (written := reservation.with_addresses(addresses).write(self._cluster)) is None:
+                raise Busy(f"AddressReservation {reservation.name} is being changed; the kubelet will retry")
+            stored = written
         for block in list(blocks.blocks.values()):
             if block.network.start not in addresses or block.state is State.RETURNING:
                 blocks.give_back(block)
-        return addresses
+        return stored
 
-    def _watch(self) -> None:
-        """Start the informer once. It shows a write that took effect after its timeout, and a holder's removal."""
-        if self._watching.acquire(blocking=False):
-            self._informer.start()
+    def _watch(self, label: str) -> None:
+        """Start an informer once. It shows a write that took effect after its timeout, and a holder's removal."""
+        if informer := self._unstarted.pop(label, None):
+            informer.start()
 
     def _work(self, name: str) -> None:
         try:
@@ -180,53 +206,89 @@ class StableAddresses:
         if name == _LEFTOVERS:
             self._find_leftovers()
             return
-        lease = next((lease for lease, each in self._assigned.copy().items() if each == name), None)
+        leases = [lease for lease, each in self._assigned.copy().items() if each == name]
+        ended = [lease for lease, each in self._ended.copy().items() if each == name]
         found = read_reservation(self._cluster, name)
         if self._closed.is_set():
             return
-        holder = found.holder if found else None
-        if found and holder and found.body["metadata"].get("labels", {}).get(HOLDER_LABEL) == self._label:
-            if holder.lease not in self._leases:
+        ours = {each.lease: each for each in (found.holders if found else ()) if each.label == self._label}
+        for lease in set(ended).difference(ours):
+            self._ended.pop(lease, None)
+        for holder in ours.values():
+            if found and holder.lease not in self._leases:
                 self._give_up(found, holder)
-        elif lease and lease in self._assigned:
-            self._hold_again(name, found, lease)
-        else:
-            self._ended.pop(name, None)
+        for lease in leases:
+            if lease not in ours and lease in self._assigned:
+                self._hold_again(name, found, lease)
 
     def _find_leftovers(self) -> None:
         """Reservations can outlive the ledger that used them. A node without any opens no watch and logs nothing."""
         if self._assigned:
-            self._watch()
+            self._watch(HOLDER_LABEL)
         try:
-            held = self._cluster.list(self._path)
+            # In this order, because a second holder can become the first meanwhile.
+            second, first = (self._cluster.list(self._informers[key].paths[0]) for key in (SECOND_LABEL, HOLDER_LABEL))
         except DragomanError as error:
             # A 403 is not final: an API server that is starting denies everything.
             if not (isinstance(error, ApiRefused) and error.status == HTTPStatus.NOT_FOUND):
                 self._queue.add(_LEFTOVERS, after=self._leftovers_delay)
                 self._leftovers_delay = min(self._leftovers_delay * 2, _LONGEST_DELAY)
             return
-        if held:
-            self._watch()
-        for each in held:
+        if second:
+            self._watch(SECOND_LABEL)
+        for each in (*second, *first):
+            self._watch(HOLDER_LABEL)
             self._queue.add(Reservation(each).name)
 
     def _give_up(self, found: Reservation, holder: Holder) -> None:
         # The ledger may have lost a lease whose pod still runs.
-        unknown = self._ended.get(found.name) != holder.lease
+        unknown = holder.lease not in self._ended
         if self._is_in_a_pod(found) or (unknown and has_pod(self._cluster, found.namespace, holder)):
             self._queue.add(found.name, after=_RECHECK_SECONDS)
-        elif not found.released().write(self._cluster):
+        elif not found.without(holder).write(self._cluster):
             self._queue.add(found.name)
 
     def _hold_again(self, name: str, found: Reservation | None, lease: str) -> None:
         """The node was declared out of service, but is back and still has the addresses."""
         self._queue.add(name, after=_RECHECK_SECONDS * 6)
         node = find(self._cluster, api_path("/api/v1/nodes", self._node))
-        if found and not (found.holder or found.deleted) and node and not is_out_of_service(node):
-            found.held_by(Holder(node=self._node, lease=lease, pod="", pod_uid=""), self._label).write(self._cluster)
+        if found and not (found.holders or found.deleted) and node and not is_out_of_service(node):
+            holder = Holder(node=self._node, lease=lease, pod="", pod_uid="", label=self._label)
+            found.with_holders([holder]).write(self._cluster)
         else:
             self._logger.error("AddressReservation %s was taken from this node, but its pod has not ended here", name)
 
     def _is_in_a_pod(self, reservation: Reservation) -> bool:
         unrecorded = {ipset.number(each) for each in self._unrecorded()}
         return any(ipset.on_network(each, "") in unrecorded for each in reservation.addresses)
+
+
+def _address(reservation: Reservation, blocks: NodeBlocks, pool: Pool, family: int, choices: Choices) -> int:
+    """Return the requested address of an IP family, else the earlier one, else a new one, in one of the blocks."""
+    usable = pool.usable[family]
+    address = choices.requested.get(family) or next((each for each in reservation.addresses if each in usable), None)
+    if address is None:
+        candidates = usable - choices.held - choices.avoided
+        if (block := blocks.take(candidates, 1)) is None:
+            raise Exhausted(pool, family, candidates)
+        return block.network.start
+    if address in choices.held:
+        raise DeviceError(
+            f"the stable address {ipset.ip(address)} of {reservation.owner} is in use by a node or as a static "
+            f"address; remove it there, or exclude it from AddressPool {pool.name} to get another"
+        )
+    if address not in usable:
+        raise Busy(f"whereabouts has assigned the requested address {ipset.ip(address)}; ask for another")
+    obtain(blocks, address)
+    return address
+
+
+def _in_use(reservation: Reservation, pool: Pool) -> tuple[int, ...]:
+    """Return the addresses that the source of a migration has, even if the pool excludes them by now."""
+    for address in reservation.addresses:
+        if not any(address in each.bounds for each in pool.subnets):
+            raise DeviceError(
+                f"the address {ipset.ip(address)} of {reservation.owner} is no longer in a range of AddressPool "
+                f"{pool.name}; restore the range, or restart the virtual machine to give it another address"
+            )
+    return reservation.addresses

@@ -32,6 +32,8 @@ _GRANT = "set the chart value plugins.addresses.writeWhereabouts=true, or apply 
 _ATTEMPTS = 25
 _ABSENT_SECONDS = 60.0
 """For this long after finding that whereabouts is not installed, a node does not ask again."""
+KEPT = ""
+"""In place of a node's name, for the addresses of reservations. Nodes add them, and the controller keeps them."""
 _OFFSETS = 2**63
 """whereabouts drops entries further into a subnet, and never gets that far itself."""
 
@@ -126,10 +128,13 @@ class Whereabouts:
                 self._is_new = False
         return self.has_entries
 
-    def update(self, pools: Sequence[Pool], used: Callable[[str], set[int]]) -> list[Problem]:
+    def update(
+        self, pools: Sequence[Pool], used: Callable[[str], set[int]], confirmed: Callable[[], set[int]] | None = None
+    ) -> list[Problem]:
         """Add the entries and reservations that addresses in use lack, and remove the others.
 
-        ``used`` returns the addresses that this node uses on a network.
+        ``used`` returns the addresses that this node uses on a network. If that can lag, ``confirmed`` returns all
+        that are in use; it is called after the entries were read.
         """
         using = [(pool, own) for pool in pools if (own := _plain(filter(pool.assigns, used(pool.network))))]
         if not (using or self.find_entries()) or (found := self._list()) is None:
@@ -137,7 +142,7 @@ class Whereabouts:
         for pool, _ in using:
             found = [*found, *(each for each in self._with_missing(found, pool) if each not in found)]
         # A reservation never outlives its entry, which is what the next run looks for after a crash.
-        kept = _plain(used(""))
+        kept = _plain(confirmed() if confirmed else used(""))
         reserved = self.reservations.prune(kept)
         duplicates, unrecorded, remaining = set[int](), set[int](), False
         for each in found:

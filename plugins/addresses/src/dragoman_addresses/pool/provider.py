@@ -11,10 +11,10 @@ from http import HTTPStatus
 
 from dragoman_addresses import ipset
 from dragoman_addresses.ipset import IpSet
-from dragoman_addresses.pool import _known
-from dragoman_addresses.pool._identity import identify
+from dragoman_addresses.pool import _ipam_claims, _known
+from dragoman_addresses.pool._identity import Identity, identify
 from dragoman_addresses.pool._requested import requested
-from dragoman_addresses.pool._reservations import STATE_KEY, Reservation
+from dragoman_addresses.pool._reservations import STATE_KEY
 from dragoman_addresses.pool._stable import Choices, StableAddresses
 from dragoman_addresses.pool._waiting import Busy, Exhausted, Waiters
 from dragoman_addresses.pool._whereabouts import Watches, Whereabouts
@@ -120,7 +120,7 @@ class _Session:
         identity = functools.cache(lambda: identify(self._cluster, request, self._driver))
         return self._waiters.retry(lambda: self._assign(request, identity), timeout)
 
-    def _assign(self, request: AssignAddresses, identity: Callable[[], Reservation | None]) -> AssignedAddresses:
+    def _assign(self, request: AssignAddresses, identity: Callable[[], Identity | None]) -> AssignedAddresses:
         with self._open():
             self._cache.refresh()
             pool = self._cache.pool(request.lease.source, request.allocation.claim_namespace)
@@ -141,15 +141,16 @@ class _Session:
             raise
 
     def _assign_from(
-        self, pool: Pool, request: AssignAddresses, identity: Callable[[], Reservation | None]
+        self, pool: Pool, request: AssignAddresses, identity: Callable[[], Identity | None]
     ) -> AssignedAddresses:
         held, routers = _known.held(request, pool), _known.routers(request, pool)
         wanted = requested(request, pool, held)
         routers -= IpSet.of(wanted.values())
-        if pool.stable and (blank := identity()):
+        claimed = _ipam_claims.identify(self._cluster, request, self._driver)
+        if lasting := claimed or (identity() if pool.stable else None):
             used = IpSet.of(self._allocator.used(pool.network))
             choices = Choices(requested=wanted, held=held, avoided=IpSet((*routers.intervals, *used.intervals)))
-            return self._stable.assign(request, blank, pool, choices)
+            return self._stable.assign(request, lasting, pool, choices)
         with self._open():
             allocate = functools.partial(self._allocator.assign, request.lease.id, requested=wanted)
             addresses = self._whereabouts.assign(pool.without(held).without(routers), allocate)

@@ -8,7 +8,7 @@ from ipaddress import ip_network
 from typing import Final
 
 from dragoman_hookspecs import InvalidConfig, JsonObject
-from dragoman_multus import _objects
+from dragoman_multus import _objects, _persistent_ips
 from dragoman_multus._controller.conflicts import Footprint, footprint, with_precedence
 from dragoman_multus._controller.rules import violations
 from dragoman_multus._controller.settings import ALL, ALL_SUBNETS, MultusSettings, NamespaceRule
@@ -52,6 +52,7 @@ def evaluate(body: JsonObject, settings: MultusSettings, driver: str) -> Definit
     if refused := list(violations(network, settings)):
         # A misspelt key may be the cause: without master, a macvlan uses the link of the default route.
         return Definition(name=name, body=body, refusal="; ".join([*refused, *map(str, network.warnings)]))
+    network = _persistent_ips.beside_multus(network) if settings.coexist else network
     occupied, generated = footprint(network, body), _generate(network, users, settings.rule(name.namespace), driver)
     objects = tuple(with_precedence(each, occupied) for each in generated)
     # Quotas for the resource then count the class's claims. But pods that Multus serves would get its devices too.

@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from http import HTTPStatus
 
 from dragoman_hookspecs import Context, Fault, InvalidConfig, JsonObject
-from dragoman_multus import _quotas
+from dragoman_multus import _persistent_ips, _quotas
 from dragoman_multus._annotation import parse_annotation
 from dragoman_multus._claims import claim_spec
 from dragoman_multus._controller.conflicts import ParentTaken
@@ -50,15 +50,18 @@ class Requests:
     watches: Watches
     networks: Networks
 
-    def of(self, text: str, namespace: str) -> Request | None:
-        """Return None until each network has had its first pass. Raises ``Unavailable``."""
+    def of(self, text: str, namespace: str, *, for_guest: bool = False) -> Request | None:
+        """Return None until each network has had its first pass. Raises ``Unavailable``.
+
+        ``for_guest``: one of the pods is a virtual machine's.
+        """
         if not self.settings.serves(namespace):
             raise Unavailable(
                 f"the pod was converted, but the chart value multus.namespaces does not list {namespace}: recreate it "
                 "from its original manifest"
             )
         try:
-            return self._translate(text, namespace)
+            return self._translate(text, namespace, for_guest=for_guest)
         except InvalidConfig as error:
             raise Unavailable(f"the annotation {NETWORKS_ANNOTATION} is refused: {error}") from error
         except Unavailable:
@@ -68,7 +71,7 @@ class Requests:
             self.context.logger.exception("cannot translate an annotation in namespace %s", namespace)
             raise Unavailable(f"dragoman-multus has a bug: {error!r}") from error
 
-    def _translate(self, text: str, namespace: str) -> Request | None:
+    def _translate(self, text: str, namespace: str, *, for_guest: bool) -> Request | None:
         attachments = parse_annotation(text, namespace)
         if not attachments:
             raise InvalidConfig.at("networks", "is empty")
@@ -77,6 +80,9 @@ class Requests:
         if len(networks) < len(outcomes):
             return None
         claim = claim_spec(attachments, networks, self.context.driver_name)
+        unreferenced = _persistent_ips.unreferenced(attachments, networks) if for_guest else []
+        if unreferenced and self.settings.coexist:
+            raise Unavailable(_persistent_ips.refusal(unreferenced[0]))
         users: defaultdict[str, dict[NetworkName, Outcome]] = defaultdict(dict)
         for name, network in networks.items():
             for resource in network.replaced_limits:
@@ -90,7 +96,7 @@ class Requests:
             for note in outcome.notes
             if isinstance(note, ParentTaken)
         ]
-        notes = (*taken, *claim.notes)
+        notes = (*taken, *claim.notes, *map(_persistent_ips.warning, unreferenced))
         return Request(text=text, spec=claim.spec, notes=notes, resources=frozenset(users), is_pending=is_pending)
 
     def _check_quotas(self, namespace: str, resource: str, outcomes: Mapping[NetworkName, Outcome]) -> None:

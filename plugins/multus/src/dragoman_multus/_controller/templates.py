@@ -111,9 +111,9 @@ class Templates:
         pods, stored = self._watches.pods.get(name), self._watches.templates.first(name)
         texts = dict.fromkeys([*([stored.text] if stored else []), *(pod.text for pod in pods)])
         text = next((each for each in texts if len(each) <= MAX_LENGTH and template_name(each) == name.name), None)
-        request, refusal = None, ""
+        request, refusal, for_guest = None, "", any(pod.is_virtual_machine for pod in pods)
         try:
-            request = None if text is None else self._requests.of(text, name.namespace)
+            request = None if text is None else self._requests.of(text, name.namespace, for_guest=for_guest)
         except Unavailable as error:
             refusal = str(error)
         claims = [claim for pod in pods if not pod.has_node for claim in self._watches.pending_claims.get(pod.uid)]

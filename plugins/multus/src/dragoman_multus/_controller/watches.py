@@ -24,6 +24,7 @@ from dragoman_multus._controller.settings import MultusSettings
 from dragoman_multus._names import DEFINITIONS, NETWORKS_ANNOTATION, network_of
 from dragoman_multus._network import NetworkName
 from dragoman_multus._objects import API_VERSION, DRA_VERSION
+from dragoman_multus._persistent_ips import is_virtual_machine
 from dragoman_multus._quotas import Quota
 
 T = TypeVar("T")
@@ -80,6 +81,7 @@ class Pod:
     limits: tuple[str, ...]
     has_node: bool
     is_longhorn: bool
+    is_virtual_machine: bool
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -221,4 +223,5 @@ def _pod(body: JsonObject) -> Pod | None:
         limits=tuple(filter(None, annotation(body, LIMITS_ANNOTATION).split(","))),
         has_node=bool(body["spec"].get("nodeName")),
         is_longhorn=is_longhorn(body),
+        is_virtual_machine=is_virtual_machine(body),
     )

@@ -28,10 +28,22 @@ def with_addresses(parameters: Parameters, assigned: AssignedAddresses | None) -
         if (key := (normal.network, normal.table, normal.metric)) not in taken and key[:2] not in written:
             taken.add(key)
             routes.append(route)
-    return replace(
+    merged = replace(
         parameters,
         addresses=tuple(dict.fromkeys((*assigned.addresses, *parameters.addresses))),
         routes=(*routes, *parameters.routes),
         mac=parameters.mac or assigned.mac,
         detect_conflicts=parameters.detect_conflicts or assigned.detect_conflicts,
     )
+    return _silenced(merged) if assigned.shared else merged
+
+
+def _silenced(parameters: Parameters) -> Parameters:
+    """Turn off probes and announcements. The sysctls of an IP family that is not in use may not exist."""
+    ipv4, ipv6 = dict(parameters.interface_sysctl_ipv4), dict(parameters.interface_sysctl_ipv6)
+    for address in parameters.addresses:
+        if ":" in address:
+            ipv6["ndisc_notify"] = "0"
+        else:
+            ipv4["arp_notify"] = "0"
+    return replace(parameters, detect_conflicts=False, interface_sysctl_ipv4=ipv4, interface_sysctl_ipv6=ipv6)

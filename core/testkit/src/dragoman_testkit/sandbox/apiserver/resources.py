@@ -74,6 +74,7 @@ RESOURCES = (
     Resource(group=RESOURCE_GROUP, plural="deviceclasses", kind="DeviceClass", namespaced=False),
     Resource(group="networking.k8s.io", plural="servicecidrs", kind="ServiceCIDR", namespaced=False),
     Resource(group="coordination.k8s.io", plural="leases", kind="Lease"),
+    Resource(group="k8s.cni.cncf.io", plural="ipamclaims", kind="IPAMClaim", version="v1alpha1", status=True),
     Resource(group=OWN_GROUP, plural="nodeconfigs", kind="NodeConfig", namespaced=False, status=True),
     Resource(group=OWN_GROUP, plural="nodereports", kind="NodeReport", namespaced=False),
     Resource(group=OWN_GROUP, plural="clusterconfigs", kind="ClusterConfig", namespaced=False, status=True),

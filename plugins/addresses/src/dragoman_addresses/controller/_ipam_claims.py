@@ -1,0 +1,99 @@
+"""Shows the addresses of an IPAMClaim in its status, and frees them once it is deleted and no pod has them.
+
+An IPAMClaim without a reservation is left alone: it may belong to another provider, such as OVN-Kubernetes.
+"""
+
+from __future__ import annotations
+
+from http import HTTPStatus
+
+from dragoman_addresses import ipset
+from dragoman_addresses.controller._watches import Watches
+from dragoman_addresses.pool._ipam_claims import API_VERSION, IPAM_CLAIMS, ipam_claim_path
+from dragoman_addresses.pool._reservations import IPAM_CLAIM, Reservation, find
+from dragoman_addresses.pool.cache import ANY_REFUSAL
+from dragoman_addresses.spec import Pool
+from dragoman_hookspecs import ApiRefused, Cluster, Context, JsonObject
+from dragoman_kit.controllers import Informer, WorkQueue
+
+_RECHECK_SECONDS = 30.0
+
+
+class IpamClaims:
+    """A part of the controller. It watches IPAMClaims from the first reservation on, because few clusters have any."""
+
+    def __init__(self, cluster: Cluster, context: Context, watches: Watches) -> None:
+        self._cluster = cluster
+        self._watches = watches
+        self._names: dict[str, str] = {}
+        """Names of reservations by the UID of their IPAMClaim."""
+        self._queue = WorkQueue(self._reconcile, context.logger, workers=2)
+        self.queues = (self._queue,)
+        self._claims = Informer(
+            cluster,
+            IPAM_CLAIMS,
+            transform=lambda body: body,
+            on_change=self._claim_changed,
+            tolerate=ANY_REFUSAL,
+            on_refusal=lambda error: context.logger.warning("cannot watch IPAMClaims, will retry: %s", error),
+        )
+        self._is_watching = False
+        watches.subscribe(watches.reservations, self._reservation_changed)
+
+    def close(self) -> None:
+        """Stop watching."""
+        self._claims.stop()
+
+    def _reservation_changed(self, name: str, old: Reservation | None, new: Reservation | None) -> None:
+        if old:
+            self._names.pop(old.owner.uid, None)
+        if new and new.owner.kind == IPAM_CLAIM:
+            self._names[new.owner.uid] = name
+            self._queue.add(name)
+            if not self._is_watching:
+                self._is_watching = True
+                self._claims.start()
+
+    def _claim_changed(self, _key: str, *versions: JsonObject | None) -> None:
+        for body in filter(None, versions):
+            if name := self._names.get(body["metadata"]["uid"]):
+                self._queue.add(name)
+
+    def _reconcile(self, name: str) -> None:
+        if (reservation := self._watches.reservations.get(name)) is None:
+            return
+        owner, namespace = reservation.owner, reservation.namespace
+        claim = self._claims.get(f"{namespace}/{owner.name}")
+        if claim is None or claim["metadata"]["uid"] != owner.uid:  # the cache may lag
+            claim = find(self._cluster, ipam_claim_path(namespace, owner.name))
+            self._queue.add(name, after=_RECHECK_SECONDS)  # A first list does not show what was deleted before it.
+        if claim and claim["metadata"]["uid"] == owner.uid:
+            self._write_status(claim, reservation)
+        elif not reservation.holders:
+            reservation.delete_if_unused(self._cluster)
+
+    def _write_status(self, claim: JsonObject, reservation: Reservation) -> None:
+        if not reservation.addresses:
+            return
+        stored = claim.get("status") or {}
+        status = {key: value for key, value in stored.items() if key != "ownerPod"} | {"ips": self._ips(reservation)}
+        if pod := next((each.pod for each in reservation.holders), ""):
+            status["ownerPod"] = {"name": pod}
+        if status == stored:
+            return
+        body = claim | {"apiVersion": API_VERSION, "kind": IPAM_CLAIM, "status": status}
+        try:
+            self._cluster.update(ipam_claim_path(reservation.namespace, reservation.owner.name, "status"), body)
+        except ApiRefused as error:
+            if error.status not in (HTTPStatus.CONFLICT, HTTPStatus.NOT_FOUND):  # else the watch brings the change
+                raise
+
+    def _ips(self, reservation: Reservation) -> list[str]:
+        """Return the addresses with the prefix length of their subnet, or as single hosts if the pool has lost it."""
+        record = self._watches.pools.get(reservation.pool)
+        subnets = record.stored.pool.subnets if record and isinstance(record.stored.pool, Pool) else ()
+        ips = []
+        for address in reservation.addresses:
+            network = next((each.network for each in subnets if address in each.network), ipset.enclosing(address, 1))
+            ips.append(f"{ipset.ip(address)}/{ipset.prefix_length(network)}")
+        return ips

@@ -1,0 +1,125 @@
+"""Which pods may have the addresses of an IPAMClaim, the object of the Multus standard 1.3 for virtual machines.
+
+A tenant can write all of an IPAMClaim. So its status is never read: the addresses are those of the AddressReservation,
+which also records the pool and the workload that used the claim first.
+"""
+
+from __future__ import annotations
+
+import hashlib
+from collections.abc import Sequence
+from http import HTTPStatus
+from typing import NamedTuple
+
+from dragoman_addresses.pool._identity import Identity, owners
+from dragoman_addresses.pool._reservations import (
+    IPAM_CLAIM,
+    Holder,
+    Owner,
+    Reservation,
+    find,
+    find_pod,
+    new_reservation,
+)
+from dragoman_addresses.pool._waiting import Busy
+from dragoman_hookspecs import ApiRefused, AssignAddresses, Cluster, DeviceError, JsonObject, api_path
+
+API_VERSION = "k8s.cni.cncf.io/v1alpha1"
+IPAM_CLAIMS = f"/apis/{API_VERSION}/ipamclaims"
+_REPLICATING = ("apps/v1", "batch/v1")
+"""The controllers of these API versions run several pods at once that are not one machine."""
+
+
+class _Workload(NamedTuple):
+    """``name`` stays when the workload restarts, and is empty for a pod without a controller. See ``Holder``."""
+
+    name: str
+    instance: str
+
+
+def ipam_claim_path(namespace: str, name: str, *subresource: str) -> str:
+    """Return the path of an IPAMClaim."""
+    return api_path(f"/apis/{API_VERSION}/namespaces", namespace, "ipamclaims", name, *subresource)
+
+
+def identify(cluster: Cluster, request: AssignAddresses, driver: str) -> Identity | None:
+    """Return the identity of a device that names an IPAMClaim. Raises ``Busy`` or another ``DragomanError``."""
+    reference, namespace = request.allocation.parameters.ipam_claim, request.allocation.claim_namespace
+    if not (reference and (name := reference.name)):
+        return None
+    claim, pool = _read(cluster, namespace, name), request.lease.source
+    network, theirs = reference.network or pool, (claim.get("spec") or {}).get("network")
+    if theirs and theirs != network:
+        raise DeviceError(f"IPAMClaim {name} is for the network {theirs!r}, not {network!r}; name another IPAMClaim")
+    pod = find_pod(cluster, namespace, request.pod_name)
+    if pod is None or pod["metadata"]["uid"] != request.pod_uid:
+        raise DeviceError(f"pod {namespace}/{request.pod_name} was deleted while its claim was prepared")
+    if owners(claim) and not any(_belongs_to(pod, each) for each in owners(claim)):
+        names = " and ".join(f"{each['kind']} {each['name']}" for each in owners(claim))
+        raise DeviceError(f"IPAMClaim {name} belongs to {names}, and this pod does not; name another IPAMClaim")
+    owner = Owner(kind=IPAM_CLAIM, name=name, uid=claim["metadata"]["uid"])
+    digest = hashlib.sha256(repr((driver, namespace, IPAM_CLAIM, owner.uid)).encode()).hexdigest()
+    workload = _workload(pod, owner)
+    reservation = f"{namespace}.{name[:150].rstrip('.-')}.{digest[:12]}"
+    return Identity(new_reservation(reservation, pool, namespace, owner, workload.name), workload.instance)
+
+
+def check_user(stored: Reservation, blank: Reservation) -> None:
+    """Raise ``DeviceError`` if another pool or workload has used the IPAMClaim before."""
+    advice = "name another IPAMClaim, or delete this one to give up its addresses"
+    if stored.pool != blank.pool:
+        raise DeviceError(f"{stored.owner} has addresses of AddressPool {stored.pool}, not {blank.pool}; {advice}")
+    if stored.device != blank.device:
+        user = stored.device or "pods without a controller"
+        raise DeviceError(f"{stored.owner} keeps its addresses for {user}; {advice}")
+
+
+def is_migration(cluster: Cluster, reservation: Reservation, others: Sequence[Holder], target: Holder) -> bool:
+    """Return whether a pod may have the addresses beside their other holders. Raises ``DragomanError``."""
+    source, *more = others
+    if more or not target.instance or source.instance != target.instance or source.pod_uid == target.pod_uid:
+        return False
+    # A pod that is starting still probes its addresses, and one that is ending or gone is being replaced.
+    pod = find_pod(cluster, reservation.namespace, source.pod)
+    if pod is None or pod["metadata"]["uid"] != source.pod_uid or "deletionTimestamp" in pod["metadata"]:
+        return False
+    return (pod.get("status") or {}).get("phase") == "Running" and bool(reservation.addresses)
+
+
+def _read(cluster: Cluster, namespace: str, name: str) -> JsonObject:
+    try:
+        claim = find(cluster, ipam_claim_path(namespace, name))
+    except ApiRefused as error:
+        if error.status != HTTPStatus.FORBIDDEN:
+            raise
+        raise DeviceError(f"cannot read IPAMClaim {name} ({error}); apply this release's RBAC rules") from error
+    if claim is None:  # KubeVirt's extension creates it at the same time as the pod.
+        raise Busy(
+            f"IPAMClaim {namespace}/{name} does not exist; create it, and if the cluster lacks that kind, set the "
+            "chart value crds.ipamClaims=true"
+        )
+    return claim
+
+
+def _belongs_to(pod: JsonObject, owner: JsonObject) -> bool:
+    """A VirtualMachine owns the claim, and its VirtualMachineInstance, which has the same name, owns the pods."""
+    if owner["uid"] in (pod["metadata"]["uid"], *(each["uid"] for each in owners(pod))):
+        return True
+    instances = {each["name"] for each in owners(pod) if _is_kubevirt(each, "VirtualMachineInstance")}
+    return _is_kubevirt(owner, "VirtualMachine") and owner["name"] in instances
+
+
+def _is_kubevirt(owner: JsonObject, kind: str) -> bool:
+    return (owner["apiVersion"].partition("/")[0], owner["kind"]) == ("kubevirt.io", kind)
+
+
+def _workload(pod: JsonObject, claim: Owner) -> _Workload:
+    controller = next((each for each in owners(pod) if each.get("controller")), None)
+    if controller is None:
+        return _Workload("", claim.uid)
+    kind, name = controller["kind"], controller["name"]
+    if kind == "ReplicaSet" and (revision := (pod["metadata"].get("labels") or {}).get("pod-template-hash")):
+        kind, name = "Deployment", name.removesuffix(f"-{revision}")
+    replicates = controller["apiVersion"] in _REPLICATING or kind == "ReplicationController"
+    # The API server does not limit the length of these fields, but the reservation's schema does.
+    return _Workload(f"{kind} {name}"[:253], "" if replicates else controller["uid"][:64])

@@ -1,0 +1,24 @@
+"""A virtual machine to which KubeVirt's webhook has added no IPAMClaim."""
+
+import json
+
+from .world import LAN, TEMPLATES
+
+LAUNCHER = {"kubevirt.io": "virt-launcher"}
+
+
+async def test_beside_multus_it_waits_unlike_other_pods_and_otherwise_it_runs_with_a_warning(world):
+    world.define(LAN | {"allowPersistentIPs": True})
+    referenced = json.dumps([{"name": "lan", "namespace": "default", "ipam-claim-reference": "db.lan"}])
+    served = {world.pod("container", "default/lan"), world.pod("db", referenced, labels=LAUNCHER)}
+    waiting = world.pod("web", "default/lan@pod0", labels=LAUNCHER)
+    async with world.controller(coexist=True):
+        await world.until(lambda: "NetworkUnavailable: default/lan has allowPersistentIPs" in world.events("web"))
+        await world.until(lambda: set(world.names(TEMPLATES)) == served and world.status())
+        assert world.status().startswith("Ready; allowPersistentIPs: virtual machines wait")
+        assert "List lan in multus.leftToMultus" in world.events("lan")
+
+    async with world.controller(coexist=False):
+        await world.until(lambda: "AddressNotPersistent" in world.events("web") and world.status() == "Ready")
+        assert set(world.names(TEMPLATES)) == {*served, waiting}
+    assert world.events("container") == world.events("db") == ""
