@@ -147,8 +147,8 @@ class Allocation:
 
     Use ``share_id`` to recognise a share: the device's sharing flag may have changed since. ``request`` is ``request``
     or ``request/subrequest``. ``device`` is the device as it was at prepare. ``consumed_capacity`` maps qualified names
-    to quantities. ``device_class`` is the class that the request names; it is empty if release 0.1.1 or an earlier
-    one prepared the device.
+    to quantities. ``device_class`` is the class that the request names; if release 0.1.1 or an earlier one prepared
+    the device, it is empty until the agent has read the claim again, soon after its start.
     """
 
     claim_uid: str

@@ -121,13 +121,17 @@ class World:
         node.hooks.addresses.unrecorded = None
         node.hooks.addresses.forget_releases()
         await node.recover()
-        self.check = LedgerCheck(node.engine, lambda _skip: node.source.of_node(), self.kernel.read)
+        self.check = LedgerCheck(node.engine, self._read_claims, self.kernel.read)
         node.claims.before_prepare = self.check.before_prepare
         await node.sandboxes.synchronize([sandbox for _, sandbox in self.pods.values()])
         await self.idle()
         if checked:
             await self.check.run()
             await self.idle()
+
+    async def _read_claims(self, skip):
+        read = await self.node.source.of_node()
+        return replace(read, claims=tuple(each for each in read.claims if (each.namespace, each.name) not in skip))
 
     async def start(self, name, device, *, named=False, reported=True):
         """Start a pod. A ``named`` claim keeps its UID from one pod to the next."""

@@ -165,3 +165,15 @@ async def test_no_address_is_doubled_or_lost_whatever_happens_to_the_state_folde
     for name, device in zip("abc", DEVICES, strict=False):
         await world.start(name, device)
     assert world.in_ledger() == {"a": FIRST, "b": SECOND, "c": THIRD}
+
+
+async def test_a_row_of_an_earlier_release_gets_its_device_class(world):
+    await world.start("old", "dummy0")
+    (claim,) = (await world.node.source.of_node()).claims
+    assert [row.device_class for row in world.node.ledger.allocations()] == [""]
+    world.node.source.put(replace(claim, results=tuple(replace(each, device_class="fast") for each in claim.results)))
+
+    await world.restart()
+
+    assert [row.device_class for row in world.node.ledger.allocations()] == ["fast"]
+    assert world.in_pods() == world.in_ledger() == {"old": FIRST}

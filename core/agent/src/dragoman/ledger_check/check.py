@@ -109,14 +109,17 @@ class LedgerCheck:
             with contextlib.suppress(TimeoutError):
                 await wait_for(self._context.clock, _SWEEP_TIMEOUT, self._engine.sweeper.sweep(at_once=True))
         for claim in claims:
+            await self._rows.add_device_classes(claim)
             self._report_unrecorded(claim)
 
     async def _unconfirmed_claims(self) -> Sequence[Claim]:
-        """Read the claims, except those that the ledger had in a sandbox which still runs."""
+        """Read the claims, except those that the ledger had, with their class, in a sandbox which still runs."""
         ledger, running = self._context.ledger, self._context.sandboxes.running
         rows = (ledger.allocation(each.key.allocation) for each in self._attached if each.key.sandbox_id in running)
         try:
-            read = await self._read_claims({(row.claim.namespace, row.claim.name) for row in rows if row})
+            read = await self._read_claims(
+                {(row.claim.namespace, row.claim.name) for row in rows if row and row.device_class}
+            )
         except Refused as error:
             read = NodeClaimsRead(unreadable=(str(error),))
         for reason in read.unreadable:  # one claim must not stop all others, and the kernel still shows its addresses

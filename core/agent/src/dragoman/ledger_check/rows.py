@@ -14,6 +14,7 @@ from dataclasses import replace
 from loguru import logger
 
 from dragoman.ledger_check.pods import hosts, namespace_of
+from dragoman.model.allocations.plan import key_of
 from dragoman.model.allocations.rebuild import Node, rebuild_claim
 from dragoman.model.allocations.records import AllocationKey, AllocationRow
 from dragoman.model.claims.claim import Claim
@@ -58,6 +59,14 @@ class Rows:
             self._take_addresses_from_pods(row for claim in outdated for row in self._ledger.of_claim(claim.uid))
         return bool(outdated)
 
+    async def add_device_classes(self, claim: Claim) -> None:
+        """Complete the rows of release 0.1.1 and earlier, so that link plugins know their network."""
+        classes = {key_of(claim, each): each.device_class for each in claim.results or ()}
+        if any(not row.device_class and classes.get(row.key) for row in self._ledger.of_claim(claim.uid)):
+            await self._wait_for_passes([claim.uid])  # a step would write its own copy of the row back
+            rows = self._ledger.of_claim(claim.uid)
+            self._ledger.put_allocations([replace(row, device_class=classes.get(row.key, "")) for row in rows])
+
     async def drop_displaced(self) -> None:
         """Drop the rows of devices that another claim has in a pod. Freeing them would reset the device there."""
         exclusive = [row for row in self._context.held() if not row.key.share_id]
@@ -95,10 +104,14 @@ class Rows:
                 return found is not None and not is_recorded() and sandbox.id in self._context.sandboxes.running
         return False
 
+    async def _wait_for_passes(self, uids: Collection[str]) -> None:
+        workers = self._engine.workers
+        while passes := [task for uid in uids if uid in workers for task in workers[uid].passes]:
+            await asyncio.wait(passes)
+
     async def _rebuild(self, uids: Collection[str], only: Collection[AllocationKey] = ()) -> None:
         engine, context = self._engine, self._context
-        while passes := [task for uid in uids if uid in engine.workers for task in engine.workers[uid].passes]:
-            await asyncio.wait(passes)
+        await self._wait_for_passes(uids)
         self._ledger.begin_rebuild([*only] or [row.key for uid in uids for row in self._ledger.of_claim(uid)])
         engine.rebuild.reason = rebuild.REASON
         context.hooks.addresses.forget_releases()
