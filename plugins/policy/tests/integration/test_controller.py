@@ -1,0 +1,130 @@
+"""The controller with the agent's client and the embedded API server."""
+
+import asyncio
+import contextlib
+import threading
+
+import pytest
+
+from dragoman.aio.clock import SystemClock
+from dragoman.kube.client.access import Access
+from dragoman.kube.client.rest import KubeClient
+from dragoman.kube.cluster import KubeCluster
+from dragoman_hookspecs import Context, NoSettings, RunController
+from dragoman_policy import _sandbox
+from dragoman_policy._plugin import controller
+from dragoman_testkit.sandbox.apiserver import ApiServer
+from dragoman_testkit.sandbox.apiserver.resources import Resource
+from plugins.policy.tests.cluster import DRIVER, claim, device_class, pod, policy
+
+KINDS = [Resource(**{key: value for key, value in each.items() if key != "short_names"}) for each in _sandbox.KINDS]
+FROM_TEAM = [{"from": [{"namespaceSelector": {"matchLabels": {"team": "a"}}, "podSelector": {}}]}]
+
+
+@pytest.fixture
+async def server():
+    async with ApiServer(extra=KINDS) as made:
+        made.create(device_class())
+        yield made
+
+
+@contextlib.asynccontextmanager
+async def running(server, folder):
+    """Yield the list of the controller's problems."""
+    problems, stopped = [], threading.Event()
+    context = Context(
+        node_name="",
+        driver_name=DRIVER,
+        state_dir=folder,
+        cdi_dir=folder,
+        report_problems=lambda found: problems.__setitem__(slice(None), found),
+    )
+    async with KubeClient(Access(server=server.url), timeout=60) as client:
+        cluster = KubeCluster(client, SystemClock(), asyncio.get_running_loop(), manager="tests")
+        hook = controller.create(context, NoSettings()).run_controller
+        task = asyncio.create_task(asyncio.to_thread(hook, RunController(cluster=cluster, stopped=stopped)))
+        try:
+            yield problems
+        finally:
+            stopped.set()
+            await task
+
+
+def start(server, body, *addresses, **options):
+    created = server.update_status(server.create(body) | {"status": body["status"]})
+    body = claim(created, *addresses, **options)
+    server.update_status(server.create(body) | {"status": body["status"]})
+
+
+def label(server, name, **labels):
+    server.update(server.get("namespaces", name) | {"metadata": {"name": name, "labels": labels}})
+
+
+def answers(server):
+    return [each["spec"]["members"] for each in server.list("peersets")]
+
+
+def writes(server):
+    return [path for verb, path in server.requests if "peersets" in path and verb not in ("list", "watch")]
+
+
+async def test_a_set_follows_pods_and_namespaces_and_pods_are_watched_only_for_a_policy(server, tmp_path):
+    server.create({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "front", "labels": {"team": "a"}}})
+    start(server, pod("web-0", "web", "front"), "192.0.2.1/24")
+    async with running(server, tmp_path):
+        await server.until(lambda: sum("peersets" in path for _, path in server.requests) >= 2)
+        assert not [path for _, path in server.requests if "pods" in path or "resourceclaims" in path]
+
+        server.create(policy("one", ingress=FROM_TEAM))
+        server.create(policy("two", ingress=FROM_TEAM))
+        await server.until(lambda: answers(server) == [["192.0.2.1"]])
+        start(server, pod("web-1", "web", "front"), "192.0.2.2/24")
+        await server.until(lambda: answers(server) == [["192.0.2.1", "192.0.2.2"]])
+        server.delete("pods", "web-0", "front")
+        await server.until(lambda: answers(server) == [["192.0.2.2"]])
+        (body,) = server.list("peersets")
+        server.update(body | {"spec": {"shard": 0, "members": ["10.0.0.1"]}})
+        await server.until(lambda: answers(server) == [["192.0.2.2"]])
+        label(server, "front", team="b")
+        await server.until(lambda: answers(server) == [[]])
+
+        for name in ("one", "two"):
+            server.delete("multi-networkpolicies", name, "shop")
+        await server.until(lambda: answers(server) == [])
+
+
+async def test_a_large_set_is_complete_with_its_first_shard_and_a_restart_changes_only_what_differs(server, tmp_path):
+    for number in range(70):
+        start(server, pod(f"web-{number}", "web"), *(f"10.0.{number}.{host}/16" for host in range(1, 17)))
+    server.create(policy(ingress=[{"from": [{"podSelector": {}}]}]))
+    async with running(server, tmp_path):
+        await server.until(lambda: sorted(map(len, answers(server))) == [120, 1000])
+    second, first = writes(server)
+    assert ("-1.net" in second, "-0.net" in first) == (True, True)
+
+    server.delete("pods", "web-0", "shop")
+    async with running(server, tmp_path):
+        await server.until(lambda: sorted(map(len, answers(server))) == [120, 984])
+    assert writes(server)[2:] == [first]
+
+
+async def test_what_is_not_enforced_shows_on_the_pod_the_policy_and_in_the_problems(server, tmp_path):
+    def events():
+        return {(each["involvedObject"]["name"], each["reason"]) for each in server.list("events")}
+
+    start(server, pod("admin", "db", securityContext={"capabilities": {"add": ["NET_ADMIN"]}}), "192.0.2.1/24")
+    start(server, pod("open", "db"), "192.0.2.2/24", filtered=False)
+    start(server, pod("unselected", "web"), "192.0.2.3/24", filtered=False)
+    server.create(policy(network="lan,wan"))
+    reasons = {"PolicyNotEnforceable", "PolicyNotEnforced", "PolicyNetworkUnknown"}
+    expected = {("admin", "PolicyNotEnforceable"), ("open", "PolicyNotEnforced"), *(("db", each) for each in reasons)}
+    async with running(server, tmp_path) as problems:
+        await server.until(lambda: events() == expected, 60)
+        assert {each.reason for each in problems} == reasons
+
+        server.create(device_class("wan", "shop/wan"))
+        for name in ("admin", "open"):
+            server.delete("pods", name, "shop")
+        async with asyncio.timeout(60):
+            while problems:  # noqa: ASYNC110 - another thread changes it
+                await asyncio.sleep(0.05)

@@ -1,0 +1,76 @@
+"""What is reported about a policy and its pods."""
+
+import pytest
+
+from dragoman_policy import _findings
+from dragoman_policy._devices import read_devices
+from dragoman_policy._pods import read_pod
+from dragoman_policy._policy import read_policy
+from dragoman_policy._topology import Topology
+from plugins.policy.tests.cluster import DRIVER, claim, pod, policy
+
+SERVED = {"shop/lan", "class:multus.shop.lan", "default/storage", "class:fast"}
+
+
+@pytest.mark.parametrize(
+    ("network", "reason", "words"),
+    [
+        ("", "PolicyNetworkUnknown", "no effect without the annotation"),
+        (
+            "lann",
+            "PolicyNetworkUnknown",
+            "shop/lann does not exist; did you mean NetworkAttachmentDefinition shop/lan?",
+        ),
+        ("storage", "PolicyNetworkUnknown", "did you mean NetworkAttachmentDefinition default/storage?"),
+        (
+            "fast",
+            "PolicyNetworkUnknown",
+            "DeviceClass fast, which goes into the annotation dragoman.dev/policy-for-class",
+        ),
+        ("overlay", "PolicyNetworkNotServed", "does not serve NetworkAttachmentDefinition shop/overlay"),
+        ("lan@net1", "PolicyInvalid", "'lan@net1' is not a definition's name"),
+    ],
+)
+def test_a_network_that_is_not_filtered_is_named(network, reason, words):
+    (found,) = _findings.of_policy(read_policy(policy(network=network)), SERVED, {"shop/overlay"})
+    assert (found.reason, words in found.message) == (reason, True), found.message
+
+
+def with_spec(**spec):
+    body = pod("db", "db")
+    return body | {"spec": body["spec"] | spec}
+
+
+def capabilities(*names):
+    return {"name": "setup", "securityContext": {"capabilities": {"add": list(names)}}}
+
+
+VM = pod("db", "db")
+VM["metadata"]["labels"]["kubevirt.io"] = "virt-launcher"
+RDMA = {"link": "ens1f0v0", "companions": [{"kind": "rdma", "name": "mlx5_2"}]}
+
+
+@pytest.mark.parametrize(
+    ("body", "device", "expected"),
+    [
+        (with_spec(containers=[capabilities("NET_RAW", "IPC_LOCK")]), {}, None),
+        (with_spec(initContainers=[capabilities("NET_ADMIN")]), {}, "container setup has NET_ADMIN"),
+        (with_spec(ephemeralContainers=[capabilities("cap_net_admin")]), {}, "container setup has NET_ADMIN"),
+        (with_spec(containers=[capabilities("ALL")]), {}, "container setup has ALL"),
+        (pod("db", "db", securityContext={"privileged": True}), {}, "container app is privileged"),
+        (with_spec(runtimeClassName="kata-qemu"), {}, "virtual machine"),
+        (VM, {}, "virtual machine"),
+        (pod("db", "db"), {"target": None, "attachment": None}, "vfio"),
+        (pod("db", "db"), {"target": {"inPlace": "eth0"}, "filtered": False}, "is no link of the pod"),
+        (pod("db", "db"), {"target": RDMA}, "has RDMA"),
+        (pod("db", "db"), {"filtered": False}, "the link plugin policy is off on node-1"),
+    ],
+)
+def test_a_selected_pod_that_the_rules_do_not_bind_is_named(body, device, expected):
+    topology = Topology()
+    topology.set_pod("shop/db", read_pod(body))
+    topology.set_claim("shop/db", read_devices(claim(body, "192.0.2.1/24", **device), DRIVER))
+
+    found = list(_findings.of_pods(topology.select(read_policy(policy()).subjects)))
+
+    assert [(each.pod.name, expected in each.message) for each in found] == ([("db", True)] if expected else [])
