@@ -114,6 +114,30 @@ async def test_containers_wait_for_carrier_and_start_with_one_working_member(lab
 
 
 @pytest.mark.extended
+async def test_a_bond_survives_a_lost_ledger_and_returns_after_a_reboot(lab):
+    section = vfs.section(*({"ifName": pf, "vfCount": 1} for pf in PFS.values()))
+    await lab.offer(vfs.FIRST, "0000-02-10-0", "bond", deviceManagerConfigs=section | bonded.BONDS)
+    bonded.start(lab)
+    await lab.running("app")
+    [before] = await lab.ip("link show bond0", "app")
+    await lab.until(lambda: bool(bonded.reported_mac(lab)), "the claim's status is written")
+
+    await lab.agent.kill()
+    for file in lab.node.state_dir.glob("ledger.db*"):
+        file.unlink()
+    await lab.agent.start()
+    await lab.sh("ip link set net1 nomaster", "app")
+    await has_members(lab, *PFS)
+    assert (await lab.ip("link show bond0", "app"))[0]["ifindex"] == before["ifindex"]
+
+    async with lab.reboot():
+        await bonded.add_peer(lab)
+    await lab.running("app")
+    await has_members(lab, *PFS)
+    assert await lab.pings("app", PEER)
+
+
+@pytest.mark.extended
 async def test_50_cycles_leave_every_vf_as_it_was(lab):
     await bonded.offer_vfs(lab)
     lab.apply(objects.device_class("trusted", parameters={"trust": True}))

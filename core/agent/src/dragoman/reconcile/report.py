@@ -81,7 +81,7 @@ class Reporter:
             if problem := "; ".join(filter(None, [self._lost.get(row.key), *reasons])):
                 self.problems[row.key] = problem
         self.warnings = {row.key: self.warnings.get(row.key, ()) for row in rows if row.serves_pods}
-        covered = {row.key for row in rows if self._context.cover(row) and not ledger.attached(row.key)}
+        covered = {row.key for row in rows if row.key in absent and self._context.cover(row)}
         blocking = (
             each
             for step, each in failed.items()
