@@ -18,7 +18,7 @@ BOND = {
     "linksInContainer": True,
     "miimon": "100",
     "links": [{"name": "net1"}, {"name": "net2"}],
-    "ipam": {"type": "static", "addresses": [{"address": f"{bonded.ADDRESS}/24"}]},
+    "ipam": {"type": "host-local", "subnet": "192.0.2.0/24", "rangeStart": bonded.ADDRESS, "rangeEnd": bonded.ADDRESS},
 }
 
 
@@ -59,5 +59,6 @@ async def test_members_come_from_different_pfs_if_there_are_any(lab, pfs):
             assert lab.events("app", "BondNotRedundant") == []
         await lab.end("app")
     finally:
-        for fragment in lab.api.list("configfragments"):
-            lab.api.delete("configfragments", fragment["metadata"]["name"])
+        for plural in ("configfragments", "addresspools"):
+            for each in lab.api.list(plural):
+                lab.api.delete(plural, each["metadata"]["name"])
