@@ -74,3 +74,27 @@ def test_a_selected_pod_that_the_rules_do_not_bind_is_named(body, device, expect
     found = list(_findings.of_pods(topology.select(read_policy(policy()).subjects)))
 
     assert [(each.pod.name, expected in each.message) for each in found] == ([("db", True)] if expected else [])
+
+
+@pytest.mark.parametrize(("network", "reported"), [("lan", True), ("lan,bonded", False), ("bonded", False)])
+def test_a_policy_for_a_bonds_member_alone_is_reported(network, reported):
+    body = pod("db", "db")
+    member, bond = claim(body), claim(body, network="shop/bonded", target={"link": "b", "redundantPorts": ["net"]})
+    request, (result,), (config,) = (
+        bond["spec"]["devices"]["requests"][0],
+        *bond["status"]["allocation"]["devices"].values(),
+    )
+    own, other = member["status"]["allocation"]["devices"], {"device": "bond0"}
+    member["spec"]["devices"]["requests"].append(request | {"name": "bond"})
+    own["results"].append(result | other | {"request": "bond"})
+    own["config"].append(config | {"requests": ["bond"]})
+    member["status"]["devices"].append(
+        bond["status"]["devices"][0] | other | {"networkData": {"interfaceName": "bond0"}}
+    )
+    topology = Topology()
+    topology.set_pod("shop/db", read_pod(body))
+    topology.set_claim("shop/db", read_devices(member, DRIVER))
+
+    found = _findings.of_pods(topology.select(read_policy(policy(network=network)).subjects))
+
+    assert ["net1 is a member of bond0" in each.message for each in found] == [True] * reported

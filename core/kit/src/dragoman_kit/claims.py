@@ -23,6 +23,7 @@ class ReportedDevice:
     """
 
     name: str
+    request: str
     device_class: str
     report_as: str
     pod_uid: str
@@ -54,6 +55,7 @@ def _device(claim: JsonObject, entry: JsonObject) -> ReportedDevice | None:
     of_class, of_claim = select_parameters(allocation.get("config") or (), result["driver"], result["request"])
     return ReportedDevice(
         name=str(result["device"]),
+        request=str(result["request"]),
         device_class=_device_class(claim, result["request"]),
         report_as=str((merge_parameters(of_class).get("reportAs") or {}).get("name", "")),
         pod_uid=str((entry["data"].get("attachment") or {}).get("podUID") or ""),

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import contextlib
+from collections.abc import Sequence
 from dataclasses import dataclass
 
 from dragoman_hookspecs import JsonObject, merge_parameters, values
@@ -17,7 +18,7 @@ class Device:
     """A device that is in use.
 
     ``pod_uid`` is empty if every pod of the claim can open it. ``filtered``: the node's link plugin acts on it.
-    ``bypass`` says how its traffic passes by the rules, if it does.
+    ``bypass`` says how its traffic passes by the rules, if it does. ``bond`` is the link that it is a member of.
     """
 
     pod_uid: str
@@ -26,22 +27,26 @@ class Device:
     addresses: tuple[str, ...]
     filtered: bool
     bypass: str
+    bond: str = ""
 
 
 def read_devices(claim: JsonObject, driver: str) -> tuple[Device, ...] | None:
     """Return the driver's devices that a pod has now, or None."""
-    found = []
-    for each in reported_devices(claim, driver):
+    found, reported = [], reported_devices(claim, driver)
+    for each in reported:
         with contextlib.suppress(KeyError, TypeError, ValueError, AttributeError):
             if each.pod_uid or not each.data["target"]:
-                found.append(_device(each))
+                found.append(_device(each, reported))
     return tuple(found) or None
 
 
-def _device(reported: ReportedDevice) -> Device:
+def _device(reported: ReportedDevice, of_claim: Sequence[ReportedDevice]) -> Device:
     target, attachment = reported.data["target"] or {}, reported.data.get("attachment") or {}
     parameters = merge_parameters([*reported.class_parameters, *reported.claim_parameters])
+    names = {reported.request, reported.request.partition("/")[0]}
+    bonds = (each for each in of_claim if names & set((each.data["target"] or {}).get("redundantPorts", ())))
     return Device(
+        bond=next((each.interface for each in bonds), ""),
         pod_uid=reported.pod_uid,
         networks=networks_of(reported.device_class, reported.report_as),
         interface=reported.interface,

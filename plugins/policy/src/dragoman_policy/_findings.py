@@ -64,9 +64,14 @@ def _guess(network: str, served: Collection[str]) -> str:
 
 def of_pods(selected: Iterable[Endpoint]) -> Iterator[Finding]:
     """Yield why the rules do not bind these endpoints. Links from Multus are left to its own enforcer."""
-    for each in selected:
+    endpoints = list(selected)
+    links = {(each.pod.uid, each.interface) for each in endpoints}
+    for each in endpoints:
         if each.device is None:
             continue
+        if (bond := each.device.bond) and (each.pod.uid, bond) not in links:
+            message = f"its link {each.interface} is a member of {bond}, which has the traffic; name the bond's network"
+            yield Finding(BYPASSED, message, each.pod)
         if bypass := each.device.bypass or each.pod.bypass:
             yield Finding(BYPASSED, bypass, each.pod)
         if not (each.device.filtered or each.device.bypass):
