@@ -117,7 +117,7 @@ _VIEWS: Mapping[str, View] = {
     "addresspools": _with_conditions("status.size", "status.used", "status.free"),
     "addressblocks": _fields("spec.cidr", "spec.nodeName"),
     "addressreservations": _fields("spec.pool", "spec.addresses", "spec.nodeName"),
-    "ipamclaims": _fields("spec.network", "status.ips", "status.ownerPod.name"),
+    "ipamclaims": _fields("spec.network", "status.ips"),
     "nodeconfigs": _with_conditions(),
     "nodereports": _with_conditions(),
     "clusterconfigs": _with_conditions(),
