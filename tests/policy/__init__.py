@@ -1,0 +1,1 @@
+"""Network policy on real packets, compared with a reference implementation."""
