@@ -5,6 +5,8 @@ import os
 import shutil
 from pathlib import Path
 
+import pytest
+
 # Keeps the garbage collector from walking thousands of collected tests again and again.
 gc.set_threshold(10_000)
 
@@ -16,3 +18,17 @@ if ip := shutil.which("ip"):
 def pytest_collection_finish() -> None:
     """The tests and their modules live as long as the session."""
     gc.freeze()
+
+
+def pytest_addoption(parser: pytest.Parser) -> None:
+    """Add ``--require-nft``."""
+    parser.addoption("--require-nft", action="store_true", help="fail the tests marked nftables if nft is missing")
+
+
+def pytest_runtest_setup(item: pytest.Item) -> None:
+    """``CI=true`` does not make this a failure, because CI runs plain tox with only the README's programs."""
+    if item.get_closest_marker("nftables") and not shutil.which("nft"):
+        reason = "the program nft is missing; install nftables"
+        if item.config.getoption("--require-nft"):
+            pytest.fail(reason, pytrace=False)
+        pytest.skip(reason)
