@@ -21,6 +21,7 @@ import yaml
 from dragoman_hookspecs import JsonObject
 from dragoman_testkit.sandbox import kernel
 from dragoman_testkit.sandbox.agent_process import AgentProcess
+from dragoman_testkit.sandbox.apiserver import ApiServer
 from dragoman_testkit.sandbox.kernel import LinkView
 from dragoman_testkit.sandbox.kubelet import Timings
 from dragoman_testkit.sandbox.node import SandboxNode, make_folder, remove_folder
@@ -44,7 +45,7 @@ LIMITS = dict.fromkeys(_HOOKS, 300)
 
 Condition = Callable[[], bool | Awaitable[bool]]
 MakeTrial = Callable[..., Awaitable["Trial"]]
-"""Makes a node; ``nri`` is the runtime's NRI, other keyword arguments are settings of the agent."""
+"""Makes a node; ``nri`` and ``api`` are its NRI and API server, other keyword arguments are settings of the agent."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -336,7 +337,7 @@ async def borrowed(trial: Trial) -> AsyncIterator[Trial]:
 def trials(stack: AsyncExitStack, link_kind: str) -> MakeTrial:
     """Return the function that makes nodes, which end with the stack."""
 
-    async def make(*, nri: NriOptions = _NRI, **settings: Any) -> Trial:
+    async def make(*, nri: NriOptions = _NRI, api: ApiServer | None = None, **settings: Any) -> Trial:
         folder = make_folder()
         stack.callback(remove_folder, folder)
         dummy = {"count": 4} | ({"linkKind": link_kind} if link_kind != "dummy" else {})
@@ -348,7 +349,7 @@ def trials(stack: AsyncExitStack, link_kind: str) -> MakeTrial:
             "limits": {**LIMITS, **settings.get("limits", {})},
         }
         node = await stack.enter_async_context(
-            SandboxNode(folder, settings=merged, pauses=_PAUSES, timings=_TIMINGS, nri=nri)
+            SandboxNode(folder, settings=merged, pauses=_PAUSES, timings=_TIMINGS, nri=nri, api=api)
         )
         trial = Trial(node, link_kind)
         stack.push_async_callback(trial.close)

@@ -1,0 +1,72 @@
+"""Random policies on the whole agent and the controller: real packets against the reference implementation.
+
+``DRAGOMAN_POLICY_FLOWS`` sets the number of flows and ``DRAGOMAN_POLICY_SEED`` the seed.
+"""
+
+import collections
+import json
+import os
+
+import pytest
+import pytest_asyncio
+
+from tests.policy.generate import HOSTS, NAMESPACES, Generator
+from tests.policy.sites import make_site
+
+pytestmark = pytest.mark.nftables
+
+FLOWS = int(os.environ.get("DRAGOMAN_POLICY_FLOWS", "4000"))
+SEED = int(os.environ.get("DRAGOMAN_POLICY_SEED", "1"))
+FLOWS_PER_ROUND = 400
+
+
+@pytest_asyncio.fixture(loop_scope="session", scope="module")
+async def site():
+    async with make_site() as site:
+        await site.start_controller()
+        await site.trial.start()
+        yield site
+
+
+async def rounds(site, seed, count):
+    """Yield flows after each change. Pods and some policies stay, so rules are updated as well as created."""
+    random, cluster = Generator(seed), site.cluster
+    for name in NAMESPACES:
+        site.label_namespace(name, random.labels())
+    pods = {host: random.pod(f"pod-{host}", host) for host in HOSTS}
+    await site.start(*pods.values())
+    for number in range(count):
+        if number % 4 == 3:  # its addresses pass to another pod
+            await site.delete(pods[host := random.choice(HOSTS)])
+            pods[host] = random.pod(f"pod-{host}-{number}", host)
+            await site.start(pods[host])
+        if number % 3 != 2:  # otherwise only labels change
+            site.remove(*(each for each in cluster.policies if random.random() < 0.7))
+            for index in range(random.randint(3, 9)):
+                site.put(random.policy(f"policy-{index}"))
+        site.label_namespace(random.choice(NAMESPACES), random.labels())
+        for pod in random.sample(cluster.pods, 2):
+            site.label(pod, random.labels())
+        yield random.flows(cluster.pods, FLOWS_PER_ROUND)
+
+
+@pytest.mark.timeout(600 + FLOWS // 20)
+async def test_packets_pass_exactly_where_the_reference_allows_them(site):
+    seen = collections.Counter()
+    async for flows in rounds(site, SEED, FLOWS // FLOWS_PER_ROUND):
+        wrong = await site.settle(flows)
+        assert not wrong, json.dumps([vars(site.cluster), site.trial.agent.log_tail(10)], default=vars)
+        seen.update((each.protocol, 6 if ":" in each.source else 4, site.cluster.allows(each)) for each in flows)
+    assert len(seen) == 12, "each protocol and IP version is both allowed and forbidden"
+    assert not [each for each in site.api.list("events") if each["reason"] in ("DeviceDrifted", "PolicyInvalid")]
+
+
+async def test_a_planted_bug_is_caught(site):
+    """The agent's nft gets each range that ends at the highest port without that port."""
+    await site.clean()
+    site.wrap_nft(r"""sed 's/\("range": \[[0-9]*\), 65535]/\1, 65534]/g' |""")
+    async for flows in rounds(site, 1, 10):
+        assert not await site.settle([each for each in flows if each.port != 65535])
+        if await site.settle(flows, seconds=1):
+            return
+    pytest.fail("no difference was found")
