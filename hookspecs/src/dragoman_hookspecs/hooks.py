@@ -496,3 +496,15 @@ def register_checks(request: req.RegisterChecks) -> None:
     Never: let a check change the objects, or read a cluster or a node.
     Raises: any error leaves the plugin's checks out, with a warning. An error in a check fails the command.
     """
+
+
+@hookspec
+def register_bundle(request: req.RegisterBundle) -> None:
+    """Add files to the support bundle of ``dragoman gather --cluster``. A hook of ``Commands`` plugins.
+
+    When: that command starts, on any machine that has the plugin.
+    How often: once.
+    May already be true: the bundle has a file of that name. The second is left out, with a warning.
+    Never: collect Secrets, or a pod's environment, commands or annotations as a whole.
+    Raises: any error leaves the plugin's files out, with a warning.
+    """

@@ -317,6 +317,14 @@ class RunController:
     check_settings: Callable[[JsonObject], Sequence[Fault]] = lambda _: ()
 
 
+class Connection(Cluster, Protocol):
+    """The ``Cluster`` of a command."""
+
+    @property
+    def namespace(self) -> str:
+        """The namespace of the kubeconfig's context, or ``default``: what kubectl uses without ``-n``."""
+
+
 class Connect(Protocol):
     """Connects to an API server, given an optional kubeconfig path and an optional context name.
 
@@ -325,13 +333,13 @@ class Connect(Protocol):
 
     def __call__(
         self, kubeconfig: Path | None, context: str | None, /, request_timeout: float | None = None
-    ) -> AbstractContextManager[Cluster]:
+    ) -> AbstractContextManager[Connection]:
         """Connect. Raises ``DragomanError``."""
 
 
 def _nowhere(
     kubeconfig: Path | None, context: str | None, /, request_timeout: float | None = None
-) -> AbstractContextManager[Cluster]:
+) -> AbstractContextManager[Connection]:
     raise DragomanError("this program connects to no API server")
 
 
@@ -352,7 +360,7 @@ class CheckParameters(Protocol):
 class RegisterCommands:
     """``add(command)`` adds one ``click.Command`` to the ``dragoman`` program.
 
-    ``connect(kubeconfig, context)`` is a context manager that yields a ``Cluster``. If both are None, it uses the
+    ``connect(kubeconfig, context)`` is a context manager that yields a ``Connection``. If both are None, it uses the
     settings, the environment or the pod's service account, and raises ``DragomanError`` if none is usable.
     ``request_timeout`` limits each request, in seconds. One that takes more than five is reported on standard error.
 
@@ -378,3 +386,14 @@ class RegisterChecks:
     """
 
     add: Callable[[str, str, CheckObjects], None]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RegisterBundle:
+    """``add(name, collect)`` adds the file ``name.json`` to the support bundle of a cluster. The name is a DNS label.
+
+    ``collect(cluster, driver)`` returns the objects for that file, each with its ``apiVersion`` and ``kind``, so that
+    commands can read it with ``-f``. It has the rights of the user. Values that look like secrets are replaced.
+    """
+
+    add: Callable[[str, Callable[[Cluster, str], Sequence[JsonObject]]], None]

@@ -147,3 +147,14 @@ def test_a_check_whose_registration_fails_is_left_out_with_a_warning(install: In
     faults, [warning, note] = check(install(bad=CHECKS.replace("BODY", body)), tmp_path, UPLINK)
     assert (faults, note) == ([], "not checked: 1 Uplink")
     assert "dragoman-bad" in warning
+
+
+@pytest.mark.parametrize(
+    ("call", "words"),
+    [("'events', list", "has a file of that name"), ("'../x', list", "DNS label"), ("'x', 1", "func")],
+)
+def test_a_plugin_adds_files_to_the_bundle_and_replaces_none(install: Install, call: str, words: str) -> None:
+    source = COMMANDS.replace("register_commands", "register_bundle")
+    entries = install(uplinks=source.replace("BODY", f"request.add('uplinks', list); request.add({call})"))
+    files, [problem] = command_plugins.bundle_files({"events.json"}, entries)
+    assert (files, words in problem) == ({"uplinks.json": list}, True)

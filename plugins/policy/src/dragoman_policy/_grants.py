@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 import ipaddress
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence, Set
 from dataclasses import dataclass, replace
 
 from dragoman_kit.labels import LabelSelector
 from dragoman_policy import _spec
-from dragoman_policy._peers import PodQuery, PortName
+from dragoman_policy._peers import Member, PodQuery, PortName
 from dragoman_policy._pods import PodInfo
 from dragoman_policy._policy import Direction, Policy, Rule
 
@@ -30,6 +30,16 @@ class Grant:
     peers: PodQuery | None = None
     protocol: str | None = None
     ports: tuple[Span, ...] | None = None
+
+    def admits(self, address: str, protocol: str, port: int, members: Callable[[PodQuery], Set[Member]]) -> bool:
+        """Return whether it allows a connection. ``address`` is the far end's in canonical form, or "" if unknown."""
+        if self.protocol not in (None, protocol) or not (self.ports is None or _within(port, self.ports)):
+            return False
+        if self.blocks is not None:
+            ip = ipaddress.ip_address(address) if address else None
+            if ip is None or not _within(int(ip), self.blocks.get(ip.version, ())):
+                return False
+        return self.peers is None or Member(address, port if self.peers.port else 0) in members(self.peers)
 
 
 Grants = Mapping[Direction, Sequence[Grant]]
@@ -57,21 +67,22 @@ def queries_of(policy: Policy) -> dict[str, PodQuery]:
     found: dict[str, PodQuery] = {}
     for direction, rules in policy.rules.items():
         for rule in rules:
-            grants = [*_peer_grants(policy, rule), *_named_egress(policy, direction, rule)]
+            grants = [*peer_grants(policy, rule), *_named_egress(policy, direction, rule)]
             found |= {each.peers.id: each.peers for each in grants if each.peers}
     return found
 
 
 def _grants(policy: Policy, direction: Direction, rule: Rule, pod: PodInfo) -> Iterator[Grant]:
     ports = _ports(rule.ports, pod if direction is Direction.INGRESS else None)
-    for grant in _peer_grants(policy, rule):
+    for grant in peer_grants(policy, rule):
         if not rule.ports:
             yield grant
         yield from (replace(grant, protocol=protocol, ports=spans) for protocol, spans in ports.items())
     yield from _named_egress(policy, direction, rule)
 
 
-def _peer_grants(policy: Policy, rule: Rule) -> Iterator[Grant]:
+def peer_grants(policy: Policy, rule: Rule) -> Iterator[Grant]:
+    """Yield what a rule would allow without its ports."""
     grant = Grant(policy=policy.name, rule=rule.index)
     if not rule.peers:
         yield grant
@@ -90,7 +101,7 @@ def _named_egress(policy: Policy, direction: Direction, rule: Rule) -> Iterator[
     """A port name is the destination's, so each peer is narrowed to the pods that have it."""
     names = [PortName(each.port, each.protocol) for each in rule.ports if isinstance(each.port, str)]
     for name in dict.fromkeys(names) if direction is Direction.EGRESS else ():
-        for grant in _peer_grants(policy, rule):
+        for grant in peer_grants(policy, rule):
             query = replace(grant.peers or PodQuery(networks=policy.networks), port=name)
             yield replace(grant, peers=query, protocol=name.protocol)
 
@@ -118,6 +129,10 @@ def _addresses(blocks: Iterable[_spec.IpBlock]) -> dict[int, tuple[Span, ...]]:
             start = last + 1
         spans.append((start, end))
     return {version: merged for version, spans in found.items() if (merged := _merged(spans))}
+
+
+def _within(number: int, spans: Iterable[Span]) -> bool:
+    return any(first <= number <= last for first, last in spans)
 
 
 def _span(network: ipaddress.IPv4Network | ipaddress.IPv6Network) -> Span:

@@ -28,6 +28,11 @@ def networks_of(device_class: str, report_as: str) -> frozenset[str]:
     return frozenset({class_network(device_class), *([report_as] if "/" in report_as else ())})
 
 
+def shortest(networks: frozenset[str]) -> str:
+    """Return the one of a link's names that its users know: the definition's, or else the class's."""
+    return min(networks, key=lambda each: "/" not in each).removeprefix(_CLASS)
+
+
 def describe(network: str) -> str:
     """Return a network's name for a message."""
     is_class = "/" not in network

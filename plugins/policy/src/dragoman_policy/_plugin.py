@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from pkgutil import resolve_name
 
-from dragoman_hookspecs import Context, Controller, LinkPlugin
+from dragoman_hookspecs import Commands, Context, Controller, LinkPlugin
 from dragoman_policy._names import PLUGIN_TYPE
 from dragoman_policy._settings import PolicySettings
 
@@ -28,4 +28,5 @@ link_plugin = LinkPlugin(
 )
 # A section of its own, because it reports the selected pods while the link plugin is turned off.
 controller = Controller(settings_key="policyController", create=_lazy("_controller.loop:PolicyController"))
-plugin = (link_plugin, controller)
+commands = Commands(settings_key="policy", settings=PolicySettings, create=_lazy("_commands.plugin:PolicyCommands"))
+plugin = (link_plugin, controller, commands)

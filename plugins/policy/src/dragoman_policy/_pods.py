@@ -90,6 +90,27 @@ def read_pod(body: JsonObject) -> PodInfo | None:
     )
 
 
+def trimmed(body: JsonObject) -> JsonObject:
+    """Return the parts of a pod that ``read_pod`` reads, without its commands, environment or other annotations."""
+    metadata, spec = _only(body["metadata"], "namespace", "name", "uid", "labels"), body.get("spec") or {}
+    if _NETWORKS in (annotations := body["metadata"].get("annotations") or {}):
+        metadata["annotations"] = {_NETWORKS: "", **_only(annotations, _STATUS)}
+    containers = {
+        key: [_only(each, "name", "ports", "restartPolicy", "securityContext") for each in found]
+        for key in ("initContainers", "containers", "ephemeralContainers")
+        if (found := spec.get(key))
+    }
+    return {
+        "metadata": metadata,
+        "spec": _only(spec, "nodeName", "runtimeClassName", "resourceClaims") | containers,
+        "status": _only(body.get("status") or {}, "phase", "resourceClaimStatuses", "extendedResourceClaimStatus"),
+    }
+
+
+def _only(part: JsonObject, *keys: str) -> JsonObject:
+    return {key: part[key] for key in keys if key in part}
+
+
 def _multus_links(text: str, namespace: str) -> Iterator[MultusLink]:
     """The pod's owner can write anything here."""
     try:

@@ -96,10 +96,10 @@ class Topology:
         for key in self._having.union(self._anchor(query)):
             yield from (each for each in self._endpoints[key] if each.answers(query))
 
-    def holders(self, address: str, networks: frozenset[str]) -> list[Endpoint]:
-        """Return who has an address on these networks. A pod can forge Multus's annotation, so a claim beats that."""
+    def holders(self, address: str, networks: frozenset[str] | None) -> list[Endpoint]:
+        """Return who has an address on these networks, or any. A claim beats Multus's annotation, which pods forge."""
         found = (each for key in self._having.union([("address", address)]) for each in self._endpoints[key])
-        holders = [each for each in found if address in each.addresses and each.networks & networks]
+        holders = [each for each in found if address in each.addresses and each.networks & (networks or each.networks)]
         return [each for each in holders if each.device] or holders
 
     def members(self, query: PodQuery) -> set[Member]:

@@ -43,6 +43,11 @@ class KubeCluster:
         self._manager = manager
         self._wait_policy = wait_policy
 
+    @property
+    def namespace(self) -> str:
+        """The namespace of the kubeconfig's context, or ``default``."""
+        return self._client.namespace
+
     def get(self, path: str) -> JsonObject:
         """Read one object."""
         return self._object(path, self._client.get(path))

@@ -42,6 +42,7 @@ PLUGIN_KEYS = (
 COMMAND_PACKAGES: Mapping[str, str] = {
     "explain": "dragoman-explain",
     "multus": "dragoman-multus",
+    "policy": "dragoman-policy",
     "pools": "dragoman-pool-status",
     "sandbox": "dragoman-testkit[sandbox]",
 }

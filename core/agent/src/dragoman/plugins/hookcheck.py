@@ -38,7 +38,7 @@ _LINK_OPTIONAL = frozenset(
     {"check_link", "admit_device", "plan_link", "before_detach", "after_detach", "verify_links", "sweep_links"}
 )
 _CONTROLLER = frozenset({"run_controller"})
-_CHECKS = frozenset({"register_checks"})
+_COMMANDS = frozenset({"register_checks", "register_bundle"})
 
 KINDS: Mapping[type[Descriptor], str] = {
     DeviceManager: "manager",
@@ -53,7 +53,7 @@ _OTHER_KINDS = {
     "provider": _PROVIDER | _PROVIDER_OPTIONAL,
     "writer": _WRITER | _WRITER_OPTIONAL,
     "controller": _CONTROLLER,
-    "commands": _CHECKS,
+    "commands": _COMMANDS,
 }
 ALLOWED: Mapping[str, frozenset[str]] = {
     "manager": frozenset(SPECS).difference(*_OTHER_KINDS.values()),
@@ -80,7 +80,7 @@ def hook_errors(plugin: object, kind: str) -> Sequence[str]:
         for name in sorted(specs.RESERVED_NAMES)
         if name not in marked and inspect.isroutine(inspect.getattr_static(plugin, name, None))
     ]
-    suffices = (kind == "commands" and hooks >= _CHECKS) or (kind == "writer" and hooks - _COMMON == {"report_pod"})
+    suffices = (kind == "commands" and hooks & _COMMANDS) or (kind == "writer" and hooks - _COMMON == {"report_pod"})
     if not suffices and (missing := sorted(REQUIRED[kind] - hooks)):
         errors.append(f"lacks {', '.join(missing)}, which a {kind} must have")
     if kind == "link" and not hooks & _LINK_STEPS:

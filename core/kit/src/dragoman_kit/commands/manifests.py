@@ -8,7 +8,7 @@ from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from contextlib import AbstractContextManager, ExitStack, contextmanager
 from dataclasses import dataclass, field
 from pathlib import Path
-from typing import Any, BinaryIO, Final
+from typing import Any, BinaryIO, Final, TypeVar
 
 from dragoman_hookspecs import Cluster, DragomanError, JsonObject
 from dragoman_kit import documents
@@ -37,6 +37,7 @@ SUFFIXES: Final = (".yaml", ".yml", ".json", ".jsonl", ".ndjson")
 """Which files of a folder are read. The format is detected from the content."""
 LARGEST: Final = documents.MAX_ALIASED_VALUES
 
+_Cluster = TypeVar("_Cluster", bound=Cluster)
 _KIND: Final = re.compile(rb"""kind["']?\s*:\s*["']?(\w+?)(?:List)?\b""")
 _TEMPLATE: Final = re.compile(rb"\{\{|\{%")
 _CLUSTER_SCOPED: Final = frozenset({"ResourceSlice", "DeviceClass", "DeviceTaintRule", "Node", "Namespace"})
@@ -153,7 +154,7 @@ def within_limits(source: str) -> Iterator[None]:
 
 
 @contextmanager
-def or_files(connect: Callable[[], AbstractContextManager[Cluster]]) -> Iterator[Cluster]:
+def or_files(connect: Callable[[], AbstractContextManager[_Cluster]]) -> Iterator[_Cluster]:
     """Connect, for a command that also takes manifests with ``-f``. Raises ``NoCluster``, which suggests that."""
     with ExitStack() as stack:
         try:

@@ -5,7 +5,7 @@ No other kind of plugin is created: the command line must not start a device man
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from functools import partial
 from importlib.metadata import EntryPoint
@@ -17,7 +17,19 @@ import click
 from dragoman.cli.descriptors import TIMEOUT, installed
 from dragoman.plugins import entrypoints, loading
 from dragoman.plugins.importing import Rejected, run_with_timeout
-from dragoman_hookspecs import CheckObjects, Commands, Context, RegisterChecks, RegisterCommands
+from dragoman_hookspecs import (
+    CheckObjects,
+    Cluster,
+    Commands,
+    Context,
+    JsonObject,
+    RegisterBundle,
+    RegisterChecks,
+    RegisterCommands,
+    rules,
+)
+
+Collect = Callable[[Cluster, str], Sequence[JsonObject]]
 
 
 @dataclass(frozen=True, slots=True)
@@ -63,6 +75,27 @@ def checks(entries: Iterable[EntryPoint] | None = None) -> tuple[list[KindCheck]
             case _:
                 problems.append(f"{owner} registered {arguments!r}, which is not an API version, a kind and a function")
     return found, problems
+
+
+def bundle_files(
+    taken: Collection[str], entries: Iterable[EntryPoint] | None = None
+) -> tuple[Mapping[str, Collect], list[str]]:
+    """Return the plugins' collectors by file name, and a warning for each that is left out."""
+    found: dict[str, Collect] = {}
+    problems: list[str] = []
+    for owner, arguments in _registered("register_bundle", _bundle_request, entries, problems):
+        match arguments:
+            case str(name), _ if f"{name}.json" in {*taken, *found}:
+                problems.append(f"{name}.json of {owner} is left out: the bundle has a file of that name")
+            case str(name), collect if callable(collect) and not rules.dns_label(name):
+                found[f"{name}.json"] = collect
+            case _:
+                problems.append(f"{owner} registered {arguments!r}, which is not a DNS label and a function")
+    return found, problems
+
+
+def _bundle_request(collect: Callable[[object], None]) -> RegisterBundle:
+    return RegisterBundle(add=lambda name, function: collect((name, function)))
 
 
 def _checks_request(collect: Callable[[object], None]) -> RegisterChecks:

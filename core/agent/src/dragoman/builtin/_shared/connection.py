@@ -13,7 +13,7 @@ from dragoman.builtin._shared.output import waiting
 from dragoman.cli.main import Options
 from dragoman.config import Settings
 from dragoman.kube.client.access import Access
-from dragoman_hookspecs import Cluster, DragomanError
+from dragoman_hookspecs import Connection, DragomanError
 
 
 def cluster_settings(options: Options) -> Settings:
@@ -26,7 +26,7 @@ def cluster_settings(options: Options) -> Settings:
 
 def open_cluster(
     ctx: click.Context, kubeconfig: Path | None, context: str | None, request_timeout: float | None = None
-) -> AbstractContextManager[Cluster]:
+) -> AbstractContextManager[Connection]:
     """Connect to the API server that the arguments name, or else to that of the settings."""
     from dragoman.builtin._shared.blocking_client import connected  # noqa: PLC0415 - commands on a node need no API client
 

@@ -1,7 +1,7 @@
 """``dragoman gather``: a support bundle without secrets.
 
-It holds only what is listed here. No settings file, kubeconfig, environment or pod spec is copied, and everything
-passes through ``redact``.
+It holds only what is listed here and what plugins add. No settings file, kubeconfig or environment is copied, and
+everything passes through ``redact``.
 """
 
 from __future__ import annotations
@@ -22,7 +22,7 @@ from typing import Any
 import click
 import msgspec
 
-from dragoman.builtin._shared import cluster_objects, cluster_overview
+from dragoman.builtin._shared import cluster_objects, cluster_overview, command_plugins
 from dragoman.builtin._shared.agent_client import ask
 from dragoman.builtin._shared.redaction import redact_settings
 from dragoman.builtin._shared.scope import Scope, scope_options
@@ -32,7 +32,7 @@ from dragoman.config.kinds import API_VERSION
 from dragoman_hookspecs import ApiRefused, Cluster, Descriptor, DragomanError, JsonObject, api_path
 from dragoman_kit.commands.terminal import printable
 from dragoman_kit.netlink import Netlink
-from dragoman_kit.redaction import redact, redact_text
+from dragoman_kit.redaction import described, redact, redact_text
 
 _Parts = Mapping[str, Callable[[], Any]]
 """File names, and the functions that collect their content."""
@@ -94,7 +94,7 @@ def _cluster_parts(cluster: Cluster, driver: str) -> _Parts:
     found, installed = cluster_objects.read(cluster, driver), descriptors.installed()
     for holder in (*found.node_configs, *(config.get("spec") or {} for config in found.cluster_configs)):
         holder["spec"] = redact_settings(holder.get("spec") or {}, installed)
-    return {
+    parts: _Parts = {
         "overview.json": lambda: msgspec.to_builtins(cluster_overview.overview(found, driver)),
         "kubernetes.json": partial(cluster.get, "/version"),
         "resourceslices.json": partial(_trimmed, found.slices, "spec"),
@@ -106,6 +106,19 @@ def _cluster_parts(cluster: Cluster, driver: str) -> _Parts:
         "pods.json": partial(_trimmed, found.pods, "status"),
         "events.json": partial(cluster.list, api_path("/api/v1/events", fields={"source": driver})),
     }
+    added, problems = command_plugins.bundle_files({*parts, "versions.json", "errors.json"})
+    for problem in problems:
+        click.echo(printable(redact_text(f"Warning: {problem}")), err=True)
+    return {**parts, **{name: partial(_of_plugin, collect, cluster, driver) for name, collect in added.items()}}
+
+
+def _of_plugin(collect: command_plugins.Collect, cluster: Cluster, driver: str) -> Any:
+    try:
+        return _own_parameters(json.loads(json.dumps(collect(cluster, driver))), driver)
+    except DragomanError:
+        raise
+    except Exception as error:
+        raise DragomanError(f"its plugin failed with {described(error)}") from error
 
 
 def _fragments(cluster: Cluster, installed: Sequence[Descriptor]) -> list[JsonObject]:

@@ -31,6 +31,7 @@ class Context:
     cluster: JsonObject
     user: JsonObject = field(default_factory=dict)
     save: Callable[[], None] | None = None
+    namespace: str = "default"
 
 
 class _Cluster(msgspec.Struct, rename="kebab"):
@@ -54,7 +55,8 @@ def load(files: Sequence[Path], name: str | None) -> Context:
         if not (cluster := _entry(merger, "cluster", context["cluster"])):
             raise AccessError(f"the kubeconfig has no cluster {context['cluster']!r}")
         convert(cluster, _Cluster, f"cluster {context['cluster']!r}")
-        return Context(cluster, _entry(merger, "user", context.get("user", "")), merger.save_changes)
+        user = _entry(merger, "user", context.get("user", ""))
+        return Context(cluster, user, merger.save_changes, str(context.get("namespace", "default")))
     except OSError as error:
         raise AccessError(f"{error.filename} cannot be read: {error.strerror}") from None
     except yaml.MarkedYAMLError as error:

@@ -67,6 +67,12 @@ class KubeClient:
         assert self._transport is not None, "connect() comes first"
         return self._transport.peer
 
+    @property
+    def namespace(self) -> str:
+        """The namespace of the kubeconfig's context, or ``default``."""
+        assert self._transport is not None, "connect() comes first"
+        return self._transport.namespace
+
     async def __aenter__(self) -> Self:
         await self.connect()
         return self

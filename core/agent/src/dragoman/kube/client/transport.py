@@ -40,7 +40,7 @@ _SOCKET_OPTIONS = [
 class Transport:
     """Thread-safe. ``reload`` returns fresh credentials; it is called when they expire and after a 401.
 
-    ``peer`` is the host and port that connections go to: the server, or its proxy.
+    ``peer`` is the host and port that connections go to: the server, or its proxy. ``namespace`` is the context's.
     Raises ``AccessError`` for an unusable server, proxy or impersonation.
     """
 
@@ -52,6 +52,7 @@ class Transport:
         self._proxy, self._proxy_headers = _proxy(chosen) if chosen else ("", {})
         peer = urlsplit(self._proxy or self._server)
         self.peer = peer.hostname or "", peer.port or {"https": 443, "http": 80}.get(peer.scheme, 1080)
+        self.namespace = context.namespace
         self._headers = [("User-Agent", "dragoman"), *impersonation_headers(context.user)]
         self._connections = connections
         self._reload = reload

@@ -1,0 +1,174 @@
+"""Reads the objects that decide a flow, from a cluster or from a dump."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Iterator, Sequence
+from dataclasses import dataclass, field
+from http import HTTPStatus
+from pathlib import Path
+from typing import Final
+
+from dragoman_hookspecs import ApiRefused, Cluster, DragomanError, JsonObject, api_path
+from dragoman_kit.commands import manifests
+from dragoman_policy import _pods, _policy
+from dragoman_policy._devices import read_devices
+from dragoman_policy._names import API_VERSION, KIND
+from dragoman_policy._peers import DRIVER_LABEL, Member, Shard, read_shard
+from dragoman_policy._topology import Topology
+
+_COLLECTIONS: Final = {
+    KIND: ("multi-networkpolicies", [API_VERSION]),
+    "Pod": ("pods", ["v1"]),
+    "ResourceClaim": ("resourceclaims", [f"resource.k8s.io/{each}" for each in ("v1", "v1beta2", "v1beta1")]),
+    "Namespace": ("namespaces", ["v1"]),
+    "PeerSet": ("peersets", ["dragoman.dev/v1alpha1"]),
+}
+
+
+@dataclass(slots=True, kw_only=True)
+class Objects:
+    """``pods`` has every pod by ``namespace/name``, with the reason in case it has no endpoint.
+
+    ``namespaces`` are those whose labels are known. ``shards`` is None if the PeerSets are not known. With ``scope``,
+    only these namespaces could be read.
+    """
+
+    driver: str
+    source: str
+    topology: Topology = field(default_factory=Topology)
+    policies: list[_policy.Policy] = field(default_factory=list)
+    pods: dict[str, str] = field(default_factory=dict)
+    namespaces: set[str] = field(default_factory=set)
+    shards: list[Shard] | None = None
+    scope: Collection[str] = ()
+
+    def add(self, body: JsonObject) -> None:
+        """Take an object with the metadata that the API server guarantees."""
+        metadata = body["metadata"]
+        key = f"{metadata.get('namespace')}/{metadata['name']}"
+        match body["kind"]:
+            case "Pod":
+                self.topology.set_pod(key, pod := _pods.read_pod(body))
+                self.pods[key] = self._why_no_endpoint(body, pod)
+            case "ResourceClaim":
+                self.topology.set_claim(key, read_devices(body, self.driver))
+            case "Namespace":
+                self.topology.set_namespace(metadata["name"], metadata.get("labels") or {})
+                self.namespaces.add(metadata["name"])
+            case "PeerSet":
+                if (shard := read_shard(body)) and metadata["labels"][DRIVER_LABEL] == self.driver:
+                    self.shards = self.shards or []
+                    self.shards.append(shard)
+            case _:
+                self.policies.append(_policy.read_policy(body))
+
+    def published(self, query: str) -> set[Member]:
+        """Return the answer to a query that the nodes have."""
+        shards = [each for each in self.shards or () if each.query == query]
+        is_complete = any(each.index == 0 for each in shards)
+        return {member for each in shards for member in each.members} if is_complete else set()
+
+    def _why_no_endpoint(self, body: JsonObject, pod: _pods.PodInfo | None) -> str:
+        if (phase := (body.get("status") or {}).get("phase")) in ("Succeeded", "Failed"):
+            return "has ended"
+        if phase in (None, "Pending"):
+            return "has no extra link yet; 'dragoman explain' shows what a pod waits for"
+        if pod:
+            return f"has no link of {self.driver} in {self.source}, according to the status of its ResourceClaims"
+        return "has no extra network, and MultiNetworkPolicy does not apply to eth0"
+
+
+def from_files(files: Sequence[Path], driver: str, namespace: str) -> Objects:
+    """Read manifests; ``namespace`` is that of objects that name none. Raises ``Unreadable``."""
+    objects, seen = Objects(driver=driver, source="the dump"), set()
+    for each in manifests.unique(manifests.read(files, _COLLECTIONS), namespace):
+        seen.add(kind := str(each.body.get("kind", "documents without a kind")))
+        if kind in _COLLECTIONS:
+            try:
+                objects.add(each.body | {"metadata": _metadata(each.body["metadata"], namespace)})
+            except (KeyError, TypeError, AttributeError, ValueError) as error:
+                where = f"{each.source}: {manifests.title(each.body)}"
+                raise manifests.Unreadable(f"{where} is malformed; give it as kubectl get -o yaml writes it") from error
+    # Without this, a dump that lacks the policies would look like an open network.
+    for kind in (KIND, "Pod"):
+        if kind not in seen:
+            raise manifests.none_of(files, [kind], seen)
+    return objects
+
+
+def _metadata(given: JsonObject, namespace: str) -> JsonObject:
+    labels = {key: str(value) for key, value in (given.get("labels") or {}).items()}
+    return given | {"name": str(given["name"]), "namespace": str(given.get("namespace") or namespace), "labels": labels}
+
+
+def from_cluster(cluster: Cluster, driver: str, namespaces: Collection[str]) -> Objects:
+    """Read all namespaces, or only these for a tenant. Raises ``DragomanError``."""
+    objects = Objects(driver=driver, source="the cluster")
+    for kind in (KIND, "Pod", "ResourceClaim"):
+        if (bodies := _if_allowed(cluster, kind)) is None:
+            bodies, objects.scope = [each for name in namespaces for each in _list(cluster, kind, name)], namespaces
+        for body in bodies:
+            objects.add(body)
+    for body in _if_allowed(cluster, "Namespace") or _own_namespaces(cluster, namespaces):
+        objects.add(body)
+    if (peer_sets := _if_allowed(cluster, "PeerSet")) is not None:
+        objects.shards = []
+        for body in peer_sets:
+            objects.add(body)
+    return objects
+
+
+def for_bundle(cluster: Cluster, driver: str) -> list[JsonObject]:
+    """Return the parts of the objects that ``from_files`` reads, or nothing without a policy."""
+    if not (policies := _list(cluster, KIND)):
+        return []
+    pods = [each for each in _list(cluster, "Pod") if _pods.read_pod(each)]
+    claims = [each for each in _list(cluster, "ResourceClaim") if read_devices(each, driver)]
+    return [
+        *(_only(each) | _policy.trimmed(each) for each in policies),
+        *(_only(each, "spec") for each in _list(cluster, "PeerSet")),
+        *(_only(each) for each in _list(cluster, "Namespace")),
+        *(_only(each) | _pods.trimmed(each) for each in pods),
+        *(_only(each, "spec", "status") for each in claims),
+    ]
+
+
+def _only(body: JsonObject, *keys: str) -> JsonObject:
+    metadata = {key: value for key, value in body["metadata"].items() if key in ("namespace", "name", "uid", "labels")}
+    return {key: body.get(key) for key in ("apiVersion", "kind", *keys)} | {"metadata": metadata}
+
+
+def _list(cluster: Cluster, kind: str, namespace: str = "") -> list[JsonObject]:
+    """Return nothing for a kind that is not installed."""
+    plural, versions = _COLLECTIONS[kind]
+    for version in versions:
+        group = "/api/v1" if version == "v1" else f"/apis/{version}"
+        try:
+            found = cluster.list(api_path(group, *(("namespaces", namespace) if namespace else ()), plural))
+        except ApiRefused as error:
+            if error.status == HTTPStatus.FORBIDDEN and namespace:
+                advice = "ask for that right, or use -f with a dump from your administrator"
+                raise DragomanError(f"you may not list {plural} in namespace {namespace}; {advice}") from error
+            if error.status != HTTPStatus.NOT_FOUND:
+                raise
+        else:
+            return [{**each, "apiVersion": version, "kind": kind} for each in found]
+    return []
+
+
+def _if_allowed(cluster: Cluster, kind: str) -> list[JsonObject] | None:
+    try:
+        return _list(cluster, kind)
+    except ApiRefused as error:
+        if error.status != HTTPStatus.FORBIDDEN:
+            raise
+        return None
+
+
+def _own_namespaces(cluster: Cluster, names: Iterable[str]) -> Iterator[JsonObject]:
+    for name in names:
+        try:
+            yield cluster.get(api_path("/api/v1/namespaces", name)) | {"kind": "Namespace"}
+        except ApiRefused as error:
+            if error.status not in (HTTPStatus.FORBIDDEN, HTTPStatus.NOT_FOUND):
+                raise

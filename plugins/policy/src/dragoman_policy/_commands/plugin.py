@@ -1,0 +1,89 @@
+"""The hooks and the options. Every command imports this module, so the work is imported on use."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import click
+
+from dragoman_hookspecs import Connect, Context, RegisterBundle, RegisterChecks, RegisterCommands, hookimpl
+from dragoman_kit.commands import options
+from dragoman_policy._names import API_VERSION, KIND
+
+
+class PolicyCommands:
+    """Adds the command, the check and the file of the support bundle."""
+
+    def __init__(self, context: Context, settings: object) -> None:
+        pass
+
+    @hookimpl
+    def register_commands(self, request: RegisterCommands) -> None:
+        """Register ``dragoman policy``."""
+        request.add(command(request.connect))
+
+    @hookimpl
+    def register_checks(self, request: RegisterChecks) -> None:
+        """Register the check of policies."""
+        from dragoman_policy._commands.validation import check_policies  # noqa: PLC0415 - too slow for --help
+
+        request.add(API_VERSION, KIND, check_policies)
+
+    @hookimpl
+    def register_bundle(self, request: RegisterBundle) -> None:
+        """Register all that ``policy check`` reads."""
+        from dragoman_policy._commands.objects import for_bundle  # noqa: PLC0415 - too slow for --help
+
+        request.add("network-policy", for_bundle)
+
+
+def command(connect: Connect) -> click.Command:
+    """Build the group of commands; ``connect`` connects to a cluster."""
+
+    @click.group("policy")
+    def policy() -> None:
+        """Inspect the network policies of extra networks."""
+
+    @policy.command("check")
+    @click.argument("source", metavar="FROM")
+    @click.argument("destination", metavar="TO")
+    @click.argument("port")
+    @click.option(
+        "-n",
+        "--namespace",
+        metavar="NAME",
+        callback=options.namespace,
+        help="Namespace of pods and objects that name none. [default: the context's, or default]",
+    )
+    @click.option("--network", metavar="NAME", help="Only this NetworkAttachmentDefinition or DeviceClass.")
+    @click.option(
+        "--driver", default="net.dragoman.dev", show_default=True, envvar="DRAGOMAN_DRIVER_NAME", help="Driver name."
+    )
+    @options.files
+    @options.kubeconfig
+    @options.context
+    @options.request_timeout
+    @click.option(
+        "-o",
+        "--output",
+        type=click.Choice(["table", "json", "yaml"]),
+        default="table",
+        show_default=True,
+        help="Output format.",
+    )
+    def check(output: str, **given: Any) -> None:
+        """Show whether FROM may connect to TO on an extra network, and by which rule of which policy.
+
+        FROM and TO are pods (NAME, pod/NAME or NAMESPACE/NAME) or IP addresses. PORT is a number or a container port's
+        name, as in 5432, 53/udp or metrics, or else icmp.
+
+        Exits with 0 if the connection is allowed and 3 if it is denied. 4 means that the answer differs between
+        networks or IP families, or that real traffic may not follow it.
+        """
+        from dragoman_policy._commands import question, report  # noqa: PLC0415 - too slow for --help
+
+        verdicts = question.answer(question.Question(**given), connect)
+        click.echo(report.text(verdicts, output))
+        raise click.exceptions.Exit(report.exit_code(verdicts))
+
+    return policy

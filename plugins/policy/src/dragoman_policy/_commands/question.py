@@ -1,0 +1,169 @@
+"""From the arguments of ``policy check`` to the flows that they mean."""
+
+from __future__ import annotations
+
+import difflib
+import itertools
+import re
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from pathlib import Path
+from typing import NamedTuple, get_args
+
+import click
+
+from dragoman_hookspecs import Connect, DragomanError, InvalidConfig, rules
+from dragoman_kit.commands import manifests
+from dragoman_policy import _spec
+from dragoman_policy._commands.objects import Objects, from_cluster, from_files
+from dragoman_policy._commands.verdicts import ICMP, End, Flow, Verdict, decide
+from dragoman_policy._names import class_network, shortest
+from dragoman_policy._peers import canonical
+from dragoman_policy._topology import Endpoint
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Question:
+    """The arguments and options of the command."""
+
+    source: str
+    destination: str
+    port: str
+    driver: str
+    namespace: str | None = None
+    network: str | None = None
+    files: Sequence[Path] = ()
+    kubeconfig: Path | None = None
+    context: str | None = None
+    request_timeout: float | None = None
+
+
+class _Target(NamedTuple):
+    """An address, or a pod whose ``namespace`` may be left out."""
+
+    address: str = ""
+    namespace: str = ""
+    name: str = ""
+
+
+class _Port(NamedTuple):
+    """``protocol`` is empty for a name that was given without one."""
+
+    protocol: str
+    port: int | str
+
+
+def answer(question: Question, connect: Connect) -> list[Verdict]:
+    """Return a verdict for each pair of links, IP family and port number. Raises ``DragomanError``."""
+    targets, port = (_target(question.source, "FROM"), _target(question.destination, "TO")), _port(question.port)
+    if question.files:
+        home = question.namespace or "default"
+        objects = from_files(question.files, question.driver, home)
+    else:
+        with manifests.or_files(
+            lambda: connect(question.kubeconfig, question.context, question.request_timeout)
+        ) as cluster:
+            home = question.namespace or cluster.namespace
+            objects = from_cluster(cluster, question.driver, sorted({each.namespace or home for each in targets}))
+    networks = _networks(question.network, home)
+    sources, destinations = (_ends(objects, each, home, networks) for each in targets)
+    flows = [flow for pair in _pairs(sources, destinations, question) for flow in _flows(*pair, port)]
+    return [decide(objects, each) for each in flows]
+
+
+def _target(text: str, hint: str) -> _Target:
+    try:
+        if not text.endswith(("/32", "/128")) and re.fullmatch(r"([\d.]+|.*:.*)/\d+", text):
+            raise click.BadParameter("give one address, without a prefix length", param_hint=hint)
+        return _Target(address=canonical(text))
+    except ValueError:
+        pass
+    *namespace, name = text.split("/")
+    namespace = namespace[1:] if namespace and namespace[0] in ("pod", "pods", "po") else namespace
+    is_pod = len(namespace) < 2 and not any([*map(rules.dns_label, namespace), rules.dns_subdomain(name)])
+    if not is_pod or re.fullmatch(r"\d+(\.\d+){2,}", name):
+        raise click.BadParameter(f"{text!r} is not an IP address, NAME, pod/NAME or NAMESPACE/NAME", param_hint=hint)
+    return _Target(namespace="".join(namespace), name=name)
+
+
+def _port(text: str) -> _Port:
+    if text.upper() == ICMP:
+        return _Port(ICMP, 0)
+    protocols = get_args(_spec.Protocol)
+    port, slash, protocol = text.partition("/")
+    if port.upper() in protocols and protocol.upper() not in (*protocols, ""):
+        port, protocol = protocol, port
+    if slash and protocol.upper() not in protocols:
+        raise click.BadParameter(f"the protocol must be tcp, udp or sctp, not {protocol!r}", param_hint="PORT")
+    try:
+        found = _spec.Port(port=port).port
+    except InvalidConfig:
+        message = f"{port!r} is not a number from 1 to {_spec.MAX_PORT}, a container port's name or icmp"
+        raise click.BadParameter(message, param_hint="PORT") from None
+    assert found is not None
+    return _Port(protocol.upper() or ("TCP" if isinstance(found, int) else ""), found)
+
+
+def _networks(name: str | None, home: str) -> frozenset[str] | None:
+    if not name:
+        return None
+    return frozenset([name] if "/" in name else [f"{home}/{name}", class_network(name)])
+
+
+def _ends(objects: Objects, target: _Target, home: str, networks: frozenset[str] | None) -> list[End]:
+    if target.address:
+        holders = objects.topology.holders(target.address, networks)
+        return [End(target.address, each) for each in sorted(holders, key=_order)] or [End(target.address, None)]
+    key = f"{target.namespace or home}/{target.name}"
+    if key not in objects.pods:
+        raise DragomanError(f"{objects.source} has no pod {key}{_guess(key, objects)}")
+    # The members of a bond have no traffic of their own.
+    endpoints = [each for each in objects.topology.of_pod(key) if not (each.device and each.device.bond)]
+    if not endpoints:
+        raise DragomanError(f"pod {key} {objects.pods[key]}")
+    if not (chosen := [each for each in endpoints if networks is None or each.networks & networks]):
+        names = sorted({shortest(each.networks) for each in endpoints})
+        raise DragomanError(f"pod {key} is not on that network, but on {', '.join(names)}")
+    return [End(address, each) for each in sorted(chosen, key=_order) for address in each.addresses or [""]]
+
+
+def _order(endpoint: Endpoint) -> tuple[str, str]:
+    return endpoint.pod.key, endpoint.interface
+
+
+def _guess(key: str, objects: Objects) -> str:
+    namesakes = [each for each in sorted(objects.pods) if each.partition("/")[2] == key.partition("/")[2]]
+    close = namesakes or difflib.get_close_matches(key, objects.pods, n=1, cutoff=0.8)
+    return f"; did you mean {close[0]}?" if close else ""
+
+
+def _pairs(sources: Sequence[End], destinations: Sequence[End], question: Question) -> list[tuple[End, End]]:
+    """Return the pairs that share a network. Without one, any two links may share a wire or a router."""
+    names = f"{question.source} and {question.destination}"
+    if not any(each.endpoint for each in (*sources, *destinations)):
+        raise DragomanError(f"no pod has either of {names} on {question.network or 'an extra network'}")
+    pairs = [
+        (one, other)
+        for one, other in itertools.product(sources, destinations)
+        if not (one.endpoint and other.endpoint and one.endpoint.pod == other.endpoint.pod)
+    ]
+    if not pairs:
+        raise DragomanError(f"{names} are the same pod, whose own traffic uses no extra link")
+    pairs = [(one, other) for one, other in pairs if len({one.version, other.version} - {0}) < 2]
+    if not pairs:
+        raise DragomanError(f"{names} have no IP family in common")
+    return [(one, other) for one, other in pairs if one.shared_networks(other)] or pairs
+
+
+def _flows(source: End, destination: End, port: _Port) -> Iterator[Flow]:
+    if isinstance(port.port, int):
+        yield Flow(source, destination, port.protocol, port.port)
+        return
+    if destination.endpoint is None:
+        raise DragomanError(f"no pod has {destination.address}, so the port {port.port} is unknown; give its number")
+    pod = destination.endpoint.pod
+    if not (found := [each for each in pod.ports if each.name == port.port and port.protocol in ("", each.protocol)]):
+        others = ", ".join(f"{each.name}/{each.protocol.lower()}" for each in pod.ports)
+        wanted = f"{port.protocol} port {port.port}".strip()
+        raise DragomanError(f"pod {pod.key} has no {wanted}; give a number{f' or one of {others}' if others else ''}")
+    yield from (Flow(source, destination, each.protocol, each.number) for each in dict.fromkeys(found))

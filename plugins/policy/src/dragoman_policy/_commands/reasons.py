@@ -1,0 +1,56 @@
+"""Says in words what a rule allows, for a flow that it does not allow."""
+
+from __future__ import annotations
+
+from dragoman_kit.labels import LabelSelector
+from dragoman_policy import _spec
+from dragoman_policy._peers import PortName
+from dragoman_policy._policy import Policy, Rule
+from dragoman_policy._topology import Endpoint
+
+
+def peers(policy: Policy, rule: Rule, far: Endpoint | None) -> str:
+    """Return a rule's peers. ``far`` is the one that is not among them."""
+    text = f"allows only {'; '.join(_peer(each, policy.namespace) for each in rule.peers)}"
+    if far is None or all(each.ip_block for each in rule.peers):
+        return text
+    if far.networks.isdisjoint(policy.networks):
+        return f"{text}, and the link of pod {far.pod.key} is on no network that the policy names"
+    return text if far.addresses else f"{text}, and pod {far.pod.key} has no address in its claim's status"
+
+
+def ports(rule: Rule, destination: Endpoint | None) -> str:
+    """Return a rule's ports, with the numbers that their names have at the destination."""
+    return f"allows this peer only {', '.join(_port(each, destination) for each in rule.ports)}"
+
+
+def _peer(peer: _spec.Peer, own_namespace: str) -> str:
+    if block := peer.ip_block:
+        return " except ".join(filter(None, (block.cidr, ", ".join(block.except_))))
+    pods = f"pods with {labels}" if (labels := _selector(peer.pod_selector)) else "pods"
+    if peer.namespace_selector is None:
+        return f"{pods} in namespace {own_namespace}"
+    labels = _selector(peer.namespace_selector)
+    return f"{pods} in namespaces with {labels}" if labels else f"{pods} in any namespace"
+
+
+def _selector(selector: LabelSelector | None) -> str:
+    """Return it in the form of ``kubectl get -l``."""
+    if selector is None:
+        return ""
+    terms = [f"{key}={value}" for key, value in selector.match_labels.items()]
+    for each in selector.match_expressions:
+        if each.values:
+            terms.append(f"{each.key} {each.operator.lower()} ({','.join(each.values)})")
+        else:
+            terms.append(each.key if each.operator == "Exists" else f"!{each.key}")
+    return ",".join(terms)
+
+
+def _port(port: _spec.Port, destination: Endpoint | None) -> str:
+    if port.port is None:
+        return port.protocol
+    if isinstance(port.port, int):
+        return f"{port.port}{f'-{port.end_port}' if port.end_port else ''}/{port.protocol}"
+    numbers = destination.pod.port_numbers(PortName(port.port, port.protocol)) if destination else []
+    return f"{port.port}/{port.protocol} ({' or '.join(map(str, numbers)) or 'which the destination lacks'})"

@@ -1,0 +1,117 @@
+"""What ``dragoman policy check`` prints."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterator, Sequence
+from typing import Final
+
+from dragoman_hookspecs import JsonObject
+from dragoman_kit.commands.terminal import printable, table
+from dragoman_kit.documents import to_yaml
+from dragoman_policy._commands.verdicts import End, Flow, Side, Verdict
+from dragoman_policy._names import shortest
+from dragoman_policy._policy import Direction
+
+_ALLOWED, _DENIED, _UNDECIDED = 0, 3, 4
+_COLUMNS: Final = ("network", "from", "to", "port", "egress", "ingress", "verdict")
+
+
+def exit_code(verdicts: Sequence[Verdict]) -> int:
+    """Return 0 or 3 only for an answer that holds on every path."""
+    if not all(each.enforced for each in verdicts) or len({each.allowed for each in verdicts}) > 1:
+        return _UNDECIDED
+    return _ALLOWED if verdicts[0].allowed else _DENIED
+
+
+def text(verdicts: Sequence[Verdict], output: str) -> str:
+    """Return the verdicts as ``table``, ``json`` or ``yaml``."""
+    if output != "table":
+        rows = list(map(_data, verdicts))
+        return json.dumps(rows, indent=2) if output == "json" else to_yaml(rows).rstrip()
+    sides = [(each, side) for each in verdicts for side in (each.egress, each.ingress)]
+    remarks = [f"Warning: {doubt}" for _, side in sides for doubt in side.doubts]
+    remarks += (f"Note: {note}" for each in verdicts for note in each.notes)
+    paragraphs = [
+        tuple(table(_COLUMNS, map(_row, verdicts))),
+        *(lines for each in verdicts for lines in _explanations(each)),
+        tuple(dict.fromkeys(remarks)),
+    ]
+    return "\n\n".join("\n".join(map(printable, lines)) for lines in dict.fromkeys(paragraphs) if lines)
+
+
+def _row(verdict: Verdict) -> list[object]:
+    flow, word = verdict.flow, "allowed" if verdict.allowed else "denied"
+    return [
+        _network(flow),
+        flow.source.address,
+        flow.destination.address,
+        f"{flow.port}/{flow.protocol}" if flow.port else flow.protocol,
+        _cell(flow.source, verdict.egress, Direction.EGRESS),
+        _cell(flow.destination, verdict.ingress, Direction.INGRESS),
+        word if verdict.enforced else f"{word}, but see the warning",
+    ]
+
+
+def _network(flow: Flow) -> str:
+    if shared := flow.source.shared_networks(flow.destination):
+        return shortest(shared)
+    return " to ".join(shortest(each.endpoint.networks) for each in flow[:2] if each.endpoint)
+
+
+def _cell(end: End, side: Side, direction: Direction) -> str:
+    if side.isolated_by:
+        return ", ".join(f"{each.policy} {direction}[{each.rule}]" for each in side.allowed_by) or "isolated"
+    return "open" if end.endpoint else ""
+
+
+def _explanations(verdict: Verdict) -> Iterator[tuple[str, ...]]:
+    for direction, end, side in (
+        (Direction.EGRESS, verdict.flow.source, verdict.egress),
+        (Direction.INGRESS, verdict.flow.destination, verdict.ingress),
+    ):
+        if end.endpoint and not side.allows:
+            link = f" on {end.endpoint.interface}" if end.endpoint.interface else ""
+            yield (
+                f"Pod {end.endpoint.pod.key} is isolated for {direction}{link}:",
+                *(
+                    f"  {each.policy} {'' if each.rule is None else f'{direction}[{each.rule}] '}{each.reason}"
+                    for each in side.misses
+                ),
+            )
+
+
+def _data(verdict: Verdict) -> JsonObject:
+    flow = verdict.flow
+    return {
+        "from": _end(flow.source),
+        "to": _end(flow.destination),
+        "protocol": flow.protocol,
+        "port": flow.port or None,
+        "allowed": verdict.allowed,
+        "enforced": verdict.enforced,
+        "egress": _side(verdict.egress),
+        "ingress": _side(verdict.ingress),
+        "notes": list(verdict.notes),
+    }
+
+
+def _end(end: End) -> JsonObject:
+    link = end.endpoint
+    return {
+        "address": end.address or None,
+        "namespace": link and link.pod.namespace,
+        "pod": link and link.pod.name,
+        "interface": (link and link.interface) or None,
+        "network": link and shortest(link.networks),
+    }
+
+
+def _side(side: Side) -> JsonObject:
+    return {
+        "allowed": side.allows,
+        "isolatedBy": list(side.isolated_by),
+        "allowedBy": [each._asdict() for each in side.allowed_by],
+        "misses": [each._asdict() for each in side.misses],
+        "warnings": list(side.doubts),
+    }

@@ -1,0 +1,55 @@
+"""Checks policies for ``dragoman config check``, with the reader of the nodes and the controller."""
+
+from __future__ import annotations
+
+import difflib
+from collections.abc import Iterator, Sequence
+
+from dragoman_hookspecs import ConfigWarning, Fault, JsonObject, rules
+from dragoman_kit.schema import dotted, unknown_key
+from dragoman_policy._names import FOR_CLASSES, FOR_DEFINITIONS
+from dragoman_policy._policy import Direction, Policy, read_policy, trimmed
+
+_OBJECT_KEYS = ("apiVersion", "kind", "metadata", "spec")
+_ANNOTATIONS = (FOR_DEFINITIONS, FOR_CLASSES)
+
+
+def check_policies(objects: Sequence[JsonObject]) -> list[list[Fault]]:
+    """Return each policy's errors and warnings."""
+    return [list(_check(each)) for each in objects]
+
+
+def _check(body: JsonObject) -> Iterator[Fault]:
+    metadata = body["metadata"] if isinstance(body.get("metadata"), dict) else {}
+    yield from (Fault(key, unknown_key(key, _OBJECT_KEYS)) for key in body if key not in (*_OBJECT_KEYS, "status"))
+    name = metadata.get("name") or (f"{prefix}x" if (prefix := metadata.get("generateName")) else None)
+    if message := rules.dns_subdomain(name) if isinstance(name, str) else "is required, and must be a string":
+        yield Fault("metadata.name", message)
+    policy, spec = read_policy(body), trimmed(body)["spec"] or {}
+    yield from policy.faults
+    if not policy.faults:
+        if spec.get("podSelector") is None:
+            yield Fault("spec.podSelector", "is required; {} selects every pod of the namespace")
+        yield from _annotation_warnings(metadata, policy)
+        for direction in Direction:
+            if spec.get(direction) and direction not in policy.rules:
+                yield ConfigWarning(
+                    f"spec.{direction}", f"has no effect, because policyTypes lacks {direction.title()}"
+                )
+        if spec.get("egress") == [] and Direction.EGRESS not in policy.rules:
+            yield ConfigWarning("spec.egress", "is empty, which isolates pods only if policyTypes has Egress")
+
+
+def _annotation_warnings(metadata: JsonObject, policy: Policy) -> Iterator[ConfigWarning]:
+    found = []
+    for section in ("annotations", "labels"):
+        for key in metadata[section] if isinstance(metadata.get(section), dict) else ():
+            close = difflib.get_close_matches(key, _ANNOTATIONS, n=1, cutoff=0.8)
+            if (close or "policy-for" in key) and not (section == "annotations" and key in _ANNOTATIONS):
+                meant = close[0] if close else " or ".join(_ANNOTATIONS)
+                message = f"has no effect; did you mean the annotation {meant}?"
+                found.append(ConfigWarning(dotted(("metadata", section, key)), message))
+    yield from found
+    if not (found or policy.networks):
+        message = f"lacks {FOR_DEFINITIONS} and {FOR_CLASSES}, so the policy has no effect"
+        yield ConfigWarning("metadata.annotations", message)

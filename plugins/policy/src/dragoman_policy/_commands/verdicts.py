@@ -1,0 +1,195 @@
+"""Decides one flow from the grants that the nodes compile and the peers that the controller publishes. Pure."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from typing import Final, NamedTuple
+
+from dragoman_kit.redaction import REDACTED
+from dragoman_policy import _findings
+from dragoman_policy._commands import reasons
+from dragoman_policy._commands.objects import Objects
+from dragoman_policy._grants import Grant, grants_of, peer_grants, selecting
+from dragoman_policy._policy import Direction, Policy
+from dragoman_policy._topology import Endpoint
+
+ICMP: Final = "ICMP"
+
+
+class End(NamedTuple):
+    """``endpoint`` is None for a host that is no pod. ``address`` is empty if the link has none that is reported."""
+
+    address: str
+    endpoint: Endpoint | None
+
+    @property
+    def version(self) -> int:
+        """The IP version, or 0 without an address."""
+        return (6 if ":" in self.address else 4) if self.address else 0
+
+    def shared_networks(self, other: End) -> frozenset[str]:
+        """Return the networks that both are on. A host that is no pod may be on any."""
+        networks = [each.endpoint.networks for each in (self, other) if each.endpoint]
+        return frozenset.intersection(*networks)
+
+
+class Flow(NamedTuple):
+    """A new connection. ``port`` is the destination's."""
+
+    source: End
+    destination: End
+    protocol: str
+    port: int
+
+
+class Match(NamedTuple):
+    """A rule that allows the flow."""
+
+    policy: str
+    rule: int
+
+
+class Miss(NamedTuple):
+    """Why a rule does not allow the flow. ``rule`` is None if that is about the whole policy."""
+
+    policy: str
+    rule: int | None
+    reason: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Side:
+    """The sender's egress or the receiver's ingress. ``doubts`` say why real traffic may fare differently."""
+
+    isolated_by: Sequence[str] = ()
+    allowed_by: Sequence[Match] = ()
+    misses: Sequence[Miss] = ()
+    doubts: Sequence[str] = ()
+
+    @property
+    def allows(self) -> bool:
+        """Whether the policies let the flow pass."""
+        return bool(self.allowed_by) or not self.isolated_by
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Verdict:
+    """``notes`` are the assumptions behind it."""
+
+    flow: Flow
+    egress: Side
+    ingress: Side
+    notes: Sequence[str]
+
+    @property
+    def allowed(self) -> bool:
+        """Whether the policies let the flow pass."""
+        return self.egress.allows and self.ingress.allows
+
+    @property
+    def enforced(self) -> bool:
+        """Whether real traffic follows it. One side that drops the flow is enough."""
+        sides = (self.egress, self.ingress)
+        return any(not (each.allows or each.doubts) for each in sides) or not any(each.doubts for each in sides)
+
+
+def decide(objects: Objects, flow: Flow) -> Verdict:
+    """Return what the policies say of a flow."""
+    return Verdict(
+        flow=flow,
+        egress=_side(objects, flow, Direction.EGRESS),
+        ingress=_side(objects, flow, Direction.INGRESS),
+        notes=list(_notes(objects, flow)),
+    )
+
+
+def _side(objects: Objects, flow: Flow, direction: Direction) -> Side:
+    near, far = flow[:2] if direction is Direction.EGRESS else flow[1::-1]
+    if (endpoint := near.endpoint) is None:
+        is_hidden = bool(objects.scope)
+        doubt = (
+            f"you may read only namespace {' and '.join(objects.scope)}, and a pod of another may have {near.address}"
+        )
+        return Side(doubts=[doubt] if is_hidden else ())
+    policies = [
+        each for each in selecting(objects.policies, endpoint.pod, endpoint.networks) if direction in each.rules
+    ]
+    if not policies:
+        return Side(doubts=list(_redacted(endpoint)))
+    grants = grants_of(policies, endpoint.pod)[direction]
+    matched = [each for each in grants if each.admits(far.address, flow.protocol, flow.port, objects.topology.members)]
+    doubts = list(_redacted(endpoint))
+    if not matched:
+        redacted = (each.name for each in policies if any(REDACTED in fault.message for fault in each.faults))
+        doubts += (f"a label in the policy {name} is redacted in the support bundle" for name in redacted)
+        doubts += _unenforced(endpoint)
+        doubts += _unknown_peer(objects, policies, direction, far)
+    if endpoint.device and not doubts:
+        doubts += _unpublished(objects, flow, far, grants, policies, is_allowed=bool(matched))
+    return Side(
+        isolated_by=[each.name for each in policies],
+        allowed_by=list(dict.fromkeys(Match(each.policy, each.rule) for each in matched)),
+        misses=[] if matched else [miss for each in policies for miss in _misses(objects, each, direction, flow, far)],
+        doubts=doubts,
+    )
+
+
+def _misses(objects: Objects, policy: Policy, direction: Direction, flow: Flow, far: End) -> Iterator[Miss]:
+    for rule in policy.rules[direction]:
+        grants = list(peer_grants(policy, rule))
+        if any(each.admits(far.address, flow.protocol, flow.port, objects.topology.members) for each in grants):
+            yield Miss(policy.name, rule.index, reasons.ports(rule, flow.destination.endpoint))
+        elif far.endpoint and far.address and any(each.peers and far.endpoint.answers(each.peers) for each in grants):
+            yield Miss(policy.name, rule.index, f"selects the peer, but another pod also reports {far.address}")
+        else:
+            yield Miss(policy.name, rule.index, reasons.peers(policy, rule, far.endpoint))
+    other = next(each for each in Direction if each is not direction)
+    faults = [each for each in policy.faults if not each.path.startswith((f"spec.{other}[", "metadata"))]
+    yield from (Miss(policy.name, None, f"has a mistake, and that part allows nothing: {each}") for each in faults)
+    if not (faults or policy.rules[direction]):
+        yield Miss(policy.name, None, f"has no {direction} rule")
+
+
+def _unenforced(endpoint: Endpoint) -> Iterator[str]:
+    name = f"pod {endpoint.pod.key}"
+    if endpoint.device is None:
+        yield f"{name}: its link {endpoint.interface} is from Multus, so only multi-networkpolicy can filter it"
+    yield from (f"{name}: {each.message}" for each in _findings.of_pods([endpoint]))
+
+
+def _unknown_peer(objects: Objects, policies: Sequence[Policy], direction: Direction, far: End) -> Iterator[str]:
+    if far.endpoint is None:
+        return
+    peers = [peer for each in policies for rule in each.rules[direction] for peer in rule.peers]
+    pod = far.endpoint.pod
+    if not far.address and any(each.ip_block for each in peers):
+        yield f"pod {pod.key} has no address in its claim's status, so ipBlock was left out; give the address instead"
+    if pod.namespace not in objects.namespaces and any(each.namespace_selector for each in peers):
+        yield f"the labels of namespace {pod.namespace} are not known, and a namespaceSelector may match them"
+    yield from _redacted(far.endpoint) if peers else ()
+
+
+def _redacted(endpoint: Endpoint) -> Iterator[str]:
+    if REDACTED in (*endpoint.pod.labels.values(), *endpoint.namespace_labels.values()):
+        yield f"a label of pod {endpoint.pod.key} or its namespace is redacted in the support bundle"
+
+
+def _unpublished(
+    objects: Objects, flow: Flow, far: End, grants: Sequence[Grant], policies: Sequence[Policy], *, is_allowed: bool
+) -> Iterator[str]:
+    """The nodes know a peer only from its PeerSet. A policy without a UID is a draft, which has none yet."""
+    if objects.shards is None or not all(each.uid for each in policies):
+        return
+    connection = far.address, flow.protocol, flow.port
+    if any(each.admits(*connection, lambda query: objects.published(query.id)) for each in grants) != is_allowed:
+        state = f"do not have {far.address} yet, so it is dropped" if is_allowed else f"still let {far.address} pass"
+        yield f"the PeerSets {state}; if that lasts, check that the controller runs"
+
+
+def _notes(objects: Objects, flow: Flow) -> Iterator[str]:
+    for end in flow[:2]:
+        if end.endpoint is None and not objects.scope:
+            yield f"no pod has {end.address} on an extra network, so it counts as an outside host"
+    if not flow.source.shared_networks(flow.destination):
+        yield "the pods have no network in common, so this holds only if their links share a wire or a router"

@@ -1,0 +1,75 @@
+"""The program's commands against the embedded API server."""
+
+import asyncio
+import json
+import sys
+import tarfile
+
+import pytest
+from click.testing import CliRunner
+
+from dragoman.builtin._shared.blocking_client import connected
+from dragoman.kube.client.access import Access
+from dragoman_policy._commands.plugin import command
+from dragoman_testkit.sandbox.apiserver import ApiServer
+from plugins.policy.tests.cluster import device_class, pod, policy
+from plugins.policy.tests.integration.test_controller import FROM_TEAM, KINDS, answers, label, running, start
+
+
+@pytest.fixture
+async def server():
+    async with ApiServer(extra=KINDS) as made:
+        made.create(device_class())
+        for name, labels in (("shop", {}), ("front", {"team": "a"})):
+            made.create({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name, "labels": labels}})
+        start(made, pod("db", "db", env=[{"name": "A", "value": "private"}]), "192.0.2.1/24")
+        start(made, pod("web", "web", "front"), "192.0.2.2/24")
+        made.create(policy(ingress=FROM_TEAM))
+        yield made
+
+
+@pytest.fixture
+def kubeconfig(server, tmp_path):
+    """The option for a kubeconfig whose context has the namespace shop."""
+    config = {
+        "current-context": "x",
+        "clusters": [{"name": "c", "cluster": {"server": server.url}}],
+        "contexts": [{"name": "x", "context": {"cluster": "c", "namespace": "shop"}}],
+    }
+    (tmp_path / "kubeconfig").write_text(json.dumps(config))
+    return f"--kubeconfig={tmp_path / 'kubeconfig'}"
+
+
+async def check(*words):
+    group = command(lambda kubeconfig, *_: connected(Access(kubeconfig=kubeconfig), manager="tests"))
+    result = await asyncio.to_thread(CliRunner().invoke, group, ["check", *map(str, words)])
+    return result.exit_code, result.output or str(result.exception)
+
+
+async def test_a_support_bundle_gives_the_clusters_answer_also_while_the_peer_sets_lag(server, kubeconfig, tmp_path):
+    async with running(server, tmp_path):
+        await server.until(lambda: answers(server) == [["192.0.2.2"]])
+    label(server, "front", team="b")
+
+    code, output = await check("front/web", "db", 80, kubeconfig)
+    assert (code, "the PeerSets still let 192.0.2.2 pass" in output) == (4, True), output
+    assert "allows only pods in namespaces with team=a" in output
+
+    words = ("-m", "dragoman", "gather", tmp_path / "bundle.tar.gz", kubeconfig)
+    assert await (await asyncio.create_subprocess_exec(sys.executable, *words)).wait() == 0
+    with tarfile.open(tmp_path / "bundle.tar.gz") as archive:
+        archive.extraction_filter = getattr(tarfile, "data_filter", None)
+        archive.extractall(tmp_path / "bundle")
+    assert await check("front/web", "shop/db", 80, "-f", tmp_path / "bundle") == (code, output)
+    assert not [each for each in tmp_path.glob("bundle/*/*") if "private" in each.read_text()]
+
+
+async def test_a_tenant_needs_only_the_namespaces_of_the_two_pods(server, kubeconfig):
+    for path in ("v1/pods", "v1/resourceclaims", "v1beta1/multi-networkpolicies", "peersets"):
+        server.faults.forbid(path)
+    code, output = await check("front/web", "db", 80, kubeconfig)
+    assert (code, "db ingress[0]" in output) == (0, True), output
+
+    server.faults.forbid("front/multi-networkpolicies")
+    code, output = await check("front/web", "db", 80, kubeconfig)
+    assert (code, "you may not list multi-networkpolicies in namespace front" in output) == (1, True), output
