@@ -1,4 +1,4 @@
-"""Node access with the whole agent: who may ask for it, a converted definition, DHCP and a killed agent."""
+"""Node access with the whole agent: who may ask for it, a converted definition, DHCP, policy and a killed agent."""
 
 import contextlib
 import socket
@@ -8,6 +8,8 @@ import pytest_asyncio
 from dragoman_kit import netns
 from dragoman_testkit import netns as namespaces
 from dragoman_testkit._dhcp_server import Offer, serving
+from dragoman_testkit.sandbox.apiserver import ApiServer
+from dragoman_testkit.sandbox.command._kinds import EXTRA_KINDS
 from tests.e2e import objects
 from tests.e2e.test_dhcp import ip
 from tests.e2e.test_multus_networks import apply_converted, definition, pod
@@ -21,7 +23,7 @@ ACCESS = {"linkPlugins": {"nodeAccess": {"enabled": True}}}
 @pytest_asyncio.fixture(loop_scope="session", scope="module")
 async def node():
     async with workplace() as make:
-        trial = await make()
+        trial = await make(api=ApiServer(extra=EXTRA_KINDS))
         trial.offer_uplink()
         trial.apply(objects.device_class("reached", objects.manager_is("macvlan"), ACCESS))
         ip(f"address add {NODE}/24 dev {UPLINK}")
@@ -83,3 +85,21 @@ async def test_the_node_follows_a_pods_lease(node):
         await eventually(lambda: reaches(node, "leased", "192.0.2.60"), "the node reaches the new address")
         await eventually(lambda: "192.0.2.50" not in ip("route show"), "the old route is gone")
         await end(node, "leased")
+
+
+async def test_a_network_policy_applies_to_the_nodes_traffic(node):
+    rules = [
+        {"from": [{"ipBlock": {"cidr": f"{source}/32"}}], "ports": [{"port": port}]}
+        for source, port in ((NODE, 7000), ("192.0.2.101", 7001))
+    ]
+    metadata = {"name": "ports", "annotations": {"dragoman.dev/policy-for-class": "reached"}}
+    head = {"apiVersion": "k8s.cni.cncf.io/v1beta1", "kind": "MultiNetworkPolicy", "metadata": metadata}
+    node.start_pod("walled", {"addresses": ["192.0.2.6/24"]}, objects.request("net", "reached"))
+    await node.running("walled")
+    assert reaches(node, "walled", "192.0.2.6", 7001)
+
+    node.api.create(head | {"spec": {"podSelector": {}, "ingress": rules}}, "default")
+    await eventually(lambda: not reaches(node, "walled", "192.0.2.6", 7001), "another source's port is closed")
+    assert reaches(node, "walled", "192.0.2.6", 7000)
+    node.api.delete("multi-networkpolicies", "ports", "default")
+    await end(node, "walled")
