@@ -112,7 +112,7 @@ def test_an_ordinary_claim_needs_no_request(api, start, network):
     provider = start()
     provider.release(provider.assign())
     api.put(POOLS, address_pool("unrelated", "10.1.0.0/16"))
-    api.wait_for(lambda: api.listed[RESERVATIONS])  # A provider that starts lists these in the background.
+    api.wait_for(lambda: api.listed[RESERVATIONS] >= 2)  # A new provider lists these for both kinds of holder.
     api.requests.clear()
 
     leases = [provider.assign(), provider.assign()]
