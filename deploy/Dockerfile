@@ -2,7 +2,8 @@
 #
 #   docker build --file deploy/Dockerfile --tag dragoman:0.1.2 .
 
-# Any glibc image with a shell, libstdc++, Python 3.11 or newer and pip 22.3 or newer.
+# Any glibc image with a shell, libstdc++, Python 3.11 or newer and pip 22.3 or newer. For network policy, it also
+# needs nft or apt-get.
 ARG BASE=docker.io/library/python:3.11-slim
 
 FROM ${BASE} AS wheels
@@ -17,6 +18,9 @@ RUN folders=$(python3 /src/tools/distributions.py folders ${PLUGINS}) \
     done
 
 FROM ${BASE}
+RUN if ! command -v nft && command -v apt-get; then \
+      apt-get update && apt-get install --yes --no-install-recommends nftables && apt-get clean && rm -rf /var/lib/apt/lists/*; \
+    fi
 # PIP_PYTHON points pip at Dragoman's environment, also in an image that adds a plugin to this one.
 ENV PATH=/opt/dragoman/bin:${PATH} PIP_PYTHON=/opt/dragoman/bin/python PIP_NO_CACHE_DIR=1 PYTHONUNBUFFERED=1
 COPY requirements.lock /opt/dragoman/

@@ -47,6 +47,7 @@ properties:
           items: {required: [path], properties: {path: &path {type: string, pattern: "^/."}, readOnly: *flag}}
     properties:
       addresses: {properties: {<<: *plugin, writeWhereabouts: *flag}}
+      policy: {properties: {<<: *plugin, enforce: {type: [boolean, "null"]}, unenforceable: {enum: [report, refuse]}}}
   host:
     properties:
       preset: {enum: [standard, crio, gke, k0s, k3s, microk8s, openshift, rke2]}

@@ -63,6 +63,13 @@ plugins:
     # For CNI IPAM plugins: [{path: /opt/cni/bin, readOnly: true}, {path: /var/lib/cni}, {path: /run/cni}]
     hostPaths: []
     capabilities: []
+  policy:
+    enabled: true
+    # Enforce MultiNetworkPolicy on the pods' extra links. Null: only if multus.namespaces is set. While this is off, the
+    # controller reports the pods that a policy selects.
+    enforce: null
+    # A selected pod that can bypass its rules, such as one with vfio, RDMA or NET_ADMIN: report or refuse.
+    unenforceable: report
 
 host:
   # standard, crio, gke, k0s, k3s, microk8s, openshift or rke2 (docs/install.md). Sets kubeletRoot and runtimeSocket.

@@ -87,6 +87,13 @@ rules:
   - apiGroups: [dragoman.dev]
     resources: [nodereports]
     verbs: [create, patch]
+  # Enforce network policies. Links that have rules follow them also after enforcement is turned off.
+  - apiGroups: [k8s.cni.cncf.io]
+    resources: [multi-networkpolicies]
+    verbs: [list, watch]
+  - apiGroups: [dragoman.dev]
+    resources: [peersets]
+    verbs: [list, watch]
   # Take and return blocks of address pools.
   - apiGroups: [dragoman.dev]
     resources: [addresspools]

@@ -111,6 +111,19 @@ rules:
   - apiGroups: [whereabouts.cni.cncf.io]
     resources: [overlappingrangeipreservations]
     verbs: [create, delete]
+  # policy: resolve the peers of network policies, and report what is not enforced, also while enforcement is off.
+  - apiGroups: [k8s.cni.cncf.io]
+    resources: [multi-networkpolicies, network-attachment-definitions]
+    verbs: [list, watch]
+  - apiGroups: [""]
+    resources: [pods, namespaces]
+    verbs: [list, watch]
+  - apiGroups: [resource.k8s.io]
+    resources: [deviceclasses]
+    verbs: [list, watch]
+  - apiGroups: [dragoman.dev]
+    resources: [peersets]
+    verbs: [list, watch, create, patch, delete]
 ---
 # Source: dragoman/templates/controller-access.yaml
 apiVersion: rbac.authorization.k8s.io/v1

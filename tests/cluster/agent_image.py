@@ -24,7 +24,7 @@ _KEEP_SECONDS = 1800
 _EXAMPLE = WORKSPACE / "docs" / "examples" / "dragoman-example"
 _LOCKS = ("requirements.lock", "requirements-build.lock")
 _SUITE, _PYTHON = "bookworm", "3.11"
-_PACKAGES = "python3,python3-pip,libstdc++6"
+_PACKAGES = "python3,python3-pip,libstdc++6,nftables"
 _BASE_TAG = f"{_SUITE}-{cache.digest(_PACKAGES)}"
 _BASE = f"localhost/dragoman-base:{_BASE_TAG}"
 

@@ -40,6 +40,8 @@ _PLACES: dict[str, tuple[str, str, bool]] = {
     "MutatingAdmissionPolicyBinding": (_ADMISSION, "mutatingadmissionpolicybindings", False),
     "MutatingWebhookConfiguration": (_ADMISSION, "mutatingwebhookconfigurations", False),
     "NetworkAttachmentDefinition": ("apis/k8s.cni.cncf.io/v1", "network-attachment-definitions", True),
+    "MultiNetworkPolicy": ("apis/k8s.cni.cncf.io/v1beta1", "multi-networkpolicies", True),
+    "PeerSet": ("apis/dragoman.dev/v1alpha1", "peersets", False),
     "Role": (_RBAC, "roles", True),
     "RoleBinding": (_RBAC, "rolebindings", True),
     "ClusterRole": (_RBAC, "clusterroles", False),

@@ -16,6 +16,7 @@ from tests.cluster.waiting import until
 
 NETWORKS, STATUS = "k8s.v1.cni.cncf.io/networks", "k8s.v1.cni.cncf.io/network-status"
 CRD = "network-attachment-definitions.k8s.cni.cncf.io"
+POLICY_CRD = "multi-networkpolicies.k8s.cni.cncf.io"
 NEEDS_MUTATING_POLICIES = pytest.mark.skipif(build.minor() < 36, reason="MutatingAdmissionPolicy needs 1.36")
 _QUICK = {"agent.minReadySeconds": 0, "uninstall.enabled": False}
 
@@ -36,18 +37,18 @@ def annotated(name: str, networks: str, *claims: Object, **options: Any) -> Obje
 @contextlib.contextmanager
 def installed(cluster: Cluster, values: Mapping[str, Any]) -> Iterator[None]:
     """Install the release with values that set ``multus.namespaces``. Afterwards remove all that it left."""
-    had_crd = cluster.api.get("CustomResourceDefinition", CRD)
+    had = {name for name in (CRD, POLICY_CRD) if cluster.api.get("CustomResourceDefinition", name)}
     cluster.install(_QUICK | dict(values), "--wait")
     yield
     cluster.helm("uninstall", helm.NAME)
     cluster.kubectl("delete", "deviceclasses", "--selector=multus.dragoman.dev/driver")
-    if not had_crd:
-        cluster.api.delete("CustomResourceDefinition", CRD)
+    for name in {CRD, POLICY_CRD} - had:
+        cluster.api.delete("CustomResourceDefinition", name)
     api = cluster.api.within(helm.NAME)
 
     def crds() -> list[Object]:
         found = api.list("CustomResourceDefinition")
-        return [each for each in found if not had_crd or each["spec"]["group"].endswith("dragoman.dev")]
+        return [each for each in found if not had or each["spec"]["group"].endswith("dragoman.dev")]
 
     until(lambda: not api.list("Pod") and not crds(), "the release is gone")
 

@@ -140,6 +140,13 @@ imagePullPolicy: {{ $image.pullPolicy }}
 {{ ((.Values.settings).monitoring).listen | default (print ":" .Values.agent.port) }}
 {{- end }}
 
+{{/* Not empty if the agents enforce MultiNetworkPolicy. Unless the value says, they do where Multus's pods are served. */}}
+{{- define "dragoman.policyEnforced" -}}
+{{- $policy := .Values.plugins.policy | default dict }}
+{{- $default := and (dig "enabled" true $policy) (include "dragoman.multusEnabled" .) }}
+{{- if ternary $policy.enforce $default (kindIs "bool" $policy.enforce) }}true{{ end }}
+{{- end }}
+
 {{- define "dragoman.presets" -}}
 standard: {kubeletRoot: /var/lib/kubelet, runtimeSocket: /run/containerd/containerd.sock}
 crio: {kubeletRoot: /var/lib/kubelet, runtimeSocket: /var/run/crio/crio.sock}
@@ -176,6 +183,12 @@ microk8s:
 {{- if .Values.multus.keepClusterRoutes }}
 {{- $_ := set $own.pluginConfigs.multus "keepClusterRoutes" true }}
 {{- end }}
+{{- end }}
+{{- /* Agents of release 0.1.1 report a section that they do not know, unless it is disabled. So `required` is in agent.yaml. */}}
+{{- if not (include "dragoman.policyEnforced" .) }}
+{{- $_ := merge $own (dict "pluginConfigs" (dict "policy" (dict "enabled" false))) }}
+{{- else if eq (toString (.Values.plugins.policy).unenforceable) "refuse" }}
+{{- $_ := merge $own (dict "pluginConfigs" (dict "policy" (dict "unenforceable" "refuse"))) }}
 {{- end }}
 {{- toYaml (mergeOverwrite (deepCopy .Values.settings) $own) }}
 {{- end }}

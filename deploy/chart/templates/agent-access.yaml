@@ -69,6 +69,15 @@ rules:
   - apiGroups: [dragoman.dev]
     resources: [nodereports]
     verbs: [create, patch]
+  {{- if dig "policy" "enabled" true .Values.plugins }}
+  # Enforce network policies. Links that have rules follow them also after enforcement is turned off.
+  - apiGroups: [k8s.cni.cncf.io]
+    resources: [multi-networkpolicies]
+    verbs: [list, watch]
+  - apiGroups: [dragoman.dev]
+    resources: [peersets]
+    verbs: [list, watch]
+  {{- end }}
   {{- if dig "addresses" "enabled" true .Values.plugins }}
   # Take and return blocks of address pools.
   - apiGroups: [dragoman.dev]

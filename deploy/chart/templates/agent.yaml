@@ -91,6 +91,9 @@ spec:
             - {name: {{ $name }}, value: {{ quote $path }}}
             {{- end }}
             {{- end }}
+            {{- if include "dragoman.policyEnforced" . }}
+            - {name: DRAGOMAN_PLUGIN_CONFIGS__POLICY__REQUIRED, value: "true"}
+            {{- end }}
             {{- include "dragoman.env" . | nindent 12 }}
             {{- with $agent.extraEnv }}
             {{- toYaml . | nindent 12 }}

@@ -55,6 +55,15 @@
 {{- end }}
 {{- end }}
 
+{{- range $key, $value := dict "enabled" "enforce" "required" "enforce" "unenforceable" "unenforceable" }}
+{{- if hasKey (($settings.pluginConfigs).policy | default dict) $key }}
+{{- $errors = append $errors (printf "settings.pluginConfigs.policy.%s is set by the chart: use the value plugins.policy.%s" $key $value) }}
+{{- end }}
+{{- end }}
+{{- if and (.Values.plugins.policy).enforce (not (and .Values.controller.enabled (dig "policy" "enabled" true .Values.plugins))) }}
+{{- $errors = append $errors "plugins.policy.enforce needs plugins.policy.enabled, and controller.enabled to find the peers of policies" }}
+{{- end }}
+
 {{- /* Names: (list WHERE NAME KNOWN) for each. The first four are kinds of link in their own right. */}}
 {{- $thirdParty := concat (list "vxlan" "pvlan" "wlan" "bridged") (.Values.thirdPartyNames | default list) }}
 {{- $names := list }}

@@ -104,6 +104,21 @@ rules:
     verbs: [create, delete]
   {{- end }}
   {{- end }}
+  {{- if dig "policy" "enabled" true .Values.plugins }}
+  # policy: resolve the peers of network policies, and report what is not enforced, also while enforcement is off.
+  - apiGroups: [k8s.cni.cncf.io]
+    resources: [multi-networkpolicies, network-attachment-definitions]
+    verbs: [list, watch]
+  - apiGroups: [""]
+    resources: [pods, namespaces]
+    verbs: [list, watch]
+  - apiGroups: [resource.k8s.io]
+    resources: [deviceclasses]
+    verbs: [list, watch]
+  - apiGroups: [dragoman.dev]
+    resources: [peersets]
+    verbs: [list, watch, create, patch, delete]
+  {{- end }}
   {{- if include "dragoman.multusEnabled" . }}
   # multus: translate definitions and annotate them with the result, and create the templates that converted pods name.
   - apiGroups: [k8s.cni.cncf.io]

@@ -30,6 +30,9 @@ data:
       runtimeSocket: /run/containerd/containerd.sock
       stateDir: /var/lib/dragoman
       sys: /host/sys
+    pluginConfigs:
+      policy:
+        enabled: false
 ---
 # Source: dragoman/templates/agent.yaml
 apiVersion: apps/v1
@@ -204,7 +207,7 @@ spec:
         app.kubernetes.io/instance: dragoman
         app.kubernetes.io/name: dragoman
       annotations:
-        checksum/settings: fbebe12b6fc70c4b27cc3c3844948818c3e9026f068fe190fd081390e1c95c83
+        checksum/settings: 90832ba33807c839349d8eb471ec975adc63d61ad77303914df41b34dd8da610
     spec:
       serviceAccountName: dragoman-controller
       enableServiceLinks: false

@@ -190,6 +190,7 @@ def test_every_graph_shows_its_quantity(chart, tmp_path):
         f"process_resident_memory_bytes{{{CONTROLLER}}}": "9+0x200",
         f"dragoman_pod_receive_bytes_total{{{LINK}}}": "0+60x200",
         f"dragoman_pod_transmit_bytes_total{{{LINK}}}": "0+120x200",
+        f'dragoman_policy_dropped_packets_total{{{LINK},direction="ingress"}}': "0+180x200",
     }
     expected = {
         "Devices": {'{pool="lan",health="Healthy"}': 1, '{pool="old",health="Healthy"}': 4},
@@ -200,6 +201,7 @@ def test_every_graph_shows_its_quantity(chart, tmp_path):
         "Agent memory, top 10": {f"process_resident_memory_bytes{{{AGENT}}}": 5},
         "Received by pod, top 10 (needs monitoring.trafficCounters)": {'{namespace="red",pod="p"}': 8},
         "Sent by pod, top 10 (needs monitoring.trafficCounters)": {'{namespace="red",pod="p"}': 16},
+        "Dropped by network policy, top 10": {'{namespace="red",pod="p",direction="ingress"}': 3},
     }
     checks = [check(chart.query(title), samples) for title, samples in expected.items()]
     checks += [check(chart.query(title, "b"), {}) for title in expected]

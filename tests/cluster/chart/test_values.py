@@ -175,7 +175,7 @@ def test_the_crd_of_definitions_is_installed_only_where_it_is_missing():
         == "keep"
     )
     assert crd not in helm.template(values, "--api-versions=k8s.cni.cncf.io/v1/NetworkAttachmentDefinition")
-    assert "k8s.cni.cncf.io" not in helm.template({})
+    assert crd not in helm.template({})
 
 
 def test_mistakes_in_the_settings_are_refused():

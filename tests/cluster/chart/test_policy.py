@@ -1,0 +1,62 @@
+"""The chart's values and rights for network policy."""
+
+import pytest
+import yaml
+
+from tests.cluster import helm
+from tests.cluster.chart.test_values import mistakes, pod_of, render
+from tests.cluster.multus import POLICY_CRD
+
+CRD = f"CustomResourceDefinition/{POLICY_CRD}"
+MULTUS = {"multus.namespaces": ["a"]}
+
+
+def section(found):
+    return yaml.safe_load(found["ConfigMap/dragoman-settings"]["data"]["settings.yaml"])["pluginConfigs"].get("policy")
+
+
+def verbs(found, component, resource):
+    rules = found[f"ClusterRole/dragoman-{component}"]["rules"]
+    return {verb for rule in rules if resource in rule["resources"] for verb in rule["verbs"]}
+
+
+@pytest.mark.parametrize(
+    ("values", "enforced"),
+    [
+        ({}, False),
+        (MULTUS, True),
+        ({"plugins.policy.enforce": True}, True),
+        (MULTUS | {"plugins.policy.enforce": False}, False),
+        (MULTUS | {"plugins.policy.enabled": False}, False),
+        (MULTUS | {"plugins.policy": None}, True),  # the values of release 0.1.1
+    ],
+)
+def test_policies_are_enforced_by_default_where_multus_pods_are_served(values, enforced):
+    found = render(values)
+    variables = {each["name"] for each in pod_of(found, "DaemonSet/dragoman-agent")["containers"][0]["env"]}
+    assert section(found) == (None if enforced else {"enabled": False})
+    assert ("DRAGOMAN_PLUGIN_CONFIGS__POLICY__REQUIRED" in variables) is enforced
+    assert (CRD in found) is enforced
+
+
+def test_pods_that_can_bypass_their_rules_can_be_refused():
+    assert section(render(MULTUS | {"plugins.policy.unenforceable": "refuse"})) == {"unenforceable": "refuse"}
+
+
+def test_the_crd_of_policies_is_installed_only_where_it_is_missing_and_then_kept():
+    assert render(MULTUS)[CRD]["metadata"]["annotations"]["helm.sh/resource-policy"] == "keep"
+    assert POLICY_CRD not in helm.template(MULTUS, "--api-versions=k8s.cni.cncf.io/v1beta1/MultiNetworkPolicy")
+
+
+def test_only_the_controller_writes_peers_and_a_blocked_plugin_has_no_rights():
+    off, blocked = render({}), render({"plugins.policy.enabled": False})
+    assert verbs(off, "agent", "peersets") == verbs(off, "controller", "multi-networkpolicies") == {"list", "watch"}
+    assert "patch" in verbs(off, "controller", "peersets")
+    for component in ("agent", "controller"):
+        assert not verbs(blocked, component, "peersets") | verbs(blocked, component, "multi-networkpolicies")
+
+
+def test_enforcement_that_could_not_work_is_refused():
+    for other in ("controller.enabled", "plugins.policy.enabled"):
+        assert "plugins.policy.enforce needs" in mistakes({"plugins.policy.enforce": True, other: False})
+    assert "use the value plugins.policy.enforce" in mistakes({"settings.pluginConfigs.policy.enabled": True})
