@@ -126,6 +126,9 @@
 {{- end }}
 
 {{- range $blocked := (include "dragoman.settings" . | fromYaml).blockedPlugins }}
+{{- if and (include "dragoman.policyEnforced" $) (eq (trimPrefix "dragoman-" $blocked) "policy") }}
+{{- $errors = append $errors "policies are enforced, so their plugin cannot be blocked: set plugins.policy.enforce to false" }}
+{{- end }}
 {{- range $settings.requiredPlugins }}
 {{- if eq (trimPrefix "dragoman-" .) (trimPrefix "dragoman-" $blocked) }}
 {{- $errors = append $errors (printf "settings.requiredPlugins: %s is also blocked or disabled, so no agent would start" .) }}

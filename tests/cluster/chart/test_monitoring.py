@@ -7,7 +7,7 @@ import pytest
 from prometheus_client.parser import text_string_to_metric_families
 
 from tests.addresses.objects import address_pool
-from tests.cluster import configs, controller, helm, objects, prometheus
+from tests.cluster import configs, controller, flows, helm, multus, objects, prometheus
 
 MONITORED = {f"monitoring.{name}.enabled": True for name in ("serviceMonitor", "alerts", "dashboard")}
 ONE, ZERO, GONE = "1+0x200", "0+0x200", "1 1 1 stale"
@@ -231,6 +231,8 @@ def used_labels(query, text):
 def test_real_processes_export_every_metric_and_label_that_is_used(chart, case, tmp_path):
     case.agent.settings["monitoring"] = {"trafficCounters": True}
     case.agent.settings["pools"].append({"name": "empty", "filter": {"ifNames": ["none"]}})
+    flows.install_crd(case.node)
+    case.create(flows.policy("all", {flows.FOR_CLASS: "shared"}, {}, []))
     case.agent.restart()
     case.create(objects.claim("nic", objects.request("net", "shared")), objects.pod("red", objects.of_claim("nic")))
     configs.install(case.node)
@@ -247,13 +249,15 @@ def test_real_processes_export_every_metric_and_label_that_is_used(chart, case, 
         case.until(lambda: "dragoman_cluster_configs" in str(running.metrics()), "the controller leads")
         case.until(lambda: "dragoman_address_pool_free" in str(running.metrics()), "the pool is counted")
         exported = "".join(f"{name} {value}\n" for name, value in running.metrics().items())
+        exported += case.agent.ask("metrics")
     finally:
+        case.api.delete("CustomResourceDefinition", multus.POLICY_CRD)
         running.terminate()
         del case.node.parts["controller"]
         case.node.kubectl("delete", "addresspools", "monitored")
         for plural in ("nodeconfigs", "clusterconfigs"):
             case.api.delete("CustomResourceDefinition", f"{plural}.dragoman.dev")
-    families = text_string_to_metric_families(case.agent.ask("metrics") + exported)
+    families = text_string_to_metric_families(exported)
     samples = [sample for family in families for sample in family.samples]
     relabelings = chart.objects["ServiceMonitor/dragoman-agent"]["spec"]["endpoints"][0]["relabelings"]
     added = {each["targetLabel"] for each in relabelings}

@@ -12,7 +12,8 @@ MULTUS = {"multus.namespaces": ["a"]}
 
 
 def section(found):
-    return yaml.safe_load(found["ConfigMap/dragoman-settings"]["data"]["settings.yaml"])["pluginConfigs"].get("policy")
+    settings = yaml.safe_load(found["ConfigMap/dragoman-settings"]["data"]["settings.yaml"])
+    return settings.get("pluginConfigs", {}).get("policy")
 
 
 def verbs(found, component, resource):
@@ -36,7 +37,15 @@ def test_policies_are_enforced_by_default_where_multus_pods_are_served(values, e
     variables = {each["name"] for each in pod_of(found, "DaemonSet/dragoman-agent")["containers"][0]["env"]}
     assert section(found) == (None if enforced else {"enabled": False})
     assert ("DRAGOMAN_PLUGIN_CONFIGS__POLICY__REQUIRED" in variables) is enforced
+    assert ("DRAGOMAN_REQUIRED_PLUGINS" in variables) is enforced
     assert (CRD in found) is enforced
+
+
+def test_an_agent_that_must_enforce_requires_the_plugin_beside_those_of_the_user():
+    found = render(MULTUS | {"settings.requiredPlugins": ["sriov"]})
+    variables = pod_of(found, "DaemonSet/dragoman-agent")["containers"][0]["env"]
+    assert {"name": "DRAGOMAN_REQUIRED_PLUGINS", "value": '["sriov","dragoman-policy"]'} in variables
+    assert "cannot be blocked" in mistakes(MULTUS | {"settings.blockedPlugins": ["policy"]})
 
 
 def test_pods_that_can_bypass_their_rules_can_be_refused():
