@@ -17,8 +17,14 @@ LONGHORN_WITHOUT_NETWORK: Final = (
     "No storage network was found in its settings, so there is nothing to do. With one, Longhorn needs Multus.",
 )
 NETWORK_POLICY: Final = (
-    f"{_HIDDEN}, so no MultiNetworkPolicy protects that pod.",
-    "Add such a namespace to multus.namespaces only after Multus is gone, together with multus.coexist=false.",
+    (
+        "Dragoman enforces each MultiNetworkPolicy on moved pods, unless plugins.policy.enforce is false. "
+        f"{_HIDDEN}, so multi-networkpolicy skips that pod."
+    ),
+    (
+        "Keep multi-networkpolicy for the pods that Multus serves. It may refuse a moved pod as their peer, so move "
+        "pods that talk to each other together. `dragoman policy check` shows what the policies allow."
+    ),
 )
 QUOTA: Final = (
     "A moved pod has a claim in place of its limit for {resource}, and this quota does not count the claim. "

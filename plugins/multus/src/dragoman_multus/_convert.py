@@ -14,12 +14,13 @@ from dragoman_multus._controller.definitions import STATUS_ANNOTATION
 from dragoman_multus._controller.rules import violations
 from dragoman_multus._controller.settings import MultusSettings
 from dragoman_multus._go_json import Fields, Findings
-from dragoman_multus._names import network_of
+from dragoman_multus._names import class_name, network_of
 from dragoman_multus._network import Network, NetworkName
 from dragoman_multus._quotas import Quota
 from dragoman_multus._translate import name_of, translate
 
 DEFINITION, POLICY, QUOTA = "NetworkAttachmentDefinition", "SriovNetworkNodePolicy", "ResourceQuota"
+NETWORK_POLICY, _POLICY_FOR = "MultiNetworkPolicy", "k8s.v1.cni.cncf.io/policy-for"
 KINDS = (DEFINITION, *_sriov_networks.PLUGINS, POLICY)
 """The kinds that are converted, besides ConfigMaps and whatever has pods."""
 
@@ -107,7 +108,12 @@ class _Converter:
             return partial(_add_replacements, lost) if lost else None
         if reason := _why_unconvertible(body):
             return partial(_refuse, reason)
-        return self._workloads.convert if _workloads.mentions_multus(body) else None
+        other = self._workloads.convert if _workloads.mentions_multus(body) else None
+        return self._policy_step(body) if kind == NETWORK_POLICY else other
+
+    def _policy_step(self, body: JsonObject) -> _Step | None:
+        named = [each for each in _policy_networks(body, self._options.namespace) if each in self._networks]
+        return partial(_keep_policy, named) if named else None
 
     def _why_missing(self, name: NetworkName) -> str:
         if name in self._blocked:
@@ -199,6 +205,23 @@ def _why_unconvertible(body: JsonObject) -> str:
 
 def _refuse(reason: str, _body: JsonObject, _findings: Findings) -> Sequence[JsonObject]:
     raise InvalidConfig.at("", reason)
+
+
+def _policy_networks(body: JsonObject, namespace: str) -> list[NetworkName]:
+    own = str(_workloads.part(body, "metadata").get("namespace") or namespace)
+    entries = str(_workloads.part(body, "metadata", "annotations").get(_POLICY_FOR) or "").split(",")
+    names = (each.rpartition("/") for each in entries)
+    return [NetworkName(scope.strip() or own, name.strip()) for scope, _, name in names]
+
+
+def _keep_policy(networks: Sequence[NetworkName], body: JsonObject, findings: Findings) -> Sequence[JsonObject]:
+    """Each class reports its definition's name, so the policy holds as it is, also for the pods of Multus."""
+    message = (
+        f"applies unchanged to DeviceClass {', '.join(map(class_name, networks))}, also without the definition; "
+        "unless multus.namespaces is set, it is enforced only with the chart value plugins.policy.enforce=true"
+    )
+    findings.notes.append(Fault("", message))
+    return [body]
 
 
 def _quota(body: JsonObject, namespace: str) -> Quota:

@@ -81,7 +81,7 @@ def _longhorn_rows(reader: Reader, namespace: str | None) -> Iterator[Row]:
 def _network_policies(reader: Reader, namespace: str | None) -> Iterator[Row]:
     program = "multi-networkpolicy"
     if policies := reader.list("MultiNetworkPolicy", namespace):
-        yield from (Row.of(each, program, errors=_advice.NETWORK_POLICY) for each in policies)
+        yield from (Row.of(each, program, notes=_advice.NETWORK_POLICY) for each in policies)
     elif found := next(_running(reader, program), None):
         yield Row.of(found, program, notes=_advice.NETWORK_POLICY)
 

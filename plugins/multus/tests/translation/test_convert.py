@@ -248,3 +248,14 @@ def test_the_command_prints_every_object_once_and_fails_unless_all_are_translate
 def test_input_without_anything_of_multus_is_an_error():
     with pytest.raises(DragomanError, match="only Service"):
         run("-f", "-", given=[SERVICE])
+
+
+@pytest.mark.parametrize(("networks", "notes"), [("blue", 1), ("other, apps/blue", 1), ("shop/blue", 0)])
+def test_a_policy_stays_as_it_is_because_the_class_reports_its_definition(networks, notes):
+    policy = manifest("MultiNetworkPolicy")
+    policy["metadata"]["annotations"] = {"k8s.v1.cni.cncf.io/policy-for": networks}
+    result = last(BLUE, policy)
+    assert (result.objects, result.errors) == ([policy], ())
+    assert ["DeviceClass multus.apps.blue" in each.message for each in result.notes] == [True] * notes
+    (config,) = last(BLUE).objects[-1]["spec"]["config"]
+    assert config["opaque"]["parameters"]["reportAs"]["name"] == "apps/blue"

@@ -163,8 +163,8 @@ GENERATED = BLUE | {"metadata": BLUE["metadata"] | {"annotations": {"sriovnetwor
         ({"configmaps": [manifest("Map", "cluster-autoscaler-status")]}, "Cluster Autoscaler", True, "from zero"),
         ({"deployments": workload("a", "example.com/karpenter/controller:1")}, "Karpenter", True, "static NodePool"),
         ({"nodepools": [manifest("NodePool")]}, "Karpenter", True, "adds no node"),
-        ({"multi_networkpolicies": [manifest("Policy")]}, "multi-networkpolicy", False, "multus.coexist=false"),
-        ({"daemonsets": workload("multi-networkpolicy-ds")}, "multi-networkpolicy", True, "multus.coexist=false"),
+        ({"multi_networkpolicies": [manifest("Policy")]}, "multi-networkpolicy", True, "Dragoman enforces"),
+        ({"daemonsets": workload("multi-networkpolicy-ds")}, "multi-networkpolicy", True, "Dragoman enforces"),
         (
             {"mutatingwebhookconfigurations": webhooks("network-resources-injector-config")},
             "network-resources-injector",
