@@ -25,6 +25,7 @@ from tests.e2e.trial import LIMITS, UPLINK, Output, Trial
 from tests.e2e.workplace import private_host
 from tests.faults.processes import Daemon, ForkServer
 from tests.faults.signals import CONTROLLER_PORT
+from tests.policy.sites import KINDS as POLICY_KINDS
 
 API_BACKEND = "198.51.100.10"
 """What the cluster lists as the API server's endpoint. The agent only looks up the route to it."""
@@ -200,7 +201,10 @@ async def running_node(forks: ForkServer) -> AsyncIterator[Node]:
     """Yield a node with a ready agent and without a NodeConfig, in a network namespace of its own."""
     async with private_host() as link_kind, AsyncExitStack() as stack:
         stack.callback(remove_folder, folder := make_folder())
-        api, nri = ApiServer(extra=[_ENDPOINT_SLICES, _DEFINITIONS, *KINDS]), NriOptions(request_timeout=10.0)
+        api, nri = (
+            ApiServer(extra=[_ENDPOINT_SLICES, _DEFINITIONS, *KINDS, *POLICY_KINDS]),
+            NriOptions(request_timeout=10.0),
+        )
         sandbox = SandboxNode(folder, settings={"limits": LIMITS}, timings=_TIMINGS, nri=nri, api=api)
         node = Node(await stack.enter_async_context(sandbox), link_kind, forks)
         stack.push_async_callback(node.close)

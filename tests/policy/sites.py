@@ -80,6 +80,10 @@ class Site:
         node, arguments = self.trial.node, ["controller", "--listen", "off"]
         self._controller = await spawn(sys.executable, node.settings_file, arguments, node.folder / "control.log", {})
 
+    @property
+    def controller_pid(self):
+        return self._controller.pid
+
     async def stop_controller(self):
         if self._controller and self._controller.returncode is None:
             self._controller.terminate()

@@ -1,0 +1,61 @@
+"""Network policy."""
+
+from tests.faults.fault import fault
+from tests.faults.rows.configuration import applied
+from tests.faults.stand_ins import CLUSTER_WIDE
+from tests.policy.sites import POLICIES
+
+
+def of_controller(reason, *naming):
+    metric = f'dragoman_controller_problems{{reason="{reason}"}}'
+    return fault(reason, naming=naming, metric=metric, instead=CLUSTER_WIDE)
+
+
+def policy(device_class="dummy", **spec):
+    metadata = {"namespace": "default", "name": "db", "annotations": {"dragoman.dev/policy-for-class": device_class}}
+    head = {"apiVersion": "k8s.cni.cncf.io/v1beta1", "kind": "MultiNetworkPolicy"}
+    return head | {"metadata": metadata, "spec": {"podSelector": {}, **spec}}
+
+
+async def start_controller(node):
+    await node.controller().launch()
+    await applied(node, "all")
+
+
+def replace(node, body):
+    node.api.delete(POLICIES, "db", "default")
+    node.api.create(body)
+
+
+@of_controller("PolicyInvalid", "spec.ingress[0].ports[0].port")
+async def a_policy_has_a_mistake(node):
+    await start_controller(node)
+    node.api.create(policy(ingress=[{"ports": [{"port": "80-90"}]}]))
+    yield
+    replace(node, policy(ingress=[{"ports": [{"port": 80, "endPort": 90}]}]))
+
+
+@of_controller("PolicyNetworkUnknown", "did you mean DeviceClass dummy")
+async def a_policy_names_an_unknown_class(node):
+    await start_controller(node)
+    node.api.create(policy("dumy"))
+    yield
+    replace(node, policy())
+
+
+@of_controller("PolicyNotEnforced", "the link plugin policy is off")
+async def a_policy_selects_a_pod_while_the_plugin_is_off(node):
+    await node.restart_healthy(pluginConfigs={"policy": {"enabled": False}})
+    await start_controller(node)
+    await node.running_pod("app", "dummy")
+    node.api.create(policy())
+    yield
+    node.api.delete(POLICIES, "db", "default")
+
+
+@fault("PoliciesUnreadable", naming=["cannot watch MultiNetworkPolicy objects"])
+async def the_agent_may_not_read_policies(node):
+    node.forbid(POLICIES)
+    await node.restart(pluginConfigs={"policy": {"required": True}})
+    yield
+    node.api.faults.clear()
