@@ -71,6 +71,7 @@ REPAIRS = {
     "recreated by another program": lambda limiter, n: limiter.delete(PATH, uid=str(n)),
 }
 CHANGES = {
+    "not needed, and then needed again": lambda limiter, _: (limiter.delete(PATH), limiter.apply(PATH, thing())),
     "back and forth": lambda limiter, n: limiter.update(PATH, thing(n % 2)),
     "own annotation": lambda limiter, n: limiter.update(PATH, thing(annotations={"dragoman.dev/x": str(n % 2)})),
     "applied label": lambda limiter, n: limiter.apply(PATH, thing(labels={"rack": str(n % 2)})),

@@ -65,6 +65,9 @@ class RepairLimiter:
 
     def apply(self, path: str, body: JsonObject) -> JsonObject:
         """Server-side apply."""
+        with self._lock:
+            if (history := self._histories.get(path)) and history.deleted_at is not None:
+                del self._histories[path]  # the controller itself deleted it, and wants it again
         return self._write("apply", path, body, lambda: self._cluster.apply(path, body))
 
     def update(self, path: str, body: JsonObject) -> JsonObject:
