@@ -144,6 +144,7 @@ class LinkPlugin(Descriptor):
     ``type``: letters and digits in camelCase, like any parameter's name.
     ``parameters``: a frozen dataclass with the keys of that object.
     ``all_links``: it also acts on links whose parameters do not name it.
+    ``protective``: no container starts in a pod while a repair of its work fails.
     ``order``: steps run from the lowest order to the highest, then by type, and are undone in reverse.
     ``concurrent``: how many calls for different links may overlap.
     """
@@ -151,6 +152,7 @@ class LinkPlugin(Descriptor):
     type: str
     parameters: Schema = NoSettings
     all_links: bool = False
+    protective: bool = False
     order: int = 0
     concurrent: int = 1
 

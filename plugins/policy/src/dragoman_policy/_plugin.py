@@ -23,6 +23,7 @@ link_plugin = LinkPlugin(
     settings=PolicySettings,
     create=_lazy("_node.plugin:PolicyPlugin"),
     all_links=True,
+    protective=True,
     order=-100,  # first in and last out, so that no other plugin's step sends or receives unfiltered
     concurrent=4,
 )

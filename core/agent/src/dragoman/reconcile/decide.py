@@ -82,6 +82,8 @@ class DeviceState:
     suspect: bool = False
     """Its manager has reported a change, which has to be confirmed."""
     drifted: bool = False
+    unprotected: bool = False
+    """A protective link plugin has work to repair."""
     opened: bool = False
     """It has nothing to attach, and a running pod may have its device nodes open."""
     attachment: AttachmentState | None = None
@@ -253,6 +255,11 @@ RULES: tuple[ClaimRule | DeviceRule, ...] = (
         "the guard of a device that is in no pod may be open, unless it is a redundant port",
         lambda _, d: d.attachable and d.attachment is None and not d.covered and d.guard_open is not False,
     ),
+    DeviceRule(
+        Action.CLOSE_GUARD,
+        "the repair of a protective link plugin's work has failed",
+        lambda _, d: d.unprotected and d.guard_open is not False,
+    ),
     ClaimRule(
         Action.WRITE_FILES,
         "the files of a prepared claim may be out of date",
@@ -263,7 +270,7 @@ RULES: tuple[ClaimRule | DeviceRule, ...] = (
         "the link is in the right pod, or is a redundant port of one that works there, and the files are written",
         lambda c, d: (
             (d.covered or (d.presence is Presence.PRESENT and not d.misplaced))
-            and not d.guard_open
+            and not (d.guard_open or d.unprotected)
             and c.files_written
             and c.prepared
         ),

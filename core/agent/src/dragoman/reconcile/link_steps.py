@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
 
@@ -136,6 +136,12 @@ async def verify(context: EngineContext, row: AllocationRow) -> dict[str, str]:
             with suppress(DragomanError):  # logged by the call; it must not stop the manager's repair
                 (found[plugin.type],) = await differences(context, plugin, [(row, attachment)])
     return {type_: difference for type_, difference in found.items() if difference}
+
+
+def is_unprotected(context: EngineContext, drift: Mapping[str, str]) -> bool:
+    """Return whether a protective plugin's work is broken. One that is installed later holds back no running pod."""
+    loaded = context.hooks.link_plugins.loaded() if drift else {}
+    return any(each.protective and drift.get(type_, NOT_APPLIED) != NOT_APPLIED for type_, each in loaded.items())
 
 
 async def repair(context: EngineContext, row: AllocationRow, types: Collection[str]) -> None:

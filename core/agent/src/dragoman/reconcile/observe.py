@@ -12,6 +12,7 @@ from dragoman.model.allocations.records import AllocationKey, AllocationRow, Att
 from dragoman.model.allocations.states import AttachmentState
 from dragoman.model.claims.claim import Claim
 from dragoman.model.claims.sandboxes import Sandbox
+from dragoman.reconcile import link_steps
 from dragoman.reconcile.context import EngineContext
 from dragoman.reconcile.decide import ClaimState, DeviceState, Goal, Presence
 from dragoman_hookspecs import DeviceError, Netns
@@ -199,6 +200,7 @@ class Observer:
             missing=bool(row.failure) or cached.missing,
             suspect=cached.suspect,
             drifted=bool(cached.drift or cached.link_drift),
+            unprotected=link_steps.is_unprotected(self._context, cached.link_drift),
             opened=row.nodes_only and used,
             covered=self._context.ledger.attached(row.key) is None and self._context.cover(row) is not None,
             guard_open=cached.guard_open,

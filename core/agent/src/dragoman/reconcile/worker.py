@@ -156,7 +156,7 @@ class Worker:
                 await self._repair(row)
             case Action.OPEN_GUARD, _:
                 await self._open_guard(key, context.ledger.attached(key) or context.cover(row))
-            case Action.CLOSE_GUARD, None:
+            case Action.CLOSE_GUARD, _:
                 await (context.cdi.close_guard(key) if row.target else context.cdi.remove_device(key))
                 observer.record_guard(key, is_open=False)
 
