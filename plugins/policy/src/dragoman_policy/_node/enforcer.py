@@ -5,7 +5,7 @@ from __future__ import annotations
 import contextlib
 import threading
 import time
-from collections.abc import Callable, Collection, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Final
 
@@ -18,33 +18,29 @@ from dragoman_policy._node.nftables import Nftables
 from dragoman_policy._node.notes import Note, Notes
 from dragoman_policy._node.peers import Peers
 from dragoman_policy._node.policies import REFUSALS, Policies
+from dragoman_policy._node.rollout import GRACE_SECONDS, Rollout
 from dragoman_policy._node.ruleset import Ruleset, compile_ruleset
 from dragoman_policy._pods import PodInfo, read_pod
 from dragoman_policy._policy import Policy
 from dragoman_policy._settings import PolicySettings
 
-GRACE_SECONDS: Final = 10.0
-"""How long new rules wait for their peers. Then they apply without them, or an outage could keep a pod open."""
 _BATCH_SECONDS: Final = 0.02
 _HOUSEKEEPING_SECONDS: Final = 5.0
 
 
 @dataclass(slots=True, kw_only=True)
 class _Link:
-    """All fields are guarded by the filter's lock."""
+    """Fields change under the filter's lock. ``unknown`` has the wanted queries without an answer, and since when."""
 
     attachment: Attachment
     filter: LinkFilter
     note: Note
     compiled_for: object = None
     wanted: Ruleset = field(default_factory=Ruleset)
-    applied: Ruleset | None = None
-    incomplete_since: float | None = None
+    rollout: Rollout = field(default_factory=Rollout)
+    queries: frozenset[str] = frozenset()
+    unknown: Mapping[str, float] = field(default_factory=dict)
     error: str = ""
-
-    @property
-    def queries(self) -> set[str]:
-        return self.wanted.peers.keys() | (self.applied.peers.keys() if self.applied else ())
 
 
 def networks_of_record(record: Record) -> frozenset[str]:
@@ -112,7 +108,7 @@ class Enforcer:
             return ""
         with link.filter.lock, contextlib.suppress(FileNotFoundError):
             try:
-                if link.applied:
+                if link.compiled_for:
                     link.filter.read(attachment.netns)
             except DeviceError as error:
                 return str(error)
@@ -177,39 +173,46 @@ class Enforcer:
         if (policies := self.policies.of(attachment.pod.namespace)) is None:
             return  # the table stays as the previous agent left it
         pod = self._pod(attachment) or link.note.pod if policies else None
-        queries = link.queries
+        self._compile(link, policies, pod)
         try:
-            self._compile(link, policies, pod)
-            installed = link.filter.read(attachment.netns)
-            unknown = [each for each in link.wanted.peers if self._peers.get(each) is None]
-            is_complete = not unknown and (pod is not None or not policies)
-            link.incomplete_since = None if is_complete else link.incomplete_since or time.monotonic()
-            # Rules without their peers or port names would drop packets that both the old and the new policy allow.
-            is_ready = (pod is not None or not policies) and installed.members.keys() >= set(unknown)
-            remaining = (link.incomplete_since or 0) + GRACE_SECONDS - time.monotonic()
-            if in_use and not is_ready and not link.filter.damage and remaining > 0:
-                self._updates.add(attachment.id, after=remaining)
-            else:
-                link.applied = link.wanted
-            if link.applied:
-                if not link.applied.chains:
-                    self._store(link, Note(pod=pod))
-                link.filter.write(attachment.netns, link.applied, self._peers.get, in_use=in_use)
+            self._apply(link, pod, in_use=in_use)
         except DeviceError as error:
             link.error = str(error)
             raise
         finally:
-            if link.queries != queries:
+            if (queries := link.rollout.queries) != link.queries:
+                link.queries = queries
                 self._chores.add(self._follow_peers, after=_BATCH_SECONDS)
+                self._updates.add(attachment.id, after=_BATCH_SECONDS)  # for an answer that has just arrived
         link.error = ""
         self._store(link, Note(pod=pod, has_rules=link.filter.has_rules))
 
     def _compile(self, link: _Link, policies: Collection[Policy], pod: PodInfo | None) -> None:
         attachment, known = link.attachment, link.attachment.pod
+        has_pod = not policies or (pod is not None and self._pods.synced)
         pod = pod or PodInfo(namespace=known.namespace, name=known.name, uid=known.uid, labels=known.labels)
         selected = selecting(policies, pod, networks_of_record(attachment.record))
-        if (inputs := (selected, pod.ports, attachment.interface)) != link.compiled_for:
+        if (inputs := (selected, pod.ports, attachment.interface, has_pod)) != link.compiled_for:
             link.wanted, link.compiled_for = compile_ruleset(attachment.interface, grants_of(selected, pod)), inputs
+            link.rollout.propose(link.wanted, time.monotonic(), has_pod=has_pod)
+
+    def _apply(self, link: _Link, pod: PodInfo | None, *, in_use: bool) -> None:
+        attachment, rollout, now = link.attachment, link.rollout, time.monotonic()
+        installed = link.filter.read(attachment.netns)
+        # Read once: the controller deletes an answer as soon as an edit has replaced its query.
+        answers = {each: found for each in rollout.queries if (found := self._peers.get(each)) is not None}
+        link.unknown = {each: link.unknown.get(each, now) for each in link.wanted.peers if each not in answers}
+        at_once = not in_use or installed.rules == link.wanted.comments
+        if rollout.applied is None and not at_once:
+            at_once = bool(link.filter.damage)
+            if installed.rules and not (at_once or self.policies.is_live):
+                return  # the previous agent may have known a newer list than it has stored
+        if delay := rollout.advance(answers.keys() | installed.members.keys(), now, at_once=at_once):
+            self._updates.add(attachment.id, after=delay)
+        if rollout.applied:
+            if not rollout.applied.chains:
+                self._store(link, Note(pod=pod))
+            link.filter.write(attachment.netns, rollout.applied, answers.get, in_use=in_use)
 
     def _pod(self, attachment: Attachment) -> PodInfo | None:
         if self._is_first(self._pods):
@@ -249,16 +252,14 @@ class Enforcer:
     def _keep_house(self) -> None:
         """The first list causes no event for a policy that is gone, and none at all if it is empty."""
         self._chores.add(self._keep_house, after=_HOUSEKEEPING_SECONDS if self.policies.is_current else 0.25)
-        if self.policies.is_current and self._is_first("list"):
+        if self.policies.is_current and self._is_first(("list", self.policies.is_live)):
             self._policies_changed(None)
         self._context.report_problems(list(filter(None, (self.policies.problem(), *self._problems()))))
 
     def _problems(self) -> Iterator[Problem]:
         overdue = time.monotonic() - GRACE_SECONDS
-        links = [link for link in self._all() if link.incomplete_since and link.incomplete_since < overdue]
-        if pods := sorted(
-            {f"{each.attachment.pod.namespace}/{each.attachment.pod.name}" for each in links if each.wanted.peers}
-        ):
+        links = [link for link in self._all() if any(since < overdue for since in link.unknown.values())]
+        if pods := sorted({f"{each.attachment.pod.namespace}/{each.attachment.pod.name}" for each in links}):
             more = f" and {len(pods) - 1} more" if len(pods) > 1 else ""
             yield Problem(
                 reason="PolicyPeersUnknown",

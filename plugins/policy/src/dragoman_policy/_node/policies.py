@@ -70,6 +70,11 @@ class Policies:
         """Whether the API server has answered since the start."""
         return self._informer.synced or self._informer.refusal is not None
 
+    @property
+    def is_live(self) -> bool:
+        """Whether the list is from the API server, and not from disk."""
+        return self._informer.synced or not self._is_served
+
     def start(self) -> None:
         """Watch in the background."""
         self._fresh_by = time.monotonic() + _FRESH_SECONDS

@@ -1,0 +1,49 @@
+"""Decides when new rules replace those of a running pod. Pure."""
+
+from __future__ import annotations
+
+from collections.abc import Container
+from typing import Final, NamedTuple
+
+from dragoman_policy._node.ruleset import Ruleset
+
+GRACE_SECONDS: Final = 10.0
+"""How long new rules wait for their peers. Then they apply without them, or an outage could keep a pod open."""
+
+
+class _Revision(NamedTuple):
+    ruleset: Ruleset
+    has_pod: bool
+    deadline: float
+
+
+class Rollout:
+    """Rules without their peers or port names would drop packets that both the old and the new policy allow.
+
+    So each revision waits for those, and the newest complete one applies. Under constant edits the very newest may
+    never be complete. ``applied`` is None until one has applied.
+    """
+
+    def __init__(self) -> None:
+        self.applied: Ruleset | None = None
+        self._waiting: list[_Revision] = []
+
+    @property
+    def queries(self) -> frozenset[str]:
+        """Those of the applied and the waiting rules."""
+        rulesets = filter(None, (self.applied, *(each.ruleset for each in self._waiting)))
+        return frozenset(query for each in rulesets for query in each.peers)
+
+    def propose(self, ruleset: Ruleset, now: float, *, has_pod: bool) -> None:
+        """Add a revision. ``has_pod``: it was compiled for the pod as the API server shows it."""
+        self._waiting.append(_Revision(ruleset, has_pod, now + GRACE_SECONDS))
+
+    def advance(self, known: Container[str], now: float, *, at_once: bool = False) -> float | None:
+        """Update ``applied``, given the queries whose members are known. Return the seconds until the next deadline."""
+        for index, revision in reversed(list(enumerate(self._waiting))):
+            if revision.has_pod and all(each in known for each in revision.ruleset.peers):
+                self.applied, self._waiting = revision.ruleset, self._waiting[index + 1 :]
+                break
+        if self._waiting and (at_once or self._waiting[0].deadline <= now):
+            self.applied, self._waiting = self._waiting[-1].ruleset, []
+        return self._waiting[0].deadline - now if self._waiting else None
