@@ -29,6 +29,13 @@ class Outcome(NamedTuple):
     answered: bool
 
 
+class Vrf(NamedTuple):
+    """Stands for a namespace in which sockets are bound to a VRF."""
+
+    namespace: Path
+    name: str
+
+
 OPEN, CLOSED = Outcome(arrived=True, answered=True), Outcome(arrived=False, answered=False)
 
 
@@ -48,8 +55,10 @@ def family_of(address):
 
 
 def open_socket(namespace, address, type_=socket.SOCK_DGRAM, port=0, protocol=0):
+    namespace, device = namespace if isinstance(namespace, Vrf) else (namespace, "")
     with inside(namespace):
         made = socket.socket(family_of(address), type_ | socket.SOCK_NONBLOCK, protocol)
+    made.setsockopt(socket.SOL_SOCKET, socket.SO_BINDTODEVICE, device.encode())
     made.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, bool(port))
     made.bind((address, port))
     return made

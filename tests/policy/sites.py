@@ -205,7 +205,7 @@ class Site:
         return {key: float(value) for key, value in re.findall(pattern, await self.trial.agent.ask("metrics"))}
 
     async def problems(self):
-        return {each["reason"] for each in (await self.trial.agent.ask("status"))["problems"]}
+        return {each["reason"] for each in (await self.trial.agent.ask("overview"))["problems"]}
 
 
 def _key(body):
@@ -213,7 +213,7 @@ def _key(body):
 
 
 @contextlib.asynccontextmanager
-async def make_site(*, kinds=KINDS, **settings):
+async def make_site(*, kinds=KINDS, blocked=(), **settings):
     """Neither the agent nor the controller is started. ``settings`` are the link plugin's."""
     async with workplace() as make:
         kernel.create_uplinks([_UPLINKS[WAN]])
@@ -222,7 +222,9 @@ async def make_site(*, kinds=KINDS, **settings):
         trial = await make(api=ApiServer(extra=kinds), deviceManagerConfigs=managers, logging={"level": "info"})
         with netns.pod() as outside:
             site = Site(trial, outside.netns.path)
-            trial.configure(pluginConfigs={"policy": {"nft": str(site.program), **settings}})
+            trial.configure(
+                blockedPlugins=list(blocked), pluginConfigs={"policy": {"nft": str(site.program), **settings}}
+            )
             for network, uplink in _UPLINKS.items():
                 name, selector = network.partition("/")[2], f'device.attributes["{DRIVER}"].parentIfName == "{uplink}"'
                 trial.apply(objects.device_class(name, selector, {"reportAs": {"name": network}}))

@@ -27,7 +27,10 @@ from dragoman_testkit.crashes import crash_after
 from dragoman_testkit.netns import Pod
 
 _STEPS = {"before_attach", "after_attach"}
-_OTHER_HOOKS = {"check_link", "plan_link", "before_detach", "after_detach", "verify_links", "sweep_links"}
+_OTHER_HOOKS = {
+    *("check_link", "admit_device", "plan_link"),
+    *("before_detach", "after_detach", "verify_links", "sweep_links"),
+}
 _COMMON_HOOKS = {"start", "stop", "apply_settings", "register_commands"}
 _MAX_PLAN_BYTES = 1024
 _RTM_GETQDISC = 38
