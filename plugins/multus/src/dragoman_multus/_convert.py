@@ -106,10 +106,12 @@ class _Converter:
             networks = _quota_check.by_resource(self._networks.values())
             lost = _quota_check.lost_limits(_quota(body, self._options.namespace), self._quotas, networks)
             return partial(_add_replacements, lost) if lost else None
+        return self._policy_step(body) if kind == NETWORK_POLICY else self._workload_step(body)
+
+    def _workload_step(self, body: JsonObject) -> _Step | None:
         if reason := _why_unconvertible(body):
             return partial(_refuse, reason)
-        other = self._workloads.convert if _workloads.mentions_multus(body) else None
-        return self._policy_step(body) if kind == NETWORK_POLICY else other
+        return self._workloads.convert if _workloads.mentions_multus(body) else None
 
     def _policy_step(self, body: JsonObject) -> _Step | None:
         named = [each for each in _policy_networks(body, self._options.namespace) if each in self._networks]

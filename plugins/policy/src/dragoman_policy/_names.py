@@ -28,8 +28,8 @@ def networks_of(device_class: str, report_as: str) -> frozenset[str]:
     return frozenset({class_network(device_class), *([report_as] if "/" in report_as else ())})
 
 
-def shortest(networks: frozenset[str]) -> str:
-    """Return the one of a link's names that its users know: the definition's, or else the class's."""
+def display_name(networks: frozenset[str]) -> str:
+    """Return the name of a link's network to show: the definition's, or else the class's."""
     return min(networks, key=lambda each: "/" not in each).removeprefix(_CLASS)
 
 

@@ -97,9 +97,13 @@ class Topology:
             yield from (each for each in self._endpoints[key] if each.answers(query))
 
     def holders(self, address: str, networks: frozenset[str] | None) -> list[Endpoint]:
-        """Return who has an address on these networks, or any. A claim beats Multus's annotation, which pods forge."""
+        """Return who has an address on these networks, or on any if they are None.
+
+        A pod can forge Multus's annotation, so a claim takes precedence over that.
+        """
         found = (each for key in self._having.union([("address", address)]) for each in self._endpoints[key])
-        holders = [each for each in found if address in each.addresses and each.networks & (networks or each.networks)]
+        on_networks = (each for each in found if networks is None or each.networks & networks)
+        holders = [each for each in on_networks if address in each.addresses]
         return [each for each in holders if each.device] or holders
 
     def members(self, query: PodQuery) -> set[Member]:

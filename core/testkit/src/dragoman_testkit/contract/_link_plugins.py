@@ -28,8 +28,13 @@ from dragoman_testkit.netns import Pod
 
 _STEPS = {"before_attach", "after_attach"}
 _OTHER_HOOKS = {
-    *("check_link", "admit_device", "plan_link"),
-    *("before_detach", "after_detach", "verify_links", "sweep_links"),
+    "check_link",
+    "admit_device",
+    "plan_link",
+    "before_detach",
+    "after_detach",
+    "verify_links",
+    "sweep_links",
 }
 _COMMON_HOOKS = {"start", "stop", "apply_settings", "register_commands"}
 _MAX_PLAN_BYTES = 1024

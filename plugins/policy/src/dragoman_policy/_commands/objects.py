@@ -125,15 +125,16 @@ def for_bundle(cluster: Cluster, driver: str) -> list[JsonObject]:
     pods = [each for each in _list(cluster, "Pod") if _pods.read_pod(each)]
     claims = [each for each in _list(cluster, "ResourceClaim") if read_devices(each, driver)]
     return [
-        *(_only(each) | _policy.trimmed(each) for each in policies),
-        *(_only(each, "spec") for each in _list(cluster, "PeerSet")),
-        *(_only(each) for each in _list(cluster, "Namespace")),
-        *(_only(each) | _pods.trimmed(each) for each in pods),
-        *(_only(each, "spec", "status") for each in claims),
+        *(_header(each) | _policy.trimmed(each) for each in policies),
+        *(_header(each, "spec") for each in _list(cluster, "PeerSet")),
+        *(_header(each) for each in _list(cluster, "Namespace")),
+        *(_header(each) | _pods.trimmed(each) for each in pods),
+        *(_header(each, "spec", "status") for each in claims),
     ]
 
 
-def _only(body: JsonObject, *keys: str) -> JsonObject:
+def _header(body: JsonObject, *keys: str) -> JsonObject:
+    """Return what identifies an object, its labels, and these top-level keys."""
     metadata = {key: value for key, value in body["metadata"].items() if key in ("namespace", "name", "uid", "labels")}
     return {key: body.get(key) for key in ("apiVersion", "kind", *keys)} | {"metadata": metadata}
 

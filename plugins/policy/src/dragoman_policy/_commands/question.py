@@ -17,7 +17,7 @@ from dragoman_kit.commands import manifests
 from dragoman_policy import _spec
 from dragoman_policy._commands.objects import Objects, from_cluster, from_files
 from dragoman_policy._commands.verdicts import ICMP, End, Flow, Verdict, decide
-from dragoman_policy._names import class_network, shortest
+from dragoman_policy._names import class_network, display_name
 from dragoman_policy._peers import canonical
 from dragoman_policy._topology import Endpoint
 
@@ -122,7 +122,7 @@ def _ends(objects: Objects, target: _Target, home: str, networks: frozenset[str]
     if not endpoints:
         raise DragomanError(f"pod {key} {objects.pods[key]}")
     if not (chosen := [each for each in endpoints if networks is None or each.networks & networks]):
-        names = sorted({shortest(each.networks) for each in endpoints})
+        names = sorted({display_name(each.networks) for each in endpoints})
         raise DragomanError(f"pod {key} is not on that network, but on {', '.join(names)}")
     return [End(address, each) for each in sorted(chosen, key=_order) for address in each.addresses or [""]]
 

@@ -10,7 +10,7 @@ from dragoman_hookspecs import JsonObject
 from dragoman_kit.commands.terminal import printable, table
 from dragoman_kit.documents import to_yaml
 from dragoman_policy._commands.verdicts import End, Flow, Side, Verdict
-from dragoman_policy._names import shortest
+from dragoman_policy._names import display_name
 from dragoman_policy._policy import Direction
 
 _ALLOWED, _DENIED, _UNDECIDED = 0, 3, 4
@@ -55,8 +55,8 @@ def _row(verdict: Verdict) -> list[object]:
 
 def _network(flow: Flow) -> str:
     if shared := flow.source.shared_networks(flow.destination):
-        return shortest(shared)
-    return " to ".join(shortest(each.endpoint.networks) for each in flow[:2] if each.endpoint)
+        return display_name(shared)
+    return " to ".join(display_name(each.endpoint.networks) for each in flow[:2] if each.endpoint)
 
 
 def _cell(end: End, side: Side, direction: Direction) -> str:
@@ -103,7 +103,7 @@ def _end(end: End) -> JsonObject:
         "namespace": link and link.pod.namespace,
         "pod": link and link.pod.name,
         "interface": (link and link.interface) or None,
-        "network": link and shortest(link.networks),
+        "network": link and display_name(link.networks),
     }
 
 
