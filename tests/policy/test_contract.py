@@ -30,6 +30,19 @@ class OnePolicy:
 class TestPolicy(LinkPluginContract):
     descriptor = link_plugin
 
+    @pytest.fixture(autouse=True)
+    def _one_agent_at_a_time(self):
+        """The threads of a killed agent end. Here they would repair what the next one removes. Stop stores nothing."""
+        created = []
+
+        def create(context, settings):
+            if created:
+                created.pop().stop()
+            created.append(link_plugin.create(context, settings))
+            return created[-1]
+
+        self.descriptor = replace(link_plugin, create=create)
+
     def context(self, folder):
         return replace(super().context(folder), cluster=OnePolicy())
 

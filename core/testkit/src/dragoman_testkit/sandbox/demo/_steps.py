@@ -159,8 +159,8 @@ async def end(scene: Scene) -> None:
     scene.show_host()
     story.check("no network namespace", list(node.netns_dir.iterdir()), [])
     story.check("no row in the ledger", await node.agent.ask("allocations"), [])
-    # The files directly in the state folder are the agent's own, such as its last good settings.
-    files = [path.name for path in (*node.cdi_dir.rglob("*.json"), *node.state_dir.glob("*/**/*.json"))]
+    # The files at the top of the agent's or a plugin's folder belong to no pod, such as the last list of policies.
+    files = [path.name for path in (*node.cdi_dir.rglob("*.json"), *node.state_dir.glob("plugins/*/*/**/*.json"))]
     story.check("no CDI spec, guard or metadata file", files, [])
     story.check("no claim in the API server", node.api.list("resourceclaims"), [])
     story.check("the agent exits with code 0", await node.agent.terminate(), 0)
