@@ -68,8 +68,7 @@ async def test_a_pod_whose_rules_cannot_be_loaded_gets_no_link_and_no_container(
     site.put(DENY_ALL)
     site.wrap_nft("echo 'Error: No buffer space available' >&2; exit 1;")
     site.create(db := pod("db", DB))
-    await site.trial.until(lambda: "No buffer space" in str(site.trial.events("db")), "the pod says why")
-    assert (site.trial.phase("db"), site.trial.pod_links("db")) == ("Pending", {})
+    await site.held_back("db", "No buffer space")
     site.wrap_nft()
     await site.running(db)
 
@@ -246,8 +245,7 @@ async def test_with_refuse_a_selected_pod_that_could_remove_its_rules_does_not_s
     site.create(refused := pod("refused", OTHER, "db"), **admin)
     await site.start(pod("unselected", WEB), **admin)
     await site.start(pod("ordinary", 40, "db"))
-    await site.trial.until(lambda: "has NET_ADMIN" in str(site.trial.events("refused")), "the pod says why", 10)
-    assert (site.trial.phase("refused"), site.trial.pod_links("refused")) == ("Pending", {})
+    await site.held_back("refused", "has NET_ADMIN")
     await site.expect(allowed=flows(OUTSIDE, DB, 5432), forbidden=flows(OUTSIDE, DB, 80), now=True)
 
     site.label(refused, {"app": "other"})

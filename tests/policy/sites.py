@@ -16,7 +16,7 @@ from dragoman_testkit.sandbox.apiserver import ApiServer, StatusError
 from dragoman_testkit.sandbox.apiserver.resources import Resource
 from dragoman_testkit.sandbox.node import DRIVER
 from tests.e2e import objects
-from tests.e2e.trial import UPLINK
+from tests.e2e.trial import UPLINK, eventually
 from tests.e2e.workplace import workplace
 from tests.policy import packets
 from tests.policy.reference import POLICY_FOR, Cluster, Flow, Pod
@@ -145,6 +145,18 @@ class Site:
             return {self.api.get("pods", each.name, each.namespace).get("status", {}).get("phase") for each in pods}
 
         await self.trial.until(lambda: phases() == {"Running"}, "the pods run")
+
+    async def held_back(self, name, reason):
+        """Check that a pod waits without a link. Its event can come before the runtime has returned its sandbox."""
+
+        def has_sandbox():
+            with contextlib.suppress(LookupError):
+                return bool(self.trial.node.pods.sandbox(name))
+            return False
+
+        await self.trial.until(lambda: reason in str(self.trial.events(name)), "the pod says why")
+        await eventually(has_sandbox, "the pod has a sandbox")
+        assert (self.trial.phase(name), self.trial.pod_links(name)) == ("Pending", {})
 
     async def delete(self, *pods):
         for each in pods:
