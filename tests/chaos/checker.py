@@ -9,11 +9,11 @@ import sqlite3
 import threading
 import time
 from collections import Counter
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from tests.chaos import kernel, rules
+from tests.chaos import kernel, rules, traffic
 from tests.chaos.history import UNRECORDED, Lenders, StableLinks
 from tests.chaos.loop import Loop
 from tests.chaos.rules import Finding
@@ -35,9 +35,12 @@ log = logging.getLogger("chaos")
 
 
 class Checker:
-    """A context manager that checks continuously. ``readings`` counts how often each node was read."""
+    """A context manager that checks continuously. ``readings`` counts how often each node was read.
 
-    def __init__(self, cluster: Cluster) -> None:
+    ``with_flows`` needs ``traffic.prepare``.
+    """
+
+    def __init__(self, cluster: Cluster, *, with_flows: bool = False) -> None:
         self.readings: Counter[str] = Counter()
         self.state_lost: dict[str, float] = {}
         """When each node last lost its state folder, or got an old copy."""
@@ -49,6 +52,9 @@ class Checker:
         self._last_run: dict[str, float] = {}
         self._offsets: Counter[str] = Counter()
         self._lenders = Lenders()
+        self._with_flows = with_flows
+        self._verdicts = traffic.Verdicts()
+        self._unprobed: dict[str, kernel.Reading] = {}
         self._stack = contextlib.ExitStack()
 
     def __enter__(self) -> Checker:
@@ -56,6 +62,8 @@ class Checker:
         api = self._stack.enter_context(self._connection())
         self._stack.enter_context(Loop(lambda: self._check_api(api), 2.0))
         self._stack.enter_context(Loop(self._check_kernels, 1.0))
+        if self._with_flows:
+            self._stack.enter_context(Loop(self._check_flows, 0.2))
         return self
 
     def __exit__(self, *_: object) -> None:
@@ -80,7 +88,11 @@ class Checker:
             for name in (pod["metadata"]["name"] for pod in (*pods, *api.within(STATEFUL).list("Pod"))):
                 if self._last_run.get(name, 0) < since:
                     yield f"pod {name} does not run"
-            yield from rules.wrong_status(self._read_all(), pods, claims)
+            readings = self._read_all()
+            yield from rules.wrong_status(readings, pods, claims)
+            for reading in readings if self._with_flows else ():
+                if self._verdicts.isolated.isdisjoint(traffic.targets(reading)):
+                    yield f"no pod of {reading.node} follows the network policy"
             publishing = {
                 each["spec"].get("nodeName") for each in api.list("ResourceSlice") if each["spec"].get("devices")
             }
@@ -130,12 +142,21 @@ class Checker:
             self._report(rules.without_device(reading, self._grants))
             self._report(self._lenders.see(reading, now, self.state_lost.get(reading.node, -math.inf)))
             self._report(self._stable.see(reading))
+            if reading.has_old_agent:
+                self._verdicts.old_boots.add(reading.boot)
+            self._unprobed[reading.node] = reading
         first = rules.holdings(readings)
         if any(len(holders) > 1 for holders in first.values()):
             outdated = [node for node, at in self.state_lost.copy().items() if now - at < UNRECORDED]
             second = rules.holdings(self._read_all())
             self._report(rules.held_twice(first, second, outdated))
         self._check_starts()
+
+    def _check_flows(self) -> None:
+        for node in self._cluster.nodes:
+            if reading := self._unprobed.pop(node.name, None):
+                # A list, so that no probe waits while the lock is held.
+                self._report(list(traffic.probe(self._cluster, node, reading, self._verdicts)))
 
     def _check_api(self, api: Api) -> None:
         with contextlib.suppress(OSError, AssertionError):  # an API server that starts refuses requests, too
@@ -161,7 +182,7 @@ class Checker:
                 found.append(kernel.read(node.name, node.spaces.pid))
         return found
 
-    def _report(self, findings: Iterator[Finding]) -> None:
+    def _report(self, findings: Iterable[Finding]) -> None:
         with self._lock:
             for finding in findings:
                 if finding not in self._findings:

@@ -42,6 +42,7 @@ def of_a_run() -> dict[str, Any]:
     """Return the further values of a chaos run."""
     return {
         "agent.minReadySeconds": 0,
+        "plugins.policy.enforce": True,
         "settings.orphans.graceTime": 10,
         "settings.pluginConfigs.addressController.graceSeconds": GRACE,
     }

@@ -63,6 +63,8 @@ class Reading:
     namespaces: tuple[Namespace, ...] = ()
     nri: frozenset[str] = frozenset()
     agents: int = 1
+    has_old_agent: bool = False
+    """One of the last release, which has no network policy."""
 
 
 def read(node: str, init: int) -> Reading:
@@ -100,6 +102,7 @@ def read(node: str, init: int) -> Reading:
         namespaces=tuple(namespaces),
         nri=_nri_connections(init),
         agents=len(agents),
+        has_old_agent=any(map(_is_old, agents)),
     )
 
 
@@ -123,6 +126,13 @@ def files(root: Path) -> list[str]:
     specs = [f"CDI spec {path.name}" for path in (root / CDI).iterdir()]
     metadata = [f"metadata {path.name}" for path in (root / STATE).glob("plugins/metadata/claims/*")]
     return [*specs, *metadata, *_ledger_rows(root / STATE)]
+
+
+def _is_old(agent: Path) -> bool:
+    with contextlib.suppress(OSError):
+        packages = {path.name for path in agent.glob("root/opt/dragoman/lib/*/site-packages/dragoman*")}
+        return bool(packages) and "dragoman_policy" not in packages
+    return False
 
 
 def _ledger_rows(state: Path) -> list[str]:

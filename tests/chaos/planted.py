@@ -47,6 +47,14 @@ BUGS = {
         "left behind",
         faults=0,
     ),
+    "no-drop": Bug(
+        "plugins/policy/src/dragoman_policy",
+        "_node/ruleset.py",
+        '{"drop": None}',
+        '{"accept": None}',
+        "forbidden flow passed",
+        faults=0,
+    ),
 }
 
 

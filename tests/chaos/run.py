@@ -11,8 +11,8 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
 
-from tests.chaos import installation, kernel, planted
-from tests.chaos.checker import TIMEOUT, Checker
+from tests.chaos import installation, kernel, planted, traffic
+from tests.chaos.checker import NAMESPACE, TIMEOUT, Checker
 from tests.chaos.injector import Injector
 from tests.chaos.loop import Loop
 from tests.chaos.rules import Finding
@@ -61,6 +61,7 @@ def run(
             with Injector(cluster, values) as injector, Loop(lambda: _link_pod_logs(cluster), 2.0):
                 outcome.begun, outcome.done = injector.begun, injector.done
                 log.info("installing the chart")
+                traffic.prepare(cluster, NAMESPACE)
                 cluster.install(values, "--wait", f"--timeout={TIMEOUT}s")
                 _exercise(cluster, injector, outcome, seed, faults, keep_going)
         except Exception as error:
@@ -78,7 +79,7 @@ def _exercise(
     cluster: Cluster, injector: Injector, outcome: Outcome, seed: int, faults: Sequence[Fault], keep_going: bool
 ) -> None:
     with (
-        Checker(cluster) as checker,
+        Checker(cluster, with_flows=True) as checker,
         Workload(cluster, shapes=ON_NETWORKS, seed=seed, pace=3.0, abandon=0.2) as load,
         Stateful(cluster) as stateful,
     ):

@@ -15,7 +15,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
-from tests.chaos import kernel, rules
+from tests.chaos import kernel, rules, traffic
 from tests.chaos.checker import NAMESPACE, TIMEOUT
 from tests.chaos.loop import Loop
 from tests.cluster import objects
@@ -277,7 +277,10 @@ def _pod(slot: Slot) -> Object:
     }
     volume = {"name": "record", "hostPath": {"path": kernel.STARTS, "type": "DirectoryOrCreate"}}
     selector = {"kubernetes.io/hostname": slot.node}
-    return objects.pod(slot.pod, *claims, containers=[container], volumes=[volume], nodeSelector=selector)
+    labels = traffic.SELECTED if slot.shape.resident else {}
+    return objects.pod(
+        slot.pod, *claims, containers=[container], labels=labels, volumes=[volume], nodeSelector=selector
+    )
 
 
 def _has_started(pod: Object) -> bool:

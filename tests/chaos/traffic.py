@@ -1,0 +1,92 @@
+"""One forbidden and one allowed flow, from the switch to the pod that stays on each node."""
+
+from __future__ import annotations
+
+import contextlib
+from collections import Counter
+from collections.abc import Iterator
+from typing import TYPE_CHECKING, NamedTuple
+
+from tests.chaos import kernel
+from tests.chaos.rules import OLD_RELEASE, Finding
+from tests.cluster import flows
+from tests.cluster.node import UPLINKS
+
+if TYPE_CHECKING:
+    from tests.cluster.cluster import Cluster
+    from tests.cluster.node import Node
+
+SELECTED = {"chaos.dragoman.dev/selected": "true"}
+"""The labels of the pods that the policy isolates."""
+_SWITCH, _LINK = "198.18.0.254", "net1"
+"""An address in the pods' subnet that no pool has, and their link on that wire."""
+_ATTEMPTS = 3
+"""Probes in a row that an allowed flow must lose: one may meet a reboot, or an old neighbour entry."""
+
+
+class Target(NamedTuple):
+    """A selected pod's link, in one sandbox."""
+
+    node: str
+    boot: int
+    inode: int
+    pod: str
+    address: str
+
+
+class Verdicts:
+    """Judges the probes. ``isolated``: the targets that have been seen to follow the policy."""
+
+    def __init__(self) -> None:
+        self.isolated: set[Target] = set()
+        self.old_boots: set[int] = set()
+        """The boots in which an agent of the last release has run."""
+        self._lost: Counter[Target] = Counter()
+
+    def see(self, target: Target, *, forbidden: bool, allowed: bool) -> Iterator[Finding]:
+        """Take whether each flow has passed."""
+        where = f"{target.pod} at {target.address}"
+        if forbidden:
+            is_excused = target.boot in self.old_boots and target not in self.isolated
+            yield Finding("forbidden flow passed", where, OLD_RELEASE if is_excused else "")
+        elif allowed:
+            self.isolated.add(target)
+        self._lost[target] = 0 if allowed else self._lost[target] + 1
+        if self._lost[target] == _ATTEMPTS:
+            yield Finding("allowed flow dropped", where)
+
+
+def prepare(cluster: Cluster, namespace: str) -> None:
+    """Create the policy and the switch's address, before any agent or pod exists."""
+    flows.install_crd(cluster.control_plane)
+    cluster.api.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": namespace}})
+    peers = [{"ipBlock": {"cidr": f"{_SWITCH}/32"}}]
+    cluster.api.within(namespace).create(flows.policy("residents", {flows.FOR_CLASS: "uplink"}, SELECTED, peers))
+    cluster.switch.ip(f"address add {_SWITCH}/24 dev {UPLINKS[0]}")
+
+
+def targets(reading: kernel.Reading) -> list[Target]:
+    """Return the selected pods that run on a node."""
+    return [
+        Target(reading.node, reading.boot, each.inode, each.pod, address)
+        for each in reading.namespaces
+        for link in each.links
+        if "-resident-" in each.pod and link.name == _LINK
+        for address in link.addresses
+    ]
+
+
+def probe(cluster: Cluster, node: Node, reading: kernel.Reading, verdicts: Verdicts) -> Iterator[Finding]:
+    """Try both flows to the targets of a recent reading."""
+    for target in targets(reading):
+        forbidden = flows.passes(cluster.switch, target.address, flows.CLOSED)
+        allowed = flows.passes(cluster.switch, target.address, flows.OPEN, 1.0)
+        if forbidden or not allowed:
+            cluster.switch.ip(f"neighbour flush dev {UPLINKS[0]}")
+            # The pod may have ended since the reading, and another may have its address.
+            still = []
+            with contextlib.suppress(OSError, AssertionError):
+                still = targets(kernel.read(node.name, node.spaces.pid))
+            if target not in still:
+                continue
+        yield from verdicts.see(target, forbidden=forbidden, allowed=allowed)
