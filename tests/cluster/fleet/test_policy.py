@@ -17,6 +17,7 @@ pytestmark = [multus.NEEDS_MUTATING_POLICIES, pytest.mark.extended]
 SWITCH = "198.18.0.1"
 VALUES = {
     "multus.namespaces": ["*"],
+    "multus.rules": {"*": {"parents": ["uplink0"]}},
     "agent.maxSurge": 3,
     "settings.deviceManagerConfigs.macvlan.ifaces": [{"parentIfName": "uplink0", "count": 8}],
     "settings.pools": [{"name": "lan", "filter": {"parentIfNames": ["uplink0"]}}],
