@@ -21,6 +21,7 @@ from dragoman.config.model import Limits
 from dragoman_hookspecs import JsonObject, json_key
 from dragoman_kit.files import write_atomic
 from dragoman_testkit.sandbox.agent_process import AgentProcess
+from dragoman_testkit.sandbox.apiserver import ApiServer
 from dragoman_testkit.sandbox.cdi import Edits, Unresolvable
 from dragoman_testkit.sandbox.kubelet import Timings
 from dragoman_testkit.sandbox.node import DRIVER, SandboxNode
@@ -29,6 +30,7 @@ from dragoman_testkit.sandbox.runtime import NriOptions
 from tests.e2e import objects
 from tests.e2e.trial import Condition, Output, Trial
 from tests.lab import forkserver, hardware
+from tests.policy.sites import KINDS as POLICY_KINDS
 
 TIMEOUT = 120.0
 """Seconds that a test waits for any one state."""
@@ -195,7 +197,8 @@ async def running_lab() -> AsyncIterator[Lab]:
         reconcile=0.5, longest_backoff=2, dial=TIMEOUT, get_info=TIMEOUT, notify=TIMEOUT, call=TIMEOUT, wipe=3600
     )
     nri = NriOptions(request_timeout=TIMEOUT, registration_timeout=TIMEOUT)
-    node = SandboxNode(_FOLDER, settings=_SETTINGS, pauses=Pauses(prepare=2, container=1), timings=timings, nri=nri)
+    pauses, api = Pauses(prepare=2, container=1), ApiServer(extra=POLICY_KINDS)
+    node = SandboxNode(_FOLDER, settings=_SETTINGS, pauses=pauses, timings=timings, nri=nri, api=api)
     node.agent = ForkedAgent(settings=node.settings_file, log=node.agent.log, control=_FOLDER / "run/control.sock")
     node.runtime.confines = True
     async with node:
