@@ -7,6 +7,7 @@ import pytest
 
 from dragoman_addresses import pool_provider
 from dragoman_addresses.pool._reservations import RESERVATIONS
+from dragoman_addresses.pool._whereabouts import IP_POOLS
 from dragoman_addresses.spec import POOLS
 from dragoman_hookspecs import Context, DeviceError, RecoverAddresses, Route
 from dragoman_testkit.contract.addresses import RunningProvider
@@ -112,7 +113,8 @@ def test_an_ordinary_claim_needs_no_request(api, start, network):
     provider = start()
     provider.release(provider.assign())
     api.put(POOLS, address_pool("unrelated", "10.1.0.0/16"))
-    api.wait_for(lambda: api.listed[RESERVATIONS] >= 2)  # A new provider lists these for both kinds of holder.
+    # A new provider looks in the background for what an earlier run left: as two kinds of holder, and in IPPools.
+    api.wait_for(lambda: api.listed[RESERVATIONS] >= 2 and api.listed[IP_POOLS])
     api.requests.clear()
 
     leases = [provider.assign(), provider.assign()]

@@ -54,7 +54,8 @@ def granted() -> set[Right]:
         right
         for rule in OBJECTS["ClusterRole"]["rules"]
         for right in product(rule["apiGroups"], rule["resources"], rule["verbs"])
-        if right[0].startswith("resource.") and right[2] != "get"  # the rest is for other controllers
+        # The rest is for other controllers.
+        if right[0].startswith("resource.") and right[1] != "deviceclasses" and right[2] != "get"
     }
 
 
