@@ -18,8 +18,8 @@ if TYPE_CHECKING:
 
 SELECTED = {"chaos.dragoman.dev/selected": "true"}
 """The labels of the pods that the policy isolates."""
-_SWITCH, _LINK = "198.18.0.254", "net1"
-"""An address in the pods' subnet that no pool has, and their link on that wire."""
+SWITCH, _LINK = "198.18.0.62", "net1"
+"""An address in the pods' subnet that their pool excludes, and their link on that wire."""
 _ATTEMPTS = 3
 """Probes in a row that an allowed flow must lose: one may meet a reboot, or an old neighbour entry."""
 
@@ -60,9 +60,9 @@ def prepare(cluster: Cluster, namespace: str) -> None:
     """Create the policy and the switch's address, before any agent or pod exists."""
     flows.install_crd(cluster.control_plane)
     cluster.api.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": namespace}})
-    peers = [{"ipBlock": {"cidr": f"{_SWITCH}/32"}}]
+    peers = [{"ipBlock": {"cidr": f"{SWITCH}/32"}}]
     cluster.api.within(namespace).create(flows.policy("residents", {flows.FOR_CLASS: "uplink"}, SELECTED, peers))
-    cluster.switch.ip(f"address add {_SWITCH}/24 dev {UPLINKS[0]}")
+    cluster.switch.ip(f"address add {SWITCH}/26 dev {UPLINKS[0]}")
 
 
 def targets(reading: kernel.Reading) -> list[Target]:

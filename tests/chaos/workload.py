@@ -234,7 +234,7 @@ class Workload:
         yield {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": NAMESPACE}}
         yield {"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default"}}
         # Small, so that an address which was wrongly freed is soon assigned again.
-        yield address_pool(NAMESPACE, next(_POOL.subnets(new_prefix=26)))
+        yield address_pool(NAMESPACE, next(_POOL.subnets(new_prefix=26)), exclude=[traffic.SWITCH])
         for network in sorted({need.network for slot in self._slots for need in slot.shape.needs} - {""}):
             yield address_pool(network, next(_TWICE.subnets(new_prefix=28)), network=network)
         hosts = _STATIC.hosts()
@@ -247,9 +247,9 @@ class Workload:
                 yield make(f"{slot.name}-{link}", objects.request("net", need.device_class), config=config)
 
 
-def address_pool(name: str, cidr: object, **spec: object) -> Object:
+def address_pool(name: str, cidr: object, *, exclude: Sequence[str] = (), **spec: object) -> Object:
     """Return an AddressPool with one range."""
-    pool = {"metadata": {"name": name}, "spec": {"ranges": [{"cidr": str(cidr)}], **spec}}
+    pool = {"metadata": {"name": name}, "spec": {"ranges": [{"cidr": str(cidr), "exclude": list(exclude)}], **spec}}
     return {"apiVersion": "dragoman.dev/v1alpha1", "kind": "AddressPool"} | pool
 
 

@@ -3,6 +3,7 @@
 import contextlib
 import socket
 
+import pytest
 import pytest_asyncio
 
 from dragoman_kit import netns
@@ -87,6 +88,7 @@ async def test_the_node_follows_a_pods_lease(node):
         await end(node, "leased")
 
 
+@pytest.mark.nftables
 async def test_a_network_policy_applies_to_the_nodes_traffic(node):
     rules = [
         {"from": [{"ipBlock": {"cidr": f"{source}/32"}}], "ports": [{"port": port}]}

@@ -18,6 +18,7 @@ mount -t sysfs sysfs sys
 mount -t debugfs debugfs sys/kernel/debug
 mount -t cgroup2 cgroup2 sys/fs/cgroup
 mount -t devtmpfs devtmpfs dev
+ln -s /proc/self/fd/0 dev/stdin  # nft opens it, and udev would create it
 mount -t tmpfs tmpfs run
 mkdir -p dev/shm run/lab
 # If the host is a container, systemd's daemons must not take the guest for one.
