@@ -1,5 +1,6 @@
 """Network policy."""
 
+from tests.e2e import objects
 from tests.faults.fault import fault
 from tests.faults.rows.configuration import applied
 from tests.faults.stand_ins import CLUSTER_WIDE
@@ -51,6 +52,26 @@ async def a_policy_selects_a_pod_while_the_plugin_is_off(node):
     node.api.create(policy())
     yield
     node.api.delete(POLICIES, "db", "default")
+
+
+@of_controller("PolicyNotEnforceable", "NET_ADMIN")
+async def a_policy_selects_a_pod_that_can_remove_its_rules(node):
+    await start_controller(node)
+    node.api.create(policy())
+    pod = objects.pod("app", templates={"nic": "app"})
+    pod["spec"]["containers"][0]["securityContext"] = {"capabilities": {"add": ["NET_ADMIN"]}}
+    node.apply(objects.template("app", objects.devices([objects.request("net", "dummy")], [])), pod)
+    await node.running("app")
+    yield
+    await node.recreate("app", "dummy")
+
+
+@fault("PolicyPeersUnknown", naming=["default/app"])
+async def no_controller_resolves_the_peers_of_a_policy(node):
+    await node.running_pod("app", "dummy")
+    node.api.create(policy(ingress=[{"from": [{"podSelector": {}}]}]))
+    yield
+    await start_controller(node)
 
 
 @fault("PoliciesUnreadable", naming=["cannot watch MultiNetworkPolicy objects"])
