@@ -61,16 +61,17 @@ class PodManager:
     def _sync_workers(self) -> None:
         for uid in [uid for uid, (_, task) in self._workers.items() if task.done()]:
             self._workers.pop(uid)[1].result()
-        for pod in self.components.api.list("pods"):
-            if pod["metadata"]["uid"] not in self._workers and self._is_ours(pod):
-                worker = PodWorker(pod, self.components)
-                self._workers[pod["metadata"]["uid"]] = worker, asyncio.create_task(worker.run())
+        # A list copies what it returns, so the pods of other nodes are left out by the selector.
+        for node in (self.components.node_name, ""):
+            for pod in self.components.api.list("pods", field_selector=f"spec.nodeName={node}"):
+                if pod["metadata"]["uid"] not in self._workers and not _is_mirror(pod):
+                    worker = PodWorker(pod, self.components)
+                    self._workers[pod["metadata"]["uid"]] = worker, asyncio.create_task(worker.run())
 
-    def _is_ours(self, pod: JsonObject) -> bool:
-        node: str = pod["spec"].get("nodeName", self.components.node_name)
-        # A mirror pod only shows a process that something else has started.
-        is_mirror = "kubernetes.io/config.mirror" in (pod["metadata"].get("annotations") or {})
-        return node == self.components.node_name and not is_mirror
+
+def _is_mirror(pod: JsonObject) -> bool:
+    """A mirror pod only shows a process that something else has started."""
+    return "kubernetes.io/config.mirror" in (pod["metadata"].get("annotations") or {})
 
 
 class Pods(PodManager):
