@@ -52,8 +52,8 @@ async def assert_filtered(lab, vrf=""):
 
 
 async def start_stacked(lab, manager, **parameters):
-    section = {"ifaces": [{"parentIfName": "virt1", "shared": True}]}
-    await lab.offer(deviceManagerConfigs={manager: section})
+    entry = {"parentIfName": "virt1", "shared": True} | ({"vlans": [7]} if manager == "vlan" else {})
+    await lab.offer(deviceManagerConfigs={manager: {"ifaces": [entry]}})
     lab.start_pod("app", {"podIfName": "net1", "addresses": ADDRESSES, **parameters})
 
 
