@@ -10,7 +10,6 @@ from typing import TYPE_CHECKING, NamedTuple
 from tests.chaos import kernel
 from tests.chaos.rules import OLD_RELEASE, Finding
 from tests.cluster import flows
-from tests.cluster.node import UPLINKS
 
 if TYPE_CHECKING:
     from tests.cluster.cluster import Cluster
@@ -18,8 +17,8 @@ if TYPE_CHECKING:
 
 SELECTED = {"chaos.dragoman.dev/selected": "true"}
 """The labels of the pods that the policy isolates."""
-SWITCH, _LINK = "198.18.0.62", "net1"
-"""An address in the pods' subnet that their pool excludes, and their link on that wire."""
+SWITCH, _WIRE, _LINK = "198.18.0.62", "uplink0", "net1"
+"""An address in the pods' subnet that their pool excludes, the switch's bridge, and the pods' link on it."""
 _ATTEMPTS = 3
 """Probes in a row that an allowed flow must lose: one may meet a reboot, or an old neighbour entry."""
 
@@ -62,7 +61,7 @@ def prepare(cluster: Cluster, namespace: str) -> None:
     cluster.api.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": namespace}})
     peers = [{"ipBlock": {"cidr": f"{SWITCH}/32"}}]
     cluster.api.within(namespace).create(flows.policy("residents", {flows.FOR_CLASS: "uplink"}, SELECTED, peers))
-    cluster.switch.ip(f"address add {SWITCH}/26 dev {UPLINKS[0]}")
+    cluster.switch.ip(f"address add {SWITCH}/26 dev {_WIRE}")
 
 
 def targets(reading: kernel.Reading) -> list[Target]:
@@ -82,7 +81,7 @@ def probe(cluster: Cluster, node: Node, reading: kernel.Reading, verdicts: Verdi
         forbidden = flows.passes(cluster.switch, target.address, flows.CLOSED)
         allowed = flows.passes(cluster.switch, target.address, flows.OPEN, 1.0)
         if forbidden or not allowed:
-            cluster.switch.ip(f"neighbour flush dev {UPLINKS[0]}")
+            cluster.switch.ip(f"neighbour flush dev {_WIRE}")
             # The pod may have ended since the reading, and another may have its address.
             still = []
             with contextlib.suppress(OSError, AssertionError):

@@ -4,13 +4,16 @@ from __future__ import annotations
 
 import socket
 from collections.abc import Mapping, Sequence
+from typing import TYPE_CHECKING
 
 from tests.cluster import helm
-from tests.cluster.api import Object
-from tests.cluster.multus import POLICY_CRD
-from tests.cluster.node import Node
-from tests.cluster.switch import Switch
 
+if TYPE_CHECKING:  # The chaos checker must not load Dragoman's own code.
+    from tests.cluster.api import Object
+    from tests.cluster.node import Node
+    from tests.cluster.switch import Switch
+
+POLICY_CRD = "multi-networkpolicies.k8s.cni.cncf.io"
 FOR_DEFINITION, FOR_CLASS = "k8s.v1.cni.cncf.io/policy-for", "dragoman.dev/policy-for-class"
 OPEN, CLOSED = 80, 81
 """A port that ``policy`` allows, and one that it does not."""

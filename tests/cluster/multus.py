@@ -12,11 +12,11 @@ import pytest
 from tests.cluster import build, helm, objects
 from tests.cluster.api import Api, ApiError, Object
 from tests.cluster.cluster import Cluster
+from tests.cluster.flows import POLICY_CRD
 from tests.cluster.waiting import until
 
 NETWORKS, STATUS = "k8s.v1.cni.cncf.io/networks", "k8s.v1.cni.cncf.io/network-status"
 CRD = "network-attachment-definitions.k8s.cni.cncf.io"
-POLICY_CRD = "multi-networkpolicies.k8s.cni.cncf.io"
 NEEDS_MUTATING_POLICIES = pytest.mark.skipif(build.minor() < 36, reason="MutatingAdmissionPolicy needs 1.36")
 _QUICK = {"agent.minReadySeconds": 0, "uninstall.enabled": False}
 

@@ -7,7 +7,7 @@ import pytest
 from prometheus_client.parser import text_string_to_metric_families
 
 from tests.addresses.objects import address_pool
-from tests.cluster import configs, controller, flows, helm, multus, objects, prometheus
+from tests.cluster import configs, controller, flows, helm, objects, prometheus
 
 MONITORED = {f"monitoring.{name}.enabled": True for name in ("serviceMonitor", "alerts", "dashboard")}
 ONE, ZERO, GONE = "1+0x200", "0+0x200", "1 1 1 stale"
@@ -251,7 +251,7 @@ def test_real_processes_export_every_metric_and_label_that_is_used(chart, case, 
         exported = "".join(f"{name} {value}\n" for name, value in running.metrics().items())
         exported += case.agent.ask("metrics")
     finally:
-        case.api.delete("CustomResourceDefinition", multus.POLICY_CRD)
+        case.api.delete("CustomResourceDefinition", flows.POLICY_CRD)
         running.terminate()
         del case.node.parts["controller"]
         case.node.kubectl("delete", "addresspools", "monitored")

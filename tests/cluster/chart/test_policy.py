@@ -5,7 +5,7 @@ import yaml
 
 from tests.cluster import helm
 from tests.cluster.chart.test_values import mistakes, pod_of, render
-from tests.cluster.multus import POLICY_CRD
+from tests.cluster.flows import POLICY_CRD
 
 CRD = f"CustomResourceDefinition/{POLICY_CRD}"
 MULTUS = {"multus.namespaces": ["a"]}

@@ -66,7 +66,7 @@ def upgraded(session_cluster):
     with multus.installed(cluster, VALUES):
         yield were_open, addresses
         case.close()
-    for name in (multus.CRD, multus.POLICY_CRD):
+    for name in (multus.CRD, flows.POLICY_CRD):
         cluster.api.delete("CustomResourceDefinition", name)
     cluster.switch.ip(f"address delete {SWITCH}/24 dev uplink0")
 
