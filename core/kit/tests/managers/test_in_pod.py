@@ -107,6 +107,8 @@ class TestBridges(ManagerContract):
         assert "bridge" not in {link.kind for link in inside.links()}
 
     def test_a_port_without_a_master_rejoins_and_one_that_is_gone_is_no_drift(self, bench, prepared, pod, inside):
+        # A bridge takes the lowest MAC of its ports, so it keeps this one.
+        inside.set_link(inside.link("right").index, address="02:00:00:00:00:01")
         record = bench.attach(prepared, pod.netns)
         assert ports(inside) == {"left", "right"}
         inside.delete_link(inside.link("left").index)
