@@ -60,7 +60,9 @@ async def test_a_refused_pool_is_a_problem_until_it_is_deleted(tmp_path):
         running = asyncio.create_task(asyncio.to_thread(AddressController(context, None).run_controller, request))
         try:
             async with asyncio.timeout(60):
-                (problem,) = await problems.get()
+                while not (found := await problems.get()):  # it may have seen only the first pool
+                    pass
+                (problem,) = found
                 assert problem.reason == "AddressPoolRefused"
                 assert "AddressPool wide is refused: it overlaps the older pool narrow" in problem.message
                 server.delete("addresspools", "wide")
