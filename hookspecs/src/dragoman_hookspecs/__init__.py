@@ -92,6 +92,7 @@ from dragoman_hookspecs.errors import (
     ForeignLink,
     InvalidConfig,
     LinkMissing,
+    UnreachableGateway,
 )
 from dragoman_hookspecs.hooks import PROJECT, hookimpl
 from dragoman_hookspecs.interface import Channels, Dns, Ethtool, Neighbour, RateLimit, ReportAs, Rings, Rule, Vrf
@@ -260,6 +261,7 @@ __all__ = [
     "SweepLinks",
     "Taint",
     "Target",
+    "UnreachableGateway",
     "Verified",
     "VerifyDevices",
     "VerifyLinks",

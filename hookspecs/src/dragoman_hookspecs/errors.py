@@ -31,6 +31,11 @@ class ConfigWarning(Fault):
     """A value that is accepted but probably a mistake. A check from ``register_checks`` returns it among its errors."""
 
 
+@dataclass(frozen=True, slots=True)
+class UnreachableGateway(Fault):
+    """A route's gateway is in no subnet of the link. Parameters that are merged in later may still add that subnet."""
+
+
 class InvalidConfig(DragomanError, ValueError):
     """Invalid configuration, with every error and its path. Retrying does not help.
 

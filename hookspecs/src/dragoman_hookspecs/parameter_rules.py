@@ -11,7 +11,7 @@ from typing import TypeVar
 
 from dragoman_hookspecs import rules, values
 from dragoman_hookspecs.allocations import INHERITED, SCOPES, Parameters, Route
-from dragoman_hookspecs.errors import Fault
+from dragoman_hookspecs.errors import Fault, UnreachableGateway
 from dragoman_hookspecs.interface import Ethtool, RateLimit
 from dragoman_hookspecs.naming import json_key
 from dragoman_hookspecs.sysctl_rules import check_pod_sysctl, check_sysctl
@@ -42,7 +42,7 @@ def check_parameters(parameters: Parameters, *, complete: bool = False) -> list[
     return check_values(parameters) or [
         *_faults(_combinations(parameters)),
         *_faults(_requests(parameters, complete=complete)),
-        *_faults(_route_conflicts(parameters, complete=complete)),
+        *_route_conflicts(parameters, complete=complete),
     ]
 
 
@@ -222,7 +222,7 @@ def _sysctl_conflicts(parameters: Parameters) -> _Findings:
             yield "forwarding", f"contradicts interfaceSysctl{family}.forwarding"
 
 
-def _route_conflicts(parameters: Parameters, *, complete: bool) -> _Findings:
+def _route_conflicts(parameters: Parameters, *, complete: bool) -> Iterator[Fault]:
     if not parameters.routes:
         return
     subnets = [ip_interface(address).network for address in parameters.addresses]
@@ -235,19 +235,21 @@ def _route_conflicts(parameters: Parameters, *, complete: bool) -> _Findings:
         (net, None, None if net.version == 4 else 256): None for net in subnets if net.num_addresses > 1
     }
     for index, (written, route) in enumerate(zip(parameters.routes, routes, strict=True)):
+        path = f"routes[{index}]"
         if message := _route_error(written, route.gateway, parameters):
-            yield f"routes[{index}]", message
+            yield Fault(path, message)
             continue
         if gateways.setdefault((route.network, route.table, route.metric), route.gateway) != route.gateway:
-            yield f"routes[{index}]", f"the link already has another route to {route.network}; set a different metric"
+            yield Fault(path, f"the link already has another route to {route.network}; set a different metric")
         elif (route.mtu or route.advmss) and not route.table and route.network in subnets:
-            yield f"routes[{index}]", f"the kernel's route to {route.network} comes first; set the link's mtu instead"
+            yield Fault(path, f"the kernel's route to {route.network} comes first; set the link's mtu instead")
         if not subnets_known or route.gateway is None:
             continue
         gateway = ip_address(route.gateway)
         if not any(gateway in net for net in (*on_link, ip_network("fe80::/10"))):
             advice = f"add a route to {ip_network(gateway)} without a gateway"
-            yield f"routes[{index}].gateway", f"{gateway} is in no subnet of the link's addresses; fix it, or {advice}"
+            message = f"{gateway} is in no subnet of the link's addresses; fix it, or {advice}"
+            yield UnreachableGateway(f"{path}.gateway", message)
 
 
 def _route_error(route: Route, gateway: str | None, parameters: Parameters) -> str | None:

@@ -19,12 +19,12 @@ from dragoman_hookspecs import (
     InvalidConfig,
     JsonObject,
     LinkPlugin,
+    UnreachableGateway,
     link_names,
 )
 from dragoman_kit.schema import unknown_key
 
 ANY_DEVICE: Final = Kind.of("network", COMMON_KEYS, None, in_place=False)
-_NO_SUBNET: Final = "is in no subnet of the link's addresses"
 _EQUALITY: Final = re.compile(r"""device(\.driver|\.attributes\[[^]]*\]\.\w+)\s*==\s*["']([^"']*)["']""")
 
 
@@ -134,7 +134,8 @@ def _errors_alone(config: OpaqueConfig, request: str, kind: Kind, plugins: Plugi
         effective([config], config.driver, request, kind, plugins.kinds, class_known=False, installed=plugins.links)
     except InvalidConfig as error:
         # The class may add addresses in whose subnet a claim's gateway is. The check of the request sees both.
-        return [each for each in error.faults if config.source == "FromClass" or _NO_SUBNET not in each.message]
+        of_class = config.source == "FromClass"
+        return [each for each in error.faults if of_class or not isinstance(each, UnreachableGateway)]
     return []
 
 
