@@ -63,7 +63,8 @@ def test_pluggy_takes_all_hooks() -> None:
 
 def test_every_request_belongs_to_a_hook() -> None:
     classes = [value for module in (requests, _link_plugins, _explainers) for value in vars(module).values()]
-    modules = requests.__name__, _link_plugins.__name__, _explainers.__name__
+    modules = {getattr(requests, name).__module__ for name in requests.__all__}
+    modules |= {_link_plugins.__name__, _explainers.__name__}
     own = {each.__name__ for each in classes if dataclasses.is_dataclass(each) and each.__module__ in modules}
     parts = {"MetadataClaim", "MetadataDevice", "PodDevice", "Attachment", "Pod"}
     assert own - parts - {"ObjectKind", "ExplainSubject", "Cause", "Origin", "Fact"} == {

@@ -1,0 +1,88 @@
+"""Access to the API server, and the argument of the controllers' hook."""
+
+from __future__ import annotations
+
+import threading
+from collections.abc import Callable, Sequence
+from contextlib import AbstractContextManager
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Protocol
+
+from dragoman_hookspecs.allocations import JsonObject
+from dragoman_hookspecs.errors import Fault
+
+
+class Cluster(Protocol):
+    """Raw access to the API server. Objects are JSON objects; paths are API paths.
+
+    Every call raises ``ApiRefused`` with the HTTP status for what the API server refuses (404: there is no such object,
+    or the kind is not served; 409: it was changed or replaced; 422: not valid), and ``DragomanError`` where it does not
+    answer. All may be called from any thread. Put names and selectors into a path with ``api_path``.
+    """
+
+    def get(self, path: str) -> JsonObject:
+        """Read one object, or what a path with a query names, such as one page of a collection."""
+
+    def list(self, path: str) -> Sequence[JsonObject]:
+        """Read all objects of a collection. Here and in ``watch``, the path may carry selectors as a query."""
+
+    def watch(self, path: str, changed: Callable[[str, JsonObject], None], stopped: threading.Event) -> None:
+        """Watch a collection, calling ``changed(type, object)`` for each event until ``stopped`` is set.
+
+        The first events are ``ADDED`` for every existing object, then one ``SYNCED`` with an empty object. ``ADDED``,
+        ``MODIFIED`` and ``DELETED`` follow. The watch resumes by itself after an interruption, and reports objects that
+        disappeared meanwhile as ``DELETED``. ``dragoman_kit.controllers`` builds a cache on it.
+        """
+
+    def apply(self, path: str, body: JsonObject) -> JsonObject:
+        """Server-side apply with the field manager ``dragoman-agent`` or ``dragoman-controller``."""
+
+    def create(self, path: str, body: JsonObject) -> JsonObject:
+        """Create an object in the collection at ``path``. Status 409 means that the name is taken."""
+
+    def update(self, path: str, body: JsonObject) -> JsonObject:
+        """Replace an object, or its status if ``path`` ends in ``/status``. Its resourceVersion must be current."""
+
+    def delete(self, path: str, *, uid: str | None = None, resource_version: str | None = None) -> None:
+        """Delete an object if it exists. The UID and the resourceVersion, if given, are preconditions."""
+
+
+class Connection(Cluster, Protocol):
+    """The ``Cluster`` of a command."""
+
+    @property
+    def namespace(self) -> str:
+        """The namespace of the kubeconfig's context, or ``default``: what kubectl uses without ``-n``."""
+
+
+class Connect(Protocol):
+    """Connects to an API server, given an optional kubeconfig path and an optional context name.
+
+    ``request_timeout`` limits each request and exec plugin, in seconds; None means 60.
+    """
+
+    def __call__(
+        self, kubeconfig: Path | None, context: str | None, /, request_timeout: float | None = None
+    ) -> AbstractContextManager[Connection]:
+        """Connect. Raises ``DragomanError``."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RunController:
+    """Access to the cluster. Return soon after ``stopped`` is set.
+
+    ``metrics(function)`` registers a function that returns Prometheus text. It is called, from any thread, for each
+    request to ``/metrics``, and replaces an earlier one.
+
+    ``ready(function)`` does the same for ``/readyz``: the function returns why the controller is not ready, or "" once
+    it is. Without one, a controller is ready as soon as it runs.
+
+    ``check_settings(object)`` returns the errors that ``dragoman config check`` finds in a NodeConfig or ClusterConfig.
+    """
+
+    cluster: Cluster
+    stopped: threading.Event
+    metrics: Callable[[Callable[[], str]], None] = lambda _: None
+    ready: Callable[[Callable[[], str]], None] = lambda _: None
+    check_settings: Callable[[JsonObject], Sequence[Fault]] = lambda _: ()

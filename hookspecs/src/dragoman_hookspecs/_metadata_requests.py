@@ -1,0 +1,86 @@
+"""The arguments of the hooks that write metadata and report pods."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+from dragoman_hookspecs._cluster import Cluster
+from dragoman_hookspecs.allocations import JsonObject, Netns, Record
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MetadataClaim:
+    """The claim that a writer writes for.
+
+    ``pod_claim_name`` is the name under ``pod.spec.resourceClaims`` for a claim made from a template, else None.
+    It is a DNS label: core refuses anything else before it gets here.
+    """
+
+    uid: str
+    namespace: str
+    name: str
+    pod_claim_name: str | None = None
+    shared: bool = False
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MetadataDevice:
+    """One device of the claim, with its metadata.
+
+    ``request`` includes the subrequest, if any. ``attributes`` are the published ones, including ``pool`` and
+    ``deviceManager``, overridden by those of ``device_metadata``. Unqualified names are in the driver's domain.
+    """
+
+    request: str
+    driver: str
+    pool: str
+    device: str
+    share_id: str | None
+    attributes: JsonObject
+    network_data: JsonObject | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class WriteMetadata:
+    """All devices of one claim, in the order of the allocation. Attribute values are in API form."""
+
+    claim: MetadataClaim
+    devices: Sequence[MetadataDevice]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PruneMetadata:
+    """``keep`` has the UIDs of all claims on this node."""
+
+    keep: frozenset[str]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RemoveMetadata:
+    """The claim whose files are to be removed."""
+
+    claim_uid: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PodDevice:
+    """A device of a pod: its record, and what ``write_metadata`` gets for it."""
+
+    record: Record
+    metadata: MetadataDevice
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ReportPod:
+    """A pod and those of its devices that have the parameter ``reportAs``, by claim name and then as allocated.
+
+    ``netns`` is None if the runtime reports none. ``cluster`` has the agent's rights.
+    """
+
+    namespace: str
+    name: str
+    uid: str
+    netns: Netns | None
+    devices: Sequence[PodDevice]
+    cluster: Cluster
