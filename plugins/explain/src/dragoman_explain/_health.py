@@ -5,16 +5,15 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
-from typing import Final
 
 from dragoman_allocator.allocation import Check, DeviceId
 from dragoman_allocator.reasons import Remedy, RequestReasons
 from dragoman_allocator.reasons.checking import UNWANTED
-from dragoman_explain._wording import class_title, node_names
+from dragoman_explain._wording import class_title
 from dragoman_explain.report import NodeReport, Report
-from dragoman_hookspecs import Cause, DragomanError, ObjectKind, ObjectReader
-
-_REPORTS: Final = ObjectKind("dragoman.dev/v1alpha1", "NodeReport", "nodereports")
+from dragoman_hookspecs import Cause, DragomanError, ObjectReader
+from dragoman_kit.commands.kinds import NODE_REPORTS
+from dragoman_kit.commands.terminal import node_names
 
 
 def with_health(report: Report, objects: ObjectReader, driver: str) -> Report:
@@ -57,7 +56,7 @@ def _only_unhealthy(request: RequestReasons, key: str) -> bool:
 
 def _reported(objects: ObjectReader, driver: str) -> Iterator[tuple[DeviceId, str]]:
     try:
-        reports = objects.list(_REPORTS)
+        reports = objects.list(NODE_REPORTS)
     except DragomanError:
         return  # the advice then names the command that has the cause
     for report in reports or ():

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping
 from dataclasses import replace
 from typing import Final
 
@@ -14,7 +14,6 @@ from dragoman_allocator.reasons.words import count, shortfall
 from dragoman_explain.report import NodeReport, Report, State
 from dragoman_hookspecs import Cause
 
-_NAMES: Final = 3
 _WORDS: Final = {
     Check.REQUEST_SELECTOR: "rejected by the request's selector",
     Check.CAPACITY_UNFIT: "too small",
@@ -26,12 +25,6 @@ _OF_THE_KUBELET: Final = re.compile(
     r"(.*?NodePrepareResources (of|failed for) (claim|ResourceClaim) \S+ )?"
 )
 _OF_THE_GUARD: Final = re.compile(r"unresolvable CDI devices \S+/guard=")
-
-
-def node_names(names: Sequence[str]) -> str:
-    """Name a few nodes, and count the others."""
-    more = f" and {len(names) - _NAMES} more" if len(names) > _NAMES else ""
-    return f"{'nodes' if len(names) > 1 else 'node'} {', '.join(names[:_NAMES])}{more}"
 
 
 def class_title(report: Report, name: str) -> str:

@@ -6,12 +6,12 @@ from collections.abc import Callable, Iterator, Sequence
 
 from dragoman_allocator.eviction import Cause
 from dragoman_explain import _running_text
-from dragoman_explain._wording import node_names, simplified
+from dragoman_explain._wording import simplified
 from dragoman_explain.naming import short
 from dragoman_explain.question import Answer
 from dragoman_explain.report import Held, NodeReport, Rejection, Report, State
 from dragoman_explain.scope import allocation_text
-from dragoman_kit.commands.terminal import printable
+from dragoman_kit.commands.terminal import node_names, printable
 from dragoman_kit.timestamps import format_time
 
 _VALUES = 8

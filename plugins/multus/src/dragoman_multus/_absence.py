@@ -9,6 +9,7 @@ from dataclasses import dataclass
 from typing import ClassVar, Final
 
 from dragoman_hookspecs import Cause, Fault, JsonObject
+from dragoman_kit.commands.terminal import node_names
 from dragoman_multus._network import Network
 
 _PARENT_KEYS: Final = {"macvlan": "master", "ipvlan": "master", "vlan": "master", "bridge": "bridge"}
@@ -132,9 +133,3 @@ def _near(name: str, links: Sequence[str]) -> list[str]:
 def definition(network: Network) -> str:
     """Name the object that the user wrote."""
     return f"NetworkAttachmentDefinition {network.name}"
-
-
-def node_names(names: Sequence[str]) -> str:
-    """Name a few nodes, and count the others."""
-    more = f" and {len(names) - _NAMES_SHOWN} more" if names[_NAMES_SHOWN:] else ""
-    return f"{'nodes' if names[1:] else 'node'} {', '.join(names[:_NAMES_SHOWN])}{more}"

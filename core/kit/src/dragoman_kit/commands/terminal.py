@@ -11,11 +11,12 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import contextmanager
 from typing import Final
 
-__all__ = ["printable", "status_line", "table"]
+__all__ = ["node_names", "printable", "status_line", "table"]
 
 _EMPTY: Final = "-"
 _MAX_WIDTH: Final = 120
 """A longer cell overflows its column, so that it does not push the other rows off the screen."""
+_NAMES_SHOWN: Final = 3
 _INTERVAL: Final = 0.1
 _ERASE_LINE: Final = "\r\x1b[K"
 
@@ -48,6 +49,12 @@ def status_line(delay: float = 0.5) -> Iterator[Callable[[str], None]]:
 def printable(text: str) -> str:
     """Escape control characters, so that a name from a file or a cluster cannot drive the terminal."""
     return text if text.isprintable() else "".join(c if c.isprintable() else ascii(c)[1:-1] for c in text)
+
+
+def node_names(names: Sequence[str]) -> str:
+    """Name a few nodes, and count the others: ``node a``, or ``nodes a, b, c and 2 more``."""
+    more = f" and {len(names) - _NAMES_SHOWN} more" if names[_NAMES_SHOWN:] else ""
+    return f"{'nodes' if names[1:] else 'node'} {', '.join(names[:_NAMES_SHOWN])}{more}"
 
 
 def table(columns: Sequence[str], rows: Iterable[Sequence[object]], *, omit_empty: bool = False) -> list[str]:

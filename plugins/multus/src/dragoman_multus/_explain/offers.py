@@ -8,16 +8,17 @@ from collections.abc import Iterator, Sequence
 from typing import Final
 
 from dragoman_hookspecs import Cause, ExplainSubject, InvalidConfig, ObjectKind
-from dragoman_multus._absence import Node, absences, definition, node_names, node_of
+from dragoman_kit.commands.kinds import NODE_REPORTS
+from dragoman_kit.commands.terminal import node_names
+from dragoman_multus._absence import Node, absences, definition, node_of
 from dragoman_multus._explain.objects import find_definition
 from dragoman_multus._explain.origins import classes
 from dragoman_multus._names import NODE_SELECTOR_ANNOTATION, RESOURCE_ANNOTATION, resource_attributes, tag_class_name
 from dragoman_multus._network import Network, NetworkName
-from dragoman_multus._objects import API_VERSION, DRA_VERSION
+from dragoman_multus._objects import DRA_VERSION
 from dragoman_multus._translate import translate
 from dragoman_multus._workloads import objects, part
 
-_REPORTS: Final = ObjectKind(API_VERSION, "NodeReport", "nodereports")
 _SLICES: Final = ObjectKind(DRA_VERSION, "ResourceSlice", "resourceslices")
 
 
@@ -46,7 +47,7 @@ def _network(request: ExplainSubject, name: NetworkName) -> Network | None:
 
 
 def _nodes(request: ExplainSubject) -> list[Node]:
-    return [node for each in request.objects.list(_REPORTS) or () if (node := node_of(each, request.driver))]
+    return [node for each in request.objects.list(NODE_REPORTS) or () if (node := node_of(each, request.driver))]
 
 
 def _without_label(network: Network, names: Sequence[str]) -> Cause:

@@ -7,9 +7,10 @@ from collections.abc import Iterator
 from typing import Final
 
 from dragoman_hookspecs import Cause, ExplainSubject, Fact, InvalidConfig, JsonObject, ObjectKind
+from dragoman_kit.commands.kinds import NETWORK_DEFINITIONS
 from dragoman_multus import _admission
 from dragoman_multus._annotation import parse_annotation
-from dragoman_multus._explain.objects import DEFINITIONS, find_definition
+from dragoman_multus._explain.objects import find_definition
 from dragoman_multus._explain.offers import missing_everywhere
 from dragoman_multus._explain.origins import classes, template_of
 from dragoman_multus._names import NETWORKS_ANNOTATION, STATUS_ANNOTATION, UNAVAILABLE
@@ -60,7 +61,7 @@ def _correct(request: ExplainSubject) -> str:
 
 def _of_definition(request: ExplainSubject, name: NetworkName) -> Iterator[Cause]:
     if (body := find_definition(request.objects, name)) is None:
-        if request.objects.list(DEFINITIONS, name.namespace) is not None:
+        if request.objects.list(NETWORK_DEFINITIONS, name.namespace) is not None:
             yield _missing(request, name)
         return
     state, _, why = _status(body).partition(": ")
@@ -85,7 +86,9 @@ def _status(definition: JsonObject) -> str:
 
 
 def _missing(request: ExplainSubject, name: NetworkName) -> Cause:
-    bodies = request.objects.list(DEFINITIONS) or request.objects.list(DEFINITIONS, name.namespace) or ()
+    bodies = (
+        request.objects.list(NETWORK_DEFINITIONS) or request.objects.list(NETWORK_DEFINITIONS, name.namespace) or ()
+    )
     known = sorted(NetworkName(each["metadata"]["namespace"], each["metadata"]["name"]) for each in bodies)
     text, create = f"NetworkAttachmentDefinition {name} does not exist", "create the definition"
     if namesakes := [each for each in known if each.name == name.name]:

@@ -6,6 +6,7 @@ from collections.abc import Iterator, Sequence
 from typing import Final
 
 from dragoman_hookspecs import Cause, ExplainSubject, Fact, ObjectKind
+from dragoman_kit.commands.kinds import NETWORK_DEFINITIONS
 from dragoman_policy import _findings
 from dragoman_policy._classes import read_class
 from dragoman_policy._commands import reasons
@@ -17,9 +18,6 @@ from dragoman_policy._topology import Endpoint
 
 _POLICIES: Final = ObjectKind(API_VERSION, KIND, "multi-networkpolicies", namespaced=True)
 _CLASSES: Final = ObjectKind("resource.k8s.io/v1", "DeviceClass", "deviceclasses")
-_DEFINITIONS: Final = ObjectKind(
-    "k8s.cni.cncf.io/v1", "NetworkAttachmentDefinition", "network-attachment-definitions", namespaced=True
-)
 _WORDS: Final = {Direction.INGRESS: "incoming", Direction.EGRESS: "outgoing"}
 _OTHERS_SHOWN: Final = 3
 
@@ -80,7 +78,7 @@ def _may_exist(request: ExplainSubject, network: str) -> bool:
     namespace, slash, name = network.partition("/")
     if not slash:
         return classes is None
-    definitions = request.objects.list(_DEFINITIONS, namespace)
+    definitions = request.objects.list(NETWORK_DEFINITIONS, namespace)
     return definitions is None or any(each["metadata"]["name"] == name for each in definitions)
 
 
