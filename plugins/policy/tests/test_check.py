@@ -7,7 +7,7 @@ from click.testing import CliRunner
 
 from dragoman_hookspecs import DragomanError
 from dragoman_policy._commands.plugin import command
-from plugins.policy.tests.cluster import claim, multus_pod, pod, policy
+from plugins.policy.tests.cluster import claim, device_class, multus_pod, pod, policy
 
 WEB_ONLY = {"from": [{"podSelector": {"matchLabels": {"app": "web"}}}]}
 SQL = [{"name": "sql", "containerPort": 5432}, {"name": "dns", "containerPort": 53, "protocol": "UDP"}]
@@ -184,3 +184,33 @@ def test_an_allowed_connection_without_a_route_has_a_warning():
     assert "Warning: pod shop/web has no route to 198.51.100.9 on net1" in result.stdout
     routed = linked(pod("web", "web"), "192.0.2.2/24", addresses={"routes": [{"destination": "198.51.100.0/24"}]})
     assert "route" not in run("web 198.51.100.9 80", *routed).stdout
+
+
+def definition(name, namespace="shop"):
+    metadata = {"name": name, "namespace": namespace}
+    return {"apiVersion": "k8s.cni.cncf.io/v1", "kind": "NetworkAttachmentDefinition", "metadata": metadata}
+
+
+def test_a_policy_whose_network_does_not_exist_is_named():
+    result = run("web db 80", definition("lan"), policies=[policy(network="lann")])
+
+    assert result.exit_code == 0
+    assert result.stdout.splitlines()[-1] == (
+        "Note: policy db selects pod shop/db and none of its links: NetworkAttachmentDefinition shop/lann does not "
+        "exist; did you mean NetworkAttachmentDefinition shop/lan?"
+    )
+
+
+@pytest.mark.parametrize(
+    ("pods", "objects"),
+    [
+        ("web db", [definition("wan")]),
+        ("web db", [definition("lan"), device_class("wan", "shop/wan")]),
+        ("web db", [definition("lan", "other")]),
+        ("web batch", [definition("lan")]),
+    ],
+)
+def test_a_policy_is_not_named_if_its_network_may_exist_or_it_selects_neither_pod(pods, objects):
+    result = run(f"{pods} 80 -o json", *objects, policies=[policy(network="wan")])
+
+    assert json.loads(result.stdout)[0]["notes"] == []

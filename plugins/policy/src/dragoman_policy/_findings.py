@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import difflib
-from collections.abc import Collection, Iterable, Iterator
+from collections.abc import Callable, Collection, Iterable, Iterator
 from dataclasses import dataclass
 from typing import Final
 
@@ -47,6 +47,13 @@ def of_policy(policy: Policy, served: Collection[str], definitions: Collection[s
             yield Finding(NOT_SERVED, f"Dragoman does not serve {describe(network)}, and filters nothing on it")
         else:
             yield Finding(UNKNOWN_NETWORK, f"{describe(network)} does not exist{_guess(network, served)}")
+
+
+def unknown_networks(policy: Policy, own: Collection[str], may_exist: Callable[[str], bool]) -> Iterator[Finding]:
+    """Yield the mistakes in its annotations for which a policy covers none of a pod's ``own`` networks."""
+    if policy.networks.isdisjoint(own):
+        findings = of_policy(policy, {*own, *filter(may_exist, policy.networks)}, ())
+        yield from (each for each in findings if each.reason == UNKNOWN_NETWORK or not policy.networks)
 
 
 def _guess(network: str, served: Collection[str]) -> str:

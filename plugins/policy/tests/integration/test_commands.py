@@ -73,3 +73,16 @@ async def test_a_tenant_needs_only_the_namespaces_of_the_two_pods(server, kubeco
     server.faults.forbid("front/multi-networkpolicies")
     code, output = await check("front/web", "db", 80, kubeconfig)
     assert (code, "you may not list multi-networkpolicies in namespace front" in output) == (1, True), output
+
+
+@pytest.mark.parametrize(
+    ("forbidden", "is_named"),
+    [("deviceclasses", True), ("v1/network-attachment-definitions", True), ("network-attachment-definitions", False)],
+)
+async def test_a_missing_network_is_named_if_the_user_may_list_definitions(server, kubeconfig, forbidden, is_named):
+    server.create(policy("typo", network="lann"))
+    server.faults.forbid(forbidden)
+
+    code, output = await check("front/web", "db", 80, kubeconfig)
+
+    assert ("db ingress[0]" in output, "shop/lann does not exist" in output) == (True, is_named), (code, output)

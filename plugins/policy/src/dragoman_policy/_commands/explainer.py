@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from functools import partial
 from typing import Final
 
 from dragoman_hookspecs import Cause, ExplainSubject, Fact, ObjectKind
@@ -59,16 +60,12 @@ def _endpoints(request: ExplainSubject) -> Sequence[Endpoint]:
 
 def _mistakes(request: ExplainSubject, policy: Policy, endpoints: Sequence[Endpoint]) -> Iterator[Cause]:
     own = {network for each in endpoints for network in each.networks}
-    if not own.isdisjoint(policy.networks):
-        if policy.faults:
-            text = f"policy {policy.name} has a mistake: {policy.faults[0]}"
-            yield Cause(text=text, advice=_findings.ADVICE[_findings.INVALID])
-        return
-    existing = own | {each for each in policy.networks if _may_exist(request, each)}
-    for finding in _findings.of_policy(policy, existing, ()):
-        if finding.reason == _findings.UNKNOWN_NETWORK or not policy.networks:
-            text = f"policy {policy.name} selects the pod and none of its links: {finding.message}"
-            yield Cause(text=text, advice=_findings.ADVICE[_findings.UNKNOWN_NETWORK])
+    if policy.faults and not own.isdisjoint(policy.networks):
+        text = f"policy {policy.name} has a mistake: {policy.faults[0]}"
+        yield Cause(text=text, advice=_findings.ADVICE[_findings.INVALID])
+    for finding in _findings.unknown_networks(policy, own, partial(_may_exist, request)):
+        text = f"policy {policy.name} selects the pod and none of its links: {finding.message}"
+        yield Cause(text=text, advice=_findings.ADVICE[_findings.UNKNOWN_NETWORK])
 
 
 def _may_exist(request: ExplainSubject, network: str) -> bool:

@@ -8,19 +8,24 @@ from http import HTTPStatus
 from pathlib import Path
 from typing import Final
 
-from dragoman_hookspecs import ApiRefused, Cluster, DragomanError, JsonObject, api_path
+from dragoman_hookspecs import ApiRefused, Cluster, JsonObject, api_path
 from dragoman_kit.claims import ReportedDevice, reported_devices
 from dragoman_kit.commands import manifests
+from dragoman_kit.commands.kinds import NETWORK_DEFINITIONS
 from dragoman_policy import _pods, _policy
+from dragoman_policy._classes import read_class
 from dragoman_policy._devices import read_devices
 from dragoman_policy._names import API_VERSION, KIND
 from dragoman_policy._peers import DRIVER_LABEL, Member, Shard, read_shard
 from dragoman_policy._topology import Topology
 
+_DRA_VERSIONS: Final = [f"resource.k8s.io/{each}" for each in ("v1", "v1beta2", "v1beta1")]
 _COLLECTIONS: Final = {
     KIND: ("multi-networkpolicies", [API_VERSION]),
     "Pod": ("pods", ["v1"]),
-    "ResourceClaim": ("resourceclaims", [f"resource.k8s.io/{each}" for each in ("v1", "v1beta2", "v1beta1")]),
+    "ResourceClaim": ("resourceclaims", _DRA_VERSIONS),
+    "DeviceClass": ("deviceclasses", _DRA_VERSIONS),
+    NETWORK_DEFINITIONS.kind: (NETWORK_DEFINITIONS.plural, [NETWORK_DEFINITIONS.api_version]),
     "Namespace": ("namespaces", ["v1"]),
     "PeerSet": ("peersets", ["dragoman.dev/v1alpha1"]),
 }
@@ -32,6 +37,7 @@ class Objects:
 
     ``namespaces`` are those whose labels are known. ``shards`` is None if the PeerSets are not known. With ``scope``,
     only these namespaces could be read. ``links`` has the reported devices by pod UID and interface.
+    ``networks`` is complete for the namespaces in ``networks_listed``, where "" stands for the DeviceClasses.
     """
 
     driver: str
@@ -43,6 +49,8 @@ class Objects:
     shards: list[Shard] | None = None
     scope: Collection[str] = ()
     links: dict[tuple[str, str], ReportedDevice] = field(default_factory=dict)
+    networks: set[str] = field(default_factory=set)
+    networks_listed: set[str] = field(default_factory=set)
 
     def add(self, body: JsonObject) -> None:
         """Take an object with the metadata that the API server guarantees."""
@@ -58,12 +66,22 @@ class Objects:
             case "Namespace":
                 self.topology.set_namespace(metadata["name"], metadata.get("labels") or {})
                 self.namespaces.add(metadata["name"])
+            case "DeviceClass":
+                self.networks |= read_class(body, self.driver)
+                self.networks_listed.add("")
+            case NETWORK_DEFINITIONS.kind:
+                self.networks.add(key)
+                self.networks_listed.add(metadata["namespace"])
             case "PeerSet":
                 if (shard := read_shard(body)) and metadata["labels"][DRIVER_LABEL] == self.driver:
                     self.shards = self.shards or []
                     self.shards.append(shard)
             case _:
                 self.policies.append(_policy.read_policy(body))
+
+    def may_exist(self, network: str) -> bool:
+        """Return False only for a network that is known to be missing."""
+        return network in self.networks or network.rpartition("/")[0] not in self.networks_listed
 
     def published(self, query: str) -> set[Member]:
         """Return the answer to a query that the nodes have."""
@@ -118,7 +136,25 @@ def from_cluster(cluster: Cluster, driver: str, namespaces: Collection[str]) -> 
         objects.shards = []
         for body in peer_sets:
             objects.add(body)
+    _add_networks(cluster, objects, namespaces)
     return objects
+
+
+def _add_networks(cluster: Cluster, objects: Objects, namespaces: Collection[str]) -> None:
+    """No verdict depends on them, so a user who may not list them still gets one."""
+    named = {network.rpartition("/")[0] for each in objects.policies for network in each.networks} - {""}
+
+    def add(kind: str, covered: Iterable[str], namespace: str = "") -> bool:
+        if (bodies := _if_allowed(cluster, kind, namespace)) is not None:
+            objects.networks_listed.update(covered)
+            for body in bodies:
+                objects.add(body)
+        return bodies is not None
+
+    add("DeviceClass", [""])
+    if named and not add(NETWORK_DEFINITIONS.kind, named):
+        for namespace in named.intersection(namespaces):
+            add(NETWORK_DEFINITIONS.kind, [namespace], namespace)
 
 
 def for_bundle(cluster: Cluster, driver: str) -> list[JsonObject]:
@@ -152,7 +188,8 @@ def _list(cluster: Cluster, kind: str, namespace: str = "") -> list[JsonObject]:
         except ApiRefused as error:
             if error.status == HTTPStatus.FORBIDDEN and namespace:
                 advice = "ask for that right, or use -f with a dump from your administrator"
-                raise DragomanError(f"you may not list {plural} in namespace {namespace}; {advice}") from error
+                message = f"you may not list {plural} in namespace {namespace}; {advice}"
+                raise ApiRefused(message, status=error.status) from error
             if error.status != HTTPStatus.NOT_FOUND:
                 raise
         else:
@@ -160,9 +197,9 @@ def _list(cluster: Cluster, kind: str, namespace: str = "") -> list[JsonObject]:
     return []
 
 
-def _if_allowed(cluster: Cluster, kind: str) -> list[JsonObject] | None:
+def _if_allowed(cluster: Cluster, kind: str, namespace: str = "") -> list[JsonObject] | None:
     try:
-        return _list(cluster, kind)
+        return _list(cluster, kind, namespace)
     except ApiRefused as error:
         if error.status != HTTPStatus.FORBIDDEN:
             raise

@@ -12,6 +12,7 @@ from dragoman_policy import _findings
 from dragoman_policy._commands import reasons
 from dragoman_policy._commands.objects import Objects
 from dragoman_policy._grants import Grant, grants_of, peer_grants, selecting
+from dragoman_policy._pods import PodInfo
 from dragoman_policy._policy import Direction, Policy
 from dragoman_policy._topology import Endpoint
 
@@ -76,7 +77,10 @@ class Side:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Verdict:
-    """``notes`` are the assumptions behind it. ``missing_routes`` say which end does not send over its link."""
+    """``notes`` are the assumptions behind it, and the policies that miss a pod's links by mistake.
+
+    ``missing_routes`` say which end does not send over its link.
+    """
 
     flow: Flow
     egress: Side
@@ -203,7 +207,17 @@ def _unpublished(
 
 def _notes(objects: Objects, flow: Flow) -> Iterator[str]:
     for end in flow[:2]:
-        if end.endpoint is None and not objects.scope:
+        if end.endpoint:
+            yield from _unknown_networks(objects, end.endpoint.pod)
+        elif not objects.scope:
             yield f"no pod has {end.address} on an extra network, so it counts as an outside host"
     if not flow.source.shared_networks(flow.destination):
         yield "the pods have no network in common, so this holds only if their links share a wire or a router"
+
+
+def _unknown_networks(objects: Objects, pod: PodInfo) -> Iterator[str]:
+    own = {network for each in objects.topology.of_pod(pod.key) for network in each.networks}
+    for policy in sorted(objects.policies, key=lambda each: each.name):
+        if policy.namespace == pod.namespace and policy.selector.matches(pod.labels):
+            for finding in _findings.unknown_networks(policy, own, objects.may_exist):
+                yield f"policy {policy.name} selects pod {pod.key} and none of its links: {finding.message}"
