@@ -7,7 +7,8 @@ from collections.abc import Collection, Mapping
 from typing import Final
 
 from dragoman_allocator.errors import InvalidInput
-from dragoman_allocator.features import NEWEST, RELEASES, Features
+from dragoman_allocator.features import RELEASES, Features
+from dragoman_allocator.objects.versions import known_release, kubelet_version, newest_release, server_version
 from dragoman_explain.store import CLUSTER, Misused, Store, Unusable
 
 _GATED_FIELDS: Final = {
@@ -18,7 +19,6 @@ _GATED_FIELDS: Final = {
     "taints": "DRADeviceTaints",
     **dict.fromkeys(("ints", "bools", "strings", "versions"), "DRAListTypeAttributes"),
 }
-_KUBELET: Final = re.compile(r"v?(\d{1,4}\.\d{1,4})\b")
 _GATE: Final = re.compile(r"(\w+)=(true|false)", re.IGNORECASE)
 
 
@@ -58,32 +58,19 @@ def _fields(device: object) -> set[str]:
     return set()
 
 
-def implied_release(store: Store) -> str | None:
-    """Return the release of the newest kubelet, if that is later than the default: no API server is older than it."""
-    newest = default = _numbers(Features().rules)
-    for _, node in store.of_kind("Node"):
-        match node.body:
-            case {"status": {"nodeInfo": {"kubeletVersion": str(version)}}} if found := _KUBELET.match(version):
-                newest = max(newest, _numbers(found[1]))
-    return None if newest == default else release_of({"major": newest[0], "minor": newest[1]})
+def implied_release(store: Store) -> str:
+    """Return the release of the newest kubelet, but none before the default."""
+    return newest_release(kubelet_version(node.body) for _, node in store.of_kind("Node"))
 
 
 def release_of(version: Mapping[str, object]) -> str:
     """Return the supported release that is closest to a server's ``/version``. Raises ``Unusable``."""
-    major, minor = (re.match(r"\d+", str(version.get(part))) for part in ("major", "minor"))
-    if major is None or minor is None:
+    if (found := server_version(version)) is None:
         raise Unusable("the API server does not report its version: give --release")
-    release = f"{major[0]}.{minor[0]}"
-    if (int(major[0]), int(minor[0])) < _numbers(RELEASES[0]):
-        raise Unusable(
-            f"the cluster has Kubernetes {release}; its rules are known from {RELEASES[0]} on: give --release"
-        )
-    return release if release in RELEASES else NEWEST
-
-
-def _numbers(release: str) -> tuple[int, int]:
-    major, _, minor = release.partition(".")
-    return int(major), int(minor)
+    if (release := known_release(found)) is None:
+        known = f"its rules are known from {RELEASES[0]} on"
+        raise Unusable(f"the cluster has Kubernetes {found[0]}.{found[1]}; {known}: give --release")
+    return release
 
 
 def _changes(gates: str | None) -> dict[str, bool]:

@@ -14,12 +14,13 @@ from typing import Any, Final, TypeVar
 
 import msgspec
 
+from dragoman_allocator.features import Features
 from dragoman_allocator.objects import DeviceTaintRule
 from dragoman_allocator.pool_status import LeanClaim, LeanSlice, PoolIncomplete
 from dragoman_hookspecs import ApiRefused, Cluster, JsonObject
 from dragoman_kit import controllers
 from dragoman_kit.controllers import Informer, WorkQueue
-from dragoman_pool_status import gauges
+from dragoman_pool_status import gauges, live
 from dragoman_pool_status.kinds import BUILT_IN, CLAIMS, OWN, RULES, SLICES, RequestKind
 from dragoman_pool_status.reading import read
 from dragoman_pool_status.responder import Snapshot, expiry
@@ -27,6 +28,8 @@ from dragoman_pool_status.responder import Snapshot, expiry
 _T = TypeVar("_T")
 _DISCOVERY_SECONDS: Final = 60.0
 """Between checks for a kind that is not served; its CRD or feature gate may appear later."""
+_VERSION_SECONDS: Final = 60.0
+"""Between reads of the server's version: the controller keeps running while the cluster is upgraded."""
 _BATCH_SECONDS: Final = 1.0
 """Over which changes of slices are gathered before a request about an incomplete pool is tried again."""
 
@@ -54,6 +57,8 @@ class PoolStatusController:
         self._grace = grace
         self._clock = clock
         self._queue = WorkQueue(self._reconcile, logger, workers=2)
+        self._version_queue = WorkQueue(self._refresh_version, logger, workers=1)
+        self._features: Features | None = None
         self._slices = Informer(
             cluster, SLICES, transform=partial(self._read, LeanSlice), on_change=self._slice_changed
         )
@@ -78,7 +83,8 @@ class PoolStatusController:
 
     def run(self, stopped: threading.Event) -> None:
         """Answer requests until stopped. Raises the error that ends a watch."""
-        controllers.run(stopped, self._informers, [self._queue])
+        self._version_queue.add("/version")
+        controllers.run(stopped, self._informers, [self._version_queue, self._queue])
 
     def metrics(self) -> str:
         """Return the pool gauges and request counters as Prometheus text. Thread-safe."""
@@ -88,6 +94,8 @@ class PoolStatusController:
     def unready(self) -> str:
         """Return which collections are not listed yet, or "" once all are. Thread-safe."""
         unread = [each.paths[0] for each in self._informers if not (each.synced or each.refusal)]
+        if not unread and self._features is None:
+            unread = ["/version"]
         return f"it still reads {', '.join(unread)}" if unread else ""
 
     def _request_informer(self, kind: RequestKind) -> Informer[JsonObject]:
@@ -123,9 +131,17 @@ class PoolStatusController:
             if driver in drivers:
                 self._queue.add(key, after=_BATCH_SECONDS)
 
+    def _refresh_version(self, key: str) -> None:
+        self._features = live.features(self._cluster)
+        self._version_queue.add(key, after=_VERSION_SECONDS)
+
     def _snapshot(self) -> Snapshot:
+        if self._features is None:  # a request came before the first refresh
+            self._features = live.features(self._cluster)
         rules = [] if self._rules.refusal else list(self._rules.snapshot().values())
-        return Snapshot(list(self._slices.snapshot().values()), list(self._claims.snapshot().values()), rules)
+        return Snapshot(
+            list(self._slices.snapshot().values()), list(self._claims.snapshot().values()), rules, self._features
+        )
 
     def _reconcile(self, key: _Key) -> None:
         requests, now = self._requests[key.kind], self._clock()

@@ -7,7 +7,9 @@ from urllib.parse import urlencode
 
 import msgspec
 
+from dragoman_allocator.features import Features
 from dragoman_allocator.objects import DeviceTaintRule, Pod, ResourceClaim
+from dragoman_allocator.objects.versions import newest_release, server_version
 from dragoman_allocator.pool_status import LeanClaim, LeanSlice
 from dragoman_hookspecs import ApiRefused, Cluster, DragomanError, JsonObject, api_path
 from dragoman_pool_status.kinds import CLAIMS, RULES, SLICES
@@ -28,13 +30,26 @@ class UnreadableList(DragomanError):
 
 def read(cluster: Cluster, *, holders: bool) -> Objects:
     """Read a cluster of 1.34 or later, with full claims if holders are wanted. Raises ``DragomanError``."""
-    objects = Objects(slices=everything(cluster, SLICES, LeanSlice), rules=_rules(cluster))
+    objects = Objects(slices=everything(cluster, SLICES, LeanSlice), rules=_rules(cluster), features=features(cluster))
     if holders:
         objects.whole_claims = everything(cluster, CLAIMS, ResourceClaim)
         _add_pods(cluster, objects)
     else:
         objects.lean_claims = everything(cluster, CLAIMS, LeanClaim)
     return objects
+
+
+def features(cluster: Cluster) -> Features:
+    """Return the rules of the cluster's release. Raises ``DragomanError``.
+
+    Older clusters get those of 1.37, because their own count neither taints nor shares.
+    """
+    try:
+        return Features.of_release(newest_release([server_version(cluster.get("/version"))]))
+    except ApiRefused as refused:
+        if refused.status not in (_FORBIDDEN, _NOT_FOUND):
+            raise
+        return Features()
 
 
 def _add_pods(cluster: Cluster, objects: Objects) -> None:

@@ -10,7 +10,9 @@ from typing import Any, Final
 from dragoman_allocator import conversion
 from dragoman_allocator.decode import decode, reading
 from dragoman_allocator.errors import InvalidInput, InvalidMember
+from dragoman_allocator.features import Features
 from dragoman_allocator.objects import DeviceTaintRule, Pod, ResourceClaim, ResourceSlice
+from dragoman_allocator.objects.versions import kubelet_version, newest_release
 from dragoman_allocator.pool_status import LeanSlice
 from dragoman_allocator.validation.manifests import header_problem
 from dragoman_hookspecs import JsonObject
@@ -23,9 +25,10 @@ KINDS: Final = ("DeviceTaintRule", "ResourceClaim", "ResourceSlice")
 
 
 def read(files: Sequence[Path], *, holders: bool = False) -> Objects:
-    """Read the files, ignoring other kinds. Raises ``Unreadable``, also if they hold no relevant object."""
+    """Read the files; Nodes show the release. Raises ``Unreadable``, also if they hold no relevant object."""
     objects, seen = Objects(), set()
-    for each in manifests.unique(manifests.read(files, KINDS)):
+    found = manifests.unique(manifests.read(files, KINDS))
+    for each in found:
         seen.add(str(each.body.get("kind", "documents without a kind")))
         try:
             _add(each.body, objects)
@@ -36,6 +39,7 @@ def read(files: Sequence[Path], *, holders: bool = False) -> Objects:
     if not (objects.slices or objects.claims or objects.rules):
         raise manifests.none_of(files, KINDS, seen)
     objects.pod_namespaces = {namespace for namespace, _ in objects.pods}
+    objects.features = Features.of_release(newest_release(kubelet_version(each.body) for each in found))
     return objects
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass, field
 
+from dragoman_allocator.features import Features
 from dragoman_allocator.objects import DeviceTaintRule, Pod, ResourceClaim
 from dragoman_allocator.pool_status import LeanClaim, LeanSlice
 from dragoman_allocator.pool_status.consumers import ConsumerState, consumer_state
@@ -21,6 +22,7 @@ class Objects:
     """By namespace and name; read only for holders."""
     pod_namespaces: set[str] = field(default_factory=set)
     """Namespaces whose pods were listed, so that a missing pod is gone."""
+    features: Features = field(default_factory=Features)
 
     def stale_consumers(self, claim: ResourceClaim) -> dict[str, str]:
         """Return the state of each ``pods/NAME`` that the claim is reserved for and that is known not to be active."""

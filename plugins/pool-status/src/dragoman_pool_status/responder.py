@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import math
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Final
 
 import msgspec
@@ -16,7 +16,16 @@ import msgspec
 from dragoman_allocator.errors import InvalidInput
 from dragoman_allocator.features import Features
 from dragoman_allocator.objects import DeviceTaintRule, PoolStatus, PoolStatusRequest
-from dragoman_allocator.pool_status import LeanClaim, LeanSlice, Selection, describe, failed, pool_status
+from dragoman_allocator.pool_status import (
+    LeanClaim,
+    LeanSlice,
+    PoolIncomplete,
+    Selection,
+    describe,
+    failed,
+    pool_status,
+)
+from dragoman_allocator.pool_status.status import waiting_since
 from dragoman_hookspecs import JsonObject
 from dragoman_kit.timestamps import format_time, parse_time
 from dragoman_pool_status.kinds import RequestKind
@@ -25,7 +34,6 @@ _ANSWERED_FOR: Final = 3600.0
 _PENDING_FOR: Final = 24 * 3600.0
 _BUILT_IN_SWEEP: Final = 600.0
 """Seconds between the passes in which the cluster's own controller deletes expired requests."""
-_FEATURES: Final = Features()
 
 
 @dataclass(frozen=True, slots=True)
@@ -35,18 +43,22 @@ class Snapshot:
     slices: Sequence[LeanSlice]
     claims: Sequence[LeanClaim]
     rules: Sequence[DeviceTaintRule]
+    features: Features = field(default_factory=Features)
 
     def pools(self) -> Sequence[PoolStatus]:
         """Describe the pools of all drivers."""
-        return describe(self.slices, self.claims, self.rules, _FEATURES, Selection())[1]
+        return describe(self.slices, self.claims, self.rules, self.features, Selection())[1]
 
     def answer(self, body: JsonObject, now: float) -> JsonObject:
         """Return a request's status. Raises ``PoolIncomplete``."""
         try:
             request = msgspec.convert(body, PoolStatusRequest)
-            status = pool_status(self.slices, self.claims, self.rules, request, _FEATURES, format_time(now))
+            status = pool_status(self.slices, self.claims, self.rules, request, self.features, format_time(now))
         except (InvalidInput, msgspec.ValidationError) as error:
             status = failed(f"Failed to calculate the status: {error}", format_time(now))
+        if waiting_since(status) is not None:
+            # 1.38 writes this condition first and replaces it later, but the status of our own kind is immutable.
+            raise PoolIncomplete("a pool is incomplete", status)
         encoded: JsonObject = msgspec.to_builtins(status)
         return encoded
 

@@ -12,7 +12,6 @@ import msgspec
 
 from dragoman_allocator.errors import InvalidInput
 from dragoman_allocator.eviction import Cause, Taints, causes
-from dragoman_allocator.features import Features
 from dragoman_allocator.objects import PoolStatus
 from dragoman_allocator.pool_status import Holder, Selection, describe, holders
 from dragoman_allocator.quantity import ratio_text
@@ -112,7 +111,7 @@ def report(question: Question, connect: Connect) -> Report:
         pool_name=question.pool,
         default_partition_type_attribute=question.partition_attribute,
     )
-    pools = describe(objects.slices, objects.claims, objects.rules, Features(), selection)[1]
+    pools = describe(objects.slices, objects.claims, objects.rules, objects.features, selection)[1]
     if not pools:
         drivers = {part.spec.driver for part in objects.slices}
         return Report((), () if question.holders else None, note=_note(question, drivers))
@@ -132,7 +131,7 @@ def report(question: Question, connect: Connect) -> Report:
 
 def _evictions(objects: Objects) -> Evictions:
     """Return, for each held device with an eviction, the taint that evicts first."""
-    taints = Taints(objects.slices, objects.rules)
+    taints = Taints(objects.slices, objects.rules, objects.features)
     first: dict[tuple[str, str, str, str], Cause] = {}
     for claim in objects.whole_claims:
         for cause in causes(claim, taints):

@@ -22,6 +22,7 @@ class MemoryCluster:
         self._objects: dict[str, dict[str, Body]] = {path: {} for path in collections}
         self._watches: list[tuple[str, Callable[[str, Body], None]]] = []
         self._version = 10
+        self.minor = ""
         self.expired = 0
         self.timeout: float | None = None
         self.held = ""
@@ -29,6 +30,8 @@ class MemoryCluster:
 
     def get(self, path: str) -> Body:
         """Read an object, or a page of a collection: two objects, whatever the limit, or all without one."""
+        if path == "/version" and self.minor:
+            return {"major": "1", "minor": self.minor}
         path, query = urlsplit(path).path, parse_qs(urlsplit(path).query)
         collection, _, name = path.rpartition("/")
         with self._changed:
