@@ -37,3 +37,14 @@ def test_a_stored_list_attribute_shows_that_its_gate_is_on(tmp_path, stored, cod
     asked = claim("mine", request(count=2), constraints=[{"matchAttribute": f"{DRIVER}/numa"}])
     dump = save(tmp_path / "dump.yaml", node(), device_class(), devices, asked)
     assert run("claim/mine", "-f", dump).exit_code == code
+
+
+def test_the_false_part_of_a_selector_is_found_by_the_rules_of_the_release(tmp_path):
+    # Before 1.38, a quantity of 19 digits did not count as an integer.
+    expression = 'quantity("1000000000000000000").isInteger() && device.allowMultipleAllocations'
+    asked = claim("mine", request(selectors=[{"cel": {"expression": expression}}]))
+    dump = save(tmp_path / "dump.yaml", node(), device_class(), slice_(device("d1")), asked)
+    (report,) = json.loads(run("claim/mine", "-f", dump, "--release", "1.38", "-o", "json").stdout)["subjects"][0][
+        "nodes"
+    ]
+    assert [each["part"] for each in report["selectors"]] == ["device.allowMultipleAllocations"]

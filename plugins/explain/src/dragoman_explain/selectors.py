@@ -18,7 +18,6 @@ from dragoman_allocator.reasons.survey import parts
 from dragoman_explain.report import Rejection
 from dragoman_explain.world import World
 
-_CEL: Final = Environment()
 _SELECTORS: Final = frozenset({Check.CLASS_SELECTOR, Check.REQUEST_SELECTOR})
 
 _Selectors = Sequence[tuple[str, str]]
@@ -32,7 +31,11 @@ def rejections(world: World, claims: Sequence[ResourceClaim], node: Node, reason
     ]
     try:
         devices = [device for device, _ in world.allocator.plan([], node)[0].candidates] if requests else []
-        return [each for request in requests for each in _of(request, _selectors(world, claims, request), devices)]
+        return [
+            each
+            for request in requests
+            for each in _of(world.cel, request, _selectors(world, claims, request), devices)
+        ]
     except AllocatorError:
         return []  # an invalid selector or slice, which the reasons name
 
@@ -50,8 +53,10 @@ def _named(selectors: Sequence[DeviceSelector] | None, owner: str) -> Iterator[t
             yield f"selector #{index} of {owner}", selector.cel.expression
 
 
-def _of(request: RequestReasons, selectors: _Selectors, devices: Sequence[DeviceRecord]) -> Iterator[Rejection]:
-    failed = [first for device in devices if (first := _first_failure(selectors, device))]
+def _of(
+    cel: Environment, request: RequestReasons, selectors: _Selectors, devices: Sequence[DeviceRecord]
+) -> Iterator[Rejection]:
+    failed = [first for device in devices if (first := _first_failure(cel, selectors, device))]
     if request.error:
         failed = [(step, found) for step, found in failed if found[0].error]
     # Devices that an earlier selector or the driver rules out are of less interest than those that came further.
@@ -72,9 +77,9 @@ def _of(request: RequestReasons, selectors: _Selectors, devices: Sequence[Device
         )
 
 
-def _first_failure(selectors: _Selectors, device: DeviceRecord) -> tuple[int, list[Part]] | None:
+def _first_failure(cel: Environment, selectors: _Selectors, device: DeviceRecord) -> tuple[int, list[Part]] | None:
     for step, (_, expression) in enumerate(selectors):
-        if found := failing_parts(_CEL, expression, device.id[0], device.spec):
+        if found := failing_parts(cel, expression, device.id[0], device.spec):
             return step, [each for each in found if "device.driver" in each.text] or found
     return None
 

@@ -12,6 +12,7 @@ from typing import Final, TypeVar
 from dragoman_allocator.accounting import complete
 from dragoman_allocator.accounting.extended import ExtendedClasses
 from dragoman_allocator.allocation import Allocator
+from dragoman_allocator.cel import Environment
 from dragoman_allocator.conversion import check_device_shape
 from dragoman_allocator.decode import decode
 from dragoman_allocator.errors import InvalidInput
@@ -109,6 +110,11 @@ class World:
         if not self.features.on("DRADeviceTaints"):
             return Taints((), ())
         return Taints(self.slices, self.rules if self.features.on("DRADeviceTaintRules") else (), self.features)
+
+    @cached_property
+    def cel(self) -> Environment:
+        """Evaluates selectors as this release does."""
+        return Environment(self.features)
 
     @cached_property
     def running(self) -> defaultdict[str, list[Pod]]:
