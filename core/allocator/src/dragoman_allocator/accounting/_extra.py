@@ -8,7 +8,7 @@ from collections.abc import Iterable, Mapping
 from dragoman_allocator import quantity
 from dragoman_allocator.accounting import footprint, lists
 from dragoman_allocator.accounting.lists import Amounts
-from dragoman_allocator.objects import Container, Pod, RawQuantity
+from dragoman_allocator.objects import Pod, RawQuantity
 from dragoman_allocator.objects.pods import ExtraResources, NodeAllocatableClaimStatus
 
 
@@ -19,17 +19,17 @@ def entries(pod: Pod, statuses: Iterable[NodeAllocatableClaimStatus]) -> list[Ex
     limits: defaultdict[str, Amounts] = defaultdict(dict)
     for status in statuses:
         shared, own = _parts(status)
-        _charge(per_pod, shared)
+        lists.charge_all(per_pod, shared)
         for name in status.containers or ():
-            _charge(requests[name], own)
-            _charge(limits[name], own)
-            _charge(limits[name], shared)
+            lists.charge_all(requests[name], own)
+            lists.charge_all(limits[name], own)
+            lists.charge_all(limits[name], shared)
     pod_requests, pod_limits = _of_containers(pod, requests)
-    _charge(pod_requests, per_pod)
-    _charge(pod_limits, per_pod)
+    lists.charge_all(pod_requests, per_pod)
+    lists.charge_all(pod_limits, per_pod)
     if not pod_limits:
         return []
-    users = [each.name for each in _containers(pod) if limits.get(each.name)]
+    users = [each.name for each in footprint.all_containers(pod) if limits.get(each.name)]
     return [_entry("", pod_requests, pod_limits), *(_entry(name, requests[name], limits[name]) for name in users)]
 
 
@@ -50,7 +50,7 @@ def _of_containers(pod: Pod, added: Mapping[str, Amounts]) -> tuple[Amounts, Amo
     """Return by how much the containers' own charges raise the pod's requests and its limits."""
     lasting: Amounts = {}
     for container in (*filter(footprint.is_sidecar, pod.spec.init_containers or ()), *(pod.spec.containers or ())):
-        _charge(lasting, added.get(container.name, {}))
+        lists.charge_all(lasting, added.get(container.name, {}))
     requests = _increase(pod, lambda resources: resources.requests, added)
     limits = _increase(pod, lambda resources: resources.limits, added)
     for name in requests:
@@ -64,15 +64,6 @@ def _increase(pod: Pod, part: footprint.Part, added: Mapping[str, Amounts]) -> A
     return {
         name: after.get(name, lists.ZERO) - before.get(name, lists.ZERO) for each in added.values() for name in each
     }
-
-
-def _charge(total: Amounts, more: Amounts) -> None:
-    for name, amount in more.items():
-        lists.charge(total, name, amount)
-
-
-def _containers(pod: Pod) -> list[Container]:
-    return [*(pod.spec.init_containers or ()), *(pod.spec.containers or ())]
 
 
 def _entry(container: str, requests: Amounts, limits: Amounts) -> ExtraResources:

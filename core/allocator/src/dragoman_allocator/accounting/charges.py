@@ -13,6 +13,7 @@ from dragoman_allocator import quantity
 from dragoman_allocator._qualified import full_name, spellings
 from dragoman_allocator.accounting import _extra, extended, lists
 from dragoman_allocator.accounting.devices import ChargingDevices, DeviceGone, Devices
+from dragoman_allocator.accounting.footprint import all_containers
 from dragoman_allocator.accounting.lists import Amounts
 from dragoman_allocator.errors import AllocatorError
 from dragoman_allocator.features import Features
@@ -95,7 +96,7 @@ def _users_of(pod: Pod, claim: AllocatedClaim, request: str) -> tuple[str, ...]:
         return tuple(sorted(extended.request_users(pod, claim.claim)[request]))
     users = {
         container.name
-        for container in (*(pod.spec.init_containers or ()), *(pod.spec.containers or ()))
+        for container in all_containers(pod)
         for reference in container.resources.claims or ()
         if reference.name in claim.names and reference.request in ("", request.partition("/")[0])
     }
@@ -182,7 +183,7 @@ def _overheads(sums: Mapping[str, tuple[Quantity | None, Quantity | None]]) -> l
 
 def _users(pod: Pod, names: Sequence[str]) -> list[str]:
     """Name the container of each reference to the claim; init containers first, one entry for each reference."""
-    containers = [*(pod.spec.init_containers or ()), *(pod.spec.containers or ())]
+    containers = all_containers(pod)
     return [
         container.name
         for container in containers

@@ -10,6 +10,7 @@ from msgspec.structs import replace
 
 from dragoman_allocator import names, quantity, times
 from dragoman_allocator.accounting import footprint, lists
+from dragoman_allocator.accounting.footprint import all_containers, is_sidecar
 from dragoman_allocator.objects import (
     ClaimDevices,
     ClaimSpec,
@@ -120,9 +121,8 @@ def _requests(pod: Pod, resources: Iterable[str], classes: ExtendedClasses) -> l
 
 def request_users(pod: Pod, claim: ResourceClaim) -> dict[str, set[str]]:
     """Return the containers that get the devices of each request of ``claim_on_node``."""
-    init = pod.spec.init_containers or []
-    containers = [*init, *(pod.spec.containers or ())]
-    brief = [index for index, each in enumerate(init) if each.restart_policy != "Always"]
+    containers = all_containers(pod)
+    brief = [index for index, each in enumerate(pod.spec.init_containers or ()) if not is_sidecar(each)]
     by_resource: dict[str, dict[int, DeviceRequest]] = {}
     for request in claim.spec.devices.requests or ():
         index, position = map(int, request.name.split("-")[1::2])

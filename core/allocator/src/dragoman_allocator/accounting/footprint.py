@@ -67,8 +67,7 @@ def container_limits(pod: Pod, *, claims: bool) -> Amounts:
 
 def _drop_unlimited(limits: Amounts, pod: Pod, *, claims: bool) -> None:
     """Remove the limits that do not bound the pod, because its containers have none."""
-    containers = (*(pod.spec.init_containers or ()), *(pod.spec.containers or ()))
-    stated = [lists.read(each.resources.limits) for each in containers]
+    stated = [lists.read(each.resources.limits) for each in all_containers(pod)]
     for name in ("cpu", "memory"):
         if not all(each.get(name) for each in stated):
             limits.pop(name, None)
@@ -128,8 +127,7 @@ def together(pod: Pod, part: Part, added: Mapping[str, Amounts] | None = None) -
 
     def amounts(container: Container) -> Amounts:
         found = lists.read(part(container.resources))
-        for name, amount in (added or {}).get(container.name, {}).items():
-            lists.charge(found, name, amount)
+        lists.charge_all(found, (added or {}).get(container.name, {}))
         return found
 
     total: Amounts = {}
@@ -153,3 +151,8 @@ def together(pod: Pod, part: Part, added: Mapping[str, Amounts] | None = None) -
 def is_sidecar(container: Container) -> bool:
     """Return whether an init container runs for the life of the pod."""
     return container.restart_policy == "Always"
+
+
+def all_containers(pod: Pod) -> list[Container]:
+    """Return the init containers, then the others."""
+    return [*(pod.spec.init_containers or ()), *(pod.spec.containers or ())]

@@ -36,6 +36,12 @@ def charge(total: Amounts, name: str, amount: Quantity) -> None:
     total[name] = total.get(name, ZERO) + amount
 
 
+def charge_all(total: Amounts, more: Mapping[str, Quantity]) -> None:
+    """``charge`` each amount."""
+    for name, amount in more.items():
+        charge(total, name, amount)
+
+
 def raise_to(total: Amounts, other: Mapping[str, Quantity]) -> None:
     """Make each amount at least as large as the other's, in place."""
     for name, amount in other.items():

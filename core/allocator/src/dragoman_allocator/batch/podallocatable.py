@@ -7,6 +7,7 @@ from typing import Final, TypeVar
 
 from dragoman_allocator import accounting
 from dragoman_allocator.accounting import Attempt, Status
+from dragoman_allocator.accounting.footprint import all_containers
 from dragoman_allocator.allocation import Allocator
 from dragoman_allocator.batch import patience
 from dragoman_allocator.batch.allocate import cached
@@ -70,7 +71,7 @@ def _taken(attempt: Attempt, claims: list[ResourceClaim]) -> JsonObject:
 def _amounts(attempt: Attempt, pod: Pod, features: Features) -> JsonObject:
     counted = features.on("DRANodeAllocatableResources")
     charged = accounting.charged(pod, attempt.statuses, features)
-    containers = [*(pod.spec.init_containers or ()), *(pod.spec.containers or ())]
+    containers = all_containers(pod)
     name = "extraNodeAllocatableResources" if features.since("1.38") else "nodeAllocatableResourceClaimStatuses"
     return {
         name: to_json(charged.status).get(name),
