@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 
 from dragoman_hookspecs import JsonObject, Link, Parameters
-from dragoman_kit.host import multipath
+from dragoman_kit.host import HostView, multipath
 from dragoman_kit.netlink import Netlink
 from dragoman_kit.pod import move_back, move_in, snapshot
 from dragoman_testkit.netns import Pod
@@ -293,3 +293,12 @@ def test_a_subnet_route_that_an_interrupted_reordering_deleted_is_added_again(po
     ip("route del 10.8.0.0/24 dev eth1")
     move_back(former, None)
     assert "dev eth1" in ip("route get 10.8.0.99")
+
+
+@pytest.mark.parametrize("family", [4, 6])
+def test_a_route_that_was_added_after_the_snapshot_keeps_its_other_hops(pod, family):
+    with HostView():
+        former = recorded(1)
+        add_multipath(family, {1: 1, 2: 5})
+        move_in(former, Parameters(), pod.netns)
+    assert hops(family) == ["eth2"]

@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from dragoman_kit import netns
-from dragoman_kit.host import HostView, _uppers, _view, host_addresses, host_links, host_use, subnet_use
+from dragoman_kit.host import HostView, _host_routes, _uppers, _view, host_addresses, host_links, host_use, subnet_use
 from dragoman_kit.netlink import Netlink, gateway_of
 from dragoman_testkit import descriptors
 
@@ -140,6 +140,8 @@ def test_after_random_changes_the_view_equals_a_fresh_dump(host, other, seed, co
         assert {link.name for link in seen["links"]} == {link.name for link in host.links()}
         assert set(seen["addresses"]) == {each.get("local") or each["address"] for each in host.addresses(0)}
         routes = host.table(0)
+        for hop in (hop for route in routes for hop in route.get("multipath", ())):
+            assert _view.of(host).routes.may_have_hop(host, hop["oif"]), f"step {step}"
         for address in GATEWAYS:
             assert conflicts(subnet_use(host, address).routes, address) == conflicts(routes, address), f"step {step}"
 
@@ -195,6 +197,7 @@ def test_the_links_addresses_and_routes_of_another_pod_cause_no_dump(host, other
         ip("link del pod0", "addr add 10.96.0.1/32 dev br0", "route add 10.60.0.1 dev pod1", "link set eth0 promisc on")
         assert list(host_use(netlink, host_links(netlink))) == ["eth0"]
         assert subnet_use(netlink, ip_interface("172.30.0.1/24")).addresses == ()
+        _host_routes.withdraw(netlink, netlink.link("eth1"), {"routes": []})
         assert netlink.dumps == 0
 
 

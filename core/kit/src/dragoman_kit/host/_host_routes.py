@@ -7,7 +7,7 @@ import socket
 from collections.abc import Iterable, Sequence
 
 from dragoman_hookspecs import JsonObject
-from dragoman_kit.host import _nexthop_objects, _route_order, identity, multipath
+from dragoman_kit.host import _nexthop_objects, _route_order, _view, identity, multipath
 from dragoman_kit.netlink import Entry, LinkInfo, Netlink, _configure, _prefilters
 from dragoman_kit.netlink._configure import noting
 
@@ -42,6 +42,16 @@ def record(netlink: Netlink, link: LinkInfo, master: LinkInfo | None, addresses:
     return {"routes": routes, "rules": _rules(netlink, link, routes, addresses)} | {
         key: entries for key, entries in optional.items() if entries
     }
+
+
+def withdraw(netlink: Netlink, link: LinkInfo, former: JsonObject) -> None:
+    """Take a link out of its multipath routes, if it may have any: the kernel walks all routes to list those of one.
+
+    The snapshot has the kernel's answer from a moment ago, and the view has every hop that was added since.
+    """
+    recorded = former.get("dead_hops") or any("multipath" in route for route in former["routes"])
+    if recorded or (link.up and _view.of(netlink).routes.may_have_hop(netlink, link.index)):
+        multipath.withdraw(netlink, link.index)
 
 
 def _is_automatic(route: Entry, addresses: Sequence[Entry], table: int) -> bool:

@@ -10,6 +10,7 @@ from collections.abc import Iterable
 
 from dragoman_hookspecs import ForeignLink, LinkMissing
 from dragoman_kit import hardware
+from dragoman_kit.host._view import host_links
 from dragoman_kit.netlink import LinkInfo, Netlink
 
 __all__ = ["ALIAS_PREFIX", "alias_of", "find", "identify", "matches", "of_tag", "require", "tag_of"]
@@ -96,7 +97,7 @@ def require(netlink: Netlink, identity: str, name: str) -> LinkInfo:
     Raises ``LinkMissing`` if there is none, and ``ForeignLink`` if another link has taken its name.
     """
     other = netlink.link(name)
-    if other and is_surely(identity, other):
+    if other and (is_surely(identity, other) or find(host_links(netlink), identity) == other):
         return other
     if link := find(candidates(netlink, identity), identity):
         return link

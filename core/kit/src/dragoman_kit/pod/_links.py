@@ -26,7 +26,7 @@ from dragoman_hookspecs import (
 )
 from dragoman_hookspecs.parameter_rules import MAX_ADDRESSES
 from dragoman_kit import netns
-from dragoman_kit.host import _lifetimes, identity, multipath
+from dragoman_kit.host import _host_routes, _lifetimes, identity
 from dragoman_kit.host._snapshot import find_unchanged, remnant
 from dragoman_kit.netlink import LinkInfo, Netlink, step
 from dragoman_kit.pod._leases import Leases
@@ -77,7 +77,7 @@ def move_in(
         link = _check_on_host(outside, former, parameters)
         with _undone_on_error(former, parameters, target, host, leases):
             with step(f"move link {link.name} into the pod as {name}"):
-                multipath.withdraw(outside, link.index)
+                _host_routes.withdraw(outside, link, former)
                 if name in link.altnames:
                     outside.delete_altname(link.index, name)
                 outside.set_link(link.index, net_ns_fd=handle, ifname=name)

@@ -62,6 +62,14 @@ class RouteIndex(Part):
                 found.add(index)
         return found
 
+    def may_have_hop(self, netlink: Netlink, index: int) -> bool:
+        """Return whether a link may be one of several hops that a route lists."""
+        if not self._follows:
+            return True
+        with self._current(netlink):
+            samples = list(self._routers.get(ANY_LINK, {}).values())
+        return any(index in _nexthops.outgoing(wire.entry_of(wire.ROUTE, message)) for message in samples)
+
     def _with_destination(self, wanted: set[int]) -> set[int]:
         return {index for index, keys in self._destinations.items() if not keys.isdisjoint(wanted)}
 
