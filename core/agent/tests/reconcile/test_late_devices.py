@@ -97,7 +97,7 @@ async def test_the_runtime_waits_only_briefly_for_a_report_and_the_guards_wait_f
     assert sorted(node.late) == ["dummy0", "dummy1"]
 
 
-async def test_the_runtime_waits_for_no_report_while_another_is_overdue(node: FakeNode) -> None:
+async def test_after_a_slow_report_the_runtime_waits_for_none_until_one_was_quick(node: FakeNode) -> None:
     reports = delay_reports(node)
 
     async def start(name, device):
@@ -107,12 +107,14 @@ async def test_the_runtime_waits_for_no_report_while_another_is_overdue(node: Fa
         await node.clock.advance(0.1)
         return call
 
-    await start("overdue", "dummy0")
+    await start("slow", "dummy0")
     await node.clock.advance(0.2)
-    assert (await start("second", "dummy1")).done()
-    assert not await node.guards()
-    for pod in ("overdue-pod", "second-pod"):
-        reports[pod].set_result(None)
+    reports["slow-pod"].set_result(None)
+    await node.clock.settle()
+    assert (await start("quick", "dummy1")).done()
+    assert len(await node.guards()) == 1
+    reports["quick-pod"].set_result(None)
+    await node.clock.settle()
     third = await start("third", "dummy2")
     assert not third.done()
     reports["third-pod"].set_result(None)

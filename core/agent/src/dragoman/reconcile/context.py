@@ -55,8 +55,6 @@ class EngineContext:
     sandboxes: SandboxTable = field(default_factory=SandboxTable)
     runtime_calls: dict[str, asyncio.Event] = field(default_factory=dict)
     """By the id of a sandbox that the runtime waits for. Setting the event lets the runtime go on."""
-    overdue_reports: set[str] = field(default_factory=set)
-    """The sandboxes that the runtime has left while their report is still under way."""
     freed: Changes = field(default_factory=Changes)
     planning: KeyedLocks = field(default_factory=KeyedLocks)
     """Held by manager from ``plan_device`` until the rows are visible, so that each plan sees all earlier ones."""

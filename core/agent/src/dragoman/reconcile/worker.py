@@ -174,16 +174,15 @@ class Worker:
             context.on_late_attach([key.device])
 
     async def _wait_for_report(self, sandbox: Sandbox) -> Sequence[str]:
-        """Return what the pod still waits for. The runtime waits briefly, and not at all while a report is overdue."""
-        context = self._context
-        call = context.runtime_calls.get(sandbox.id)
-        if call and await context.holds(sandbox, 0 if context.overdue_reports else BRIEF_HOLD):
-            call.set()
-            context.overdue_reports.add(sandbox.id)
-        try:
-            return await context.holds(sandbox, HOLD_TIMEOUT)
-        finally:
-            context.overdue_reports.discard(sandbox.id)
+        """Return what the pod still waits for. The runtime waits briefly, and not at all if the last one was slow."""
+        context, table = self._context, self._context.sandboxes
+        if (call := context.runtime_calls.get(sandbox.id)) and await context.holds(sandbox, 0):
+            if table.reports_are_slow:
+                call.set()
+            table.reports_are_slow = bool(await context.holds(sandbox, BRIEF_HOLD))
+            if table.reports_are_slow:
+                call.set()
+        return await context.holds(sandbox, HOLD_TIMEOUT)
 
     async def _attach(self, row: AllocationRow, pending: AttachmentRow | None, outcome: Outcome) -> None:
         observer = self.observer

@@ -30,6 +30,8 @@ class SandboxTable:
         self.running: dict[str, RunningSandbox] = {}
         self.complete = False
         self.starts = itertools.count(1)
+        self.reports_are_slow = False
+        """Whether the last pod's report to the API server took longer than the runtime may wait."""
 
     def clear(self) -> None:
         """Forget everything until the runtime's next list."""
