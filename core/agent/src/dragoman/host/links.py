@@ -6,10 +6,11 @@ from collections.abc import Callable, Sequence
 from functools import partial
 from typing import ParamSpec, TypeVar
 
+from dragoman.aio.shared_reader import SharedReader
 from dragoman.aio.threads import DaemonThreads
 from dragoman.host.held_namespaces import HeldNamespaces
 from dragoman.host.link_events import Removed, watch_removed_links
-from dragoman.host.topology import SharedReader, read_topology
+from dragoman.host.topology import read_topology
 from dragoman.model.devices.host_links import Topology
 from dragoman_hookspecs import Attached, DeviceError, HostPaths, JsonObject, Link, Netns
 from dragoman_kit import netns, pod
@@ -36,6 +37,7 @@ class HostLinks:
         self._threads = DaemonThreads("links", threads)
         self._view = HostView()
         self.held = HeldNamespaces()
+        # The pods of a job start together, and a reading is the largest part of a claim's work with the kernel.
         self._topology = {
             each: SharedReader(partial(self._run, read_topology, self._host.sys, other_namespaces=each))
             for each in (False, True)

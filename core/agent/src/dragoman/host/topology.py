@@ -2,37 +2,14 @@
 
 from __future__ import annotations
 
-import asyncio
 from collections import defaultdict
-from collections.abc import Awaitable, Callable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from pathlib import Path
 
 from dragoman.model.devices.host_links import HostLink, Topology
 from dragoman_kit.hardware import pci
 from dragoman_kit.host import HostUse, host_links, host_use, identity
 from dragoman_kit.netlink import LinkInfo, Netlink, step
-
-
-class SharedReader:
-    """Callers that arrive during a reading share the next one, so each result is newer than its call.
-
-    The pods of a job start together, and a reading is the largest part of a claim's work with the kernel.
-    """
-
-    def __init__(self, read: Callable[[], Awaitable[Topology]]) -> None:
-        self._read = read
-        self._lock = asyncio.Lock()
-        self._started = 0
-        self._last: tuple[int, Topology] | None = None
-
-    async def read(self) -> Topology:
-        """Return the topology. A failed reading is not shared: the next caller tries again."""
-        too_old = self._started
-        async with self._lock:
-            if self._last is None or self._last[0] <= too_old:
-                self._started += 1
-                self._last = self._started, await self._read()
-            return self._last[1]
 
 
 def read_topology(sys: Path, *, other_namespaces: bool = True) -> Topology:

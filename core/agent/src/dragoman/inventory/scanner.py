@@ -12,6 +12,7 @@ from loguru import logger
 
 from dragoman.aio.backoff import Backoff
 from dragoman.aio.clock import Clock
+from dragoman.aio.shared_reader import SharedReader
 from dragoman.aio.tasks import cancel_and_wait
 from dragoman.aio.wakeup import LogOnce, Wakeup
 from dragoman.hooks import Hooks, PluginError
@@ -92,7 +93,7 @@ class NodeInventory:
         self._store = last
         self._managers: dict[str, _Manager] = {}
         self._topology: Topology | None = None
-        self._reading_topology = asyncio.Lock()
+        self._fresh_topology = SharedReader(self._try_read_topology)  # one link event makes all managers scan
         self._topology_errors = LogOnce(logger.warning)
         self._cache: tuple[object, MergedInventory] = (None, MergedInventory())
         self._reconfigured = Wakeup()
@@ -141,7 +142,7 @@ class NodeInventory:
     async def host_changed(self) -> None:
         """Apply the host-link rule again now, because what the host depends on has changed, and rescan."""
         before = self.merged()
-        self._topology = await self._try_read_topology() or self._topology
+        self._topology = await self._fresh_topology.read() or self._topology
         if self.merged() != before:
             self._notify()
         for manager in self._managers:
@@ -208,7 +209,7 @@ class NodeInventory:
         )
         if isinstance(result, Inventory):
             manager.takes_links |= any(map(taken, result.devices))
-        topology = None if unused else await self._try_read_topology()
+        topology = None if unused else await self._fresh_topology.read()
         before = (self.merged(), manager.degraded, self.warnings())
         self._topology = topology or self._topology
         if isinstance(result, str):
@@ -257,10 +258,9 @@ class NodeInventory:
             )
 
     async def _try_read_topology(self) -> Topology | None:
+        takes_links = any(each.takes_links for each in self._managers.values())
         try:
-            async with self._reading_topology:  # so that an older reading never replaces a newer one
-                takes_links = any(each.takes_links for each in self._managers.values())
-                topology = await self._read_topology(other_namespaces=takes_links)
+            topology = await self._read_topology(other_namespaces=takes_links)
         except (DragomanError, OSError) as error:
             self._topology_errors.update([f"cannot read the host's links, keeping the last known ones: {error}"])
             return None

@@ -6,7 +6,6 @@ Problems are polled, so that a check needs no notification of its own. Only chan
 from __future__ import annotations
 
 import asyncio
-import socket
 from collections.abc import Sequence
 from typing import Final
 
@@ -32,6 +31,8 @@ from dragoman.model.errors import Unavailable
 from dragoman.model.problems import Problem
 from dragoman_hookspecs import DragomanError, JsonObject, api_path
 from dragoman_kit.controllers._repair_backoff import RepairBackoff, timeless
+from dragoman_kit.host import host_links
+from dragoman_kit.netlink import Netlink
 from dragoman_kit.timestamps import format_time
 
 _DEBOUNCE, _POLL = 1.0, 1.0
@@ -178,6 +179,7 @@ class NodeStatusWriter:
 
 def _link_names() -> list[str] | None:
     try:
-        return [name.encode(errors="replace").decode() for _, name in socket.if_nameindex()]
-    except OSError:
+        with Netlink() as netlink:
+            return [link.name.encode(errors="replace").decode() for link in host_links(netlink)]
+    except (DragomanError, OSError):
         return None

@@ -1,0 +1,28 @@
+"""One expensive reading for many concurrent callers."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Awaitable, Callable
+from typing import Generic, TypeVar
+
+T = TypeVar("T")
+
+
+class SharedReader(Generic[T]):
+    """Callers that arrive during a reading share the next one, so each result is newer than its call."""
+
+    def __init__(self, read: Callable[[], Awaitable[T]]) -> None:
+        self._read = read
+        self._lock = asyncio.Lock()
+        self._started = 0
+        self._last: tuple[int, T] | None = None
+
+    async def read(self) -> T:
+        """Return results in the order of their readings. A failed one is not shared: the next caller tries again."""
+        too_old = self._started
+        async with self._lock:
+            if self._last is None or self._last[0] <= too_old:
+                self._started += 1
+                self._last = self._started, await self._read()
+            return self._last[1]
