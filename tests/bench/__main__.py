@@ -21,7 +21,7 @@ from tests.bench.figures import Figure, write_table
 
 Part = Callable[..., Awaitable[list[Figure]]]
 
-PARTS = ("start", "idle", "prepare", "attach", "requests", "recovery", "slow-api", "busy")
+PARTS = ("start", "idle", "prepare", "attach", "requests", "recovery", "busy")
 
 
 def main() -> int:
@@ -54,15 +54,14 @@ def _options() -> argparse.Namespace:
 
 
 async def _measure(names: Collection[str]) -> tuple[Sequence[Figure], Sequence[str]]:
-    from tests.bench import busy, slow_api  # noqa: PLC0415 - gRPC reads the environment when it is imported
+    from tests.bench import busy  # noqa: PLC0415 - gRPC reads the environment when it is imported
 
-    with_own_node: Mapping[str, Part] = {"slow-api": slow_api.slow_api, "busy": busy.busy}
-    figures, failures = await _on_one_node(names) if set(names) - with_own_node.keys() else ([], [])
-    for name in filter(names.__contains__, with_own_node):
+    figures, failures = await _on_one_node(names) if set(names) - {"busy"} else ([], [])
+    if "busy" in names:
         try:
-            figures += await with_own_node[name]()
+            figures += await busy.busy()
         except (DragomanError, OSError, TimeoutError) as error:
-            failures.append(f"{name}: {error!r}")
+            failures.append(f"busy: {error!r}")
     return figures, failures
 
 

@@ -14,12 +14,12 @@ from functools import partial
 from dragoman_hookspecs import JsonObject
 from dragoman_testkit.sandbox import kernel, samples
 from dragoman_testkit.sandbox.node import DRIVER, SandboxNode, make_folder, remove_folder
-from tests.bench.figures import Figure, middle
+from tests.bench.figures import Figure, middle, spread
 
 GOAL = 1.5
 PODS, ROUTES, ADDRESSES = 250, 100_000, 20_000
 
-_ROUNDS = 5
+_ROUNDS = 7
 _SCAN_SECONDS = 1.0
 """Time after which a change of links has caused its scans."""
 _MANAGERS = {
@@ -71,33 +71,35 @@ class _Trial:
     async def figures(self) -> list[Figure]:
         pods = {"plain": ("no claim", self._plain_pod)}
         pods |= {manager: (what, partial(self._claiming_pod, manager)) for manager, (what, _) in _CLAIMS.items()}
-        empty = {key: await self._cost(pod) for key, (_, pod) in pods.items()}
         loads = {"routes": (ROUTES, _routes), "addresses": (ADDRESSES, _addresses), "pods": (PODS, self._pods)}
-        figures = []
-        for name, (count, load) in loads.items():
+        empty = {key: await self._costs(pod) for key, (_, pod) in pods.items()}
+        loaded = {}
+        for name, (_, load) in loads.items():
             async with load():
-                for key, (what, pod) in pods.items():
-                    cost = await self._cost(pod)
-                    figure = Figure(
-                        key=f"busy.{name}.{key}",
-                        name=f"CPU for a pod with {what}, beside {count:,} {name}",
-                        value=cost / empty[key],
-                        unit="x",
-                        goal=GOAL,
-                        note=f"{cost * 1e3:.0f} ms against {empty[key] * 1e3:.0f} ms",
-                    )
-                    figures.append(figure)
-        return figures
+                loaded |= {(name, key): await self._costs(pod) for key, (_, pod) in pods.items()}
+        for key, (_, pod) in pods.items():  # again, which cancels a steady drift of the machine
+            empty[key] += await self._costs(pod)
+        return [
+            Figure(
+                key=f"busy.{name}.{key}",
+                name=f"CPU for a pod with {pods[key][0]}, beside {loads[name][0]:,} {name}",
+                value=middle(costs) / middle(empty[key]),  # the median leaves out a periodic scan
+                unit="x",
+                goal=GOAL,
+                note=" against ".join(spread(each, "ms", 0) for each in (costs, empty[key])),
+            )
+            for (name, key), costs in loaded.items()
+        ]
 
-    async def _cost(self, pod: Callable[[], Awaitable[None]]) -> float:
-        """Return the median, which leaves out a periodic scan. The first pod pays for imports and loading the view."""
+    async def _costs(self, pod: Callable[[], Awaitable[None]]) -> list[float]:
+        """Return milliseconds. The first pod is left out, because it pays for imports and loading the view."""
         await pod()
         costs = []
         for _ in range(_ROUNDS):
             before = self._cpu()
             await pod()
-            costs.append(self._cpu() - before)
-        return middle(costs)
+            costs.append(1000 * (self._cpu() - before))
+        return costs
 
     async def _plain_pod(self) -> None:
         sandbox = await self._node.runtime.run_sandbox(uid=str(uuid.uuid4()), namespace="other", name=next(self._names))

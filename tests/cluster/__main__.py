@@ -47,6 +47,7 @@ def main() -> None:
     peer = bench.add_mutually_exclusive_group()
     peer.add_argument("--dranet", type=Path, metavar="BINARY", help="compare it with this dranet instead")
     peer.add_argument("--multus", type=Path, metavar="FOLDER", help="or with the Multus and whereabouts in this folder")
+    peer.add_argument("--slow-api", action="store_true", help="or measure how its slow API requests delay other pods")
     for name, what in _FORWARDED.items():
         words.add_parser(name, help=what)
     # What follows these words is for the program, also its --help and --.
@@ -80,10 +81,12 @@ def _do(given: argparse.Namespace, rest: Sequence[str]) -> int:
             record.record()
         case "bench":
             _quietly()
-            from tests.cluster import bench, dranet_bench, multus_bench  # noqa: PLC0415  # see _quietly
+            from tests.cluster import bench, dranet_bench, multus_bench, slow_api_bench  # noqa: PLC0415  # see _quietly
 
             if given.multus:
                 return multus_bench.bench(given.multus)
+            if given.slow_api:
+                return slow_api_bench.bench()
             return dranet_bench.bench(given.dranet) if given.dranet else bench.bench()
         case _:
             return _forward(given.word, rest)

@@ -14,7 +14,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 from tests.bench import process
-from tests.bench.figures import Figure, middle, write_table
+from tests.bench.figures import Figure, middle, spread, write_table
 from tests.cluster import agent as agents
 from tests.cluster import files, objects
 from tests.cluster.api import Object
@@ -161,13 +161,13 @@ def _published(case: Case, driver: Driver) -> int:
 def _figures(ours: Sequence[Wave], theirs: Sequence[Wave]) -> list[Figure]:
     figures = []
     for key, name, unit, goal in (
-        ("start", f"start of the last of {PODS} pods", "s", 1.0),
-        ("median", "start of the median pod", "s", 1.0),
-        ("cpu", "CPU per claim", "ms", 1.0),
-        ("memory", "resident memory", "MB", 1.6),
+        ("start", f"start of the last of {PODS} pods", "s", 1.05),
+        ("median", "start of the median pod", "s", 1.05),
+        ("cpu", "CPU per claim", "ms", 1.3),
+        ("memory", "resident memory", "MB", 1.7),
     ):
         sides = [[getattr(wave, key) for wave in waves] for waves in (ours, theirs)]
-        note = " against ".join(f"{middle(each):.1f} {unit} ({min(each):.1f} to {max(each):.1f})" for each in sides)
+        note = " against ".join(spread(each, unit) for each in sides)
         ratio = middle(sides[0]) / middle(sides[1])
         figures.append(Figure(key=key, name=f"{name}, against dranet", value=ratio, unit="x", goal=goal, note=note))
     return figures

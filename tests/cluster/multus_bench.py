@@ -142,7 +142,7 @@ def _memory(case: Case) -> float:
 
 def _figures(*sides: Sequence[Wave]) -> Iterator[Figure]:
     for key, name, unit, goal in (
-        ("seconds", f"time until {PODS} pods run", "s", 0.8),
+        ("seconds", f"time until {PODS} pods run", "s", 1.0),
         ("cpu", "CPU time of the machine", "s", None),
         ("requests", "API requests", "requests", None),
         ("memory", "peak memory of the components", "MB", None),

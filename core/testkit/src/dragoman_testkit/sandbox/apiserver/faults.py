@@ -28,7 +28,6 @@ class Faults:
     (None: any), ``path`` a part of the path, ``count`` how many requests are hit.
 
     ``off`` holds the feature gates that are off: fields behind them are dropped on write.
-    ``latency``: seconds that every request over HTTP waits before it is handled.
     ``expire_after``: an ERROR event with 410 is sent to each watch after so many events (None: never).
     ``needs_share_id``: server-side apply refuses entries without ``shareID``, as servers before 1.34 do.
     ``loose_parameters``: the opaque parameters of all claims were sent with blanks. What a server merges or reads as
@@ -40,7 +39,6 @@ class Faults:
 
     def __init__(self, wake: Callable[[], None]) -> None:
         self.off: set[str] = set()
-        self.latency = 0.0
         self.needs_share_id = False
         self.loose_parameters = False
         self.expire_after: int | None = None
@@ -96,7 +94,7 @@ class Faults:
         self.off.clear()
         self.spellings.clear()
         self.frozen = self.needs_share_id = self.loose_parameters = False
-        self.latency, self.expire_after = 0.0, None
+        self.expire_after = None
         self._released.set()
         self._released = asyncio.Event()
         self._wake()
@@ -109,8 +107,6 @@ class Faults:
 
     async def meet(self, verb: str, path: str, caller: str = "") -> bool:
         """Apply what is armed for a request; True asks for the loss of its answer. Raises ``StatusError``."""
-        if self.latency:
-            await asyncio.sleep(self.latency)
         rule = next((rule for rule in self._rules if rule.takes(verb, path, caller)), None)
         if rule is None:
             return False
