@@ -38,7 +38,8 @@ def bench() -> int:
 def _set_up(node: Node, delay: Path) -> Case:
     agents.install(node)
     rights = helm.template({"multus": {"namespaces": []}}, "--show-only=templates/multus-status.yaml")
-    for manifest in (*helm.objects(rights).values(), objects.device_class("shared")):
+    device_class = objects.device_class("shared", {"reportAs": {"name": "default/lan"}})
+    for manifest in (*helm.objects(rights).values(), device_class):
         node.api.apply(manifest)
     agent = agents.Agent(node, settings={"health": {}, "logging": {}})
     env, log = agent.part.env, node.disk / "logs" / "proxy.log"
@@ -49,8 +50,7 @@ def _set_up(node: Node, delay: Path) -> Case:
     agent.start()
     case = Case(node, agent, "bench")
     case.open()
-    config = {"opaque": {"driver": agents.DRIVER, "parameters": {"reportAs": {"name": "default/lan"}}}}
-    case.create(objects.template("lan", objects.request("net", "shared"), config=[config]))
+    case.create(objects.template("lan", objects.request("net", "shared")))
     return case
 
 
