@@ -90,9 +90,12 @@ class Checker:
                     yield f"pod {name} does not run"
             readings = self._read_all()
             yield from rules.wrong_status(readings, pods, claims)
+            yield from rules.wrong_annotation(readings, pods)
             for reading in readings if self._with_flows else ():
-                if self._verdicts.isolated.isdisjoint(traffic.targets(reading)):
-                    yield f"no pod of {reading.node} follows the network policy"
+                if not (targets := traffic.targets(reading)):
+                    yield f"{reading.node} runs no pod that a network policy selects"
+                for target in set(targets) - self._verdicts.isolated:
+                    yield f"pod {target.pod} does not follow its network policy"
             publishing = {
                 each["spec"].get("nodeName") for each in api.list("ResourceSlice") if each["spec"].get("devices")
             }

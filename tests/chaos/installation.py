@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
+from tests.chaos.checker import NAMESPACE
 from tests.cluster.node import LENDERS, UPLINKS
 
 if TYPE_CHECKING:
@@ -42,6 +43,7 @@ def of_a_run() -> dict[str, Any]:
     """Return the further values of a chaos run."""
     return {
         "agent.minReadySeconds": 0,
+        "multus": {"namespaces": [NAMESPACE], "coexist": False, "rules": {NAMESPACE: {"parents": [UPLINKS[0]]}}},
         "plugins.policy.enforce": True,
         "settings.orphans.graceTime": 10,
         "settings.pluginConfigs.addressController.graceSeconds": GRACE,

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import ipaddress
+import json
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
@@ -18,6 +19,8 @@ STATIC = ipaddress.ip_network("198.18.1.0/24")
 """The part that claims name themselves. Every other address comes from a pool."""
 NAMED_NETWORKS = ("red", "blue")
 """They have the same subnet. A link is named after its network, unless that is the default one."""
+MULTUS = "multus"
+"""The name of the Multus network and of its links. A converted pod has this name for its claim, too."""
 STABLE_LINK = "stable"
 """The name of a link that has a stable address."""
 STATE_LOST = "the state folder was lost, and a claim's status may not have recorded the link yet"
@@ -143,6 +146,17 @@ def wrong_status(readings: Iterable[Reading], pods: Iterable[Object], claims: Se
             shown = [(each.get("interfaceName"), [ip.partition("/")[0] for ip in each.get("ips", ())]) for each in data]
             if shown != [(link.name, list(link.addresses))]:
                 yield f"claim {claim['metadata']['name']} shows {shown}, but {key[0]} has {link.name} {link.addresses}"
+
+
+def wrong_annotation(readings: Iterable[Reading], pods: Iterable[Object]) -> Iterator[str]:
+    """Compare Multus's status annotation of running pods with the kernel. This holds only once nothing changes."""
+    links = {(each.pod, link.name): link for reading in readings for each in reading.namespaces for link in each.links}
+    for metadata in (pod["metadata"] for pod in pods):
+        if link := links.get((metadata["name"], MULTUS)):
+            entries = json.loads(metadata.get("annotations", {}).get("k8s.v1.cni.cncf.io/network-status", "[]"))
+            shown = [(each.get("mac"), each.get("ips")) for each in entries if each.get("interface") == MULTUS]
+            if shown != [(link.mac, list(link.addresses))]:
+                yield f"the annotation of {metadata['name']} shows {shown}, but it has {link.mac} {link.addresses}"
 
 
 def outside_blocks(reading: Reading, blocks: Iterable[Object]) -> Iterator[str]:

@@ -2,6 +2,7 @@
 
 import subprocess
 import sys
+import json
 from dataclasses import replace
 from pathlib import Path
 
@@ -147,6 +148,17 @@ def test_the_api_allocates_a_device_or_a_share_once():
 def test_claim_status_matches_the_kernel(ips, wrong):
     devices = [{"networkData": {"interfaceName": "net1", "ips": ips}}] if ips else []
     assert bool(list(rules.wrong_status([node(pod("a", NET1))], [API_POD], [claim("a", devices=devices)]))) == wrong
+
+
+@pytest.mark.parametrize(
+    ("change", "wrong"),
+    [({}, False), ({"ips": ["198.18.9.9"]}, True), ({"mac": "02:00:00:00:00:02"}, True), ({"interface": "eth0"}, True)],
+)
+def test_the_status_annotation_must_match_the_kernel(change, wrong):
+    link = replace(NET1, name="multus", mac="02:00:00:00:00:01")
+    entry = {"interface": "multus", "mac": link.mac, "ips": [ADDRESS]} | change
+    api_pod = {"metadata": {"name": "a", "annotations": {"k8s.v1.cni.cncf.io/network-status": json.dumps([entry])}}}
+    assert bool(list(rules.wrong_annotation([node(pod("a", link))], [api_pod]))) == wrong
 
 
 @pytest.mark.parametrize(

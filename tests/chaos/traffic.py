@@ -1,4 +1,4 @@
-"""One forbidden and one allowed flow, from the switch to the pod that stays on each node."""
+"""One forbidden and one allowed flow, from the switch to the pod that stays on each node and to annotated pods."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING, NamedTuple
 
 from tests.chaos import kernel
-from tests.chaos.rules import OLD_RELEASE, Finding
+from tests.chaos.rules import MULTUS, OLD_RELEASE, Finding
 from tests.cluster import flows
 
 if TYPE_CHECKING:
@@ -19,6 +19,13 @@ SELECTED = {"chaos.dragoman.dev/selected": "true"}
 """The labels of the pods that the policy isolates."""
 SWITCH, _WIRE, _LINK = "198.18.0.62", "uplink0", "net1"
 """An address in the pods' subnet that their pool excludes, the switch's bridge, and the pods' link on it."""
+_SWITCH_FOR_MULTUS = "198.18.4.14"
+DEFINITION = {
+    "type": "macvlan",
+    "master": _WIRE,
+    "ipam": {"type": "whereabouts", "range": "198.18.4.0/28", "exclude": [f"{_SWITCH_FOR_MULTUS}/32"]},
+}
+"""The configuration of the Multus network."""
 _ATTEMPTS = 3
 """Probes in a row that an allowed flow must lose: one may meet a reboot, or an old neighbour entry."""
 
@@ -56,12 +63,16 @@ class Verdicts:
 
 
 def prepare(cluster: Cluster, namespace: str) -> None:
-    """Create the policy and the switch's address, before any agent or pod exists."""
+    """Create the policies and the switch's addresses, before any agent or pod exists."""
     flows.install_crd(cluster.control_plane)
     cluster.api.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": namespace}})
-    peers = [{"ipBlock": {"cidr": f"{SWITCH}/32"}}]
-    cluster.api.within(namespace).create(flows.policy("residents", {flows.FOR_CLASS: "uplink"}, SELECTED, peers))
-    cluster.switch.ip(f"address add {SWITCH}/26 dev {_WIRE}")
+    for name, network, address, length in (
+        ("residents", {flows.FOR_CLASS: "uplink"}, SWITCH, 26),
+        ("annotated", {flows.FOR_DEFINITION: MULTUS}, _SWITCH_FOR_MULTUS, 28),
+    ):
+        peers = [{"ipBlock": {"cidr": f"{address}/32"}}]
+        cluster.api.within(namespace).create(flows.policy(name, network, SELECTED, peers))
+        cluster.switch.ip(f"address add {address}/{length} dev {_WIRE}")
 
 
 def targets(reading: kernel.Reading) -> list[Target]:
@@ -70,7 +81,7 @@ def targets(reading: kernel.Reading) -> list[Target]:
         Target(reading.node, reading.boot, each.inode, each.pod, address)
         for each in reading.namespaces
         for link in each.links
-        if "-resident-" in each.pod and link.name == _LINK
+        if each.pod and link.name == (_LINK if "-resident-" in each.pod else MULTUS)
         for address in link.addresses
     ]
 

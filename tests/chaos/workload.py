@@ -18,7 +18,7 @@ from typing import TYPE_CHECKING
 from tests.chaos import kernel, rules, traffic
 from tests.chaos.checker import NAMESPACE, TIMEOUT
 from tests.chaos.loop import Loop
-from tests.cluster import objects
+from tests.cluster import multus, objects
 from tests.cluster.api import ApiError, Object
 from tests.cluster.waiting import NotReached, until
 
@@ -38,7 +38,10 @@ _FAILURES = frozenset(
 
 @dataclass(frozen=True)
 class Need:
-    """One claim. Its address is ``static`` or from the pool of its ``network``; a ``named`` one serves many pods."""
+    """One claim. Its address is ``static`` or from the pool of its ``network``; a ``named`` one serves many pods.
+
+    Without a class, the pod asks for the network in Multus's annotation.
+    """
 
     device_class: str
     network: str = ""
@@ -48,12 +51,16 @@ class Need:
 
 @dataclass(frozen=True)
 class Shape:
-    """A kind of pod. A ``resident`` is never deleted, and the container of one that ``restarts`` exits every 8 s."""
+    """A kind of pod. A ``resident`` is never deleted, and the container of one that ``restarts`` exits every 8 s.
+
+    A network policy isolates a ``selected`` one.
+    """
 
     name: str
     needs: tuple[Need, ...]
     resident: bool = False
     restarts: bool = False
+    selected: bool = False
 
 
 SHAPES = (
@@ -62,15 +69,16 @@ SHAPES = (
     Shape("borrower", (Need("borrowed", static=True, named=True),)),
     Shape("restarter", (Need("lab", static=True),), restarts=True),
     Shape("double", (Need("borrowed"), Need("shared", static=True))),
-    Shape("resident", (Need("uplink"), Need("shared")), resident=True),
+    Shape("resident", (Need("uplink"), Need("shared")), resident=True, selected=True),
 )
 _RED, _BLUE = rules.NAMED_NETWORKS
 ON_NETWORKS = (
     Shape("exclusive", (Need("uplink", _RED),)),
     Shape("named", (Need("shared", _BLUE, named=True),)),
     *SHAPES[2:],
+    Shape("annotated", (Need("", rules.MULTUS),), selected=True),
 )
-"""The same with two named networks."""
+"""The same with two named networks, and a pod on a Multus network. It needs ``installation.of_a_run``."""
 
 
 @dataclass
@@ -236,10 +244,13 @@ class Workload:
         # Small, so that an address which was wrongly freed is soon assigned again.
         yield address_pool(NAMESPACE, next(_POOL.subnets(new_prefix=26)), exclude=[traffic.SWITCH])
         for network in sorted({need.network for slot in self._slots for need in slot.shape.needs} - {""}):
-            yield address_pool(network, next(_TWICE.subnets(new_prefix=28)), network=network)
+            if network == rules.MULTUS:
+                yield multus.definition(network, traffic.DEFINITION)
+            else:
+                yield address_pool(network, next(_TWICE.subnets(new_prefix=28)), network=network)
         hosts = rules.STATIC.hosts()
         for slot in self._slots:
-            for link, need in _links(slot.shape):
+            for link, need in _claimed(slot.shape).items():
                 pooled = {"addressFrom": {"pool": need.network or NAMESPACE}}
                 source = {"addresses": [f"{next(hosts)}/24"]} if need.static else pooled
                 config = [objects.config({"podIfName": link, "mtu": 1400} | source)]
@@ -263,24 +274,29 @@ def _links(shape: Shape) -> list[tuple[str, Need]]:
     return [(need.network or f"net{number}", need) for number, need in zip(itertools.count(1), shape.needs)]
 
 
+def _claimed(shape: Shape) -> dict[str, Need]:
+    return {link: need for link, need in _links(shape) if need.device_class}
+
+
 def _pod(slot: Slot) -> Object:
-    links = dict(_links(slot.shape))
+    links, claimed = dict(_links(slot.shape)), _claimed(slot.shape)
     claims = [
         (objects.of_claim if need.named else objects.of_template)(f"{slot.name}-{link}", link)
-        for link, need in links.items()
+        for link, need in claimed.items()
     ]
     record = 'echo "$CHAOS_POD|$CHAOS_LINKS|" /sys/class/net/* >> /record/starts'
     then = "trap 'exit 0' TERM; sleep 8 & wait" if slot.shape.restarts else objects.FOREVER
-    container = objects.container("app", *links, script=f"{record}; {then}") | {
+    container = objects.container("app", *claimed, script=f"{record}; {then}") | {
         "env": [{"name": "CHAOS_POD", "value": slot.pod}, {"name": "CHAOS_LINKS", "value": " ".join(links)}],
         "volumeMounts": [{"name": "record", "mountPath": "/record"}],
     }
     volume = {"name": "record", "hostPath": {"path": kernel.STARTS, "type": "DirectoryOrCreate"}}
     selector = {"kubernetes.io/hostname": slot.node}
-    labels = traffic.SELECTED if slot.shape.resident else {}
-    return objects.pod(
-        slot.pod, *claims, containers=[container], labels=labels, volumes=[volume], nodeSelector=selector
-    )
+    labels = traffic.SELECTED if slot.shape.selected else {}
+    pod = objects.pod(slot.pod, *claims, containers=[container], labels=labels, volumes=[volume], nodeSelector=selector)
+    if rules.MULTUS in links:
+        pod["metadata"]["annotations"] = {multus.NETWORKS: f"{rules.MULTUS}@{rules.MULTUS}"}
+    return pod
 
 
 def _has_started(pod: Object) -> bool:
