@@ -91,6 +91,13 @@ def test_the_example_runs_where_the_parent_is_and_gets_a_lost_link_back(cluster,
             *links[pod],
         )
 
+    # The agent's slower fallback is for parameters that the controller did not write in the server's own form.
+    def status_writes():
+        fields = (each for claim in case.api.list("ResourceClaim") for each in claim["metadata"]["managedFields"])
+        return {each["operation"] for each in fields if "f:devices" in each["fieldsV1"].get("f:status", ())}
+
+    assert case.until(status_writes, "the claims have a status") == {"Apply"}
+
     delete_link(cluster, case, first)
     case.until(lambda: links[first][1] in case.exec(first, "ip", "address"), "the link is back")
     ping(case, first, links[second][1])

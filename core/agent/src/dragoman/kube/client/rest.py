@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import json
 import re
 import threading
 from collections.abc import Mapping
@@ -113,8 +114,8 @@ class KubeClient:
         headers = {"Accept": accept} | ({} if body is None else {"Content-Type": content_type})
 
         def call() -> bytes:
-            plain = body if isinstance(body, bytes) else msgspec.to_builtins(body, enc_hook=dict)
-            return _read(what, self._send(method, path, query, headers, plain, timeout))
+            content = body if body is None or isinstance(body, bytes) else _encode(body)
+            return _read(what, self._send(method, path, query, headers, content, timeout))
 
         try:
             async with asyncio.timeout(self._timeout + _CONNECT_SECONDS):
@@ -133,7 +134,7 @@ class KubeClient:
         path: str,
         query: Mapping[str, str] | None,
         headers: Mapping[str, str],
-        body: object,
+        body: bytes | None,
         timeout: Timeouts,
     ) -> Any:
         """Block until the response headers arrive, and return the urllib3 response with its body unread."""
@@ -155,6 +156,14 @@ class KubeClient:
             except AccessError as error:
                 why = f"the credentials were rejected and cannot be renewed: {error}"
                 raise ServerUnavailable(f"{method} {path}: {why}", status=401) from None
+
+
+def _encode(body: object) -> bytes:
+    """Encode with sorted keys and without spaces, as the server does.
+
+    It stores opaque parameters as they were sent. In another form, they make each apply of a claim's status fail.
+    """
+    return json.dumps(msgspec.to_builtins(body, enc_hook=dict), sort_keys=True, separators=(",", ":")).encode()
 
 
 def _check_path(method: str, target: str) -> None:

@@ -14,11 +14,11 @@ from http import HTTPStatus
 from typing import Any, TypeAlias
 from urllib.parse import SplitResult, unquote_to_bytes, urlsplit
 
-from kubernetes.client import ApiClient, ApiException
+from kubernetes.client import ApiClient
 from loguru import logger
-from urllib3 import HTTPHeaderDict
+from urllib3 import HTTPHeaderDict, Timeout
 from urllib3.connection import HTTPConnection
-from urllib3.exceptions import InsecureRequestWarning, SSLError
+from urllib3.exceptions import InsecureRequestWarning
 
 from dragoman.kube.client import proxy, unix
 from dragoman.kube.client.credentials import RELOAD_SECONDS, Credentials, impersonation_headers
@@ -66,7 +66,7 @@ class Transport:
         """Close idle connections."""
         self._client.close()
 
-    def send(self, method: str, target: str, headers: Mapping[str, str], body: object, timeout: Timeouts) -> Any:
+    def send(self, method: str, target: str, headers: Mapping[str, str], body: bytes | None, timeout: Timeouts) -> Any:
         """Return the urllib3 response of a successful request, unread. ``target`` is the path with its query.
 
         Raises ``ApiError`` or ``ServerUnavailable`` for other statuses, ``AccessError``, and urllib3's errors.
@@ -76,10 +76,15 @@ class Transport:
             sent = HTTPHeaderDict([*self._headers, *headers.items()])
             if credentials.authorization:
                 sent["Authorization"] = credentials.authorization
-            try:
-                return self._client.call_api(method, self._server + target, sent, body, None, timeout).response
-            except ApiException as error:  # It wraps TLS errors, and no others.
-                raise SSLError(str(error.reason).partition("\n")[2]) from error
+            # ``call_api`` would encode a JSON body again, with spaces.
+            return self._client.rest_client.pool_manager.request(
+                method,
+                self._server + target,
+                body=body,
+                headers=sent,
+                timeout=Timeout(connect=timeout[0], read=timeout[1]),
+                preload_content=False,
+            )
 
         used = self._credentials
         if used.expires <= time.time():
