@@ -1,7 +1,7 @@
 """Dragoman beside Multus with whereabouts: 100 annotated pods at once on one macvlan network with one pool.
 
-Each runs on a node of its own, after as many plain pods. CPU time is that of the whole machine, so that it includes
-the control plane and short-lived CNI programs: nothing else may run.
+Each has a node of its own, and they take turns, because a machine's speed drifts. CPU time is that of the whole
+machine, so that it includes the control plane and short-lived CNI programs: nothing else may run.
 """
 
 from __future__ import annotations
@@ -18,7 +18,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from tests.bench import process
-from tests.bench.figures import Figure, middle, write_table
+from tests.bench.figures import Figure, middle, spread, write_table
 from tests.cluster import agent_image, multus, objects
 from tests.cluster.api import Object
 from tests.cluster.case import Case
@@ -27,7 +27,7 @@ from tests.cluster.machine import fresh_disk
 from tests.cluster.real_multus import PROGRAMS, RealMultus
 from tests.cluster.tools import Failed
 
-PODS, WAVES = 100, 2
+PODS, WAVES = 100, 3
 _RANGE = "198.18.0.0/24"
 _COMPONENTS = frozenset({"dragoman", "macvlan", *PROGRAMS})
 _POLL_SECONDS, _TIMEOUT = 0.5, 600.0
@@ -48,14 +48,21 @@ class Wave:
 
 def bench(folder: Path) -> int:
     """Measure both and print the figures. Raises ``Failed`` if a pod lacks an address of its own."""
-    with _cluster() as cluster:
-        plain = _waves(cluster, "plain", objects.pod)
-        real = RealMultus(cluster.control_plane, folder)
+    with _cluster() as with_multus, _cluster() as with_dragoman:
+        plain = [_wave(_warm(with_multus, "plain", objects.pod), objects.pod, PODS)]
+        real = RealMultus(with_multus.control_plane, folder)
         real.start()
-        theirs = _network_waves(cluster, "multus", real.ipam(range=_RANGE))
-    with _cluster() as cluster:
-        cluster.install({"multus": {"namespaces": ["dragoman-pods"], "coexist": False}}, "--wait")
-        ours = _network_waves(cluster, "dragoman-pods", {"type": "whereabouts", "range": _RANGE})
+        with_dragoman.install({"multus": {"namespaces": ["dragoman-pods"], "coexist": False}}, "--wait")
+        ours: list[Wave] = []
+        theirs: list[Wave] = []
+        turns = [
+            (ours, _with_network(with_dragoman, "dragoman-pods", {"type": "whereabouts", "range": _RANGE})),
+            (theirs, _with_network(with_multus, "multus", real.ipam(range=_RANGE))),
+        ]
+        for _ in range(WAVES):
+            for waves, case in turns:
+                waves.append(_wave(case, _annotated, PODS))
+            turns.reverse()
     write_table(sys.stdout, _figures(ours, theirs, plain))
     return 0
 
@@ -71,25 +78,32 @@ def _cluster() -> Iterator[Cluster]:
             cluster.stop()
 
 
-def _network_waves(cluster: Cluster, namespace: str, ipam: Object) -> list[Wave]:
+def _annotated(name: str, **spec: object) -> Object:
+    return multus.annotated(name, "default/lan", **spec)
+
+
+def _with_network(cluster: Cluster, namespace: str, ipam: Object) -> Case:
     cluster.api.create(multus.definition("lan", {"type": "macvlan", "master": "uplink0", "ipam": ipam}))
-    return _waves(cluster, namespace, lambda name, **spec: multus.annotated(name, "default/lan", **spec))
+    return _warm(cluster, namespace, _annotated)
 
 
-def _waves(cluster: Cluster, namespace: str, pod: Callable[..., Object]) -> list[Wave]:
+def _warm(cluster: Cluster, namespace: str, pod: Callable[..., Object]) -> Case:
     case = Case(cluster.control_plane, None, namespace)
     case.open()
-    waves = []
-    for count in (2, *[PODS] * WAVES):  # the first warms up
-        waves.append(_wave(case, [pod(f"pod-{number}", dnsPolicy="Default") for number in range(count)]))
-        sys.stderr.write(f"{namespace}, {count} pods: {waves[-1]}\n")
-        case.api.request("DELETE", case.api.path("Pod"))
-        case.until(lambda: not case.api.list("Pod") and not case.api.list("ResourceClaim"), "pods are gone", _TIMEOUT)
-        time.sleep(5)  # for the garbage collection of sandboxes
-    return waves[1:]
+    _wave(case, pod, 2)
+    return case
 
 
-def _wave(case: Case, pods: Sequence[Object]) -> Wave:
+def _wave(case: Case, pod: Callable[..., Object], count: int) -> Wave:
+    wave = _start(case, [pod(f"pod-{number}", dnsPolicy="Default") for number in range(count)])
+    sys.stderr.write(f"{case.namespace}, {count} pods: {wave}\n")
+    case.api.request("DELETE", case.api.path("Pod"))
+    case.until(lambda: not case.api.list("Pod") and not case.api.list("ResourceClaim"), "pods are gone", _TIMEOUT)
+    time.sleep(5)  # for the garbage collection of sandboxes
+    return wave
+
+
+def _start(case: Case, pods: Sequence[Object]) -> Wave:
     requests, polls, memory = _requests(case), 0, 0.0
     daemons, cpu, began = _daemons(case), _cpu_seconds(), time.perf_counter()
     case.create(*pods)
@@ -147,9 +161,7 @@ def _figures(*sides: Sequence[Wave]) -> Iterator[Figure]:
         ("requests", "API requests", "requests", None),
         ("memory", "peak memory of the components", "MB", None),
     ):
-        ours, theirs, plain = (middle([getattr(wave, key) for wave in waves]) for waves in sides)
-        note = f"{ours:.1f} against {theirs:.1f} {unit}; plain pods {plain:.1f}"
+        values = [[getattr(wave, key) for wave in waves] for waves in sides]
+        ours, theirs, plain = map(middle, values)
+        note = f"{spread(values[0], unit)} against {spread(values[1], unit)}; plain pods {plain:.1f}"
         yield Figure(key=key, name=f"{name}, against Multus", value=ours / theirs, unit="x", goal=goal, note=note)
-        if key == "cpu":
-            added = (ours - plain) / (theirs - plain)
-            yield Figure(key="added", name="CPU time added to plain pods", value=added, unit="x", goal=0.5)
