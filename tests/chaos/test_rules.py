@@ -1,8 +1,8 @@
 """Each rule of the checker reports a bad state, and accepts the good one next to it."""
 
+import json
 import subprocess
 import sys
-import json
 from dataclasses import replace
 from pathlib import Path
 

@@ -64,6 +64,12 @@ def test_a_bridge_port_proves_no_carrier_and_its_bridge_may_lack_an_uplink():
     assert finding.advice.startswith("Check that eth1 has a port to the other nodes. The usual causes")
 
 
+def test_no_switch_is_blamed_for_a_bridge_that_is_known_to_lack_an_uplink():
+    finding = only(report([replace(each, is_bridge=True, lacks_uplink=True) for each in nodes(3, kind="veth")], silent))
+    assert finding.message.endswith("because the bridge eth1 has no port out of the node")
+    assert "switch" not in finding.advice
+
+
 def test_a_node_that_answers_broadcasts_has_the_right_vlan():
     network = fault(lambda path: silent(path, neighbour=path.destination == "node-3"), touching("node-3"))
     finding = only(report(nodes(3), network))

@@ -18,7 +18,7 @@ GATEWAY, GATEWAY_6 = "198.18.0.1", "2001:db8::1"
 CLASS, DEFINITION = "lan", "blue"
 VALUES = {
     "multus.namespaces": ["*"],
-    "multus.rules": {"*": {"parents": ["uplink0"]}},
+    "multus.rules": {"*": {"parents": ["uplink0", "br-wired", "br-local"]}},
     "settings.deviceManagerConfigs.macvlan.ifaces": [{"parentIfName": "uplink0", "count": 8}],
     "settings.pools": [{"name": "lan", "filter": {"parentIfNames": ["uplink0"]}}],
     "deviceClasses.lan": {"pool": "lan", "parameters": {"addressFrom": {"pool": "lan"}}},
@@ -176,6 +176,30 @@ def test_a_node_that_is_cut_off(cluster, tenant, network, change, undo, names_th
         finding = only_finding(tenant, network)
     assert finding["message"] == "node-3 reaches nobody on this network, although uplink0 has carrier"
     assert ("switch port" in finding["advice"], "unknown MAC" in finding["advice"]) == (names_the_port, True)
+
+
+def bridged(name):
+    return multus.definition(name, {"type": "bridge", "bridge": name, "ipam": IPAM | {"routes": []}})
+
+
+def test_a_bridge_works_through_its_uplink(cluster, tenant):
+    cluster.on_each_node(lambda node: node.ip("link add br-wired up type bridge", "link set uplink1 master br-wired"))
+    try:
+        tenant.create(bridged("br-wired"))
+        code, report, _ = run(tenant, "br-wired")
+        tenant.until(lambda: not leftovers(tenant), "the test's objects are gone")
+    finally:
+        cluster.on_each_node(lambda node: node.ip("link delete br-wired"))
+    assert (code, [each["state"] for each in report["paths"]]) == (0, ["ok"] * 6)
+
+
+def test_a_bridge_without_an_uplink_is_named_and_a_short_timeout_leaves_that_unconfirmed(tenant):
+    tenant.create(bridged("br-local"))
+    code, report, _ = run(tenant, "br-local", "--timeout=60s")
+    ((finding,), (gap,)) = report["findings"], report["notTested"]
+    assert (code, finding["groups"]) == (3, [NODES])
+    assert finding["message"].endswith("because the bridge br-local has no port out of the node")
+    assert gap.endswith("raise --timeout")
 
 
 def test_a_node_without_a_free_device_is_reported_with_the_reason_and_not_as_a_fault(tenant, cluster):

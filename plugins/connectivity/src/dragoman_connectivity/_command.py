@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from typing import Any
 
 import click
 
+from dragoman_connectivity._reference import kind_named
 from dragoman_hookspecs import Connect
 from dragoman_hookspecs.values import DURATION
 from dragoman_kit.commands import options
@@ -17,11 +19,21 @@ def _timeout(_ctx: click.Context, _parameter: click.Parameter, value: str | None
     return None if value is None else float(DURATION.parse(value))
 
 
+def _network(_ctx: click.Context, _parameter: click.Parameter, words: Sequence[str]) -> str:
+    if len(words) > 2 or (len(words) == 2 and kind_named(words[0]) is None):
+        raise click.BadParameter(f"name one network, as NAME, NAMESPACE/NAME or KIND/NAME, not {' '.join(words)!r}")
+    return "/".join(words)
+
+
+def _nodes(_ctx: click.Context, _parameter: click.Parameter, values: Sequence[str]) -> list[str]:
+    return [name.strip() for value in values for name in value.split(",")]
+
+
 def command(connect: Connect) -> click.Command:
     """Build the command; ``connect`` connects to a cluster."""
 
     @click.command("connectivity")
-    @click.argument("network")
+    @click.argument("network", nargs=-1, required=True, metavar="NETWORK", callback=_network)
     @click.option(
         "-n",
         "--namespace",
@@ -29,7 +41,9 @@ def command(connect: Connect) -> click.Command:
         callback=options.namespace,
         help="Namespace of the probe pods, and of a definition that names none. [default: NETWORK's, or the context's]",
     )
-    @click.option("--node", "nodes", multiple=True, metavar="NAME", help="Test only this node. May be repeated.")
+    @click.option(
+        "--node", "nodes", multiple=True, metavar="NAME", callback=_nodes, help="Test only this node. May be repeated."
+    )
     @click.option("--image", help="An image of Dragoman for the probe pods. [default: the agent's]")
     @click.option(
         "--timeout",

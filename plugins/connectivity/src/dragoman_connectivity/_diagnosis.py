@@ -96,7 +96,7 @@ class _Wire:
 
     def _cut_off(self, nodes: Sequence[Node], *, is_heard: bool) -> Finding:
         names, network = tuple(each.name for each in nodes), _network(nodes[0])
-        has_carrier, kind, _ = _kind_of_link(nodes[0])
+        has_carrier, kind, *_ = _kind_of_link(nodes[0])
         parent = listed(each.parent or "the link" for each in nodes)
         port = f"a switch port without {network}" if nodes[0].vlan else "a switch port in another VLAN"
         if not has_carrier:
@@ -112,7 +112,10 @@ class _Wire:
             advice = f"The usual causes are {port}, and {_UNKNOWN_MACS}."
         carrier = f"although {parent} has carrier" if has_carrier else f"because {parent} has no carrier"
         # A bridge port has carrier whatever becomes of the bridge's uplink.
-        if kind == "bridge" and has_carrier:
+        if nodes[0].lacks_uplink:
+            carrier = f"because the bridge {parent} has no port out of the node"
+            advice = f"It connects only the pods of one node. To join the nodes, make a NIC a port of {parent}."
+        elif kind == "bridge" and has_carrier:
             carrier = f"behind the bridge {parent}"
             advice = advice if is_heard else f"Check that {parent} has a port to the other nodes. {advice}"
         return Finding(
@@ -124,9 +127,9 @@ class _Wire:
         )
 
 
-def _kind_of_link(node: Node) -> tuple[bool, str, int]:
+def _kind_of_link(node: Node) -> tuple[bool, str, int, bool]:
     assert node.link
-    return node.link.carrier, "bridge" if node.is_bridge else node.link.kind, node.vlan
+    return node.link.carrier, "bridge" if node.is_bridge else node.link.kind, node.vlan, node.lacks_uplink
 
 
 def _duplicates(nodes: Mapping[str, Node]) -> Iterator[Finding]:

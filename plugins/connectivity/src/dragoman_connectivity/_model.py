@@ -19,7 +19,7 @@ class Node:
     """A node with its probe's link, or with the ``problem`` that kept it from being tested.
 
     ``parent`` is the node's link that carries the network, and ``vlan`` 0 if that is untagged or not known.
-    ``is_bridge``: the parent is a bridge.
+    ``is_bridge``: the parent is a bridge, which with ``lacks_uplink`` has no port out of the node.
     """
 
     name: str
@@ -27,6 +27,7 @@ class Node:
     link: Link | None = None
     parent: str = ""
     is_bridge: bool = False
+    lacks_uplink: bool = False
     vlan: int = 0
     problem: str = ""
 

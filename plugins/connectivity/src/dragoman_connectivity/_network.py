@@ -5,6 +5,7 @@ from __future__ import annotations
 import contextlib
 import difflib
 import ipaddress
+import re
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Final
@@ -15,6 +16,7 @@ from dragoman_allocator.errors import AllocatorError
 from dragoman_allocator.objects import Device, ResourceSlice
 from dragoman_connectivity._api import MissingRight, Resource
 from dragoman_connectivity._model import natural
+from dragoman_connectivity._reference import Kind, parse
 from dragoman_connectivity._words import listed
 from dragoman_hookspecs import Cluster, DragomanError, JsonObject
 
@@ -66,37 +68,31 @@ class NoStatus(DragomanError):
     """The controller has not answered for a definition, which may be new."""
 
 
-def namespace_in(text: str) -> str:
-    """Return the namespace that a network's name has, or ""."""
-    prefix = text.rpartition("/")[0]
-    return "" if prefix.lower() in ("deviceclass", "deviceclasses", "deviceclass.resource.k8s.io") else prefix
-
-
 def find(cluster: Cluster, text: str, namespace: str, driver: str) -> Network:
     """Look for a definition, then for a class. Raises ``DragomanError``, also if the network cannot be tested."""
-    prefix, name = namespace_in(text), text.rpartition("/")[2]
-    is_class = "/" in text and not prefix
+    kind, prefix, name = parse(text)
     classes, definitions = Resource(cluster, "deviceclasses"), Resource(cluster, _DEFINITIONS, prefix or namespace)
     definition = None
-    if not is_class and definitions.is_served():
+    if kind is not Kind.CLASS and definitions.is_served():
         definition = definitions.get(name)
     title = f"{definitions.namespace}/{name}" if definition else name
     annotations = (definition or {}).get("metadata", {}).get("annotations") or {}
     class_name = f"multus.{definitions.namespace}.{name}" if definition else name
-    found = classes.get(class_name) if definition or not prefix else None
+    found = classes.get(class_name) if definition or kind is not Kind.DEFINITION else None
     if definition and not (found and annotations.get(_STATUS, "Ready").startswith("Ready")):
         why = annotations.get(_STATUS) or "add its namespace to the chart's multus.namespaces, and run the controller"
         error = DragomanError if _STATUS in annotations else NoStatus
         raise error(f"Dragoman does not serve the definition {title}: {why}")
     if not found:
-        raise _unknown(name, [classes] if is_class else [definitions] if prefix else [definitions, classes])
+        raise _unknown(name, [classes] if kind is Kind.CLASS else [definitions] if kind else [definitions, classes])
     spec = found.get("spec") or {}
     parameters: JsonObject = {}
     for opaque in (each.get("opaque") or {} for each in spec.get("config") or ()):
         parameters |= opaque.get("parameters") or {} if opaque.get("driver") == driver else {}
-    _refuse_untestable(title, parameters)
+    config = str(((definition or {}).get("spec") or {}).get("config", "")).lower()
+    _refuse_untestable(title, parameters, config)
     # host-local has a gateway even if the definition names none. Then it matters only if a route uses it.
-    has_gateway = not definition or '"gateway"' in str((definition.get("spec") or {}).get("config")).lower()
+    has_gateway = not definition or '"gateway"' in config
     key, _, value = annotations.get(_NODE_SELECTOR, "").partition("=")
     return Network(
         name=title,
@@ -126,11 +122,16 @@ def _unknown(name: str, resources: Sequence[Resource]) -> DragomanError:
     return DragomanError(f"there is no {' and no '.join(kinds)}" + (f"; did you mean {close[0]}?" if close else ""))
 
 
-def _refuse_untestable(name: str, parameters: JsonObject) -> None:
+def _refuse_untestable(name: str, parameters: JsonObject, cni_config: str) -> None:
     fixed = [*(parameters.get("addresses") or ()), *filter(None, [parameters.get("mac")])]
     if fixed:
         raise DragomanError(
             f"{name} gives every pod {listed(fixed)}, so probes would disturb each other and your pods; "
+            "test a copy of it that takes addresses from a range"
+        )
+    if re.search(r'"type"\s*:\s*"static"', cni_config):
+        raise DragomanError(
+            f"{name} has static addresses, so none is free for the probes; "
             "test a copy of it that takes addresses from a range"
         )
     if str(parameters.get("driver", "")).startswith("vfio"):
@@ -207,6 +208,12 @@ def manager(device: Device) -> str:
     """Return the type of the manager that offers a device."""
     attribute = (device.attributes or {}).get("deviceManager")
     return attribute.string or "" if attribute else ""
+
+
+def lacks_uplink(device: Device) -> bool:
+    """Whether the device is of a bridge that has no port out of its node."""
+    attribute = (device.attributes or {}).get("hasUplink")
+    return attribute is not None and attribute.bool_ is False
 
 
 def vlan(network: Network, device: Device | None) -> int:

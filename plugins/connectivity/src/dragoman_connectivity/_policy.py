@@ -5,6 +5,7 @@ from __future__ import annotations
 import functools
 import subprocess
 import sys
+import time
 from collections.abc import Mapping, Sequence
 
 import msgspec
@@ -32,11 +33,12 @@ class _Row(msgspec.Struct):
 
 
 class PolicyCheck:
-    """``words`` are the arguments of ``dragoman`` up to the flow. The probes must still run."""
+    """``words`` are the arguments of ``dragoman`` up to the flow. The probes expire at ``deadline``."""
 
-    def __init__(self, words: Sequence[str], nodes: Mapping[str, Node]) -> None:
+    def __init__(self, words: Sequence[str], nodes: Mapping[str, Node], deadline: float) -> None:
         self._words = words
         self._nodes = nodes
+        self._deadline = deadline
         # One answer has the rows of both IP families, and takes seconds.
         self._rows = functools.cache(self._ask)
 
@@ -58,4 +60,6 @@ class PolicyCheck:
         try:
             return msgspec.json.decode(done.stdout, type=list[_Row])
         except msgspec.DecodeError:
+            if time.monotonic() > self._deadline - 1:  # Kubernetes counts whole seconds
+                raise DragomanError("the probes expired first; raise --timeout") from None
             raise DragomanError(done.stderr.strip().rpartition("\n")[2].removeprefix("Error: ")) from None

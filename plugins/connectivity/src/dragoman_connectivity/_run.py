@@ -11,7 +11,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Final
 
-from dragoman_connectivity import _diagnosis, _network, _plan
+from dragoman_connectivity import _diagnosis, _network, _plan, _reference
 from dragoman_connectivity._api import Resource
 from dragoman_connectivity._messages import Link
 from dragoman_connectivity._model import Node, Path, Report
@@ -55,7 +55,7 @@ def run(options: Options, connect: Connect) -> Report | None:
                 "this command needs a real cluster: it runs the agent's image on each node, "
                 "and the sandbox has one node and runs no images"
             )
-        namespace = options.namespace or _network.namespace_in(options.network) or cluster.namespace
+        namespace = options.namespace or _reference.parse(options.network).namespace or cluster.namespace
         network = _find(cluster, options, namespace)
         offers = _network.offers(cluster, network, options.driver, options.nodes)
         ready = [name for name, offer in offers.items() if not offer.problem]
@@ -72,6 +72,7 @@ def run(options: Options, connect: Connect) -> Report | None:
         probes = Probes(cluster, namespace, objects)
         probes.check(ready[0])
         if options.dry_run:
+            _say("This was a dry run: nothing was created.")
             return None
         deadline = time.monotonic() + objects.seconds
         try:
@@ -118,10 +119,14 @@ def _test(probes: Probes, network: Network, offers: Mapping[str, Offer], options
     paths = _measure(probes, _plan.first_round(nodes, network.pool.gateways if network.pool else ()), [], deadline)
     # Each failure must happen twice: a switch port or a policy's list of peers may only have been late.
     again = [each for each in paths if not each.works]
+    skipped = []
     for _ in range(_FOLLOW_UPS):
         alive = {name: node for name, node in nodes.items() if name in probes.pods}
         planned, again = [*again, *_plan.next_round(alive, paths)], []
-        if not planned or deadline - time.monotonic() < _ROUND_SECONDS:
+        if not planned:
+            break
+        if deadline - time.monotonic() < _ROUND_SECONDS:
+            skipped = [f"{counted(len(planned), 'path')} that would confirm the cause; raise --timeout"]
             break
         _say(f"Some paths fail. Testing {counted(len(planned), 'path')} to find the cause.")
         paths = _measure(probes, planned, paths, deadline)
@@ -132,8 +137,8 @@ def _test(probes: Probes, network: Network, offers: Mapping[str, Offer], options
         namespace=options.namespace or "",
         nodes=[nodes.get(name) or Node(name=name, problem=problems[name]) for name in offers],
         paths=paths,
-        findings=_diagnosis.diagnose(nodes, paths, PolicyCheck(_policy_words(options), nodes)),
-        gaps=list(_diagnosis.gaps(nodes, paths)),
+        findings=_diagnosis.diagnose(nodes, paths, PolicyCheck(_policy_words(options), nodes, deadline)),
+        gaps=[*_diagnosis.gaps(nodes, paths), *skipped],
     )
 
 
@@ -145,6 +150,7 @@ def _node(name: str, link: Link | None, probes: Probes, network: Network, offer:
         link=link,
         parent=_network.parent(device) if device else "",
         is_bridge=device is not None and _network.manager(device) == "bridge",
+        lacks_uplink=device is not None and _network.lacks_uplink(device),
         vlan=_network.vlan(network, device),
     )
 

@@ -99,6 +99,9 @@ async def test_a_dry_run_says_what_the_test_takes_and_creates_nothing(server):
         (["storage", "--node=node-3"], "storage is not offered by node-3, but by node-1 and node-2"),
         (["storage", "--driver=other.example.com"], "no node offers storage"),
         (["static"], "static gives every pod 192.0.2.7/24"),
+        (["pinned"], "default/pinned has static addresses"),
+        (["net-attach-def/storage"], "there is no NetworkAttachmentDefinition default/storage"),
+        (["storage", "--node=node-1,node-3"], "storage is not offered by node-3,"),
         (["full"], "each of 2 nodes, but full has 1 free"),
         (["refused"], "does not serve the definition default/refused: Refused: no master"),
         (["zoned", "--node=node-1"], "default/zoned is not offered by node-1, but by node-2"),
@@ -110,6 +113,8 @@ async def test_a_network_that_cannot_be_tested_is_refused_before_anything_is_cre
     for each in (
         device_class("full", addressFrom={"pool": "full"}),
         device_class("static", addresses=["192.0.2.7/24"]),
+        definition("pinned") | {"spec": {"config": '{"type": "macvlan", "ipam": {"type": "static"}}'}},
+        device_class("multus.default.pinned"),
         definition("refused", **{"multus.dragoman.dev/status": "Refused: no master"}),
         definition("zoned", **{"k8s.v1.cni.cncf.io/nodeSelector": "name=node-2"}),
         device_class("multus.default.zoned"),
@@ -121,6 +126,27 @@ async def test_a_network_that_cannot_be_tested_is_refused_before_anything_is_cre
         server.create(each)
     assert message in str((await run(server, *words)).exception)
     assert (server.list("pods"), server.list("jobs")) == ([], [])
+
+
+@pytest.mark.parametrize(
+    ("words", "tested"),
+    [
+        ("storage", "default/storage"),
+        ("net-attach-def storage", "default/storage"),
+        ("networkattachmentdefinition.k8s.cni.cncf.io/storage", "default/storage"),
+        ("DeviceClass storage", "storage"),
+        ("deviceclass.resource.k8s.io/storage", "storage"),
+    ],
+)
+async def test_a_network_can_be_named_as_for_kubectl(server, words, tested):
+    server.create(definition("storage"))
+    server.create(device_class("multus.default.storage"))
+    assert f"Testing {tested} on" in (await run(server, *words.split(), "--dry-run")).stderr
+
+
+async def test_two_networks_are_not_taken_for_a_namespace_and_a_name(server):
+    result = await run(server, "default", "storage")
+    assert (result.exit_code, "name one network" in result.stderr) == (2, True)
 
 
 @pytest.mark.parametrize(("words", "namespace"), [([], "shop"), (["-n", "default"], "default")])
