@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import contextlib
+import os
 from typing import Any, TypeVar
 
 import msgspec
@@ -10,7 +11,7 @@ import msgspec
 from dragoman.builtin._shared.output import waiting
 from dragoman.builtin_registry import is_blocked
 from dragoman.cli.main import Options
-from dragoman.control.client import call_now
+from dragoman.control.client import AgentUnreachable, call_now
 from dragoman.control.messages import RemoteError, UnknownMethod
 from dragoman_hookspecs import DragomanError, JsonObject
 
@@ -33,6 +34,10 @@ def ask(options: Options, method: str, params: JsonObject | None = None, *, seco
     """Call the agent, even if the settings on disk have an error. Raises ``BuiltinMissing``, or as ``call_now``."""
     try:
         return call_now(options.control_socket, method, params, seconds=seconds, notify=waiting(seconds))
+    except AgentUnreachable as error:
+        if os.path.isdir(options.control_socket.parent):  # noqa: PTH112 - Path.is_dir raises without access
+            raise  # the run folder marks a node, so the user is in the right place
+        raise AgentUnreachable(f"{error} To ask a node, run this command {in_agent_pod('…')}") from error
     except RemoteError as error:
         if error.kind != UnknownMethod.__name__ or method not in _SERVED_BY:
             raise
@@ -48,6 +53,11 @@ def ask_for(
     except msgspec.ValidationError as error:
         advice = "use the command of the same release as the agent"
         raise DragomanError(f"cannot read the agent's answer to {method}: {error}; {advice}") from error
+
+
+def in_agent_pod(command: str) -> str:
+    """Return the end of a sentence that says how to run a command on a node."""
+    return f"in its agent's pod: kubectl -n dragoman exec POD -- dragoman {command}"
 
 
 def _why_missing(options: Options, builtin: str) -> str:

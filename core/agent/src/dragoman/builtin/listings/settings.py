@@ -9,11 +9,12 @@ from typing import Any, NamedTuple
 
 import click
 
-from dragoman.builtin._shared.agent_client import ask
+from dragoman.builtin._shared.agent_client import ask, in_agent_pod
 from dragoman.builtin._shared.output import output_option, show
 from dragoman.cli.lazy import LazyGroup
 from dragoman.cli.main import Options
 from dragoman.config import SettingsError
+from dragoman.config.environment import LAYER_PREFIX
 from dragoman.config.layers import Path, walk
 from dragoman.config.loading import DEFAULTS
 from dragoman_hookspecs import DragomanError
@@ -66,6 +67,13 @@ def show_config(options: Options, output: str, in_force: bool) -> None:
     _print(on_disk, output)
     if running is not None:
         _print_differences(on_disk, running)
+    elif all(origin.startswith(LAYER_PREFIX) for origin in loaded.origins.values()):
+        shown = "the defaults and your environment" if loaded.origins else "the defaults"
+        click.echo(
+            f"Note: these are only {shown}: no agent answers here, and no settings file sets a value. "
+            f"See the settings of a node {in_agent_pod('config show --in-force')}",
+            err=True,
+        )
 
 
 def _leaves(values: Mapping[str, Any], origins: Mapping[str, str]) -> _Leaves:
