@@ -7,7 +7,8 @@ from collections.abc import Sequence
 from os.path import exists
 from typing import Final
 
-from dragoman_explain.store import NAMESPACED, Key, Misused
+from dragoman_explain.store import NAMESPACED, WORKLOADS, Key, Misused
+from dragoman_kit.commands.terminal import printable
 
 _WORDS: Final = {
     "ResourceClaim": ("claim", "claims", "resourceclaim", "resourceclaims"),
@@ -27,6 +28,8 @@ _WORDS: Final = {
 }
 _KINDS: Final = {word: kind for kind, words in _WORDS.items() for word in words}
 SUBJECTS: Final = ("ResourceClaim", "ResourceClaimTemplate", "Pod")
+_EXPLAINABLE: Final = (*SUBJECTS, *WORKLOADS)
+_REMOVABLE: Final = tuple(kind for kind in _WORDS if kind not in WORKLOADS)
 
 
 def is_file(text: str) -> bool:
@@ -45,16 +48,30 @@ def joined(words: Sequence[str]) -> Sequence[str]:
     return [f"{kind}/{name}" for name in names]
 
 
-def parse(text: str, namespace: str) -> Key:
-    """Read ``KIND/NAME`` or ``KIND/NAMESPACE/NAME``. Raises ``Misused``."""
-    word, *names = text.split("/")
+def check_subject(text: str) -> None:
+    """Raise ``Misused`` unless the text names a file, or an object that can be explained."""
+    if is_file(text):
+        return
+    word, _, name = text.partition("/")
     kind = _kind(word)
-    if kind is None or not 1 <= len(names) <= 2 or not all(names) or (len(names) == 2 and kind not in NAMESPACED):
+    if kind == "Node":
+        raise Misused(f"{text!r} cannot be explained: for a node, use dragoman status {printable(name) or 'NODE'}")
+    if kind is not None and kind not in _EXPLAINABLE:
+        raise Misused(f"{text!r} cannot be explained: give a file, or one of the kinds {_listed(_EXPLAINABLE)}")
+    if _key(text, "") is None:
         raise Misused(
-            f"{text!r} names no object: give KIND NAME, KIND/NAME, KIND/NAMESPACE/NAME or a file; "
-            f"kinds are {', '.join(words[0] for words in _WORDS.values())}"
+            f"{text!r} names no object or file: give a kind and a name, such as {_example(text)}; "
+            f"kinds are {_listed(_EXPLAINABLE)}"
         )
-    return Key(kind, (names[0] if len(names) == 2 else namespace) if kind in NAMESPACED else "", names[-1])
+
+
+def parse(text: str, namespace: str) -> Key:
+    """Read ``KIND/NAME`` or ``KIND/NAMESPACE/NAME``, of a checked subject or of ``--without``. Raises ``Misused``."""
+    if (key := _key(text, namespace)) is None:
+        raise Misused(
+            f"{text!r} names no object: give KIND/NAME or KIND/NAMESPACE/NAME; kinds are {_listed(_REMOVABLE)}"
+        )
+    return key
 
 
 def short(key: Key) -> str:
@@ -66,3 +83,22 @@ def short(key: Key) -> str:
 def _kind(word: str) -> str | None:
     """Accept a group and version too, as in the output of ``kubectl get -o name``."""
     return _KINDS.get(re.sub(r"(\.v\d\w*)?\.(resource\.k8s\.io|apps|batch)$", "", word.lower()))
+
+
+def _key(text: str, namespace: str) -> Key | None:
+    word, *names = text.split("/")
+    kind = _kind(word)
+    if kind is None or not 1 <= len(names) <= 2 or not all(names) or (len(names) == 2 and kind not in NAMESPACED):
+        return None
+    return Key(kind, (names[0] if len(names) == 2 else namespace) if kind in NAMESPACED else "", names[-1])
+
+
+def _example(text: str) -> str:
+    if kind := _kind(text.partition("/")[0]):
+        return f"{_WORDS[kind][0]}/NAME"
+    # A name with a dot is more likely that of a missing file.
+    return f"pod/{text}" if re.fullmatch(r"([a-z0-9-]+/)?[a-z0-9-]+", text) else "pod/NAME"
+
+
+def _listed(kinds: Sequence[str]) -> str:
+    return ", ".join(_WORDS[kind][0] for kind in kinds)

@@ -131,8 +131,7 @@ def _checked(question: Question) -> Question:
         raise Misused("standard input (-) can be read only once")
     subjects = naming.joined(question.subjects)
     for text in subjects:
-        if not naming.is_file(text) and naming.parse(text, "").kind not in {*naming.SUBJECTS, *WORKLOADS}:
-            raise Misused(f"{text!r} cannot be explained: give a pod, a workload, a claim, a template or a file")
+        naming.check_subject(text)
     for text in question.without:
         if naming.parse(text, "").kind in WORKLOADS:
             raise Misused(f"{text!r} cannot be left out: name its pods")
