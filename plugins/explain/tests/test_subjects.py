@@ -120,3 +120,14 @@ def test_a_dump_needs_only_the_pods_of_a_workload(server, tmp_path):
     assert answered(server, "sts", "web", "-n", "shop", "-f", dump) == ["shop/web-0"]
     assert error(server, "sts", "web", "-f", dump).endswith("use -n shop")
     assert "no pod in the files belongs to StatefulSet default/db" in error(server, "sts", "db", "-f", dump)
+
+
+@pytest.mark.parametrize(
+    ("typed", "meant"),
+    [("pod/pap", "Pod shop/app"), ("deploy/wbe", "Deployment shop/web"), ("cronjob/bakup", "CronJob shop/backup")],
+)
+def test_a_misspelt_subject_gets_a_near_name_of_its_namespace(server, tmp_path, typed, meant):
+    dump = save(tmp_path / "dump.yaml", pod("app"), *PODS)
+    assert f"(did you mean {meant}?)" in error(server, typed)
+    assert f"(did you mean {meant}?)" in error(server, typed, "-n", "shop", "-f", dump)
+    assert "did you mean" not in error(server, typed, "-n", "other", "-f", dump)

@@ -53,14 +53,18 @@ def _why_no_pods(store: Store, key: Key) -> str:
         return f"you may not list pods in namespace {key.namespace}, so those of {key} are unknown: name one of them"
     if key in store.objects:
         return f"{key} has no pods: {_reason(key, store.objects[key].body)}"
-    owning = {
-        pod.namespace for pod, each in store.of_kind("Pod") if (key.kind, key.name) in _owners(each.body["metadata"])
+    owners = {
+        Key(kind, pod.namespace, name)
+        for pod, each in store.of_kind("Pod")
+        for kind, name in _owners(each.body["metadata"])
+        if kind == key.kind
     }
-    if key in store.absent or owning:
-        return store.missing(key, owning)
+    if key in store.absent or any(each.name == key.name for each in owners):
+        return store.missing(key, owners)
+    named = f"{key}{store.suggestion(key, owners)}"
     if store.from_files:
-        return f"no pod in the files belongs to {key}: to try a manifest, give its file as the subject, without -f"
-    return f"no pod belongs to {key}: check its name and namespace"
+        return f"no pod in the files belongs to {named}: to try a manifest, give its file as the subject, without -f"
+    return f"no pod belongs to {named}: check its name and namespace"
 
 
 def _reason(key: Key, body: JsonObject) -> str:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Collection, Iterator
 from dataclasses import dataclass, field, replace
 from typing import Any, Final
 
@@ -104,30 +104,31 @@ class Store:
             raise Unusable(self.missing(key))
         return self.objects[key]
 
-    def missing(self, key: Key, elsewhere: Iterable[str] = ()) -> str:
-        """Return the error for a missing subject. ``elsewhere`` are more namespaces that have one of its name."""
-        namesakes = (
-            each for each in (*self.objects, *self.namesakes) if (each.kind, each.name) == (key.kind, key.name)
-        )
-        match sorted({*elsewhere, *(each.namespace for each in namesakes)}):
+    def missing(self, key: Key, also: Collection[Key] = ()) -> str:
+        """Return the error for a missing subject. ``also`` are objects that exist but were not read."""
+        known = (*self.objects, *self.namesakes, *also)
+        match sorted({each.namespace for each in known if (each.kind, each.name) == (key.kind, key.name)}):
             case []:
-                return f"{key} does not exist{self.suggestion(key)}: give its namespace with -n, or a file"
+                return f"{key} does not exist{self.suggestion(key, also)}: give its namespace with -n, or a file"
             case [namespace]:
                 return f"{key} does not exist, but namespace {namespace} has one of that name: use -n {namespace}"
             case several:
                 names = ", ".join(several[:5]) + (f" and {len(several) - 5} more" if len(several) > 5 else "")
                 return f"{key} does not exist, but namespaces {names} have one of that name: choose with -n"
 
-    def suggestion(self, key: Key) -> str:
+    def suggestion(self, key: Key, also: Collection[Key] = ()) -> str:
         """Return `` (did you mean …?)`` if a missing object exists in another namespace, kind or spelling."""
         if key in self.objects:
             return ""
         related = [
-            each for each in self.objects if each.kind.removesuffix("Template") == key.kind.removesuffix("Template")
+            each
+            for each in (*self.objects, *also)
+            if each.kind.removesuffix("Template") == key.kind.removesuffix("Template")
+            and (each.name == key.name or each.namespace == key.namespace)
         ]
-        name = closest(
-            key.name, (each.name for each in related if each.name == key.name or each.namespace == key.namespace), 0.8
-        )
+        # Two swapped letters are a large part of a short name.
+        swapped = (each.name for each in related if sorted(each.name) == sorted(key.name))
+        name = closest(key.name, (each.name for each in related), 0.8) or closest(key.name, swapped, 0.5)
         return next((f" (did you mean {each}?)" for each in related if each.name == name), "")
 
     def of_kind(self, kind: str) -> Iterator[tuple[Key, Manifest]]:
