@@ -11,6 +11,7 @@ from dragoman_explain.naming import short
 from dragoman_explain.question import Answer
 from dragoman_explain.report import Held, NodeReport, Rejection, Report, State
 from dragoman_explain.scope import allocation_text
+from dragoman_explain.store import Key
 from dragoman_kit.commands.terminal import node_names, printable
 from dragoman_kit.timestamps import format_time
 
@@ -23,15 +24,26 @@ def render(answer: Answer, *, nodes: int, devices: int = 3, details: bool = Fals
     ``details`` adds generated objects and the devices of other classes.
     """
     reports = answer.reports if details else [simplified(each, devices) for each in answer.reports]
-    sections = ["\n".join(map(printable, _report(report, nodes))) for report in reports]
+    sections = ["\n".join(map(printable, lines)) for lines in _sections(reports, nodes)]
     if not answer.unreadable:
         return "\n\n".join(sections) or "nothing waits for devices"
     unreadable = printable(f"you may not list {'; '.join(answer.unreadable)}")
     return "\n\n".join([*(sections or ["nothing that you may list waits for devices"]), unreadable])
 
 
+def _sections(reports: Sequence[Report], nodes: int) -> Iterator[list[str]]:
+    """Yield the lines of each answer once: the replicas of a workload usually share theirs."""
+    groups: dict[tuple[str, str, tuple[str, ...]], list[Key]] = {}
+    for report in reports:
+        key = report.key
+        groups.setdefault((key.kind, key.namespace, tuple(_report(report, nodes))), []).append(key)
+    for (_, _, (headline, *details)), (first, *same) in groups.items():
+        others = [f"  the same for {', '.join(each.name for each in same)}"] if same else []
+        yield [f"{short(first)}: {headline}", *details, *others]
+
+
 def _report(report: Report, shown: int) -> Iterator[str]:
-    yield f"{short(report.key)}: {report.text}"
+    yield report.text
     if report.before is not None:
         yield f"  without the change: {report.before.value}"
     yield from _causes(report)
