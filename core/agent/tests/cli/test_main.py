@@ -198,3 +198,24 @@ def test_subcommand_is_listed_and_run_only_below_its_group() -> None:
 @click.command()
 def inner() -> None:
     click.echo("word")
+
+
+@pytest.mark.parametrize(
+    ("typed", "ending"),
+    [
+        ("version", "dragoman --version"),
+        ("help", "dragoman --help"),
+        ("completion", 'eval "$(_DRAGOMAN_COMPLETE=bash_source dragoman)"'),
+        ("completion bash", 'eval "$(_DRAGOMAN_COMPLETE=bash_source dragoman)"'),
+        ("completion fish", "_DRAGOMAN_COMPLETE=fish_source dragoman | source"),
+        ("-n default explain pod web", "dragoman explain pod web -n default"),
+        ("--context=lab --config s.yaml -A -ojson explain", "dragoman --config s.yaml explain --context=lab -A -ojson"),
+        ("-n shop sandbox exec web -- ip a", "dragoman sandbox exec web -n shop -- ip a"),
+        ("-n shop", "dragoman COMMAND -n shop"),
+        ("--debgu status", "Did you mean '--debug'?"),
+    ],
+)
+def test_a_habit_from_kubectl_is_answered_with_what_to_type(typed: str, ending: str) -> None:
+    code, stdout, stderr = program(*typed.split())
+    assert (code, stdout) == (2, "")
+    assert stderr.endswith(f"{ending}\n")

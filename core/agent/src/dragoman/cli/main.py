@@ -14,7 +14,7 @@ import click
 
 from dragoman import logs
 from dragoman.builtin_registry import Builtins, Command
-from dragoman.cli import hookspecs
+from dragoman.cli import hints, hookspecs
 from dragoman.cli.lazy import LazyGroup
 from dragoman.cli.output import FULL, complete
 from dragoman.model.installed import section_schemas
@@ -97,6 +97,26 @@ class Program(LazyGroup):
                 "If it is installed, dragoman plugins shows why it is not loaded."
             )
         return found
+
+    def parse_args(self, ctx: click.Context, args: list[str]) -> list[str]:
+        """Add a hint for an option that kubectl accepts before the command."""
+        try:
+            return super().parse_args(ctx, list(args))  # click consumes the list
+        except click.NoSuchOption as error:
+            if hint := hints.for_option(error.option_name, args):
+                ctx.fail(f"{error.message} {printable(hint)}")
+            raise
+
+    def resolve_command(
+        self, ctx: click.Context, args: list[str]
+    ) -> tuple[str | None, click.Command | None, list[str]]:
+        """Add a hint for a command of kubectl, unless a plugin has one of that name."""
+        try:
+            return super().resolve_command(ctx, args)
+        except click.NoSuchCommand as error:
+            if hint := hints.for_command(args):
+                ctx.fail(f"{error.message} {hint}")
+            raise
 
     def help_lines(self, ctx: click.Context) -> dict[str, str]:
         """Add the commands of plugins."""

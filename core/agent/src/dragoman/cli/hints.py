@@ -1,0 +1,42 @@
+"""What to type in place of a command line that would be right for kubectl."""
+
+from __future__ import annotations
+
+import shlex
+from collections.abc import Sequence
+
+_COMPLETION = {
+    "bash": '~/.bashrc: eval "$(_DRAGOMAN_COMPLETE=bash_source dragoman)"',
+    "zsh": '~/.zshrc: eval "$(_DRAGOMAN_COMPLETE=zsh_source dragoman)"',
+    "fish": "~/.config/fish/completions/dragoman.fish: _DRAGOMAN_COMPLETE=fish_source dragoman | source",
+}
+_KUBECTL_OPTIONS = ("-n", "--namespace", "-o", "--output", "--context", "--kubeconfig", "--request-timeout")
+_KUBECTL_FLAGS = ("-A", "--all-namespaces")
+
+
+def for_command(words: Sequence[str]) -> str:
+    """Return the hint for an unknown command and its arguments, or an empty string."""
+    match words:
+        case ["version" | "help" as name, *_]:
+            return f"Use: dragoman --{name}"
+        case ["completion", shell, *_] if shell in _COMPLETION:
+            return f"Add this line to {_COMPLETION[shell]}"
+        case ["completion", *_]:
+            return f"Bash, Zsh and fish have completion. For Bash, add this line to {_COMPLETION['bash']}"
+    return ""
+
+
+def for_option(option: str, words: Sequence[str]) -> str:
+    """Return the hint for an unknown option that precedes the command in ``words``, or an empty string."""
+    if option not in (*_KUBECTL_OPTIONS, *_KUBECTL_FLAGS):
+        return ""
+    kept: list[str] = []
+    moved: list[str] = []
+    rest = list(words)
+    while rest and rest[0].startswith("-"):
+        count = 2 if rest[0] in (*_KUBECTL_OPTIONS, "--config") else 1
+        (moved if rest[0].startswith((*_KUBECTL_OPTIONS, *_KUBECTL_FLAGS)) else kept).extend(rest[:count])
+        del rest[:count]
+    rest = rest or ["COMMAND"]
+    end = rest.index("--") if "--" in rest else len(rest)
+    return f"A command's options go after it: dragoman {shlex.join([*kept, *rest[:end], *moved, *rest[end:]])}"
