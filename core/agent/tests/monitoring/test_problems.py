@@ -2,12 +2,14 @@
 
 import pytest
 
+from dragoman.builtin._shared.diagnosis import pool_problems
 from dragoman.builtin._shared.problems import Persistence, ProblemEvents, node_subject, summary
 from dragoman.builtin.node_status.client import NodeReportClient
 from dragoman.builtin.node_status.report import NodeReportWriter
 from dragoman.config import Settings
 from dragoman.kube.client.access import Access
 from dragoman.kube.client.rest import KubeClient
+from dragoman.model.devices.pools import PoolConfig, PoolFilter
 from dragoman.model.problems import Problem
 from dragoman_testkit.fakes.clock import VirtualClock
 from dragoman_testkit.sandbox.apiserver import ApiServer
@@ -100,11 +102,21 @@ async def test_events_are_few_and_only_for_what_lasts(clock):
 
 
 async def test_claims_that_each_fail_for_a_moment_are_no_lasting_problem(clock):
-    persistence, stuck = Persistence(clock), problem("ClaimFailing", claim="stuck")
+    persistence, stuck, other = Persistence(clock), problem("ClaimFailing", claim="stuck"), problem("PluginFailed")
     for second in range(5):
-        shown = persistence.filter([problem(), stuck, problem("ClaimFailing", claim=str(second))], 2.5)
-        assert shown == ([problem(), stuck] if second > 2.5 else [problem()])
+        shown = persistence.filter([other, stuck, problem("ClaimFailing", claim=str(second))], 2.5)
+        assert shown == ([other, stuck] if second > 2.5 else [other])
         await clock.advance(1)
+
+
+async def test_each_pool_is_reported_once_it_stays_empty_whatever_the_cause(clock):
+    persistence = Persistence(clock)
+    assert persistence.filter(list(pool_problems([PoolConfig(name="old")], [])), 2.5) == []
+    await clock.advance(3)
+    old, new = pool_problems([PoolConfig(name=name, filter=PoolFilter()) for name in ("old", "new")], [])
+    assert persistence.filter([old, new], 2.5) == [old]
+    await clock.advance(3)
+    assert persistence.filter([old, new], 2.5) == [old, new]
 
 
 def test_many_problems_of_one_reason_do_not_hide_another():

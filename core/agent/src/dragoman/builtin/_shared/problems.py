@@ -52,7 +52,7 @@ class ProblemEvents:
         for reason in self._announced.keys() - {problem.reason for problem in (*problems, *held_back)}:
             del self._announced[reason]
             self._emit(problem_event(self._subject, "ProblemResolved", f"{reason} has cleared", warning=False))
-        # An event cannot be taken back, and a new pool is empty until its manager has been scanned.
+        # An event cannot be taken back, so a problem must be seen twice.
         self.warn(problem for problem in problems if problem.reason in self._seen and not problem.claim)
         self._seen = {problem.reason for problem in problems}
 
@@ -72,19 +72,26 @@ class ProblemEvents:
 
 
 class Persistence:
-    """Holds back what is normal for a moment: an agent that is not ready yet, and a claim that is being retried."""
+    """Holds back what is normal for a moment: an unready agent, a claim that is being retried, and an empty pool."""
 
     def __init__(self, clock: Clock) -> None:
         self._clock = clock
         self._since: dict[tuple[str, str], float] = {}
 
     def filter(self, problems: Sequence[Problem], seconds: float) -> list[Problem]:
-        """Given all problems, leave out those of the two kinds that have lasted for less than ``seconds``."""
+        """Given all problems, leave out those of these kinds that have lasted for less than ``seconds``."""
         now = self._clock.monotonic()
-        keys = [(each.reason, each.claim) for each in problems if each.blocks_readiness or each.claim]
+        keys = [key for each in problems if (key := _transient_key(each))]
         self._since = {key: self._since.get(key, now) for key in keys}
         young = {key for key, since in self._since.items() if now - since < seconds}
-        return [each for each in problems if (each.reason, each.claim) not in young]
+        return [each for each in problems if _transient_key(each) not in young]
+
+
+def _transient_key(problem: Problem) -> tuple[str, str] | None:
+    if problem.reason == "EmptyPool":
+        # A new pool is empty until its manager has been scanned. The cause after the colon may change while it lasts.
+        return problem.reason, problem.message.partition(":")[0]
+    return (problem.reason, problem.claim) if problem.blocks_readiness or problem.claim else None
 
 
 def summary(problems: Sequence[Problem], limit: int) -> tuple[ProblemView, ...]:
