@@ -112,12 +112,12 @@ def _up(count: int, set_up: Callable[[Cluster], str], images: Sequence[Path] = (
     logs = DISK / "logs" if count == 1 else DISK / "*" / "logs"
     names = ", ".join(node.name for node in cluster.nodes)
     _say(f"Kubernetes {build.version()} runs on {names}; its logs are in {logs}")
-    _say(f"There is no registry: the image of all pods is {image.BUSYBOX}\n{instructions}")
+    _say(instructions)
 
 
 def _for_chart(cluster: Cluster) -> str:
     tutorial.write(cluster.control_plane.disk)
-    return "Next: python -m tests.cluster shell, and there step 5 of docs/tutorial.md with --values local.yaml"
+    return tutorial.INSTRUCTIONS
 
 
 def _install(cluster: Cluster, *, with_agent: bool) -> str:
@@ -132,7 +132,10 @@ def _install(cluster: Cluster, *, with_agent: bool) -> str:
     (DISK / "example.yaml").write_text(yaml.safe_dump_all(example, sort_keys=False))
     if with_agent:
         cluster.on_each_node(lambda node: Agent(node).start())
-    return f"Classes: {', '.join(agents.POOLS)}\nNext: python -m tests.cluster kubectl apply -f {DISK / 'example.yaml'}"
+    return (
+        f"There is no registry: the image of all pods is {image.BUSYBOX}\n"
+        f"Classes: {', '.join(agents.POOLS)}\nNext: python -m tests.cluster kubectl apply -f {DISK / 'example.yaml'}"
+    )
 
 
 def _down() -> None:

@@ -15,6 +15,10 @@ from tests.cluster.cluster import CHART_VALUES
 _FILES = Path("docs/examples/tutorial")
 _IMAGE = f"{agent_image.REPOSITORY}:{agent_image.STANDARD}"
 """There is no registry, and this image has Python too."""
+_LINK = "uplink0"
+INSTRUCTIONS = f"""The nodes share a network on their link {_LINK}. There is no registry, but they have {_IMAGE}.
+The copies of the tutorial's files use that link and that image.
+Next: python -m tests.cluster shell, and there step 5 of docs/tutorial.md with --values local.yaml"""
 
 
 def write(disk: Path) -> None:
@@ -23,7 +27,7 @@ def write(disk: Path) -> None:
     shutil.copytree(helm.DEPLOY, folder / "deploy")
     (folder / _FILES).mkdir(parents=True)
     for file in (agent_image.WORKSPACE / _FILES).iterdir():
-        text = file.read_text().replace("eth1", "uplink0").replace("python:3.13-slim", _IMAGE)
+        text = file.read_text().replace("eth1", _LINK).replace("python:3.13-slim", _IMAGE)
         (folder / _FILES / file.name).write_text(text)
     values: dict[str, dict[str, str]] = {}
     for key, value in CHART_VALUES.items():
