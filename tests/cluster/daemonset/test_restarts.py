@@ -11,7 +11,7 @@ import pytest
 from tests.cluster import objects, witness
 from tests.cluster.agent import DRIVER
 from tests.cluster.case import Case
-from tests.cluster.container_runtime import RUNTIME
+from tests.cluster.container_runtime import IS_CRIO, RUNTIME
 from tests.cluster.files import NODE
 from tests.cluster.witness import restarts
 
@@ -38,7 +38,7 @@ def slices(case: Case) -> dict[str, str]:
     ids=lambda names: "-".join(names) if len(names) == 1 else "all",
 )
 def test_pods_that_run_go_on_and_pods_that_start_get_their_devices(stand: Case, names: Sequence[str]) -> None:
-    known = slices(stand)
+    known, namespaces = slices(stand), set(witness.namespaces(stand))
     # At the network, and not later: containerd 2.1 keeps the record of a sandbox whose caller, the kubelet, goes away
     # then, and does not start again once there is a second one of that name.
     with witness.held(stand, "held") as all_held:
@@ -47,6 +47,10 @@ def test_pods_that_run_go_on_and_pods_that_start_get_their_devices(stand: Case, 
         ended = time.monotonic()
         for name in names:
             stand.node.parts[name].end()
+    if IS_CRIO and RUNTIME in names:
+        # CRI-O forgets the namespace of a sandbox that it was creating. No agent has heard of it.
+        (leaked,) = set(witness.namespaces(stand)) - namespaces
+        stand.node.run("ip", "netns", "delete", leaked.name)
     stand.create(witness.pod(stand, "meanwhile", policy="Never"), witness.job(stand, "job"))
     _start(stand, names)
     # The kubelet deletes a driver's slices when it starts, and when the driver has been away for 30 s.
