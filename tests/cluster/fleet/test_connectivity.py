@@ -18,7 +18,7 @@ GATEWAY, GATEWAY_6 = "198.18.0.1", "2001:db8::1"
 CLASS, DEFINITION = "lan", "blue"
 VALUES = {
     "multus.namespaces": ["*"],
-    "multus.rules": {"*": {"parents": ["uplink0", "br-wired", "br-local"]}},
+    "multus.rules": {"*": {"parents": ["uplink0"], "bridges": ["br-*"]}},
     "settings.deviceManagerConfigs.macvlan.ifaces": [{"parentIfName": "uplink0", "count": 8}],
     "settings.pools": [{"name": "lan", "filter": {"parentIfNames": ["uplink0"]}}],
     "deviceClasses.lan": {"pool": "lan", "parameters": {"addressFrom": {"pool": "lan"}}},
