@@ -14,7 +14,7 @@ import yaml
 from dragoman.model.spelling import near_miss
 from tests.cluster import helm, prometheus
 from tests.cluster.cluster import run_helm
-from tests.cluster.tools import Failed, run
+from tests.cluster.tools import Failed, environment, run
 
 SCHEMA = json.loads((helm.CHART / "values.schema.json").read_text())
 DEFAULTS = yaml.safe_load((helm.CHART / "values.yaml").read_text())
@@ -320,10 +320,10 @@ def test_an_upgrade_that_reuses_the_values_of_the_release_gets_the_new_defaults(
 def test_a_pod_keeps_the_paths_of_its_own_mounts():
     values = {"host.cdiDir": "/run/specs", "agent.extraEnv": [{"name": "DRAGOMAN_PATHS__RUNDIR", "value": "/run/a"}]}
     (agent,) = helm.objects(helm.template(values))["DaemonSet/dragoman-agent"]["spec"]["template"]["spec"]["containers"]
-    environment = {each["name"]: each.get("value") for each in agent["env"]}
-    assert environment["DRAGOMAN_PATHS__CDI_DIR"] == "/run/specs"
-    assert environment["DRAGOMAN_PATHS__KUBELET_ROOT"] == "/var/lib/kubelet"
-    assert "DRAGOMAN_PATHS__RUN_DIR" not in environment
+    variables = {each["name"]: each.get("value") for each in agent["env"]}
+    assert variables["DRAGOMAN_PATHS__CDI_DIR"] == "/run/specs"
+    assert variables["DRAGOMAN_PATHS__KUBELET_ROOT"] == "/var/lib/kubelet"
+    assert "DRAGOMAN_PATHS__RUN_DIR" not in variables
 
 
 def test_the_values_of_the_production_page_render_a_class_and_settings_that_pass_config_check(tmp_path):
@@ -332,5 +332,5 @@ def test_the_values_of_the_production_page_render_a_class_and_settings_that_pass
     settings = found["ConfigMap/dragoman-settings"]["data"]["settings.yaml"]
     (tmp_path / "settings.yaml").write_text(settings)
 
-    run([sys.executable, "-m", "dragoman", "config", "check", *tmp_path.iterdir()])
+    run([sys.executable, "-m", "dragoman", "config", "check", *tmp_path.iterdir()], env=environment())
     assert {"PrometheusRule", "ServiceMonitor"} <= {each["kind"] for each in found.values()}
