@@ -18,6 +18,11 @@ def runs_only(case, tag):
 
 
 def test_a_pod_gets_a_link_and_an_address_on_the_network_of_the_tutorial(case):
+    def devices():
+        found = case.api.list("ResourceSlice", fieldSelector=f"spec.driver={DRIVER}")
+        return {device["name"] for each in found for device in each["spec"].get("devices", ())}
+
+    before = case.until(devices, "the chart's devices are published")
     text = (agent_image.WORKSPACE / "docs/examples/tutorial/network.yaml").read_text().replace("eth1", "uplink0")
     case.node.kubectl("apply", f"--namespace={case.namespace}", "--filename=-", stdin=text)
     try:
@@ -27,7 +32,8 @@ def test_a_pod_gets_a_link_and_an_address_on_the_network_of_the_tutorial(case):
         case.delete("first")
     finally:
         case.node.kubectl("delete", "clusterconfig/all-nodes", "deviceclass/lan", "addresspool/lan")
-    case.until(lambda: "dummy0" in json.dumps(case.api.list("ResourceSlice")), "the chart's settings apply again")
+    # The pools return first, and a manager's devices after its next scan.
+    case.until(lambda: devices() == before, "the chart's settings apply again")
     case.until(lambda: [is_ready(pod) for pod in case.agent.pods("controller")] == [True], "the controller is ready")
 
 
