@@ -157,7 +157,7 @@ def test_it_changes_only_the_status_annotation_of_a_definition(accounts):
     assert [body for body in refused if accounts.may("PUT", body)] == []
 
 
-def test_it_deletes_only_the_unallocated_claims_of_converted_pods(accounts):
+def test_it_creates_and_deletes_only_the_unallocated_claims_of_converted_pods(accounts):
     accounts.admin.apply({"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default"}})
     pod = accounts.store(objects.pod("web", nodeSelector={"none": "true"}))["metadata"]
     owner = {"apiVersion": "v1", "kind": "Pod", "name": pod["name"], "uid": pod["uid"], "controller": True}
@@ -178,3 +178,10 @@ def test_it_deletes_only_the_unallocated_claims_of_converted_pods(accounts):
     assert accounts.may("DELETE", claim("multus.a.lan", "multus.a.san"))
     assert accounts.may("DELETE", claim(("multus.a.vf", "multus.a.vf"), "multus.a.bond"))
     assert [accounts.may("DELETE", each) for each in kept] == [False] * len(kept)
+
+    def may_create(stored):
+        metadata = {key: stored["metadata"].get(key) for key in ("annotations", "ownerReferences")}
+        return accounts.may("POST", stored | {"metadata": metadata | {"name": "again"}})
+
+    assert may_create(claim("multus.a.lan"))
+    assert [each for each in kept if each is not allocated and may_create(each)] == []

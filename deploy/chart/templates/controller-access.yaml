@@ -136,7 +136,7 @@ rules:
   # Replace the outdated claim of a waiting pod.
   - apiGroups: [resource.k8s.io]
     resources: [resourceclaims]
-    verbs: [delete]
+    verbs: [create, delete]
   # Say why no node offers a network.
   - apiGroups: [dragoman.dev]
     resources: [nodereports]

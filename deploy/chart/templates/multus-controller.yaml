@@ -36,8 +36,10 @@ spec:
         dyn(oldObject).metadata.labels[{{ quote $label }}] == {{ quote .Values.driverName }} :
         (variables.resource == "resourceclaimtemplates" ? "multus.dragoman.dev/claim-hash" : "multus.dragoman.dev/definition")
         in variables.before
+    - name: claim
+      expression: 'request.operation == "CREATE" ? dyn(object) : dyn(oldObject)'
     - name: requests
-      expression: dyn(oldObject).spec.?devices.?requests.orValue([])
+      expression: variables.claim.spec.?devices.?requests.orValue([])
   validations:
     - expression: >-
         !(variables.resource in variables.generatedNames) ||
@@ -57,14 +59,14 @@ spec:
       message: the controller changes nothing of a definition but the annotation {{ $status }}
       reason: Forbidden
     - expression: >-
-        variables.resource != "resourceclaims" || request.operation == "DELETE" &&
-        !dyn(oldObject).?status.?allocation.hasValue() &&
-        variables.before[?"resource.kubernetes.io/pod-claim-name"].orValue("") == "multus" &&
-        dyn(oldObject).metadata.?ownerReferences.orValue([]).exists(owner, owner.kind == "Pod") &&
+        variables.resource != "resourceclaims" || request.operation != "UPDATE" &&
+        !variables.claim.?status.?allocation.hasValue() &&
+        variables.claim.metadata.?annotations[?"resource.kubernetes.io/pod-claim-name"].orValue("") == "multus" &&
+        variables.claim.metadata.?ownerReferences.orValue([]).exists(owner, owner.kind == "Pod") &&
         dyn(variables.requests) != null && size(variables.requests) > 0 &&
         variables.requests.all(each, each.?firstAvailable.orValue([each.?exactly.orValue({})]).all(choice,
         choice.?deviceClassName.orValue("").startsWith("multus.")))
-      message: the controller deletes only the unallocated claims that were generated for the networks of converted pods
+      message: the controller creates and deletes only unallocated claims for the networks of converted pods
       reason: Forbidden
 ---
 {{ include "dragoman.multusBinding" (list . "controller" "Validating") }}

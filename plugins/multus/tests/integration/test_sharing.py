@@ -90,6 +90,29 @@ async def test_the_claim_of_a_waiting_pod_is_gone_before_the_corrected_class_fit
         assert "does not exist" not in world.events("bound")
 
 
+async def test_a_deleted_claim_that_kubernetes_does_not_replace_returns_under_its_name(world):
+    world.define(with_route("eth9", "10.201.0.0/16"))
+    for name in ("bound", "replaced", "waiting"):
+        world.pod(name, ROUTED)
+    async with world.controller():
+        await world.until(lambda: world.names(TEMPLATES))
+        old = {name: world.claim(name)["metadata"] for name in ("bound", "replaced", "waiting")}
+        world.api.delete(DEFINITIONS, "lan", "default")
+        await world.until(lambda: not world.names("resourceclaims"))
+    bound = world.api.get("pods", "bound", "a")
+    world.api.update(bound | {"spec": bound["spec"] | {"nodeName": "node"}})
+
+    world.define(with_route("eth1", "10.202.0.0/16"))
+    async with world.controller():
+        replaced = await world.until(lambda: world.claim("replaced"))
+        await world.until(lambda: old["waiting"]["name"] in world.names("resourceclaims"))
+    assert set(world.names("resourceclaims")) == {old["waiting"]["name"], replaced["metadata"]["name"]}
+    restored = world.claim("waiting")
+    assert restored["spec"] == replaced["spec"]
+    assert restored["metadata"]["annotations"] == replaced["metadata"]["annotations"]
+    assert restored["metadata"]["ownerReferences"] == old["waiting"]["ownerReferences"]
+
+
 async def test_a_claim_from_a_template_of_the_last_release_is_replaced_once(world):
     world.define(LAN)
     name = world.pod("web", "default/lan")

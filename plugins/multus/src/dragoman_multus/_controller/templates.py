@@ -13,6 +13,7 @@ from dragoman_kit.controllers import WorkQueue
 from dragoman_multus._admission import MAX_LENGTH, REQUEST_ANNOTATION, template_name
 from dragoman_multus._controller import notices
 from dragoman_multus._controller.definitions import DRIVER_LABEL
+from dragoman_multus._controller.missing_claims import MissingClaims
 from dragoman_multus._controller.networks import Networks, Unavailable
 from dragoman_multus._controller.requests import Request, Requests
 from dragoman_multus._controller.settings import MultusSettings
@@ -72,6 +73,7 @@ class Templates:
         self._watches = watches
         self._requests = Requests(context, settings, watches, networks)
         self._notices = notices.Notices(cluster, context)
+        self._missing_claims = MissingClaims(cluster, watches)
         self._unused_since: dict[TemplateName, float] = {}
         watches.templates.listeners.append(self.queue.add)
         watches.pods.listeners.append(self._pods_changed)
@@ -139,6 +141,10 @@ class Templates:
             refusal = self._create(name, state.request)
         found = (each for pod in state.pods for each in _notices(pod, state, refusal))
         if (seconds := self._notices.report(name, found)) is not None:
+            self.queue.add(name, after=seconds)
+        in_force = state.request if state.stored and not state.is_stale else None
+        served = (pod for pod in state.pods if pod.text == state.text)
+        if (seconds := self._missing_claims.restore(name, served, in_force)) is not None:
             self.queue.add(name, after=seconds)
 
     def _has_expired(self, name: TemplateName) -> bool:

@@ -72,6 +72,7 @@ class Pod:
     """A converted pod that has not ended.
 
     ``text`` is its annotation, and ``requested`` what somebody has changed it to. ``limits`` were removed.
+    ``awaited_claim`` is the claim that its status names, as long as it waits for a node.
     """
 
     name: str
@@ -81,6 +82,7 @@ class Pod:
     requested: str
     limits: tuple[str, ...]
     has_node: bool
+    awaited_claim: str
     is_longhorn: bool
     is_virtual_machine: bool
 
@@ -125,7 +127,7 @@ class Watches:
         self._watch(DEFINITIONS, self._definition, self.wires, self.entries, self.definitions)
         for kind, path in COLLECTIONS.items():
             self._watch(api_path(path, labels=ours), lambda body: body, self.generated[kind])
-        self._watch(f"{dra}/resourceclaims", _claim, self.claims, self.pending_claims)
+        self.claim_informer = self._watch(f"{dra}/resourceclaims", _claim, self.claims, self.pending_claims)
         self._watch(api_path(f"{dra}/resourceclaimtemplates", labels=ours), _template, self.templates)
         self._watch(api_path("/api/v1/pods", labels={CONVERTED_LABEL: "true"}), _pod, self.pods, self.pods_by_uid)
         slices = api_path(f"{dra}/resourceslices", fields={"spec.driver": context.driver_name})
@@ -221,6 +223,8 @@ def _pod(body: JsonObject) -> Pod | None:
     if claim is None or status.get("phase") in ("Succeeded", "Failed"):
         return None
     annotations, text = metadata.get("annotations") or {}, annotation(body, REQUEST_ANNOTATION)
+    has_node = bool(body["spec"].get("nodeName"))
+    generated = {each["name"]: each.get("resourceClaimName", "") for each in status.get("resourceClaimStatuses") or ()}
     return Pod(
         name=metadata["name"],
         uid=metadata["uid"],
@@ -228,7 +232,8 @@ def _pod(body: JsonObject) -> Pod | None:
         text=text,
         requested=requested(annotations),
         limits=tuple(filter(None, annotation(body, LIMITS_ANNOTATION).split(","))),
-        has_node=bool(body["spec"].get("nodeName")),
+        has_node=has_node,
+        awaited_claim="" if has_node or metadata.get("deletionTimestamp") else generated.get(POD_CLAIM, ""),
         is_longhorn=is_longhorn(body),
         is_virtual_machine=is_virtual_machine(body),
     )

@@ -1,0 +1,60 @@
+"""Creates the deleted claim of a waiting pod again if Kubernetes does not.
+
+The controller manager of Kubernetes 1.36 remembers a claim for an hour after it has created it, even if it is deleted.
+The pod's status then keeps naming that claim, so the replacement takes the same name.
+"""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Iterable
+from http import HTTPStatus
+from typing import Final
+
+from dragoman_hookspecs import ApiRefused, Cluster, api_path
+from dragoman_multus._admission import POD_CLAIM, POD_CLAIM_NAME
+from dragoman_multus._controller.requests import Request
+from dragoman_multus._controller.watches import CLAIM_ANNOTATION, Pod, TemplateName, Watches
+from dragoman_multus._objects import DRA_VERSION
+
+_GRACE_SECONDS: Final = 5.0
+"""Kubernetes goes first. If both create a claim, one stays unallocated and is deleted with the pod."""
+
+
+class MissingClaims:
+    """Calls for different templates may overlap."""
+
+    def __init__(self, cluster: Cluster, watches: Watches) -> None:
+        self._cluster = cluster
+        self._claims = watches.claim_informer
+        self._due: dict[TemplateName, dict[Pod, float]] = {}
+
+    def restore(self, name: TemplateName, pods: Iterable[Pod], request: Request | None) -> float | None:
+        """Create the claims that are overdue, and return the seconds until the next one is. Raises ``DragomanError``.
+
+        ``request`` is None while the template is absent or outdated.
+        """
+        now, previous = time.monotonic(), self._due.pop(name, {})
+        due = {pod: previous.get(pod, now + _GRACE_SECONDS) for pod in pods if self._lacks_claim(pod)}
+        if request is None or not due:
+            return None
+        self._due[name] = due
+        for pod, moment in due.items():
+            if moment <= now:
+                self._create(pod, request)
+        return min((moment - now for moment in due.values() if moment > now), default=None)
+
+    def _lacks_claim(self, pod: Pod) -> bool:
+        return bool(pod.awaited_claim) and self._claims.get(f"{pod.template.namespace}/{pod.awaited_claim}") is None
+
+    def _create(self, pod: Pod, request: Request) -> None:
+        owner = {"apiVersion": "v1", "kind": "Pod", "name": pod.name, "uid": pod.uid, "controller": True}
+        annotations = {CLAIM_ANNOTATION: request.claim_hash, POD_CLAIM_NAME: POD_CLAIM}
+        metadata = {"name": pod.awaited_claim, "annotations": annotations, "ownerReferences": [owner]}
+        body = {"apiVersion": DRA_VERSION, "kind": "ResourceClaim", "metadata": metadata, "spec": request.spec}
+        path = api_path(f"/apis/{DRA_VERSION}/namespaces", pod.template.namespace, "resourceclaims")
+        try:
+            self._cluster.create(path, body)
+        except ApiRefused as error:
+            if error.status != HTTPStatus.CONFLICT:  # otherwise the cache was behind
+                raise
