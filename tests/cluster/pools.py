@@ -25,8 +25,8 @@ from tests.differential.worlds.dice import Dice
 BUILT_IN = ("resource.k8s.io/v1alpha3", "ResourcePoolStatusRequest")
 OWN = ("resource.dragoman.dev/v1alpha1", "ResourcePoolStatusRequest")
 CLUSTER = Features.of_release(f"1.{build.minor()}")
-NEWEST = Features()
-"""By whose rules the cluster's own controller answers, and by whose ours and the command do in any cluster."""
+OURS = Features.of_release(f"1.{max(build.minor(), 37)}")
+"""The rules of the cluster's own controller, and those of our controller and command."""
 _RULES = build.minor() >= 37
 """Whether rules of taints are there, and count."""
 _NUMBERS = itertools.count(1)
@@ -126,6 +126,11 @@ def of_library(case: Case, request: Object, features: Features) -> Object | None
     except PoolIncomplete:
         return None
     return plain(msgspec.to_builtins(status))
+
+
+def is_waiting(status: Object) -> bool:
+    """Return whether a status only says that a pool is incomplete, as the cluster's controller does since 1.38."""
+    return [each["reason"] for each in status["conditions"]] == ["PoolsIncomplete"]
 
 
 def of_command(case: Case, spec: Object) -> list[Object]:

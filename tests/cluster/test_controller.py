@@ -62,7 +62,7 @@ def test_requests_of_our_kind_get_the_librarys_answers(case: Case, controller: C
             requests.settle()
             for spec in world.questions(3):
                 request = requests.ask(**spec)
-                if expected := pools.of_library(case, request, pools.NEWEST):
+                if (expected := pools.of_library(case, request, pools.OURS)) and not pools.is_waiting(expected):
                     answered += 1
                     assert requests.answer(request) == expected, spec
     assert answered > len(WORLDS)
@@ -166,7 +166,7 @@ def test_the_clusters_requests_are_left_to_the_cluster_as_long_as_it_answers(
         theirs.answer(request)
         case.node.parts["kube-controller-manager"].end()
         orphan = theirs.ask(driver=DRIVER)
-        assert theirs.answer(orphan) == pools.of_library(case, orphan, pools.NEWEST)
+        assert theirs.answer(orphan) == pools.of_library(case, orphan, pools.OURS)
         # The second request was seen after the first one, so that the time to wait is over for both.
         assert _writers(theirs.get(request)) == {"kube-controller-manager"}
         assert _writers(theirs.get(orphan)) == {"dragoman-controller"}

@@ -59,12 +59,14 @@ def _asked(case: Case, requests: Requests, spec: Object) -> set[str]:
     """Ask once, compare, and give what there was in the answer."""
     request = requests.ask(**spec)
     expected = pools.of_library(case, request, pools.CLUSTER)
-    newest = pools.of_library(case, request, pools.NEWEST)
-    if not expected or not newest:
+    ours = pools.of_library(case, request, pools.OURS)
+    if not expected or not ours:
         _passed_over(requests, request)
         return {"passed over"}
     assert requests.answer(request) == expected, spec
-    assert pools.of_command(case, request["spec"])[: request["spec"]["limit"]] == newest["pools"], spec
+    if pools.is_waiting(expected):
+        return {"passed over"}
+    assert pools.of_command(case, request["spec"])[: request["spec"]["limit"]] == ours["pools"], spec
     found: list[Object] = expected["pools"]
     limited = {"limited"} if len(found) < expected["poolCount"] else set()
     return limited | {key for each in (expected, *found) for key, value in each.items() if value}

@@ -19,17 +19,22 @@ from tests.cluster.shared.wire import SLICES, Wire, unique
 
 
 def pytest_configure(config: pytest.Config) -> None:
-    """Name the mark of what older releases do otherwise than the stand-ins, which are of the newest."""
+    """Name the marks for releases that differ from the fakes, which imitate the default one."""
     config.addinivalue_line("markers", "since(minor, lack): the real one before 1.MINOR is left out, for that reason")
+    config.addinivalue_line("markers", "before(minor, change): the same for the real one from 1.MINOR on")
 
 
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
-    """Leave out what an older release lacks, by name."""
+    """Leave out what another release lacks, by name."""
     for item in items:
         for mark in item.iter_markers("since"):
             minor, lack = mark.args
             if build.minor() < minor and _is_real(item):
                 item.add_marker(pytest.mark.skip(reason=f"before 1.{minor} {lack}"))
+        for mark in item.iter_markers("before"):
+            minor, change = mark.args
+            if build.minor() >= minor and _is_real(item):
+                item.add_marker(pytest.mark.skip(reason=f"since 1.{minor} {change}"))
 
 
 def _is_real(item: pytest.Item) -> bool:

@@ -11,6 +11,7 @@ from tests.cluster.shared.wire import SLICES, Answer, Wire, slice_of
 
 TAINT = {"key": "k", "effect": "NoSchedule"}
 TAINTS = pytest.mark.since(36, "devices with taints have no limit of their own")
+GATE_IS_OFF = pytest.mark.before(38, "the gate is on by default")
 WORDS = pytest.mark.since(36, "a refusal names another field or reason")
 GATES = pytest.mark.since(36, "the gate of these fields is off, and they are dropped")
 POLICY = {"value": "1", "requestPolicy": {"default": "1"}}
@@ -121,11 +122,13 @@ def test_driver_and_node_of_a_slice_are_final(server: Wire, driver: str, change:
     assert (answer.status, answer.wrong) == (422, [f"spec.{key}" for key in change])
 
 
+@GATE_IS_OFF
 def test_fields_of_a_gate_that_is_off_are_dropped_without_a_word(server: Wire, driver: str) -> None:
     made = server.make(SLICES, slice_of(driver, *many(1), skipNodeOperations=["Prepare"]))
     assert "skipNodeOperations" not in made["spec"]
 
 
+@GATE_IS_OFF
 def test_a_list_of_which_the_gate_is_off_leaves_an_attribute_without_a_value(server: Wire, driver: str) -> None:
     answer = publish(server, driver, with_attributes(x={"ints": [1]}), {})
     assert (answer.status, answer.wrong) == (422, ["spec.devices[0].attributes[x]"])

@@ -13,16 +13,19 @@ OTHER_UID = "11111111-2222-3333-4444-555555555555"
 
 def test_discovery_lists_versions_and_kinds(server: Wire) -> None:
     group = server.ask("GET", "/apis/resource.k8s.io").body
-    assert {"v1", "v1beta1", "v1beta2"} <= {version["version"] for version in group["versions"]}
+    assert {"v1", "v1beta2"} <= {version["version"] for version in group["versions"]}
     assert group["preferredVersion"]["version"] == "v1"
     kinds = server.ask("GET", GROUP).body["resources"]
     assert {"resourceslices", "resourceclaims", "resourceclaims/status"} <= {kind["name"] for kind in kinds}
     assert int(server.ask("GET", "/version").body["minor"]) >= 34
 
 
-def test_an_unknown_group_is_answered_in_plain_text(server: Wire) -> None:
+def test_the_answer_for_an_unknown_group_names_no_object(server: Wire) -> None:
+    """That tells it from a missing object. It is plain text, or a Status since 1.38."""
     answer = server.ask("GET", "/apis/unknown.example.com/v1/things")
-    assert (answer.status, answer.text) == (404, "404 page not found\n")
+    assert answer.status == 404
+    assert "404 page not found" in answer.text
+    assert "details" not in answer.text
 
 
 @pytest.mark.parametrize("path", ["/apis/resource.k8s.io/v9/resourceslices", f"{GROUP}/things", "/api/v1/things"])
@@ -132,6 +135,7 @@ def test_an_unknown_kind_of_patch_is_refused(server: Wire, driver: str) -> None:
     assert (answer.status, answer.reason) == (415, "UnsupportedMediaType")
 
 
+@pytest.mark.before(38, "v1beta1 is not served")
 def test_older_versions_show_the_same_object_in_their_shape(server: Wire, driver: str) -> None:
     device = {"name": "a", "attributes": {"x": {"int": 1}}}
     server.make(SLICES, slice_of(driver, device, name=driver))
