@@ -182,7 +182,13 @@ class Workload:
         """Return every failed attempt to give a pod its devices, and the pods that wait. Call ``settle`` first."""
         with self._lock:
             events = self._api.list("Event", fieldSelector="involvedObject.kind=Pod,type=Warning")
-        failed = [each for each in events if each["reason"] in _FAILURES]
+            wanted = {slot.pod for slot in self._slots if not slot.condemned}
+
+        def is_cancelled(event: Object) -> bool:
+            """Since 1.38, the kubelet cancels the start of a pod that is deleted."""
+            return event["involvedObject"]["name"] not in wanted and "context canceled" in event.get("message", "")
+
+        failed = [each for each in events if each["reason"] in _FAILURES and not is_cancelled(each)]
         messages = [f"{each['involvedObject']['name']}: {each['reason']}: {each.get('message')}" for each in failed]
         return messages + [f"{pod}: has not started" for pod in self._waiting()]
 
