@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.cluster import tutorial
+from tests.cluster import multus, tutorial
 from tests.docs.tutorial import follow, steps
 
 pytestmark = pytest.mark.extended
@@ -18,3 +18,5 @@ def test_each_command_prints_what_the_page_shows(cluster):
 
     for command, shown in steps("On a cluster"):
         follow(command, shown, run)
+    # The chart keeps it, and later modules expect a cluster without any.
+    cluster.kubectl("delete", "crd", multus.POLICY_CRD)
