@@ -49,6 +49,7 @@ def test_a_failure_on_the_node_is_shown_live_and_from_a_dump(case, parameters, e
         assert (report["state"], reason in report["text"]) == ("stuck", True)
 
 
+@pytest.mark.skipif(build.minor() < 37, reason="before 1.37 the scheduler is not woken by the deletion of a claim")
 def test_the_advised_command_frees_the_device_of_a_claim_without_a_pod(case):
     def allocate_for_nobody(case):
         case.create(objects.claim("holder", stuck.request()))
