@@ -61,6 +61,7 @@ async def test_a_kubelet_is_reported_as_down_only_after_it_has_run(tmp_path_fact
 
 def test_a_missing_mount_is_found_before_the_first_pod(tmp_path):
     assert runtime.netns_folder({"netnsMountsUnderStateDir": False}) == Path("/var/run/netns")
+    assert runtime.netns_folder({"crio": {"NamespacesDir": "/run/crio"}}) == Path("/run/crio/netns")
     assert mounts.folder_problems(runtime.netns_folder({"netnsMountsUnderStateDir": True})) == []
     assert mounts.folder_problems(tmp_path) == []
     (problem,) = mounts.folder_problems(tmp_path / "netns")

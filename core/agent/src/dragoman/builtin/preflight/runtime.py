@@ -47,7 +47,12 @@ def reads(config: Mapping[str, Any], cdi_dir: Path) -> bool:
 
 def netns_folder(config: Mapping[str, Any]) -> Path | None:
     """Return where the runtime will put the pods' network namespaces, if the configuration shows that."""
-    return Path("/var/run/netns") if config.get("netnsMountsUnderStateDir") is False else None
+    match config:
+        case {"netnsMountsUnderStateDir": False}:
+            return Path("/var/run/netns")
+        case {"crio": {"NamespacesDir": str(parent)}} if parent:
+            return Path(parent, "netns")
+    return None
 
 
 def config_problems(config: Mapping[str, Any], cdi_dir: Path) -> list[Problem]:
