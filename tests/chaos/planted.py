@@ -8,6 +8,8 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
+from tests.chaos.schedule import ROUND
+
 _WORKSPACE = Path(__file__).parents[2]
 
 
@@ -20,7 +22,7 @@ class Bug:
     right: str
     wrong: str
     rules: Set[str]
-    faults: int = 150
+    faults: int = ROUND
 
 
 BUGS = {
