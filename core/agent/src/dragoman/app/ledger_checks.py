@@ -29,9 +29,10 @@ class LedgerChecks:
 
     async def run(self) -> None:
         """Compare the ledger with claims and pods, then delete stray copies of links."""
-        if self._check:
-            await self._check.run()
+        if check := self._check:
+            await check.run()
             await delete_copies(self._current.engine.context)
+            await check.retry_device_classes()
 
     def end(self) -> None:
         """Forget the result, because another agent may change the node."""

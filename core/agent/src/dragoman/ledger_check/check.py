@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
-from collections.abc import Awaitable, Callable, Container, Sequence
+from collections.abc import Awaitable, Callable, Container, Iterable, Sequence
 
 from loguru import logger
 
@@ -14,6 +14,7 @@ from dragoman.aio.wakeup import LogOnce
 from dragoman.ledger_check.pods import ReadAddresses, UnrecordedAddresses
 from dragoman.ledger_check.rows import Rows, has_other_consumers
 from dragoman.model.allocations.rebuild import own_entries
+from dragoman.model.allocations.records import AllocationRow
 from dragoman.model.claims.claim import Claim, NodeClaimsRead
 from dragoman.model.claims.sandboxes import Sandbox
 from dragoman.model.claims.status import Event
@@ -30,6 +31,7 @@ ReadClaims = Callable[[Container[tuple[str, str]]], Awaitable[NodeClaimsRead]]
 
 _FIRST_RETRY, _LAST_RETRY = 0.5, 4.0
 """Short, because a pod whose prepare times out waits a minute for the kubelet's next attempt."""
+_LAST_CLASS_RETRY = 30.0
 _SWEEP_TIMEOUT = 5.0
 _REASON, _ADVICE = "DeviceNotRecorded", "recreate the pod; until then its addresses stay reserved"
 
@@ -47,6 +49,7 @@ class LedgerCheck:
         self._inherited: set[str] = set()
         """The claims whose addresses an earlier run has assigned."""
         self._was_outdated = context.ledger.rebuilt
+        self._has_unreadable = False
         self._unrecorded: dict[str, Sandbox] = {}
         self._waits_for = "the runtime to list its sandboxes"
         self._done = asyncio.Event()
@@ -72,6 +75,17 @@ class LedgerCheck:
         self._inherited = {row.claim.uid for row in rows}
         self._done.set()  # an assignment waits for its own provider only
         await context.hooks.addresses.recover([context.record(row) for row in rows], complete=True)
+
+    async def retry_device_classes(self) -> None:
+        """Read the claims that ``run`` could not, while a device lacks the class that a network policy needs."""
+        context, backoff = self._context, Backoff(_FIRST_RETRY, _LAST_CLASS_RETRY)
+        while self._has_unreadable and not all(row.device_class for row in context.held()):
+            await context.clock.sleep(backoff.next())
+            with contextlib.suppress(DragomanError):  # the first failure has been logged
+                read = await self._read_claims(_with_class(context.held()))
+                for claim in read.claims:
+                    await self._rows.add_device_classes(claim)
+                self._has_unreadable = bool(read.unreadable)
 
     async def before_prepare(self, claim: Claim) -> None:
         """Wait if the check can change what is to be done for the claim. Raises ``Unavailable``."""
@@ -117,13 +131,12 @@ class LedgerCheck:
         ledger, running = self._context.ledger, self._context.sandboxes.running
         rows = (ledger.allocation(each.key.allocation) for each in self._attached if each.key.sandbox_id in running)
         try:
-            read = await self._read_claims(
-                {(row.claim.namespace, row.claim.name) for row in rows if row and row.device_class}
-            )
+            read = await self._read_claims(_with_class(filter(None, rows)))
         except Refused as error:
             read = NodeClaimsRead(unreadable=(str(error),))
         for reason in read.unreadable:  # one claim must not stop all others, and the kernel still shows its addresses
             logger.warning("the ledger is compared with the pods' links only: {}", reason)
+        self._has_unreadable = bool(read.unreadable)
         return read.claims
 
     def _report_unrecorded(self, claim: Claim) -> None:
@@ -136,3 +149,7 @@ class LedgerCheck:
                 message = f"neither the ledger nor the status of {claim.ref} records device {missing}; {_ADVICE}"
                 logger.bind(pod=sandbox.label).warning("{}: {}", sandbox, message)
                 context.events.enqueue(Event.on_pod(sandbox, _REASON, message))
+
+
+def _with_class(rows: Iterable[AllocationRow]) -> set[tuple[str, str]]:
+    return {(row.claim.namespace, row.claim.name) for row in rows if row.device_class}
