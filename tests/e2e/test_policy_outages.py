@@ -7,6 +7,7 @@ import asyncio
 import contextlib
 import os
 import random
+import shutil
 
 import pytest
 
@@ -118,6 +119,26 @@ async def test_a_new_agent_does_not_replace_rules_with_those_of_an_older_stored_
         async with restarted_without_api(site):
             await holds(lambda: packets.run(site.netns(db), "nft", "list", "tables"), "the rules stay", 6)
             site.remove(body)
+        await site.expect(allowed=flows(OUTSIDE, DB, 80))
+
+
+@pytest.mark.nftables
+async def test_an_agent_that_lost_its_state_keeps_the_rules_until_it_has_read_the_pods_labels():
+    async with make_site() as site:
+        site.put(policy("db", app("db")))
+        await site.trial.start()
+        await site.start(db := pod("db", DB, "other"))
+        site.label(db, {"app": "db"})  # the sandbox keeps the labels of its start
+        await site.expect(forbidden=flows(OUTSIDE, DB, 80))
+        await site.trial.agent.kill()
+        shutil.rmtree(stored_list(site).parent)
+        site.api.faults.fail(503, path="/pods", count=10_000)
+        await site.trial.start()
+
+        # Longer than new rules wait for anything else.
+        await holds(lambda: packets.run(site.netns(db), "nft", "list", "tables"), "the rules stay", 15)
+        site.label(db, {"app": "other"})
+        site.api.faults.clear()
         await site.expect(allowed=flows(OUTSIDE, DB, 80))
 
 

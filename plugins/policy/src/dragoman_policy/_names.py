@@ -23,6 +23,11 @@ def class_network(device_class: str) -> str:
     return f"{_CLASS}{device_class}"
 
 
+def is_class(network: str) -> bool:
+    """Return whether a network is a class's, and not a definition's."""
+    return "/" not in network
+
+
 def networks_of(device_class: str, report_as: str) -> frozenset[str]:
     """Return the names under which a policy can mean a device: its class, and the definition that the class reports."""
     return frozenset({class_network(device_class), *([report_as] if "/" in report_as else ())})
@@ -30,10 +35,10 @@ def networks_of(device_class: str, report_as: str) -> frozenset[str]:
 
 def display_name(networks: frozenset[str]) -> str:
     """Return the name of a link's network to show: the definition's, or else the class's."""
-    return min(networks, key=lambda each: "/" not in each).removeprefix(_CLASS)
+    return min(networks, key=is_class).removeprefix(_CLASS)
 
 
 def describe(network: str) -> str:
     """Return a network's name for a message."""
-    is_class = "/" not in network
-    return f"DeviceClass {network.removeprefix(_CLASS)}" if is_class else f"NetworkAttachmentDefinition {network}"
+    kind = "DeviceClass" if is_class(network) else "NetworkAttachmentDefinition"
+    return f"{kind} {network.removeprefix(_CLASS)}"

@@ -12,7 +12,7 @@ from typing import Final
 from dragoman_hookspecs import Attachment, Context, DeviceError, Netns, Problem, Record, api_path
 from dragoman_kit.controllers import Informer, WorkQueue
 from dragoman_policy._grants import grants_of, selecting
-from dragoman_policy._names import networks_of
+from dragoman_policy._names import is_class, networks_of
 from dragoman_policy._node.link_filter import LinkFilter
 from dragoman_policy._node.nftables import Nftables
 from dragoman_policy._node.notes import Note, Notes
@@ -49,6 +49,11 @@ def networks_of_record(record: Record) -> frozenset[str]:
     return networks_of(record.allocation.device_class, report_as.name if report_as else "")
 
 
+def lacks_class(record: Record, policies: Collection[Policy]) -> bool:
+    """Return whether a policy may mean the device's class, which an agent of 0.1.1 drops from the ledger."""
+    return not record.allocation.device_class and any(is_class(name) for each in policies for name in each.networks)
+
+
 class Enforcer:
     """Thread-safe. Nothing is watched before ``activate``, and no pod before a link's namespace has a policy."""
 
@@ -70,6 +75,7 @@ class Enforcer:
             transform=read_pod,
             on_change=self._pod_changed,
             tolerate=REFUSALS,
+            on_refusal=lambda _: self._policies_changed(None),
         )
         self._updates = WorkQueue(self._update, context.logger, workers=2, max_backoff=5)
         self._chores = WorkQueue[Callable[[], None]](lambda chore: chore(), context.logger, workers=2, max_backoff=5)
@@ -170,12 +176,14 @@ class Enforcer:
 
     def _reconcile(self, link: _Link, *, in_use: bool) -> None:
         attachment = link.attachment
-        if (policies := self.policies.of(attachment.pod.namespace)) is None:
+        policies = self.policies.of(attachment.pod.namespace)
+        if policies is None or (in_use and lacks_class(attachment.record, policies)):
             return  # the table stays as the previous agent left it
         pod = self._pod(attachment) or link.note.pod if policies else None
         self._compile(link, policies, pod)
+        is_live = self.policies.is_live and (not policies or self._pods.synced or self._pods.refusal is not None)
         try:
-            self._apply(link, pod, in_use=in_use)
+            self._apply(link, pod, in_use=in_use, is_live=is_live)
         except DeviceError as error:
             link.error = str(error)
             raise
@@ -196,7 +204,7 @@ class Enforcer:
             link.wanted, link.compiled_for = compile_ruleset(attachment.interface, grants_of(selected, pod)), inputs
             link.rollout.propose(link.wanted, time.monotonic(), has_pod=has_pod)
 
-    def _apply(self, link: _Link, pod: PodInfo | None, *, in_use: bool) -> None:
+    def _apply(self, link: _Link, pod: PodInfo | None, *, in_use: bool, is_live: bool) -> None:
         attachment, rollout, now = link.attachment, link.rollout, time.monotonic()
         installed = link.filter.read(attachment.netns)
         # Read once: the controller deletes an answer as soon as an edit has replaced its query.
@@ -205,8 +213,8 @@ class Enforcer:
         at_once = not in_use or installed.rules == link.wanted.comments
         if rollout.applied is None and not at_once:
             at_once = bool(link.filter.damage)
-            if installed.rules and not (at_once or self.policies.is_live):
-                return  # the previous agent may have known a newer list than it has stored
+            if installed.rules and not (at_once or is_live):
+                return  # the previous agent may have known newer policies or labels than it has stored
         if delay := rollout.advance(answers.keys() | installed.members.keys(), now, at_once=at_once):
             self._updates.add(attachment.id, after=delay)
         if rollout.applied:

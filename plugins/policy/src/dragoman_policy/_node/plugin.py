@@ -25,7 +25,7 @@ from dragoman_hookspecs import (
 from dragoman_policy import _bypass
 from dragoman_policy._grants import selecting
 from dragoman_policy._names import KIND
-from dragoman_policy._node.enforcer import Enforcer, networks_of_record
+from dragoman_policy._node.enforcer import Enforcer, lacks_class, networks_of_record
 from dragoman_policy._pods import PodInfo, read_pod
 from dragoman_policy._policy import Policy
 from dragoman_policy._settings import PolicySettings
@@ -112,6 +112,11 @@ class PolicyPlugin:
             problem = self._enforcer.policies.problem()
             reason = f"{problem.message}; {problem.advice}" if problem else "it waits for the API server"
             raise AttachPending(f"this node has never had the list of {KIND} objects: {reason}")
+        if record.attached is None and lacks_class(record, policies):
+            raise AttachPending(
+                f"a {KIND} may apply, but the device's DeviceClass is not known until the agent has read the claim "
+                "again; check that the agent can reach the API server"
+            )
         return [each for each in policies if each.networks & networks_of_record(record)]
 
     def _read_pods(self, namespace: str, name: str = "") -> list[PodInfo]:

@@ -1,0 +1,68 @@
+"""A policy for a DeviceClass holds for devices of the last release, whose ledger rows have no class."""
+
+import contextlib
+
+import pytest
+
+from tests.compat.test_takeover import LAST, released_python  # noqa: F401 - a fixture
+from tests.e2e.test_policy_outages import DB, NEEDS_API, OUTSIDE, prepare
+from tests.e2e.trial import holds
+from tests.policy import packets
+from tests.policy.sites import app, flows, make_site, pod, policy
+
+pytestmark = [
+    pytest.mark.kernel,
+    pytest.mark.nftables,
+    pytest.mark.asyncio(loop_scope="session"),
+    pytest.mark.usefixtures("released_python"),
+    pytest.mark.parametrize("release", [LAST], ids=lambda release: release[:7]),
+]
+
+
+def allow_only(site, port):
+    """The reference implementation knows no classes, so it gets the same policy for the class's definition."""
+    body = policy("db", app("db") | {"ingress": [{"ports": [{"port": port}]}]})
+    site.put(body | {"metadata": body["metadata"] | {"annotations": {"dragoman.dev/policy-for-class": "lan"}}})
+    site.cluster.policies = [body]
+
+
+@contextlib.asynccontextmanager
+async def released_agent(site, python):
+    """Afterwards, today's agent runs. It gets the policies at once, but no claim until the API's faults are cleared."""
+    agent = site.trial.agent
+    current, agent.python = agent.python, python
+    await site.trial.start()
+    yield
+    await agent.kill()
+    site.api.faults.fail(503, path="resourceclaims", count=10_000)
+    agent.python = current
+    await agent.start()
+
+
+async def test_rules_stay_through_a_rollback_and_the_next_upgrade(request):
+    async with make_site(blocked=NEEDS_API) as site:
+        allow_only(site, 80)
+        await site.trial.start()
+        await site.start(db := pod("db", DB))
+        await site.trial.agent.kill()
+        # The released agent drops the class when it writes a row, as it does to restore a link.
+        packets.run(site.netns(db), "ip", "link", "delete", "lan")
+        async with released_agent(site, request.getfixturevalue("released_python")):
+            allow_only(site, 443)
+
+        await holds(lambda: packets.run(site.netns(db), "nft", "list", "tables"), "the rules stay", 6)
+        site.api.faults.clear()
+        await site.expect(allowed=flows(OUTSIDE, DB, 443), forbidden=flows(OUTSIDE, DB, 80))
+
+
+async def test_a_link_that_was_prepared_before_the_upgrade_enters_with_its_rules(request):
+    async with make_site(blocked=NEEDS_API) as site:
+        allow_only(site, 80)
+        async with released_agent(site, request.getfixturevalue("released_python")):
+            create_sandbox = await prepare(site, db := pod("db", DB))
+
+        create_sandbox()
+        await site.held_back("db", "DeviceClass is not known")
+        site.api.faults.clear()
+        await site.running(db)
+        await site.expect(allowed=flows(OUTSIDE, DB, 80), forbidden=flows(OUTSIDE, DB, 443), now=True)
