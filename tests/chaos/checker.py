@@ -44,6 +44,8 @@ class Checker:
         self.readings: Counter[str] = Counter()
         self.state_lost: dict[str, float] = {}
         """When each node last lost its state folder, or got an old copy."""
+        self.interrupted: dict[str, set[str]] = {}
+        """By node, the claims whose attach that copy shows as interrupted."""
         self._stable = StableLinks()
         self._cluster = cluster
         self._findings: dict[Finding, None] = {}
@@ -152,8 +154,10 @@ class Checker:
         for reading in readings:
             self.readings[reading.node] += 1
             self._last_run |= {each.pod: now for each in reading.namespaces if each.pod}
-            self._report(rules.without_device(reading, self._grants))
-            self._report(self._lenders.see(reading, now, self.state_lost.get(reading.node, -math.inf)))
+            state_lost = self.state_lost.get(reading.node, -math.inf)
+            interrupted = self.interrupted.get(reading.node, ()) if now - state_lost < UNRECORDED else ()
+            self._report(rules.without_device(reading, self._grants, interrupted))
+            self._report(self._lenders.see(reading, now, state_lost))
             self._report(self._stable.see(reading))
             if reading.has_old_agent:
                 self._verdicts.old_boots.add(reading.boot)

@@ -50,13 +50,14 @@ class Injector:
     """A context manager that supervises the machines. ``values``: of the installed chart.
 
     ``begun`` lists the faults so far, and ``done`` counts by kind those that found their target.
-    ``on_state_lost`` gets the name of a node whose state folder has just been emptied or replaced.
+    ``on_state_lost`` gets the name of a node whose state folder has just been emptied or replaced, and the claims
+    whose attach now looks interrupted.
     """
 
     def __init__(self, cluster: Cluster, values: Mapping[str, Any]) -> None:
         self.begun: list[Fault] = []
         self.done: Counter[str] = Counter()
-        self.on_state_lost: Callable[[str], None] = lambda _: None
+        self.on_state_lost: Callable[[str, set[str]], None] = lambda *_: None
         self._cluster = cluster
         self._values = dict(values)
         self._control_plane = Supervisor(cluster.control_plane)
@@ -177,7 +178,8 @@ class Injector:
                     for folder in (kernel.STATE,) if with_copy else (kernel.STATE, kernel.CDI):
                         _empty(node.spaces.path(folder))
                     shutil.copytree(copy, node.spaces.path(kernel.STATE), dirs_exist_ok=True)
-            self.on_state_lost(node.name)
+                    interrupted = kernel.interrupted_attaches(node.spaces.path("/"))
+            self.on_state_lost(node.name, interrupted)
             self._over.wait(_AFTER_STATE)
         finally:
             self._state_faults.remove(fault.number)

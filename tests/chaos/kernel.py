@@ -125,7 +125,16 @@ def files(root: Path) -> list[str]:
     """List the CDI specs, metadata files and ledger rows of the node with that root folder."""
     specs = [f"CDI spec {path.name}" for path in (root / CDI).iterdir()]
     metadata = [f"metadata {path.name}" for path in (root / STATE).glob("plugins/metadata/claims/*")]
-    return [*specs, *metadata, *_ledger_rows(root / STATE)]
+    rows = [f"ledger row in {table}: {' '.join(row)}" for table, *row in _ledger_rows(root / STATE)]
+    return [*specs, *metadata, *rows]
+
+
+def interrupted_attaches(root: Path) -> set[str]:
+    """Return the claims whose attach is unfinished in the ledger, with no CDI guard to show that it has ended."""
+    with contextlib.suppress(FileNotFoundError, sqlite3.DatabaseError):
+        claims = {claim for _, claim, _, state in _ledger_rows(root / STATE) if state == "ATTACHING"}
+        return {each for each in claims if not any((root / CDI).glob(f"*-guard_{each}_*"))}
+    return set()
 
 
 def _is_old(agent: Path) -> bool:
@@ -135,7 +144,8 @@ def _is_old(agent: Path) -> bool:
     return False
 
 
-def _ledger_rows(state: Path) -> list[str]:
+def _ledger_rows(state: Path) -> list[tuple[str, ...]]:
+    """Return the table, claim, device and state of each row."""
     # A copy, so that the agent's locks and its log stay untouched.
     with tempfile.TemporaryDirectory() as folder:
         shutil.copy(state / "ledger.db", folder)
@@ -143,7 +153,7 @@ def _ledger_rows(state: Path) -> list[str]:
             shutil.copy(state / "ledger.db-wal", folder)
         with contextlib.closing(sqlite3.connect(Path(folder, "ledger.db"))) as ledger:
             return [
-                f"ledger row in {table}: {' '.join(row)}"
+                (table, *row)
                 for table in ("allocations", "attachments")
                 for row in ledger.execute(f"SELECT claim_uid, device, state FROM {table}")
             ]

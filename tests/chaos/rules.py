@@ -25,6 +25,7 @@ STABLE_LINK = "stable"
 """The name of a link that has a stable address."""
 STATE_LOST = "the state folder was lost, and a claim's status may not have recorded the link yet"
 OLD_STATE = "an agent creates the links of an old ledger on the host, and deletes them once it has seen the pods"
+OLD_ATTACH = "without CDI specs, an old ledger from the middle of an attach looks like a crash"
 OLD_RELEASE = "the last release enforces no policy, so a pod that it has started is open until the upgrade"
 AGENT_AWAY = "the kernel deletes a virtual link with its namespace while no agent is connected to the runtime"
 
@@ -96,17 +97,23 @@ def held_twice(first: Holdings, second: Holdings, outdated: Collection[str] = ()
             yield Finding(f"{kind} held twice", f"{name}: {' and '.join(each.text for each in both)}", known)
 
 
-def without_device(reading: Reading, grants: Mapping[tuple[str, str], Grant]) -> Iterator[Finding]:
-    """Find running containers that lack a link or its address, or have another device than was allocated."""
+def without_device(
+    reading: Reading, grants: Mapping[tuple[str, str], Grant], interrupted: Collection[str] = ()
+) -> Iterator[Finding]:
+    """Find running containers that lack a link or its address, or have another device than was allocated.
+
+    ``interrupted``: claims whose attach the agent has to repeat, because it was given an old ledger.
+    """
     for namespace in reading.namespaces:
         links = {link.name: link for link in namespace.links}
         for name in namespace.wanted:
             link, grant = links.get(name), grants.get((namespace.pod, name))
             where = f"{namespace.pod} on {reading.node}"
+            known = OLD_ATTACH if grant and grant.claim in interrupted else ""
             if link is None:
-                yield Finding("container without device", f"{where} runs without {name}")
+                yield Finding("container without device", f"{where} runs without {name}", known)
             elif not link.up or not any(map(_is_workload, link.addresses)):
-                yield Finding("container without device", f"{where} runs while {name} is down or has no address")
+                yield Finding("container without device", f"{where} runs while {name} is down or has no address", known)
             elif grant and (link.device != grant.device or link.claim not in {"", grant.claim}):
                 has = f"{link.device or 'no device'} of claim {link.claim or 'unknown'}"
                 yield Finding("wrong device", f"{name} of {where} is {has}, not {grant.device} of claim {grant.claim}")

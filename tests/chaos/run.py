@@ -85,7 +85,8 @@ def _exercise(
     ):
         outcome.started, outcome.readings = load.started, checker.readings
 
-        def state_lost(node: str) -> None:
+        def state_lost(node: str, interrupted: set[str]) -> None:
+            checker.interrupted[node] = interrupted
             checker.state_lost[node] = time.monotonic()
             load.state_lost(node)
             stateful.state_lost(node)

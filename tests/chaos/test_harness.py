@@ -72,6 +72,19 @@ def test_specs_metadata_and_rows_in_the_ledgers_log_are_found(tmp_path):
         ]
 
 
+def test_an_attach_looks_interrupted_only_without_its_guard(tmp_path):
+    for folder in (kernel.CDI, kernel.STATE):
+        (tmp_path / folder).mkdir(parents=True)
+    assert kernel.interrupted_attaches(tmp_path) == set()
+    with contextlib.closing(sqlite3.connect(tmp_path / kernel.STATE / "ledger.db", isolation_level=None)) as ledger:
+        for table in ("allocations", "attachments"):
+            ledger.execute(f"CREATE TABLE {table} (claim_uid, device, state)")
+        rows = [("a", "ATTACHING"), ("b", "ATTACHING"), ("c", "ATTACHED")]
+        ledger.executemany("INSERT INTO attachments VALUES (?, 'dummy0', ?)", rows)
+    (tmp_path / kernel.CDI / "net.dragoman.dev-guard_b_0123.json").touch()
+    assert kernel.interrupted_attaches(tmp_path) == {"a"}
+
+
 _NODE = """
 mount -t tmpfs run /run && mkdir /run/netns && ip netns add pod && touch /run/netns/unmounted
 ip link add lender0 index 40 type veth peer name lender0-wire index 50

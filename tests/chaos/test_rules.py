@@ -121,6 +121,12 @@ def test_a_running_container_has_the_device_of_its_claim(links, expected):
     assert [each.rule for each in rules.without_device(node(pod("a", *links)), grants)] == expected
 
 
+@pytest.mark.parametrize(("interrupted", "known"), [({"uid-a"}, rules.OLD_ATTACH), ({"uid-b"}, ""), ((), "")])
+def test_only_the_link_of_a_repeated_attach_may_be_missing(interrupted, known):
+    grants = rules.grants([API_POD], [claim("a")])
+    assert [each.known for each in rules.without_device(node(pod("a")), grants, interrupted)] == [known]
+
+
 def test_a_sandbox_without_a_container_needs_no_device():
     assert not list(rules.without_device(node(Namespace(inode=1)), {}))
 

@@ -157,6 +157,31 @@ async def test_an_old_state_folder_leaves_a_link_in_its_pod_and_no_copy(make_tri
     await trial.clean()
 
 
+async def test_without_cdi_specs_a_state_folder_from_during_an_attach_repeats_that_attach(make_trial, tmp_path):
+    trial = await make_trial()
+    slow = trial.script("slow")
+    await trial.start()
+    slow.play(attach_device="block")
+    parameters = {"podIfName": "net1", "addresses": ["192.0.2.7/24"]}
+    trial.start_pod("web", parameters, objects.request(device_class_name="slow"))
+    await eventually(lambda: slow.calls("attach_device") == 1, "the attach has begun")
+    await trial.settled()
+    shutil.copytree(trial.node.state_dir, tmp_path / "copy")
+    slow.play()
+    await trial.running("web")
+    await trial.agent.kill()
+    shutil.rmtree(trial.node.state_dir)
+    shutil.copytree(tmp_path / "copy", trial.node.state_dir)
+    for spec in trial.node.cdi_dir.iterdir():
+        spec.unlink()
+
+    await trial.start()
+    await eventually(trial.guards, "containers may start again")
+    assert (slow.calls("detach_device"), slow.calls("attach_device")) == (1, 2)
+    assert "192.0.2.7/24" in trial.pod_links("web")["net1"].addresses
+    await trial.clean()
+
+
 async def test_an_old_state_folder_leaves_no_link_of_a_claim_whose_device_has_a_new_pod(make_trial, tmp_path):
     trial = await make_trial()
     trial.configure(deviceManagerConfigs=trial.with_dummies(1))
