@@ -96,6 +96,25 @@ class TestMade(ManagerContract):
         assert first.plan["name"] not in host_links()
         assert {second.plan["name"], "other0"} <= set(host_links())
 
+    def test_a_returning_link_replaces_the_copy_that_an_old_record_has_caused(self, bench, pod):
+        old = bench.prepare(allocate(bench.scan().devices[0], self.parameters()))
+        before, name = host_links(), old.plan["name"]
+        attached = bench.attach(old, pod.netns)
+        assert [each.outcome for each in bench.recover(old)] == [Recovery.RESTORED]
+        returned = bench.detach(attached, pod.netns)
+        assert host_links() == before
+        bench.free(bench.detach(bench.attach(returned, pod.netns), pod.netns))
+        assert set(host_links()) == set(before) - {name}
+
+    def test_freeing_deletes_both_links_if_an_earlier_release_has_left_two(self, bench):
+        before = host_links()
+        record = bench.prepare(allocate(bench.scan().devices[0], self.parameters()))
+        with Netlink() as netlink:
+            ifb(netlink, "dragoman0")
+            netlink.set_link(socket.if_nametoindex("dragoman0"), ifalias=identity.alias_of(record.plan["tag"]))
+        bench.free(record)
+        assert host_links() == before
+
     def test_at_start_a_link_that_was_just_set_up_is_not_taken_for_a_leftover(self, bench: Bench) -> None:
         record = bench.prepare(allocate(bench.scan().devices[0], self.parameters()))
         bench.recover(complete=True)

@@ -1,7 +1,6 @@
 """Deletes the second copy of a created link.
 
-An old ledger can lack the attachment of a link that is in a pod, so its manager creates it again on the host. With two
-links of one tag, the pod's could never be returned.
+An old ledger can lack the attachment of a link that is in a pod, so its manager creates it again on the host.
 """
 
 from __future__ import annotations

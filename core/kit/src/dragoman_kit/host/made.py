@@ -35,11 +35,12 @@ def ensure(name: str, tag: str, make: Callable[[Netlink, str], None]) -> bool:
 
 
 def remove(tag: str) -> None:
-    """Delete the link with that tag, or its staging link, if there is one."""
+    """Delete every link with that tag, and its staging link."""
     with step(f"delete the link with tag {tag}"), Netlink() as netlink:
         links = host_links(netlink)
-        for link in (find(links, tag), _staged(links, tag)):
-            if link is not None:
+        staged = _staged(links, tag)
+        for link in links:
+            if link is staged or identity.tag_of(link) == tag:
                 netlink.delete_link(link.index)
 
 

@@ -53,6 +53,7 @@ class OpenPod:
 
     def delete(self, link: Link, parameters: Parameters | None) -> None:
         """Delete the link, also one that is not tagged yet, and undo what its parameters changed besides."""
+        made.find(self.netlink.links(), _tag(link))  # raises if the pod has copied the tag to a link of its own
         with netns.entered(self.handle):
             made.remove(_tag(link))
         if parameters:

@@ -79,6 +79,7 @@ def _fetch(outside: Netlink, former: JsonObject, target: Netns, parameters: Para
             with step(f"move link {link.name} back to the host as {former['name']}"):
                 _delete_stacked(inside, link, links)
                 _driver_settings.restore_link_modes(inside, link, former)
+                _delete_copy(outside, former)
                 _send_home(outside, inside, link, home, former)
         if parameters:
             undo_shared(inside, former["identity"], parameters, _inherited.rules(former, parameters))
@@ -102,6 +103,13 @@ def _delete_stacked(inside: Netlink, link: LinkInfo, links: Iterable[LinkInfo]) 
         if other.lower == link.index and other.kind in _STACKED_KINDS and identity.tag_of(other) is None:
             with contextlib.suppress(OSError):
                 inside.delete_link(other.index)
+
+
+def _delete_copy(outside: Netlink, former: JsonObject) -> None:
+    """Make room for a created link. A manager creates it again on the host if an old ledger does not show its pod."""
+    other = outside.link(former["name"]) if former["identity"].startswith("tag:") else None
+    if other and identity.matches(former["identity"], other):
+        outside.delete_link(other.index)
 
 
 def _send_home(outside: Netlink, inside: Netlink, link: LinkInfo, home: int, former: JsonObject) -> None:
