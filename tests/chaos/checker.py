@@ -45,7 +45,7 @@ class Checker:
         self.state_lost: dict[str, float] = {}
         """When each node last lost its state folder, or got an old copy."""
         self.interrupted: dict[str, set[str]] = {}
-        """By node, the claims whose attach that copy shows as interrupted."""
+        """By node, the claims whose attach looks interrupted in the old state folder that was put back."""
         self._stable = StableLinks()
         self._cluster = cluster
         self._findings: dict[Finding, None] = {}

@@ -7,7 +7,7 @@ from collections.abc import Callable, Collection, Iterable, Iterator
 from dataclasses import dataclass
 from typing import Final
 
-from dragoman_policy._names import FOR_CLASSES, FOR_DEFINITIONS, describe
+from dragoman_policy._names import FOR_CLASSES, FOR_DEFINITIONS, describe, is_class
 from dragoman_policy._pods import PodInfo
 from dragoman_policy._policy import Policy
 from dragoman_policy._topology import Endpoint
@@ -58,14 +58,14 @@ def unknown_networks(policy: Policy, own: Collection[str], may_exist: Callable[[
 
 def _guess(network: str, served: Collection[str]) -> str:
     def name(each: str) -> str:
-        return each.rpartition("/" if "/" in each else ":")[2]
+        return each.rpartition(":" if is_class(each) else "/")[2]
 
     # A definition comes after its generated class, so it wins among equal names.
-    by_name = {name(each): each for each in sorted(served, key=lambda each: ("/" in each, each))}
+    by_name = {name(each): each for each in sorted(served, key=lambda each: (not is_class(each), each))}
     if not (close := difflib.get_close_matches(name(network), by_name, n=1, cutoff=0.8)):
         return ""
     found = by_name[close[0]]
-    other_kind = "" if ("/" in found) == ("/" in network) else FOR_DEFINITIONS if "/" in found else FOR_CLASSES
+    other_kind = "" if is_class(found) == is_class(network) else FOR_CLASSES if is_class(found) else FOR_DEFINITIONS
     return f"; did you mean {describe(found)}{f', which goes into the annotation {other_kind}' if other_kind else ''}?"
 
 

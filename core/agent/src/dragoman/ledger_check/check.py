@@ -82,7 +82,7 @@ class LedgerCheck:
         while self._has_unreadable and not all(row.device_class for row in context.held()):
             await context.clock.sleep(backoff.next())
             with contextlib.suppress(DragomanError):  # the first failure has been logged
-                read = await self._read_claims(_with_class(context.held()))
+                read = await self._read_claims(_claims_with_class(context.held()))
                 for claim in read.claims:
                     await self._rows.add_device_classes(claim)
                 self._has_unreadable = bool(read.unreadable)
@@ -131,7 +131,7 @@ class LedgerCheck:
         ledger, running = self._context.ledger, self._context.sandboxes.running
         rows = (ledger.allocation(each.key.allocation) for each in self._attached if each.key.sandbox_id in running)
         try:
-            read = await self._read_claims(_with_class(filter(None, rows)))
+            read = await self._read_claims(_claims_with_class(filter(None, rows)))
         except Refused as error:
             read = NodeClaimsRead(unreadable=(str(error),))
         for reason in read.unreadable:  # one claim must not stop all others, and the kernel still shows its addresses
@@ -151,5 +151,5 @@ class LedgerCheck:
                 context.events.enqueue(Event.on_pod(sandbox, _REASON, message))
 
 
-def _with_class(rows: Iterable[AllocationRow]) -> set[tuple[str, str]]:
+def _claims_with_class(rows: Iterable[AllocationRow]) -> set[tuple[str, str]]:
     return {(row.claim.namespace, row.claim.name) for row in rows if row.device_class}

@@ -50,7 +50,7 @@ def networks_of_record(record: Record) -> frozenset[str]:
 
 
 def lacks_class(record: Record, policies: Collection[Policy]) -> bool:
-    """Return whether a policy may mean the device's class, which an agent of 0.1.1 drops from the ledger."""
+    """Return whether the record has no class although a policy names one. An agent of 0.1.1 does not store it."""
     return not record.allocation.device_class and any(is_class(name) for each in policies for name in each.networks)
 
 
@@ -181,6 +181,7 @@ class Enforcer:
             return  # the table stays as the previous agent left it
         pod = self._pod(attachment) or link.note.pod if policies else None
         self._compile(link, policies, pod)
+        # An agent that may not list pods will never have newer labels, so it does not wait for them.
         is_live = self.policies.is_live and (not policies or self._pods.synced or self._pods.refusal is not None)
         try:
             self._apply(link, pod, in_use=in_use, is_live=is_live)
