@@ -1,5 +1,6 @@
 """A bridge of the node, with the whole agent and real links."""
 
+import shutil
 import subprocess
 
 from tests.e2e import objects
@@ -37,3 +38,30 @@ async def test_pods_wait_for_a_bridge_that_comes_up_late_and_avoid_one_without_a
     sh(CREATE)
     await trial.running("app")
     assert len(sh("ip -oneline link show master br0").splitlines()) == 2
+
+
+async def test_an_old_state_folder_leaves_a_pod_its_port(make_trial, tmp_path):
+    async def copy(*_):
+        await trial.settled()
+        shutil.copytree(trial.node.state_dir, tmp_path / "copy")
+
+    trial = await make_trial(deviceManagerConfigs={"bridge": {"bridges": [{"name": "br0"}]}})
+    sh(CREATE)
+    await trial.start()
+    trial.node.pods.components.before_sandbox = copy
+    trial.apply(objects.device_class("ports", objects.manager_is("bridge")))
+    trial.start_pod("app", request=objects.request("net", "ports"))
+    await trial.running("app")
+    await trial.attached("app")
+    before = trial.pod_links("app"), trial.host_links()
+    await trial.agent.kill()
+    shutil.rmtree(trial.node.state_dir)
+    shutil.copytree(tmp_path / "copy", trial.node.state_dir)
+
+    await trial.start()
+    await eventually(lambda: "the ledger is rebuilt" in trial.agent.log.read_text(), "the ledger is rebuilt")
+    await trial.settled()
+    assert (trial.pod_links("app"), trial.host_links()) == before
+    assert [row["attachment"] for row in await trial.agent.ask("allocations")] == ["ATTACHED"]
+    await trial.node.drain()
+    assert len(sh("ip -oneline link show master br0").splitlines()) == 1
