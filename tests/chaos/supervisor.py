@@ -117,7 +117,10 @@ class Supervisor:
         self.node.power_on()
         self._partitioned = False
         self._mount()
-        shutil.copytree(f"/proc/self/fd/{self._state}", self.node.spaces.path(STATE), dirs_exist_ok=True)
+        state = Path(f"/proc/self/fd/{self._state}")
+        # A copy of a full disk need not fit, because sparse files grow. ``converge`` fills it again.
+        (state / "filler").unlink(missing_ok=True)
+        shutil.copytree(state, self.node.spaces.path(STATE), dirs_exist_ok=True)
         os.close(self._state)
 
     def _mount(self) -> None:
