@@ -118,7 +118,7 @@ class Supervisor:
         self._partitioned = False
         self._mount()
         state = Path(f"/proc/self/fd/{self._state}")
-        # A copy of a full disk need not fit, because sparse files grow. ``converge`` fills it again.
+        # A copy of a full disk may not fit on one of the same size. ``converge`` fills the new disk again.
         (state / "filler").unlink(missing_ok=True)
         shutil.copytree(state, self.node.spaces.path(STATE), dirs_exist_ok=True)
         os.close(self._state)

@@ -28,7 +28,7 @@ class LedgerChecks:
         engine.claims.before_prepare = self._check.before_prepare
 
     async def run(self) -> None:
-        """Compare the ledger with claims and pods, delete stray copies of links, and wait for missing classes."""
+        """Compare the ledger with claims and pods, delete stray copies of links, and read missing DeviceClasses."""
         if check := self._check:
             await check.run()
             await delete_copies(self._current.engine.context)

@@ -48,6 +48,7 @@ def move_back(
     The link is found by its identity in ``target``, or on the host, where the kernel puts hardware when a namespace is
     destroyed. With the ``parameters`` and ``leases`` of ``move_in``, its rules, VRF and DHCP lease are removed too.
     A link that NetworkManager or systemd-networkd had configured is first offered to it, which can take some seconds.
+    A link that Dragoman created replaces a host link with the same name and tag.
 
     Raises ``DeviceError`` if hardware has not reappeared yet, or if a setting could not be restored (all others are).
     Raises ``ForeignLink`` if another link has taken the name; ours is then restored under a spare name. Both can be
@@ -106,7 +107,7 @@ def _delete_stacked(inside: Netlink, link: LinkInfo, links: Iterable[LinkInfo]) 
 
 
 def _delete_copy(outside: Netlink, former: JsonObject) -> None:
-    """Make room for a created link. A manager creates it again on the host if an old ledger does not show its pod."""
+    """Delete the link's copy on the host, which its manager creates if an old ledger lacks the attachment."""
     other = outside.link(former["name"]) if former["identity"].startswith("tag:") else None
     if other and identity.matches(former["identity"], other):
         outside.delete_link(other.index)
