@@ -2,6 +2,7 @@
 
 import asyncio
 import contextlib
+import socket
 import subprocess
 import sys
 from dataclasses import replace
@@ -10,7 +11,7 @@ import msgspec
 import pytest
 
 from dragoman_connectivity import _diagnosis, _plan
-from dragoman_connectivity._messages import ICMP, Link, Order, Reply, Target
+from dragoman_connectivity._messages import ICMP, PORT, UDP, Link, Order, Reply, Target
 from dragoman_connectivity._model import Node
 from dragoman_connectivity._probe import checks
 from dragoman_kit.netlink import Netlink
@@ -122,6 +123,28 @@ def test_link_local_addresses_can_be_tested(lan):
     with one.entered(), Netlink() as netlink:
         result = asyncio.run(checks.check(netlink, link, Target(address="fe80::2", mtu=9000, protocols=(ICMP,)), 6))
     assert (result.passed, result.largest) == ((ICMP,), 9000)
+
+
+@pytest.mark.parametrize(("limit", "pause"), [(9000, 2.3), (1500, 3)], ids=["sound path", "small path"])
+async def test_a_peer_that_pauses_does_not_lower_the_largest_packet(lan, limit, pause):
+    async def echo(server):
+        loop, pauses = asyncio.get_running_loop(), [pause]
+        while True:
+            data, sender = await loop.sock_recvfrom(server, 9000)
+            if len(data) > 1000 and pauses:
+                await asyncio.sleep(pauses.pop())
+            if 20 + 8 + len(data) <= limit:
+                server.sendto(data, sender)
+
+    pod = lan.pods["node-1"]
+    link = Link(name="lo", mtu=9000, addresses=("127.0.0.1/8",))
+    target = Target(address="127.0.0.2", mtu=9000, protocols=(UDP,))
+    with pod.entered(), Netlink() as netlink, socket.socket(type=socket.SOCK_DGRAM | socket.SOCK_NONBLOCK) as server:
+        server.bind((target.address, PORT))
+        peer = asyncio.create_task(echo(server))
+        result = await checks.check(netlink, link, target, 6)
+        peer.cancel()
+    assert result.largest == limit
 
 
 def test_a_small_port_a_dead_gateway_and_a_filter_are_told_apart_at_once(lan):

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
+import math
 import socket
 from collections.abc import Collection
 from typing import Final
@@ -64,15 +65,25 @@ async def _connects(link: Link, target: Target, seconds: float) -> bool:
 
 
 async def _largest(link: Link, target: Target, protocol: str, seconds: float) -> int:
-    """Search with several sizes at once, because each lost packet costs a timeout."""
-    passes, lost = _SMALL, min(target.mtu, MAX_PACKET) + 1
-    sizes, tries = [lost - 1], _TRIES // 3
-    while sizes:
-        passes = max(passes, await _largest_echo(link, target, protocol, sizes, seconds * tries / _TRIES, tries))
-        lost = min([lost, *(each for each in sizes if each > passes)])
-        step = max(1, -(-(lost - passes) // _SIZES_AT_ONCE))
-        sizes, tries = list(range(passes + step, lost, step)), 3
-    return passes
+    """Return the size of the largest packet that comes back."""
+    mtu = min(target.mtu, MAX_PACKET)
+
+    async def echo(sizes: Collection[int], tries: int = _TRIES // 3) -> int:
+        return await _largest_echo(link, target, protocol, sizes, seconds * tries / _TRIES, tries)
+
+    async def search(passes: int, lost: int) -> int:
+        # Several sizes at once, because each lost packet costs a timeout.
+        while lost - passes > 1:
+            step = math.ceil((lost - passes) / _SIZES_AT_ONCE)
+            passes = max(passes, await echo(range(passes + step, lost, step), tries=3))
+            lost = min(lost, passes + step)
+        return passes
+
+    found = await echo([mtu]) or await search(_SMALL, mtu)
+    # The search takes a short pause of either pod for a loss, so its result needs confirming.
+    if found < mtu and (larger := await echo({found + 1, mtu})):
+        return await search(larger, mtu)
+    return found
 
 
 async def _largest_echo(
