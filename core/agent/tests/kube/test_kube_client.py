@@ -75,6 +75,15 @@ async def test_a_refused_connection_is_unavailable() -> None:
                 await client.get("/version")
 
 
+async def test_a_connection_that_times_out_is_reported_without_a_memory_address() -> None:
+    # The first connection fills the queue, so the kernel ignores the next.
+    with socket.create_server(("127.0.0.1", 0), backlog=0) as full, socket.create_connection(full.getsockname()):
+        async with KubeClient(Access(server=f"http://127.0.0.1:{full.getsockname()[1]}"), timeout=0.1) as client:
+            with pytest.raises(Unavailable, match=r"127\.0\.0\.1 timed out") as caught:
+                await client.get("/version")
+    assert "0x" not in str(caught.value)
+
+
 async def test_a_server_that_fails_in_tls_is_unavailable_to_requests_and_watches(server: ApiServer) -> None:
     # It answers in plain text, which no TLS client understands.
     async with KubeClient(Access(server=server.url.replace("http:", "https:"))) as client:
