@@ -1,6 +1,7 @@
 """The agent with an RDMA device that has no link, in a fake sysfs. Its character devices do not exist here."""
 
 import shutil
+from contextlib import suppress
 
 import pytest
 
@@ -23,7 +24,11 @@ async def test_specs_status_and_slices_follow_an_rdma_device_through_a_rename_an
     await trial.start()
 
     def specs():
-        return "".join(path.read_text() for path in trial.node.cdi_dir.glob("*.json"))
+        text = ""
+        for path in trial.node.cdi_dir.glob("*.json"):
+            with suppress(FileNotFoundError):  # the agent deletes the spec of a lost device
+                text += path.read_text()
+        return text
 
     def is_published_as(name):
         return trial.published()[DEVICE]["attributes"]["rdmaDevice"] == {"string": name}
