@@ -125,6 +125,7 @@ def test_link_local_addresses_can_be_tested(lan):
     assert (result.passed, result.largest) == ((ICMP,), 9000)
 
 
+# The full size gets 2 s, and each step of the search 0.75 s. The pauses end in the first and in the second step.
 @pytest.mark.parametrize(("limit", "pause"), [(9000, 2.3), (1500, 3)], ids=["sound path", "small path"])
 async def test_a_peer_that_pauses_does_not_lower_the_largest_packet(lan, limit, pause):
     async def echo(server):
@@ -133,7 +134,7 @@ async def test_a_peer_that_pauses_does_not_lower_the_largest_packet(lan, limit, 
             data, sender = await loop.sock_recvfrom(server, 9000)
             if len(data) > 1000 and pauses:
                 await asyncio.sleep(pauses.pop())
-            if 20 + 8 + len(data) <= limit:
+            if 20 + 8 + len(data) <= limit:  # with the IP and UDP headers
                 server.sendto(data, sender)
 
     pod = lan.pods["node-1"]

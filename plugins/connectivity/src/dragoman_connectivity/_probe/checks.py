@@ -80,7 +80,7 @@ async def _largest(link: Link, target: Target, protocol: str, seconds: float) ->
         return passes
 
     found = await echo([mtu]) or await search(_SMALL, mtu)
-    # The search takes a short pause of either pod for a loss, so its result needs confirming.
+    # A short pause of either pod looks like packet loss, so confirm the result with a longer wait.
     if found < mtu and (larger := await echo({found + 1, mtu})):
         return await search(larger, mtu)
     return found

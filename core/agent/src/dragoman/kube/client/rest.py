@@ -29,7 +29,7 @@ JSON = "application/json"
 MERGE_PATCH = "application/merge-patch+json"
 APPLY_PATCH = "application/apply-patch+yaml"
 
-_OBJECT = re.compile(r"<[^<>]* at 0x[0-9a-f]+>[,:] ")
+_OBJECT_REPR = re.compile(r"<[^<>]* at 0x[0-9a-f]+>[,:] ")
 """urllib3 quotes its connection object, whose address would make each repetition of an error look new."""
 _CONNECT_SECONDS = 5.0
 _WATCHES = 32
@@ -154,7 +154,7 @@ class KubeClient:
                 if not tries:
                     raise ServerUnavailable(f"{method} {path}: the connection broke: {error}") from error
             except (HTTPError, OSError) as error:
-                why = _OBJECT.sub("", str(error))
+                why = _OBJECT_REPR.sub("", str(error))
                 raise ServerUnavailable(f"{method} {path}: the API server cannot be reached: {why}") from error
             except AccessError as error:
                 why = f"the credentials were rejected and cannot be renewed: {error}"
