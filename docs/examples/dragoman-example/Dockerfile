@@ -1,3 +1,3 @@
-FROM dragoman:0.1.2
+FROM dragoman:0.1.3
 COPY . /src
 RUN pip install /src
