@@ -211,7 +211,7 @@ class Injector:
 
     @contextlib.contextmanager
     def _rollback(self) -> Iterator[None]:
-        """Go back to the last release's chart and image, and after a while forward again with ``helm rollback``.
+        """Go back to the chart and image of release 0.1.1, and after a while forward again with ``helm rollback``.
 
         The CRDs stay, because the old ones would hide the fields for which an old agent must refuse a pool.
         """

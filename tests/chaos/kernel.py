@@ -64,7 +64,7 @@ class Reading:
     nri: frozenset[str] = frozenset()
     agents: int = 1
     has_old_agent: bool = False
-    """One of the last release, which has no network policy."""
+    """One of release 0.1.1, which has no network policy."""
 
 
 def read(node: str, init: int) -> Reading:

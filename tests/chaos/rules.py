@@ -26,7 +26,7 @@ STABLE_LINK = "stable"
 STATE_LOST = "the state folder was lost, and a claim's status may not have recorded the link yet"
 OLD_STATE = "an agent creates the links of an old ledger on the host, and deletes them once it has seen the pods"
 OLD_ATTACH = "without CDI specs, an old ledger from the middle of an attach looks like a crash"
-OLD_RELEASE = "the last release enforces no policy, so a pod that it has started is open until the upgrade"
+OLD_RELEASE = "release 0.1.1 enforces no policy, so a pod that it has started is open until the upgrade"
 AGENT_AWAY = "the kernel deletes a virtual link with its namespace while no agent is connected to the runtime"
 
 

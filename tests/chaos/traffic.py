@@ -46,7 +46,7 @@ class Verdicts:
     def __init__(self) -> None:
         self.isolated: set[Target] = set()
         self.old_boots: set[int] = set()
-        """The boots in which an agent of the last release has run."""
+        """The boots in which an agent of release 0.1.1 has run."""
         self._lost: Counter[Target] = Counter()
 
     def see(self, target: Target, *, forbidden: bool, allowed: bool) -> Iterator[Finding]:

@@ -18,7 +18,7 @@ STANDARD, EXTENDED = "standard", "extended"
 """Tags: the image as shipped, and that image with the example plugin added as docs/install.md describes."""
 _RELEASE_COMMIT = "cd14149860b19ba0fc075188f303b81882ed5c87"
 RELEASED = _RELEASE_COMMIT[:7]
-"""Tag: the last release, built from git history with its own Dockerfile."""
+"""Tag: release 0.1.1, built from git history. The tests that use it need a release without network policy."""
 
 WORKSPACE = Path(__file__).parents[2]
 _KEEP_SECONDS = 1800
@@ -61,12 +61,12 @@ def run_in(image: str, architecture: str, *command: str) -> str:
 
 
 def released_archive() -> Path:
-    """Return the archive of the last release's image, whose tag is ``RELEASED``."""
+    """Return the archive of the image of release 0.1.1, whose tag is ``RELEASED``."""
     return _release() / f"{RELEASED}.tar"
 
 
 def released_chart() -> Path:
-    """Return the folder of the last release's chart."""
+    """Return the folder of the chart of release 0.1.1."""
     return _release() / "deploy" / "chart"
 
 

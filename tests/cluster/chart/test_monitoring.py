@@ -179,7 +179,7 @@ def test_every_graph_shows_its_quantity(chart, tmp_path):
         **of_agent("devices", ONE, f'{lan},health="Healthy"'),
         **of_agent("devices_in_use", ONE, lan),
         **of_agent("devices_consumed", f"{6 / 64}+0x200", lan),
-        # An agent of the last release has no dragoman_devices_consumed.
+        # An agent of release 0.1.1 has no dragoman_devices_consumed.
         **of_agent("devices", "4+0x200", f'{old},health="Healthy"'),
         **of_agent("devices_in_use", ONE, old),
         **of_agent("operation_duration_seconds_bucket", "0+60x200", 'operation="attach",le="1.0"'),

@@ -14,7 +14,7 @@ _NUMBERS = itertools.count(1)
 
 @pytest.fixture(scope="package")
 def session_cluster(request):
-    """Three nodes with the agent's standard image and the last release's."""
+    """Three nodes with the agent's standard image and that of release 0.1.1."""
     require_root()
     images = [agent_image.archives() / f"{agent_image.STANDARD}.tar", agent_image.released_archive()]
     with fresh_cluster(nodes=3, images=images) as cluster, showing_logs(request.session, cluster.nodes):

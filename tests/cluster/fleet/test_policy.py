@@ -1,4 +1,4 @@
-"""Network policy on three nodes, with the shipped chart. The tests share a release that begins as the last one."""
+"""Network policy on three nodes, with the shipped chart. The tests share a release that begins as 0.1.1."""
 
 import itertools
 import time
@@ -71,7 +71,7 @@ def upgraded(session_cluster):
     cluster.switch.ip(f"address delete {SWITCH}/24 dev uplink0")
 
 
-def test_an_upgrade_from_the_last_release_isolates_running_pods(cluster, upgraded):
+def test_an_upgrade_from_a_release_without_policy_isolates_running_pods(cluster, upgraded):
     were_open, addresses = upgraded
     assert were_open
     for address in addresses:

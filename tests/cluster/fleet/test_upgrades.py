@@ -203,7 +203,7 @@ def extended(*names):
 
 
 @pytest.mark.parametrize("name", ["cdiDir", *extended("nriSocket", "folders", "manager", "hang", "crash")])
-def test_a_bad_upgrade_from_the_last_release_stops_at_the_first_node(fleet, name):
+def test_a_bad_upgrade_from_a_release_stops_at_the_first_node(fleet, name):
     fleet.run(RELEASED)
     upgrade_badly(fleet, name)
 
