@@ -19,6 +19,8 @@ MODULES = (
     "dragoman_testkit.contract.base",
     "dragoman_testkit.crashes",
     "dragoman_testkit.death",
+    "dragoman_testkit.rdma",
+    "dragoman_testkit.sriov",
     "dragoman_testkit.sysfs",
     "dragoman_metadata.model",
     "dragoman_metadata.reader",

@@ -30,7 +30,7 @@ def test_the_comparison_notices_a_removed_moved_or_newly_required_parameter(new)
     assert not accepts(new.split(), ["a", "b=", "*c"])
 
 
-@pytest.mark.parametrize("file", ["api.txt", "14ee1fc/api.txt", "cd141498/api.txt"])
+@pytest.mark.parametrize("file", ["api.txt", "14ee1fc/api.txt", "cd141498/api.txt", "f5d1af59/api.txt"])
 def test_every_released_name_exists_and_takes_the_released_arguments(file):
     broken = []
     for path, *old in map(str.split, (RELEASED / file).read_text().splitlines()):
@@ -45,7 +45,7 @@ def test_every_released_name_exists_and_takes_the_released_arguments(file):
     assert not broken, "\n".join(broken)
 
 
-@pytest.mark.parametrize("release", ["14ee1fc", "cd141498"])
+@pytest.mark.parametrize("release", ["14ee1fc", "cd141498", "f5d1af59"])
 def test_every_released_setting_parameter_field_metric_chart_value_command_and_flag_exists(release):
     assert set((RELEASED / release / "names.txt").read_text().splitlines()) - listing() == set()
 

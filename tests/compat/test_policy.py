@@ -1,10 +1,10 @@
-"""A policy for a DeviceClass holds for devices of the last release, whose ledger rows have no class."""
+"""A policy for a DeviceClass holds for devices of release 0.1.1, whose ledger rows have no class."""
 
 import contextlib
 
 import pytest
 
-from tests.compat.test_takeover import LAST, released_python  # noqa: F401 - a fixture
+from tests.compat.test_takeover import V0_1_1, released_python  # noqa: F401 - a fixture
 from tests.e2e.test_policy_outages import DB, NEEDS_API, OUTSIDE, prepare
 from tests.e2e.trial import holds
 from tests.policy import packets
@@ -15,7 +15,7 @@ pytestmark = [
     pytest.mark.nftables,
     pytest.mark.asyncio(loop_scope="session"),
     pytest.mark.usefixtures("released_python"),
-    pytest.mark.parametrize("release", [LAST], ids=lambda release: release[:7]),
+    pytest.mark.parametrize("release", [V0_1_1], ids=lambda release: release[:7]),
 ]
 
 

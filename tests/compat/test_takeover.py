@@ -25,7 +25,8 @@ from tests.e2e.trial import eventually
 from tests.e2e.workplace import workplace
 
 FIRST, SECOND = "4f65ea9a379985ce8bfae77da5ea26c1cfe21af1", "14ee1fc4c994bae3991938d48b713a6ad16801ea"
-LAST = "cd14149860b19ba0fc075188f303b81882ed5c87"
+V0_1_1, V0_1_2 = "cd14149860b19ba0fc075188f303b81882ed5c87", "f5d1af59bba879a36abe54d26b01f6e901acb47e"
+LAST = V0_1_2
 DISTRIBUTIONS = [
     "hookspecs",
     "core/allocator",
@@ -35,6 +36,7 @@ DISTRIBUTIONS = [
     "plugins/macvlan",
     "plugins/metadata",
 ]
+"""What is installed of the releases before 0.1.2. Later ones get all their plugins, so their controller runs too."""
 HERE = Path(__file__).parent
 PODS = ("two", "share")
 VIEWS = ("agent status", "devices -o json", "allocations -o json", "plugins -o json", "config show -o json")
@@ -53,8 +55,11 @@ def install_release(release, folder, _final):
     subprocess.run([sys.executable, "-m", "venv", "--without-pip", folder], check=True)
     with tempfile.TemporaryDirectory() as source:
         subprocess.run(["tar", "-x", "-C", source], input=archive.stdout, check=True)
+        folders = {Path(source, name) for name in DISTRIBUTIONS}
+        if release not in (FIRST, SECOND, V0_1_1):
+            folders |= {file.parent for file in Path(source).glob("plugins/*/pyproject.toml")}
         # pip would create a build environment for each distribution.
-        wheels = [wheel for name in DISTRIBUTIONS for wheel in WheelBuilder(f"{source}/{name}").build(directory=source)]
+        wheels = [wheel for each in folders for wheel in WheelBuilder(str(each)).build(directory=source)]
         pip = [sys.executable, "-m", "pip", "--python", folder / "bin" / "python", "install", "-q", "--no-compile"]
         subprocess.run([*pip, *wheels], check=True)
 
@@ -130,7 +135,7 @@ def claim_uid(trial):
 
 
 @pytest.mark.parametrize("how", ["handover", "kill"])
-@pytest.mark.parametrize("release", [FIRST, SECOND, LAST], ids=lambda release: release[:7])
+@pytest.mark.parametrize("release", [FIRST, SECOND, V0_1_1, V0_1_2], ids=lambda release: release[:7])
 async def test_pods_keep_their_devices_and_everything_is_freed(released_python, release, how):
     async with workplace() as make:
         trial = await make(podUid=str(uuid.uuid4()))
@@ -172,7 +177,7 @@ async def test_pods_keep_their_devices_and_everything_is_freed(released_python, 
         await trial.clean()
 
 
-@pytest.mark.parametrize("release", [LAST], ids=lambda release: release[:7])
+@pytest.mark.parametrize("release", [V0_1_1], ids=lambda release: release[:7])
 async def test_the_empty_slice_of_a_node_without_devices_is_deleted(released_python):
     async with workplace() as make:
         trial = await make(podUid=str(uuid.uuid4()), deviceManagerConfigs={})
@@ -186,7 +191,7 @@ async def test_the_empty_slice_of_a_node_without_devices_is_deleted(released_pyt
         assert trial.slices() == []
 
 
-@pytest.mark.parametrize("release", [LAST], ids=lambda release: release[:7])
+@pytest.mark.parametrize("release", [V0_1_1], ids=lambda release: release[:7])
 async def test_a_rollback_leaves_a_link_plugins_work_in_pods_and_refuses_new_claims_that_name_it(released_python):
     grouped = {"podIfName": "net1", "linkPlugins": {"group": {"id": 7}}}
 
