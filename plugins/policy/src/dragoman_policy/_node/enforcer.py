@@ -13,8 +13,8 @@ from dragoman_hookspecs import Attachment, Context, DeviceError, Netns, Problem,
 from dragoman_kit.controllers import Informer, WorkQueue
 from dragoman_policy._grants import grants_of, selecting
 from dragoman_policy._names import is_class, networks_of
+from dragoman_policy._nftables import Nftables
 from dragoman_policy._node.link_filter import LinkFilter
-from dragoman_policy._node.nftables import Nftables
 from dragoman_policy._node.notes import Note, Notes
 from dragoman_policy._node.peers import Peers
 from dragoman_policy._node.policies import REFUSALS, Policies

@@ -6,7 +6,7 @@ import threading
 from collections.abc import Callable, Set
 
 from dragoman_hookspecs import Netns
-from dragoman_policy._node.nftables import Nftables
+from dragoman_policy._nftables import Nftables
 from dragoman_policy._node.ruleset import Ruleset
 from dragoman_policy._node.table import ABSENT, Content, Table
 from dragoman_policy._peers import Member
@@ -41,7 +41,7 @@ class LinkFilter:
         generation = self._nftables.generation(namespace)
         if self._content is None or generation != self._generation:
             exists = self._nftables.counters(namespace, self._table.name)
-            found = Content.listed(self._nftables.list(namespace, self._table.name)) if exists else ABSENT
+            found = Content.listed(self._nftables.list(namespace, "inet", self._table.name)) if exists else ABSENT
             if self.has_rules and not found.rules:
                 self.damage = "its filter rules were removed"
             elif self._content and found != self._content:

@@ -6,14 +6,13 @@ leaves against the ingress rules. So a connection is cut as soon as a rule or a 
 
 from __future__ import annotations
 
-import hashlib
 import ipaddress
-import json
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any, Final, NamedTuple
 
 from dragoman_hookspecs import JsonObject
+from dragoman_policy._expressions import ACCEPT, PROTOCOLS, NftRule, digest, header, match, meta, rule
 from dragoman_policy._grants import Grant, Grants, Span
 from dragoman_policy._peers import PodQuery
 from dragoman_policy._policy import Direction
@@ -22,19 +21,8 @@ HOOKS: Final = ("prerouting", "postrouting")
 """Unlike input and output, these see the link itself when it is in a VRF, and what the pod forwards."""
 ADDRESS_TYPES: Final = {4: "ipv4_addr", 6: "ipv6_addr"}
 
-# Numbers, because nft looks names up in /etc/protocols, which a small image lacks.
-_PROTOCOLS: Final = {"TCP": 6, "UDP": 17, "SCTP": 132}
-_IGMP, _ICMPV6 = 2, 58
 _MULTICAST_LISTENER, _NEIGHBOUR_DISCOVERY = (130, 131, 132, 143), (133, 134, 135, 136, 137)
-_ACCEPT: Final[JsonObject] = {"accept": None}
 _MAX_COMMENT: Final = 100
-
-
-class NftRule(NamedTuple):
-    """``comment`` ends with a digest of ``expressions``, by which the rule is recognised in a listing."""
-
-    comment: str
-    expressions: Sequence[JsonObject]
 
 
 class Constant(NamedTuple):
@@ -69,12 +57,12 @@ def compile_ruleset(interface: str, grants: Grants) -> Ruleset:
     if not grants:
         return ruleset
     for hook, key, direction in zip(HOOKS, ("iifname", "oifname"), Direction, strict=True):
-        ruleset.chains[hook] = list(_hook_rules(_match(_meta(key), _literal(interface), "!="), direction, grants))
+        ruleset.chains[hook] = list(_hook_rules(match(meta(key), _literal(interface), "!="), direction, grants))
     for direction in Direction:
         rules = ruleset.chains[direction.value] = []
         for grant in grants.get(direction, ()):
             label = f"{grant.policy[:_MAX_COMMENT]} {direction}[{grant.rule}]"[-_MAX_COMMENT:]
-            rules += (_rule(label, *each, _ACCEPT) for each in _conditions(grant, direction, ruleset))
+            rules += (rule(label, *each, ACCEPT) for each in _conditions(grant, direction, ruleset))
         rules.append(_last_rule(direction, grants))
     return ruleset
 
@@ -86,22 +74,26 @@ def _literal(interface: str) -> str:
 
 def _hook_rules(other_link: JsonObject, direction: Direction, grants: Grants) -> Iterator[NftRule]:
     (opposite,) = (each for each in Direction if each is not direction)
-    yield _rule("another link", other_link, _ACCEPT)
-    yield _rule("ICMP error", _match({"ct": {"key": "state"}}, "related", "in"), _ACCEPT)
-    yield _rule("IGMP", _match(_meta("l4proto"), _IGMP), _ACCEPT)
-    icmp_type, hop_limit = _field("icmpv6", "type"), _field("ip6", "hoplimit")
+    yield rule("another link", other_link, ACCEPT)
+    yield rule("ICMP error", match({"ct": {"key": "state"}}, "related", "in"), ACCEPT)
+    yield rule("IGMP", match(meta("l4proto"), PROTOCOLS["IGMP"]), ACCEPT)
+    icmp_type, hop_limit = header("icmpv6", "type"), header("ip6", "hoplimit")
     for label, types, hops in (("MLD", _MULTICAST_LISTENER, 1), ("neighbour discovery", _NEIGHBOUR_DISCOVERY, 255)):
-        is_one = _match(_meta("l4proto"), _ICMPV6), _match(icmp_type, {"set": list(types)}), _match(hop_limit, hops)
-        yield _rule(label, *is_one, _ACCEPT)
+        is_one = (
+            match(meta("l4proto"), PROTOCOLS["ICMPv6"]),
+            match(icmp_type, {"set": list(types)}),
+            match(hop_limit, hops),
+        )
+        yield rule(label, *is_one, ACCEPT)
     for side, chain in (("original", direction), ("reply", opposite)):
-        yield _rule(side, _match({"ct": {"key": "direction"}}, side), {"goto": {"target": chain.value}})
+        yield rule(side, match({"ct": {"key": "direction"}}, side), {"goto": {"target": chain.value}})
     yield _last_rule(direction, grants)  # for a packet that belongs to no connection
 
 
 def _last_rule(direction: Direction, grants: Grants) -> NftRule:
     if direction in grants:
-        return _rule("isolated", {"counter": direction.value}, {"drop": None})
-    return _rule("not isolated", _ACCEPT)
+        return rule("isolated", {"counter": direction.value}, {"drop": None})
+    return rule("not isolated", ACCEPT)
 
 
 def _conditions(grant: Grant, direction: Direction, ruleset: Ruleset) -> Iterator[list[JsonObject]]:
@@ -109,49 +101,29 @@ def _conditions(grant: Grant, direction: Direction, ruleset: Ruleset) -> Iterato
     # What is on the wire, also if the pod translates addresses: the far end is the source of the tuple that it sends.
     side, port_key = ("original", "proto-dst") if direction is Direction.INGRESS else ("reply", "proto-src")
     port = {"ct": {"key": port_key, "dir": side}}
-    common = [_match(_meta("l4proto"), _PROTOCOLS[grant.protocol])] if grant.protocol else []
+    common = [match(meta("l4proto"), PROTOCOLS[grant.protocol])] if grant.protocol else []
     if grant.ports is not None:
-        common.append(_match(port, _constant(ruleset, "inet_service", grant.ports, int)))
+        common.append(match(port, _constant(ruleset, "inet_service", grant.ports, int)))
     if grant.blocks is None and grant.peers is None:
         yield common
         return
     for version in ADDRESS_TYPES if grant.blocks is None else grant.blocks:
         address = {"ct": {"key": "ip saddr" if version == 4 else "ip6 saddr", "dir": side}}
         # Otherwise an IPv4 rule would compare the first four bytes of an IPv6 address.
-        matches = [_match(_meta("nfproto"), f"ipv{version}"), *common]
+        matches = [match(meta("nfproto"), f"ipv{version}"), *common]
         if grant.blocks is not None:
             kind = ipaddress.IPv4Address if version == 4 else ipaddress.IPv6Address
             blocks = _constant(ruleset, ADDRESS_TYPES[version], grant.blocks[version], lambda n, k=kind: str(k(n)))
-            matches.append(_match(address, blocks))
+            matches.append(match(address, blocks))
         if query := grant.peers:
             ruleset.peers[query.id] = query
             key = {"concat": [address, port]} if query.port else address
-            matches.append(_match(key, f"@{peer_set(query.id, version)}"))
+            matches.append(match(key, f"@{peer_set(query.id, version)}"))
         yield matches
 
 
 def _constant(ruleset: Ruleset, type_: str, spans: Sequence[Span], write: Any) -> str:
     elements = [write(first) if first == last else {"range": [write(first), write(last)]} for first, last in spans]
-    name = f"{type_}_{_digest(elements)}"
+    name = f"{type_}_{digest(elements)}"
     ruleset.constants[name] = Constant(type_, elements)
     return f"@{name}"
-
-
-def _rule(label: str, *expressions: JsonObject) -> NftRule:
-    return NftRule(f"{label} #{_digest(expressions)}", expressions)
-
-
-def _digest(value: object) -> str:
-    return hashlib.sha256(json.dumps(value).encode()).hexdigest()[:20]
-
-
-def _match(left: JsonObject, right: object, operator: str = "==") -> JsonObject:
-    return {"match": {"op": operator, "left": left, "right": right}}
-
-
-def _meta(key: str) -> JsonObject:
-    return {"meta": {"key": key}}
-
-
-def _field(protocol: str, name: str) -> JsonObject:
-    return {"payload": {"protocol": protocol, "field": name}}

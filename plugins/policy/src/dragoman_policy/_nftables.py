@@ -35,9 +35,9 @@ class Nftables:
         """Run commands as one transaction. Raises ``DeviceError``."""
         self._call(namespace, ["--file", "-"], json.dumps({"nftables": commands}))
 
-    def list(self, namespace: Netns, table: str) -> Sequence[JsonObject]:
+    def list(self, namespace: Netns, family: str, table: str) -> Sequence[JsonObject]:
         """Return a table's objects. Raises ``DeviceError``."""
-        listing: Sequence[JsonObject] = json.loads(self._call(namespace, ["list", "table", "inet", table]))["nftables"]
+        listing: Sequence[JsonObject] = json.loads(self._call(namespace, ["list", "table", family, table]))["nftables"]
         return listing
 
     def generation(self, namespace: Netns) -> int:
