@@ -209,7 +209,8 @@ class Enforcer:
         attachment, rollout, now = link.attachment, link.rollout, time.monotonic()
         installed = link.filter.read(attachment.netns)
         # Read once: the controller deletes an answer as soon as an edit has replaced its query.
-        answers = {each: found for each in rollout.queries if (found := self._peers.get(each)) is not None}
+        networks = networks_of_record(attachment.record)
+        answers = {each: found for each in rollout.queries if (found := self._peers.get(each, networks)) is not None}
         link.unknown = {each: link.unknown.get(each, now) for each in link.wanted.peers if each not in answers}
         at_once = not in_use or installed.rules == link.wanted.comments
         if rollout.applied is None and not at_once:

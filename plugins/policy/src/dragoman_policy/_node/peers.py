@@ -31,8 +31,11 @@ class Peers:
         self._watch: _Watch | None = None
         self._stopped = threading.Event()
 
-    def get(self, query: str) -> frozenset[Member] | None:
-        """Return a query's members, or None if they are not known."""
+    def get(self, query: str, networks: frozenset[str]) -> frozenset[Member] | None:
+        """Return a query's members for a link on these networks, or None if they are not known.
+
+        The result is the same object for as long as the query's PeerSets are unchanged.
+        """
         if (watch := self._watch) is None:
             return None
         shards = watch.shards.get(query)
