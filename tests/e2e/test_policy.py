@@ -11,6 +11,7 @@ from dragoman_testkit._dhcp_server import Offer, serving
 from dragoman_testkit.sandbox.cdi import Unresolvable
 from tests.e2e.trial import eventually
 from tests.policy import packets
+from tests.policy.connections import connection, delivered
 from tests.policy.reference import Pod
 from tests.policy.sites import LAN, addresses, app, flows, make_site, pod, policy
 
@@ -71,33 +72,6 @@ async def test_a_pod_whose_rules_cannot_be_loaded_gets_no_link_and_no_container(
     await site.held_back("db", "No buffer space")
     site.wrap_nft()
     await site.running(db)
-
-
-@contextlib.contextmanager
-def connection(site, flow):
-    """Yield both ends of a TCP connection."""
-    namespaces = site.namespaces
-    with (
-        packets.open_socket(namespaces[flow.destination], flow.destination, socket.SOCK_STREAM, flow.port) as server,
-        packets.open_socket(namespaces[flow.source], flow.source, socket.SOCK_STREAM) as client,
-    ):
-        server.listen()
-        for each in (client, server):
-            each.settimeout(10)
-        client.connect((flow.destination, flow.port))
-        with server.accept()[0] as accepted:
-            yield client, accepted
-
-
-def delivered(ends, seconds):
-    """Send a byte from each end, and return how many arrive."""
-    count = 0
-    for sender, receiver in (ends, ends[::-1]):
-        sender.send(b"?")
-        receiver.settimeout(seconds)
-        with contextlib.suppress(TimeoutError):
-            count += len(receiver.recv(1))
-    return count
 
 
 @pytest.mark.parametrize("change", ["ingress rule", "egress rule", "label"])

@@ -16,6 +16,7 @@ class Pod:
     labels: dict[str, str]
     ports: list[dict]  # the containers' ports
     addresses: dict[str, list[str]]  # by network
+    links: dict[str, str] = field(default_factory=dict)  # link names by network; the default is the network's name
 
 
 @dataclass(frozen=True)

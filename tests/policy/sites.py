@@ -1,4 +1,4 @@
-"""A sandbox node with the controller, two macvlan networks, and a host outside the cluster on both."""
+"""A sandbox node with the controller, three macvlan networks, and a host outside the cluster on each."""
 
 import asyncio
 import contextlib
@@ -23,9 +23,15 @@ from tests.policy.reference import POLICY_FOR, Cluster, Flow, Pod
 
 KINDS = [Resource(**{key: value for key, value in each.items() if key != "short_names"}) for each in _sandbox.KINDS]
 POLICIES = "multi-networkpolicies"
-LAN, WAN = "default/lan", "infra/wan"
-_UPLINKS = {LAN: UPLINK, WAN: "uplink1"}
-_PREFIXES = {LAN: ("192.0.2.", "2001:db8:1::"), WAN: ("198.51.100.", "2001:db8:2::")}
+LAN, WAN, ADMIN = "default/lan", "infra/wan", "default/admin"
+_UPLINKS = {LAN: UPLINK, WAN: "uplink1", ADMIN: UPLINK}
+_WIRES = {UPLINK: "lan", "uplink1": "wan"}
+"""The outside host's link to each parent."""
+_PREFIXES = {
+    LAN: ("192.0.2.", "2001:db8:1::"),
+    WAN: ("198.51.100.", "2001:db8:2::"),
+    ADMIN: ("203.0.113.", "2001:db8:3::"),
+}
 OUTSIDE = (1, 130)
 """The host numbers of the outside host."""
 
@@ -40,9 +46,10 @@ def _cidrs(of_link):
     return [f"{each}/{64 if ':' in each else 24}" for each in of_link]
 
 
-def flows(source, destination, port, protocol="TCP"):
-    """Return the flows of both IP versions between two host numbers on the LAN."""
-    return [Flow(LAN, *pair, protocol, port) for pair in zip(addresses(source), addresses(destination), strict=True)]
+def flows(source, destination, port, protocol="TCP", network=LAN):
+    """Return the flows of both IP versions between two host numbers."""
+    pairs = zip(addresses(source, network), addresses(destination, network), strict=True)
+    return [Flow(network, *pair, protocol, port) for pair in pairs]
 
 
 def policy(name, spec, namespace="default", networks="lan"):
@@ -54,9 +61,14 @@ def app(name):
     return {"podSelector": {"matchLabels": {"app": name}}}
 
 
-def pod(name, host, label=None):
-    """Return a pod on the LAN, whose label ``app`` is its name by default."""
-    return Pod("default", name, {"app": label or name}, [], {LAN: addresses(host)})
+def pod(name, host, label=None, links=None):
+    """Return a pod whose label ``app`` is its name by default. ``links`` has a link name for each of its networks."""
+    own = {network: addresses(host, network) for network in links or [LAN]}
+    return Pod("default", name, {"app": label or name}, [], own, links or {})
+
+
+def _short(network):
+    return network.partition("/")[2]
 
 
 class Site:
@@ -118,13 +130,13 @@ class Site:
             self.api.update(body)
 
     def create(self, pod, parameters=(), **container):
-        """Create a pod with a link ``lan`` or ``wan`` for each of its networks."""
-        names = {network.partition("/")[2]: _cidrs(each) for network, each in pod.addresses.items()}
-        requests = [objects.request(name, name) for name in names]
-        configs = [
-            objects.config({"podIfName": name, **({"addresses": each} if each else {}), **dict(parameters)}, name)
-            for name, each in names.items()
-        ]
+        """Create a pod with a link for each of its networks."""
+        requests, configs = [], []
+        for network, own in pod.addresses.items():
+            name = _short(network)
+            link = {"podIfName": pod.links.get(network, name), **({"addresses": _cidrs(own)} if own else {})}
+            requests.append(objects.request(name, name))
+            configs.append(objects.config(link | dict(parameters), name))
         template = objects.template(pod.name, objects.devices(requests, configs))
         body = objects.pod(pod.name, templates={"nic": pod.name})
         body["metadata"]["labels"] = pod.labels
@@ -229,7 +241,7 @@ async def make_site(*, kinds=KINDS, blocked=(), **settings):
     """Neither the agent nor the controller is started. ``settings`` are the link plugin's."""
     async with workplace() as make:
         kernel.create_uplinks([_UPLINKS[WAN]])
-        parents = [{"parentIfName": each, "count": 16, "shared": True} for each in _UPLINKS.values()]
+        parents = [{"parentIfName": each, "count": 16, "shared": True} for each in _WIRES]
         managers = {"macvlan": {"ifaces": parents}}
         trial = await make(api=ApiServer(extra=kinds), deviceManagerConfigs=managers, logging={"level": "info"})
         with netns.pod() as outside:
@@ -237,17 +249,23 @@ async def make_site(*, kinds=KINDS, blocked=(), **settings):
             trial.configure(
                 blockedPlugins=list(blocked), pluginConfigs={"policy": {"nft": str(site.program), **settings}}
             )
+            _connect(site.outside)
             for network, uplink in _UPLINKS.items():
-                name, selector = network.partition("/")[2], f'device.attributes["{DRIVER}"].parentIfName == "{uplink}"'
+                name, selector = _short(network), f'device.attributes["{DRIVER}"].parentIfName == "{uplink}"'
                 trial.apply(objects.device_class(name, selector, {"reportAs": {"name": network}}))
-                _connect(site.outside, uplink, name, [each for host in OUTSIDE for each in addresses(host, network)])
             try:
                 yield site
             finally:
                 await site.stop_controller()
 
 
-def _connect(namespace, uplink, name, own):
-    subprocess.run(["ip", "link", "set", f"{uplink}-wire", "netns", namespace, "name", name, "up"], check=True)
-    commands = (f"address add {each} dev {name}{' nodad' * (':' in each)}" for each in _cidrs(own))
-    packets.run(namespace, "ip", "-batch", "-", text="\n".join(commands))
+def _connect(outside):
+    for uplink, wire in _WIRES.items():
+        subprocess.run(["ip", "link", "set", f"{uplink}-wire", "netns", outside, "name", wire, "up"], check=True)
+    commands = (
+        f"address add {each} dev {_WIRES[uplink]}{' nodad' * (':' in each)}"
+        for network, uplink in _UPLINKS.items()
+        for host in OUTSIDE
+        for each in _cidrs(addresses(host, network))
+    )
+    packets.run(outside, "ip", "-batch", "-", text="\n".join(commands))
