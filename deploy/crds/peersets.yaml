@@ -30,3 +30,15 @@ spec:
                   description: Addresses. For a named port, a space and the pod's number for that port follow.
                   type: array
                   items: {type: string, maxLength: 64}
+                excluded:
+                  description: >-
+                    By network, the members that do not count on its links, because the address belongs to another pod there.
+                  type: array
+                  items:
+                    type: object
+                    required: [network, members]
+                    properties:
+                      network: {type: string, description: "A definition's namespace/name, or class: and a DeviceClass's name."}
+                      members:
+                        type: array
+                        items: {type: string, maxLength: 64}

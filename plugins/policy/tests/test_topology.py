@@ -2,12 +2,13 @@
 
 import json
 import random
+from dataclasses import replace
 
 import pytest
 
 from dragoman_kit.labels import LabelRequirement, LabelSelector
 from dragoman_policy._devices import read_devices
-from dragoman_policy._peers import PodQuery, PortName
+from dragoman_policy._peers import Member, PodQuery, PortName
 from dragoman_policy._pods import read_pod
 from dragoman_policy._topology import Topology
 from plugins.policy.tests.cluster import DRIVER, claim, multus_pod, pod
@@ -23,7 +24,7 @@ def put(topology, body, *ips, **options):
 
 
 def members(topology, query=WEB):
-    return sorted(map(str, topology.members(query)))
+    return sorted(map(str, topology.answer(query).members))
 
 
 def status(*ips, name="lan"):
@@ -87,6 +88,40 @@ def test_a_port_name_has_each_pods_own_number():
     assert members(topology, PodQuery(networks=LAN, port=PortName("http", "TCP"))) == ["192.0.2.1 80", "192.0.2.2 8080"]
 
 
+def on_wire(parent, **attributes):
+    return {"advertised": {"attributes": {"parentIfName": {"string": parent}, **attributes}}}
+
+
+ADDRESS, ROUTED = "192.0.2.20", "198.51.100.20"
+
+
+@pytest.mark.parametrize(
+    ("address", "stranger", "counts_on"),
+    [
+        (ADDRESS, {}, {"wan"}),
+        (ADDRESS, {"network": "shop/other"} | on_wire("eth1"), {"wan"}),
+        (ADDRESS, {"network": "shop/other"} | on_wire("eth1", vlan={"int": 7}), {"lan", "wan"}),
+        (ADDRESS, {"network": "shop/other"} | on_wire("eth2"), {"lan", "wan"}),
+        (ADDRESS, None, {"wan"}),
+        (ROUTED, None, {"lan", "wan"}),
+    ],
+    ids=["same network", "same wire", "another VLAN", "the peer's wire", "of Multus", "forged annotation"],
+)
+def test_a_member_does_not_count_where_a_stranger_has_its_address(address, stranger, counts_on):
+    topology, query = Topology(), replace(WEB, networks=frozenset({"shop/lan", "shop/wan"}))
+    put(topology, pod("db", "db"), "192.0.2.1/24", **on_wire("eth1"))
+    put(topology, pod("web", "web"), f"{address}/24", network="shop/wan", **on_wire("eth2"))
+    if stranger is None:
+        put(topology, multus_pod("stranger", "batch", status(address)))
+    else:
+        put(topology, pod("stranger", "batch"), f"{address}/24", **stranger)
+
+    answer = topology.answer(query)
+
+    assert answer.members == {Member(address)}
+    assert {each for each in ("lan", "wan") if answer.on([f"shop/{each}"])} == counts_on
+
+
 def random_selector(rng, key):
     operator = rng.choice(["In", "NotIn", "Exists", "DoesNotExist", None, None])
     if operator is None:
@@ -106,7 +141,7 @@ def test_every_change_names_the_queries_whose_answer_it_changes(seed):
             networks = frozenset(rng.sample(["shop/lan", "shop/wan", "class:shop.lan"], rng.randint(1, 2)))
             queries[name] = PodQuery(networks=networks, pods=random_selector(rng, "app"), **scope)
             topology.watch(name, queries[name])
-        before = {name: topology.members(query) for name, query in queries.items()}
+        before = {name: topology.answer(query) for name, query in queries.items()}
         namespace, name, step = rng.choice(namespaces), f"pod{rng.randrange(5)}", rng.random()
         if step < 0.2:
             changed = topology.set_namespace(namespace, rng.choice([None, {}, {"team": rng.choice("abc")}]))
@@ -114,9 +149,10 @@ def test_every_change_names_the_queries_whose_answer_it_changes(seed):
             changed = rng.choice([topology.set_pod, topology.set_claim])(f"{namespace}/{name}", None)
         else:
             body, network = pod(name, rng.choice("abc"), namespace), rng.choice(["shop/lan", "shop/wan"])
-            changed = put(topology, body, f"192.0.2.{rng.randrange(8)}/24", network=network)
+            wire = on_wire(f"eth{rng.randrange(3)}")
+            changed = put(topology, body, f"192.0.2.{rng.randrange(4)}/24", network=network, **wire)
 
-        assert {name for name, query in queries.items() if topology.members(query) != before[name]} <= changed
+        assert {name for name, query in queries.items() if topology.answer(query) != before[name]} <= changed
         everyone = [each for space in namespaces for n in range(5) for each in topology.of_pod(f"{space}/pod{n}")]
         for query in queries.values():
             assert {each.pod.key for each in topology.select(query)} == {

@@ -5,12 +5,21 @@ from __future__ import annotations
 import contextlib
 from collections.abc import Sequence
 from dataclasses import dataclass
+from ipaddress import IPv4Network, IPv6Network, ip_interface
+from typing import NamedTuple
 
 from dragoman_hookspecs import JsonObject, merge_parameters, values
 from dragoman_kit.claims import ReportedDevice, reported_devices
 from dragoman_policy import _bypass
 from dragoman_policy._names import PLUGIN_TYPE, networks_of
 from dragoman_policy._peers import canonical
+
+
+class Wire(NamedTuple):
+    """The node's link that a device's traffic takes, and its VLAN or 0. Equal ones are taken for one wire."""
+
+    parent: str
+    vlan: int
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -28,6 +37,8 @@ class Device:
     filtered: bool
     bypass: str
     bond: str = ""
+    wire: Wire | None = None
+    subnets: frozenset[IPv4Network | IPv6Network] = frozenset()
 
 
 def read_devices(claim: JsonObject, driver: str) -> tuple[Device, ...] | None:
@@ -51,6 +62,8 @@ def _device(reported: ReportedDevice, of_claim: Sequence[ReportedDevice]) -> Dev
         networks=networks_of(reported.device_class, reported.report_as),
         interface=reported.interface,
         addresses=tuple(map(canonical, reported.ips)),
+        wire=_wire(reported.data, parameters),
+        subnets=frozenset(each for ip in reported.ips if (each := ip_interface(ip).network).num_addresses > 1),
         filtered=any(each["type"] == PLUGIN_TYPE for each in attachment.get("linkPlugins") or ()),
         bypass=_bypass.of_device(
             reported.name,
@@ -59,3 +72,11 @@ def _device(reported: ReportedDevice, of_claim: Sequence[ReportedDevice]) -> Dev
             parent_rdma=values.BOOLEAN.normalise(parameters.get("parentRdma")) is True,
         ),
     )
+
+
+def _wire(data: JsonObject, parameters: JsonObject) -> Wire | None:
+    attributes = (data.get("advertised") or {}).get("attributes") or {}
+    named = (attributes[key].get("string") for key in ("parentIfName", "pfName") if key in attributes)
+    parent = next(filter(None, (*named, *data.get("dependsOn", ()), data.get("hostLink"))), None)
+    vlan = values.INTEGER.normalise(parameters.get("vlan")) or attributes.get("vlan", {}).get("int")
+    return Wire(str(parent), vlan if isinstance(vlan, int) else 0) if parent else None

@@ -17,6 +17,7 @@ UNKNOWN_NETWORK: Final = "PolicyNetworkUnknown"
 NOT_SERVED: Final = "PolicyNetworkNotServed"
 BYPASSED: Final = "PolicyNotEnforceable"
 OFF: Final = "PolicyNotEnforced"
+OLD_CRD: Final = "PolicyCrdOutdated"
 
 ADVICE: Final = {
     INVALID: "correct the policy; a part with a mistake allows nothing",
@@ -24,6 +25,7 @@ ADVICE: Final = {
     NOT_SERVED: "see the definition's status, or let Multus's own enforcer filter that network",
     BYPASSED: "filter that traffic in the switch, or set pluginConfigs.policy.unenforceable to refuse such pods",
     OFF: "turn enforcement on with the chart value plugins.policy.enforce, and check 'dragoman plugins' on the node",
+    OLD_CRD: "apply the CRD peersets.dragoman.dev of this release",
 }
 
 
@@ -34,6 +36,12 @@ class Finding:
     reason: str
     message: str
     pod: PodInfo | None = None
+
+
+OUTDATED_CRD: Final = Finding(
+    OLD_CRD,
+    "a pod has the address of a peer on another network, and gets its access, because the PeerSet CRD is outdated",
+)
 
 
 def of_policy(policy: Policy, served: Collection[str], definitions: Collection[str]) -> Iterator[Finding]:

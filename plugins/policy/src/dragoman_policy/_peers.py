@@ -9,7 +9,7 @@ from __future__ import annotations
 import hashlib
 import json
 import socket
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Set
 from dataclasses import dataclass, field
 from functools import cached_property
 from typing import Final, NamedTuple
@@ -19,6 +19,8 @@ from dragoman_kit.labels import LabelSelector
 
 DRIVER_LABEL: Final = "policy.dragoman.dev/driver"
 QUERY_LABEL: Final = "policy.dragoman.dev/query"
+EXCLUDED: Final = "excluded"
+"""The key in a PeerSet's spec that the CRD of 0.1.2 lacks."""
 
 
 class PortName(NamedTuple):
@@ -85,13 +87,45 @@ def canonical(address: str) -> str:
         raise ValueError(f"{address!r} is not an IP address") from None
 
 
+@dataclass(frozen=True, slots=True)
+class Answer:
+    """The members of a query, or some of them.
+
+    Two networks can use the same range. ``excluded`` has, by network, the members that do not count on its links,
+    because the address belongs to another pod there.
+    """
+
+    members: Set[Member] = frozenset()
+    excluded: Mapping[str, Set[Member]] = field(default_factory=dict)
+
+    @classmethod
+    def joined(cls, parts: Iterable[Answer]) -> Answer:
+        """Return the whole of which these are the parts."""
+        members: list[Set[Member]] = []
+        excluded: dict[str, set[Member]] = {}
+        for part in parts:
+            members.append(part.members)
+            for network, each in part.excluded.items():
+                excluded.setdefault(network, set()).update(each)
+        return cls(frozenset[Member]().union(*members), excluded)
+
+    def part(self, members: Set[Member]) -> Answer:
+        """Return the part for some of its members."""
+        return Answer(members, {network: own for network, each in self.excluded.items() if (own := each & members)})
+
+    def on(self, networks: Iterable[str]) -> frozenset[Member]:
+        """Return the members that count on a link of these networks."""
+        excluded = [self.excluded[each] for each in networks if each in self.excluded]
+        return frozenset(self.members).difference(*excluded) if excluded else frozenset(self.members)
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Shard:
     """One PeerSet: a part of a query's answer. Shard 0 is created last, so the answer is complete once that exists."""
 
     query: str
     index: int
-    members: frozenset[Member]
+    answer: Answer
 
 
 def shard_name(driver: str, query: str, index: int) -> str:
@@ -99,14 +133,16 @@ def shard_name(driver: str, query: str, index: int) -> str:
     return f"{query}-{index}.{driver.lower()}"
 
 
-def write_shard(driver: str, query: str, index: int, members: Iterable[Member]) -> JsonObject:
-    """Return a PeerSet."""
-    labels = {DRIVER_LABEL: driver, QUERY_LABEL: query}
+def write_shard(driver: str, query: str, index: int, answer: Answer) -> JsonObject:
+    """Return a PeerSet. An agent of 0.1.2 reads only its ``members``."""
+    spec: JsonObject = {"shard": index, "members": sorted(map(str, answer.members))}
+    if excluded := sorted(answer.excluded.items()):
+        spec[EXCLUDED] = [{"network": network, "members": sorted(map(str, each))} for network, each in excluded]
     return {
         "apiVersion": "dragoman.dev/v1alpha1",
         "kind": "PeerSet",
-        "metadata": {"name": shard_name(driver, query, index), "labels": labels},
-        "spec": {"shard": index, "members": sorted(map(str, members))},
+        "metadata": {"name": shard_name(driver, query, index), "labels": {DRIVER_LABEL: driver, QUERY_LABEL: query}},
+        "spec": spec,
     }
 
 
@@ -114,11 +150,15 @@ def read_shard(body: JsonObject) -> Shard | None:
     """Return None for an object that the controller cannot have written."""
     try:
         labels: Mapping[str, str] = body["metadata"]["labels"]
-        query, index = labels[QUERY_LABEL], int(body["spec"]["shard"])
+        query, spec, index = labels[QUERY_LABEL], body["spec"], int(body["spec"]["shard"])
         if body["metadata"]["name"] != shard_name(labels[DRIVER_LABEL], query, index):
             return None
-        parts = (each.partition(" ") for each in body["spec"].get("members") or ())
-        members = frozenset(Member(canonical(address), int(port or 0)) for address, _, port in parts)
+        excluded = {each["network"]: _members(each["members"]) for each in spec.get(EXCLUDED) or ()}
+        return Shard(query=query, index=index, answer=Answer(_members(spec.get("members") or ()), excluded))
     except (KeyError, TypeError, ValueError, AttributeError):
         return None
-    return Shard(query=query, index=index, members=members)
+
+
+def _members(texts: Iterable[str]) -> frozenset[Member]:
+    parts = (each.partition(" ") for each in texts)
+    return frozenset(Member(canonical(address), int(port or 0)) for address, _, port in parts)

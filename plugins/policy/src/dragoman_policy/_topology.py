@@ -2,13 +2,15 @@
 
 from __future__ import annotations
 
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
+from ipaddress import IPv4Network, IPv6Network, ip_address
+from typing import NamedTuple
 
 from dragoman_kit.labels import LabelSelector
-from dragoman_policy._devices import Device
-from dragoman_policy._peers import Member, PodQuery
+from dragoman_policy._devices import Device, Wire
+from dragoman_policy._peers import Answer, Member, PodQuery
 from dragoman_policy._pods import PodInfo
 
 _Term = tuple[str, ...]
@@ -35,6 +37,25 @@ class Endpoint:
             and query.namespaces.matches(self.namespace_labels)
         )
 
+    def members(self, query: PodQuery, address: str) -> set[Member]:
+        """Return what one of its addresses adds to the answer of a query that means it."""
+        return {Member(address, port) for port in (self.pod.port_numbers(query.port) if query.port else [0])}
+
+
+class _Segment(NamedTuple):
+    """Where links are connected."""
+
+    networks: frozenset[str]
+    wire: Wire | None
+    subnets: frozenset[IPv4Network | IPv6Network]
+
+    def has(self, holder: Endpoint, address: str) -> bool:
+        """Return whether a holder of the address is here, perhaps under another network's name."""
+        if holder.device:
+            return bool(holder.networks & self.networks) or (self.wire is not None and holder.device.wire == self.wire)
+        # Any tenant can forge Multus's annotation, which must not shut out the peers behind a router.
+        return bool(holder.networks & self.networks) and any(ip_address(address) in each for each in self.subnets)
+
 
 class Topology:
     """Not thread-safe.
@@ -52,6 +73,9 @@ class Topology:
         self._endpoints: dict[str, tuple[Endpoint, ...]] = {}
         self._having = _Multimap()
         """Term to the pods that have it."""
+        self._shared: set[str] = set()
+        """The addresses that several pods have."""
+        self._segments = Counter[_Segment]()
         self._watched: dict[str, tuple[PodQuery, Sequence[_Term]]] = {}
         self._watchers = _Multimap()
         """Term to the names of the queries that are anchored at it."""
@@ -101,28 +125,42 @@ class Topology:
 
         A pod can forge Multus's annotation, so a claim takes precedence over that.
         """
-        found = (each for key in self._having.union([("address", address)]) for each in self._endpoints[key])
-        on_networks = (each for each in found if networks is None or each.networks & networks)
-        holders = [each for each in on_networks if address in each.addresses]
-        return [each for each in holders if each.device] or holders
+        return _credible(each for each in self._with(address) if networks is None or each.networks & networks)
 
-    def members(self, query: PodQuery) -> set[Member]:
+    def answer(self, query: PodQuery) -> Answer:
         """Answer a query.
 
-        An address that two claims report is a member only if the query means both. So its next pod never has the
-        access of the previous one, however long that pod's status lingers.
+        An address that two claims report on one network is a member only if the query means both. So its next pod never
+        has the access of the previous one, however long that pod's status lingers.
         """
-        found = set()
+        members: set[Member] = set()
         for endpoint in self.select(query):
-            ports = endpoint.pod.port_numbers(query.port) if query.port else [0]
             for address in endpoint.addresses:
-                if self._having.count([("address", address)]) == 1 or self._may_use(endpoint, address, query):
-                    found |= {Member(address, port) for port in ports}
-        return found
+                if address not in self._shared or self._may_use(endpoint, address, query):
+                    members |= endpoint.members(query, address)
+        shared, excluded = [each for each in members if each.address in self._shared], {}
+        for network in query.networks if shared else ():
+            segments = [each for each in self._segments if network in each.networks]
+            if found := {each for each in shared if not self._counts(each, query, network, segments)}:
+                excluded[network] = found
+        return Answer(members, excluded)
 
     def _may_use(self, endpoint: Endpoint, address: str, query: PodQuery) -> bool:
         holders = self.holders(address, endpoint.networks)
         return endpoint in holders and all(each.answers(query) for each in holders if each.device)
+
+    def _counts(self, member: Member, query: PodQuery, network: str, segments: Sequence[_Segment]) -> bool:
+        """The address belongs to its holder on the network, or else on the same wire. Without one, it is routed."""
+        address = member.address
+        own = self.holders(address, frozenset([network]))
+        if (is_peer := _are_peers(own, member, query)) or any(each.device for each in own):
+            return is_peer
+        near = _credible(each for each in self._with(address) if any(one.has(each, address) for one in segments))
+        return not near or _are_peers(near, member, query)
+
+    def _with(self, address: str) -> Iterator[Endpoint]:
+        for key in self._having.union([("address", address)]):
+            yield from (each for each in self._endpoints[key] if address in each.addresses)
 
     def _anchor(self, query: PodQuery) -> Sequence[_Term]:
         """Return terms of which every answer has one: those that the fewest pods have."""
@@ -132,18 +170,25 @@ class Topology:
 
     def _refresh(self, keys: Iterable[str]) -> set[str]:
         changed: list[Endpoint] = []
+        has_moved = False
         for key in keys:
             old, new = self._endpoints.get(key, ()), tuple(self._endpoints_of(self._pods.get(key)))
             if old != new:
                 self._having.remove(_terms(old), key)
                 self._having.add(_terms(new), key)
+                has_moved |= self._count_segments(old, new)
                 self._endpoints[key] = new
                 if not new:
                     del self._endpoints[key]
                 changed += (*old, *new)
+        addresses = {address for each in changed for address in each.addresses}
+        self._shared -= addresses
+        self._shared |= {each for each in addresses if self._having.count([("address", each)]) > 1}
         if not self._watched:
             return set()
-        sharing = self._having.union(("address", address) for each in changed for address in each.addresses)
+        sharing = self._having.union(
+            ("address", each) for each in (addresses | self._shared if has_moved else addresses)
+        )
         changed += (each for key in sharing for each in self._endpoints[key])
         return {
             name
@@ -151,6 +196,19 @@ class Topology:
             for name in self._watchers.union(_terms([each]))
             if each.answers(self._watched[name][0])
         }
+
+    def _count_segments(self, old: Iterable[Endpoint], new: Iterable[Endpoint]) -> bool:
+        """Return whether a segment has got its first link, or lost its last."""
+        before, after = (
+            [_Segment(each.networks, each.device.wire, each.device.subnets) for each in links if each.device]
+            for links in (old, new)
+        )
+        is_new = any(each not in self._segments for each in after)
+        self._segments.update(after)
+        self._segments.subtract(before)
+        for each in (gone := {each for each in before if not self._segments[each]}):
+            del self._segments[each]
+        return is_new or bool(gone)
 
     def _endpoints_of(self, pod: PodInfo | None) -> Iterator[Endpoint]:
         if pod is None:
@@ -176,6 +234,17 @@ class Topology:
                 addresses=link.addresses,
                 device=None,
             )
+
+
+def _credible(holders: Iterable[Endpoint]) -> list[Endpoint]:
+    found = list(holders)
+    return [each for each in found if each.device] or found
+
+
+def _are_peers(holders: Sequence[Endpoint], member: Member, query: PodQuery) -> bool:
+    selected = [each for each in holders if each.answers(query)]
+    has_member = any(member in each.members(query, member.address) for each in selected)
+    return has_member and all(each in selected for each in holders if each.device)
 
 
 def _required(kind: str, selector: LabelSelector) -> Iterator[Sequence[_Term]]:

@@ -16,7 +16,7 @@ from dragoman_policy import _pods, _policy
 from dragoman_policy._classes import read_class
 from dragoman_policy._devices import read_devices
 from dragoman_policy._names import API_VERSION, KIND
-from dragoman_policy._peers import DRIVER_LABEL, Member, Shard, read_shard
+from dragoman_policy._peers import DRIVER_LABEL, Answer, Shard, read_shard
 from dragoman_policy._topology import Topology
 
 _DRA_VERSIONS: Final = [f"resource.k8s.io/{each}" for each in ("v1", "v1beta2", "v1beta1")]
@@ -83,11 +83,11 @@ class Objects:
         """Return False only for a network that is known to be missing."""
         return network in self.networks or network.rpartition("/")[0] not in self.networks_listed
 
-    def published(self, query: str) -> set[Member]:
+    def published(self, query: str) -> Answer:
         """Return the answer to a query that the nodes have."""
         shards = [each for each in self.shards or () if each.query == query]
         is_complete = any(each.index == 0 for each in shards)
-        return {member for each in shards for member in each.members} if is_complete else set()
+        return Answer.joined(each.answer for each in shards) if is_complete else Answer()
 
     def _why_no_endpoint(self, body: JsonObject, pod: _pods.PodInfo | None) -> str:
         if (phase := (body.get("status") or {}).get("phase")) in ("Succeeded", "Failed"):

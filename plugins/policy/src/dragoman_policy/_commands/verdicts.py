@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from ipaddress import ip_address
 from typing import Final, NamedTuple
@@ -12,6 +12,7 @@ from dragoman_policy import _findings
 from dragoman_policy._commands import reasons
 from dragoman_policy._commands.objects import Objects
 from dragoman_policy._grants import Grant, grants_of, peer_grants, selecting
+from dragoman_policy._peers import Answer, PodQuery
 from dragoman_policy._pods import PodInfo
 from dragoman_policy._policy import Direction, Policy
 from dragoman_policy._topology import Endpoint
@@ -43,6 +44,19 @@ class Flow(NamedTuple):
     destination: End
     protocol: str
     port: int
+
+    def ends(self, direction: Direction) -> tuple[End, End]:
+        """Return the end whose rules for this direction apply, and then the other."""
+        return (self.source, self.destination) if direction is Direction.EGRESS else (self.destination, self.source)
+
+    def admitted_by(
+        self, grants: Iterable[Grant], direction: Direction, answer: Callable[[PodQuery], Answer]
+    ) -> list[Grant]:
+        """Return those of a link's grants that allow it."""
+        near, far = self.ends(direction)
+        networks = near.endpoint.networks if near.endpoint else ()
+        connection = far.address, self.protocol, self.port
+        return [each for each in grants if each.admits(*connection, lambda query: answer(query).on(networks))]
 
 
 class Match(NamedTuple):
@@ -123,7 +137,7 @@ def _missing_route(objects: Objects, near: End, far: End, word: str) -> Iterator
 
 
 def _side(objects: Objects, flow: Flow, direction: Direction) -> Side:
-    near, far = flow[:2] if direction is Direction.EGRESS else flow[1::-1]
+    near, far = flow.ends(direction)
     if (endpoint := near.endpoint) is None:
         is_hidden = bool(objects.scope)
         doubt = (
@@ -136,7 +150,7 @@ def _side(objects: Objects, flow: Flow, direction: Direction) -> Side:
     if not policies:
         return Side(doubts=list(_redacted(endpoint)))
     grants = grants_of(policies, endpoint.pod)[direction]
-    matched = [each for each in grants if each.admits(far.address, flow.protocol, flow.port, objects.topology.members)]
+    matched = flow.admitted_by(grants, direction, objects.topology.answer)
     doubts = list(_redacted(endpoint))
     if not matched:
         redacted = (each.name for each in policies if any(REDACTED in fault.message for fault in each.faults))
@@ -144,7 +158,7 @@ def _side(objects: Objects, flow: Flow, direction: Direction) -> Side:
         doubts += _unenforced(endpoint)
         doubts += _unknown_peer(objects, policies, direction, far)
     if endpoint.device and not doubts:
-        doubts += _unpublished(objects, flow, far, grants, policies, is_allowed=bool(matched))
+        doubts += _unpublished(objects, flow, direction, grants, policies, is_allowed=bool(matched))
     return Side(
         isolated_by=[each.name for each in policies],
         allowed_by=list(dict.fromkeys(Match(each.policy, each.rule) for each in matched)),
@@ -156,7 +170,7 @@ def _side(objects: Objects, flow: Flow, direction: Direction) -> Side:
 def _misses(objects: Objects, policy: Policy, direction: Direction, flow: Flow, far: End) -> Iterator[Miss]:
     for rule in policy.rules[direction]:
         grants = list(peer_grants(policy, rule))
-        if any(each.admits(far.address, flow.protocol, flow.port, objects.topology.members) for each in grants):
+        if flow.admitted_by(grants, direction, objects.topology.answer):
             yield Miss(policy.name, rule.index, reasons.ports(rule, flow.destination.endpoint))
         elif far.endpoint and far.address and any(each.peers and far.endpoint.answers(each.peers) for each in grants):
             yield Miss(policy.name, rule.index, f"selects the peer, but another pod also reports {far.address}")
@@ -194,15 +208,21 @@ def _redacted(endpoint: Endpoint) -> Iterator[str]:
 
 
 def _unpublished(
-    objects: Objects, flow: Flow, far: End, grants: Sequence[Grant], policies: Sequence[Policy], *, is_allowed: bool
+    objects: Objects,
+    flow: Flow,
+    direction: Direction,
+    grants: Sequence[Grant],
+    policies: Sequence[Policy],
+    *,
+    is_allowed: bool,
 ) -> Iterator[str]:
     """The nodes know a peer only from its PeerSet. A policy without a UID is a draft, which has none yet."""
     if objects.shards is None or not all(each.uid for each in policies):
         return
-    connection = far.address, flow.protocol, flow.port
-    if any(each.admits(*connection, lambda query: objects.published(query.id)) for each in grants) != is_allowed:
-        state = f"do not have {far.address} yet, so it is dropped" if is_allowed else f"still let {far.address} pass"
-        yield f"the PeerSets {state}; if that lasts, check that the controller runs"
+    if bool(flow.admitted_by(grants, direction, lambda query: objects.published(query.id))) != is_allowed:
+        address = flow.ends(direction)[1].address
+        state = f"do not have {address} yet, so it is dropped" if is_allowed else f"still let {address} pass"
+        yield f"the PeerSets {state}; if that lasts, check that the controller runs, with 'dragoman status --cluster'"
 
 
 def _notes(objects: Objects, flow: Flow) -> Iterator[str]:

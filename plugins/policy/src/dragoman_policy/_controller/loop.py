@@ -27,6 +27,8 @@ _VERSIONS: Final = ("v1", "v1beta2", "v1beta1")
 _DEFINITIONS: Final = "/apis/k8s.cni.cncf.io/v1/network-attachment-definitions"
 _BATCH_SECONDS: Final = 0.05
 _REPORT_SECONDS: Final = 1.0
+_CRD_SECONDS: Final = 10.0
+"""The controller may not watch CRDs, so only another write shows that an outdated one was replaced."""
 
 
 class PolicyController:
@@ -52,6 +54,8 @@ class _Reconciler:
         """Guards the topology."""
         self._topology = topology = Topology()
         self._peer_sets = PeerSets(controllers.RepairLimiter(cluster), driver)
+        self._incomplete: set[str] = set()
+        """The queries whose answers the installed CRD cannot hold."""
         self._reports = Reports(cluster, context)
         self._sets = WorkQueue(self._reconcile_set, logger, workers=4)
         self._checks = WorkQueue(self._check_policy, logger, workers=2)
@@ -125,8 +129,17 @@ class _Reconciler:
         query = queries_of(policy)[id_] if policy else None
         with self._lock:
             self._topology.watch(id_, query)
-            members = self._topology.members(query) if query else None
-        self._peer_sets.write(id_, members, {each.index: each.members for each in self._shards.get(id_)})
+            answer = self._topology.answer(query) if query else None
+        is_whole = self._peer_sets.write(id_, answer, {each.index: each.answer for each in self._shards.get(id_)})
+        if is_whole and id_ not in self._incomplete:
+            return
+        if is_whole:
+            self._incomplete.discard(id_)
+        else:
+            self._incomplete.add(id_)
+            self._sets.add(id_, after=_CRD_SECONDS)
+        for each in self._by_peers.get(id_):
+            self._checks.add(each.key, after=_REPORT_SECONDS)
 
     def _check_policy(self, key: str) -> None:
         policy = self._policies.get(key)
@@ -138,6 +151,8 @@ class _Reconciler:
             served = policy.networks if is_served else self._served.snapshot()
             definitions = [each for each in policy.networks if self._definitions.get(each)]
             findings += _findings.of_policy(policy, served, definitions)
+            if self._incomplete and not self._incomplete.isdisjoint(queries_of(policy)):
+                findings.append(_findings.OUTDATED_CRD)
         if (delay := self._reports.report(key, policy, findings)) is not None:
             self._checks.add(key, after=delay)
 

@@ -6,12 +6,15 @@ import itertools
 from collections.abc import Mapping, Set
 from typing import Final
 
-from dragoman_hookspecs import Cluster, api_path
+from dragoman_hookspecs import Cluster, DragomanError, api_path
 from dragoman_policy._names import PEER_SETS
-from dragoman_policy._peers import Member, shard_name, write_shard
+from dragoman_policy._peers import EXCLUDED, Answer, Member, shard_name, write_shard
 
 SHARD_SIZE: Final = 1000
-"""Members of one object, which then has at most 50 kB. Each change sends the whole object to the nodes that use it."""
+"""Members of one object, which take at most 50 kB, and as much again for each network that excludes all of them.
+
+Each change sends the whole object to the nodes that use it.
+"""
 
 Shards = Mapping[int, Set[Member]]
 
@@ -41,18 +44,37 @@ class PeerSets:
         self._written: dict[str, Shards] = {}
         """The last distribution of each query, which the cache may not show yet."""
 
-    def write(self, query: str, members: Set[Member] | None, stored: Shards) -> None:
-        """Write what differs from ``stored``. None deletes the set. Raises ``DragomanError``."""
-        previous = self._written.pop(query, stored)
-        wanted: Shards = {}
-        if members is not None:
-            wanted = self._written[query] = distribute(members, previous)
+    def write(self, query: str, answer: Answer | None, stored: Mapping[int, Answer]) -> bool:
+        """Write what differs from ``stored``. None deletes the set. Raises ``DragomanError``.
+
+        Returns False if the installed CRD has no field for the excluded members. The members are written regardless.
+        """
+        previous = self._written.pop(query, None) or {index: each.members for index, each in stored.items()}
+        wanted: dict[int, Answer] = {}
+        if answer is not None:
+            self._written[query] = distribute(answer.members, previous)
+            wanted = {index: answer.part(each) for index, each in self._written[query].items()}
         # A node takes a set for complete while it has shard 0, so that is the first to go and the last to come.
         for index in sorted(stored.keys() - wanted.keys()):
             self._cluster.delete(self._path(query, index))
-        for index in sorted(wanted, reverse=True):
-            if wanted[index] != stored.get(index):
-                self._cluster.apply(self._path(query, index), write_shard(self._driver, query, index, wanted[index]))
+        changed = [index for index in sorted(wanted, reverse=True) if wanted[index] != stored.get(index)]
+        is_whole = [self._apply(query, index, wanted[index], stored.get(index)) for index in changed]
+        return all(is_whole)
+
+    def _apply(self, query: str, index: int, wanted: Answer, stored: Answer | None) -> bool:
+        path, body = self._path(query, index), write_shard(self._driver, query, index, wanted)
+        if stored and stored.excluded:
+            body["spec"].setdefault(EXCLUDED, [])  # leaving it out would keep what another program has written
+        try:
+            written = self._cluster.apply(path, body)
+        except DragomanError as error:
+            # For a field that the CRD lacks, server-side apply answers 500 with nothing but the field's path.
+            if not wanted.excluded or f".spec.{EXCLUDED}: " not in str(error):
+                raise
+            if stored is None or stored.members != wanted.members:
+                self._cluster.apply(path, write_shard(self._driver, query, index, Answer(wanted.members)))
+            return False
+        return not wanted.excluded or EXCLUDED in written["spec"]
 
     def _path(self, query: str, index: int) -> str:
         return api_path(PEER_SETS, shard_name(self._driver, query, index))

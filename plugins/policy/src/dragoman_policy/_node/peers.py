@@ -11,15 +11,21 @@ from dragoman_hookspecs import Context
 from dragoman_kit.controllers import Index, Informer
 from dragoman_policy._names import PEER_SETS
 from dragoman_policy._node.policies import REFUSALS
-from dragoman_policy._peers import DRIVER_LABEL, QUERY_LABEL, Member, Shard, read_shard
+from dragoman_policy._peers import DRIVER_LABEL, QUERY_LABEL, Answer, Member, Shard, read_shard
+
+
+class _Known(NamedTuple):
+    shards: list[Shard]
+    answer: Answer
+    by_networks: dict[frozenset[str], frozenset[Member]]
 
 
 class _Watch(NamedTuple):
     queries: Set[str]
     informer: Informer[Shard]
     shards: Index[str, Shard]
-    answers: dict[str, tuple[list[Shard], frozenset[Member]]]
-    """So that all links share one object for an answer."""
+    answers: dict[str, _Known]
+    """So that the links of a network share one object for an answer."""
 
 
 class Peers:
@@ -41,9 +47,11 @@ class Peers:
         shards = watch.shards.get(query)
         if not any(each.index == 0 for each in shards):
             return None
-        if (known := watch.answers.get(query)) is None or known[0] != shards:
-            known = watch.answers[query] = shards, frozenset[Member]().union(*(each.members for each in shards))
-        return known[1]
+        if (known := watch.answers.get(query)) is None or known.shards != shards:
+            known = watch.answers[query] = _Known(shards, Answer.joined(each.answer for each in shards), {})
+        if networks not in known.by_networks:
+            known.by_networks.setdefault(networks, known.answer.on(networks))
+        return known.by_networks[networks]
 
     def follow(self, queries: Set[str]) -> None:
         """Watch these instead. The previous watch serves until the new one has its list, which this waits for."""

@@ -33,12 +33,14 @@ class Faults:
     ``loose_parameters``: the opaque parameters of all claims were sent with blanks. What a server merges or reads as
     JSON has none, so every write of claim status but one in protobuf changes the allocation, and is refused (seen
     with 1.37).
+    ``undeclared``: keys of ``spec`` that server-side apply refuses, as it does for a CRD that lacks them.
     ``spellings``: other bytes for parts of answers, events of watches included: a server shows opaque JSON as it was
     sent, also what no decoder here can take, such as ``{b'"@"': b'[' * 2000 + b']' * 2000}``.
     """
 
     def __init__(self, wake: Callable[[], None]) -> None:
         self.off: set[str] = set()
+        self.undeclared: set[str] = set()
         self.needs_share_id = False
         self.loose_parameters = False
         self.expire_after: int | None = None
@@ -92,6 +94,7 @@ class Faults:
         """Behave again, and answer what hangs with 503."""
         self._rules.clear()
         self.off.clear()
+        self.undeclared.clear()
         self.spellings.clear()
         self.frozen = self.needs_share_id = self.loose_parameters = False
         self.expire_after = None

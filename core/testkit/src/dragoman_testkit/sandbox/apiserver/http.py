@@ -115,6 +115,9 @@ class Frontend:
             self.registry.refuse_allocation(resource, namespace, name)
         if verb == "apply":
             _check_apply(request, target, body)
+            if undeclared := self.faults.undeclared.intersection(body.get("spec") or ()):
+                message = f"failed to create typed patch object: .spec.{min(undeclared)}: field not declared in schema"
+                raise StatusError(500, "", message)
         if verb == "update":
             obj = to_stored(resource, target.version, body)
             return self.registry.update(resource, obj, namespace, status=status)

@@ -1,0 +1,98 @@
+"""Who counts as a peer, and whether the commands say what the packets do."""
+
+import asyncio
+import json
+
+import pytest
+import pytest_asyncio
+from click.testing import CliRunner
+
+from dragoman_policy._commands.plugin import command
+from tests.e2e.trial import eventually
+from tests.policy import packets
+from tests.policy.reference import Flow, Pod
+from tests.policy.sites import ADMIN, LAN, POLICIES, WAN, addresses, app, make_site, policy
+
+pytestmark = pytest.mark.nftables
+
+OUTSIDE, DB, WEB, OTHER = 1, 10, 20, 30
+BOTH = "lan,infra/wan"
+FROM_WEB = app("db") | {"ingress": [{"from": [app("web")]}]}
+
+
+@pytest_asyncio.fixture(loop_scope="session", scope="module")
+async def shared_site():
+    async with make_site() as site:
+        await site.start_controller()
+        await site.trial.start()
+        yield site
+
+
+@pytest_asyncio.fixture(loop_scope="session")
+async def site(shared_site):
+    yield shared_site
+    await shared_site.clean()
+
+
+def on(network, name, host, label, **ports):
+    """Return a pod that has addresses of the LAN's range, whatever its network."""
+    named = [{"name": name, "containerPort": number} for name, number in ports.items()]
+    return Pod("default", name, {"app": label}, named, {network: addresses(host)})
+
+
+def check(site, *words):
+    """Return the exit code and output of ``policy check`` for a dump of the cluster."""
+    dump = [each for plural in (POLICIES, "pods", "resourceclaims", "peersets") for each in site.api.list(plural)]
+    result = CliRunner().invoke(command(None), ["check", *map(str, words), "-f", "-"], input=json.dumps(dump))
+    return result.exit_code, result.output or str(result.exception)
+
+
+async def outcomes(site, source, destination, port):
+    """Open a connection for each pair of addresses. Pods, and not addresses, say who is meant."""
+    pairs = list(zip(*(next(iter(each.addresses.values())) for each in (source, destination)), strict=True))
+    namespaces = {pair[index]: site.netns(each) for pair in pairs for index, each in enumerate((source, destination))}
+    flows = [Flow("", *pair, "TCP", port) for pair in pairs]
+    return set((await asyncio.to_thread(packets.probe, namespaces, flows, set(flows))).values())
+
+
+async def expect(site, source, destination, port, *, is_open):
+    """Wait until both the packets and the command have this outcome."""
+    outcome, code = (packets.OPEN, 0) if is_open else (packets.CLOSED, 3)
+
+    async def agree():
+        answer = check(site, source.name, destination.name, port)
+        return answer[0] == code and await outcomes(site, source, destination, port) == {outcome}
+
+    await eventually(agree, f"{source.name} to {destination.name}:{port} is {outcome}", 30)
+
+
+async def test_a_peers_address_counts_on_another_network_unless_a_stranger_has_it_there(site):
+    site.put(policy("db", FROM_WEB, networks=f"{BOTH},admin"))
+    db, db_wan = on(LAN, "db", DB, "db"), on(WAN, "db-wan", DB, "db")
+    web_wan, stranger = on(WAN, "web-wan", WEB, "web"), on(LAN, "stranger", WEB, "batch")
+    same_wire = on(ADMIN, "same-wire", OTHER, "web")
+    await site.start(db, db_wan, web_wan, stranger, same_wire, namesake := on(WAN, "namesake", OTHER, "batch"))
+
+    await expect(site, web_wan, db_wan, 80, is_open=True)
+    await expect(site, same_wire, db, 80, is_open=True)
+    await expect(site, stranger, db, 80, is_open=False)
+    await expect(site, namesake, db_wan, 80, is_open=False)
+
+    site.label(stranger, {"app": "web"})
+    await expect(site, stranger, db, 80, is_open=True)
+
+    # The stranger on the wire of db is now on a network that the policy does not name.
+    site.label(namesake, {"app": "web"})
+    site.put(policy("db", FROM_WEB, networks=BOTH))
+    await expect(site, namesake, db_wan, 80, is_open=True)
+    await expect(site, same_wire, db, 80, is_open=False)
+
+
+async def test_egress_and_a_port_name_follow_the_pod_that_has_the_address_on_the_own_network(site):
+    rules = [{"to": [app("web")], "ports": [{"port": "http"}]}]
+    site.put(policy("out", app("db") | {"policyTypes": ["Egress"], "egress": rules}, networks=BOTH))
+    db, web = on(LAN, "db", DB, "db"), on(LAN, "web", WEB, "web", http=8080)
+    await site.start(db, web, on(WAN, "web-wan", WEB, "web", http=80))
+
+    await expect(site, db, web, 8080, is_open=True)
+    await expect(site, db, web, 80, is_open=False)
