@@ -1,4 +1,7 @@
-"""What happens to other programs in a migration, and what to do. docs/migrating-from-multus.md has the same facts."""
+"""What happens to other programs in a migration, and what to do.
+
+docs/migrating-from-multus.md and docs/policy-differences.md have the same facts.
+"""
 
 from __future__ import annotations
 
@@ -25,6 +28,52 @@ NETWORK_POLICY: Final = (
         "Keep multi-networkpolicy for the pods that Multus serves. It may refuse a moved pod as their peer, so move "
         "pods that talk to each other together. `dragoman policy check` shows what the policies allow."
     ),
+)
+FORWARDED: Final = (
+    "Dragoman also filters the traffic that a selected pod forwards, which multi-networkpolicy does not. Before you "
+    "move a router or gateway, allow that traffic in its policies. docs/policy-differences.md lists every difference."
+)
+_ALLOW_ICMP: Final = "the chart value settings.pluginConfigs.policy.allowIcmp=true, which allows all ICMP and ICMPv6"
+ACCEPT_ICMP: Final = f"ICMP errors always pass in Dragoman. For ping and the rest, set {_ALLOW_ICMP}."
+ACCEPT_ICMPV6: Final = (
+    f"Neighbour discovery, MLD and ICMPv6 errors always pass in Dragoman. For ping and the rest, set {_ALLOW_ICMP}."
+)
+SOURCE_PREFIX: Final = (
+    "Dragoman has no fixed prefixes, and neighbour discovery needs none. For other traffic from these addresses, add "
+    "an ingress rule with an ipBlock. For what a pod sends from them, add an egress rule for its destination."
+)
+DESTINATION_PREFIX: Final = (
+    "Dragoman has no fixed prefixes, and neighbour discovery needs none. For other traffic to these addresses, add an "
+    "egress rule with an ipBlock. For what a pod receives at them, such as multicast, add an ingress rule for its "
+    "sender."
+)
+_EVERY_TYPE: Final = (
+    "Dragoman enforces policies on every type that it serves, so review those for other networks before you move "
+    "their pods."
+)
+NETWORK_PLUGINS: Final = f"The daemon ignores networks of other types. {_EVERY_TYPE}"
+DEFAULT_NETWORK_PLUGINS: Final = f"By default (--network-plugins), the daemon filters only macvlan. {_EVERY_TYPE}"
+CUSTOM_RULES: Final = (
+    "Dragoman loads no custom rules. Neighbour discovery, MLD, IGMP and ICMP errors pass without them. For other ICMP, "
+    f"set {_ALLOW_ICMP}. Write a rule that accepts addresses or ports as a policy's rule. For one that drops, narrow "
+    "the policies that allow that traffic."
+)
+WHERE_TO_ADD_RULES: Final = (
+    "Add such rules to the policies that already isolate the pods in that direction. A new policy, or a first egress "
+    "rule in one without policyTypes, also closes every open pod that it selects."
+)
+FLAGS_UNREAD: Final = (
+    "More flags may come from {places}, which this command does not read. Look those up in docs/policy-differences.md."
+)
+_PRUNING: Final = (
+    "the API server drops a misspelt key unless the client asks for strict validation, as kubectl does by default. "
+    "That can open a rule: with `form` for `from`, it allows everybody."
+)
+CRD_PRUNES: Final = f"This CRD is not Dragoman's. With it, {_PRUNING}"
+CRD_UNREAD: Final = f"You may not list CRDs, so this one was not checked. Unless it is Dragoman's, {_PRUNING}"
+CRD_REMEDY: Final = (
+    "Run `dragoman config check` on the files of your policies, because a stored policy no longer shows the mistake. "
+    "Do not delete the CRD: that deletes every policy."
 )
 QUOTA: Final = (
     "A moved pod has a claim in place of its limit for {resource}, and this quota does not count the claim. "

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import enum
 from collections.abc import Iterator, Sequence
 from http import HTTPStatus
 from typing import Final
@@ -11,6 +12,8 @@ from dragoman_kit.commands.manifests import Manifest
 from dragoman_multus._convert import DEFINITION, POLICY
 from dragoman_multus._names import STATUS_ANNOTATION
 from dragoman_multus._workloads import mentions_multus
+
+CRD: Final = "CustomResourceDefinition"
 
 _CORE, _APPS, _BATCH = "/api/v1", "/apis/apps/v1", "/apis/batch/v1"
 _ADMISSION, _OPERATOR = "/apis/admissionregistration.k8s.io/v1", "/apis/sriovnetwork.openshift.io/v1"
@@ -36,6 +39,7 @@ _CUSTOM: Final = {
 _COLLECTIONS: Final = {
     **_WORKLOADS,
     **_CUSTOM,
+    CRD: ("/apis/apiextensions.k8s.io/v1", "customresourcedefinitions"),
     "ConfigMap": (_CORE, "configmaps"),
     "Event": (_CORE, "events"),
     "ResourceQuota": (_CORE, "resourcequotas"),
@@ -44,6 +48,13 @@ _COLLECTIONS: Final = {
     "ValidatingWebhookConfiguration": (_ADMISSION, "validatingwebhookconfigurations"),
     "ValidatingAdmissionPolicy": (_ADMISSION, "validatingadmissionpolicies"),
 }
+
+
+class Absent(enum.Enum):
+    """Why an object was not read. The value follows the object's name in a message."""
+
+    NOT_FOUND = "was not found"
+    DENIED = "is one that you may not list"
 
 
 class Reader:
@@ -72,6 +83,12 @@ class Reader:
     def config_maps(self, name: str) -> Sequence[JsonObject]:
         """Return the ConfigMaps of this name in all namespaces."""
         return self.list("ConfigMap", None, **{"metadata.name": name})
+
+    def optional(self, kind: str, namespace: str | None, name: str) -> JsonObject | Absent:
+        """Return an object that only adds advice, so that a missing right leaves the report complete."""
+        own = Reader(self._cluster)
+        found = own.list(kind, namespace, **{"metadata.name": name})
+        return found[0] if found else Absent.DENIED if own.denied else Absent.NOT_FOUND
 
     def _is_served(self, group: str, plural: str) -> bool:
         """RBAC also denies kinds that do not exist, while every user may read the discovery documents."""

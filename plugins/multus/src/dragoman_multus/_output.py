@@ -9,11 +9,11 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
-from dragoman_hookspecs import Cluster, JsonObject
+from dragoman_hookspecs import Cluster, Fault, JsonObject
 from dragoman_kit.commands import manifests
 from dragoman_kit.commands.terminal import printable, table
 from dragoman_kit.documents import to_yaml
-from dragoman_multus import _cluster, _programs
+from dragoman_multus import _cluster, _policy_notes, _programs
 from dragoman_multus._convert import KINDS, Options, Result, convert
 from dragoman_multus._row import Row
 
@@ -36,20 +36,25 @@ def of_files(files: Sequence[Path], options: Options, form: str | None) -> Outpu
         results = convert(given, options)
         objects = list({json.dumps(body): body for result in results for body in result.objects}.values())
         text = _manifests(objects, form)
+        policy_notes = list(_policy_notes.of_files(given, options.namespace))
     relevant = [result for result in results if result.concerns_multus]
-    if not relevant:
+    if not relevant and not policy_notes:
         seen = {kind for each in given if isinstance(kind := each.body.get("kind"), str)}
         raise manifests.none_of(files, (*KINDS, "device plugin ConfigMap", "annotated workload"), seen)
-    messages = [printable(line) for result in relevant for line in _messages(result)]
+    messages = [line for result in relevant for line in _messages(result)]
+    messages += (_message("Note", manifest, note) for manifest, note in policy_notes)
     if failed := sum(bool(result.errors) for result in relevant):
         messages.append(f"{failed} of {len(relevant)} objects could not be converted, and are printed unchanged.")
     return Output(text=text, messages=messages, complete=not failed)
 
 
 def _messages(result: Result) -> Iterator[str]:
-    title = manifests.title(result.manifest.body)
     for label, faults in (("Error", result.errors), ("Note", result.notes)):
-        yield from (f"{label}: {result.manifest.place(fault)}: {title}: {fault}" for fault in faults)
+        yield from (_message(label, result.manifest, fault) for fault in faults)
+
+
+def _message(label: str, manifest: manifests.Manifest, fault: Fault) -> str:
+    return printable(f"{label}: {manifest.place(fault)}: {manifests.title(manifest.body)}: {fault}")
 
 
 def of_cluster(cluster: Cluster, options: Options, form: str | None, namespace: str | None) -> Output:

@@ -11,7 +11,7 @@ from itertools import chain
 from typing import Final
 
 from dragoman_hookspecs import InvalidConfig, JsonObject
-from dragoman_multus import _advice, _longhorn, _quota_check
+from dragoman_multus import _advice, _longhorn, _policy_notes, _quota_check
 from dragoman_multus._admission import REQUEST_ANNOTATION
 from dragoman_multus._cluster import Reader
 from dragoman_multus._convert import DEFINITION, POLICY, QUOTA
@@ -31,7 +31,7 @@ _NO_OVERLAP_CHECK: Final = re.compile(r'"enable_overlapping_ranges"\s*:\s*false'
 def find(reader: Reader, namespace: str | None) -> Iterator[Row]:
     """Yield what affects one namespace, or any."""
     yield from _longhorn_rows(reader, namespace)
-    yield from _network_policies(reader, namespace)
+    yield from _policy_notes.of_cluster(reader, namespace)
     yield from quotas(reader, namespace)
     generated = [each for each in reader.list(DEFINITION) if _OPERATOR_ANNOTATION in _annotations(each)]
     operator = (*reader.list("SriovOperatorConfig"), *reader.list(POLICY), *generated)
@@ -76,14 +76,6 @@ def _longhorn_rows(reader: Reader, namespace: str | None) -> Iterator[Row]:
         yield from (row for row in rows if namespace in (None, row.namespace))
     elif found := next(chain(_running(reader, "longhorn-manager"), settings), None):
         yield Row.of(found, "Longhorn", notes=_advice.LONGHORN_WITHOUT_NETWORK)
-
-
-def _network_policies(reader: Reader, namespace: str | None) -> Iterator[Row]:
-    program = "multi-networkpolicy"
-    if policies := reader.list("MultiNetworkPolicy", namespace):
-        yield from (Row.of(each, program, notes=_advice.NETWORK_POLICY) for each in policies)
-    elif found := next(_running(reader, program), None):
-        yield Row.of(found, program, notes=_advice.NETWORK_POLICY)
 
 
 def quotas(reader: Reader, namespace: str | None) -> Iterator[Row]:

@@ -38,7 +38,7 @@ class Cluster:
         if isinstance(found, int):
             raise ApiRefused("refused", status=found)
         for selector in parse_qs(url.query).get("fieldSelector", ()):
-            section, key, value = selector.replace("=", ".").split(".")
+            section, key, value = selector.replace("=", ".").split(".", 2)
             found = [each for each in found if each[section][key] == value]
         return [each for each in found if scope in ([], [each["metadata"].get("namespace")])]
 
