@@ -2,6 +2,7 @@
 
 import asyncio
 import json
+import re
 
 import pytest
 import pytest_asyncio
@@ -17,6 +18,7 @@ pytestmark = pytest.mark.nftables
 
 OUTSIDE, DB, WEB, OTHER = 1, 10, 20, 30
 BOTH = "lan,infra/wan"
+BROKEN = "echo 'Error: No buffer space available' >&2; exit 1;"
 FROM_WEB = app("db") | {"ingress": [{"from": [app("web")]}]}
 
 
@@ -96,3 +98,29 @@ async def test_egress_and_a_port_name_follow_the_pod_that_has_the_address_on_the
 
     await expect(site, db, web, 8080, is_open=True)
     await expect(site, db, web, 80, is_open=False)
+
+
+async def test_the_commands_say_that_a_link_is_open_while_its_rules_cannot_be_loaded(site):
+    db, web, trial = on(LAN, "db", DB, "db"), on(LAN, "web", WEB, "web"), site.trial
+    await site.start(db, web)
+    site.wrap_nft(BROKEN)
+    site.put(deny := policy("deny", app("db")))
+    site.put(policy("of-others", app("nobody")))
+
+    await trial.until(lambda: check(site, "web", "db", 80)[0] == 4, "the command warns for a dump")
+    assert await outcomes(site, web, db, 80) == {packets.OPEN}
+    commands = ("policy check web db 80", "explain pod/db", "status --cluster")
+    checked, explained, status = await asyncio.gather(*(trial.run(*each.split()) for each in commands))
+    assert (checked.code, "denied, but see the warning" in checked.out) == (4, True), checked
+    for each in (checked, explained, status):
+        assert re.search("is open.*No buffer space", " ".join(each.out.split())), each
+    assert "incoming connections, once the rules are loaded: all are dropped" in explained.out
+
+    site.wrap_nft()
+    await expect(site, web, db, 80, is_open=False)
+
+    site.wrap_nft(BROKEN)
+    site.remove(deny)
+    await trial.until(lambda: check(site, "web", "db", 80)[0] == 4, "the command warns")
+    assert "allowed, but see the warning" in check(site, "web", "db", 80)[1]
+    assert await outcomes(site, web, db, 80) == {packets.CLOSED}

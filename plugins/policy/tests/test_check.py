@@ -171,6 +171,25 @@ def test_a_denial_that_real_traffic_may_not_follow_has_a_warning_and_its_own_exi
     assert words in result.stdout.partition("Warning: ")[2]
 
 
+@pytest.mark.parametrize(
+    ("data", "code", "words"),
+    [
+        ({"unrepairedLinkPlugins": ["policy"]}, 4, "its link net1 is open, or keeps earlier rules"),
+        ({"unrepairedLinkPlugins": ["node-access"]}, 3, "denied"),
+        ({}, 4, "its link net1 may be open"),
+    ],
+    ids=["the rules", "another plugin's work", "an agent of 0.1.2"],
+)
+def test_a_failed_repair_is_a_warning_unless_it_is_known_not_to_concern_the_rules(data, code, words):
+    drifted = claim(DB, "192.0.2.1/24", **data)
+    condition = {"type": "Ready", "status": "False", "reason": "Drifted", "message": "it has failed"}
+    drifted["status"]["devices"][0]["conditions"] = [condition]
+
+    result = run("batch db 80", drifted)
+
+    assert (result.exit_code, words in result.stdout) == (code, True), result.stdout
+
+
 def test_one_side_that_drops_the_flow_is_enough():
     out = policy("out", podSelector={}, policyTypes=["Egress"])
 

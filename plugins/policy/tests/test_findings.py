@@ -1,5 +1,7 @@
 """What is reported about a policy and its pods."""
 
+import re
+
 import pytest
 
 from dragoman_policy import _findings
@@ -8,6 +10,8 @@ from dragoman_policy._pods import read_pod
 from dragoman_policy._policy import read_policy
 from dragoman_policy._topology import Topology
 from plugins.policy.tests.cluster import DRIVER, claim, pod, policy
+from plugins.policy.tests.test_check import run
+from plugins.policy.tests.test_explainer import explained
 
 SERVED = {"shop/lan", "class:multus.shop.lan", "default/storage", "class:fast"}
 
@@ -34,6 +38,37 @@ SERVED = {"shop/lan", "class:multus.shop.lan", "default/storage", "class:fast"}
 def test_a_network_that_is_not_filtered_is_named(network, reason, words):
     (found,) = _findings.of_policy(read_policy(policy(network=network)), SERVED, {"shop/overlay"})
     assert (found.reason, words in found.message) == (reason, True), found.message
+
+
+BAD = {"ports": [{"port": "80-90"}]}
+
+
+@pytest.mark.parametrize(
+    ("body", "is_open", "effect"),
+    [
+        (policy(network="lan@net1"), True, "names no network, so it leaves its pods open"),
+        (policy(network="wan,lan@net1"), True, "does not cover that network, so it leaves its pods open there"),
+        (policy(network="", ingress=[BAD]), True, "no network|no effect"),
+        (
+            policy(policyTypes=["Egress"], ingress=[BAD]),
+            True,
+            "policyTypes lacks Ingress, so the policy leaves ingress open",
+        ),
+        (policy(ingress=[BAD, {}]), True, r"ingress\[1\] allows everything, so ingress stays open"),
+        (policy(policyTypes=["Egress"], egres=[]), True, "it isolates egress, and leaves ingress open"),
+        (policy(ingress=[BAD]), False, r"\(that rule is ignored\)"),
+        (policy(ingres=[{}]), False, "all rules are ignored"),
+    ],
+)
+def test_the_event_and_both_commands_say_what_a_mistake_does(body, is_open, effect):
+    event = next(_findings.of_policy(read_policy(body), SERVED, ()))
+    checked = run("web db 80", policies=[body])
+    causes, _ = explained(body)
+
+    assert checked.exit_code == (0 if is_open else 3)
+    for text in (f"{event.message}; {_findings.ADVICE[event.reason]}", checked.stdout, " ".join(causes)):
+        assert re.search(effect, text), text
+        assert "allows nothing" not in text
 
 
 def with_spec(**spec):

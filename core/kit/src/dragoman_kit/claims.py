@@ -21,6 +21,7 @@ class ReportedDevice:
     ``report_as`` is the name that its class reports, such as a Multus definition's ``namespace/name``, or empty.
     ``pod_uid`` is the pod that it is attached to. It is empty before that, and for a device with nothing to attach.
     ``ips`` have a prefix length. The parameters are in the order in which they merge. ``data`` is the status entry's.
+    ``drift`` says why the agent cannot repair the device or a link plugin's work on it, or is empty.
     """
 
     name: str
@@ -33,6 +34,7 @@ class ReportedDevice:
     class_parameters: Sequence[JsonObject]
     claim_parameters: Sequence[JsonObject]
     data: JsonObject
+    drift: str = ""
 
     @property
     def parameters(self) -> JsonObject:
@@ -99,6 +101,7 @@ def _device(claim: JsonObject, entry: JsonObject) -> ReportedDevice | None:
     if result.get("adminAccess"):
         return None
     of_class, of_claim = select_parameters(allocation.get("config") or (), result["driver"], result["request"])
+    conditions = entry.get("conditions") or ()
     return ReportedDevice(
         name=str(result["device"]),
         request=str(result["request"]),
@@ -110,6 +113,9 @@ def _device(claim: JsonObject, entry: JsonObject) -> ReportedDevice | None:
         class_parameters=of_class,
         claim_parameters=of_claim,
         data=entry["data"],
+        drift=next(
+            (str(each.get("message") or "Drifted") for each in conditions if each.get("reason") == "Drifted"), ""
+        ),
     )
 
 

@@ -28,6 +28,7 @@ class Device:
 
     ``pod_uid`` is empty if every pod of the claim can open it. ``filtered``: the node's link plugin acts on it.
     ``bypass`` says how its traffic passes by the rules, if it does. ``bond`` is the link that it is a member of.
+    ``not_loaded`` says what state the link is in if its rules are not in force, and why.
     """
 
     pod_uid: str
@@ -37,6 +38,7 @@ class Device:
     filtered: bool
     bypass: str
     bond: str = ""
+    not_loaded: str = ""
     wire: Wire | None = None
     subnets: frozenset[IPv4Network | IPv6Network] = frozenset()
 
@@ -56,6 +58,7 @@ def _device(reported: ReportedDevice, of_claim: Sequence[ReportedDevice]) -> Dev
     parameters = merge_parameters([*reported.class_parameters, *reported.claim_parameters])
     names = {reported.request, reported.request.partition("/")[0]}
     bonds = (each for each in of_claim if names & set((each.data["target"] or {}).get("redundantPorts", ())))
+    filtered = any(each["type"] == PLUGIN_TYPE for each in attachment.get("linkPlugins") or ())
     return Device(
         bond=next((each.interface for each in bonds), ""),
         pod_uid=reported.pod_uid,
@@ -64,7 +67,8 @@ def _device(reported: ReportedDevice, of_claim: Sequence[ReportedDevice]) -> Dev
         addresses=tuple(map(canonical, reported.ips)),
         wire=_wire(reported.data, parameters),
         subnets=frozenset(each for ip in reported.ips if (each := ip_interface(ip).network).num_addresses > 1),
-        filtered=any(each["type"] == PLUGIN_TYPE for each in attachment.get("linkPlugins") or ()),
+        filtered=filtered,
+        not_loaded=_not_loaded(reported, filtered=filtered),
         bypass=_bypass.of_device(
             reported.name,
             has_link="link" in target,
@@ -72,6 +76,15 @@ def _device(reported: ReportedDevice, of_claim: Sequence[ReportedDevice]) -> Dev
             parent_rdma=values.BOOLEAN.normalise(parameters.get("parentRdma")) is True,
         ),
     )
+
+
+def _not_loaded(reported: ReportedDevice, *, filtered: bool) -> str:
+    cause, plugins = " ".join(reported.drift.split()), reported.data.get("unrepairedLinkPlugins")
+    if PLUGIN_TYPE in (plugins or ()):
+        return f"is open, or keeps earlier rules, because its rules could not be loaded: {cause}"
+    if cause and filtered and plugins is None:
+        return f"may be open: a repair has failed, and its agent is too old to say if that concerns the rules: {cause}"
+    return ""
 
 
 def _wire(data: JsonObject, parameters: JsonObject) -> Wire | None:

@@ -4,12 +4,13 @@ from __future__ import annotations
 
 import difflib
 from collections.abc import Callable, Collection, Iterable, Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Final
 
+from dragoman_hookspecs import Fault
 from dragoman_policy._names import FOR_CLASSES, FOR_DEFINITIONS, describe, is_class
 from dragoman_policy._pods import PodInfo
-from dragoman_policy._policy import Policy
+from dragoman_policy._policy import Direction, Policy
 from dragoman_policy._topology import Endpoint
 
 INVALID: Final = "PolicyInvalid"
@@ -17,14 +18,16 @@ UNKNOWN_NETWORK: Final = "PolicyNetworkUnknown"
 NOT_SERVED: Final = "PolicyNetworkNotServed"
 BYPASSED: Final = "PolicyNotEnforceable"
 OFF: Final = "PolicyNotEnforced"
+NOT_LOADED: Final = "PolicyNotLoaded"
 OLD_CRD: Final = "PolicyCrdOutdated"
 
 ADVICE: Final = {
-    INVALID: "correct the policy; a part with a mistake allows nothing",
+    INVALID: "correct the policy",
     UNKNOWN_NETWORK: "correct the policy's annotation, or create the network",
     NOT_SERVED: "see the definition's status, or let Multus's own enforcer filter that network",
     BYPASSED: "filter that traffic in the switch, or set pluginConfigs.policy.unenforceable to refuse such pods",
     OFF: "turn enforcement on with the chart value plugins.policy.enforce, and check 'dragoman plugins' on the node",
+    NOT_LOADED: "fix that error on the pod's node, where the agent keeps trying, or delete the pod",
     OLD_CRD: "apply the CRD peersets.dragoman.dev of this release",
 }
 
@@ -47,7 +50,7 @@ OUTDATED_CRD: Final = Finding(
 def of_policy(policy: Policy, served: Collection[str], definitions: Collection[str]) -> Iterator[Finding]:
     """Yield the policy's own mistakes. ``served`` are the networks of the classes, ``definitions`` all that exist."""
     if policy.faults:
-        yield Finding(INVALID, "; ".join(map(str, policy.faults[:5])))
+        yield Finding(INVALID, "; ".join(mistake(policy, each) for each in policy.faults[:5]))
     elif not policy.networks:
         yield Finding(UNKNOWN_NETWORK, f"it has no effect without the annotation {FOR_DEFINITIONS} or {FOR_CLASSES}")
     for network in sorted(each for each in policy.networks if each not in served):
@@ -57,11 +60,41 @@ def of_policy(policy: Policy, served: Collection[str], definitions: Collection[s
             yield Finding(UNKNOWN_NETWORK, f"{describe(network)} does not exist{_guess(network, served)}")
 
 
+def mistake(policy: Policy, fault: Fault) -> str:
+    """Return a mistake and its effect. Other policies may allow anything, so it never says that a pod is closed."""
+    return f"{fault} ({_effect(policy, fault)})"
+
+
+def in_annotation(fault: Fault) -> bool:
+    """Return whether a mistake is in the list of networks."""
+    return fault.path.startswith("metadata")
+
+
+def direction_of(fault: Fault) -> Direction | None:
+    """Return the direction of the rule that has the mistake, or None if it is in no rule."""
+    return next((each for each in Direction if fault.path.startswith(f"spec.{each}[")), None)
+
+
+def _effect(policy: Policy, fault: Fault) -> str:
+    if not policy.networks:
+        return "the policy names no network, so it leaves its pods open"
+    if in_annotation(fault):
+        return "the policy does not cover that network, so it leaves its pods open there"
+    if (direction := direction_of(fault)) is None:
+        left = "".join(f", and leaves {each} open" for each in Direction if each not in policy.rules)
+        return f"all rules are ignored; where the policy is enforced, it isolates {' and '.join(policy.rules)}{left}"
+    if direction not in policy.rules:
+        return f"policyTypes lacks {direction.title()}, so the policy leaves {direction} open, whatever its rules are"
+    if rule := next((each for each in policy.rules[direction] if not (each.peers or each.ports)), None):
+        return f"that rule is ignored, but {direction}[{rule.index}] allows everything, so {direction} stays open"
+    return "that rule is ignored"
+
+
 def unknown_networks(policy: Policy, own: Collection[str], may_exist: Callable[[str], bool]) -> Iterator[Finding]:
     """Yield the mistakes in its annotations for which a policy covers none of a pod's ``own`` networks."""
     if policy.networks.isdisjoint(own):
-        findings = of_policy(policy, {*own, *filter(may_exist, policy.networks)}, ())
-        yield from (each for each in findings if each.reason == UNKNOWN_NETWORK or not policy.networks)
+        policy = replace(policy, faults=tuple(filter(in_annotation, policy.faults)))
+        yield from of_policy(policy, {*own, *filter(may_exist, policy.networks)}, ())
 
 
 def _guess(network: str, served: Collection[str]) -> str:
@@ -89,6 +122,15 @@ def of_pods(selected: Iterable[Endpoint]) -> Iterator[Finding]:
             yield Finding(BYPASSED, message, each.pod)
         if bypass := each.device.bypass or each.pod.bypass:
             yield Finding(BYPASSED, bypass, each.pod)
-        if not (each.device.filtered or each.device.bypass):
+        if finding := not_loaded(each):
+            yield finding
+        elif not (each.device.filtered or each.device.bypass):
             message = f"its link {each.interface} is open, because the link plugin policy is off on {each.pod.node}"
             yield Finding(OFF, message, each.pod)
+
+
+def not_loaded(link: Endpoint) -> Finding | None:
+    """Return why a link's rules are not those of its policies. That also matters once no policy selects it."""
+    if link.device and link.device.not_loaded:
+        return Finding(NOT_LOADED, f"its link {link.interface} {link.device.not_loaded}", link.pod)
+    return None

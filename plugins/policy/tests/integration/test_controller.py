@@ -154,16 +154,18 @@ async def test_what_is_not_enforced_shows_on_the_pod_the_policy_and_in_the_probl
 
     start(server, pod("admin", "db", securityContext={"capabilities": {"add": ["NET_ADMIN"]}}), "192.0.2.1/24")
     start(server, pod("open", "db"), "192.0.2.2/24", filtered=False)
+    start(server, pod("stale", "db"), "192.0.2.4/24", unrepairedLinkPlugins=["policy"])
     start(server, pod("unselected", "web"), "192.0.2.3/24", filtered=False)
     server.create(policy(network="lan,wan"))
-    reasons = {"PolicyNotEnforceable", "PolicyNotEnforced", "PolicyNetworkUnknown"}
-    expected = {("admin", "PolicyNotEnforceable"), ("open", "PolicyNotEnforced"), *(("db", each) for each in reasons)}
+    reasons = {"PolicyNotEnforceable", "PolicyNotEnforced", "PolicyNetworkUnknown", "PolicyNotLoaded"}
+    expected = {("admin", "PolicyNotEnforceable"), ("open", "PolicyNotEnforced"), ("stale", "PolicyNotLoaded")}
+    expected |= {("db", each) for each in reasons}
     async with running(server, tmp_path) as problems:
         await server.until(lambda: events() == expected, 60)
         assert {each.reason for each in problems} == reasons
 
         server.create(device_class("wan", "shop/wan"))
-        for name in ("admin", "open"):
+        for name in ("admin", "open", "stale"):
             server.delete("pods", name, "shop")
         async with asyncio.timeout(60):
             while problems:  # noqa: ASYNC110 - another thread changes it

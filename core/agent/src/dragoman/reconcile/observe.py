@@ -67,9 +67,9 @@ class Observer:
         return self._devices[key].link_drift
 
     @property
-    def drifted(self) -> list[AllocationKey]:
-        """The devices that need a repair."""
-        return [key for key, device in self._devices.items() if device.drift or device.link_drift]
+    def drifted(self) -> Mapping[AllocationKey, tuple[str, ...]]:
+        """The devices that need a repair, each with the link plugins that have work to do on it."""
+        return {key: tuple(each.link_drift) for key, each in self._devices.items() if each.drift or each.link_drift}
 
     def mark_stopped(self, sandbox_id: str) -> None:
         """Note that the runtime has stopped a sandbox."""

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 
 from loguru import logger
@@ -40,9 +40,9 @@ class Reporter:
         self._uid = uid
         self._health_changed = health_changed
         self._lost: dict[AllocationKey, str] = {}
-        self._drifted: frozenset[AllocationKey] = frozenset()
+        self._drifted: Mapping[AllocationKey, tuple[str, ...]] = {}
         self._logged: set[str] = set()
-        self._status: tuple[object, object, object] = (None, None, None)
+        self._status: tuple[object, ...] = ()
         self.problems: dict[AllocationKey, str] = {}
         """Why a device is not where it should be."""
         self.waiting: dict[str, str] = {}
@@ -74,7 +74,7 @@ class Reporter:
         self.warnings[row.key] = problems
 
     def report(
-        self, sandbox: Sandbox | None, failed: Mapping[Step, Failure], drifted: Collection[AllocationKey]
+        self, sandbox: Sandbox | None, failed: Mapping[Step, Failure], drifted: Mapping[AllocationKey, tuple[str, ...]]
     ) -> None:
         """Report the end of a pass. ``sandbox`` is the one that should have the devices."""
         ledger = self._context.ledger
@@ -82,7 +82,7 @@ class Reporter:
         self._log(rows, failed)
         failed = {step: each for step, each in failed.items() if step.action not in (Action.REFUSE, Action.PREPARE)}
         absent = {row.key for row in rows if sandbox is not None and not is_available(row, ledger.attached(row.key))}
-        self._drifted = frozenset(drifted)
+        self._drifted = drifted
         self._lost = {key: reason for key, reason in self._lost.items() if key in absent}
         self.problems = {}
         for row in rows:
@@ -137,7 +137,7 @@ class Reporter:
             self.unhealthy = unhealthy
             self._health_changed()
         attached = [each for row in rows if (each := self._context.ledger.attached(row.key))]
-        before, self._status = self._status, (rows, attached, dict(self.problems))
+        before, self._status = self._status, (rows, attached, dict(self.problems), self._drifted)
         if before != self._status and are_prepared(rows):
             urgent = attached or self.problems or not all(row.target for row in rows)
             after = WRITE_DELAY if urgent else UNATTACHED_DELAY
@@ -146,7 +146,12 @@ class Reporter:
     async def _build_status(self) -> ClaimStatus | None:
         rows = self._context.ledger.of_claim(self._uid)
         findings = {
-            key: Findings(problem=problem, lost=key in self._lost, drifted=key in self._drifted)
+            key: Findings(
+                problem=problem,
+                lost=key in self._lost,
+                drifted=key in self._drifted,
+                link_plugins=self._drifted.get(key, ()),
+            )
             for key, problem in self.problems.items()
         }
         return await describe.status(self._context, rows, findings) if are_prepared(rows) else None

@@ -25,8 +25,11 @@ _OTHERS_SHOWN: Final = 3
 
 def explain_policies(request: ExplainSubject) -> Iterator[Cause | Fact]:
     """Yield the rules of each link, and why a policy may not do what its author expects."""
-    # A policy is never why a running pod has lost a device.
-    if endpoints := _endpoints(request):
+    endpoints = _endpoints(request)
+    for finding in filter(None, map(_findings.not_loaded, endpoints)):
+        yield Cause(text=finding.message, advice=_findings.ADVICE[finding.reason])
+    # Otherwise a policy is never why a running pod has lost a device.
+    if endpoints:
         yield from (each for each in _explain(request, endpoints) if isinstance(each, Fact) or not request.stuck)
 
 
@@ -39,7 +42,7 @@ def _explain(request: ExplainSubject, endpoints: Sequence[Endpoint]) -> Iterator
         return
     policies = sorted(map(read_policy, bodies), key=lambda each: each.name)
     selected = [each for each in endpoints if selecting(policies, each.pod, each.networks)]
-    for finding in _findings.of_pods(selected):
+    for finding in (each for each in _findings.of_pods(selected) if each.reason != _findings.NOT_LOADED):
         yield Cause(text=f"its policies are not enforced: {finding.message}", advice=_findings.ADVICE[finding.reason])
     for policy in policies:
         if policy.selector.matches(endpoints[0].pod.labels):
@@ -61,7 +64,7 @@ def _endpoints(request: ExplainSubject) -> Sequence[Endpoint]:
 def _mistakes(request: ExplainSubject, policy: Policy, endpoints: Sequence[Endpoint]) -> Iterator[Cause]:
     own = {network for each in endpoints for network in each.networks}
     if policy.faults and not own.isdisjoint(policy.networks):
-        text = f"policy {policy.name} has a mistake: {policy.faults[0]}"
+        text = f"policy {policy.name} has a mistake: {_findings.mistake(policy, policy.faults[0])}"
         yield Cause(text=text, advice=_findings.ADVICE[_findings.INVALID])
     for finding in _findings.unknown_networks(policy, own, partial(_may_exist, request)):
         text = f"policy {policy.name} selects the pod and none of its links: {finding.message}"
@@ -89,9 +92,10 @@ def _open(policies: Sequence[Policy], link: Endpoint) -> Fact:
 
 def _rules(policies: Sequence[Policy], link: Endpoint) -> Iterator[Cause | Fact]:
     chosen = selecting(policies, link.pod, link.networks)
-    is_filtered = link.device is not None and link.device.filtered
+    is_filtered = link.device is not None and link.device.filtered and not link.device.not_loaded
     state = "" if is_filtered else " (not enforced)" if link.device else " (only multi-networkpolicy can enforce them)"
     yield Fact(interface=link.interface, text=f"policies: {', '.join(each.name for each in chosen)}{state}")
+    when = ", once the rules are loaded" if _findings.not_loaded(link) else ""
     for direction, word in _WORDS.items():
         isolating = [each for each in chosen if direction in each.rules]
         rules = [(policy, rule) for policy in isolating for rule in policy.rules[direction]]
@@ -109,4 +113,4 @@ def _rules(policies: Sequence[Policy], link: Endpoint) -> Iterator[Cause | Fact]
                     text=f"{subject} all {word} connections on {link.interface}",
                     advice=f"if that is not intended, add an {direction} rule",
                 )
-        yield Fact(interface=link.interface, text=f"{word} connections: {text}")
+        yield Fact(interface=link.interface, text=f"{word} connections{when}: {text}")

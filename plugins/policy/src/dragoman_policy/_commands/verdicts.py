@@ -116,11 +116,12 @@ class Verdict:
 
 def decide(objects: Objects, flow: Flow) -> Verdict:
     """Return what the policies say of a flow."""
+    egress, ingress = _side(objects, flow, Direction.EGRESS), _side(objects, flow, Direction.INGRESS)
     return Verdict(
         flow=flow,
-        egress=_side(objects, flow, Direction.EGRESS),
-        ingress=_side(objects, flow, Direction.INGRESS),
-        notes=list(_notes(objects, flow)),
+        egress=egress,
+        ingress=ingress,
+        notes=list(dict.fromkeys(_notes(objects, flow, is_allowed=egress.allows and ingress.allows))),
         missing_routes=[*_missing_route(objects, *flow[:2], "to"), *_missing_route(objects, *flow[1::-1], "back to")],
     )
 
@@ -147,11 +148,11 @@ def _side(objects: Objects, flow: Flow, direction: Direction) -> Side:
     policies = [
         each for each in selecting(objects.policies, endpoint.pod, endpoint.networks) if direction in each.rules
     ]
+    doubts = [*_redacted(endpoint), *_not_loaded(endpoint)]
     if not policies:
-        return Side(doubts=list(_redacted(endpoint)))
+        return Side(doubts=doubts)
     grants = grants_of(policies, endpoint.pod)[direction]
     matched = flow.admitted_by(grants, direction, objects.topology.answer)
-    doubts = list(_redacted(endpoint))
     if not matched:
         redacted = (each.name for each in policies if any(REDACTED in fault.message for fault in each.faults))
         doubts += (f"a label in the policy {name} is redacted in the support bundle" for name in redacted)
@@ -163,7 +164,7 @@ def _side(objects: Objects, flow: Flow, direction: Direction) -> Side:
         isolated_by=[each.name for each in policies],
         allowed_by=list(dict.fromkeys(Match(each.policy, each.rule) for each in matched)),
         misses=[] if matched else [miss for each in policies for miss in _misses(objects, each, direction, flow, far)],
-        doubts=doubts,
+        doubts=list(dict.fromkeys(doubts)),
     )
 
 
@@ -176,11 +177,17 @@ def _misses(objects: Objects, policy: Policy, direction: Direction, flow: Flow, 
             yield Miss(policy.name, rule.index, f"selects the peer, but another pod also reports {far.address}")
         else:
             yield Miss(policy.name, rule.index, reasons.peers(policy, rule, far.endpoint))
-    other = next(each for each in Direction if each is not direction)
-    faults = [each for each in policy.faults if not each.path.startswith((f"spec.{other}[", "metadata"))]
-    yield from (Miss(policy.name, None, f"has a mistake, and that part allows nothing: {each}") for each in faults)
+    of_spec = (each for each in policy.faults if not _findings.in_annotation(each))
+    faults = [each for each in of_spec if _findings.direction_of(each) in (None, direction)]
+    yield from (Miss(policy.name, None, f"has a mistake: {_findings.mistake(policy, each)}") for each in faults)
     if not (faults or policy.rules[direction]):
         yield Miss(policy.name, None, f"has no {direction} rule")
+
+
+def _not_loaded(endpoint: Endpoint) -> Iterator[str]:
+    """Earlier rules may still drop what the policies allow now."""
+    if finding := _findings.not_loaded(endpoint):
+        yield f"pod {endpoint.pod.key}: {finding.message}"
 
 
 def _unenforced(endpoint: Endpoint) -> Iterator[str]:
@@ -225,19 +232,22 @@ def _unpublished(
         yield f"the PeerSets {state}; if that lasts, check that the controller runs, with 'dragoman status --cluster'"
 
 
-def _notes(objects: Objects, flow: Flow) -> Iterator[str]:
+def _notes(objects: Objects, flow: Flow, *, is_allowed: bool) -> Iterator[str]:
     for end in flow[:2]:
         if end.endpoint:
-            yield from _unknown_networks(objects, end.endpoint.pod)
+            yield from _mistakes(objects, end.endpoint.pod, is_allowed=is_allowed)
         elif not objects.scope:
             yield f"no pod has {end.address} on an extra network, so it counts as an outside host"
     if not flow.source.shared_networks(flow.destination):
         yield "the pods have no network in common, so this holds only if their links share a wire or a router"
 
 
-def _unknown_networks(objects: Objects, pod: PodInfo) -> Iterator[str]:
+def _mistakes(objects: Objects, pod: PodInfo, *, is_allowed: bool) -> Iterator[str]:
     own = {network for each in objects.topology.of_pod(pod.key) for network in each.networks}
     for policy in sorted(objects.policies, key=lambda each: each.name):
         if policy.namespace == pod.namespace and policy.selector.matches(pod.labels):
             for finding in _findings.unknown_networks(policy, own, objects.may_exist):
                 yield f"policy {policy.name} selects pod {pod.key} and none of its links: {finding.message}"
+            # A mistake that denies the flow is among the misses, but one that leaves it open would go unnoticed.
+            if is_allowed and policy.faults and not own.isdisjoint(policy.networks):
+                yield f"policy {policy.name} has a mistake: {_findings.mistake(policy, policy.faults[0])}"

@@ -13,11 +13,15 @@ from dragoman_hookspecs import InPlace, JsonObject, Metadata, MetadataClaim, Met
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Findings:
-    """What is wrong with a device. ``lost``: it was in its pod before. ``drifted``: its host-side settings differ."""
+    """What is wrong with a device. ``lost``: it was in its pod before. ``drifted``: its repair has failed.
+
+    ``link_plugins`` are those whose work is not in force on its link.
+    """
 
     problem: str = ""
     lost: bool = False
     drifted: bool = False
+    link_plugins: tuple[str, ...] = ()
 
 
 def metadata_claim(row: AllocationRow) -> MetadataClaim:
@@ -59,13 +63,15 @@ def device_status(
     conditions = [_ready(row, findings)]
     if not row.admin_access:
         conditions.append(_network_ready(row, attachment, findings))
+    # Also an empty list, because an agent of 0.1.2 reports drift without this key.
+    unrepaired = {"unrepairedLinkPlugins": list(findings.link_plugins)} if findings.drifted else {}
     return DeviceStatus(
         driver=row.key.driver,
         pool=row.key.pool,
         device=row.key.device,
         share_id=row.key.share_id or None,
         conditions=tuple(conditions),
-        data=envelope.encode(row, attachment, boot_id),
+        data=envelope.encode(row, attachment, boot_id) | unrepaired,
         network_data=_network_data(row, attachment, metadata) if is_available(row, attachment) else None,
     )
 
