@@ -3,7 +3,11 @@
 import json
 import re
 
-from tests.cluster import files, neighbours, parts
+import pytest
+
+from tests.cluster import files, flows, helm, neighbours, parts
+from tests.cluster.cluster import run_helm
+from tests.cluster.tools import Failed
 
 
 def test_a_webhook_is_named_and_only_denied_kinds_that_exist_make_the_report_incomplete(case):
@@ -20,3 +24,34 @@ def test_a_webhook_is_named_and_only_denied_kinds_that_exist_make_the_report_inc
     denied = set(re.findall(r"you may not list (\w+) objects, so the report is incomplete", convert(token)))
     assert denied >= {"Pod", "MutatingWebhookConfiguration"}
     assert denied.isdisjoint({"KubeVirt", "NodePool", "MultiNetworkPolicy"})
+
+
+@pytest.mark.extended
+def test_a_policy_crd_that_prunes_opens_a_misspelt_rule_and_is_named_by_convert_and_helm(case):
+    node, policy = case.node, flows.policy("typo", {flows.FOR_CLASS: "shared"}, {}, [{"podSelector": {}}])
+    text = json.dumps(policy).replace('"from"', '"form"')
+
+    def stored_keys(*options):
+        words = ("create", "--filename=-", "--dry-run=server", "--output=json", f"--namespace={case.namespace}")
+        return set(json.loads(node.kubectl(*words, *options, stdin=text))["spec"]["ingress"][0])
+
+    def notes(*options):
+        words = ("install", "notes", str(helm.CHART), "--dry-run=server", "--take-ownership")
+        return run_helm(node, *words, "--set=plugins.policy.enforce=true", *options).partition("\nNOTES:")[2]
+
+    def warnings():
+        report = case.agent.cli("multus", "convert", f"--kubeconfig={node.disk / 'admin.kubeconfig'}", check=False)
+        return ["CRD is not Dragoman's" in each for each in (notes(), report)]
+
+    flows.install_crd(node)
+    try:
+        assert (stored_keys(), warnings()) == ({"form", "ports"}, [False, False])
+        assert "if the MultiNetworkPolicy CRD is not" in notes("--set=crds.install=false")
+        crd = json.dumps(case.api.get("CustomResourceDefinition", flows.POLICY_CRD))
+        node.kubectl("replace", "--filename=-", stdin=crd.replace(', "x-kubernetes-preserve-unknown-fields": true', ""))
+        case.until(lambda: stored_keys("--validate=false") == {"ports"}, "the key is dropped")
+        with pytest.raises(Failed, match="unknown field"):
+            stored_keys()
+        assert warnings() == [True, True]
+    finally:
+        case.api.delete("CustomResourceDefinition", flows.POLICY_CRD)
