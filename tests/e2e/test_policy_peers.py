@@ -3,6 +3,8 @@
 import asyncio
 import json
 import re
+import socket
+import struct
 
 import pytest
 import pytest_asyncio
@@ -98,6 +100,50 @@ async def test_egress_and_a_port_name_follow_the_pod_that_has_the_address_on_the
 
     await expect(site, db, web, 8080, is_open=True)
     await expect(site, db, web, 80, is_open=False)
+
+
+def advertise(site, prefix):
+    """Send a router advertisement with one prefix for autoconfiguration (RFC 4861, 4.2 and 4.6.2) on the LAN."""
+    option = struct.pack("!BBBBIII", 3, 4, 64, 0xC0, 600, 600, 0) + socket.inet_pton(socket.AF_INET6, prefix)
+    with packets.inside(site.outside), socket.socket(socket.AF_INET6, socket.SOCK_RAW, socket.IPPROTO_ICMPV6) as router:
+        router.setsockopt(socket.IPPROTO_IPV6, socket.IPV6_MULTICAST_HOPS, 255)
+        all_nodes = ("ff02::1", 0, 0, socket.if_nametoindex("lan"))
+        router.sendto(struct.pack("!BBHBBHII", 134, 0, 0, 64, 0, 0, 0, 0) + option, all_nodes)
+
+
+def formed(site, pod):
+    """Return the addresses that a pod's kernel has formed, and may use."""
+    found = json.loads(packets.run(site.netns(pod), "ip", "-j", "-6", "address", "show", "dynamic", "-tentative"))
+    return [each["local"] for link in found for each in link["addr_info"] if each]
+
+
+async def test_a_peer_is_let_in_from_its_autoconfigured_addresses_which_are_not_published(site):
+    site.put(policy("db", FROM_WEB))
+    db, web, other = on(LAN, "db", DB, "db"), on(LAN, "web", WEB, "web"), on(LAN, "other", OTHER, "batch")
+    site.create(web, {"interfaceSysctlIPv6": {"use_tempaddr": "2"}})
+    await site.start(db, other)
+    await site.running(web)
+    advertise(site, "2001:db8:1::")
+    await eventually(lambda: (len(formed(site, web)), len(formed(site, other))) == (2, 1), "the addresses are formed")
+
+    allowed, forbidden = ([Flow(LAN, a, addresses(DB)[1], "TCP", 80) for a in formed(site, p)] for p in (web, other))
+    namespaces = site.namespaces | {
+        address: site.netns(each) for each in (web, other) for address in formed(site, each)
+    }
+
+    async def passing():
+        found = await asyncio.to_thread(packets.probe, namespaces, allowed + forbidden, set(allowed))
+        return [flow for flow, each in found.items() if each != packets.CLOSED]
+
+    async def is_settled():
+        rows = json.loads(check(site, "web", "db", 80, "-o", "json")[1])
+        sources = {each["from"]["address"] for each in rows if each["allowed"] and each["enforced"]}
+        return sources == {*addresses(WEB), *formed(site, web)} and set(await passing()) == set(allowed)
+
+    await eventually(is_settled, "the peer is let in from every address, and the other pod from none", 30)
+    assert "no route" not in check(site, "web", "db", 80)[1]
+    (entry,) = site.trial.claim_of("web")["status"]["devices"]
+    assert [each.partition("/")[0] for each in entry["networkData"]["ips"]] == addresses(WEB)
 
 
 async def test_the_commands_say_that_a_link_is_open_while_its_rules_cannot_be_loaded(site):

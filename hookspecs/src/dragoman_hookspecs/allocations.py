@@ -229,12 +229,17 @@ class Netns:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Attached:
-    """Result of ``attach_device``: what the pod sees. ``ips`` are in canonical CIDR form."""
+    """Result of ``attach_device``: what the pod sees. ``ips`` are in canonical CIDR form.
+
+    ``autoconfigured`` are up to 16 further IPv6 addresses from router advertisements, which ``verify_devices`` reports.
+    Any host on the link can cause those, so they are not published like ``ips``. Network policy lets them in.
+    """
 
     interface: str
     mac: str | None = None
     ips: tuple[str, ...] = ()
     state: JsonObject = field(default_factory=dict)
+    autoconfigured: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

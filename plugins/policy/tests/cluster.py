@@ -35,6 +35,12 @@ def multus_pod(name, app, status):
     return body
 
 
+def attached(holder, **fields):
+    """An entry's ``attachment`` with what the pod sees. Without ``autoconfigured``, an agent of 0.1.2 wrote it."""
+    seen = {"interface": "net1", **fields}
+    return {"podUID": holder["metadata"]["uid"], "linkPlugins": [{"type": "policy"}], "attached": seen}
+
+
 def claim(holder, *ips, network="shop/lan", filtered=True, **data):
     """A claim whose link has these addresses in a pod. ``data`` replaces keys of the agent's entry."""
     device = {"driver": DRIVER, "pool": "node-1", "device": "eth1-mv0"}

@@ -1,13 +1,14 @@
 """``dragoman policy check`` on a dump."""
 
 import json
+import re
 
 import pytest
 from click.testing import CliRunner
 
 from dragoman_hookspecs import DragomanError
 from dragoman_policy._commands.plugin import command
-from plugins.policy.tests.cluster import claim, device_class, multus_pod, pod, policy
+from plugins.policy.tests.cluster import attached, claim, device_class, multus_pod, pod, policy
 
 WEB_ONLY = {"from": [{"podSelector": {"matchLabels": {"app": "web"}}}]}
 SQL = [{"name": "sql", "containerPort": 5432}, {"name": "dns", "containerPort": 53, "protocol": "UDP"}]
@@ -188,6 +189,43 @@ def test_a_failed_repair_is_a_warning_unless_it_is_known_not_to_concern_the_rule
     result = run("batch db 80", drifted)
 
     assert (result.exit_code, words in result.stdout) == (code, True), result.stdout
+
+
+@pytest.mark.parametrize(
+    ("seen", "sysctls", "code", "remark"),
+    [
+        ({"autoconfigured": ["2001:db8:5::2/64"]}, {}, 0, ""),
+        ({"autoconfigured": [f"2001:db8:{each}::2/64" for each in range(1, 17)]}, {}, 4, "Warning: .* at most 16"),
+        ({}, {"accept_ra": 1}, 4, "Warning: .* the agent on node-1 is too old"),
+        ({}, {}, 0, "Note: .* the agent on node-1 is too old"),
+        ({}, {"accept_ra": "0"}, 0, ""),
+    ],
+)
+def test_it_says_why_a_peer_may_send_from_an_address_that_is_not_let_in(seen, sysctls, code, remark):
+    body = claim(web := pod("web", "web"), "192.0.2.2/24", "2001:db8::2/64", attachment=attached(web, **seen))
+    body["status"]["allocation"]["devices"]["config"][0]["opaque"]["parameters"]["interfaceSysctlIPv6"] = sysctls
+    routed = claim(DB, "192.0.2.1/24", "2001:db8::1/32")
+
+    result = run("web db 5432", body, routed)
+
+    assert result.exit_code == code, result.stdout
+    assert re.match(f"{remark}.*" if remark else "$", result.stdout.partition("\n\n")[2]), result.stdout
+
+
+def test_a_link_local_address_is_not_taken_for_an_outside_host():
+    assert run("fe80::2 db 5432").exit_code == 3
+    result = run("web fe80::1 5432")
+
+    assert (result.exit_code, "fe80::1 is link-local" in result.stdout) == (4, True), result.stdout
+    assert "no route" not in result.stdout
+
+
+@pytest.mark.parametrize(("seen", "code"), [({"autoconfigured": []}, 3), ({}, 4)])
+def test_an_agent_of_0_1_2_is_known_to_let_in_a_stranger_with_a_peers_address(seen, code):
+    namesake = linked(pod("far", "web"), "192.0.2.3/24", network="shop/wan")
+    db = claim(DB, "192.0.2.1/24", attachment=attached(DB, **seen))
+
+    assert run("batch db 80", db, *namesake, policies=[policy(network="lan,wan", ingress=[WEB_ONLY])]).exit_code == code
 
 
 def test_one_side_that_drops_the_flow_is_enough():

@@ -11,7 +11,7 @@ from dragoman_policy._devices import read_devices
 from dragoman_policy._peers import Member, PodQuery, PortName
 from dragoman_policy._pods import read_pod
 from dragoman_policy._topology import Topology
-from plugins.policy.tests.cluster import DRIVER, claim, multus_pod, pod
+from plugins.policy.tests.cluster import DRIVER, attached, claim, multus_pod, pod
 
 LAN = frozenset({"shop/lan"})
 WEB = PodQuery(networks=LAN, namespace="shop", pods=LabelSelector(match_labels={"app": "web"}))
@@ -120,6 +120,22 @@ def test_a_member_does_not_count_where_a_stranger_has_its_address(address, stran
 
     assert answer.members == {Member(address)}
     assert {each for each in ("lan", "wan") if answer.on([f"shop/{each}"])} == counts_on
+
+
+@pytest.mark.parametrize("network", ["shop/lan", "shop/wan"])
+def test_an_autoconfigured_address_neither_gains_nor_displaces_an_assigned_one(network):
+    topology, both = Topology(), frozenset({"shop/lan", "shop/wan"})
+    put(topology, pod("web", "web"), "2001:db8::1/64", **on_wire("eth1"))
+    forged = pod("forged", "batch")
+    attachment = attached(forged, autoconfigured=["2001:db8::1/64", "2001:db8::3/64"])
+    put(topology, forged, "2001:db8::2/64", network=network, attachment=attachment, **on_wire("eth1"))
+
+    def on(name, label):
+        query = PodQuery(networks=both, pods=LabelSelector(match_labels={"app": label}))
+        return sorted(map(str, topology.answer(query).on([name])))
+
+    assert on("shop/lan", "web") == on("shop/wan", "web") == ["2001:db8::1"]
+    assert on("shop/lan", "batch") == on("shop/wan", "batch") == ["2001:db8::2", "2001:db8::3"]
 
 
 def random_selector(rng, key):

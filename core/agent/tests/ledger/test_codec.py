@@ -146,7 +146,8 @@ attachment_rows = full(
     netns_path=words,
     netns_cookie=words,
     snapshot=st.none() | json_objects,
-    attached=st.none() | full(Attached, interface=words, mac=maybe, ips=some(words), state=json_objects),
+    attached=st.none()
+    | full(Attached, interface=words, mac=maybe, ips=some(words), state=json_objects, autoconfigured=some(words)),
     failure=words,
 )
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import socket
+import subprocess
 import sys
 import threading
 from collections.abc import Callable
@@ -86,6 +87,31 @@ class TestMade(ManagerContract):
             allocation = allocate(device, Parameters(mtu=1279, addresses=addresses))
             fault = bench.call("check_config", CheckConfig(device=device, allocation=allocation))
             assert (fault is not None) is faulty
+
+    def test_usable_addresses_that_expire_are_reported_apart_and_a_flood_displaces_none(self, bench, pod):
+        def add(address, options="valid_lft 600 preferred_lft 600 nodad", link="net1"):
+            with pod.entered():
+                subprocess.run(f"ip address add {address} dev {link} {options}".split(), check=True)
+
+        parameters = Parameters(pod_if_name="net1", addresses=("2001:db8::1/64",))
+        record = bench.attach(bench.prepare(allocate(bench.scan().devices[0], parameters)), pod.netns)
+        with pod.entered(), Netlink() as netlink:
+            netlink.add_link("down", "veth", peer="peer")
+        add("2001:db8:1::1/64", "nodad")
+        add("fe80::7/64")
+        add("2001:db8:2::1/64", link="down")
+        assert bench.verify(record)[0].attached is None
+
+        add("2001:db8:ffff::1/64")
+        seen = bench.verify(record)[0].attached
+        assert seen == replace(record.attached, autoconfigured=("2001:db8:ffff::1/64",))
+        record = replace(record, attached=seen)
+        assert bench.verify(record)[0].attached is None
+
+        for number in range(20):
+            add(f"2001:db8:a{number}::1/64")
+        flooded = bench.verify(record)[0].attached.autoconfigured
+        assert (len(flooded), "2001:db8:ffff::1/64" in flooded) == (16, True)
 
     def test_at_start_links_of_no_record_are_deleted_but_not_those_of_another_driver(
         self, bench: Bench, tmp_path: Path

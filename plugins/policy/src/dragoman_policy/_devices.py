@@ -29,6 +29,8 @@ class Device:
     ``pod_uid`` is empty if every pod of the claim can open it. ``filtered``: the node's link plugin acts on it.
     ``bypass`` says how its traffic passes by the rules, if it does. ``bond`` is the link that it is a member of.
     ``not_loaded`` says what state the link is in if its rules are not in force, and why.
+    ``autoconfigured`` are further addresses from router advertisements, or None if the agent is too old to report them.
+    ``accepts_routers`` is None unless the parameters turn autoconfiguration on or off.
     """
 
     pod_uid: str
@@ -39,6 +41,8 @@ class Device:
     bypass: str
     bond: str = ""
     not_loaded: str = ""
+    autoconfigured: tuple[str, ...] | None = ()
+    accepts_routers: bool | None = None
     wire: Wire | None = None
     subnets: frozenset[IPv4Network | IPv6Network] = frozenset()
 
@@ -65,6 +69,8 @@ def _device(reported: ReportedDevice, of_claim: Sequence[ReportedDevice]) -> Dev
         networks=networks_of(reported.device_class, reported.report_as),
         interface=reported.interface,
         addresses=tuple(map(canonical, reported.ips)),
+        autoconfigured=_autoconfigured(attachment.get("attached")),
+        accepts_routers=_accepts_routers(parameters.get("interfaceSysctlIPv6") or {}),
         wire=_wire(reported.data, parameters),
         subnets=frozenset(each for ip in reported.ips if (each := ip_interface(ip).network).num_addresses > 1),
         filtered=filtered,
@@ -76,6 +82,20 @@ def _device(reported: ReportedDevice, of_claim: Sequence[ReportedDevice]) -> Dev
             parent_rdma=values.BOOLEAN.normalise(parameters.get("parentRdma")) is True,
         ),
     )
+
+
+def _autoconfigured(attached: JsonObject | None) -> tuple[str, ...] | None:
+    if not attached:
+        return ()
+    return tuple(map(canonical, attached["autoconfigured"])) if "autoconfigured" in attached else None
+
+
+def _accepts_routers(sysctls: JsonObject) -> bool | None:
+    is_on = {key: str(value).strip() != "0" for key, value in sysctls.items()}
+    given = [is_on[key] for key in ("accept_ra", "autoconf") if key in is_on]
+    if is_on.get("disable_ipv6") or not all(given):
+        return False
+    return True if given or is_on.get("use_tempaddr") else None
 
 
 def _not_loaded(reported: ReportedDevice, *, filtered: bool) -> str:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter, defaultdict
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from ipaddress import IPv4Network, IPv6Network, ip_address
 from typing import NamedTuple
@@ -36,6 +36,10 @@ class Endpoint:
             and query.pods.matches(self.pod.labels)
             and query.namespaces.matches(self.namespace_labels)
         )
+
+    def is_assigned(self, address: str) -> bool:
+        """Return whether the agent gave it the address, which no forged annotation or advertisement can cause."""
+        return self.device is not None and address in self.device.addresses
 
     def members(self, query: PodQuery, address: str) -> set[Member]:
         """Return what one of its addresses adds to the answer of a query that means it."""
@@ -123,9 +127,9 @@ class Topology:
     def holders(self, address: str, networks: frozenset[str] | None) -> list[Endpoint]:
         """Return who has an address on these networks, or on any if they are None.
 
-        A pod can forge Multus's annotation, so a claim takes precedence over that.
+        An assigned address takes precedence over an autoconfigured one, and that over Multus's annotation.
         """
-        return _credible(each for each in self._with(address) if networks is None or each.networks & networks)
+        return self._credible(address, lambda each: networks is None or bool(each.networks & networks))
 
     def answer(self, query: PodQuery) -> Answer:
         """Answer a query.
@@ -153,14 +157,17 @@ class Topology:
         """The address belongs to its holder on the network, or else on the same wire. Without one, it is routed."""
         address = member.address
         own = self.holders(address, frozenset([network]))
-        if (is_peer := _are_peers(own, member, query)) or any(each.device for each in own):
-            return is_peer
-        near = _credible(each for each in self._with(address) if any(one.has(each, address) for one in segments))
+        if any(each.is_assigned(address) for each in own):
+            return _are_peers(own, member, query)
+        if _are_peers([each for each in own if each.device is None], member, query):
+            return True
+        near = self._credible(address, lambda each: any(one.has(each, address) for one in segments))
         return not near or _are_peers(near, member, query)
 
-    def _with(self, address: str) -> Iterator[Endpoint]:
-        for key in self._having.union([("address", address)]):
-            yield from (each for each in self._endpoints[key] if address in each.addresses)
+    def _credible(self, address: str, is_there: Callable[[Endpoint], bool]) -> list[Endpoint]:
+        links = (each for key in self._having.union([("address", address)]) for each in self._endpoints[key])
+        found = [each for each in links if address in each.addresses and is_there(each)]
+        return [each for each in found if each.is_assigned(address)] or [each for each in found if each.device] or found
 
     def _anchor(self, query: PodQuery) -> Sequence[_Term]:
         """Return terms of which every answer has one: those that the fewest pods have."""
@@ -222,7 +229,7 @@ class Topology:
                         namespace_labels=labels,
                         networks=each.networks,
                         interface=each.interface,
-                        addresses=each.addresses,
+                        addresses=(*each.addresses, *(each.autoconfigured or ())),
                         device=each,
                     )
         for link in pod.multus_links:
@@ -234,11 +241,6 @@ class Topology:
                 addresses=link.addresses,
                 device=None,
             )
-
-
-def _credible(holders: Iterable[Endpoint]) -> list[Endpoint]:
-    found = list(holders)
-    return [each for each in found if each.device] or found
 
 
 def _are_peers(holders: Sequence[Endpoint], member: Member, query: PodQuery) -> bool:

@@ -39,7 +39,7 @@ from dragoman_hookspecs.parameter_rules import check_parameters
 from dragoman_kit.hardware.pci_drivers import is_vfio
 from dragoman_kit.host import identity, tags
 from dragoman_kit.netlink import LinkInfo, Netlink, step
-from dragoman_kit.pod import Leases, _links, delete_inside
+from dragoman_kit.pod import Leases, _autoconfigured, _links, delete_inside
 from dragoman_kit.pod._created import OpenPod, open_pod
 
 S = TypeVar("S")
@@ -196,7 +196,7 @@ class InPodManager(Generic[S]):
 
     @hookimpl
     def verify_devices(self, request: VerifyDevices) -> Sequence[Verified]:
-        """Report a new DHCP lease or MAC, the ports that have to rejoin, and the subclass's ``problems``."""
+        """Report new addresses or a new MAC, the ports that have to rejoin, and the subclass's ``problems``."""
         return [self.__verify(record) for record in request.records]
 
     def __complete(self, link: Link, allocation: Allocation) -> Link:
@@ -219,7 +219,7 @@ class InPodManager(Generic[S]):
                     raise DeviceError(f"link {port.name} cannot join {link.name}: it is in another bond, bridge or VRF")
 
     def __verify(self, record: Record) -> Verified:
-        leased = _links.current(record, self.__leases)
+        leased = _autoconfigured.updated(record, _links.current(record, self.__leases))
         if record.attached and record.netns:
             # What one pod does to its links must not stop the verification of all others.
             with contextlib.suppress(DeviceError, OSError), open_pod(record.netns) as pod:

@@ -41,7 +41,7 @@ from dragoman_kit.host import host_links, identity, made, tags
 from dragoman_kit.managers import _host_link
 from dragoman_kit.managers._companions import Companions, Mover
 from dragoman_kit.netlink import LinkInfo, Netlink, step, watch_links
-from dragoman_kit.pod import Leases, _links, move_back, move_in, snapshot
+from dragoman_kit.pod import Leases, _autoconfigured, _links, move_back, move_in, snapshot
 
 S = TypeVar("S")
 
@@ -193,8 +193,9 @@ class NetdevManager(Generic[S]):
 
     @hookimpl
     def verify_devices(self, request: VerifyDevices) -> Sequence[Verified]:
-        """Report an attached link's new DHCP lease, and what has become of its RDMA devices."""
-        results = [Verified(attached=_links.current(record, self.__leases)) for record in request.records]
+        """Report an attached link's new addresses, and what has become of its RDMA devices."""
+        now = (_autoconfigured.updated(each, _links.current(each, self.__leases)) for each in request.records)
+        results = [Verified(attached=each) for each in now]
         return Companions(self.context.host, self.__movers).verify(request.records, results)
 
     @hookimpl

@@ -9,7 +9,7 @@ from typing import Final, NamedTuple
 
 from dragoman_kit.redaction import REDACTED
 from dragoman_policy import _findings
-from dragoman_policy._commands import reasons
+from dragoman_policy._commands import reasons, unreported
 from dragoman_policy._commands.objects import Objects
 from dragoman_policy._grants import Grant, grants_of, peer_grants, selecting
 from dragoman_policy._peers import Answer, PodQuery
@@ -82,6 +82,7 @@ class Side:
     allowed_by: Sequence[Match] = ()
     misses: Sequence[Miss] = ()
     doubts: Sequence[str] = ()
+    notes: Sequence[str] = ()
 
     @property
     def allows(self) -> bool:
@@ -117,11 +118,12 @@ class Verdict:
 def decide(objects: Objects, flow: Flow) -> Verdict:
     """Return what the policies say of a flow."""
     egress, ingress = _side(objects, flow, Direction.EGRESS), _side(objects, flow, Direction.INGRESS)
+    notes = _notes(objects, flow, is_allowed=egress.allows and ingress.allows)
     return Verdict(
         flow=flow,
         egress=egress,
         ingress=ingress,
-        notes=list(dict.fromkeys(_notes(objects, flow, is_allowed=egress.allows and ingress.allows))),
+        notes=list(dict.fromkeys([*notes, *egress.notes, *ingress.notes])),
         missing_routes=[*_missing_route(objects, *flow[:2], "to"), *_missing_route(objects, *flow[1::-1], "back to")],
     )
 
@@ -129,6 +131,9 @@ def decide(objects: Objects, flow: Flow) -> Verdict:
 def _missing_route(objects: Objects, near: End, far: End, word: str) -> Iterator[str]:
     link = objects.links.get((near.endpoint.pod.uid, near.endpoint.interface)) if near.endpoint else None
     if near.endpoint is None or link is None or link.learns_routes or not (near.address and far.address):
+        return
+    hears_routers = far.version == 6 and near.endpoint.device and near.endpoint.device.autoconfigured
+    if hears_routers or unreported.is_link_local(far.address):
         return
     # Source routing sends replies to the link's gateway, without a route of the pod's.
     if word != "to" and link.parameters.get("sourceRouting"):
@@ -140,11 +145,7 @@ def _missing_route(objects: Objects, near: End, far: End, word: str) -> Iterator
 def _side(objects: Objects, flow: Flow, direction: Direction) -> Side:
     near, far = flow.ends(direction)
     if (endpoint := near.endpoint) is None:
-        is_hidden = bool(objects.scope)
-        doubt = (
-            f"you may read only namespace {' and '.join(objects.scope)}, and a pod of another may have {near.address}"
-        )
-        return Side(doubts=[doubt] if is_hidden else ())
+        return Side(doubts=list(_unknown_holder(objects, near.address)))
     policies = [
         each for each in selecting(objects.policies, endpoint.pod, endpoint.networks) if direction in each.rules
     ]
@@ -157,7 +158,10 @@ def _side(objects: Objects, flow: Flow, direction: Direction) -> Side:
         redacted = (each.name for each in policies if any(REDACTED in fault.message for fault in each.faults))
         doubts += (f"a label in the policy {name} is redacted in the support bundle" for name in redacted)
         doubts += _unenforced(endpoint)
+        doubts += _ignored_exclusion(objects, flow, direction, grants)
         doubts += _unknown_peer(objects, policies, direction, far)
+    caveats = list(_other_sources(flow, matched)) if direction is Direction.INGRESS else []
+    doubts += (each.text for each in caveats if each.is_likely)
     if endpoint.device and not doubts:
         doubts += _unpublished(objects, flow, direction, grants, policies, is_allowed=bool(matched))
     return Side(
@@ -165,7 +169,36 @@ def _side(objects: Objects, flow: Flow, direction: Direction) -> Side:
         allowed_by=list(dict.fromkeys(Match(each.policy, each.rule) for each in matched)),
         misses=[] if matched else [miss for each in policies for miss in _misses(objects, each, direction, flow, far)],
         doubts=list(dict.fromkeys(doubts)),
+        notes=[each.text for each in caveats if not each.is_likely],
     )
+
+
+def _unknown_holder(objects: Objects, address: str) -> Iterator[str]:
+    if unreported.is_link_local(address):
+        yield f"{address} is link-local, which no claim reports: a pod may have it, and no selector matches it"
+    elif objects.scope:
+        yield f"you may read only namespace {' and '.join(objects.scope)}, and a pod of another may have {address}"
+
+
+def _other_sources(flow: Flow, matched: Sequence[Grant]) -> Iterator[unreported.Caveat]:
+    """The sender's kernel chooses the source address, and may prefer one that the rules do not know."""
+    sender, receiver = flow.source.endpoint, flow.destination.endpoint
+    if sender is None or receiver is None or not matched or any(not (each.peers or each.blocks) for each in matched):
+        return
+    if flow.destination.version == 6:
+        yield from unreported.of_sender(sender)
+    elif not any(":" in each for each in sender.addresses):  # then no row is about IPv6
+        yield from (each for each in unreported.of_sender(sender) if each.is_likely)
+
+
+def _ignored_exclusion(objects: Objects, flow: Flow, direction: Direction, grants: Sequence[Grant]) -> Iterator[str]:
+    """The release whose agents report autoconfigured addresses is also the first that reads a PeerSet's exclusions."""
+    near, far = flow.ends(direction)
+    if not (near.endpoint and near.endpoint.device) or near.endpoint.device.autoconfigured is not None:
+        return
+    if flow.admitted_by(grants, direction, lambda query: Answer(objects.topology.answer(query).members)):
+        node = near.endpoint.pod.node
+        yield f"a peer has {far.address} on another network, and the agent on {node} is too old to tell the two apart"
 
 
 def _misses(objects: Objects, policy: Policy, direction: Direction, flow: Flow, far: End) -> Iterator[Miss]:
@@ -236,7 +269,7 @@ def _notes(objects: Objects, flow: Flow, *, is_allowed: bool) -> Iterator[str]:
     for end in flow[:2]:
         if end.endpoint:
             yield from _mistakes(objects, end.endpoint.pod, is_allowed=is_allowed)
-        elif not objects.scope:
+        elif not (objects.scope or unreported.is_link_local(end.address)):
             yield f"no pod has {end.address} on an extra network, so it counts as an outside host"
     if not flow.source.shared_networks(flow.destination):
         yield "the pods have no network in common, so this holds only if their links share a wire or a router"

@@ -1,0 +1,43 @@
+"""The IPv6 addresses that a pod's kernel forms from router advertisements."""
+
+from __future__ import annotations
+
+import ipaddress
+import os
+from collections.abc import Iterator
+from dataclasses import replace
+from pathlib import Path
+
+from dragoman_hookspecs import Attached, Record
+from dragoman_hookspecs.parameter_rules import MAX_ADDRESSES
+from dragoman_kit import netns
+
+# This is read for every link every few seconds, and costs a fraction of a netlink dump.
+_TABLE = Path("/proc/thread-self/net/if_inet6")
+_MAX_BYTES = 1 << 16
+_SCOPE_HOST, _SCOPE_LINK = 0x10, 0x20
+_DAD_FAILED, _TENTATIVE, _PERMANENT = 0x08, 0x40, 0x80
+
+
+def updated(record: Record, changed: Attached | None) -> Attached | None:
+    """Return ``changed``, or else ``record.attached``, with the present addresses. None if nothing has changed."""
+    if (attached := changed or record.attached) is None or record.netns is None or not attached.interface:
+        return changed
+    try:
+        with netns.opened(record.netns) as handle, netns.entered(handle), _TABLE.open("rb") as table:
+            lines = table.readlines(_MAX_BYTES)
+    except OSError:  # The pod has ended, or the kernel has no IPv6.
+        return changed
+    present = set(_addresses(lines, attached.interface)).difference(attached.ips)
+    # A flood of advertisements must not displace an address that is in use.
+    known = [each for each in attached.autoconfigured if each in present]
+    found = (*known, *sorted(present.difference(known)))[:MAX_ADDRESSES]
+    return changed if found == attached.autoconfigured else replace(attached, autoconfigured=found)
+
+
+def _addresses(lines: list[bytes], interface: str) -> Iterator[str]:
+    for address, _, length, scope, flags, name in map(bytes.split, lines):
+        # Until duplicate address detection has passed, the address may be another host's.
+        is_own = name == os.fsencode(interface) and not int(flags, 16) & (_DAD_FAILED | _TENTATIVE | _PERMANENT)
+        if is_own and not int(scope, 16) & (_SCOPE_HOST | _SCOPE_LINK):
+            yield str(ipaddress.IPv6Interface((int(address, 16), int(length, 16))))

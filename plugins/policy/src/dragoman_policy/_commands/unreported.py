@@ -1,0 +1,36 @@
+"""The addresses that a pod may have although no claim reports them, so that no selector matches them. Pure."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from ipaddress import ip_address
+from typing import NamedTuple
+
+from dragoman_hookspecs.parameter_rules import MAX_ADDRESSES
+from dragoman_policy._topology import Endpoint
+
+
+class Caveat(NamedTuple):
+    """``is_likely``: something shows that the pod has such an address."""
+
+    text: str
+    is_likely: bool
+
+
+def is_link_local(address: str) -> bool:
+    """Return whether it is an IPv6 address of the kind that every link has."""
+    return ":" in address and ip_address(address).is_link_local
+
+
+def of_sender(sender: Endpoint) -> Iterator[Caveat]:
+    """Yield why a pod may send from another IPv6 address than the known ones."""
+    device = sender.device
+    start = (
+        f"pod {sender.pod.key} may send from an autoconfigured IPv6 address, which is not let in as a peer's, because"
+    )
+    if device is None:
+        yield Caveat(f"{start} Multus does not report those", is_likely=False)
+    elif device.autoconfigured is None and device.accepts_routers is not False:
+        yield Caveat(f"{start} the agent on {sender.pod.node} is too old to report those", bool(device.accepts_routers))
+    elif len(device.autoconfigured or ()) >= MAX_ADDRESSES:
+        yield Caveat(f"{start} a link reports at most {MAX_ADDRESSES} of those", is_likely=True)
