@@ -91,6 +91,7 @@ def test_json_has_the_ends_the_isolating_policies_and_why_each_rule_misses():
         ("web db dns", 3, "53/UDP"),
         ("web db 5432/sctp", 3, "sql ingress[0] allows this peer only sql/TCP (5432)"),
         ("web db icmp", 3, "Pod shop/db is isolated for ingress on net1:"),
+        ("web db icmp", 3, "Note: ICMP passes regardless on nodes that have pluginConfigs.policy.allowIcmp"),
         ("other/guest db 5432", 3, "allows only pods with app=web in namespace shop"),
         ("db other/guest 80", 0, "open    open"),
         ("198.51.100.1 db 5432", 3, "no pod has 198.51.100.1 on an extra network"),

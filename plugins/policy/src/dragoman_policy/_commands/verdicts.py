@@ -271,6 +271,8 @@ def _notes(objects: Objects, flow: Flow, *, is_allowed: bool) -> Iterator[str]:
             yield from _mistakes(objects, end.endpoint.pod, is_allowed=is_allowed)
         elif not (objects.scope or unreported.is_link_local(end.address)):
             yield f"no pod has {end.address} on an extra network, so it counts as an outside host"
+    if flow.protocol == ICMP and not is_allowed:
+        yield "ICMP passes regardless on nodes that have pluginConfigs.policy.allowIcmp, which this command cannot read"
     if not flow.source.shared_networks(flow.destination):
         yield "the pods have no network in common, so this holds only if their links share a wire or a router"
 
