@@ -3,25 +3,29 @@
 import shutil
 import sqlite3
 import tempfile
+from collections import Counter
 from contextlib import closing, contextmanager
 from dataclasses import dataclass
 from functools import cached_property
 from importlib.metadata import entry_points
 from pathlib import Path
+from unittest.mock import patch
 
 import yaml
 
 from dragoman.ledger.ledger import Ledger
-from dragoman.model.allocations.hook_records import to_record
+from dragoman.model.allocations.hook_records import to_attachment, to_record
 from dragoman.model.claims.parameters import Kind
+from dragoman_hookspecs import DeviceManager
 
 
 @dataclass(frozen=True)
 class Release:
-    """The recordings of a release. ``pods`` is how many its node had."""
+    """The recordings of a release. Its node had ``devices`` in use, and ``links`` in pods."""
 
     commit: str
-    pods: int
+    devices: int
+    links: int
 
     def __str__(self):
         return self.commit
@@ -49,8 +53,29 @@ class Release:
         return found
 
 
-RELEASES = (Release("14ee1fc", pods=4), Release("cd141498", pods=7))
-SINCE_0_1_1 = RELEASES[1:]
+RELEASES = (
+    Release("14ee1fc", devices=4, links=4),
+    Release("cd141498", devices=7, links=7),
+    Release("f5d1af59", devices=11, links=10),
+)
+SINCE_0_1_1, SINCE_0_1_2 = RELEASES[1:], RELEASES[2:]
+POLICIES = (Release("f5d1af59/policy", devices=7, links=7),)
+"""The nodes of ``recorders/policy.py``."""
+
+
+def with_uid_of(body):
+    """Have the API server assign a recorded object's UID, from which names, labels and notes were derived."""
+    return patch("uuid.uuid4", return_value=body["metadata"]["uid"])
+
+
+def restore(api, *bodies):
+    """Create recorded objects, with their UIDs and statuses."""
+    for body in bodies:
+        metadata = {key: value for key, value in body["metadata"].items() if key != "resourceVersion"}
+        with with_uid_of(body):
+            created = api.create(body | {"metadata": metadata})
+        if created.get("status") != body.get("status", created.get("status")):
+            api.update_status(created | {"status": body["status"]})
 
 
 @contextmanager
@@ -66,16 +91,32 @@ def opened(file):
 def descriptor(row):
     """Return today's descriptor of the manager that wrote a row."""
     [entry] = entry_points(group="dragoman.plugins", name=row.distribution.removeprefix("dragoman-"))
-    return entry.load()
+    found = plugin if isinstance(plugin := entry.load(), tuple) else (plugin,)
+    return next(each for each in found if isinstance(each, DeviceManager) and each.type == row.manager)
 
 
 def records(file):
-    """Return what today's agent passes to the managers, by the name of the pod."""
+    """Return what today's agent passes to the managers, by ``POD``, or by ``POD/REQUEST`` if the pod has several."""
+    with opened(file) as ledger:
+        return {name: record for name, _, _, record in _devices(ledger)}
+
+
+def attachments(file, plugin):
+    """Return what today's agent passes to a link plugin, with the keys of ``records``."""
     with opened(file) as ledger:
         return {
-            row.reserved_for[0].name: to_record(row, next(iter(ledger.attachments_of(row.key)), None), _kind(row))
-            for row in ledger.allocations()
+            name: to_attachment(row, attachment, record, plugin)
+            for name, row, attachment, record in _devices(ledger)
+            if attachment and attachment.link_plan(plugin.type)
         }
+
+
+def _devices(ledger):
+    counts = Counter(row.reserved_for[0].name for row in ledger.allocations())
+    for row in ledger.allocations():
+        pod, attachment = row.reserved_for[0].name, next(iter(ledger.attachments_of(row.key)), None)
+        name = pod if counts[pod] == 1 else f"{pod}/{row.key.request}"
+        yield name, row, attachment, to_record(row, attachment, _kind(row))
 
 
 def _kind(row):

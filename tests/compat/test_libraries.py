@@ -83,3 +83,12 @@ def test_the_released_manager_loads(python):
 def test_the_released_manager_passes_its_tests(python):
     output = python("pytest", "--user-namespace", "-rp")
     assert "PASSED tests/test_bridged.py::TestRouted::test_the_queue_is_as_long" in output
+
+
+@pytest.mark.kernel
+def test_the_released_link_plugin_passes_its_tests(tmp_path):
+    source = shutil.copytree(RELEASED / "f5d1af59/link-group-plugin", tmp_path / "source")
+    command, env = [sys.executable, "-m", "pytest", "--user-namespace", "-rp"], os.environ | {"PYTHONPATH": "src"}
+    done = subprocess.run(command, cwd=source, env=env, capture_output=True, text=True, check=False)
+    assert done.returncode == 0, done.stdout + done.stderr
+    assert "PASSED tests/test_link_group.py::TestLinkGroup::test_the_link_is_in_the_group" in done.stdout

@@ -13,34 +13,19 @@ from dragoman.kube.client.access import Access
 from dragoman.kube.client.rest import KubeClient
 from dragoman.kube.cluster import KubeCluster
 from dragoman_addresses import pool_provider
-from dragoman_addresses.pool.blocks import holder_label
 from dragoman_hookspecs import AddressLease, AssignAddresses, Context, RecoverAddresses
 from dragoman_multus._admission import admit
 from dragoman_testkit.contract.addresses import RunningProvider
 from dragoman_testkit.sandbox.apiserver import ApiServer
 from tests.compat.recorders import KINDS
-from tests.compat.stored import SINCE_0_1_1, records
+from tests.compat.stored import POLICIES, SINCE_0_1_1, SINCE_0_1_2, records, restore
 from tests.e2e import objects
-
-pytestmark = pytest.mark.parametrize("stored", SINCE_0_1_1, ids=str)
 
 
 @pytest.fixture
 async def api(stored):
-    """The server assigns new UIDs, so the references to them are rewritten, also those in the labels of blocks."""
     async with ApiServer(extra=KINDS) as server:
-        uids = {}
-        for body in stored.objects:
-            text = json.dumps(body)
-            for old, new in uids.items():
-                text = text.replace(old, new)
-            copy = json.loads(text)
-            del copy["metadata"]["resourceVersion"]
-            created = server.create(copy)
-            if created.get("status") != copy.get("status", created.get("status")):
-                server.update_status(created | {"status": copy["status"]})
-            old, new = body["metadata"]["uid"], created["metadata"]["uid"]
-            uids |= {old: new, holder_label("", old): holder_label("", new)}
+        restore(server, *stored.objects)
         yield server
 
 
@@ -60,6 +45,38 @@ async def start_controller(api, tmp_path):
         yield start
 
 
+@pytest.fixture
+async def start_provider(api, tmp_path):
+    api.create({"apiVersion": "v1", "kind": "Node", "metadata": {"name": "other"}})
+    async with KubeClient(Access(server=api.url), timeout=60) as client, AsyncExitStack() as stack:
+        cluster = KubeCluster(client, SystemClock(), asyncio.get_running_loop(), manager="tests")
+
+        async def start(node, *leases):
+            context = Context(node_name=node, driver_name="net.dragoman.dev", state_dir=tmp_path, cdi_dir=tmp_path)
+            provider = RunningProvider(pool_provider, context, pool_provider.settings(), "stable")
+            stack.push_async_callback(asyncio.to_thread, provider.call, "stop")
+            await asyncio.to_thread(
+                provider.call, "recover_addresses", RecoverAddresses(leases=leases, cluster=cluster)
+            )
+            return provider
+
+        yield start
+
+
+def lease_of(record):
+    return replace(AddressLease.of(record.allocation), assigned=record.addresses)
+
+
+def request_like(record, **pod):
+    requested = replace(record.allocation.parameters, addresses=(), mac="")  # the record has the assigned ones
+    allocation = replace(record.allocation, parameters=requested)
+    return AssignAddresses(lease=AddressLease.of(allocation), allocation=allocation, **pod)
+
+
+def current(api, body):
+    return api.get(f"{body['kind'].lower()}s", body["metadata"]["name"], body["metadata"].get("namespace", ""))
+
+
 def uids(api, *plurals):
     return {each["metadata"]["uid"] for plural in plurals for each in api.list(plural)}
 
@@ -76,6 +93,7 @@ def template_for(api, name, networks):
     return api.create(admit(pod, ()))["spec"]["resourceClaims"][0]["resourceClaimTemplateName"]
 
 
+@pytest.mark.parametrize("stored", SINCE_0_1_1, ids=str)
 async def test_the_controller_keeps_what_running_pods_need_and_deletes_it_after_them(api, stored, start_controller):
     def templates():
         return {each["metadata"]["name"] for each in api.list("resourceclaimtemplates")}
@@ -96,30 +114,71 @@ async def test_the_controller_keeps_what_running_pods_need_and_deletes_it_after_
     await api.until(lambda: not any(each["endpoints"] for each in api.list("endpointslices")), 60)
 
 
-async def test_a_stable_address_is_released_and_moves_to_another_node_with_its_mac(api, stored, tmp_path):
-    record, reservation = records(stored.node)["stable"], stored.one("AddressReservation")
-    lease = replace(AddressLease.of(record.allocation), assigned=record.addresses)
-    claim = api.get("resourceclaims", "stable", "default")
-    requested = replace(record.allocation.parameters, addresses=(), mac="")  # the record has the assigned ones
-    allocation = replace(record.allocation, claim_uid=claim["metadata"]["uid"], parameters=requested)
-    api.create({"apiVersion": "v1", "kind": "Node", "metadata": {"name": "other"}})
-    async with KubeClient(Access(server=api.url), timeout=60) as client, AsyncExitStack() as stack:
-        cluster = KubeCluster(client, SystemClock(), asyncio.get_running_loop(), manager="tests")
+@pytest.mark.parametrize("stored", SINCE_0_1_1, ids=str)
+async def test_a_stable_address_is_released_and_moves_to_another_node_with_its_mac(api, stored, start_provider):
+    record, reservation = records(stored.node)["stable"], stored.one("AddressReservation", "default.stable")
 
-        async def start(node, *leases):
-            context = Context(node_name=node, driver_name="net.dragoman.dev", state_dir=tmp_path, cdi_dir=tmp_path)
-            provider = RunningProvider(pool_provider, context, pool_provider.settings(), "stable")
-            stack.push_async_callback(asyncio.to_thread, provider.call, "stop")
-            await asyncio.to_thread(
-                provider.call, "recover_addresses", RecoverAddresses(leases=leases, cluster=cluster)
-            )
-            return provider
-
-        first = await start("sandbox", lease)
-        await asyncio.to_thread(first.release, lease)
-        await api.until(lambda: "nodeName" not in api.list("addressreservations")[0]["spec"], 60)
-        second = await start("other")
-        request = AssignAddresses(lease=AddressLease.of(allocation), allocation=allocation, pod_name="stable")
-        assigned = (await asyncio.to_thread(second.assign, request)).assigned
+    first = await start_provider("sandbox", lease_of(record))
+    await asyncio.to_thread(first.release, lease_of(record))
+    await api.until(lambda: "nodeName" not in current(api, reservation)["spec"], 60)
+    second = await start_provider("other")
+    assigned = (await asyncio.to_thread(second.assign, request_like(record, pod_name="stable"))).assigned
 
     assert (assigned.addresses, assigned.mac) == (record.attached.ips, reservation["spec"]["mac"])
+
+
+@pytest.mark.parametrize("stored", SINCE_0_1_2, ids=str)
+async def test_a_migration_ends_and_the_next_gets_the_addresses_of_the_ipam_claim(
+    api, stored, start_controller, start_provider
+):
+    source, target = (records(stored.node)[name] for name in ("source", "target"))
+    reservation, claim = stored.one("AddressReservation", "default.web.lan"), stored.one("IPAMClaim")
+    await start_controller()
+
+    first = await start_provider("sandbox", lease_of(source), lease_of(target))
+    await asyncio.to_thread(first.release, lease_of(source))
+    await api.until(lambda: current(api, claim)["status"] == claim["status"] | {"ownerPod": {"name": "target"}}, 120)
+
+    pod = objects.pod("next")
+    pod["metadata"]["ownerReferences"] = stored.one("Pod", "target")["metadata"]["ownerReferences"]
+    request = request_like(source, pod_name="next", pod_uid=api.create(pod)["metadata"]["uid"])
+    second = await start_provider("other")
+    lease = await asyncio.to_thread(second.assign, request)
+    assert (lease.assigned.addresses, lease.assigned.shared) == (target.attached.ips, True)
+
+    await asyncio.to_thread(first.release, lease_of(target))
+    await asyncio.to_thread(second.release, lease)
+    api.delete("ipamclaims", "web.lan", "default")
+    await api.until(lambda: reservation["metadata"]["uid"] not in uids(api, "addressreservations"), 60)
+
+
+@pytest.mark.parametrize("stored", SINCE_0_1_2, ids=str)
+async def test_an_address_stays_reserved_in_whereabouts_until_it_is_released(api, stored, start_provider):
+    [lease] = (lease_of(each) for name, each in records(stored.node).items() if "multus" in name and each.addresses)
+    kind, reserved = "overlappingrangeipreservations", stored.one("OverlappingRangeIPReservation")
+    api.update(current(api, stored.one("IPPool")) | {"spec": stored.one("IPPool")["spec"] | {"allocations": {}}})
+
+    provider = await start_provider("sandbox", lease)
+    await api.until(lambda: api.list("ippools")[0]["spec"] == stored.one("IPPool")["spec"], 60)  # after a whole pass
+    assert uids(api, kind) == {reserved["metadata"]["uid"]}
+
+    await asyncio.to_thread(provider.release, lease)
+    await api.until(lambda: not api.list(kind) and not api.list("ippools")[0]["spec"]["allocations"], 60)
+
+
+@pytest.mark.parametrize("stored", POLICIES, ids=str)
+async def test_the_controller_updates_the_peer_sets_that_released_agents_watch(api, stored, start_controller):
+    def members():
+        return {each["metadata"]["uid"]: set(each["spec"].get("members", ())) for each in api.list("peersets")}
+
+    recorded = members()
+    assert all(recorded.values())
+    api.delete("resourceclaims", stored.one("ResourceClaim", "web-")["metadata"]["name"], "default")
+    api.delete("pods", "web", "default")
+
+    await start_controller()
+
+    await api.until(lambda: all(members().get(uid) == set() for uid in recorded), 120)
+    for each in stored.all("MultiNetworkPolicy"):
+        api.delete("multi-networkpolicies", each["metadata"]["name"], "default")
+    await api.until(lambda: not members(), 60)

@@ -18,14 +18,16 @@ from dragoman_addresses import pool_provider
 from dragoman_addresses.spec import BLOCKS, POOLS
 from dragoman_cluster_config.objects import ClusterConfig, NodeConfig
 from dragoman_hookspecs import Context, DeviceError, RecoverAddresses
+from dragoman_multus._absence import node_of
 from dragoman_testkit.contract.addresses import RunningProvider
 from plugins.addresses.tests.integration.conftest import api  # noqa: F401 - a fixture
 from tests.addresses.objects import NODES, node_object
-from tests.compat.stored import SINCE_0_1_1, opened, records
+from tests.compat.stored import POLICIES, RELEASES, SINCE_0_1_1, SINCE_0_1_2, opened, records
 
 CRDS = Path(__file__).parents[2] / "deploy/crds"
 
 
+@pytest.mark.parametrize("stored", RELEASES + POLICIES, ids=str)
 def test_each_is_valid_under_todays_crd(stored):
     """CEL rules are not evaluated. A field that the API server would prune is missed by the listing of names."""
     for body in (each for each in stored.objects if each["apiVersion"].startswith("dragoman.dev/")):
@@ -84,9 +86,15 @@ def test_the_status_of_the_cluster_shows_the_reports_problems(stored):
     assert [each.message for each in problems] == [f"node sandbox: {each['message']}" for each in status["problems"]]
 
 
+@pytest.mark.parametrize("stored", SINCE_0_1_2, ids=str)
+def test_the_reports_links_and_withheld_entries_are_read(stored):
+    node = node_of(stored.one("NodeReport"), "net.dragoman.dev")
+    assert ({"uplink0", "uplinked"} <= node.links, node.withheld) == (True, {"in-no-pool": "no pool matches it"})
+
+
 @pytest.mark.parametrize("stored", SINCE_0_1_1, ids=str)
 def test_the_status_of_each_claim_is_read(stored):
     rows = cluster_devices.allocations(decode(stored.all("ResourceClaim"), Claim), {}, "net.dragoman.dev")
     with opened(stored.node) as ledger:
-        recorded = {row.claim.uid: (row.manager, row.parameters) for row in ledger.allocations()}
-    assert {row.uid: (row.manager, row.parameters) for _, row in rows} == recorded
+        recorded = {(row.claim.uid, row.manager): row.parameters for row in ledger.allocations()}
+    assert {(row.uid, row.manager): row.parameters for _, row in rows} == recorded

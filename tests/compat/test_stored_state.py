@@ -9,7 +9,9 @@ import time
 from contextlib import closing
 from dataclasses import replace
 from functools import partial
+from pathlib import Path
 
+import msgspec
 import pytest
 
 import dragoman_bridge
@@ -25,12 +27,13 @@ from dragoman.ledger.last_inventory import LastInventory
 from dragoman.model.claims import parameters
 from dragoman_addresses import cni_provider
 from dragoman_hookspecs import HostPaths, RecoverAddresses, Verified
+from dragoman_kit import schema
 from dragoman_metadata.reader import read_file
 from dragoman_testkit import netns
 from dragoman_testkit.bench import Bench, context
 from dragoman_testkit.contract.addresses import RunningProvider
 from dragoman_testkit.sriov import SimulatedCard
-from tests.compat.stored import RELEASES, SINCE_0_1_1, descriptor, opened, records
+from tests.compat.stored import POLICIES, RELEASES, SINCE_0_1_1, SINCE_0_1_2, descriptor, opened, records
 
 _ETH_P_IP = 0x0800
 
@@ -56,33 +59,42 @@ def pod():
 
 @pytest.mark.parametrize(
     ("file", "counts"),
-    [pytest.param(each.node, (each.pods, each.pods), id=f"{each}-node") for each in RELEASES]
-    + [pytest.param(each.cards, (4, 3), id=f"{each}-cards") for each in RELEASES],
+    [pytest.param(each.node, (each.devices, each.links), id=f"{each}-node") for each in RELEASES + POLICIES]
+    + [pytest.param(each.cards, (4, 3), id=f"{each}-cards") for each in RELEASES]
+    + [pytest.param(each.path("bond.db"), (3, 3), id=f"{each}-bond") for each in SINCE_0_1_2],
 )
 def test_the_ledger_opens_whole(file, counts):
+    query = "SELECT claim_uid, request, document FROM "
     with closing(sqlite3.connect(f"file:{file}?immutable=1", uri=True)) as database:
         meta = dict(database.execute("SELECT key, value FROM meta"))
         allocated, attached = (
-            {uid: json.loads(text) for uid, text in database.execute(f"SELECT claim_uid, document FROM {table}")}
+            {(uid, request): json.loads(text) for uid, request, text in database.execute(query + table)}
             for table in ("allocations", "attachments")
         )
 
     with opened(file) as ledger:
         assert (ledger.rebuilt, len(ledger.allocations()), len(ledger.attachments())) == (False, *counts)
         for row in ledger.allocations():
-            was = allocated[row.claim.uid]
+            was = allocated[row.claim.uid, row.key.request]
+            assert row.device_class == was.get("device_class", "")
+            link = (was["prepared"]["target"] or {}).get("link", {})
+            assert row.created_in_pod == link.get("created_in_pod", False)
+            assert list(getattr(row.target, "redundant_ports", ())) == link.get("redundant_ports", [])
             assert (row.parameters, row.plan) == (was["parameters"], was["plan"])
             assert (row.prepared.state, row.device.private) == (was["prepared"]["state"], was["device"]["private"])
             parameters.decode(row.parameters, descriptor(row).parameters)
             devices = LastInventory(ledger.meta, ledger.set_meta).load(row.manager).devices
             assert len(devices) == len(json.loads(meta[f"devices of {row.manager}"])["devices"])
         for row in ledger.attachments():
-            was = attached[row.key.allocation.claim_uid]
+            was = attached[row.key.allocation.claim_uid, row.key.allocation.request]
+            assert row.pod_labels == was.get("pod_labels", {})
+            for plan, wanted in zip(row.link_plans, was.get("link_plans", ()), strict=True):
+                assert msgspec.to_builtins(plan).items() >= wanted.items()
             assert (row.snapshot, row.attached.state) == (was["snapshot"], was["attached"]["state"])
 
 
 def test_the_metadata_files_are_read(stored):
-    for record in records(stored.node).values():
+    for record in (each for each in records(stored.node).values() if each.attached):
         name = f"{record.allocation.claim_uid}/{record.allocation.request}.json"
         [request] = read_file(stored.path(f"state/plugins/metadata/claims/{name}")).requests
         assert tuple(request.devices[0].network_data.ips) == record.attached.ips
@@ -197,6 +209,22 @@ def test_a_bridge_port_is_recreated_as_it_was_after_a_reboot_and_freed(stored, p
     assert "local0" not in ip("link show")
 
 
+@pytest.mark.kernel
+@pytest.mark.parametrize("stored", SINCE_0_1_2, ids=str)
+@pytest.mark.parametrize(("same_boot", "missed"), [(True, {"uplinked", "bare"}), (False, {"uplinked"})])
+def test_a_bridge_of_the_node_that_is_gone_is_not_replaced(stored, tmp_path, same_boot, missed):
+    def set_boot(entry):
+        this = Path("/proc/sys/kernel/random/boot_id").read_text().strip()
+        entry["boot_id"] = this if same_boot else "another"
+
+    edited_copy(stored, "bridge", "node-bridges/bare", tmp_path, set_boot)
+    plugin, entries = dragoman_bridge.plugin, [{"name": name, "create": True} for name in ("uplinked", "bare")]
+    with netns.private_host():
+        devices = Bench.of(plugin, schema.decode(plugin.settings, {"bridges": entries}), tmp_path, 30).scan().devices
+
+    assert {each.attributes["entry"] for each in devices if "is gone" in each.unhealthy} == missed
+
+
 @pytest.mark.parametrize("stored", SINCE_0_1_1, ids=str)
 def test_the_last_good_settings_replace_a_broken_file(stored, tmp_path):
     main = tmp_path / "settings.yaml"
@@ -216,8 +244,10 @@ def test_the_saved_fragments_are_read(stored):
     body = stored.one("ConfigFragment")
     [fragment] = saved.read(stored.path("state"), descriptors.find())
     assert (fragment.name, fragment.faults) == (body["metadata"]["name"], ())
-    [entry], [wanted] = fragment.entries, body["spec"]["spec"]["deviceManagerConfigs"]["macvlan"]["ifaces"]
-    assert entry.raw.items() >= wanted.items()
+    sections = body["spec"]["spec"]["deviceManagerConfigs"].values()
+    wanted = [entry for section in sections for entries in section.values() for entry in entries]
+    for entry, raw in zip(fragment.entries, wanted, strict=True):
+        assert entry.raw.items() >= raw.items()
 
 
 @pytest.mark.parametrize("stored", SINCE_0_1_1, ids=str)

@@ -1,12 +1,13 @@
-"""Print the ledger of a lab node on which each kind of hardware is in a pod. The guest's files cannot be kept."""
+"""Print the ledgers of a lab node with each kind of hardware, and with a bond. The guest's files cannot be kept."""
 
 import base64
-import gzip
-import sqlite3
+import json
+import subprocess
 import sys
-from contextlib import closing
 
+from tests.compat.recorders import copy_ledger
 from tests.e2e import objects
+from tests.lab.bond import bonded
 from tests.lab.conftest import lab, session_lab  # noqa: F401 - fixtures
 from tests.lab.hardware import NICS, add_netdevsim, reset
 from tests.lab.rdma import rdma_devices
@@ -38,7 +39,21 @@ async def test_record(lab, capsys, tmp_path):  # noqa: F811 - the imported fixtu
             lab.start_pod(name, parameters, objects.request(device_class_name=name))
             await (switch_to_netkit(lab, name) if name == "queue" else lab.running(name))
         await lab.agent.kill()
-        with closing(sqlite3.connect(lab.node.state_dir / "ledger.db")) as ledger:
-            ledger.execute("VACUUM INTO ?", (str(tmp_path / "copy"),))
-        with capsys.disabled():
-            sys.stdout.write(f"\nLEDGER {base64.b64encode(gzip.compress((tmp_path / 'copy').read_bytes())).decode()}\n")
+        copy_ledger(lab.node.state_dir, tmp_path / "cards.db")
+        show(tmp_path, capsys)
+
+
+async def test_record_a_bond(lab, capsys, tmp_path):  # noqa: F811 - the imported fixture
+    await bonded.offer_vfs(lab)
+    bonded.start(lab, miimon=50)
+    await lab.running("app")
+    await lab.agent.kill()
+    copy_ledger(lab.node.state_dir, tmp_path / "bond.db")
+    (tmp_path / "bond.json").write_text(json.dumps((await lab.ip("link show bond0", "app"))[0], indent=2) + "\n")
+    show(tmp_path, capsys)
+
+
+def show(folder, capsys):
+    archive = subprocess.check_output(["tar", "-cz", "-C", folder, "."])
+    with capsys.disabled():
+        sys.stdout.write(f"\nFILES {base64.b64encode(archive).decode()}\n")

@@ -3,47 +3,48 @@
 import asyncio
 import json
 import shutil
-import sqlite3
 import subprocess
 import sys
-from contextlib import ExitStack, closing
-from pathlib import Path
+from contextlib import ExitStack
 
 import pytest
-import yaml
 
 from dragoman.kubelet.environment import prepare_environment
 from dragoman_multus._admission import admit
 from dragoman_testkit.sandbox.apiserver import ApiServer
 from dragoman_testkit.sandbox.node import SandboxNode, make_folder, remove_folder
 from tests.addresses.objects import address_pool
-from tests.compat.recorders import KINDS, PLURALS
-from tests.e2e import objects
+from tests.compat.recorders import KINDS, OUTPUT, PLURALS, save_node
+from tests.e2e import objects, thirdparty
 from tests.e2e.trial import LIMITS, UPLINK, Trial
 from tests.e2e.upgrading import NewAgent
 from tests.e2e.workplace import private_host
 from tests.lab.vm import build
 
 API = {"apiVersion": "dragoman.dev/v1alpha1"}
-OUTPUT = Path("recorded")
+BRIDGES = [{"name": "local0", "create": True}, {"name": "uplinked"}, {"name": "bare"}]
 SETTINGS = {
     "deviceManagerConfigs": {
-        "macvlan": {"ifaces": [{"parentIfName": UPLINK, "count": 8, "shared": True}]},
+        "macvlan": {"ifaces": [{"parentIfName": UPLINK, "count": 16, "shared": True}]},
         "netdev": {"selectors": [{"ifNames": ["spare0"]}, {"drivers": ["mlx5_core"], "vendorIDs": ["0x15b3"]}]},
         "sriov": {"ifaces": [{"ifName": "ens1f0", "vfCount": 4, "bandwidth": "25G"}], "offer": "listed"},
         "rxQueue": {"ifaces": [{"ifName": "ens2f0", "count": 2}]},
-        "bridge": {"bridges": [{"name": "local0", "create": True}]},
+        "bridge": {"bridges": BRIDGES},
+        "nodeTag": {"tags": [{"name": "in-no-pool"}]},
     },
     "pools": [{"name": "all", "filter": {"deviceManagers": ["macvlan", "netdev", "bridge"]}}],
 }
 PORT = {"addresses": ["198.18.3.2/24"], "gatewayAddresses": ["198.18.3.1/24"], "hairpin": True, "portIsolation": True}
+LINK_PLUGINS = {"nodeAccess": {"enabled": True}, "group": {"id": 7}}
 PODS = {
     "dhcp": ("macvlan", {"dhcp": True, "routes": [{"destination": "10.0.0.0/8", "gateway": "192.0.2.9"}]}),
     "pool": ("macvlan", {"addressFrom": {"pool": "storage"}}),
     "cni": ("macvlan", {"addressFrom": {"cni": "storage"}}),
     "nic": ("netdev", {"mtu": 1300}),
     "bridge": ("bridge", PORT),
+    "reached": ("macvlan", {"addresses": ["198.18.5.5/24", "2001:db8:2::5/64"], "linkPlugins": LINK_PLUGINS}),
 }
+GUEST = {"addressFrom": {"pool": "guests"}, "ipamClaim": {"name": "web.lan"}}
 LAN = {
     "cniVersion": "1.0.0",
     "type": "macvlan",
@@ -64,6 +65,11 @@ HOST = f"""address add 192.0.2.1/24 dev {UPLINK}-wire
     route add 198.19.1.0/24 via 198.18.0.2 dev spare0 table 100
     rule add from 198.18.0.1 table 100 priority 100
     neighbour add 198.18.0.9 lladdr 02:00:00:00:00:09 dev spare0
+    address add 198.18.5.100/24 dev {UPLINK}
+    address add 2001:db8:2::100/64 dev {UPLINK} nodad
+    link add uplinked up type bridge
+    link add bare up type bridge
+    link add eth9 master uplinked type veth peer name wire9
 """
 
 prepare_environment()
@@ -84,6 +90,9 @@ async def test_record(tmp_path, request):
     request.addfinalizer(lambda: remove_folder(folder))
     async with private_host() as kind, SandboxNode(folder, settings=settings, api=ApiServer(extra=KINDS)) as node:
         trial = Trial(node, kind)
+        thirdparty.install_link_group(folder / "site")
+        trial.environ.update(thirdparty.path(folder / "site"))
+        trial.api.update(with_zone(trial.api.get("nodes", node.name)))
         await asyncio.to_thread(subprocess.run, ["ip", "-batch", "-"], input=HOST.encode(), check=True)
         with ExitStack() as stack:
             dnsmasq = [build.tools() / "usr/sbin/dnsmasq", "--no-daemon", "--conf-file=/dev/null", "--port=0"]
@@ -95,6 +104,11 @@ async def test_record(tmp_path, request):
             await run_pods(trial)
             await trial.agent.kill()
             save(trial)
+
+
+def with_zone(node):
+    node["metadata"].setdefault("labels", {})["example.com/zone"] = "a"
+    return node
 
 
 async def fail_a_takeover(trial):
@@ -110,34 +124,55 @@ async def run_pods(trial):
     trial.apply(
         address_pool("storage", pool, routes=[{"destination": "10.1.0.0/16", "metric": 5}], namespaces=["default"]),
         address_pool("stable", {"cidr": "198.18.1.0/24", "start": "198.18.1.10"}, stable=True, network="blue"),
+        address_pool("guests", {"cidr": "198.18.4.0/24"}, {"cidr": "2001:db8:4::/64"}),
         API
         | {"kind": "ClusterConfig", "metadata": {"name": "all"}, "spec": {"nodeSelector": selector, "spec": SETTINGS}},
     )
-    for name, (manager, parameters) in (PODS | {"stable": ("macvlan", {"addressFrom": {"pool": "stable"}})}).items():
+    others = {"stable": ("macvlan", {"addressFrom": {"pool": "stable"}}), "guest": ("macvlan", GUEST)}
+    for name, (manager, parameters) in (PODS | others).items():
         own = f'{objects.manager_is(manager)} && device.attributes["{objects.DRIVER}"].pool == "all"'
+        own += f' && device.attributes["{objects.DRIVER}"].entry == "local0"' * (manager == "bridge")
         trial.apply(objects.device_class(name, own, {"podIfName": "net1", **parameters}))
     for name in PODS:
         trial.start_pod(name, request=objects.request(device_class_name=name))
     trial.apply(objects.claim("stable", objects.devices([objects.request(device_class_name="stable")])))
     trial.apply(objects.pod("stable", claims={"nic": "stable"}), *multus_workload())
     await trial.running(*PODS, "stable", "multus")
-    await trial.attached(*PODS, "multus")
+    await migrate_a_guest(trial)
+    await trial.attached(*PODS, "source", "target")
     await trial.settled()
 
     def is_complete():
-        configs = (each for plural in ("clusterconfigs", "nodeconfigs") for each in trial.api.list(plural))
-        reports = (each.get("status", {}).get("problems") for each in trial.api.list("nodereports"))
-        described = all(each.get("status") for each in (*configs, *trial.api.list("addresspools")))
+        plurals = ("clusterconfigs", "nodeconfigs", "addresspools", "ipamclaims")
+        statuses = (each.get("status", {}) for each in trial.api.list("nodereports"))
+        reports = (all(map(each.get, ("problems", "links", "unhealthy", "withheld"))) for each in statuses)
+        described = all(each.get("status") for plural in plurals for each in trial.api.list(plural))
         return described and any(reports) and any(each["endpoints"] for each in trial.api.list("endpointslices"))
 
     await trial.until(is_complete, "the statuses and the EndpointSlice are written")
 
 
+async def migrate_a_guest(trial):
+    """Leave a virtual machine in the middle of a migration, so that its reservation has both holders."""
+    head = {"apiVersion": "kubevirt.io/v1", "name": "web", "controller": True}
+    machine, instance = (head | {"kind": kind, "uid": kind} for kind in ("VirtualMachine", "VirtualMachineInstance"))
+    metadata = {"name": "web.lan", "namespace": "default", "ownerReferences": [machine]}
+    claim = {"apiVersion": "k8s.cni.cncf.io/v1alpha1", "kind": "IPAMClaim", "metadata": metadata}
+    trial.apply(claim | {"spec": {"network": "guests", "interface": "net1"}})
+    trial.apply(objects.template("guest", objects.devices([objects.request(device_class_name="guest")])))
+    for name in ("source", "target"):
+        pod = objects.pod(name, templates={"nic": "guest"})
+        pod["metadata"]["ownerReferences"] = [instance]
+        trial.apply(pod)
+        await trial.running(name)
+
+
 def multus_workload():
     """Yield a definition, a converted pod, and a Service for the pod's address on that network."""
     metadata = {"name": "lan", "namespace": "default"}
-    definition = {"apiVersion": "k8s.cni.cncf.io/v1", "kind": "NetworkAttachmentDefinition", "metadata": metadata}
-    yield definition | {"spec": {"config": json.dumps(LAN)}}
+    definition = {"apiVersion": "k8s.cni.cncf.io/v1", "kind": "NetworkAttachmentDefinition"}
+    annotations = {"k8s.v1.cni.cncf.io/nodeSelector": "example.com/zone=a"}
+    yield definition | {"metadata": metadata | {"annotations": annotations}, "spec": {"config": json.dumps(LAN)}}
     pod = objects.pod("multus")
     pod["metadata"] |= {"labels": {"app": "db"}, "annotations": {"k8s.v1.cni.cncf.io/networks": "lan"}}
     yield admit(pod, ())
@@ -146,10 +181,24 @@ def multus_workload():
     yield {"apiVersion": "v1", "kind": "Service", "metadata": metadata, "spec": spec}
 
 
+def ip(*arguments, inside=()):
+    return json.loads(subprocess.check_output([*inside, "ip", "-json", "-details", *arguments]))
+
+
+def node_access(trial):
+    """Return what node access has put into the kernel, which has all of its state."""
+    [name] = (each for each in trial.host_links() if each.startswith("drgnode"))
+    in_pod = ("nsenter", f"--net={trial.node.pods.netns('reached')}")
+    return {
+        "link": ip("link", "show", name)[0],
+        "routes": [each for family in ("-4", "-6") for each in ip(family, "route", "show", "dev", name)],
+        "neighbours": ip("neighbour", "show", "dev", name, "nud", "permanent"),
+        "podNeighbours": ip("neighbour", "show", "dev", "net1", "nud", "permanent", inside=in_pod),
+    }
+
+
 def save(trial):
-    shutil.copytree(trial.node.state_dir, OUTPUT / "state", ignore=shutil.ignore_patterns("ledger.db*", "lock"))
-    with closing(sqlite3.connect(trial.node.state_dir / "ledger.db")) as ledger:
-        ledger.execute("VACUUM INTO ?", (str(OUTPUT / "state/ledger.db"),))
+    save_node(trial, OUTPUT, PLURALS)
     shutil.copy(trial.node.folder / "run/takeover.json", OUTPUT)
-    stored = [each for plural in PLURALS for each in trial.api.list(plural)]
-    (OUTPUT / "objects.yaml").write_text(yaml.safe_dump_all(stored))
+    (OUTPUT / "node-access.json").write_text(json.dumps(node_access(trial), indent=2) + "\n")
+    shutil.copytree(thirdparty.LINK_GROUP, OUTPUT / "link-group-plugin", ignore=shutil.ignore_patterns("__pycache__"))
