@@ -10,12 +10,14 @@ from dragoman_kit.netlink._genl import nested
 from dragoman_kit.netlink._linkinfo import LinkInfo, parse_link
 from dragoman_kit.netlink._netlink import Netlink
 from dragoman_kit.netlink._nexthops import gateway_of
-from dragoman_kit.netlink._rtnl import NLM_F_CREATE, NLM_F_EXCL, NLM_F_REPLACE, Rtnl
+from dragoman_kit.netlink._rtnl import NLM_F_ACK, NLM_F_CREATE, NLM_F_DUMP, NLM_F_EXCL, NLM_F_REPLACE, Rtnl
 from dragoman_kit.netlink.wire import Entry
 
 __all__ = [
     "DEFAULT_ROUTE_GROUPS",
+    "NLM_F_ACK",
     "NLM_F_CREATE",
+    "NLM_F_DUMP",
     "NLM_F_EXCL",
     "NLM_F_REPLACE",
     "Entry",

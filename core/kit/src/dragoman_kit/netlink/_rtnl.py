@@ -112,6 +112,30 @@ class Rtnl:
             f"the kernel's list (rtnetlink message {type_}) changed during {_DUMP_ATTEMPTS} readings; try again"
         )
 
+    def exchange(self, *requests: tuple[int, int, bytes]) -> list[bytes]:
+        """Send packed requests in one datagram, and return their replies, header included.
+
+        Each is a type, flags and a payload. Only those with ``NLM_F_ACK`` or ``NLM_F_DUMP`` are waited for, and a dump
+        is not repeated. Raises ``OSError`` for the first request that is refused.
+        """
+        sequence = next(self._sequence) & 0xFFFFFFFF
+        self._socket.send(
+            b"".join(
+                _HEADER.pack(_HEADER.size + len(payload), type_, NLM_F_REQUEST | flags, sequence, 0) + payload
+                for type_, flags, payload in requests
+            )
+        )
+        pending = sum(bool(flags & NLM_F_ACK) or flags == NLM_F_DUMP for _, flags, _ in requests)
+        replies: list[bytes] = []
+        while pending > 0:
+            for reply_type, flags, payload in self._receive(sequence):
+                if reply_type in (NLMSG_ERROR, NLMSG_DONE):
+                    _raise_error(payload, flags, done=reply_type == NLMSG_DONE)
+                    pending -= 1
+                else:
+                    replies.append(payload)
+        return replies
+
     def _dump_once(self, kind: wire.MessageClass, type_: int, entry: wire.Entry) -> list[bytes] | None:
         sequence = next(self._sequence) & 0xFFFFFFFF
         self._socket.send(wire.encode(kind, entry, type_, NLM_F_REQUEST | NLM_F_DUMP, sequence))
