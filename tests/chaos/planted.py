@@ -53,8 +53,8 @@ BUGS = {
     "no-drop": Bug(
         "plugins/policy/src/dragoman_policy",
         "_node/ruleset.py",
-        '{"drop": None}',
-        '{"accept": None}',
+        "direction.value}, DROP)",
+        "direction.value}, ACCEPT)",
         {"forbidden flow passed"},
         faults=0,
     ),

@@ -31,3 +31,11 @@ def test_rules_for_an_unknown_pod_wait_unless_they_are_needed_at_once():
     rollout.propose(Ruleset(), 0, has_pod=False)
     assert (rollout.advance((), 0), rollout.applied) == (10, None)
     assert (rollout.advance((), 0, at_once=True), rollout.applied) == (None, Ruleset())
+
+
+def test_proposing_the_newest_rules_again_does_not_make_them_wait_again():
+    rollout, rules = Rollout(), needing("q")
+    rollout.propose(rules, 0, has_pod=True)
+    rollout.advance((), 10)
+    rollout.propose(rules, 11, has_pod=True)
+    assert (rollout.advance((), 11), rollout.applied) == (None, rules)

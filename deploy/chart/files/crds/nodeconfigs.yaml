@@ -1270,6 +1270,14 @@ spec:
                         description: Hold pods back while the agent has no list of policies and may not read them. Otherwise
                           they start open then.
                         nullable: true
+                      allowIcmp:
+                        pattern: ^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$
+                        minimum: 0
+                        maximum: 1
+                        x-kubernetes-preserve-unknown-fields: true
+                        description: Let all ICMP and ICMPv6 pass on filtered links, such as ping. No policy can allow these
+                          by themselves.
+                        nullable: true
                     nullable: true
                   policyController:
                     type: object

@@ -11,9 +11,7 @@ from dragoman_policy import _spec
 from dragoman_policy._peers import Member, PodQuery, PortName
 from dragoman_policy._pods import PodInfo
 from dragoman_policy._policy import Direction, Policy, Rule
-
-Span = tuple[int, int]
-"""The first and the last of some consecutive addresses or ports."""
+from dragoman_policy._ranges import PORT_TYPE, Ranges, Span, merged
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -26,18 +24,18 @@ class Grant:
 
     policy: str
     rule: int
-    blocks: Mapping[int, tuple[Span, ...]] | None = None
+    blocks: Mapping[int, Ranges] | None = None
     peers: PodQuery | None = None
     protocol: str | None = None
-    ports: tuple[Span, ...] | None = None
+    ports: Ranges | None = None
 
     def admits(self, address: str, protocol: str, port: int, members: Callable[[PodQuery], Set[Member]]) -> bool:
         """Return whether it allows a connection. ``address`` is the far end's in canonical form, or "" if unknown."""
-        if self.protocol not in (None, protocol) or not (self.ports is None or _within(port, self.ports)):
+        if self.protocol not in (None, protocol) or not (self.ports is None or port in self.ports):
             return False
         if self.blocks is not None:
             ip = ipaddress.ip_address(address) if address else None
-            if ip is None or not _within(int(ip), self.blocks.get(ip.version, ())):
+            if ip is None or int(ip) not in self.blocks.get(ip.version, ()):
                 return False
         return self.peers is None or Member(address, port if self.peers.port else 0) in members(self.peers)
 
@@ -86,8 +84,8 @@ def peer_grants(policy: Policy, rule: Rule) -> Iterator[Grant]:
     grant = Grant(policy=policy.name, rule=rule.index)
     if not rule.peers:
         yield grant
-    if blocks := [each.ip_block for each in rule.peers if each.ip_block]:
-        yield replace(grant, blocks=_addresses(blocks))
+    if rule.blocks:
+        yield replace(grant, blocks=rule.blocks)
     for peer in rule.peers:
         if not peer.ip_block:
             query = PodQuery(networks=policy.networks, pods=peer.pod_selector or LabelSelector())
@@ -106,7 +104,7 @@ def _named_egress(policy: Policy, direction: Direction, rule: Rule) -> Iterator[
             yield replace(grant, peers=query, protocol=name.protocol)
 
 
-def _ports(ports: Iterable[_spec.Port], destination: PodInfo | None) -> dict[str, tuple[Span, ...]]:
+def _ports(ports: Iterable[_spec.Port], destination: PodInfo | None) -> dict[str, Ranges]:
     found: dict[str, list[Span]] = {}
     for each in ports:
         spans = found.setdefault(each.protocol, [])
@@ -116,34 +114,4 @@ def _ports(ports: Iterable[_spec.Port], destination: PodInfo | None) -> dict[str
             spans.append((each.port, each.end_port or each.port))
         elif destination:
             spans += ((number, number) for number in destination.port_numbers(PortName(each.port, each.protocol)))
-    return {protocol: _merged(spans) for protocol, spans in found.items() if spans}
-
-
-def _addresses(blocks: Iterable[_spec.IpBlock]) -> dict[int, tuple[Span, ...]]:
-    found: dict[int, list[Span]] = {}
-    for block in blocks:
-        outer, excepted = block.networks
-        spans, (start, end) = found.setdefault(outer.version, []), _span(outer)
-        for first, last in _merged(map(_span, excepted)):
-            spans.append((start, first - 1))
-            start = last + 1
-        spans.append((start, end))
-    return {version: merged for version, spans in found.items() if (merged := _merged(spans))}
-
-
-def _within(number: int, spans: Iterable[Span]) -> bool:
-    return any(first <= number <= last for first, last in spans)
-
-
-def _span(network: ipaddress.IPv4Network | ipaddress.IPv6Network) -> Span:
-    return int(network.network_address), int(network.broadcast_address)
-
-
-def _merged(spans: Iterable[Span]) -> tuple[Span, ...]:
-    merged: list[Span] = []
-    for first, last in sorted(each for each in spans if each[0] <= each[1]):
-        if merged and first <= merged[-1][1] + 1:
-            merged[-1] = (merged[-1][0], max(last, merged[-1][1]))
-        else:
-            merged.append((first, last))
-    return tuple(merged)
+    return {protocol: Ranges(PORT_TYPE, merged(spans)) for protocol, spans in found.items() if spans}

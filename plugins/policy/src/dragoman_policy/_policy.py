@@ -6,6 +6,7 @@ import contextlib
 import enum
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
+from functools import cached_property
 from typing import Any
 
 from dragoman_hookspecs import Fault, InvalidConfig, JsonObject, rules
@@ -14,6 +15,7 @@ from dragoman_kit.labels import LabelSelector
 from dragoman_policy import _spec
 from dragoman_policy._names import FOR_CLASSES, FOR_DEFINITIONS, class_network
 from dragoman_policy._peers import PodQuery
+from dragoman_policy._ranges import ADDRESS_TYPES, Ranges, Span, merged
 
 _ANNOTATIONS = (FOR_DEFINITIONS, FOR_CLASSES)
 
@@ -25,13 +27,22 @@ class Direction(enum.StrEnum):
     EGRESS = "egress"
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, kw_only=True)
 class Rule:
     """One valid entry of ``ingress`` or ``egress``, at ``index``. No peers, or no ports, means all."""
 
     index: int
     peers: tuple[_spec.Peer, ...]
     ports: tuple[_spec.Port, ...]
+
+    @cached_property
+    def blocks(self) -> Mapping[int, Ranges]:
+        """The addresses of all its ``ipBlock`` peers, by IP version."""
+        found: dict[int, list[Span]] = {}
+        for version, spans in (each.ip_block.spans() for each in self.peers if each.ip_block):
+            found.setdefault(version, []).extend(spans)
+        ranges = {version: Ranges(ADDRESS_TYPES[version], merged(spans)) for version, spans in found.items()}
+        return {version: each for version, each in ranges.items() if each.spans}
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

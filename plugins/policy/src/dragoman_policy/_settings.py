@@ -16,5 +16,7 @@ class PolicySettings:
     """What happens to a selected pod that can bypass its rules, such as one with vfio, RDMA or `NET_ADMIN`."""
     required: bool = False
     """Hold pods back while the agent has no list of policies and may not read them. Otherwise they start open then."""
+    allow_icmp: bool = False
+    """Let all ICMP and ICMPv6 pass on filtered links, such as ping. No policy can allow these by themselves."""
     nft: str = field(default="nft", metadata=HOST_ONLY)
     """The name or path of nftables' program."""

@@ -9,6 +9,7 @@ from typing import Any, Literal
 
 from dragoman_hookspecs import Fault, InvalidConfig
 from dragoman_kit.labels import LabelSelector
+from dragoman_policy._ranges import Span, merged
 
 Protocol = Literal["TCP", "UDP", "SCTP"]
 Network = ipaddress.IPv4Network | ipaddress.IPv6Network
@@ -54,10 +55,18 @@ class IpBlock:
             if inner.version != outer.version or not outer.overlaps(inner):
                 raise InvalidConfig.at(f"except[{index}]", f"{inner} is not a part of {outer}")
 
-    @property
-    def networks(self) -> tuple[Network, list[Network]]:
-        """The subnet and its exceptions."""
-        return _network(self.cidr), [_network(each) for each in self.except_]
+    def spans(self) -> tuple[int, list[Span]]:
+        """Return the IP version, and the addresses. Some spans may be empty."""
+        outer = _network(self.cidr)
+        found, (start, end) = [], _span(outer)
+        for first, last in merged(_span(_network(each)) for each in self.except_):
+            found.append((start, first - 1))
+            start = last + 1
+        return outer.version, [*found, (start, end)]
+
+
+def _span(network: Network) -> Span:
+    return int(network.network_address), int(network.broadcast_address)
 
 
 def _network(text: str, path: str = "") -> Network:

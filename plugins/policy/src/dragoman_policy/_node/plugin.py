@@ -25,7 +25,8 @@ from dragoman_hookspecs import (
 from dragoman_policy import _bypass
 from dragoman_policy._grants import selecting
 from dragoman_policy._names import KIND
-from dragoman_policy._node.enforcer import Enforcer, lacks_class, networks_of_record
+from dragoman_policy._node.enforcer import Enforcer
+from dragoman_policy._node.link import lacks_class, networks_of_record
 from dragoman_policy._pods import PodInfo, read_pod
 from dragoman_policy._policy import Policy
 from dragoman_policy._settings import PolicySettings
@@ -78,6 +79,11 @@ class PolicyPlugin:
         self._enforcer.enforce(request.link)
 
     @hookimpl
+    def after_attach(self, request: AttachLink) -> None:
+        """Add the link's addresses to its rules, and to those of the pod's other links."""
+        self._enforcer.attached(request.link)
+
+    @hookimpl
     def after_detach(self, request: DetachLink) -> None:
         """Remove the rules."""
         self._enforcer.release(request.link, request.netns)
@@ -108,6 +114,8 @@ class PolicyPlugin:
         """Return those for a device's network in its namespace. Raises ``AttachPending``."""
         self._enforcer.activate()
         self._enforcer.policies.wait()
+        if not self._enforcer.wait_until_compiled(record.allocation.claim_namespace):
+            raise AttachPending(f"the agent is still compiling the {KIND} objects of the pod's namespace")
         if (policies := self._enforcer.policies.of(record.allocation.claim_namespace)) is None:
             problem = self._enforcer.policies.problem()
             reason = f"{problem.message}; {problem.advice}" if problem else "it waits for the API server"

@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 import json
+import threading
 import time
 from collections.abc import Callable, Mapping
-from dataclasses import dataclass
-from functools import cached_property
+from dataclasses import dataclass, field
 from http import HTTPStatus
 from typing import Final
 
@@ -23,20 +23,28 @@ _FRESH_SECONDS: Final = 2.0
 """How long after its start the watch is waited for, because the list on disk may be from before a long downtime."""
 
 
-@dataclass(frozen=True)
+@dataclass(slots=True)
 class _Entry:
-    """A policy as text. Only those of namespaces with pods on this node are ever decoded."""
+    """A version of a policy as text. Only those of namespaces with pods on this node are ever compiled."""
 
     namespace: str
     text: str
+    compiled: Policy | None = field(default=None, compare=False)
+    lock: threading.Lock = field(default_factory=threading.Lock, compare=False)
 
     @classmethod
     def of(cls, body: JsonObject) -> _Entry:
         return cls(body["metadata"]["namespace"], json.dumps(trimmed(body), separators=(",", ":")))
 
-    @cached_property
     def policy(self) -> Policy:
-        return read_policy(json.loads(self.text))
+        with self.lock:
+            if self.compiled is None:
+                policy = read_policy(json.loads(self.text))
+                for rule in (each for rules in policy.rules.values() for each in rules):
+                    for ranges in rule.blocks.values():
+                        _ = ranges.nft_set  # now, and not when the first link needs it
+                self.compiled = policy
+            return self.compiled
 
 
 class Policies:
@@ -50,10 +58,10 @@ class Policies:
         self._stored = self._read()
         self._is_served = True
         self._fresh_by = 0.0
-        self._informer = Informer(
+        self._informer: Informer[_Entry] = Informer(
             context.cluster,
             POLICIES,
-            transform=_Entry.of,
+            transform=self._entry,
             on_change=lambda key, *_: changed(key.partition("/")[0]),
             tolerate=REFUSALS,
             on_refusal=self._refused,
@@ -93,12 +101,16 @@ class Policies:
                 self._context.logger.warning("cannot watch %s objects: %s", KIND, error)
 
     def of(self, namespace: str) -> list[Policy] | None:
-        """Return a namespace's policies, or None if the node has never had a list."""
+        """Return a namespace's policies, or None if the node has never had a list. See ``is_compiled``."""
         entries = self._entries()
         if entries is None:
             refusal = self._informer.refusal
             return [] if refusal and refusal.status == HTTPStatus.FORBIDDEN and not self._required else None
-        return [each.policy for each in entries.values() if each.namespace == namespace]
+        return [each.policy() for each in entries.values() if each.namespace == namespace]
+
+    def is_compiled(self, namespace: str) -> bool:
+        """Return whether ``of`` has no work left. Hundreds of large policies take longer than a hook may."""
+        return all(each.compiled for each in (self._entries() or {}).values() if each.namespace == namespace)
 
     def save(self) -> None:
         """Write the list to disk if it has changed. Raises ``DragomanError``."""
@@ -126,6 +138,12 @@ class Policies:
             return {}
         return self._informer.snapshot() if self._informer.synced else self._stored
 
+    def _entry(self, body: JsonObject) -> _Entry:
+        """An unchanged policy keeps its compiled form when the list is read again."""
+        entry, key = _Entry.of(body), _key(body)
+        known = self._informer.get(key) or (self._stored or {}).get(key)
+        return known if known and known == entry else entry
+
     def _refused(self, refusal: ApiRefused) -> None:
         self._is_served = refusal.status != HTTPStatus.NOT_FOUND
         if refusal.status == HTTPStatus.FORBIDDEN:  # also the answer for a kind that does not exist
@@ -138,9 +156,13 @@ class Policies:
     def _read(self) -> Mapping[str, _Entry] | None:
         try:
             bodies = json.loads(self._path.read_bytes())
-            return {"{namespace}/{name}".format(**each["metadata"]): _Entry.of(each) for each in bodies}
+            return {_key(each): _Entry.of(each) for each in bodies}
         except FileNotFoundError:
             return None
         except (OSError, ValueError, KeyError, TypeError) as error:
             self._context.logger.warning("%s cannot be read, and is replaced by the next list: %s", self._path, error)
             return None
+
+
+def _key(body: JsonObject) -> str:
+    return "{namespace}/{name}".format(**body["metadata"])

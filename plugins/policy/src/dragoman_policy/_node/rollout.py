@@ -26,6 +26,7 @@ class Rollout:
 
     def __init__(self) -> None:
         self.applied: Ruleset | None = None
+        self._newest: _Revision | None = None
         self._waiting: list[_Revision] = []
 
     @property
@@ -35,8 +36,10 @@ class Rollout:
         return frozenset(query for each in rulesets for query in each.peers)
 
     def propose(self, ruleset: Ruleset, now: float, *, has_pod: bool) -> None:
-        """Add a revision. ``has_pod``: it was compiled for the pod as the API server shows it."""
-        self._waiting.append(_Revision(ruleset, has_pod, now + GRACE_SECONDS))
+        """Add a revision unless it is the newest. ``has_pod``: it was compiled for the pod as the API server has it."""
+        if self._newest is None or self._newest.ruleset is not ruleset or self._newest.has_pod != has_pod:
+            self._newest = _Revision(ruleset, has_pod, now + GRACE_SECONDS)
+            self._waiting.append(self._newest)
 
     def advance(self, known: Container[str], now: float, *, at_once: bool = False) -> float | None:
         """Update ``applied``, given the queries whose members are known. Return the seconds until the next deadline."""

@@ -4,37 +4,55 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence, Set
 from dataclasses import dataclass, field
-from typing import Any
+from typing import Any, Final
+
+import msgspec
 
 from dragoman_hookspecs import JsonObject
-from dragoman_policy._node.ruleset import ADDRESS_TYPES, HOOKS, Ruleset, peer_set
+from dragoman_policy._node.base_chains import EARLIER_PORTS_SET, HOOKS, LINK_SET
+from dragoman_policy._node.ruleset import Ruleset, peer_set
 from dragoman_policy._peers import Member, canonical
 from dragoman_policy._policy import Direction
+from dragoman_policy._ranges import ADDRESS_TYPES, PORT_TYPE
 
 Transaction = list[JsonObject]
+
+_FIXED_SETS: Final[Mapping[str, JsonObject]] = {
+    LINK_SET: {"type": "ifname"},
+    EARLIER_PORTS_SET: {"type": PORT_TYPE, "flags": ["timeout"], "timeout": 180},
+}
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Content:
     """What a table has: the comments of each chain's rules, the size of each set of ranges, each query's members.
 
-    ``sets`` has the names of all sets.
+    ``sets`` has the names of all sets, and ``links`` the names of the links that the rules apply to.
     """
 
     rules: Mapping[str, Sequence[str]] = field(default_factory=dict)
     sets: Set[str] = frozenset()
     constants: Mapping[str, int] = field(default_factory=dict)
     members: Mapping[str, Set[Member]] = field(default_factory=dict)
+    links: Set[str] = frozenset()
 
     @classmethod
-    def of(cls, ruleset: Ruleset, members: Mapping[str, Set[Member]]) -> Content:
-        """Return the content for a ruleset and the members of its queries."""
+    def of(cls, ruleset: Ruleset, members: Mapping[str, Set[Member]], link: str) -> Content:
+        """Return the content for a link's ruleset and the members of its queries."""
+        if not (rules := ruleset.comments):
+            return ABSENT
         peer_sets = {peer_set(query, version) for query in ruleset.peers for version in ADDRESS_TYPES}
-        constants = {name: len(each.elements) for name, each in ruleset.constants.items()}
-        return cls(rules=ruleset.comments, sets=peer_sets | constants.keys(), constants=constants, members=members)
+        constants = {name: len(each.spans) for name, each in ruleset.constants.items()}
+        return cls(
+            rules=rules,
+            sets=peer_sets | constants.keys() | {LINK_SET} | ({EARLIER_PORTS_SET} if ruleset.grants else set()),
+            constants=constants,
+            members={query: members[query] for query in ruleset.peers},
+            links=frozenset([link]),
+        )
 
     @classmethod
-    def listed(cls, listing: Iterable[JsonObject]) -> Content:
+    def listed(cls, listing: Iterable[JsonObject], links: Set[str]) -> Content:
         """Read the output of ``list table``."""
         rules: dict[str, list[str]] = {}
         sets: dict[str, list[Any]] = {}
@@ -48,8 +66,17 @@ class Content:
             names = [peer_set(query, version) for version in ADDRESS_TYPES]
             if sets.keys() >= set(names):
                 members[query] = frozenset(_member(each) for name in names for each in sets[name])
-        constants = {name: len(elements) for name, elements in sets.items() if not name.startswith("peers")}
-        return cls(rules=rules, sets=frozenset(sets), constants=constants, members=members)
+        constants = {
+            name: len(elements)
+            for name, elements in sets.items()
+            if not (name.startswith("peers") or name in _FIXED_SETS)
+        }
+        return cls(rules=rules, sets=frozenset(sets), constants=constants, members=members, links=links)
+
+    def may_forbid_more_than(self, old: Content) -> bool:
+        """Return whether it differs in more than additional peers."""
+        kept = (each is (new := self.members.get(query, set())) or each <= new for query, each in old.members.items())
+        return self.rules != old.rules or not all(kept)
 
 
 ABSENT = Content()
@@ -65,42 +92,52 @@ def _member(element: Any) -> Member:
 
 
 class Table:
-    """Writes the commands for one table of the family ``inet``."""
+    """Writes the commands for one table."""
 
-    def __init__(self, name: str) -> None:
-        self.name = name
-        self._table = {"table": {"family": "inet", "name": name}}
+    def __init__(self, family: str, name: str) -> None:
+        self._place = {"family": family, "table": name}
+        self._table = {"table": {"family": family, "name": name}}
 
     def removal(self) -> Transaction:
         """Return the commands that remove the table, whether or not it exists."""
         return [{"add": self._table}, {"delete": self._table}]
 
-    def change(self, old: Content, new: Content, ruleset: Ruleset) -> tuple[Transaction, Transaction]:
+    def change(
+        self, old: Content, new: Content, ruleset: Ruleset, earlier_ports: Sequence[int]
+    ) -> tuple[Transaction, Transaction]:
         """Return the commands that create the new sets, and those that then switch the rules at once.
 
         While the link is in use, these must be two transactions. The kernel activates a set of ranges a moment after
         the rules of the same transaction, and allowed packets would be dropped meanwhile.
         """
         if not new.rules:
-            return [], self.removal()
+            return [], [] if old == ABSENT else self.removal()
         prepare = [*self.removal(), {"add": self._table}] if old == ABSENT else []
         switch: Transaction = []
-        for name, constant in ruleset.constants.items():
-            if old.constants.get(name) != len(constant.elements):
-                prepare += self._set(name, {"type": constant.type, "flags": ["interval"]}, constant.elements)
+        prepare += self._fixed_sets(old, new, earlier_ports)
+        for name, ranges in ruleset.constants.items():
+            if old.constants.get(name) != len(ranges.spans):
+                options: JsonObject = {"type": ranges.type, "flags": ["interval"]}
+                prepare += self._set(name, options, msgspec.Raw(ranges.nft_set.elements))
         for id_, query in ruleset.peers.items():
             if id_ not in old.members:
                 for version, type_ in ADDRESS_TYPES.items():
-                    options = {"type": [type_, "inet_service"] if query.port else type_}
+                    options = {"type": [type_, PORT_TYPE] if query.port else type_}
                     prepare += self._set(peer_set(id_, version), options, _elements(new.members[id_], version))
             elif old.members[id_] is not new.members[id_]:
                 switch += self._differences(id_, old.members[id_], new.members[id_])
         if old.rules != new.rules:
-            switch += self._rules(ruleset)
+            switch += self._rules(old, new, ruleset)
         switch += ({"delete": self._object("set", name)} for name in sorted(old.sets - new.sets))
         return prepare, switch
 
-    def _set(self, name: str, options: JsonObject, elements: Sequence[Any]) -> Iterator[JsonObject]:
+    def _fixed_sets(self, old: Content, new: Content, earlier_ports: Sequence[int]) -> Iterator[JsonObject]:
+        for name in sorted(_FIXED_SETS.keys() & new.sets - old.sets):
+            yield {"add": self._object("set", name, **_FIXED_SETS[name])}
+        if earlier_ports and EARLIER_PORTS_SET in new.sets:
+            yield {"add": self._object("element", EARLIER_PORTS_SET, elem=earlier_ports)}
+
+    def _set(self, name: str, options: JsonObject, elements: Sequence[Any] | msgspec.Raw) -> Iterator[JsonObject]:
         yield {"add": self._object("set", name, **options)}
         yield {"flush": self._object("set", name)}
         if elements:
@@ -112,19 +149,24 @@ class Table:
                 if elements := _elements(members, version):
                     yield {verb: self._object("element", peer_set(query, version), elem=elements)}
 
-    def _rules(self, ruleset: Ruleset) -> Iterator[JsonObject]:
-        yield from ({"add": self._object("counter", each.value)} for each in Direction)
+    def _rules(self, old: Content, new: Content, ruleset: Ruleset) -> Iterator[JsonObject]:
+        if ruleset.grants:
+            yield from ({"add": self._object("counter", each.value)} for each in Direction)
         for chain in ruleset.chains:
             hook = {"type": "filter", "hook": chain, "prio": 0, "policy": "accept"} if chain in HOOKS else {}
             yield {"add": self._object("chain", chain, **hook)}
-        yield {"flush": self._table}
-        for chain, rules in ruleset.chains.items():
-            place = {"family": "inet", "table": self.name, "chain": chain}
-            for rule in rules:
-                yield {"add": {"rule": place | {"comment": rule.comment, "expr": rule.expressions}}}
+        for chain in {**old.rules, **new.rules}:
+            if old.rules.get(chain) != new.rules.get(chain):
+                yield {"flush": self._object("chain", chain)}
+                for rule in ruleset.chains.get(chain, ()):
+                    yield {
+                        "add": {
+                            "rule": self._place | {"chain": chain, "comment": rule.comment, "expr": rule.expressions}
+                        }
+                    }
 
     def _object(self, kind: str, name: str, **fields: object) -> JsonObject:
-        return {kind: {"family": "inet", "table": self.name, "name": name, **fields}}
+        return {kind: {**self._place, "name": name, **fields}}
 
 
 def _elements(members: Iterable[Member], version: int) -> list[Any]:

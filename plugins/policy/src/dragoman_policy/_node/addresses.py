@@ -1,0 +1,68 @@
+"""Which of a pod's addresses are a link's own. Linux accepts and answers for each of them on every link."""
+
+from __future__ import annotations
+
+import contextlib
+import socket
+from collections.abc import Iterable
+from dataclasses import dataclass
+from ipaddress import IPv4Address, IPv6Address, ip_interface
+from typing import Final
+
+from dragoman_hookspecs import Attachment, DeviceError, Netns
+from dragoman_kit import netns
+from dragoman_kit.netlink import Entry, LinkInfo, Netlink
+from dragoman_kit.pod import announce
+
+Address = IPv4Address | IPv6Address
+
+_LOOPBACK_INDEX: Final = 1
+_NO_ARP: Final = 0x80
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Addresses:
+    """``own`` are on this link alone. ``others`` are the IPv4 addresses that only other links have.
+
+    An address on ``lo`` or on a link without ARP, such as a virtual IP, is in neither: it is meant for any link.
+    """
+
+    own: frozenset[Address] = frozenset()
+    others: frozenset[Address] = frozenset()
+
+
+def read_addresses(link: Attachment) -> Addresses:
+    """The link need not be in the pod yet. Raises ``DeviceError``, or ``FileNotFoundError`` once the pod is gone."""
+    with netns.opened(link.netns) as handle:
+        try:
+            with Netlink.inside(handle) as netlink:
+                links, entries = netlink.links(), netlink.addresses(0)
+        except OSError as error:
+            raise DeviceError(f"cannot read the pod's addresses: {error}") from error
+    index = next((each.index for each in links if each.name == link.interface), None)
+    with_arp = {each.index for each in links if each.index != index and _has_arp(each)}
+    own = {ip_interface(each).ip for each in link.addresses} | {
+        _address(each) for each in entries if each["index"] == index
+    }
+    others = {_address(each) for each in entries if each["index"] in with_arp}
+    return Addresses(
+        own=frozenset(each for each in own - others if not (each.version == 6 and each.is_link_local)),
+        others=frozenset(each for each in others - own if each.version == 4),
+    )
+
+
+def announce_addresses(namespace: Netns, interfaces: Iterable[str]) -> None:
+    """Send gratuitous ARP on these links, because neighbours may know the address of one by the MAC of another."""
+    with contextlib.suppress(OSError), netns.opened(namespace) as handle, Netlink.inside(handle) as netlink:
+        for link in filter(None, map(netlink.link, interfaces)):
+            found = [str(_address(each)) for each in netlink.addresses(link.index) if each["family"] == socket.AF_INET]
+            if link.up and (link.mac or "").count(":") == 5:  # Ethernet
+                announce(namespace, link, found)
+
+
+def _has_arp(link: LinkInfo) -> bool:
+    return link.index != _LOOPBACK_INDEX and not link.flags & _NO_ARP
+
+
+def _address(entry: Entry) -> Address:
+    return ip_interface(entry.get("local") or entry["address"]).ip

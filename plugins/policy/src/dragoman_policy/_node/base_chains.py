@@ -1,0 +1,166 @@
+"""The chains that find a link's packets, let through what every link needs, and ask the policies' chains. Pure."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from dataclasses import replace
+from typing import Final, NamedTuple
+
+from dragoman_hookspecs import JsonObject
+from dragoman_policy._expressions import ACCEPT, DROP, PROTOCOLS, NftRule, header, match, meta, rule
+from dragoman_policy._node.addresses import Address, Addresses
+from dragoman_policy._node.conntrack import UNKNOWN_DIRECTION
+from dragoman_policy._node.ruleset import Ruleset, backwards, isolated
+from dragoman_policy._node.sockets import FIRST_EPHEMERAL_PORT
+from dragoman_policy._policy import Direction
+
+HOOKS: Final = ("prerouting", "postrouting", "input", "output")
+"""A chain with one of these names is attached to that hook."""
+LINK_SET: Final = "link"
+"""Holds the link's name, which the pod's author chooses. It gets there through netlink, so nft never interprets it."""
+EARLIER_PORTS_SET: Final = "earlier_udp_ports"
+"""Holds the pod's UDP ports from before its first rules, for as long as an idle exchange is tracked."""
+
+_MULTICAST_LISTENER, _NEIGHBOUR_DISCOVERY = (130, 131, 132, 143), (133, 134, 135, 136, 137)
+_DHCP_SERVER_PORT: Final = 67
+_SCTP_FIRST_CHUNK: Final[JsonObject] = {"payload": {"base": "th", "offset": 96, "len": 8}}
+_SCTP_INIT: Final = 1
+_IP: Final = {4: "ip", 6: "ip6"}
+
+
+class _Way(NamedTuple):
+    """Into the pod or out of it, with nft's words for the link and for the pod's end of a packet.
+
+    Unlike input and output, these hooks see the link itself when it is in a VRF, and what the pod forwards.
+    """
+
+    hook: str
+    chain: str
+    direction: Direction
+    opposite: Direction
+    link: str
+    address: str
+    port: str
+
+
+_WAYS: Final = (
+    _Way("prerouting", "arriving", Direction.INGRESS, Direction.EGRESS, "iif", "daddr", "dport"),
+    _Way("postrouting", "leaving", Direction.EGRESS, Direction.INGRESS, "oif", "saddr", "sport"),
+)
+
+
+def link_tables(policies: Ruleset, addresses: Addresses, *, allow_icmp: bool) -> dict[str, Ruleset]:
+    """Return what the link's tables hold, by family."""
+    if not policies.chains:
+        return {"inet": Ruleset(), "arp": Ruleset()}
+    chains = policies.chains | {"output": list(_check_source())}
+    for way in _WAYS:
+        chains[way.chain] = [*_exempt(allow_icmp=allow_icmp), *_judge(way, policies)]
+        chains[way.hook] = [*_label_earlier_connections(way), *_find_packets(way, addresses)]
+    return {"inet": replace(policies, chains=chains), "arp": Ruleset(chains={"input": list(_answer_arp(addresses))})}
+
+
+def _label_earlier_connections(way: _Way) -> Iterator[NftRule]:
+    """This covers all links, because tracking starts for all of them, and another may get its policy later."""
+    is_first = match(_ct("status"), "confirmed", "!")
+    label = {"mangle": {"key": _ct("label"), "value": UNKNOWN_DIRECTION}}
+    no_syn = match({"&": [header("tcp", "flags"), {"|": ["syn", "ack"]}]}, "syn", "!=")
+    yield rule("missed handshake", is_first, _is("TCP"), no_syn, label)
+    like_a_reply = (
+        match(header("th", "sport"), FIRST_EPHEMERAL_PORT, "<"),
+        match(header("th", "dport"), FIRST_EPHEMERAL_PORT, ">="),
+    )
+    # A heartbeat from the client is left alone: it opens a further path of a multihomed association.
+    yield rule("missed INIT", is_first, _is("SCTP"), match(_SCTP_FIRST_CHUNK, _SCTP_INIT, "!="), *like_a_reply, label)
+    was_open = match(header("th", way.port), f"@{EARLIER_PORTS_SET}")
+    yield rule("missed request", is_first, _is("UDP"), *like_a_reply, was_open, label)
+
+
+def _find_packets(way: _Way, addresses: Addresses) -> Iterator[NftRule]:
+    judge = _go("goto", way.chain)
+    yield rule("this link", match(meta(f"{way.link}name"), f"@{LINK_SET}"), judge)
+    yield from _inside_the_pod(way.link)
+    for version, protocol in _IP.items():
+        if own := [each for each in addresses.own if each.version == version]:
+            # The second is the address before a sidecar's redirect.
+            for key in (header(protocol, way.address), {"ct": {"key": f"{protocol} daddr", "dir": "original"}}):
+                is_own = match(meta("nfproto"), f"ipv{version}"), match(key, _set(own))
+                yield rule("its address on another link", *is_own, judge)
+
+
+def _inside_the_pod(link: str) -> Iterator[NftRule]:
+    yield rule("loopback", match(meta(f"{link}type"), "loopback"), ACCEPT)
+    # What enters or leaves a VRF passes the hook a second time, with the real link.
+    yield rule("VRF", match(meta(f"{link}kind"), "vrf"), ACCEPT)
+
+
+def _exempt(*, allow_icmp: bool) -> Iterator[NftRule]:
+    yield rule("ICMP error", match(_ct("state"), "related", "in"), ACCEPT)
+    yield rule("IGMP", _is("IGMP"), ACCEPT)
+    for label, types, hops in (("MLD", _MULTICAST_LISTENER, 1), ("neighbour discovery", _NEIGHBOUR_DISCOVERY, 255)):
+        yield rule(label, *_is_icmpv6(types), match(header("ip6", "hoplimit"), hops), ACCEPT)
+    if allow_icmp:
+        yield from (rule("allowIcmp", _is(each), ACCEPT) for each in ("ICMP", "ICMPv6"))
+
+
+def _judge(way: _Way, policies: Ruleset) -> Iterator[NftRule]:
+    original, reply = (match(_ct("direction"), each) for each in ("original", "reply"))
+    as_first_packet = backwards(way.direction)
+    # A connection of unknown direction must be allowed whichever end has opened it. A datagram needs no connection,
+    # so there it is enough that each would be allowed as the first.
+    unknown, not_udp = match(_ct("label"), UNKNOWN_DIRECTION, "in"), match(meta("l4proto"), PROTOCOLS["UDP"], "!=")
+    yield rule("unknown direction", unknown, reply, _go("jump", as_first_packet))
+    yield rule("unknown direction", unknown, reply, _is("UDP"), ACCEPT)
+    yield rule("unknown direction", unknown, original, not_udp, _go("jump", backwards(way.opposite)))
+    yield rule("original", original, _go("jump", way.direction.value))
+    yield rule("reply", reply, _go("jump", way.opposite.value))
+    to_a_server = match(header("th", "dport"), FIRST_EPHEMERAL_PORT, "<")
+    yield rule("stream of its own", reply, _is("UDP"), to_a_server, _go("goto", as_first_packet))
+    yield isolated(way.opposite, reply)
+    if way.direction in policies.grants:  # also for a packet that belongs to no connection
+        yield isolated(way.direction)
+
+
+def _check_source() -> Iterator[NftRule]:
+    """This covers all links, because another one may be on the same wire. Forwarded packets do not pass this hook."""
+    yield from _inside_the_pod("oif")
+    for flags in (["saddr"], ["saddr", "oif"]):  # the second finds an address in a VRF
+        is_own = match({"fib": {"result": "type", "flags": flags}}, {"set": ["local", "anycast"]})
+        yield rule("own address", is_own, ACCEPT)
+    no_ipv4, no_ipv6 = match(header("ip", "saddr"), "0.0.0.0"), match(header("ip6", "saddr"), "::")  # noqa: S104
+    yield rule("DHCP", no_ipv4, _is("UDP"), match(header("th", "dport"), _DHCP_SERVER_PORT), ACCEPT)
+    yield rule("IGMP", no_ipv4, _is("IGMP"), ACCEPT)
+    yield rule("duplicate address detection", no_ipv6, *_is_icmpv6(_MULTICAST_LISTENER + _NEIGHBOUR_DISCOVERY), ACCEPT)
+    yield rule("forged source", {"counter": Direction.EGRESS.value}, DROP)
+
+
+def _answer_arp(addresses: Addresses) -> Iterator[NftRule]:
+    """Otherwise a neighbour may send an open link's packets to the filtered one, which drops them."""
+    own = [each for each in addresses.own if each.version == 4]
+    for label, operator, targets in (
+        ("another link's address", "==", list(addresses.others)),
+        ("on another link", "!=", own),
+    ):
+        if targets:
+            on_link = match(meta("iifname"), f"@{LINK_SET}", operator)
+            yield rule(label, on_link, match(header("arp", "daddr ip"), _set(targets)), DROP)
+
+
+def _is(protocol: str) -> JsonObject:
+    return match(meta("l4proto"), PROTOCOLS[protocol])
+
+
+def _is_icmpv6(types: Iterable[int]) -> tuple[JsonObject, JsonObject]:
+    return _is("ICMPv6"), match(header("icmpv6", "type"), {"set": list(types)})
+
+
+def _ct(key: str) -> JsonObject:
+    return {"ct": {"key": key}}
+
+
+def _go(verb: str, chain: str) -> JsonObject:
+    return {verb: {"target": chain}}
+
+
+def _set(addresses: Iterable[Address]) -> JsonObject:
+    return {"set": sorted(set(map(str, addresses)))}

@@ -1,0 +1,150 @@
+"""A pod's table of tracked connections, through netlink. Everything here raises ``OSError``."""
+
+from __future__ import annotations
+
+import contextlib
+import socket
+import struct
+from collections.abc import Iterator
+from ipaddress import IPv4Address, IPv6Address, ip_address
+from pathlib import Path
+from typing import Final, NamedTuple
+
+from dragoman_hookspecs import Netns
+from dragoman_kit import netns
+from dragoman_kit.netlink import NLM_F_ACK, NLM_F_CREATE, NLM_F_DUMP, NLM_F_EXCL, Rtnl
+from dragoman_kit.netlink.nlattr import pack
+from dragoman_policy._netlink import descend, nested, netfilter_attributes, netfilter_message
+
+UNKNOWN_DIRECTION: Final = 100
+"""The label of a connection that was open before it was tracked. The packet mark belongs to the pod's own programs."""
+
+# linux/netfilter/nfnetlink_conntrack.h
+_NEW, _GET, _DELETE = (1 << 8 | each for each in range(3))
+_ORIGINAL, _REPLY, _STATUS, _PROTOINFO, _TIMEOUT, _LABELS, _FILTER = 1, 2, 3, 4, 7, 22, 25
+_ADDRESSES, _PORTS = 1, 2
+_ADDRESS_KEYS: Final = {4: (1, 2), 6: (3, 4)}
+_PROTOCOL, _SOURCE_PORT, _DESTINATION_PORT = 1, 2, 3
+_TCP, _TCP_STATE, _TCP_FLAGS_ORIGINAL, _TCP_FLAGS_REPLY = 1, 1, 4, 5
+_FILTER_ORIGINAL, _BY_PROTOCOL = 1, 1 << 3
+
+_ANSWERED_ASSURED_CONFIRMED: Final = 0b1110
+_TCP_ESTABLISHED: Final = 3
+_BE_LIBERAL: Final = 0x08
+"""Sequence numbers are not checked. The kernel sets this for a connection whose handshake it has missed."""
+_TIMEOUT_SECONDS: Final[dict[int, int]] = {socket.IPPROTO_TCP: 432000, socket.IPPROTO_UDP: 120}
+"""The kernel's defaults for an idle connection."""
+
+
+class Flow(NamedTuple):
+    """One direction of a connection."""
+
+    protocol: int
+    source: IPv4Address | IPv6Address
+    source_port: int
+    destination: IPv4Address | IPv6Address
+    destination_port: int
+
+    @property
+    def reply(self) -> Flow:
+        """The other direction."""
+        return Flow(self.protocol, self.destination, self.destination_port, self.source, self.source_port)
+
+
+class Entry(NamedTuple):
+    """``original`` is the direction of the first packet that was tracked."""
+
+    original: Flow
+    is_translated: bool
+    missed_handshake: bool
+    has_unknown_direction: bool
+
+
+class Conntrack:
+    """``netlink`` is a socket to netfilter."""
+
+    def __init__(self, netlink: Rtnl) -> None:
+        self._netlink = netlink
+
+    def get(self, flow: Flow) -> Entry | None:
+        """Return the entry that has this flow in either direction."""
+        try:
+            return _entry(self._netlink.exchange(_about(_GET, flow))[0])
+        except FileNotFoundError:
+            return None
+
+    def entries(self, protocol: int) -> Iterator[Entry]:
+        """Yield the entries of a protocol that has ports."""
+        wanted = nested(_ORIGINAL, nested(_PORTS, pack(_PROTOCOL, bytes([protocol]))))
+        by_protocol = nested(_FILTER, pack(_FILTER_ORIGINAL, struct.pack("=I", _BY_PROTOCOL)))
+        for family in (socket.AF_INET, socket.AF_INET6):
+            for each in self._netlink.exchange((_GET, NLM_F_DUMP, netfilter_message(family, wanted, by_protocol))):
+                # Linux ignores the filter before 5.8.
+                if descend(netfilter_attributes(each), _ORIGINAL, _PORTS)[_PROTOCOL][0] == protocol:
+                    yield _entry(each)
+
+    def delete(self, flow: Flow) -> None:
+        """Remove the entry that has this flow, if there is one."""
+        with contextlib.suppress(FileNotFoundError):
+            self._netlink.exchange(_about(_DELETE, flow))
+
+    def create(self, original: Flow, *, replace: bool) -> None:
+        """Track an open connection. Raises ``FileExistsError`` or ``FileNotFoundError`` if a packet was quicker."""
+        attributes = [
+            _tuple(_REPLY, original.reply),
+            pack(_STATUS, _ANSWERED_ASSURED_CONFIRMED.to_bytes(4)),
+            pack(_TIMEOUT, _TIMEOUT_SECONDS[original.protocol].to_bytes(4)),
+        ]
+        if original.protocol == socket.IPPROTO_TCP:
+            flags = (pack(each, bytes([_BE_LIBERAL, _BE_LIBERAL])) for each in (_TCP_FLAGS_ORIGINAL, _TCP_FLAGS_REPLY))
+            attributes.append(nested(_PROTOINFO, nested(_TCP, pack(_TCP_STATE, bytes([_TCP_ESTABLISHED])), *flags)))
+        creation = _about(_NEW, original, *attributes, flags=NLM_F_CREATE | NLM_F_EXCL)
+        # In one datagram, because any packet between the two creates an entry of its own.
+        self._netlink.exchange(*([_about(_DELETE, original)] if replace else []), creation)
+
+
+def table_use(namespace: Netns) -> tuple[int, int]:
+    """Return the number of a pod's entries, and the limit."""
+    with netns.opened(namespace) as handle, netns.entered(handle):
+        count, limit = (Path(f"/proc/sys/net/netfilter/nf_conntrack_{each}").read_text() for each in ("count", "max"))
+    return int(count), int(limit)
+
+
+def _about(type_: int, flow: Flow, *attributes: bytes, flags: int = 0) -> tuple[int, int, bytes]:
+    family = socket.AF_INET if flow.source.version == 4 else socket.AF_INET6
+    return type_, NLM_F_ACK | flags, netfilter_message(family, _tuple(_ORIGINAL, flow), *attributes)
+
+
+def _tuple(type_: int, flow: Flow) -> bytes:
+    source, destination = _ADDRESS_KEYS[flow.source.version]
+    return nested(
+        type_,
+        nested(_ADDRESSES, pack(source, flow.source.packed), pack(destination, flow.destination.packed)),
+        nested(
+            _PORTS,
+            pack(_PROTOCOL, bytes([flow.protocol])),
+            pack(_SOURCE_PORT, flow.source_port.to_bytes(2)),
+            pack(_DESTINATION_PORT, flow.destination_port.to_bytes(2)),
+        ),
+    )
+
+
+def _entry(message: bytes) -> Entry:
+    attributes = netfilter_attributes(message)
+    original = _flow(attributes, _ORIGINAL)
+    flags = descend(attributes, _PROTOINFO, _TCP).get(_TCP_FLAGS_ORIGINAL, b"\0")[0]
+    words = [each for (each,) in struct.iter_unpack("@L", attributes.get(_LABELS, bytes(16)))]
+    word, bit = divmod(UNKNOWN_DIRECTION, 8 * struct.calcsize("@L"))
+    return Entry(
+        original,
+        is_translated=_flow(attributes, _REPLY) != original.reply,
+        missed_handshake=bool(flags & _BE_LIBERAL),
+        has_unknown_direction=bool(words[word] >> bit & 1),
+    )
+
+
+def _flow(attributes: dict[int, bytes], direction: int) -> Flow:
+    addresses, ports = (descend(attributes, direction, each) for each in (_ADDRESSES, _PORTS))
+    source, destination = (ip_address(addresses[key]) for key in sorted(addresses))
+    source_port, destination_port = (int.from_bytes(ports[key]) for key in (_SOURCE_PORT, _DESTINATION_PORT))
+    return Flow(ports[_PROTOCOL][0], source, source_port, destination, destination_port)

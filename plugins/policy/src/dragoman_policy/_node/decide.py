@@ -1,0 +1,104 @@
+"""The one place that decides what happens to a link's rules next. Pure."""
+
+from __future__ import annotations
+
+import enum
+from collections.abc import Callable
+from dataclasses import dataclass
+from typing import NamedTuple
+
+
+class LinkState(enum.Enum):
+    """Where the link is."""
+
+    ENTERING = enum.auto()
+    """It has carried no traffic in the pod yet."""
+    IN_USE = enum.auto()
+
+
+class ListState(enum.Enum):
+    """What the node knows of the link's policies."""
+
+    MISSING = enum.auto()
+    """The node has never had a list."""
+    CLASS_UNKNOWN = enum.auto()
+    """A policy names a DeviceClass, and the device's class is not known yet."""
+    STORED = enum.auto()
+    """The list is from disk, and may be older than the link's rules."""
+    LIVE = enum.auto()
+
+
+class PodState(enum.Enum):
+    """What the node knows of the pod's labels and ports."""
+
+    STORED = enum.auto()
+    """They are from disk or from the pod's start, and the watch has not answered yet."""
+    UNAVAILABLE = enum.auto()
+    """The watch lacks the pod, or is refused. Waiting may bring nothing newer."""
+    LIVE = enum.auto()
+    """They are from the API server, or no policy needs them."""
+
+
+class TableState(enum.Enum):
+    """What the pod has."""
+
+    WANTED = enum.auto()
+    """The rules that the policies ask for, or none if they ask for none."""
+    OWN = enum.auto()
+    """Other rules, or none, as this agent has left it."""
+    DAMAGED = enum.auto()
+    """Rules of the previous agent that somebody has removed or changed."""
+    INHERITED = enum.auto()
+    """Other rules of the previous agent."""
+    EMPTY = enum.auto()
+    """No rules, as the previous agent has left it."""
+
+
+class Action(enum.Enum):
+    """What the enforcer can do."""
+
+    KEEP = enum.auto()
+    """Leave the table as it is."""
+    APPLY = enum.auto()
+    """Load the newest rules now, also without their peers."""
+    ROLL_OUT = enum.auto()
+    """Load the newest rules whose peers and pod are known, or the very newest once the grace period has ended."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class State:
+    """One link, as the node sees it now."""
+
+    link: LinkState
+    policies: ListState
+    pod: PodState
+    table: TableState
+
+
+class Rule(NamedTuple):
+    """``reason`` says why the action is right."""
+
+    applies: Callable[[State], bool]
+    action: Action
+    reason: str
+
+
+RULES = (
+    Rule(lambda s: s.policies is ListState.MISSING, Action.KEEP, "no policies are known"),
+    Rule(lambda s: s.link is LinkState.ENTERING, Action.APPLY, "the link has no traffic to disturb"),
+    Rule(lambda s: s.policies is ListState.CLASS_UNKNOWN, Action.KEEP, "a policy may or may not mean the link"),
+    Rule(lambda s: s.table is TableState.WANTED, Action.APPLY, "only addresses can differ"),
+    Rule(lambda s: s.table is TableState.DAMAGED, Action.APPLY, "rules from stored facts are better than none"),
+    Rule(
+        lambda s: s.table is TableState.INHERITED and (s.policies is ListState.STORED or s.pod is PodState.STORED),
+        Action.KEEP,
+        "the previous agent may have known newer policies or labels than it has stored",
+    ),
+    Rule(lambda _: True, Action.ROLL_OUT, "rules without their peers would drop allowed packets"),
+)
+"""The first that applies decides."""
+
+
+def decide(state: State) -> Action:
+    """Return what to do with a link's rules."""
+    return next(each.action for each in RULES if each.applies(state))

@@ -1,0 +1,207 @@
+"""One link of the node: observes it, asks ``decide``, and acts."""
+
+from __future__ import annotations
+
+import contextlib
+import time
+from collections.abc import Callable, Collection, Iterator, Mapping, Set
+from dataclasses import dataclass
+from logging import Logger
+from typing import NamedTuple
+
+from dragoman_hookspecs import Attachment, DeviceError, Record
+from dragoman_kit import netns
+from dragoman_policy._grants import grants_of, selecting
+from dragoman_policy._names import is_class, networks_of
+from dragoman_policy._nftables import Nftables
+from dragoman_policy._node import connections
+from dragoman_policy._node.addresses import Addresses, announce_addresses, read_addresses
+from dragoman_policy._node.base_chains import link_tables
+from dragoman_policy._node.conntrack import Flow
+from dragoman_policy._node.decide import Action, LinkState, ListState, PodState, State, TableState, decide
+from dragoman_policy._node.link_filter import LinkFilter
+from dragoman_policy._node.notes import Note, Notes
+from dragoman_policy._node.peers import Peers
+from dragoman_policy._node.rollout import Rollout
+from dragoman_policy._node.ruleset import POLICY_CHAINS, Ruleset, compile_ruleset
+from dragoman_policy._node.table import Content
+from dragoman_policy._peers import Member, canonical
+from dragoman_policy._pods import PodInfo
+from dragoman_policy._policy import Direction, Policy
+
+
+def networks_of_record(record: Record) -> frozenset[str]:
+    """Return the names under which a policy can mean a device."""
+    report_as = record.allocation.parameters.report_as
+    return networks_of(record.allocation.device_class, report_as.name if report_as else "")
+
+
+def lacks_class(record: Record, policies: Collection[Policy]) -> bool:
+    """Return whether the record has no class although a policy names one. An agent of 0.1.1 does not store it."""
+    return not record.allocation.device_class and any(is_class(name) for each in policies for name in each.networks)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Node:
+    """What all links share. ``interfaces`` returns the names of Dragoman's links in a link's pod."""
+
+    nftables: Nftables
+    notes: Notes
+    peers: Peers
+    logger: Logger
+    allow_icmp: bool
+    interfaces: Callable[[Attachment], Collection[str]]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Facts:
+    """The policies of a link's namespace and its pod, each with how current it is."""
+
+    policies: Collection[Policy]
+    policies_state: ListState
+    pod: PodInfo | None
+    pod_state: PodState
+
+
+class Failure(NamedTuple):
+    """Why the last update failed. ``is_open``: the link was in use, and had no earlier rules."""
+
+    message: str
+    link: LinkState
+    is_open: bool
+
+
+class Link:
+    """The caller holds ``filter.lock``. ``unknown`` has the wanted queries without an answer, and since when.
+
+    Methods raise ``DeviceError``, or ``FileNotFoundError`` once the namespace is gone.
+    """
+
+    def __init__(self, node: Node, attachment: Attachment, note: Note, *, is_new: bool) -> None:
+        self.attachment = attachment
+        self.note = note
+        self.filter = LinkFilter(node.nftables, attachment.id, had_rules=note.has_rules, is_new=is_new)
+        self.rollout = Rollout()
+        self.queries: frozenset[str] = frozenset()
+        """Those that the node follows for it."""
+        self.unknown: Mapping[str, float] = {}
+        self.failure: Failure | None = None
+        self._node = node
+        self._compiled_for: object = None
+        self._wanted = Ruleset()
+        self._addresses: Addresses | None = None
+        """Those that the rules have, once this agent has written any."""
+        self._judged: Content | None = None
+        """The table with which the tracked connections were last compared."""
+
+    def reconcile(self, facts: Facts, where: LinkState) -> float | None:
+        """Bring the rules up to date. Return the seconds after which to call again."""
+        installed = None
+        try:
+            installed = self.filter.read(self.attachment.netns)
+            self._compile(facts)
+            state = State(link=where, policies=facts.policies_state, pod=facts.pod_state, table=self._table(installed))
+            if (action := decide(state)) is Action.KEEP:
+                self.failure = None
+                return None
+            delay = self._roll_out(facts, installed, state, action)
+        except DeviceError as error:
+            self.failure = Failure(str(error), where, is_open=installed is not None and not installed.rules)
+            raise
+        self.failure = None
+        self._store(Note(pod=facts.pod, has_rules=self.filter.has_rules))
+        return delay
+
+    def check(self) -> bool:
+        """Look for damage, and return whether the pod's addresses differ from those in the rules."""
+        if self._compiled_for:
+            self.filter.read(self.attachment.netns)
+        return self._addresses is not None and self._addresses != read_addresses(self.attachment)
+
+    def _compile(self, facts: Facts) -> None:
+        known = self.attachment.pod
+        pod = facts.pod or PodInfo(namespace=known.namespace, name=known.name, uid=known.uid, labels=known.labels)
+        selected = selecting(facts.policies, pod, networks_of_record(self.attachment.record))
+        if (inputs := (selected, pod.ports)) != self._compiled_for:
+            self._wanted, self._compiled_for = compile_ruleset(grants_of(selected, pod)), inputs
+
+    def _table(self, installed: Content) -> TableState:
+        wanted = self._wanted.comments
+        if all(installed.rules.get(each) == wanted.get(each) for each in POLICY_CHAINS):
+            return TableState.WANTED
+        if self.rollout.applied is not None:
+            return TableState.OWN
+        if self.filter.damage:
+            return TableState.DAMAGED
+        return TableState.INHERITED if installed.rules else TableState.EMPTY
+
+    def _roll_out(self, facts: Facts, installed: Content, state: State, action: Action) -> float | None:
+        now, networks = time.monotonic(), networks_of_record(self.attachment.record)
+        self.rollout.propose(self._wanted, now, has_pod=state.pod is PodState.LIVE)
+        # Read once: the controller deletes an answer as soon as an edit has replaced its query.
+        answers = {
+            each: found for each in self.rollout.queries if (found := self._node.peers.get(each, networks)) is not None
+        }
+        self.unknown = {each: self.unknown.get(each, now) for each in self._wanted.peers if each not in answers}
+        known = {**installed.members, **answers}
+        delay = self.rollout.advance(known, now, at_once=action is Action.APPLY)
+        if ruleset := self.rollout.applied:
+            if not ruleset.chains:
+                self._store(Note(pod=facts.pod))
+            self._write(ruleset, {each: known.get(each, frozenset()) for each in ruleset.peers}, installed, state.link)
+        return delay
+
+    def _write(self, ruleset: Ruleset, members: Mapping[str, Set[Member]], old: Content, where: LinkState) -> None:
+        link, in_use = self.attachment, where is LinkState.IN_USE
+        addresses = read_addresses(link) if ruleset.chains else None
+        tables = link_tables(ruleset, addresses or Addresses(), allow_icmp=self._node.allow_icmp)
+        # The rules of 0.1.2 left connections in the wrong direction, and so may an agent that was killed here.
+        starts = addresses is not None and not (old.rules and self._judged)
+        ports = self._track_open_connections() if starts else []
+        earlier_ports = () if old.rules else ports
+        self.filter.write(link.netns, link.interface, tables, members, earlier_ports=earlier_ports, in_use=in_use)
+        if starts:
+            self._track_open_connections()  # those that were opened meanwhile
+        new = self.filter.read(link.netns)
+        if addresses and in_use:
+            if not old.links and len(interfaces := self._node.interfaces(link)) > 1:
+                announce_addresses(link.netns, interfaces)
+            if self._judged is None or new.may_forbid_more_than(self._judged):
+                with self._best_effort():
+                    connections.forget_forbidden_exchanges(link.netns, _forbids(ruleset, members, addresses))
+        self._addresses, self._judged = addresses, new
+
+    def _track_open_connections(self) -> list[int]:
+        with self._best_effort():
+            return connections.track_open_connections(self.attachment.netns)
+        return []
+
+    @contextlib.contextmanager
+    def _best_effort(self) -> Iterator[None]:
+        """The rules must load also on a kernel that cannot list sockets or edit tracked connections."""
+        try:
+            yield
+        except OSError as error:
+            if netns.same(self.attachment.netns):
+                pod = self.attachment.pod
+                message = "cannot update the tracked connections of pod %s/%s, so allowed ones may stall: %s"
+                self._node.logger.warning(message, pod.namespace, pod.name, error)
+
+    def _store(self, note: Note) -> None:
+        if note != self.note:
+            self._node.notes.write(self.attachment.id, note)
+            self.note = note
+
+
+def _forbids(ruleset: Ruleset, members: Mapping[str, Set[Member]], addresses: Addresses) -> Callable[[Flow], bool]:
+    """Return a test for the first datagram of an exchange, from or to one of the link's addresses."""
+
+    def is_forbidden(flow: Flow) -> bool:
+        is_outgoing = flow.source in addresses.own
+        direction, far = (Direction.EGRESS, flow.destination) if is_outgoing else (Direction.INGRESS, flow.source)
+        if direction not in ruleset.grants or is_outgoing == (flow.destination in addresses.own):
+            return False
+        connection = canonical(str(far)), "UDP", flow.destination_port
+        return not any(each.admits(*connection, lambda query: members[query.id]) for each in ruleset.grants[direction])
+
+    return is_forbidden

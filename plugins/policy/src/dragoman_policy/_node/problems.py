@@ -1,0 +1,67 @@
+"""What ``dragoman status`` shows about the node's links."""
+
+from __future__ import annotations
+
+import contextlib
+import time
+from collections.abc import Iterator, Sequence
+from typing import Final
+
+from dragoman_hookspecs import Problem
+from dragoman_policy._node.conntrack import table_use
+from dragoman_policy._node.decide import LinkState
+from dragoman_policy._node.link import Link
+from dragoman_policy._node.rollout import GRACE_SECONDS
+
+_FULL: Final = 0.99
+"""A full table stays just below its limit, because entries expire all the time."""
+
+
+def of_links(links: Sequence[Link]) -> Iterator[Problem]:
+    """Yield one problem for each reason. This needs no link's lock."""
+    links = sorted(links, key=_pod)
+    overdue = time.monotonic() - GRACE_SECONDS
+    if found := [each for each in links if any(since < overdue for since in each.unknown.values())]:
+        yield Problem(
+            reason="PolicyPeersUnknown",
+            message=f"the peers in the policies of {_pods(found)} are not known, so new ones are not let in",
+            advice="check that the controller runs, and that it and the agent can reach the API server",
+        )
+    yield from _not_loaded(links)
+    if full := {each: limit for each in links if each.filter.has_rules and (limit := _reached_limit(each))}:
+        yield Problem(
+            reason="ConnectionTableFull",
+            message=f"the table of tracked connections is full in {_pods(list(full))}, at {min(full.values())} "
+            "entries, so new connections may be dropped; network policy needs that table",
+            advice="raise the sysctl net.netfilter.nf_conntrack_max on the node, or look for a flood of connections",
+        )
+
+
+def _not_loaded(links: Sequence[Link]) -> Iterator[Problem]:
+    failed = {each: found for each in links if (found := each.failure) and found.link is LinkState.IN_USE}
+    if failed:
+        link, failure = min(failed.items(), key=lambda item: not item[1].is_open)
+        result = "is open" if failure.is_open else "keeps its earlier rules"
+        more = f" ({len(failed)} links are affected)" if len(failed) > 1 else ""
+        yield Problem(
+            reason="PolicyNotLoaded",
+            message=f"link {link.attachment.interface} of pod {_pod(link)} {result}, because the rules of its "
+            f"policies cannot be loaded{more}: {failure.message}",
+            advice="fix that error, or delete the pod; the agent keeps trying",
+        )
+
+
+def _reached_limit(link: Link) -> int:
+    with contextlib.suppress(OSError):  # the pod has ended
+        count, limit = table_use(link.attachment.netns)
+        return limit if count >= _FULL * limit else 0
+    return 0
+
+
+def _pod(link: Link) -> str:
+    return f"{link.attachment.pod.namespace}/{link.attachment.pod.name}"
+
+
+def _pods(links: Sequence[Link]) -> str:
+    names = sorted(set(map(_pod, links)))
+    return f"pod {names[0]}" + (f" and {len(names) - 1} more" if len(names) > 1 else "")

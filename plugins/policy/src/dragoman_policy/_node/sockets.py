@@ -1,0 +1,90 @@
+"""A pod's open connections, from sock_diag(7), and which end has opened each."""
+
+from __future__ import annotations
+
+import socket
+import struct
+from collections.abc import Iterator, Sequence
+from ipaddress import IPv4Address, IPv6Address
+from typing import Final, NamedTuple
+
+from dragoman_hookspecs import Netns
+from dragoman_kit.netlink import NLM_F_DUMP, nlattr
+from dragoman_policy import _netlink
+from dragoman_policy._node.conntrack import Flow
+
+FIRST_EPHEMERAL_PORT: Final = 32768
+"""Linux gives clients ports from here on, and other systems higher ones. Lower ports are *fixed*."""
+
+_BY_FAMILY: Final = 20
+_ESTABLISHED, _FIN_WAIT_1, _FIN_WAIT_2, _UNCONNECTED, _CLOSE_WAIT, _LISTEN = 1, 4, 5, 7, 8, 10
+_STATES: Final = sum(1 << each for each in (_ESTABLISHED, _FIN_WAIT_1, _FIN_WAIT_2, _UNCONNECTED, _CLOSE_WAIT, _LISTEN))
+_INFO: Final = 2
+_REQUEST: Final = struct.Struct("=BBBxI48x")
+_REPLY: Final = struct.Struct("!BB2xHH16s16s32x")
+_TCP_INFO: Final = struct.Struct("=24xI92xQ72xQQ")
+"""Of ``struct tcp_info``: unacked, bytes_acked, bytes_sent and bytes_retrans."""
+
+
+class Socket(NamedTuple):
+    """``flow`` leads from the pod to the far end. ``sent_first_syn`` is None if the counters do not show it."""
+
+    flow: Flow
+    listens: bool = False
+    sent_first_syn: bool | None = None
+
+
+def read_sockets(namespace: Netns) -> list[Socket]:
+    """Return the TCP and UDP sockets. Raises ``OSError``."""
+    found: list[Socket] = []
+    with _netlink.connected(namespace, _netlink.SOCK_DIAG) as netlink:
+        for protocol in (socket.IPPROTO_TCP, socket.IPPROTO_UDP):
+            for family in (socket.AF_INET, socket.AF_INET6):
+                request = _REQUEST.pack(family, protocol, 1 << _INFO - 1, _STATES)
+                found += (_socket(protocol, each) for each in netlink.exchange((_BY_FAMILY, NLM_F_DUMP, request)))
+    return found
+
+
+def first_packets(sockets: Sequence[Socket]) -> Iterator[Flow]:
+    """Yield the flow from the client to the server of each connection whose direction is known."""
+    listening = {each.flow.source_port for each in sockets if each.listens}
+    for flow, _, sent_first_syn in sockets:
+        if not flow.destination_port or flow.destination.is_loopback:
+            continue
+        is_ephemeral = flow.source_port >= FIRST_EPHEMERAL_PORT
+        if flow.protocol == socket.IPPROTO_UDP:
+            # A fixed port does not prove a server: RTP sends from one.
+            if is_ephemeral and flow.destination_port < FIRST_EPHEMERAL_PORT:
+                yield flow
+        elif sent_first_syn is not None:
+            yield flow if sent_first_syn else flow.reply
+        elif flow.source_port in listening:
+            yield flow.reply
+        elif is_ephemeral:
+            yield flow
+
+
+def _socket(protocol: int, message: bytes) -> Socket:
+    family, state, port, far_port, address, far_address = _REPLY.unpack_from(message, _netlink.MESSAGE_HEADER_BYTES)
+    info = dict(nlattr.split(message, _netlink.MESSAGE_HEADER_BYTES + _REPLY.size)).get(_INFO, b"")
+    return Socket(
+        Flow(protocol, _address(family, address), port, _address(family, far_address), far_port),
+        listens=state == _LISTEN,
+        sent_first_syn=_sent_first_syn(info) if state in (_ESTABLISHED, _CLOSE_WAIT) else None,
+    )
+
+
+def _address(family: int, packed: bytes) -> IPv4Address | IPv6Address:
+    if family == socket.AF_INET:
+        return IPv4Address(packed[:4])
+    address = IPv6Address(packed)
+    return address.ipv4_mapped or address
+
+
+def _sent_first_syn(info: bytes) -> bool | None:
+    """The kernel counts a client's SYN as one acknowledged byte, and does not count a server's."""
+    if len(info) < _TCP_INFO.size:
+        return None
+    unacknowledged, acknowledged, sent, retransmitted = _TCP_INFO.unpack_from(info)
+    surplus: int = acknowledged - (sent - retransmitted)
+    return surplus == 1 if not unacknowledged and surplus in (0, 1) else None
