@@ -14,11 +14,13 @@ from dragoman_kit.schema._annotations import annotations_at
 from dragoman_kit.schema._paths import Segment
 
 _BY_TYPE: dict[Any, values.Format[Any]] = {int: values.INTEGER, float: values.NUMBER, bool: values.BOOLEAN}
+_Parts = dict[tuple[int, Segment], list[Any]]
+"""The types of the parts of a type, by its id, because not every annotation can be hashed. Long lists repeat them."""
 
 
 def normalise(hint: Any, data: Any, path: Sequence[Segment] = ()) -> Any:
     """Return a copy of ``data``, which is at ``path`` of the type. What is invalid or ambiguous stays as it is."""
-    return _normalise(annotations_at(hint, path), data)
+    return _normalise(annotations_at(hint, path), data, {})
 
 
 def format_of(hint: Any) -> values.Format[Any] | None:
@@ -50,13 +52,13 @@ def _format_of_choices(*choices: Any) -> values.Format[Any] | None:
 _one_of = functools.cache(values.one_of)
 
 
-def _normalise(hints: Sequence[Any], data: Any) -> Any:
+def _normalise(hints: Sequence[Any], data: Any, known: _Parts) -> Any:
     if not hints or Any in hints:
         return data
     if isinstance(data, dict):
-        return {key: _normalise(_below(hints, key), item) for key, item in data.items()}
+        return {key: _normalise(_below(hints, key, known), item, known) for key, item in data.items()}
     if isinstance(data, list):
-        return [_normalise(_below(hints, index), item) for index, item in enumerate(data)]
+        return [_normalise(_below(hints, index, known), item, known) for index, item in enumerate(data)]
     formats = [format_of(hint) for hint in hints if hint is not NoneType]
     if data is None or None in formats:  # such as "4" for int | str
         return data
@@ -68,5 +70,8 @@ def _normalise(hints: Sequence[Any], data: Any) -> Any:
     return next(iter(readings.values())) if len(readings) == 1 else data
 
 
-def _below(hints: Sequence[Any], segment: Segment) -> list[Any]:
-    return [child for hint in hints for child in annotations_at(hint, (segment,))]
+def _below(hints: Sequence[Any], segment: Segment, known: _Parts) -> list[Any]:
+    for hint in hints:
+        if (id(hint), segment) not in known:
+            known[id(hint), segment] = annotations_at(hint, (segment,))
+    return [child for hint in hints for child in known[id(hint), segment]]
