@@ -49,8 +49,8 @@ class Rule:
 class Policy:
     """``rules`` has the directions that the policy isolates.
 
-    ``faults`` are its mistakes. A rule with one allows nothing. After one in the rest of the spec, the policy isolates
-    every pod that it may have meant, and allows nothing.
+    ``faults`` are its mistakes. A rule with one is left out. After one in the rest of the spec, the policy isolates
+    every pod that it may have meant, and has no rules.
     """
 
     namespace: str

@@ -10,7 +10,7 @@ from typing import Final
 from dragoman_hookspecs import Netns
 from dragoman_policy import _netlink
 from dragoman_policy._node.conntrack import Conntrack, Entry, Flow
-from dragoman_policy._node.sockets import first_packets, read_sockets
+from dragoman_policy._node.sockets import Connection, open_connections, read_sockets
 
 _ATTEMPTS: Final = 20
 
@@ -22,8 +22,8 @@ def track_open_connections(namespace: Netns) -> list[int]:
     """
     sockets = read_sockets(namespace)
     with _netlink.connected(namespace, _netlink.NETFILTER) as netlink:
-        for flow in first_packets(sockets):
-            _track(Conntrack(netlink), flow)
+        for each in open_connections(sockets):
+            _track(Conntrack(netlink), each)
     return sorted({each.flow.source_port for each in sockets if each.flow.protocol == socket.IPPROTO_UDP})
 
 
@@ -39,9 +39,10 @@ def forget_forbidden_exchanges(namespace: Netns, is_forbidden: Callable[[Flow], 
                 conntrack.delete(flow)
 
 
-def _track(conntrack: Conntrack, flow: Flow) -> None:
+def _track(conntrack: Conntrack, connection: Connection) -> None:
+    flow = connection.flow
     for _ in range(_ATTEMPTS):
-        if (entry := conntrack.get(flow)) and not _is_doubtful(entry, flow):
+        if (entry := conntrack.get(flow)) and not (connection.is_certain and _is_doubtful(entry, flow)):
             return
         with contextlib.suppress(FileExistsError, FileNotFoundError):
             conntrack.create(flow, replace=entry is not None)

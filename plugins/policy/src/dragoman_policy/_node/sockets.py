@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import socket
 import struct
+import sys
 from collections.abc import Iterator, Sequence
 from ipaddress import IPv4Address, IPv6Address
 from typing import Final, NamedTuple
@@ -17,21 +18,33 @@ FIRST_EPHEMERAL_PORT: Final = 32768
 """Linux gives clients ports from here on, and other systems higher ones. Lower ports are *fixed*."""
 
 _BY_FAMILY: Final = 20
-_ESTABLISHED, _FIN_WAIT_1, _FIN_WAIT_2, _UNCONNECTED, _CLOSE_WAIT, _LISTEN = 1, 4, 5, 7, 8, 10
-_STATES: Final = sum(1 << each for each in (_ESTABLISHED, _FIN_WAIT_1, _FIN_WAIT_2, _UNCONNECTED, _CLOSE_WAIT, _LISTEN))
+_ESTABLISHED, _SYN_RECEIVED, _FIN_WAIT_1, _FIN_WAIT_2, _UNCONNECTED, _CLOSE_WAIT, _LISTEN = 1, 3, 4, 5, 7, 8, 10
+_STATES: Final = (_ESTABLISHED, _SYN_RECEIVED, _FIN_WAIT_1, _FIN_WAIT_2, _UNCONNECTED, _CLOSE_WAIT, _LISTEN)
 _INFO: Final = 2
 _REQUEST: Final = struct.Struct("=BBBxI48x")
-_REPLY: Final = struct.Struct("!BB2xHH16s16s32x")
-_TCP_INFO: Final = struct.Struct("=24xI92xQ72xQQ")
-"""Of ``struct tcp_info``: unacked, bytes_acked, bytes_sent and bytes_retrans."""
+_REPLY: Final = struct.Struct("!BB2xHH16s16s20x4s8x")
+"""Of ``struct inet_diag_msg``: family, state, ports, addresses, and the bytes in the send queue."""
+_TCP_INFO: Final = struct.Struct("=120xQ16xI52xQQ")
+"""Of ``struct tcp_info``: bytes_acked, notsent_bytes, bytes_sent and bytes_retrans."""
 
 
 class Socket(NamedTuple):
-    """``flow`` leads from the pod to the far end. ``sent_first_syn`` is None if the counters do not show it."""
+    """``flow`` leads from the pod to the far end. ``sent_first_syn`` is None if the counters do not show it.
+
+    While a socket ``is_sending``, its counters may change between two readings.
+    """
 
     flow: Flow
     listens: bool = False
+    is_sending: bool = False
     sent_first_syn: bool | None = None
+
+
+class Connection(NamedTuple):
+    """``flow`` leads from the client to the server."""
+
+    flow: Flow
+    is_certain: bool
 
 
 def read_sockets(namespace: Netns) -> list[Socket]:
@@ -40,37 +53,39 @@ def read_sockets(namespace: Netns) -> list[Socket]:
     with _netlink.connected(namespace, _netlink.SOCK_DIAG) as netlink:
         for protocol in (socket.IPPROTO_TCP, socket.IPPROTO_UDP):
             for family in (socket.AF_INET, socket.AF_INET6):
-                request = _REQUEST.pack(family, protocol, 1 << _INFO - 1, _STATES)
+                request = _REQUEST.pack(family, protocol, 1 << _INFO - 1, sum(1 << each for each in _STATES))
                 found += (_socket(protocol, each) for each in netlink.exchange((_BY_FAMILY, NLM_F_DUMP, request)))
     return found
 
 
-def first_packets(sockets: Sequence[Socket]) -> Iterator[Flow]:
-    """Yield the flow from the client to the server of each connection whose direction is known."""
+def open_connections(sockets: Sequence[Socket]) -> Iterator[Connection]:
+    """Yield those whose direction is known or likely."""
     listening = {each.flow.source_port for each in sockets if each.listens}
-    for flow, _, sent_first_syn in sockets:
+    for flow, _, is_sending, sent_first_syn in sockets:
         if not flow.destination_port or flow.destination.is_loopback:
             continue
         is_ephemeral = flow.source_port >= FIRST_EPHEMERAL_PORT
         if flow.protocol == socket.IPPROTO_UDP:
             # A fixed port does not prove a server: RTP sends from one.
             if is_ephemeral and flow.destination_port < FIRST_EPHEMERAL_PORT:
-                yield flow
+                yield Connection(flow, is_certain=False)
+        elif flow.source_port in listening and (is_sending or not sent_first_syn):
+            yield Connection(flow.reply, is_certain=True)
         elif sent_first_syn is not None:
-            yield flow if sent_first_syn else flow.reply
-        elif flow.source_port in listening:
-            yield flow.reply
+            yield Connection(flow if sent_first_syn else flow.reply, is_certain=not is_sending)
         elif is_ephemeral:
-            yield flow
+            yield Connection(flow, is_certain=False)
 
 
 def _socket(protocol: int, message: bytes) -> Socket:
-    family, state, port, far_port, address, far_address = _REPLY.unpack_from(message, _netlink.MESSAGE_HEADER_BYTES)
-    info = dict(nlattr.split(message, _netlink.MESSAGE_HEADER_BYTES + _REPLY.size)).get(_INFO, b"")
+    body = message[_netlink.MESSAGE_HEADER_BYTES :]
+    family, state, port, far_port, address, far_address, queue = _REPLY.unpack_from(body)
+    info, queued = dict(nlattr.split(body, _REPLY.size)).get(_INFO, b""), int.from_bytes(queue, sys.byteorder)
     return Socket(
         Flow(protocol, _address(family, address), port, _address(family, far_address), far_port),
         listens=state == _LISTEN,
-        sent_first_syn=_sent_first_syn(info) if state in (_ESTABLISHED, _CLOSE_WAIT) else None,
+        is_sending=queued > 0,
+        sent_first_syn=_sent_first_syn(info, queued) if state in (_ESTABLISHED, _CLOSE_WAIT) else None,
     )
 
 
@@ -81,10 +96,10 @@ def _address(family: int, packed: bytes) -> IPv4Address | IPv6Address:
     return address.ipv4_mapped or address
 
 
-def _sent_first_syn(info: bytes) -> bool | None:
+def _sent_first_syn(info: bytes, queued: int) -> bool | None:
     """The kernel counts a client's SYN as one acknowledged byte, and does not count a server's."""
     if len(info) < _TCP_INFO.size:
         return None
-    unacknowledged, acknowledged, sent, retransmitted = _TCP_INFO.unpack_from(info)
-    surplus: int = acknowledged - (sent - retransmitted)
-    return surplus == 1 if not unacknowledged and surplus in (0, 1) else None
+    acknowledged, not_sent, sent, retransmitted = _TCP_INFO.unpack_from(info)
+    surplus: int = acknowledged + (queued - not_sent) - (sent - retransmitted)
+    return surplus == 1 if surplus in (0, 1) else None
