@@ -1,4 +1,4 @@
-"""What policies with 450 blocks each cost the agent and nft: ``pytest --user-namespace -s tests/bench/policy_blocks.py``."""
+"""What policies with 450 blocks each cost: ``pytest --user-namespace -s tests/bench/policy_blocks.py``."""
 
 import sys
 

@@ -10,10 +10,10 @@ _MEGABYTE = 1e6
 _TICKS = os.sysconf("SC_CLK_TCK")
 
 
-def cpu_seconds(pid: int) -> float:
+def cpu_seconds(pid: int, *, children: bool = False) -> float:
     """Return the seconds that its threads, ended ones too, spent in user and kernel mode since it began."""
     after_name = Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()
-    return (int(after_name[11]) + int(after_name[12])) / _TICKS
+    return sum(map(int, after_name[11 : 15 if children else 13])) / _TICKS
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -9,7 +9,7 @@ import pytest
 
 from tests.e2e.test_policy import DB, OTHER, OUTSIDE, WEB, on_ports, shared_site, site  # noqa: F401 - fixtures
 from tests.e2e.trial import eventually
-from tests.policy import packets
+from tests.policy import blocks, packets
 from tests.policy.connections import connection, delivered
 from tests.policy.reference import Flow
 from tests.policy.sites import ADMIN, LAN, WAN, addresses, app, flows, pod, policy
@@ -207,3 +207,12 @@ async def test_the_administrator_can_allow_icmp(site):
         await site.expect(forbidden=flows(OUTSIDE, DB, 80), now=True)
     finally:
         site.trial.reload(pluginConfigs=settings)
+
+
+async def test_a_pod_starts_under_dozens_of_policies_with_hundreds_of_blocks(site):
+    """``tests/bench/policy_blocks.py`` has ten times as many."""
+    for each in blocks.zones(48, distinct=True):
+        site.put(each)
+    await site.start(pod("db", DB))
+    listed, stranger = (flows(host, DB, 22)[:1] for host in (blocks.LISTED, blocks.STRANGER))
+    await site.expect(allowed=listed, forbidden=stranger + flows(blocks.LISTED, DB, 80)[:1])

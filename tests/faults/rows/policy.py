@@ -1,10 +1,18 @@
 """Network policy."""
 
+import asyncio
+import shutil
+from ipaddress import ip_address
+from pathlib import Path
+
 from tests.e2e import objects
 from tests.faults.fault import fault
 from tests.faults.rows.configuration import applied
 from tests.faults.stand_ins import CLUSTER_WIDE
+from tests.policy import packets
 from tests.policy.sites import POLICIES, app
+
+_CONNTRACK = Path("/proc/sys/net/netfilter")
 
 
 def of_controller(reason, *naming):
@@ -85,6 +93,33 @@ async def no_controller_resolves_the_peers_of_a_policy(node):
     node.api.create(policy(ingress=[{"from": [{"podSelector": {}}]}]))
     yield
     await start_controller(node)
+
+
+@fault("PolicyNotLoaded", naming=["default/app is open", "install nftables"])
+async def a_running_pods_first_policy_cannot_be_loaded(node):
+    program = node.node.folder / "nft"
+    await node.restart_healthy(pluginConfigs={"policy": {"nft": str(program)}})
+    await node.running_pod("app", "dummy")
+    node.api.create(policy())
+    yield
+    program.symlink_to(shutil.which("nft"))
+
+
+@fault("ConnectionTableFull", naming=["default/app"])
+async def a_filtered_pod_fills_its_table_of_connections(node):
+    node.api.create(policy())
+    await node.running_pod("app", "dummy")
+    await asyncio.to_thread(open_exchanges_up_to_the_limit, node.node.pods.netns("app"))
+    yield
+    await node.recreate("app", "dummy")
+
+
+def open_exchanges_up_to_the_limit(namespace):
+    with packets.inside(namespace), packets.open_socket(namespace, "127.0.0.1") as sender:
+        (_CONNTRACK / "nf_conntrack_udp_timeout").write_text("600")
+        first = ip_address("127.1.0.0")
+        for number in range(int((_CONNTRACK / "nf_conntrack_max").read_text())):
+            sender.sendto(b"", (str(first + number), 9))
 
 
 @fault("PoliciesUnreadable", naming=["cannot watch MultiNetworkPolicy objects"])

@@ -1,0 +1,52 @@
+"""The node's list of policies compiles each version once, and only where it is needed."""
+
+import json
+import threading
+from dataclasses import replace
+
+from dragoman_policy._grants import peer_grants
+from dragoman_policy._node.policies import Policies
+from dragoman_testkit.bench import context
+
+
+def body(name, cidr, namespace="shop"):
+    spec = {"ingress": [{"from": [{"ipBlock": {"cidr": cidr}}]}]}
+    return {"metadata": {"namespace": namespace, "name": name}, "spec": spec}
+
+
+class OneList:
+    """A cluster that has only these policies."""
+
+    def __init__(self, *bodies):
+        self.bodies = bodies
+        self.listed = threading.Event()
+
+    def watch(self, path, on_event, stopped):
+        for each in self.bodies:
+            on_event("ADDED", each)
+        on_event("SYNCED", {})
+        self.listed.set()
+        stopped.wait()
+
+
+def sets(policies):
+    return [grant.blocks[4].nft_set for each in policies for grant in peer_grants(each, each.rules["ingress"][0])]
+
+
+def test_only_a_new_version_is_compiled_again(tmp_path):
+    kept, other = body("kept", "10.0.0.0/8"), body("other", "10.0.0.0/8", "infra")
+    cluster = OneList(kept, body("edited", "192.0.2.0/25"), other)
+    own = replace(context(tmp_path), cluster=cluster)
+    (own.state_dir / "policies.json").write_text(json.dumps([kept, body("edited", "192.0.2.0/24"), other]))
+    policies = Policies(own, lambda _: None, required=False)
+    assert not policies.is_compiled("shop")
+    stored = sets(policies.of("shop"))
+    assert (policies.is_compiled("shop"), policies.is_compiled("infra")) == (True, False)
+
+    policies.start()
+    cluster.listed.wait()
+    policies.stop()
+    assert not policies.is_compiled("shop")
+    live = sets(policies.of("shop"))
+    assert live[0] is stored[0]
+    assert json.loads(live[1].elements) == [{"range": ["192.0.2.0", "192.0.2.127"]}]
