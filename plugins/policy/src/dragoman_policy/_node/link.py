@@ -156,24 +156,25 @@ class Link:
         addresses = read_addresses(link) if ruleset.chains else None
         tables = link_tables(ruleset, addresses or Addresses(), allow_icmp=self._node.allow_icmp)
         # The rules of 0.1.2 left connections in the wrong direction, and so may an agent that was killed here.
-        starts = addresses is not None and not (old.rules and self._judged)
-        ports = self._track_open_connections() if starts else []
+        is_first = addresses is not None and not (old.rules and self._judged)
+        ports = self._adopt_traffic(old, where) if is_first else []
         earlier_ports = () if old.rules else ports
         self.filter.write(link.netns, link.interface, tables, members, earlier_ports=earlier_ports, in_use=in_use)
-        if starts:
-            self._track_open_connections()  # those that were opened meanwhile
+        if is_first:
+            self._adopt_traffic(old, where)  # what has begun meanwhile
         new = self.filter.read(link.netns)
-        if addresses and in_use:
-            if not old.links and len(interfaces := self._node.interfaces(link)) > 1:
-                announce_addresses(link.netns, interfaces)
-            if self._judged is None or new.may_forbid_more_than(self._judged):
-                with self._best_effort():
-                    connections.forget_forbidden_exchanges(link.netns, _forbids(ruleset, members, addresses))
+        if addresses and in_use and (self._judged is None or new.may_forbid_more_than(self._judged)):
+            with self._best_effort():
+                connections.forget_forbidden_exchanges(link.netns, _forbids(ruleset, members, addresses))
         self._addresses, self._judged = addresses, new
 
-    def _track_open_connections(self) -> list[int]:
+    def _adopt_traffic(self, old: Content, where: LinkState) -> list[int]:
+        """Make what the pod has sent and received so far fit for its first rules, and return its UDP ports."""
+        link = self.attachment
+        if where is LinkState.IN_USE and not old.links and len(interfaces := self._node.interfaces(link)) > 1:
+            announce_addresses(link.netns, interfaces)
         with self._best_effort():
-            return connections.track_open_connections(self.attachment.netns)
+            return connections.track_open_connections(link.netns)
         return []
 
     @contextlib.contextmanager
