@@ -144,6 +144,7 @@ async def test_each_link_answers_arp_for_its_own_address_and_neighbours_learn_th
         steer(site, address, mac)
     site.put(NO_INGRESS)
     await eventually(lambda: {each: neighbour(each) for each in macs} == macs, "the entries are corrected", 10)
+    await site.expect(forbidden=flows(OUTSIDE, DB, 80))
 
     with packets.inside(site.outside), socket.socket(socket.AF_PACKET, socket.SOCK_DGRAM, socket.htons(0x806)) as arp:
         arp.bind(("lan", 0x806))
