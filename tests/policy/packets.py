@@ -50,6 +50,13 @@ def run(namespace, *command, text=None):
         return subprocess.run(command, input=text, text=True, check=True, stdout=subprocess.PIPE).stdout
 
 
+def accept_on_any_link(namespace):
+    """Turn the reverse path filter off. A namespace inherits that setting from the machine."""
+    with inside(namespace):
+        for each in Path("/proc/sys/net/ipv4/conf").iterdir():
+            (each / "rp_filter").write_text("0")
+
+
 def family_of(address):
     return socket.AF_INET6 if ":" in address else socket.AF_INET
 
@@ -119,13 +126,21 @@ class _Batch:
     def wait(self, expected, timeout):
         flows, deadline = set(self._flows.values()), time.monotonic() + timeout
         awaited = flows & expected
-        while (events := self._selector.select(_QUIET_SECONDS)) or (
-            not awaited <= self._answered and time.monotonic() < deadline
-        ):
-            for key, _ in events:
+        while self._progresses() or (not awaited <= self._answered and time.monotonic() < deadline):
+            pass
+        return {each: Outcome(each in self._arrived, each in self._answered) for each in flows}
+
+    def _progresses(self):
+        """Wait a moment for a flow to arrive or be answered. Other traffic on the raw sockets does not count."""
+        before, deadline = len(self._arrived) + len(self._answered), time.monotonic() + _QUIET_SECONDS
+        while True:
+            for key, _ in self._selector.select(_QUIET_SECONDS):
                 with contextlib.suppress(PermissionError, BlockingIOError):
                     key.data()
-        return {each: Outcome(each in self._arrived, each in self._answered) for each in flows}
+            if len(self._arrived) + len(self._answered) > before:
+                return True
+            if time.monotonic() >= deadline:
+                return False
 
     def _open(self, address, type_, **options):
         made = self._stack.enter_context(open_socket(self._namespaces[address], address, type_, **options))
@@ -144,8 +159,12 @@ class _Batch:
         """A raw socket gets a copy of each packet that the filter has passed."""
         if (address, protocol) not in self._servers:
             raw = self._servers[address, protocol] = self._open(address, socket.SOCK_RAW, protocol=PROTOCOLS[protocol])
-            self._selector.register(raw, selectors.EVENT_READ, lambda: self._on_packet(raw, address, protocol))
+            self._selector.register(raw, selectors.EVENT_READ, lambda: self._drain(raw, address, protocol))
         return self._servers[address, protocol]
+
+    def _drain(self, raw, local, protocol):
+        while True:  # until BlockingIOError
+            self._on_packet(raw, local, protocol)
 
     def _on_packet(self, raw, local, protocol):
         data, (remote, *_) = raw.recvfrom(256)
@@ -184,10 +203,10 @@ class Count(NamedTuple):
 
 
 @contextlib.contextmanager
-def streams(namespaces, flows):
+def streams(namespaces, flows, echoed=()):
     """Send UDP flows without a break, from another process. Yields a dict that gets each flow's ``Count`` at the end.
 
-    A destination that is not in ``namespaces`` gets no socket.
+    A destination that is not in ``namespaces`` gets no socket. A flow that is ``echoed`` counts the replies.
     """
     counts, pairs = {}, []
     with contextlib.ExitStack() as stack:
@@ -199,7 +218,8 @@ def streams(namespaces, flows):
                 receiver = stack.enter_context(open_socket(namespace, flow.destination, port=flow.port))
                 receiver.connect(sender.getsockname())
                 pairs[-1].append(receiver.fileno())
-        command = [sys.executable, "-I", "-S", Path(__file__).with_name("stream.py"), json.dumps(pairs)]
+        arguments = [[flow in echoed, *pair] for flow, pair in zip(flows, pairs, strict=True)]
+        command = [sys.executable, "-I", "-S", Path(__file__).with_name("stream.py"), json.dumps(arguments)]
         descriptors = list(itertools.chain(*pairs))
         with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, pass_fds=descriptors) as process:
             process.stdout.read(1)

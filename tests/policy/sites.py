@@ -88,9 +88,9 @@ class Site:
         draft.chmod(0o755)
         draft.replace(self.program)
 
-    async def start_controller(self):
+    async def start_controller(self, python=sys.executable):
         node, arguments = self.trial.node, ["controller", "--listen", "off"]
-        self._controller = await spawn(sys.executable, node.settings_file, arguments, node.folder / "control.log", {})
+        self._controller = await spawn(python, node.settings_file, arguments, node.folder / "control.log", {})
 
     @property
     def controller_pid(self):
@@ -134,7 +134,7 @@ class Site:
         requests, configs = [], []
         for network, own in pod.addresses.items():
             name = _short(network)
-            link = {"podIfName": pod.links.get(network, name), **({"addresses": _cidrs(own)} if own else {})}
+            link = {"podIfName": _link(pod, network), **({"addresses": _cidrs(own)} if own else {})}
             requests.append(objects.request(name, name))
             configs.append(objects.config(link | dict(parameters), name))
         template = objects.template(pod.name, objects.devices(requests, configs))
@@ -181,11 +181,24 @@ class Site:
         self.wrap_nft()
         await self.delete(*self.cluster.pods)
         self.remove(*self.cluster.policies)
+        for wire in _WIRES.values():
+            packets.run(self.outside, "ip", "neighbour", "flush", "dev", wire, "nud", "all")
         for each in self.api.list("events"):
             self.api.delete("events", *_key(each))
 
     def netns(self, pod):
         return self.trial.node.pods.netns(pod.name, pod.namespace)
+
+    def misdirect(self, pod, network, other):
+        """Make the outside host send packets for a pod's addresses on ``network`` to its link on ``other``.
+
+        Both are on one parent. ARP has that effect by chance, since Linux answers for each address on each link.
+        """
+        wire, inside = _WIRES[_UPLINKS[network]], self.netns(pod)
+        _pin(self.outside, wire, pod.addresses[network], _mac(inside, _link(pod, other)))
+        # The answers to the pod's neighbour solicitations would arrive on the wrong link too.
+        outside = [each for host in OUTSIDE for each in addresses(host, network)]
+        _pin(inside, _link(pod, network), outside, _mac(self.outside, wire))
 
     @property
     def namespaces(self):
@@ -230,6 +243,19 @@ class Site:
 
     async def problems(self):
         return {each["reason"] for each in (await self.trial.agent.ask("overview"))["problems"]}
+
+
+def _link(pod, network):
+    return pod.links.get(network, _short(network))
+
+
+def _mac(namespace, link):
+    return next(each.mac for each in kernel.links(namespace) if each.name == link)
+
+
+def _pin(namespace, link, neighbours, mac):
+    for each in neighbours:
+        packets.run(namespace, "ip", "neighbour", "replace", each, "lladdr", mac, "dev", link)
 
 
 def _key(body):

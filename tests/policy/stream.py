@@ -10,26 +10,41 @@ import time
 _PAUSE_SECONDS = 0.0001
 
 
-def drain(receivers):
+def drain(descriptor):
     count = 0
     with contextlib.suppress(BlockingIOError):
-        while receivers and os.read(receivers[0], 16):
+        while os.read(descriptor, 16):
             count += 1
     return count
 
 
+def send(descriptor):
+    with contextlib.suppress(OSError):  # such as the sender's own filter
+        os.write(descriptor, b"?")
+
+
+def receive(echoed, sender, receiver=None):
+    count = 0 if receiver is None else drain(receiver)
+    if not echoed:
+        return count
+    for _ in range(count):
+        send(receiver)
+    return drain(sender)
+
+
 def main():
-    pairs = json.loads(sys.argv[1])
-    sent, received = 0, [0] * len(pairs)
+    streams = json.loads(sys.argv[1])
+    sent, received = 0, [0] * len(streams)
     os.write(1, b" ")
     while not select.select([0], [], [], _PAUSE_SECONDS)[0]:
         sent += 1
-        for index, (sender, *receivers) in enumerate(pairs):
-            with contextlib.suppress(OSError):  # such as the sender's own filter
-                os.write(sender, b"?")
-            received[index] += drain(receivers)
-    time.sleep(0.2)
-    json.dump([(sent, count + drain(pair[1:])) for pair, count in zip(pairs, received, strict=True)], sys.stdout)
+        for index, stream in enumerate(streams):
+            send(stream[1])
+            received[index] += receive(*stream)
+    for _ in range(2):  # for the last packets, and then for their replies
+        time.sleep(0.1)
+        received = [count + receive(*stream) for stream, count in zip(streams, received, strict=True)]
+    json.dump([(sent, count) for count in received], sys.stdout)
 
 
 if __name__ == "__main__":
