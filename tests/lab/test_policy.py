@@ -1,14 +1,18 @@
 """Network policy on the kinds of link that need the lab's kernel, and with SCTP sockets."""
 
 import asyncio
+import contextlib
 import socket
+import struct
 
 import pytest
 
 from tests.e2e import objects
+from tests.e2e.trial import eventually
 from tests.lab.bond import bonded
 from tests.lab.sriov import vfs
 from tests.policy import packets
+from tests.policy.connections import delivered
 from tests.policy.reference import Flow
 
 pytestmark = pytest.mark.extended
@@ -73,6 +77,43 @@ async def test_ipvlan_also_with_sctp_sockets(lab):
     assert [await asyncio.to_thread(connects, each) for each in (PORT, OTHER_PORT)] == [True, False]
 
 
+async def test_a_first_policy_cuts_an_sctp_association_although_the_server_sends_heartbeats(lab):
+    def associate(port):
+        options = {"type_": socket.SOCK_STREAM, "protocol": socket.IPPROTO_SCTP}
+        server = stack.enter_context(packets.open_socket(own, POD[0], port=port, **options))
+        client = stack.enter_context(packets.open_socket(PEER_NETNS, PEER[0], **options))
+        server.listen()
+        for each in (client, server):
+            each.settimeout(20)
+        client.connect((POD[0], port))
+        ends = client, stack.enter_context(server.accept()[0])
+        for each in ends:  # otherwise a cut association keeps its namespace alive
+            each.setsockopt(socket.SOL_SOCKET, socket.SO_LINGER, struct.pack("ii", 1, 0))
+        return ends
+
+    async def is_filtered():
+        return "arriving" in await asyncio.to_thread(packets.run, own, "nft", "list", "chains")
+
+    body = lab.api.get("multi-networkpolicies", "db", "default")
+    lab.api.update(body | {"spec": {"podSelector": {"matchLabels": {"app": "absent"}}}})
+    await start_stacked(lab, "macvlan")
+    await lab.running("app")
+    own = lab.node.pods.netns("app")
+    with contextlib.ExitStack() as stack:
+        stack.enter_context(socket.socket(socket.AF_INET, socket.SOCK_STREAM, socket.IPPROTO_SCTP))  # loads the module
+        packets.run(own, "sh", "-c", "echo 100 > /proc/sys/net/sctp/hb_interval")
+        kept, cut = [await asyncio.to_thread(associate, each) for each in (PORT, OTHER_PORT)]
+        body = lab.api.get("multi-networkpolicies", "db", "default")
+        lab.api.update(body | {"spec": {"ingress": [{"ports": [{"protocol": "SCTP", "port": PORT}]}]}})
+        await eventually(is_filtered, "the rules are loaded", 120)
+        assert await asyncio.to_thread(delivered, kept[::-1], 30) == 2
+        await asyncio.sleep(5)  # several heartbeats
+        cut[0].send(b"?")
+        cut[1].settimeout(5)
+        with pytest.raises(TimeoutError):
+            await asyncio.to_thread(cut[1].recv, 1)
+
+
 async def test_vlan(lab):
     await lab.sh(
         "ip -n peer address flush dev virt0; ip -n peer link add v7 up link virt0 type vlan id 7;"
@@ -85,6 +126,10 @@ async def test_vlan(lab):
 async def test_a_link_in_a_vrf(lab):
     await start_stacked(lab, "macvlan", vrf={"name": "red"})
     await assert_filtered(lab, vrf="red")
+    inside = packets.Vrf(lab.node.pods.netns("app"), "red")
+    to_itself = [Flow("", each, each, "TCP", OTHER_PORT) for each in POD]
+    found = await asyncio.to_thread(packets.probe, dict.fromkeys(POD, inside), to_itself, set(to_itself), 5)
+    assert [found[each].answered for each in to_itself] == [True, True]
 
 
 async def test_a_vf(lab):
