@@ -29,7 +29,7 @@ def directions(pod):
 
 @pytest.mark.parametrize("family", [socket.AF_INET, socket.AF_INET6], ids=["IPv4", "IPv4 on a dual-stack socket"])
 @pytest.mark.parametrize(("sent", "unread"), [(0, 0), (1, 0), (5000, 1 << 24)])
-@pytest.mark.parametrize(("client_port", "server_port"), [(40000, 80), (700, 2049), (700, 40000), (40001, 40000)])
+@pytest.mark.parametrize(("client_port", "server_port"), [(40000, 80), (700, 2049), (40001, 40000)])
 def test_both_ends_of_a_tcp_connection_show_its_direction_without_a_listener(
     pod, family, sent, unread, client_port, server_port
 ):
@@ -42,6 +42,14 @@ def test_both_ends_of_a_tcp_connection_show_its_direction_without_a_listener(
             receiver.recv(sent, socket.MSG_WAITALL)
         accepted.send(bytes(unread), socket.MSG_DONTWAIT)  # what the client does not take stays in the queue
         assert directions(pod) == [(client_port, server_port)] * 2
+
+
+def test_a_server_is_left_unknown_if_its_ports_look_like_a_clients(pod):
+    with socket.create_server(("", 40000)) as server:
+        client, accepted = socket.create_connection((ADDRESS, 40000), 10, (ADDRESS, 20)), server.accept()[0]
+        assert directions(pod) == [(20, 40000)] * 2
+    with client, accepted:
+        assert directions(pod) == [(20, 40000)], "only the client's end"
 
 
 @pytest.mark.parametrize(

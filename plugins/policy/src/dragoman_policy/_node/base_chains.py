@@ -143,7 +143,8 @@ def _answer_arp(addresses: Addresses) -> Iterator[NftRule]:
     ):
         if targets:
             on_link = match(meta("iifname"), f"@{LINK_SET}", operator)
-            yield rule(label, on_link, match(header("arp", "daddr ip"), _set(targets)), DROP)
+            asks = match(header("arp", "operation"), "request"), match(header("arp", "daddr ip"), _set(targets))
+            yield rule(label, on_link, *asks, DROP)
 
 
 def _is(protocol: str) -> JsonObject:

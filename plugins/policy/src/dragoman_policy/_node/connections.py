@@ -1,42 +1,81 @@
-"""Corrects what connection tracking believes about who has opened a connection, because the rules go by that."""
+"""Corrects what connection tracking believes about who has opened a connection, because the rules go by that.
+
+Tracking starts with a pod's first rules, and takes whoever sends the next packet for the client.
+"""
 
 from __future__ import annotations
 
 import contextlib
 import socket
-from collections.abc import Callable
+from collections.abc import Callable, Iterator, Sequence
+from logging import Logger
 from typing import Final
 
-from dragoman_hookspecs import Netns
+from dragoman_hookspecs import Attachment
+from dragoman_kit import netns
 from dragoman_policy import _netlink
 from dragoman_policy._node.conntrack import Conntrack, Entry, Flow
-from dragoman_policy._node.sockets import Connection, open_connections, read_sockets
+from dragoman_policy._node.sockets import Connection, is_like_a_reply, open_connections, read_sockets
 
 _ATTEMPTS: Final = 20
 
 
-def track_open_connections(namespace: Netns) -> list[int]:
-    """Give each open connection an entry in its true direction, and return the open UDP ports. Raises ``OSError``.
+class Connections:
+    """Those of a link's pod. A failure is only logged: the rules must load also on a kernel that lacks these calls."""
 
-    Tracking starts with a pod's first rules. It would take whoever sends the next packet for the client.
-    """
-    sockets = read_sockets(namespace)
-    with _netlink.connected(namespace, _netlink.NETFILTER) as netlink:
-        for each in open_connections(sockets):
-            _track(Conntrack(netlink), each)
-    return sorted({each.flow.source_port for each in sockets if each.flow.protocol == socket.IPPROTO_UDP})
+    def __init__(self, link: Attachment, logger: Logger) -> None:
+        self._link = link
+        self._logger = logger
 
+    def track_open(self) -> list[int]:
+        """Give each open connection an entry in its true direction, and return the pod's UDP ports."""
+        ports: set[int] = set()
+        with self._conntrack() as conntrack:
+            sockets = read_sockets(self._link.netns)
+            ports = {each.flow.source_port for each in sockets if each.flow.protocol == socket.IPPROTO_UDP}
+            for each in open_connections(sockets):
+                _track(conntrack, each)
+        return sorted(ports)
 
-def forget_forbidden_exchanges(namespace: Netns, is_forbidden: Callable[[Flow], bool]) -> None:
-    """Delete the entries of forbidden UDP exchanges that have one port at both ends. Raises ``OSError``.
+    @contextlib.contextmanager
+    def loading_first_rules(self) -> Iterator[Sequence[int]]:
+        """Yield the pod's UDP ports. The body loads the rules.
 
-    Such an exchange has no client. The entry would keep the other end from opening it, for as long as that end tries.
-    """
-    with _netlink.connected(namespace, _netlink.NETFILTER) as netlink:
-        conntrack = Conntrack(netlink)
-        for flow in [each.original for each in conntrack.entries(socket.IPPROTO_UDP)]:
-            if flow.source_port == flow.destination_port and is_forbidden(flow):
-                conntrack.delete(flow)
+        The kernel starts tracking a moment before the rules apply, so they cannot label what it picks up meanwhile.
+        Such entries are deleted, and the next packet creates them again.
+        """
+        ports, before = self.track_open(), set[Entry]()
+        with self._conntrack() as conntrack:
+            before = set(conntrack.entries())
+        yield ports
+        with self._conntrack() as conntrack:
+            for each in set(conntrack.entries()) - before:
+                is_tcp = each.original.protocol == socket.IPPROTO_TCP
+                is_picked_up = each.missed_handshake if is_tcp else is_like_a_reply(each.original)
+                if is_picked_up and not (each.has_unknown_direction or each.is_translated):
+                    conntrack.delete(each.original)
+        self.track_open()
+
+    def forget_forbidden_exchanges(self, is_forbidden: Callable[[Flow], bool]) -> None:
+        """Delete the entries of forbidden UDP exchanges that the other end could just as well have opened.
+
+        Such an entry would keep that end from opening it, for as long as it tries.
+        """
+        with self._conntrack() as conntrack:
+            for each in conntrack.udp_entries():
+                flow = each.original
+                if (each.has_unknown_direction or flow.source_port == flow.destination_port) and is_forbidden(flow):
+                    conntrack.delete(flow)
+
+    @contextlib.contextmanager
+    def _conntrack(self) -> Iterator[Conntrack]:
+        with _netlink.connected(self._link.netns, _netlink.NETFILTER) as netlink:
+            try:
+                yield Conntrack(netlink)
+            except OSError as error:
+                if netns.same(self._link.netns):
+                    message = "cannot update the tracked connections of pod %s/%s, so allowed ones may stall: %s"
+                    self._logger.warning(message, self._link.pod.namespace, self._link.pod.name, error)
 
 
 def _track(conntrack: Conntrack, connection: Connection) -> None:

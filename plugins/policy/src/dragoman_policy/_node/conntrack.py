@@ -5,7 +5,7 @@ from __future__ import annotations
 import contextlib
 import socket
 import struct
-from collections.abc import Iterator
+from collections.abc import Container
 from ipaddress import IPv4Address, IPv6Address, ip_address
 from pathlib import Path
 from typing import Final, NamedTuple
@@ -29,6 +29,7 @@ _TCP, _TCP_STATE, _TCP_FLAGS_ORIGINAL, _TCP_FLAGS_REPLY = 1, 1, 4, 5
 _FILTER_ORIGINAL, _BY_PROTOCOL = 1, 1 << 3
 
 _ANSWERED_ASSURED_CONFIRMED: Final = 0b1110
+_WITH_PORTS: Final = (socket.IPPROTO_TCP, socket.IPPROTO_UDP, socket.IPPROTO_SCTP)
 _TCP_ESTABLISHED: Final = 3
 _BE_LIBERAL: Final = 0x08
 """Sequence numbers are not checked. The kernel sets this for a connection whose handshake it has missed."""
@@ -69,19 +70,20 @@ class Conntrack:
     def get(self, flow: Flow) -> Entry | None:
         """Return the entry that has this flow in either direction."""
         try:
-            return _entry(self._netlink.exchange(_about(_GET, flow))[0])
+            return _entry(netfilter_attributes(self._netlink.exchange(_about(_GET, flow))[0]))
         except FileNotFoundError:
             return None
 
-    def entries(self, protocol: int) -> Iterator[Entry]:
-        """Yield the entries of a protocol that has ports."""
-        wanted = nested(_ORIGINAL, nested(_PORTS, pack(_PROTOCOL, bytes([protocol]))))
+    def entries(self) -> list[Entry]:
+        """Return the entries of TCP, UDP and SCTP."""
+        return self._dump(netfilter_message(socket.AF_UNSPEC), _WITH_PORTS)
+
+    def udp_entries(self) -> list[Entry]:
+        """From Linux 5.8, the kernel leaves out the others, which may be many."""
+        udp = nested(_ORIGINAL, nested(_PORTS, pack(_PROTOCOL, bytes([socket.IPPROTO_UDP]))))
         by_protocol = nested(_FILTER, pack(_FILTER_ORIGINAL, struct.pack("=I", _BY_PROTOCOL)))
-        for family in (socket.AF_INET, socket.AF_INET6):
-            for each in self._netlink.exchange((_GET, NLM_F_DUMP, netfilter_message(family, wanted, by_protocol))):
-                # Linux ignores the filter before 5.8.
-                if descend(netfilter_attributes(each), _ORIGINAL, _PORTS)[_PROTOCOL][0] == protocol:
-                    yield _entry(each)
+        requests = (netfilter_message(family, udp, by_protocol) for family in (socket.AF_INET, socket.AF_INET6))
+        return [each for request in requests for each in self._dump(request, [socket.IPPROTO_UDP])]
 
     def delete(self, flow: Flow) -> None:
         """Remove the entry that has this flow, if there is one."""
@@ -101,6 +103,10 @@ class Conntrack:
         creation = _about(_NEW, original, *attributes, flags=NLM_F_CREATE | NLM_F_EXCL)
         # In one datagram, because any packet between the two creates an entry of its own.
         self._netlink.exchange(*([_about(_DELETE, original)] if replace else []), creation)
+
+    def _dump(self, request: bytes, protocols: Container[int]) -> list[Entry]:
+        found = map(netfilter_attributes, self._netlink.exchange((_GET, NLM_F_DUMP, request)))
+        return [_entry(each) for each in found if descend(each, _ORIGINAL, _PORTS)[_PROTOCOL][0] in protocols]
 
 
 def table_use(namespace: Netns) -> tuple[int, int]:
@@ -129,8 +135,7 @@ def _tuple(type_: int, flow: Flow) -> bytes:
     )
 
 
-def _entry(message: bytes) -> Entry:
-    attributes = netfilter_attributes(message)
+def _entry(attributes: dict[int, bytes]) -> Entry:
     original = _flow(attributes, _ORIGINAL)
     flags = descend(attributes, _PROTOINFO, _TCP).get(_TCP_FLAGS_ORIGINAL, b"\0")[0]
     words = [each for (each,) in struct.iter_unpack("@L", attributes.get(_LABELS, bytes(16)))]

@@ -2,21 +2,20 @@
 
 from __future__ import annotations
 
-import contextlib
 import time
-from collections.abc import Callable, Collection, Iterator, Mapping, Set
+from collections.abc import Callable, Collection, Mapping, Set
 from dataclasses import dataclass
+from functools import partial
 from logging import Logger
 from typing import NamedTuple
 
 from dragoman_hookspecs import Attachment, DeviceError, Record
-from dragoman_kit import netns
 from dragoman_policy._grants import grants_of, selecting
 from dragoman_policy._names import is_class, networks_of
 from dragoman_policy._nftables import Nftables
-from dragoman_policy._node import connections
 from dragoman_policy._node.addresses import Addresses, announce_addresses, read_addresses
 from dragoman_policy._node.base_chains import link_tables
+from dragoman_policy._node.connections import Connections
 from dragoman_policy._node.conntrack import Flow
 from dragoman_policy._node.decide import Action, LinkState, ListState, PodState, State, TableState, decide
 from dragoman_policy._node.link_filter import LinkFilter
@@ -155,38 +154,21 @@ class Link:
         link, in_use = self.attachment, where is LinkState.IN_USE
         addresses = read_addresses(link) if ruleset.chains else None
         tables = link_tables(ruleset, addresses or Addresses(), allow_icmp=self._node.allow_icmp)
-        # The rules of 0.1.2 left connections in the wrong direction, and so may an agent that was killed here.
-        is_first = addresses is not None and not (old.rules and self._judged)
-        ports = self._adopt_traffic(old, where) if is_first else []
-        earlier_ports = () if old.rules else ports
-        self.filter.write(link.netns, link.interface, tables, members, earlier_ports=earlier_ports, in_use=in_use)
-        if is_first:
-            self._adopt_traffic(old, where)  # what has begun meanwhile
+        write = partial(self.filter.write, link.netns, link.interface, tables, members, in_use=in_use)
+        connections = Connections(link, self._node.logger)
+        if addresses and in_use and not old.links and len(interfaces := self._node.interfaces(link)) > 1:
+            announce_addresses(link.netns, interfaces)
+        if addresses and not old.rules:
+            with connections.loading_first_rules() as ports:
+                write(earlier_ports=ports)
+        else:
+            if addresses and self._judged is None:
+                connections.track_open()  # 0.1.2 did not, and another agent may have been killed before it did
+            write(earlier_ports=())
         new = self.filter.read(link.netns)
         if addresses and in_use and (self._judged is None or new.may_forbid_more_than(self._judged)):
-            with self._best_effort():
-                connections.forget_forbidden_exchanges(link.netns, _forbids(ruleset, members, addresses))
+            connections.forget_forbidden_exchanges(_forbids(ruleset, members, addresses))
         self._addresses, self._judged = addresses, new
-
-    def _adopt_traffic(self, old: Content, where: LinkState) -> list[int]:
-        """Make what the pod has sent and received so far fit for its first rules, and return its UDP ports."""
-        link = self.attachment
-        if where is LinkState.IN_USE and not old.links and len(interfaces := self._node.interfaces(link)) > 1:
-            announce_addresses(link.netns, interfaces)
-        with self._best_effort():
-            return connections.track_open_connections(link.netns)
-        return []
-
-    @contextlib.contextmanager
-    def _best_effort(self) -> Iterator[None]:
-        """The rules must load also on a kernel that cannot list sockets or edit tracked connections."""
-        try:
-            yield
-        except OSError as error:
-            if netns.same(self.attachment.netns):
-                pod = self.attachment.pod
-                message = "cannot update the tracked connections of pod %s/%s, so allowed ones may stall: %s"
-                self._node.logger.warning(message, pod.namespace, pod.name, error)
 
     def _store(self, note: Note) -> None:
         if note != self.note:

@@ -61,20 +61,35 @@ def read_sockets(namespace: Netns) -> list[Socket]:
 def open_connections(sockets: Sequence[Socket]) -> Iterator[Connection]:
     """Yield those whose direction is known or likely."""
     listening = {each.flow.source_port for each in sockets if each.listens}
-    for flow, _, is_sending, sent_first_syn in sockets:
+    for each in sockets:
+        flow = each.flow
         if not flow.destination_port or flow.destination.is_loopback:
             continue
-        is_ephemeral = flow.source_port >= FIRST_EPHEMERAL_PORT
-        if flow.protocol == socket.IPPROTO_UDP:
-            # A fixed port does not prove a server: RTP sends from one.
-            if is_ephemeral and flow.destination_port < FIRST_EPHEMERAL_PORT:
-                yield Connection(flow, is_certain=False)
-        elif flow.source_port in listening and (is_sending or not sent_first_syn):
-            yield Connection(flow.reply, is_certain=True)
-        elif sent_first_syn is not None:
-            yield Connection(flow if sent_first_syn else flow.reply, is_certain=not is_sending)
-        elif is_ephemeral:
+        if flow.protocol == socket.IPPROTO_TCP:
+            yield from filter(None, [_tcp_connection(each, has_listener=flow.source_port in listening)])
+        elif is_like_a_reply(flow.reply):  # a fixed port does not prove a server: RTP sends from one
             yield Connection(flow, is_certain=False)
+
+
+def _tcp_connection(own: Socket, *, has_listener: bool) -> Connection | None:
+    flow = own.flow
+    if own.sent_first_syn and not (own.is_sending and has_listener):
+        return Connection(flow, is_certain=not own.is_sending)
+    if has_listener:
+        return Connection(flow.reply, is_certain=True)
+    if own.sent_first_syn is None and flow.source_port >= FIRST_EPHEMERAL_PORT:
+        return Connection(flow, is_certain=False)
+    if is_like_a_reply(flow):
+        return Connection(flow.reply, is_certain=own.sent_first_syn is False and not own.is_sending)
+    # A client's counters look like a server's once a filter has refused one byte, so the ports must not disagree.
+    if own.sent_first_syn is False and not is_like_a_reply(flow.reply):
+        return Connection(flow.reply, is_certain=False)
+    return None
+
+
+def is_like_a_reply(flow: Flow) -> bool:
+    """Return whether it leads from a fixed port to a client's."""
+    return flow.source_port < FIRST_EPHEMERAL_PORT <= flow.destination_port
 
 
 def _socket(protocol: int, message: bytes) -> Socket:
