@@ -147,6 +147,7 @@ class LinkPlugin(Descriptor):
     ``protective``: no container starts in a pod while a repair of its work fails.
     ``order``: steps run from the lowest order to the highest, then by type, and are undone in reverse.
     ``concurrent``: how many calls for different links may overlap.
+    ``locked``: a claim cannot drop the entry that its class has, and changes only what ``allowed`` names inside it.
     """
 
     type: str
@@ -155,6 +156,7 @@ class LinkPlugin(Descriptor):
     protective: bool = False
     order: int = 0
     concurrent: int = 1
+    locked: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -130,3 +130,33 @@ def test_every_manager_that_adds_links_takes_link_plugins_beside_its_parameters(
     values, parameters = result(ON, {"mtu": 9000}, kind=kind)
     assert (values, parameters.own) == ({"mtu": 9000, "linkPlugins": ON}, own and own())
     assert "linkPlugins" not in Kind.of("queue", frozenset(), own, in_place=True).keys
+
+
+GUARD = LinkPlugin(type="guard", settings_key="g", create=print, parameters=Mirror, locked=True)
+DEMAND = {"linkPlugins": {"guard": {"snapLength": 64}}}
+REMOVED = "linkPlugins.guard: is demanded by the device class"
+
+
+@pytest.mark.parametrize(
+    ("value", "allowed", "start"),
+    [
+        (None, {}, REMOVED),
+        ({"guard": None}, {}, REMOVED),
+        ({"guard": None}, {"linkPlugins.guard.snapLength": {}}, REMOVED),
+        ({"guard": {"snapLength": 65}}, {}, "linkPlugins.guard.snapLength: is locked"),
+        ({"guard": {"snapLength": None}}, {}, "linkPlugins.guard.snapLength: is locked"),
+        ({"guard": {"snapLength": 65}}, {"linkPlugins": {}}, "linkPlugins.guard.snapLength: is locked"),
+        ({"guard": {"everything": False}}, {"linkPlugins.guard.snapLength": {}}, "linkPlugins.guard.everything: is"),
+    ],
+)
+def test_a_locked_plugin_needs_no_rule_of_the_class(value, allowed, start):
+    assert errors(value, DEMAND | {"allowed": allowed}, installed=[GUARD])[-1].startswith(start)
+
+
+@pytest.mark.parametrize(
+    ("of_class", "length"),
+    [(DEMAND, "64"), (DEMAND | {"allowed": {"linkPlugins.guard.snapLength": {"max": 99}}}, 99), ({}, 99)],
+)
+def test_a_claim_may_repeat_a_locked_plugin_change_what_is_allowed_or_add_it(of_class, length):
+    values, _ = result({"guard": {"snapLength": length}, "audit": {}}, of_class, installed=[GUARD, PLAIN])
+    assert link_plugins.named(values) == {"guard": {"snapLength": int(length)}, "audit": {}}

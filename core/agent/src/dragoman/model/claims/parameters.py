@@ -114,6 +114,9 @@ def effective(
         if class_known:
             defaults = _normalise(_merge(of_class, (), own_keys), schemas)
             faults += policy.violations(policies, defaults, merged, kind.own, of_plugins)
+            locked = [each.type for each in plugins if each.locked and link_plugins.KEY in kind.applies]
+            changes = policy.link_plugin_violations(policies, defaults, merged, locked)
+            faults += [each for each in changes if each not in faults]
     except InvalidConfig as error:
         faults += error.faults
     own = {key: value for key, value in merged.items() if key in kind.keys}

@@ -157,6 +157,23 @@ def _violations(
     return faults
 
 
+def link_plugin_violations(
+    policies: Sequence[Policy], of_class: JsonObject, merged: JsonObject, locked: Iterable[str]
+) -> list[Fault]:
+    """Return how the claim departs from the class's entries of the link plugins whose descriptors are ``locked``."""
+    faults = []
+    for type_ in sorted(link_plugins.named(of_class).keys() & set(locked)):
+        entry = schema.below(link_plugins.KEY, type_)
+        if type_ not in link_plugins.named(merged):
+            faults.append(Fault(entry, "is demanded by the device class and cannot be removed by the claim"))
+            continue
+        # A rule for linkPlugins as a whole is meant for other plugins.
+        allowed = [name for policy in policies for name in policy.allowed if _covered(name, [entry])]
+        changed = (name for name in _changes(of_class, merged) if _covered(name, [entry]))
+        faults += [Fault(name, _LOCKED) for name in changed if not _covered(name, allowed)]
+    return faults
+
+
 def namespace_violations(policies: Sequence[Policy], namespace: str) -> list[Fault]:
     """Return an error if the class does not serve claims of this namespace."""
     refused = any(each.namespaces is not None and namespace not in each.namespaces for each in policies)
