@@ -46,7 +46,7 @@ multus:
   # Services and DNS stay on eth0 when a network takes a pod's default route. A definition's annotation overrides this.
   keepClusterRoutes: false
   # What each namespace may define. Without an entry, only default and kube-system may, and all may use theirs.
-  #   team-a: {parents: [eth1], vlans: ["100-199"], usableBy: [team-b]}
+  #   team-a: {parents: [eth1], vlans: ["100-199"], usableBy: [team-b], sourceCheck: {}}
   rules: {}
 
 # Host access by plugin. `enabled: false` blocks dragoman-<name> and removes its access. A plugin that is not listed

@@ -1311,6 +1311,19 @@ spec:
                         description: How long the cluster's own controller may take to answer before this one does.
                         nullable: true
                     nullable: true
+                  sourceCheck:
+                    type: object
+                    description: The source check on the node.
+                    x-kubernetes-preserve-unknown-fields: true
+                    properties:
+                      enabled:
+                        pattern: ^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$
+                        minimum: 0
+                        maximum: 1
+                        x-kubernetes-preserve-unknown-fields: true
+                        description: '`false` turns it off. Devices in use keep working.'
+                        nullable: true
+                    nullable: true
                 nullable: true
               pools:
                 type: array

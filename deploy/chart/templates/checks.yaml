@@ -129,6 +129,11 @@
 {{- if and (include "dragoman.policyEnforced" $) (eq (trimPrefix "dragoman-" $blocked) "policy") }}
 {{- $errors = append $errors "policies are enforced, so their plugin cannot be blocked: set plugins.policy.enforce to false" }}
 {{- end }}
+{{- range $name, $rule := $.Values.multus.rules }}
+{{- if and (kindIs "map" ($rule).sourceCheck) (eq (trimPrefix "dragoman-" $blocked) "policy") }}
+{{- $errors = append $errors (printf "multus.rules.%s.sourceCheck needs the plugin policy, which is blocked or disabled: enable it, with plugins.policy.enforce=false if you want no policies" $name) }}
+{{- end }}
+{{- end }}
 {{- range $settings.requiredPlugins }}
 {{- if eq (trimPrefix "dragoman-" .) (trimPrefix "dragoman-" $blocked) }}
 {{- $errors = append $errors (printf "settings.requiredPlugins: %s is also blocked or disabled, so no agent would start" .) }}

@@ -597,7 +597,7 @@ spec:
       message: >-
         parameter leaveDown must be true or false
     - expression: >-
-        variables.parameters.all(p, !("linkPlugins" in p) || ((p["linkPlugins"] == null || type(p["linkPlugins"]) ==
+        variables.parameters.all(p, !("linkPlugins" in p) || (((p["linkPlugins"] == null || type(p["linkPlugins"]) ==
         map && p["linkPlugins"].all(v0, p["linkPlugins"][v0] == null || type(p["linkPlugins"][v0]) == map &&
         p["linkPlugins"][v0].all(v1, true))) && (type(p["linkPlugins"]) != map || !("nodeAccess" in p["linkPlugins"])
         || p["linkPlugins"]["nodeAccess"] == null || type(p["linkPlugins"]["nodeAccess"]) == map &&
@@ -606,10 +606,35 @@ spec:
         == string || type(p["linkPlugins"]["nodeAccess"]["enabled"]) == int) &&
         string(p["linkPlugins"]["nodeAccess"]["enabled"]).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$")))))
         && (type(p["linkPlugins"]) != map || !("policy" in p["linkPlugins"]) || p["linkPlugins"]["policy"] == null ||
-        type(p["linkPlugins"]["policy"]) == map && p["linkPlugins"]["policy"].all(k, k in [])))
+        type(p["linkPlugins"]["policy"]) == map && p["linkPlugins"]["policy"].all(k, k in []))) &&
+        (type(p["linkPlugins"]) != map || !("sourceCheck" in p["linkPlugins"]) || p["linkPlugins"]["sourceCheck"] ==
+        null || type(p["linkPlugins"]["sourceCheck"]) == map && p["linkPlugins"]["sourceCheck"].all(k, k in
+        ["addresses", "routed", "macs", "router", "dhcpServer", "netRaw"]) && (!("addresses" in
+        p["linkPlugins"]["sourceCheck"]) || type(p["linkPlugins"]["sourceCheck"]["addresses"]) == list &&
+        p["linkPlugins"]["sourceCheck"]["addresses"].all(v0, type(v0) == string && (isCIDR(v0) ? cidr(v0) ==
+        cidr(v0).masked() : isIP(v0) && !ip(v0).isUnspecified()))) && (!("routed" in p["linkPlugins"]["sourceCheck"])
+        || type(p["linkPlugins"]["sourceCheck"]["routed"]) == list &&
+        p["linkPlugins"]["sourceCheck"]["routed"].all(v0, type(v0) == string && (isCIDR(v0) ? cidr(v0) ==
+        cidr(v0).masked() : isIP(v0) && !ip(v0).isUnspecified()))) && (!("macs" in p["linkPlugins"]["sourceCheck"]) ||
+        type(p["linkPlugins"]["sourceCheck"]["macs"]) == list && p["linkPlugins"]["sourceCheck"]["macs"].all(v0,
+        (type(v0) == string) &&
+        string(v0).matches("^([0-9a-fA-F]{2}([:-][0-9a-fA-F]{2}){5}|[0-9a-fA-F]{4}([.:-][0-9a-fA-F]{4}){2}|(0x)?[0-9a-fA-F]{12})$")))
+        && (!("router" in p["linkPlugins"]["sourceCheck"]) || (type(p["linkPlugins"]["sourceCheck"]["router"]) == bool
+        || (type(p["linkPlugins"]["sourceCheck"]["router"]) == string ||
+        type(p["linkPlugins"]["sourceCheck"]["router"]) == int) &&
+        string(p["linkPlugins"]["sourceCheck"]["router"]).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$")))
+        && (!("dhcpServer" in p["linkPlugins"]["sourceCheck"]) || (type(p["linkPlugins"]["sourceCheck"]["dhcpServer"])
+        == bool || (type(p["linkPlugins"]["sourceCheck"]["dhcpServer"]) == string ||
+        type(p["linkPlugins"]["sourceCheck"]["dhcpServer"]) == int) &&
+        string(p["linkPlugins"]["sourceCheck"]["dhcpServer"]).matches("^([tT][rR][uU][eE]|[yY][eE][sS]|[oO][nN]|1|[fF][aA][lL][sS][eE]|[nN][oO]|[oO][fF][fF]|0)$")))
+        && (!("netRaw" in p["linkPlugins"]["sourceCheck"]) || type(p["linkPlugins"]["sourceCheck"]["netRaw"]) ==
+        string && ["allow", "refuse"].exists(c, c.lowerAscii() ==
+        p["linkPlugins"]["sourceCheck"]["netRaw"].lowerAscii()))))
       message: >-
         parameter linkPlugins must be a map, each value a map, each value any value; nodeAccess: {enabled: true or
-        false}; policy: {}
+        false}; policy: {}; sourceCheck: {addresses: a list, each item a prefix without host bits, or an IP address;
+        routed: a list, each item a prefix without host bits, or an IP address; macs: a list, each item a MAC address
+        such as 02:00:00:00:00:01; router: true or false; dhcpServer: true or false; netRaw: allow or refuse}
     - expression: >-
         variables.parameters.all(p, !("linkState" in p) || p["linkState"] == null || type(p["linkState"]) == string &&
         ["auto", "enable", "disable"].exists(c, c.lowerAscii() == p["linkState"].lowerAscii()))

@@ -48,6 +48,14 @@ def test_an_agent_that_must_enforce_requires_the_plugin_beside_those_of_the_user
     assert "cannot be blocked" in mistakes(MULTUS | {"settings.blockedPlugins": ["policy"]})
 
 
+@pytest.mark.parametrize("check", [{}, {"addresses": ["192.0.2.1"], "macs": ["00:00:5e:00:01:33"], "netRaw": "refuse"}])
+def test_a_rule_can_demand_the_source_check_without_enforcement_but_not_without_the_plugin(check):
+    values = MULTUS | {"multus.rules": {"a": {"sourceCheck": check}}, "plugins.policy.enforce": False}
+    settings = yaml.safe_load(render(values)["ConfigMap/dragoman-settings"]["data"]["settings.yaml"])
+    assert settings["pluginConfigs"]["multus"]["rules"] == {"a": {"sourceCheck": check}}
+    assert "sourceCheck needs the plugin policy" in mistakes(values | {"plugins.policy.enabled": False})
+
+
 def test_pods_that_can_bypass_their_rules_can_be_refused():
     assert section(render(MULTUS | {"plugins.policy.unenforceable": "refuse"})) == {"unenforceable": "refuse"}
 

@@ -2,30 +2,45 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator, Set
 
-from dragoman_hookspecs import JsonObject
+from dragoman_hookspecs import JsonObject, Link, Record
 
 _CAPABILITIES = frozenset({"ALL", "NET_ADMIN"})
 
 
-def of_pod(body: JsonObject) -> str:
-    """Return how the pod itself can get past its rules."""
+def of_pod(body: JsonObject, capabilities: Set[str] = _CAPABILITIES) -> str:
+    """Return how the pod itself can get past its rules, which any of the ``capabilities`` lets it do."""
     spec = body.get("spec") or {}
     if (body["metadata"].get("labels") or {}).get("kubevirt.io") == "virt-launcher":
         return "it runs a virtual machine, whose bridged traffic is not filtered"
     if "kata" in (runtime := spec.get("runtimeClassName") or ""):
         return f"its runtime {runtime} is a virtual machine, whose traffic is not filtered"
-    for key in ("initContainers", "containers", "ephemeralContainers"):
-        for container in spec.get(key) or ():
-            security = container.get("securityContext") or {}
-            added = {
-                each.upper().removeprefix("CAP_") for each in (security.get("capabilities") or {}).get("add") or ()
-            }
-            if security.get("privileged") or added & _CAPABILITIES:
-                power = "is privileged" if security.get("privileged") else f"has {min(added & _CAPABILITIES)}"
-                return f"its container {container.get('name')} {power}, and can remove the rules"
+    for name, security in _containers(body):
+        if security.get("privileged"):
+            return f"its container {name} is privileged, and can remove the rules"
+        if added := _capabilities(security, "add") & capabilities:
+            return f"its container {name} has {min(added)}, and can remove the rules"
     return ""
+
+
+def raw_sockets(body: JsonObject) -> str:
+    """Return which container has ``NET_RAW``. Runtimes may grant it unless it is dropped."""
+    for name, security in _containers(body):
+        if "NET_RAW" in _capabilities(security, "add") or not _capabilities(security, "drop") & {"ALL", "NET_RAW"}:
+            return f"its container {name} may have NET_RAW"
+    return ""
+
+
+def of_record(record: Record) -> str:
+    """Return how traffic of a prepared device passes by the rules."""
+    target = record.prepared.target if record.prepared else None
+    return of_device(
+        record.allocation.device.name,
+        has_link=isinstance(target, Link),
+        companions=[each.kind for each in target.companions] if isinstance(target, Link) else (),
+        parent_rdma=getattr(record.allocation.parameters.own, "parent_rdma", False),
+    )
 
 
 def of_device(name: str, *, has_link: bool, companions: Iterable[str], parent_rdma: bool) -> str:
@@ -35,3 +50,15 @@ def of_device(name: str, *, has_link: bool, companions: Iterable[str], parent_rd
     if parent_rdma or "rdma" in companions:
         return f"its device {name} has RDMA, whose traffic is not filtered"
     return ""
+
+
+def _containers(body: JsonObject) -> Iterator[tuple[str, JsonObject]]:
+    for key in ("initContainers", "containers", "ephemeralContainers"):
+        for container in (body.get("spec") or {}).get(key) or ():
+            yield container.get("name"), container.get("securityContext") or {}
+
+
+def _capabilities(security: JsonObject, key: str) -> set[str]:
+    names = [each.upper() for each in (security.get("capabilities") or {}).get(key) or ()]
+    # containerd puts CAP_ before every name, so it does not drop CAP_NET_RAW. Other runtimes accept that spelling.
+    return {each.removeprefix("CAP_") if key == "add" else each for each in names}

@@ -33,8 +33,9 @@ _NAME_BYTES: Final = 16
 class Nftables:
     """Changes go through the program, as JSON. What is read every few seconds comes from netlink, without a process."""
 
-    def __init__(self, program: str) -> None:
+    def __init__(self, program: str, *, needed_because: str = "a network policy selects the pod") -> None:
         self._program = program
+        self._needed_because = needed_because
 
     def run(self, namespace: Netns, commands: Sequence[JsonObject]) -> None:
         """Run commands as one transaction. Raises ``DeviceError``."""
@@ -88,9 +89,7 @@ class Nftables:
         # An ordinary user's PATH lacks the folders in which distributions install it.
         path = shutil.which(self._program, path=os.pathsep.join([*os.get_exec_path(), "/usr/sbin", "/sbin"]))
         if path is None:
-            raise DeviceError(
-                f"a network policy selects the pod, but the agent has no program {self._program}; install nftables"
-            )
+            raise DeviceError(f"{self._needed_because}, but the agent has no program {self._program}; install nftables")
         with netns.opened(namespace) as handle, netns.entered(handle):
             try:
                 done = subprocess.run(  # noqa: S603 - only the table's name, a hash, is an argument

@@ -8,6 +8,7 @@ from pkgutil import resolve_name
 from dragoman_hookspecs import Commands, Context, Controller, LinkPlugin
 from dragoman_policy._names import PLUGIN_TYPE
 from dragoman_policy._settings import PolicySettings
+from dragoman_policy._source_check import parameters
 
 
 def _lazy(name: str) -> Callable[[Context, object], object]:
@@ -27,7 +28,18 @@ link_plugin = LinkPlugin(
     order=-100,  # first in and last out, so that no other plugin's step sends or receives unfiltered
     concurrent=4,
 )
+source_check = LinkPlugin(
+    type=parameters.TYPE,
+    settings_key=parameters.TYPE,
+    settings=parameters.SourceCheckSettings,
+    parameters=parameters.SourceCheckParameters,
+    create=_lazy("_source_check.plugin:SourceCheck"),
+    protective=True,
+    locked=True,
+    order=-110,  # first, because an older kernel takes the rules only once the link is in the pod
+    concurrent=4,
+)
 # A section of its own, because it reports the selected pods while the link plugin is turned off.
 controller = Controller(settings_key="policyController", create=_lazy("_controller.loop:PolicyController"))
 commands = Commands(settings_key="policy", settings=PolicySettings, create=_lazy("_commands.plugin:PolicyCommands"))
-plugin = (link_plugin, controller, commands)
+plugin = (link_plugin, source_check, controller, commands)

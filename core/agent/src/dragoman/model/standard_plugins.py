@@ -37,6 +37,7 @@ PLUGIN_KEYS = (
     "poolStatus",
     "pools",
     "sandbox",
+    "sourceCheck",
 )
 """Settings keys of the other plugins."""
 

@@ -8,6 +8,7 @@ from ipaddress import ip_network
 from typing import Final
 
 from dragoman_hookspecs import InvalidConfig, JsonObject
+from dragoman_kit import schema
 from dragoman_multus import _objects, _persistent_ips
 from dragoman_multus._controller.conflicts import Footprint, footprint, with_precedence
 from dragoman_multus._controller.rules import violations
@@ -76,6 +77,8 @@ def _generate(
     # A tenant can write its own claims, so the class and the pool enforce who uses them, and with which addresses.
     if rule and rule.subnets != ALL_SUBNETS and "addresses" in parameters["allowed"]:
         parameters["allowed"]["addresses"]["within"] = [str(ip_network(each, strict=False)) for each in rule.subnets]
+    if rule and rule.source_check:
+        _demand_source_check(parameters, network, rule)
     if users != (ALL,):
         parameters["namespaces"] = list(users)
         if pool:
@@ -88,3 +91,13 @@ def _generate(
     marks = {"labels": {DRIVER_LABEL: driver}, "annotations": annotations}
     found = (pool, fragment, _objects.tag_class(network, driver), device_class)
     return tuple(each | {"metadata": each["metadata"] | marks} for each in found if each)
+
+
+def _demand_source_check(parameters: JsonObject, network: Network, rule: NamespaceRule) -> None:
+    """Change a class's parameters. An agent that does not know the link plugin refuses the class's claims."""
+    parameters["linkPlugins"] = parameters.get("linkPlugins", {}) | {"sourceCheck": schema.encode(rule.source_check)}
+    if {ALL, "mac"}.isdisjoint(rule.privileged):
+        parameters["allowed"].pop("mac", None)
+    # Only the card checks a VF outside the pod, and it knows one MAC. Some drivers have that check off by default.
+    if network.link.plugin == "sriov" and not (rule.source_check and rule.source_check.macs):
+        parameters.setdefault("spoofCheck", True)

@@ -58,7 +58,8 @@ def _forbidden(network: Network, rule: NamespaceRule) -> Iterator[tuple[str, str
     subnets = [span(ip_network(each)) for each in rule.subnets]
     yield from ((each, "subnets") for each in dict.fromkeys(_addresses_outside(network, subnets)))
     if ALL not in rule.privileged:
-        needed = _privileges(network, limits_ipv4=any(without([_ALL_IPV4], subnets)))
+        limits_ipv4 = any(without([_ALL_IPV4], subnets))
+        needed = _privileges(network, limits_ipv4=limits_ipv4, checks_sources=rule.source_check is not None)
         yield from ((each, "privileged") for each in needed if each not in rule.privileged)
 
 
@@ -100,7 +101,7 @@ def _matches(name: str, entry: str) -> bool:
     return fnmatchcase(name, pattern)
 
 
-def _privileges(network: Network, *, limits_ipv4: bool) -> list[str]:
+def _privileges(network: Network, *, limits_ipv4: bool, checks_sources: bool) -> list[str]:
     parameters = class_parameters(network)
     entries = network.link.settings.get("macvlan", {}).get("ifaces", ())
     # A VF's spoof check is a privilege when it is off.
@@ -116,4 +117,6 @@ def _privileges(network: Network, *, limits_ipv4: bool) -> list[str]:
     used["proxyArp"] = limits_ipv4 and any(
         parameters.get("interfaceSysctlIPv4", {}).get(key, "0") != "0" for key in _PROXY_ARP
     )
+    # The source check takes a link's MAC for the pod's own, whoever else has it.
+    used["mac"] = checks_sources and parameters.get("mac")
     return [name for name in get_args(Privilege) if used.get(name)]

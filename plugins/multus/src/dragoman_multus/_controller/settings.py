@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 from typing import Final, Literal
 
 from dragoman_hookspecs import HOST_ONLY, InvalidConfig, rules
-from dragoman_hookspecs.values import VLANS, Network, Seconds
+from dragoman_hookspecs.values import VLANS, MacAddress, Network, Seconds
 
 ALL: Final = "*"
 ALL_SUBNETS: Final = ("0.0.0.0/0", "::/0")
@@ -19,6 +19,7 @@ Privilege = Literal[
     "driver",
     "gatewayAddresses",
     "guid",
+    "mac",
     "nodeAccess",
     "passthru",
     "podSysctls",
@@ -30,6 +31,24 @@ Privilege = Literal[
     "trust",
     "vlanProtocol",
 ]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SourceCheck:
+    """The parameters of the link plugin `sourceCheck`, which is in another distribution."""
+
+    addresses: tuple[Network, ...] = ()
+    """Further addresses and prefixes that pods may send from, and answer ARP and neighbour discovery for."""
+    routed: tuple[Network, ...] = ()
+    """Further addresses and prefixes that pods may send from, but not answer for."""
+    macs: tuple[MacAddress, ...] = ()
+    """Further MACs that pods may use."""
+    router: bool = False
+    """Pods may send router advertisements and redirects."""
+    dhcp_server: bool = False
+    """Pods may send the messages of a DHCP server or relay."""
+    net_raw: Literal["allow", "refuse"] = "allow"
+    """Whether a pod starts that has not dropped the capability `NET_RAW`."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -52,6 +71,8 @@ class NamespaceRule:
     """The settings that weaken isolation or change the node."""
     usable_by: tuple[str, ...] = ()
     """The other namespaces whose pods may use these definitions, or `*`."""
+    source_check: SourceCheck | None = None
+    """If set, even to `{}`, new pods on these definitions send only with their own MAC and addresses."""
 
     def __post_init__(self) -> None:
         self.vlan_ranges()
@@ -75,7 +96,7 @@ def _check_namespaces(path: str, names: tuple[str, ...]) -> None:
 
 def _shared(*privileged: Privilege) -> NamespaceRule:
     lists = dict.fromkeys(("parents", "bridges", "devices", "resources", "usable_by"), (ALL,))
-    return NamespaceRule(**lists, vlans=("0-4094",), privileged=privileged)
+    return NamespaceRule(**lists, vlans=("0-4094",), privileged=privileged, source_check=None)
 
 
 _DEFAULT_RULES: Final = {"default": _shared("bond", "guid"), "kube-system": _shared(ALL)}

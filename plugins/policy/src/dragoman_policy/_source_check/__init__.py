@@ -1,0 +1,1 @@
+"""The link plugin ``sourceCheck``: a pod sends only with its own MAC and addresses."""

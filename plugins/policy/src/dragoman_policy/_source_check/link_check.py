@@ -1,0 +1,163 @@
+"""Keeps the tables of one link in line with the link's MAC and addresses."""
+
+from __future__ import annotations
+
+import contextlib
+import threading
+from collections import Counter
+from collections.abc import Iterator, Mapping
+from functools import lru_cache
+from typing import NamedTuple
+
+import msgspec
+
+from dragoman_hookspecs import Attachment, DeviceError
+from dragoman_kit.netlink import Netlink
+from dragoman_kit.pod import announce
+from dragoman_policy._nftables import Nftables
+from dragoman_policy._source_check import links
+from dragoman_policy._source_check.links import Seen
+from dragoman_policy._source_check.nfnetlink import Hook
+from dragoman_policy._source_check.plan import Plan
+from dragoman_policy._source_check.rules import Own, frame_rules, loopback_rules
+from dragoman_policy._source_check.table import EGRESS, INGRESS, POSTROUTING, Table, Wanted
+
+_frame_rules = lru_cache(maxsize=8)(frame_rules)
+"""The steps of one attach ask for the same rules several times."""
+
+
+class _State(NamedTuple):
+    """``present`` has the indexes of the hooked links that are in the pod, by name."""
+
+    own: Own
+    present: Mapping[str, int]
+    link_index: int | None
+
+
+class LinkCheck:
+    """The caller holds ``lock``. Methods raise ``DeviceError``, or ``FileNotFoundError`` once the pod is gone."""
+
+    def __init__(self, link: Attachment, nftables: Nftables, prefix: str) -> None:
+        self.lock = threading.Lock()
+        self.link = link
+        self.plan = msgspec.convert(link.plan, Plan)
+        self._nftables = nftables
+        name = f"{prefix}{link.id[:16]}"
+        self._inside, self._loopback = Table(link.netns, "netdev", name), Table(link.netns, "inet", name)
+        self._outside = Table(None, "netdev", name)
+        self._devices = {link.interface}
+        """The names to hook. A bond's member stays here while it is lost, so that it is checked when it returns."""
+        self._written: _State | None = None
+        """What this agent has last written the rules for."""
+        self._verified: object = None
+        """The circumstances in which the rules were last found intact. Reading them costs ten times as much."""
+
+    @property
+    def is_written(self) -> bool:
+        """Whether this agent has brought the rules up to date."""
+        return self._written is not None
+
+    def write(self, *, follow: bool, repair: bool) -> None:
+        """Bring the rules up to date. Without ``follow`` they keep the MAC and the addresses that they have.
+
+        Without ``repair`` nothing is done unless the link has changed, so that damage is reported before it is undone.
+        """
+        seen, before = self._look(), self._written
+        state = self._state(seen)
+        if before and not follow:
+            state = state._replace(own=before.own)
+        if repair or state != before:
+            self._verified = None
+            for table, wanted in self._wanted(state, self._outside_name()):
+                table.write(self._nftables, wanted)
+            self._written = state
+        if seen and before:
+            self._announce(seen, state.own, before.own)
+
+    def damage(self) -> str:
+        """Return what somebody else has done to the rules, or ""."""
+        outside = self._outside_name()
+        tables = (self._inside, self._outside) if outside else (self._inside,)
+        if (circumstances := (outside, [each.generation(self._nftables) for each in tables])) == self._verified:
+            return ""
+        for table, wanted in self._wanted(self._written or self._state(self._look()), outside):
+            found, place = table.read(), "in the pod" if table.pod else "on the node"
+            if not found.comments:
+                return f"its source check {place} was removed"
+            # The previous agent's rules may be for other addresses, or of another release.
+            if not wanted.hooks <= found.hooks or (self._written and found.comments != wanted.comments):
+                return f"its source check {place} was changed"
+        self._verified = circumstances
+        return ""
+
+    def remove(self, *, has_pod: bool) -> None:
+        """Remove the rules."""
+        if self.plan.outside:
+            self._outside.remove()
+        for table in (self._inside, self._loopback) if has_pod else ():
+            table.remove()
+
+    def dropped(self) -> Mapping[str, int]:
+        """Return the dropped frames by reason. This needs no lock."""
+        total = Counter[str]()
+        for table in (self._inside, self._loopback, *([self._outside] if self.plan.outside else ())):
+            total.update(table.counters())
+        return total
+
+    def _look(self) -> Seen | None:
+        if self.plan.outside_only:
+            return None
+        with _as_device_error():
+            return links.look(self.link)
+
+    def _state(self, seen: Seen | None) -> _State:
+        """What Dragoman assigns counts before it is on the link, or the kernel's first announcements would be lost."""
+        given = links.assigned(self.link, None if seen else self.plan.mac)
+        if self.plan.outside_only:
+            return _State(Own(given.macs, given.addresses.union(map(links.link_local, given.macs))), {}, None)
+        if seen is None:
+            return _State(given, {}, None)
+        self._devices |= {each.name for each in (seen.link, *seen.members)}
+        present = {name: index for name, index in seen.indexes.items() if name in self._devices}
+        return _State(Own(given.macs | seen.own.macs, given.addresses | seen.own.addresses), present, seen.link.index)
+
+    def _wanted(self, state: _State, outside: str) -> Iterator[tuple[Table, Wanted]]:
+        allowed = self.link.parameters
+        if not self.plan.outside_only:
+            hooks, expected = ({Hook(EGRESS, name) for name in names} for names in (state.present, self._devices))
+            yield self._inside, Wanted(chains=_frame_rules(state.own, allowed, None), hooks=hooks, expected=expected)
+        if outside:
+            hook = Hook(INGRESS if self.plan.vlan is None else EGRESS, outside)
+            yield self._outside, Wanted(chains=_frame_rules(state.own, allowed, self.plan.vlan), hooks={hook})
+        if state.link_index and not allowed.router:
+            yield self._loopback, Wanted(chains=loopback_rules(state.link_index), hooks={Hook(POSTROUTING)})
+
+    def _outside_name(self) -> str:
+        if not self.plan.outside:
+            return ""
+        with _as_device_error(), Netlink() as netlink:
+            found = netlink.link_at(self.plan.outside)
+        return found.name if found else ""  # the pod's link has gone with it
+
+    def _announce(self, seen: Seen, own: Own, before: Own) -> None:
+        """Repeat the announcements that were dropped because the rules learnt of an address or MAC after the link."""
+        parameters = self.link.record.allocation.parameters
+        notify = {
+            False: parameters.interface_sysctl_ipv4.get("arp_notify"),
+            True: parameters.interface_sysctl_ipv6.get("ndisc_notify"),
+        }
+        known = before.addresses if seen.link.mac in before.macs else frozenset()
+        fresh = [ip for ip in sorted(seen.usable & (own.addresses - known)) if notify[":" in ip] != "0"]
+        if fresh and seen.link.up:
+            with contextlib.suppress(OSError):  # the link may go down or leave meanwhile
+                announce(self.link.netns, seen.link, fresh, router=bool(parameters.forwarding))
+
+
+@contextlib.contextmanager
+def _as_device_error() -> Iterator[None]:
+    try:
+        yield
+    except FileNotFoundError:
+        raise
+    except OSError as error:
+        raise DeviceError(f"cannot read the link: {error.strerror}") from error

@@ -1,0 +1,93 @@
+"""What the kernel shows of a pod's link. The functions raise ``OSError`` or ``DeviceError``."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from ipaddress import IPv6Address, ip_interface
+from typing import Final
+
+from dragoman_hookspecs import Attachment, Link
+from dragoman_kit import netns
+from dragoman_kit.host import identity
+from dragoman_kit.netlink import LinkInfo, Netlink, nlattr, wire
+from dragoman_policy._source_check.rules import Own
+
+_RTM_GETLINK, _LINK_ATTRIBUTES = 18, 32
+_LINKINFO, _SLAVE_DATA, _BOND_PERMANENT_MAC = 18, 5, 4
+_DAD_FAILED, _TENTATIVE = 0x08, 0x40
+_SCOPE_GLOBAL: Final = 0
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Seen:
+    """A link in its pod. ``usable`` are its global addresses that are past duplicate address detection.
+
+    A bond and its members send each other's frames, so ``own`` covers all of them.
+    """
+
+    link: LinkInfo
+    members: Sequence[LinkInfo]
+    indexes: Mapping[str, int]
+    """Of all the pod's links, by name."""
+    own: Own
+    usable: frozenset[str]
+
+
+def look(attachment: Attachment) -> Seen | None:
+    """Return None while the link is not in the pod. Raises ``FileNotFoundError`` once the pod is gone."""
+    with netns.opened(attachment.netns) as handle, Netlink.inside(handle) as netlink:
+        links = netlink.links()
+        if (link := _find(attachment, links)) is None:
+            return None
+        bond = next((each for each in links if each.kind == "bond" and each.index in (link.index, link.master)), None)
+        members = [each for each in links if bond and each.master == bond.index]
+        group = [bond, *members] if bond else [link]
+        macs = {each.mac for each in group if each.mac} | {mac for each in members for mac in _former(netlink, each)}
+        indexes = {each.index for each in group}
+        entries = [each for each in netlink.addresses(0) if each["index"] in indexes]
+    held = {str(each.get("local", each["address"])): each for each in entries if not each["flags"] & _DAD_FAILED}
+    usable = (
+        ip
+        for ip, each in held.items()
+        if (each["index"], each["scope"]) == (link.index, _SCOPE_GLOBAL) and not each["flags"] & _TENTATIVE
+    )
+    return Seen(
+        link=link,
+        members=members if link is bond else (),
+        indexes={each.name: each.index for each in links},
+        own=Own(frozenset(macs), frozenset(held)),
+        usable=frozenset(usable),
+    )
+
+
+def assigned(attachment: Attachment, mac: str | None) -> Own:
+    """Return what Dragoman gives the link. ``mac`` is the one that it has on the host."""
+    parameters = attachment.record.allocation.parameters
+    macs = filter(None, [parameters.mac or mac])
+    return Own(frozenset(macs), frozenset(str(ip_interface(each).ip) for each in parameters.addresses))
+
+
+def link_local(mac: str) -> str:
+    """Return the IPv6 address that the kernel derives from a MAC (RFC 4291, appendix A)."""
+    first, *rest = bytes.fromhex(mac.replace(":", ""))
+    return str(IPv6Address(bytes([0xFE, 0x80, *bytes(6), first ^ 2, *rest[:2], 0xFF, 0xFE, *rest[2:]])))
+
+
+def _find(attachment: Attachment, links: Sequence[LinkInfo]) -> LinkInfo | None:
+    """The name comes first, because a bond can change the MAC that identifies a member."""
+    named = next((each for each in links if each.name == attachment.interface), None)
+    target = attachment.record.prepared.target if attachment.record.prepared else None
+    if named or not (attachment.record.attached and isinstance(target, Link)):
+        return named
+    return identity.find((each for each in links if each.kind != "bond" or target.created_in_pod), target.identity)
+
+
+def _former(netlink: Netlink, member: LinkInfo) -> Iterator[str]:
+    """Yield the MAC that a link had before it joined its bond. LACP still sends from that."""
+    (message,) = netlink.request(wire.LINK, _RTM_GETLINK, {"index": member.index})
+    value = message[_LINK_ATTRIBUTES:]
+    for type_ in (_LINKINFO, _SLAVE_DATA, _BOND_PERMANENT_MAC):
+        value = dict(nlattr.split(value)).get(type_, b"")
+    if value:
+        yield value.hex(":")

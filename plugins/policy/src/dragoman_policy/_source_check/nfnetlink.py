@@ -1,0 +1,128 @@
+"""The few nftables requests that do not go through the program (nf_tables.h). They raise ``OSError``.
+
+A hook needs the link's name, and some versions of nft read ``x*`` in it as a wildcard. Here the name is only bytes.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import struct
+from collections.abc import Iterator
+from typing import Final, NamedTuple
+
+from dragoman_hookspecs import Netns
+from dragoman_kit.netlink import NLM_F_ACK, NLM_F_CREATE, NLM_F_DUMP, Rtnl, nlattr
+from dragoman_policy._netlink import NETFILTER, connected, descend, nested, netfilter_attributes, netfilter_message
+
+_FAMILIES: Final = {"inet": 1, "netdev": 5}
+_SUBSYSTEM, _BATCH_BEGIN, _BATCH_END = 10, 16, 17
+_GET_TABLE, _DELETE_TABLE, _NEW_CHAIN, _GET_CHAIN, _DELETE_CHAIN, _NEW_RULE, _GET_RULE, _GET_OBJECT = (
+    _SUBSYSTEM << 8 | each for each in (1, 2, 3, 4, 5, 6, 7, 19)
+)
+_TABLE, _TABLE_FLAGS = 1, 2
+_CHAIN_NAME, _CHAIN_HOOK, _CHAIN_TYPE = 3, 4, 7
+_HOOK_NUMBER, _HOOK_PRIORITY, _HOOK_DEVICE = 1, 2, 3
+_RULE_CHAIN, _RULE_EXPRESSIONS, _RULE_COMMENT = 2, 4, 7
+_OBJECT_NAME, _OBJECT_DATA, _COUNTER_PACKETS = 2, 4, 2
+_GOTO: Final = -4
+_PRIORITY: Final = 1 << 30
+"""After other chains, so that what they rewrite is checked."""
+
+
+class Hook(NamedTuple):
+    """The kernel's number of a hook, and for the family ``netdev`` the name of the link."""
+
+    number: int
+    device: str = ""
+
+
+class TableSocket:
+    """Requests about one table. ``FileNotFoundError`` means that the table, the chain or the link does not exist."""
+
+    def __init__(self, netlink: Rtnl, family: str, name: str) -> None:
+        self._netlink = netlink
+        self._family = _FAMILIES[family]
+        self._table = _string(_TABLE, name)
+
+    def is_active(self) -> bool:
+        """Return whether the table exists and is not dormant."""
+        try:
+            return not int.from_bytes(self._get(_GET_TABLE, NLM_F_ACK)[0][_TABLE_FLAGS]) & 1
+        except FileNotFoundError:
+            return False
+
+    def comments(self) -> dict[str, list[str]]:
+        """Return the comments of the rules, by chain."""
+        found: dict[str, list[str]] = {}
+        for each in self._get(_GET_RULE, NLM_F_DUMP):
+            found.setdefault(_text(each[_RULE_CHAIN]), []).append(_text(each.get(_RULE_COMMENT, b"")[2:]))
+        return found
+
+    def counters(self) -> dict[str, int]:
+        """Return the packets of the counters, by name."""
+        return {
+            _text(each[_OBJECT_NAME]): int.from_bytes(descend(each, _OBJECT_DATA).get(_COUNTER_PACKETS, b""))
+            for each in self._get(_GET_OBJECT, NLM_F_DUMP)
+        }
+
+    def hook_of(self, chain: str) -> Hook | None:
+        """Return the hook of a base chain."""
+        try:
+            (reply,) = self._get(_GET_CHAIN, NLM_F_ACK, _string(_CHAIN_NAME, chain))
+        except FileNotFoundError:
+            return None
+        hook = descend(reply, _CHAIN_HOOK)
+        return Hook(int.from_bytes(hook[_HOOK_NUMBER]), _text(hook.get(_HOOK_DEVICE, b""))) if hook else None
+
+    def add_hook(self, chain: str, hook: Hook, target: str) -> None:
+        """Create a base chain whose one rule goes to ``target``, in place of any chain of that name."""
+        name, device = _string(_CHAIN_NAME, chain), _string(_HOOK_DEVICE, hook.device) if hook.device else b""
+        place = nested(_CHAIN_HOOK, _number(_HOOK_NUMBER, hook.number), _number(_HOOK_PRIORITY, _PRIORITY), device)
+        # The expression "immediate", with a verdict for register 0.
+        verdict = nested(2, nested(2, _number(1, _GOTO), _string(2, target)))
+        goto = nested(1, _string(1, "immediate"), nested(2, _number(1, 0), verdict))
+        self._commit(
+            *([(_DELETE_CHAIN, 0, name)] if self.hook_of(chain) else []),
+            (_NEW_CHAIN, NLM_F_CREATE, name + place + _string(_CHAIN_TYPE, "filter")),
+            (_NEW_RULE, NLM_F_CREATE, _string(_RULE_CHAIN, chain) + nested(_RULE_EXPRESSIONS, goto)),
+        )
+
+    def delete(self) -> None:
+        """Delete the table if it exists."""
+        with contextlib.suppress(FileNotFoundError):
+            self._get(_GET_TABLE, NLM_F_ACK)  # a transaction that fails takes much longer
+            self._commit((_DELETE_TABLE, 0, b""))
+
+    def table_names(self) -> list[str]:
+        """Return the names of all tables of the family."""
+        return [_text(each[_TABLE]) for each in self._get(_GET_TABLE, NLM_F_DUMP)]
+
+    def _get(self, type_: int, flags: int, attributes: bytes = b"") -> list[dict[int, bytes]]:
+        return list(map(netfilter_attributes, self._netlink.exchange((type_, flags, self._message(attributes)))))
+
+    def _commit(self, *requests: tuple[int, int, bytes]) -> None:
+        batch = netfilter_message(0, subsystem=_SUBSYSTEM)
+        messages = ((type_, flags | NLM_F_ACK, self._message(attributes)) for type_, flags, attributes in requests)
+        self._netlink.exchange((_BATCH_BEGIN, 0, batch), *messages, (_BATCH_END, 0, batch))
+
+    def _message(self, attributes: bytes) -> bytes:
+        return netfilter_message(self._family, self._table, attributes)
+
+
+@contextlib.contextmanager
+def open_table(namespace: Netns, family: str, name: str) -> Iterator[TableSocket]:
+    """Raises ``FileNotFoundError`` once the namespace is gone."""
+    with connected(namespace, NETFILTER) as netlink:
+        yield TableSocket(netlink, family, name)
+
+
+def _number(type_: int, value: int) -> bytes:
+    return nlattr.pack(type_, struct.pack("!i", value))
+
+
+def _string(type_: int, text: str) -> bytes:
+    return nlattr.pack(type_, text.encode(errors="surrogateescape"), b"\0")
+
+
+def _text(value: bytes) -> str:
+    return value.partition(b"\0")[0].decode(errors="surrogateescape")

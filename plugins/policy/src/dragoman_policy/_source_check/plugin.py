@@ -1,0 +1,235 @@
+"""The hooks of the source check."""
+
+from __future__ import annotations
+
+import contextlib
+import threading
+from collections.abc import Iterator
+from http import HTTPStatus
+from typing import Final
+
+import msgspec
+from prometheus_client import generate_latest
+from prometheus_client.metrics_core import CounterMetricFamily, Metric
+
+from dragoman_hookspecs import (
+    AttachLink,
+    Attachment,
+    AttachPending,
+    CheckLink,
+    Context,
+    DetachLink,
+    DeviceError,
+    InvalidConfig,
+    JsonObject,
+    SweepLinks,
+    VerifyLinks,
+    api_path,
+    hookimpl,
+)
+from dragoman_kit import files
+from dragoman_kit.controllers import Informer, WorkQueue
+from dragoman_kit.netlink import step
+from dragoman_policy import _bypass
+from dragoman_policy._expressions import digest
+from dragoman_policy._nftables import Nftables
+from dragoman_policy._source_check.link_check import LinkCheck
+from dragoman_policy._source_check.parameters import SourceCheckSettings
+from dragoman_policy._source_check.plan import Plan, Powers, obstacle, plan_of, read_powers
+from dragoman_policy._source_check.table import Table
+from dragoman_policy._source_check.watcher import Watcher
+
+_FIRST_LIST_SECONDS: Final = 1.0
+
+
+class SourceCheck:
+    """The steps load the rules, and a queue follows the links afterwards. Nothing runs before the first link."""
+
+    def __init__(self, context: Context, settings: SourceCheckSettings) -> None:
+        self._context = context
+        self._nftables = Nftables(settings.nft, needed_because="the link's class demands a source check")
+        self._prefix = f"dragoman_source_{digest(context.driver_name)[:6]}_"
+        """Of the tables' names. Two releases on one node must not sweep each other's."""
+        self._has_node_tables = context.state_dir / "source-check-on-node"
+        """Without this file there is nothing to sweep, and asking would make the node load nftables."""
+        self._stopped = threading.Event()
+        self._lock = threading.Lock()
+        self._is_active = False
+        self._checks: dict[str, LinkCheck] = {}
+        self._detached: set[str] = set()
+        """The links that have left since the last sweep. A verification that began earlier still names them."""
+        self._updates = WorkQueue(self._update, context.logger, workers=2, max_backoff=5)
+        self._watcher = Watcher(self._updates.add)
+        path = api_path("/api/v1/pods", fields={"spec.nodeName": context.node_name})
+        refusals = (HTTPStatus.UNAUTHORIZED, HTTPStatus.FORBIDDEN)
+        self._pods = Informer(context.cluster, path, transform=read_powers, tolerate=refusals)
+
+    @hookimpl
+    def start(self) -> None:
+        """Offer the metrics."""
+        self._context.metrics(lambda: generate_latest(self).decode())
+
+    @hookimpl
+    def stop(self) -> None:
+        """Return once no table is being changed, because another agent may take over. The rules stay."""
+        self._stopped.set()
+        self._pods.stop()
+        self._updates.stop()
+        for check in self._all():
+            with check.lock:
+                self._watcher.remove([check.link.id])
+
+    @hookimpl
+    def check_link(self, request: CheckLink) -> InvalidConfig | None:
+        """Refuse a link whose purpose is to carry tags."""
+        if getattr(request.allocation.parameters.own, "vlan_trunk", ()):
+            return InvalidConfig.at("vlanTrunk", "needs VLAN tags, which the source check drops; use a link per VLAN")
+        return None
+
+    @hookimpl
+    def plan_link(self, request: AttachLink) -> JsonObject:
+        """Find where the link can be checked. Refuse a device or a pod that could get past the check."""
+        link = request.link
+        if bypass := _bypass.of_record(link.record):
+            raise DeviceError(f"the source check cannot be enforced: {bypass}; use another device or class")
+        self._activate()
+        self._pods.wait(_FIRST_LIST_SECONDS)
+        if (powers := self._powers(link)) is None:
+            cause = self._pods.refusal or "it waits for the API server"
+            raise AttachPending(f"the source check has to read the pod's capabilities first: {cause}")
+        plan = plan_of(link, powers)
+        if reason := obstacle(link, plan, powers):
+            raise DeviceError(reason)
+        stored: JsonObject = msgspec.to_builtins(plan)
+        return stored
+
+    @hookimpl
+    def before_attach(self, request: AttachLink) -> None:
+        """Load or repair the rules. Those in the pod wait for the name that the link will have."""
+        with self._lock:
+            self._detached.discard(request.link.id)
+        try:
+            check = self._register(request.link)
+            assert check is not None
+            with check.lock:
+                self._write(check, repair=True)
+        except FileNotFoundError as error:
+            raise DeviceError("the pod's network namespace has ended") from error
+
+    after_attach = before_attach  # no container starts before the rules have the link's final MAC and addresses
+
+    @hookimpl
+    def after_detach(self, request: DetachLink) -> None:
+        """Remove the rules."""
+        link = request.link
+        with self._lock:
+            self._detached.add(link.id)
+            check = self._checks.pop(link.id, None)
+        with check.lock if check else contextlib.nullcontext(), contextlib.suppress(FileNotFoundError):
+            self._watcher.remove([link.id])
+            # A new object, because the namespace may now have another path.
+            LinkCheck(link, self._nftables, self._prefix).remove(has_pod=request.netns is not None)
+
+    @hookimpl
+    def verify_links(self, request: VerifyLinks) -> list[str]:
+        """Report rules that were removed or changed, and a pod that has gained a container which can do that."""
+        return [self._verify(each) for each in request.links]
+
+    @hookimpl
+    def sweep_links(self, request: SweepLinks) -> None:
+        """Forget the links that ended without their steps, and remove their tables from the node."""
+        keep = {each.id for each in request.links}
+        with self._lock:
+            gone = [self._checks.pop(id_) for id_ in self._checks.keys() - keep]
+            self._detached &= keep
+        for check in gone:
+            with check.lock:
+                self._watcher.remove([check.link.id])
+        if self._has_node_tables.exists():
+            needed = {f"{self._prefix}{each[:16]}" for each in keep}
+            for table in Table(None, "netdev", self._prefix).siblings():
+                if table.name.startswith(self._prefix) and table.name not in needed:
+                    table.remove()
+
+    def collect(self) -> Iterator[Metric]:
+        """Yield the metrics, for Prometheus's client."""
+        dropped = CounterMetricFamily(
+            "dragoman_source_check_dropped_packets",
+            "Frames of a pod that the source check has dropped.",
+            labels=("namespace", "pod", "interface", "reason"),
+        )
+        for check in self._all():
+            with contextlib.suppress(FileNotFoundError, DeviceError):
+                pod = check.link.pod
+                for reason, packets in check.dropped().items():
+                    dropped.add_metric((pod.namespace, pod.name, check.link.interface, reason), packets)
+        yield dropped
+
+    def _verify(self, link: Attachment) -> str:
+        if error := self._updates.error or self._pods.error:
+            return f"the source check has stopped following its pod: {error!r}; restart the agent, and report this bug"
+        try:
+            if (check := self._register(link)) is None:
+                return ""
+            with check.lock:
+                if not self._is_current(check):
+                    return ""
+                self._watcher.add(link.id, link.netns)
+                damage = check.damage()
+                if not (damage or check.is_written):
+                    self._updates.add(link.id)
+        except FileNotFoundError:
+            return ""
+        except (DeviceError, OSError) as error:
+            return str(error)
+        return self._obstacle(check) or damage
+
+    def _update(self, link_id: str) -> None:
+        if check := self._checks.get(link_id):
+            with check.lock, contextlib.suppress(FileNotFoundError):
+                if self._is_current(check):
+                    self._write(check, repair=False)
+
+    def _write(self, check: LinkCheck, *, repair: bool) -> None:
+        with step("prepare the source check"):
+            if check.plan.outside and not self._has_node_tables.exists():
+                files.write_atomic(self._has_node_tables, b"")
+            with contextlib.suppress(FileNotFoundError):  # the pod is gone, which the next line reports
+                self._watcher.add(check.link.id, check.link.netns)
+        # An address that a container has added is not the pod's own.
+        check.write(follow=not self._obstacle(check), repair=repair)
+
+    def _register(self, link: Attachment) -> LinkCheck | None:
+        self._activate()
+        with self._lock:
+            if link.id in self._detached:
+                return None
+            check = self._checks.get(link.id)
+            if check is None or check.plan != msgspec.convert(link.plan, Plan):
+                check = self._checks[link.id] = LinkCheck(link, self._nftables, self._prefix)
+            check.link = link
+        return check
+
+    def _is_current(self, check: LinkCheck) -> bool:
+        return self._checks.get(check.link.id) is check and not self._stopped.is_set()
+
+    def _activate(self) -> None:
+        with self._lock:
+            is_first, self._is_active = not self._is_active, True
+        if is_first:
+            self._pods.start()
+            self._updates.start(self._stopped)
+            self._watcher.start(self._stopped)
+
+    def _powers(self, link: Attachment) -> Powers | None:
+        found = self._pods.get(f"{link.pod.namespace}/{link.pod.name}")
+        return found if found and found.uid == link.pod.uid else None
+
+    def _obstacle(self, check: LinkCheck) -> str:
+        """A running pod can only gain an ephemeral container."""
+        powers = self._powers(check.link)
+        return obstacle(check.link, check.plan, powers) if powers else ""
+
+    def _all(self) -> list[LinkCheck]:
+        with self._lock:
+            return list(self._checks.values())

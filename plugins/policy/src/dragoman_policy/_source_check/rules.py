@@ -1,0 +1,236 @@
+"""Compiles the check of a link's frames to nftables rules in JSON. Pure.
+
+The rules read bytes at fixed offsets from the start of the frame. nft's named fields would rely on the protocol and
+the header offsets that the kernel has noted for the packet, and a packet socket chooses those.
+
+A frame passes unless a rule drops it, and a comparison past the end of a frame is false. So a chain that asks whether
+a field is the pod's own returns on a match, and ends with a drop.
+"""
+
+from __future__ import annotations
+
+import enum
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass
+from ipaddress import IPv4Network, IPv6Network, ip_network
+from typing import Final
+
+from dragoman_hookspecs import JsonObject
+from dragoman_policy._expressions import ACCEPT, DROP, PROTOCOLS, NftRule, header, match, meta, rule
+from dragoman_policy._source_check.parameters import SourceCheckParameters
+
+ENTRY: Final = "check"
+"""The chain that gets every frame."""
+
+Chains = Mapping[str, Sequence[NftRule]]
+_Matches = list[JsonObject]
+
+_UDP, _ICMP, _ICMPV6 = (PROTOCOLS[each] for each in ("UDP", "ICMP", "ICMPv6"))
+_IPV4, _ARP, _IPV6, _DOT1Q = 0x0800, 0x0806, 0x86DD, 0x8100
+_VLAN_TYPES: Final = (_DOT1Q, 0x88A8, 0x9100, 0x9200, 0x9300)
+_HOP_BY_HOP, _ROUTING, _FRAGMENT, _DESTINATION = 0, 43, 44, 60
+_EXTENSIONS: Final = (_HOP_BY_HOP, _ROUTING, _FRAGMENT, 51, _DESTINATION, 135, 139, 140, 253, 254)  # RFC 7045
+_SOLICIT_ROUTER, _ADVERTISE_ROUTER, _SOLICIT, _ADVERTISE, _REDIRECT = range(133, 138)
+_SOURCE_OPTION, _TARGET_OPTION, _NONCE_OPTION = 0x0101, 0x0201, 0x0E01  # each with its length of eight bytes
+_MLD_REPORTS: Final = (131, 132, 143)
+
+
+class Reason(enum.StrEnum):
+    """Why a frame is dropped. Each has a counter."""
+
+    MAC = "mac"
+    ADDRESS = "address"
+    NEIGHBOUR = "neighbour"
+    ROUTER = "router"
+    DHCP = "dhcp"
+    VLAN = "vlan"
+    UNREADABLE = "unreadable"
+
+
+@dataclass(frozen=True, slots=True)
+class Own:
+    """The MACs and the addresses, without prefix lengths, that a pod has on a link."""
+
+    macs: frozenset[str]
+    addresses: frozenset[str]
+
+
+def frame_rules(own: Own, allowed: SourceCheckParameters, vlan: int | None = None) -> Chains:
+    """Return the chains. With ``vlan`` they are for the parent of a VLAN link, and check only frames with that tag.
+
+    Behind a tag, the kernel shows the noted protocol in place of the frame's type. AF_XDP notes none, so the parent
+    drops its frames as LLC. A packet socket can note a false one, but has passed the rules in the pod by then.
+    """
+    return _Compiler(own, allowed, vlan).chains
+
+
+def loopback_rules(index: int) -> Chains:
+    """Return the rule for a table of the family ``inet`` that keeps a pod from choosing its own prefix.
+
+    The kernel delivers a copy of a multicast packet to its sender without passing the link's hook. It would configure
+    an address from the pod's own router advertisement, and that address would then count as the pod's.
+    """
+    is_one = [match(meta("l4proto"), _ICMPV6), match(header("icmpv6", "type"), _ADVERTISE_ROUTER)]
+    return {ENTRY: [rule("router advertisement", match(meta("oif"), index), *is_one, *_drop(Reason.ROUTER))]}
+
+
+def _drop(reason: Reason) -> _Matches:
+    return [{"counter": reason.value}, DROP]
+
+
+def _goto(chain: str) -> JsonObject:
+    return {"goto": {"target": chain}}
+
+
+class _Compiler:
+    """Offsets are in bytes from the end of the Ethernet header, so its type field is at -2."""
+
+    def __init__(self, own: Own, allowed: SourceCheckParameters, vlan: int | None) -> None:
+        self.chains: dict[str, list[NftRule]] = {}
+        self._allowed = allowed
+        self._start = 14 if vlan is None else 18
+        self._macs = sorted({*own.macs, *allowed.macs})
+        self._held = [ip_network(each) for each in (*sorted(own.addresses), *allowed.addresses)]
+        self._sources = [*self._held, *map(ip_network, allowed.routed)]
+        tagged = [] if vlan is None else [*self._is(-6, 2, _DOT1Q), *self._is(-4, 2, vlan, mask=0xFFF)]
+        self._add(ENTRY, "from the pod", *tagged, _goto("frame"))
+        self._frame()
+        self._arp()
+        self._ipv4()
+        self._ipv6()
+        self._extensions()
+        self._icmpv6()
+
+    def _frame(self) -> None:
+        self._add("frame", "source MAC", self._require_mac("source_mac", 6 - self._start, Reason.MAC))
+        for type_ in _VLAN_TYPES:
+            self._add("frame", "VLAN tag", *self._is(-2, 2, type_), *_drop(Reason.VLAN))
+        # An ipvlan link in mode l3 goes by the noted protocol, whatever the frame says.
+        for name, type_ in (("ip", _IPV4), ("ip6", _IPV6)):
+            disguised = [match(meta("protocol"), name), *self._is(-2, 2, type_, operator="!=")]
+            self._add("frame", "disguised", *disguised, *_drop(Reason.UNREADABLE))
+        for chain, type_ in (("ipv4", _IPV4), ("ipv6", _IPV6), ("arp_packet", _ARP)):
+            self._add("frame", chain, *self._is(-2, 2, type_), _goto(chain))
+        # Below 0x600 the field is a length. LLC follows, which can carry IP, ARP and the spanning tree protocol.
+        for value, mask in ((0, 0xFC00), (0x400, 0xFE00)):
+            self._add("frame", "LLC", *self._is(-2, 2, value, mask=mask), *_drop(Reason.UNREADABLE))
+
+    def _arp(self) -> None:
+        chain = "arp_packet"
+        for offset, size, value in ((0, 4, 0x0001_0800), (4, 2, 0x0604)):
+            other = self._is(offset, size, value, operator="!=")
+            self._add(chain, "not for IPv4 on Ethernet", *other, *_drop(Reason.UNREADABLE))
+        self._add(chain, "sender MAC", self._require_mac("arp_mac", 8, Reason.NEIGHBOUR))
+        self._add(chain, "probe", *self._is(6, 2, 1), *self._is(14, 4, 0), ACCEPT)
+        self._add(chain, "sender", self._require_ip("arp_address", 14, 4, self._held, Reason.NEIGHBOUR))
+
+    def _ipv4(self) -> None:
+        chain, unspecified = "ipv4", self._is(12, 4, 0)
+        is_first = self._is(6, 2, 0, mask=0x1FFF)
+        client = [*self._is(0, 1, 0x45), *is_first, *self._is(9, 1, _UDP), *self._is(20, 4, 68 << 16 | 67)]
+        if not self._allowed.dhcp_server:
+            # A server would release or decline the lease of the client that this field names.
+            self._add(chain, "DHCP client", *client, self._require_mac("client_mac", 56, Reason.DHCP))
+        self._add(chain, "DHCP without an address", *unspecified, *client, ACCEPT)
+        self._add(chain, "IGMP without an address", *unspecified, *self._is(9, 1, PROTOCOLS["IGMP"]), ACCEPT)
+        self._add(chain, "source", self._require_ip("source4", 12, 4, self._sources, Reason.ADDRESS))
+        # A fragment has at least eight bytes, so a later one cannot hold or overwrite ports or a type.
+        for protocol, target in ((_UDP, "udp4"), (_ICMP, "icmp4")):
+            self._add(chain, target, *self._is(9, 1, protocol), *is_first, _goto(target))
+        for words in range(5, 16):
+            length, start = self._is(0, 1, words, mask=0x0F), 4 * words
+            for offset, port in () if self._allowed.dhcp_server else ((0, 67), (2, 68)):
+                self._add("udp4", "DHCP server", *length, *self._is(start + offset, 2, port), *_drop(Reason.DHCP))
+            for type_ in () if self._allowed.router else (5, 9):  # redirect, router advertisement
+                self._add("icmp4", "router", *length, *self._is(start, 1, type_), *_drop(Reason.ROUTER))
+            if words == 5:
+                self._add("udp4", "no options", *length, ACCEPT)
+                self._add("icmp4", "no options", *length, ACCEPT)
+
+    def _ipv6(self) -> None:
+        chain, unspecified = "ipv6", self._within(8, ip_network("::/128"))
+        solicits = [*self._is(6, 1, _ICMPV6), *self._is(40, 1, _SOLICIT)]
+        self._add(chain, "duplicate address detection", *unspecified, *solicits, _goto("solicitation"))
+        for type_ in _MLD_REPORTS:
+            reports = [*self._is(6, 1, _HOP_BY_HOP), *self._is(40, 2, _ICMPV6 << 8), *self._is(48, 1, type_)]
+            self._add(chain, "MLD without an address", *unspecified, *reports, ACCEPT)
+        self._add(chain, "source", self._require_ip("source6", 8, 6, self._sources, Reason.ADDRESS))
+        self._add(chain, "TCP", *self._is(6, 1, PROTOCOLS["TCP"]), ACCEPT)
+        self._refuse_dhcpv6(chain, self._is(6, 1, _UDP), 40)
+        self._add(chain, "UDP", *self._is(6, 1, _UDP), ACCEPT)
+        self._add(chain, "ICMPv6", *self._is(6, 1, _ICMPV6), _goto("icmp6"))
+        later = self._is(42, 2, 0, mask=0xFFF8, operator="!=")
+        self._add(chain, "later fragment", *self._is(6, 1, _FRAGMENT), *later, ACCEPT)
+        for type_ in _EXTENSIONS:
+            self._add(chain, "extension header", *self._is(6, 1, type_), _goto("extension"))
+
+    def _extensions(self) -> None:
+        """Rules cannot loop. They follow one header of eight bytes, and drop what could hide UDP or ICMPv6 deeper."""
+        chain = "extension"
+        for type_ in _EXTENSIONS:
+            self._add(chain, "second header", *self._is(40, 1, type_), *_drop(Reason.UNREADABLE))
+        harmless = [each for type_ in (_UDP, _ICMPV6) for each in self._is(40, 1, type_, operator="!=")]
+        self._add(chain, "other protocol", *harmless, ACCEPT)
+        self._add(chain, "first fragment", *self._is(6, 1, _FRAGMENT), _goto("extended"))
+        for type_ in (_HOP_BY_HOP, _DESTINATION):
+            self._add(chain, "short options", *self._is(6, 1, type_), *self._is(41, 1, 0), _goto("extended"))
+        self._add(chain, "long header", *_drop(Reason.UNREADABLE))
+        self._refuse_dhcpv6("extended", self._is(40, 1, _UDP), 48)
+        for type_ in range(_SOLICIT_ROUTER, _REDIRECT + 1):
+            hidden = [*self._is(40, 1, _ICMPV6), *self._is(48, 1, type_)]
+            self._add("extended", "neighbour discovery", *hidden, *_drop(Reason.NEIGHBOUR))
+
+    def _refuse_dhcpv6(self, chain: str, is_udp: _Matches, start: int) -> None:
+        for offset, port in () if self._allowed.dhcp_server else ((0, 547), (2, 546)):
+            self._add(chain, "DHCP server", *is_udp, *self._is(start + offset, 2, port), *_drop(Reason.DHCP))
+
+    def _icmpv6(self) -> None:
+        for type_ in () if self._allowed.router else (_ADVERTISE_ROUTER, _REDIRECT):
+            self._add("icmp6", "router", *self._is(40, 1, type_), *_drop(Reason.ROUTER))
+        target = self._require_ip("target", 48, 6, self._held, Reason.NEIGHBOUR)
+        self._add("advertisement", "target", target)
+        for chain, type_, size, option in (
+            ("router_solicitation", _SOLICIT_ROUTER, 8, _SOURCE_OPTION),
+            ("solicitation", _SOLICIT, 24, _SOURCE_OPTION),
+            ("advertisement", _ADVERTISE, 24, _TARGET_OPTION),
+        ):
+            # The length allows one option at most, or a second one could name another MAC.
+            self._add("icmp6", chain, *self._is(40, 1, type_), _goto(chain))
+            self._add(chain, "no option", *self._is(4, 2, size), ACCEPT)
+            self._add(chain, "more options", *self._is(4, 2, size + 8, operator="!="), *_drop(Reason.NEIGHBOUR))
+            self._add(chain, "nonce", *self._is(40 + size, 2, _NONCE_OPTION), ACCEPT)
+            self._add(chain, "other option", *self._is(40 + size, 2, option, operator="!="), *_drop(Reason.NEIGHBOUR))
+            self._add(chain, "MAC", self._require_mac(f"{chain}_mac", 42 + size, Reason.NEIGHBOUR))
+
+    def _require_mac(self, chain: str, offset: int, reason: Reason) -> JsonObject:
+        numbers = (int(each.replace(":", ""), 16) for each in self._macs)
+        choices = ([*self._is(offset, 4, each >> 16), *self._is(offset + 4, 2, each & 0xFFFF)] for each in numbers)
+        return self._require(chain, choices, reason)
+
+    def _require_ip(
+        self, chain: str, offset: int, version: int, networks: Sequence[IPv4Network | IPv6Network], reason: Reason
+    ) -> JsonObject:
+        return self._require(chain, (self._within(offset, n) for n in networks if n.version == version), reason)
+
+    def _require(self, chain: str, choices: Iterable[_Matches], reason: Reason) -> JsonObject:
+        """Add a chain that drops a frame unless one of the choices matches, and return the jump to it."""
+        for each in choices:
+            self._add(chain, "allowed", *each, {"return": None})
+        self._add(chain, "foreign", *_drop(reason))
+        return {"jump": {"target": chain}}
+
+    def _within(self, offset: int, network: IPv4Network | IPv6Network) -> _Matches:
+        """One comparison for each four bytes, because JSON has no larger numbers."""
+        found, address, netmask = [], network.network_address.packed, network.netmask.packed
+        for start in range(0, len(address), 4):
+            if mask := int.from_bytes(netmask[start : start + 4]):
+                value = int.from_bytes(address[start : start + 4])
+                found += self._is(offset + start, 4, value, mask=None if mask == 0xFFFFFFFF else mask)
+        return found
+
+    def _is(self, offset: int, size: int, value: int, *, mask: int | None = None, operator: str = "==") -> _Matches:
+        field: JsonObject = {"payload": {"base": "ll", "offset": 8 * (self._start + offset), "len": 8 * size}}
+        return [match(field if mask is None else {"&": [field, mask]}, value, operator)]
+
+    def _add(self, chain: str, label: str, *expressions: JsonObject) -> None:
+        self.chains.setdefault(chain, []).append(rule(label, *expressions))

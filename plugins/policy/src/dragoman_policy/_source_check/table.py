@@ -1,0 +1,137 @@
+"""One table of the source check, in the pod's namespace or the node's."""
+
+from __future__ import annotations
+
+import errno
+from collections.abc import Callable, Iterator, Mapping, Sequence, Set
+from dataclasses import dataclass, field
+from typing import Final, TypeVar
+
+from dragoman_hookspecs import DeviceError, JsonObject, Netns
+from dragoman_kit import netns
+from dragoman_policy._expressions import digest
+from dragoman_policy._nftables import Nftables
+from dragoman_policy._source_check.nfnetlink import Hook, TableSocket, open_table
+from dragoman_policy._source_check.rules import ENTRY, Chains, Reason
+
+T = TypeVar("T")
+
+INGRESS, EGRESS, POSTROUTING = 0, 1, 4
+
+_BASE_CHAIN: Final = "hook_"
+_NO_NFTABLES: Final = (errno.EPROTONOSUPPORT, errno.EINVAL)  # no nfnetlink, no nf_tables
+
+
+@dataclass(frozen=True, slots=True)
+class Content:
+    """The comments of each chain's rules, and the hooks that lead to them."""
+
+    comments: Mapping[str, Sequence[str]] = field(default_factory=dict)
+    hooks: Set[Hook] = frozenset()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Wanted:
+    """``expected`` are hooks of links that are yet to arrive. Linux accepts those from 6.16 on."""
+
+    chains: Chains
+    hooks: Set[Hook]
+    expected: Set[Hook] = frozenset()
+
+    @property
+    def comments(self) -> Mapping[str, Sequence[str]]:
+        """The rules' comments by chain."""
+        return {chain: [each.comment for each in rules] for chain, rules in self.chains.items()}
+
+
+@dataclass(frozen=True, slots=True)
+class Table:
+    """``pod`` is None for the node. Methods raise ``DeviceError``, or ``FileNotFoundError`` once the pod is gone."""
+
+    pod: Netns | None
+    family: str
+    name: str
+
+    def read(self) -> Content:
+        """Return what is in force."""
+        return self._ask(_read, Content())
+
+    def generation(self, nftables: Nftables) -> int:
+        """Return a number that changes with every transaction in the table's namespace."""
+        return nftables.generation(self._namespace)
+
+    def counters(self) -> Mapping[str, int]:
+        """Return the dropped frames by reason."""
+        return self._ask(TableSocket.counters, {})
+
+    def remove(self) -> None:
+        """Remove the table if it exists. That needs no ``nft``."""
+        self._ask(TableSocket.delete, None)
+
+    def siblings(self) -> Sequence[Table]:
+        """Return all tables of this namespace and family."""
+        names: list[str] = self._ask(TableSocket.table_names, [])
+        return [Table(self.pod, self.family, name) for name in names]
+
+    def write(self, nftables: Nftables, wanted: Wanted) -> None:
+        """Change what differs. The rules change in one transaction, and a hook that works is never taken off."""
+        found = self.read()
+        # A link that has just arrived should not wait for the program.
+        if is_loaded := ENTRY in found.comments:
+            self._add_hooks(wanted, found)
+        if found.comments != wanted.comments:
+            nftables.run(self._namespace, list(self._commands(wanted.chains, found)))
+        if not is_loaded:
+            self._add_hooks(wanted, self.read())
+
+    @property
+    def _namespace(self) -> Netns:
+        return self.pod or netns.own()
+
+    def _commands(self, chains: Chains, found: Content) -> Iterator[JsonObject]:
+        place = {"family": self.family, "table": self.name}
+        yield {"add": {"table": {"family": self.family, "name": self.name}}}
+        yield from ({"add": {"counter": place | {"name": each.value}}} for each in Reason)
+        yield from ({"add": {"chain": place | {"name": each}}} for each in chains)
+        yield from ({"flush": {"chain": place | {"name": each}}} for each in sorted({*chains, *found.comments}))
+        for chain, rules in chains.items():
+            for each in rules:
+                yield {"add": {"rule": place | {"chain": chain, "comment": each.comment, "expr": each.expressions}}}
+
+    def _add_hooks(self, wanted: Wanted, found: Content) -> None:
+        for hook in sorted({*wanted.hooks, *wanted.expected} - found.hooks):
+            with open_table(self._namespace, self.family, self.name) as table:
+                try:
+                    table.add_hook(_chain_of(hook), hook, ENTRY)
+                except OSError as error:
+                    if error.errno == errno.EOPNOTSUPP:
+                        raise DeviceError(
+                            "this node's kernel cannot filter the frames that a link sends; use a node with "
+                            "Linux 5.16 or newer, built with CONFIG_NETFILTER_EGRESS and CONFIG_NF_TABLES_NETDEV"
+                        ) from error
+                    if error.errno != errno.ENOENT or hook in wanted.hooks:
+                        raise DeviceError(f"cannot attach the rules to link {hook.device}: {error.strerror}") from error
+
+    def _ask(self, request: Callable[[TableSocket], T], without_nftables: T) -> T:
+        try:
+            with open_table(self._namespace, self.family, self.name) as table:
+                return request(table)
+        except FileNotFoundError:
+            raise
+        except OSError as error:
+            if error.errno not in _NO_NFTABLES:
+                raise DeviceError(f"cannot read or remove the rules: {error.strerror}") from error
+            return without_nftables
+
+
+def _read(table: TableSocket) -> Content:
+    if not table.is_active():
+        return Content()
+    comments = table.comments()
+    bases = {chain: comments.pop(chain) for chain in list(comments) if chain.startswith(_BASE_CHAIN)}
+    hooks = {chain: table.hook_of(chain) for chain, rules in bases.items() if len(rules) == 1}
+    return Content(comments, {hook for chain, hook in hooks.items() if hook and _chain_of(hook) == chain})
+
+
+def _chain_of(hook: Hook) -> str:
+    return f"{_BASE_CHAIN}{digest(hook)}"

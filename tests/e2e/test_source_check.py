@@ -1,0 +1,234 @@
+"""The source check with the whole agent, and with network policy turned off: who demands it, and who has to wait."""
+
+import contextlib
+import json
+import re
+import socket
+import struct
+
+import pytest
+import pytest_asyncio
+
+from dragoman_kit import schema
+from dragoman_multus._controller.definitions import evaluate
+from dragoman_multus._controller.settings import MultusSettings
+from dragoman_testkit import netns as namespaces
+from dragoman_testkit._dhcp_server import Offer, serving
+from tests.e2e import objects
+from tests.e2e.test_dhcp import ip
+from tests.e2e.trial import UPLINK, eventually
+from tests.e2e.workplace import workplace
+from tests.policy import frames, packets
+from tests.policy.frames import arrivals, passing, xdp_socket
+
+pytestmark = pytest.mark.nftables
+
+OWN4, OWN6, ROUTER = "192.0.2.5", "2001:db8::5", "192.0.2.1"
+STATIC = {"podIfName": "net1", "addresses": [f"{OWN4}/24", f"{OWN6}/64"]}
+NET_ADMIN = {"capabilities": {"add": ["NET_ADMIN"]}}
+CLASSES = {
+    "checked": ("macvlan", {}),
+    "strict": ("macvlan", {"netRaw": "refuse"}),
+    "port": ("bridge", {"addresses": frames.ALLOWANCES["addresses"], "macs": [frames.OTHER_MAC]}),
+}
+
+
+class Wire:
+    """Another machine, with the link ``lan`` on the uplink's wire and ``port`` on the bridge."""
+
+    def __init__(self, machine):
+        self.path = machine.netns.path
+        ip(
+            f"link set {UPLINK}-wire netns {self.path} name lan",
+            "link add br0 up type bridge",
+            f"link add far up master br0 type veth peer port netns {self.path}",
+        )
+        commands = ["link set lan up", "link set port up", f"address add {ROUTER}/24 dev lan"]
+        commands += [f"address add {each}/64 dev lan nodad" for each in ("fe80::1", "2001:db8:7::1")]
+        packets.run(self.path, "ip", "-batch", "-", text="\n".join(commands))
+
+    def advertise(self, prefix):
+        information = struct.pack("!BBBBIII", 3, 4, 64, 0xC0, 600, 600, 0) + frames.ip(prefix)
+        with packets.inside(self.path), socket.socket(socket.AF_INET6, socket.SOCK_RAW, frames.ICMPV6) as sender:
+            sender.setsockopt(socket.IPPROTO_IPV6, socket.IPV6_MULTICAST_HOPS, 255)
+            sender.sendto(frames.icmp(134, bytes(8) + information), ("ff02::1", 0, 0, socket.if_nametoindex("lan")))
+
+
+@pytest_asyncio.fixture(loop_scope="session", scope="module")
+async def node():
+    async with workplace() as make:
+        managers = {
+            "macvlan": {"ifaces": [{"parentIfName": UPLINK, "count": 16, "shared": True}]},
+            "bridge": {"bridges": [{"name": "ports", "ifName": "br0"}]},
+        }
+        trial = await make(deviceManagerConfigs=managers, pluginConfigs={"policy": {"enabled": False}})
+        with namespaces.pod() as machine:
+            trial.wire = Wire(machine)
+            for name, (manager, allowed) in CLASSES.items():
+                demand = {"linkPlugins": {"sourceCheck": allowed}}
+                trial.apply(objects.device_class(name, objects.manager_is(manager), demand))
+            await trial.start()
+            yield trial
+
+
+@pytest_asyncio.fixture(loop_scope="session", autouse=True)
+async def _clean(node):
+    yield
+    await node.node.drain()
+    assert packets.run("/proc/thread-self/ns/net", "nft", "list", "tables") == ""
+
+
+def create(node, name, device_class="checked", parameters=STATIC, security=None, **spec):
+    devices = objects.devices([objects.request("net", device_class)], [objects.config(parameters)])
+    pod = objects.pod(name, templates={"nic": name})
+    pod["spec"]["containers"][0]["securityContext"] = security or {}
+    pod["spec"] |= spec
+    node.apply(objects.template(name, devices), pod)
+
+
+def link_of(node, name):
+    (found,) = json.loads(packets.run(node.node.pods.netns(name), "ip", "-json", "address", "show", "net1"))
+    return found
+
+
+def misjudged(node, name, *allowed, wire="lan", own4=OWN4, **options):
+    """Return the frames that arrive although they must not, or the reverse."""
+    sent = frames.catalogue(link_of(node, name)["address"], own4, OWN6)
+    found = arrivals(sent, (node.node.pods.netns(name), "net1"), (node.wire.path, wire), **options)
+    return found ^ passing(sent, *allowed)
+
+
+def connects(node, name, source, destination):
+    """Return whether the pod opens a TCP connection to the other machine, which takes ARP or neighbour discovery."""
+    with packets.inside(node.wire.path):
+        server = socket.create_server(("::", 0), family=socket.AF_INET6, dualstack_ipv6=True)
+    with server, packets.inside(node.node.pods.netns(name)), contextlib.suppress(OSError):
+        with socket.socket(packets.family_of(source)) as client:
+            client.settimeout(2)
+            client.bind(socket.getaddrinfo(source, 0)[0][4])
+            client.connect(socket.getaddrinfo(destination, server.getsockname()[1])[0][4])
+        return True
+    return False
+
+
+async def waits(node, name, reason):
+    await node.until(lambda: reason in str(node.events(name)), "the pod says why it waits")
+    assert node.phase(name) == "Pending"
+
+
+async def test_a_class_demands_the_check_and_it_outlasts_the_agent_damage_and_a_lost_link(node):
+    create(node, "app", parameters=STATIC | {"podIfName": "net1", "detectConflicts": True})
+    await node.running("app")
+    assert connects(node, "app", OWN4, ROUTER)
+    assert not misjudged(node, "app")
+    metrics = await node.agent.ask("metrics")
+    assert re.search(r'dragoman_source_check_dropped_packets_total{[^}]*pod="app",reason="vlan"} 4\.0', metrics)
+
+    await node.agent.kill()
+    assert not misjudged(node, "app")
+    packets.run(node.node.pods.netns("app"), "nft", "flush", "ruleset")
+    await node.agent.start()
+    await eventually(lambda: not misjudged(node, "app"), "the rules are repaired")
+    await node.until(lambda: "source check in the pod was removed" in str(node.events("app")), "that is reported")
+
+    packets.run(node.node.pods.netns("app"), "ip", "link", "delete", "net1")
+    await eventually(lambda: connects(node, "app", OWN4, ROUTER), "the link is restored")
+    assert not misjudged(node, "app")
+
+
+async def test_leased_link_local_autoconfigured_and_temporary_addresses_are_the_pods_own(node):
+    def ipv6():
+        found = link_of(node, "leased")["addr_info"]
+        return [each["local"] for each in found if each["family"] == "inet6" and not each.get("tentative")]
+
+    def forges(address):
+        sent = {"forged": frames.Frame("", frames.mac(link_of(node, "leased")["address"]) + frames.ipv4(address))}
+        return bool(arrivals(sent, (node.node.pods.netns("leased"), "net1"), (node.wire.path, "lan")))
+
+    def announced(address):
+        while (frame := listener.recv(2048))[12:14] != b"\x08\x06" or frame[28:32] + frame[38:42] != address * 2:
+            pass
+
+    with contextlib.ExitStack() as stack:
+        listener = stack.enter_context(frames.capture(node.wire.path, "lan"))
+        with packets.inside(node.wire.path):
+            server = stack.enter_context(serving("lan", Offer(address="192.0.2.50/24")))
+        sysctls = {"disable_ipv6": 0, "use_tempaddr": 2}
+        create(node, "leased", parameters={"podIfName": "net1", "dhcp": True, "interfaceSysctlIPv6": sysctls})
+        await node.running("leased")
+        announced(frames.ip("192.0.2.50"))
+        assert connects(node, "leased", "192.0.2.50", ROUTER)
+
+        node.wire.advertise("2001:db8:7::")
+        server.change(address="192.0.2.60/24")
+        await eventually(lambda: len(ipv6()) == 3, "the pod has a link-local, a derived and a temporary address")
+        for each in ipv6():
+            ends = (f"{each}%net1", "fe80::1%net1") if each.startswith("fe80") else (each, "2001:db8:7::1")
+            await eventually(lambda ends=ends: connects(node, "leased", *ends), f"{each} is usable")
+        await eventually(lambda: connects(node, "leased", "192.0.2.60", ROUTER), "the new lease is usable")
+        assert (forges("192.0.2.60"), forges("192.0.2.50")) == (True, False)
+        assert not node.events("leased", "DeviceDrifted")
+        await node.node.drain()
+
+
+async def test_a_pod_waits_if_it_could_get_past_the_check(node):
+    setup = [{"name": "setup", "image": "any", "securityContext": {"privileged": True}}]
+    dropped = {"capabilities": {"drop": ["ALL"]}}
+    cases = {
+        "dropping": ({"parameters": {"linkPlugins": None}}, "is demanded by the device class"),
+        "widening": ({"parameters": {"linkPlugins": {"sourceCheck": {"router": True}}}}, "router: is locked"),
+        "admin": ({"security": NET_ADMIN, "hostUsers": False}, "its container app has NET_ADMIN"),
+        "port-admin": ({"device_class": "port", "security": NET_ADMIN}, "its container app has NET_ADMIN"),
+        "system": ({"security": {"capabilities": {"add": ["CAP_SYS_ADMIN"]}}}, "its container app has SYS_ADMIN"),
+        "init": ({"initContainers": setup}, "its container setup is privileged"),
+        "machine": ({"runtimeClassName": "kata-qemu"}, "is a virtual machine"),
+        "raw": ({"device_class": "strict"}, "its container app may have NET_RAW"),
+    }
+    for name, (options, _) in cases.items():
+        create(node, name, **options)
+    create(node, "tame", "strict", security=dropped)
+    await node.running("tame")
+    for name, (_, reason) in cases.items():
+        await waits(node, name, reason)
+
+
+@pytest.mark.extended
+async def test_a_pod_that_manages_its_own_addresses_is_checked_at_its_bridge_port(node):
+    create(node, "vrrp", "port", security=NET_ADMIN, hostUsers=False)
+    await node.running("vrrp")
+    commands = f"nft flush ruleset; ip address add {frames.ROUTED4} dev net1; ip address add fe80::77 dev net1 nodad"
+    packets.run(node.node.pods.netns("vrrp"), "sh", "-ec", commands)
+    await node.agent.kill()
+    await node.agent.start()
+    await node.attached("vrrp")
+    for options in ({}, {"send": xdp_socket}):
+        assert not misjudged(node, "vrrp", "addresses", "macs", wire="port", **options)
+
+
+async def test_an_ephemeral_container_with_net_admin_is_reported_and_gains_no_address(node):
+    create(node, "debugged")
+    await node.running("debugged")
+    pod = node.api.get("pods", "debugged", "default")
+    pod["spec"]["ephemeralContainers"] = [{"name": "debugger", "image": "any", "securityContext": NET_ADMIN}]
+    node.api.update(pod)
+    await node.until(lambda: "its container debugger has NET_ADMIN" in str(node.events("debugged")), "it is reported")
+    await eventually(lambda: not node.guards_of("debugged"), "no container can start")
+
+    commands = f"ip address add {frames.OTHER4} dev net1; nft flush ruleset"
+    packets.run(node.node.pods.netns("debugged"), "sh", "-ec", commands)
+    await eventually(lambda: not misjudged(node, "debugged"), "the rules are back, without the new address")
+
+
+async def test_a_rule_for_multus_tenants_demands_the_check(node):
+    ipam = {"type": "static", "addresses": [{"address": each} for each in STATIC["addresses"]]}
+    config = json.dumps({"type": "macvlan", "master": UPLINK, "ipam": ipam})
+    rule = {"parents": [UPLINK], "sourceCheck": {"routed": frames.ALLOWANCES["routed"]}}
+    settings = schema.decode(MultusSettings, {"namespaces": ["default"], "rules": {"default": rule}})
+    body = {"metadata": {"namespace": "default", "name": "lan"}, "spec": {"config": config}}
+    *_, device_class = generated = evaluate(body, settings, objects.DRIVER).objects
+    node.apply(*generated)
+    create(node, "tenant", device_class["metadata"]["name"], {"podIfName": "net1"})
+    create(node, "mimic", device_class["metadata"]["name"], {"mac": frames.OTHER_MAC})
+    await node.running("tenant")
+    assert not misjudged(node, "tenant", "routed")
+    await waits(node, "mimic", "mac: is locked")
