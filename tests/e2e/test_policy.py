@@ -108,17 +108,20 @@ async def test_an_address_that_passes_to_another_pod_loses_its_access(site):
 async def test_rules_that_are_removed_or_changed_are_repaired_and_reported(site):
     site.put(FROM_WEB)
     await site.start(db := pod("db", DB), other := pod("other", OTHER, "db"), pod("web", WEB))
+    await site.start(dormant := pod("dormant", 40, "db"))
     checks = {
-        "allowed": flows(WEB, DB, 5432) + flows(WEB, OTHER, 5432),
-        "forbidden": flows(OUTSIDE, DB, 5432) + flows(OUTSIDE, OTHER, 5432),
+        "allowed": [each for host in (DB, OTHER, 40) for each in flows(WEB, host, 5432)],
+        "forbidden": [each for host in (DB, OTHER, 40) for each in flows(OUTSIDE, host, 5432)],
     }
     await site.expect(**checks)
     packets.run(site.netns(db), "nft", "flush", "ruleset")
+    table = packets.run(site.netns(dormant), "nft", "list", "tables", "inet").strip()
+    packets.run(site.netns(dormant), "nft", f"add {table} {{ flags dormant; }}")
     words = packets.run(site.netns(other), "nft", "list", "sets").split()
     peers = next(each for each in words if each.startswith("peers4"))
     packets.run(site.netns(other), "nft", "add", "element", *words[1:3], peers, f"{{ {addresses(OUTSIDE)[0]} }}")
 
-    for name, text in (("db", "were removed"), ("other", "were changed")):
+    for name, text in (("db", "were removed"), ("other", "were changed"), ("dormant", "were removed")):
         await site.trial.until(lambda n=name, t=text: t in str(site.trial.events(n, "DeviceDrifted")), "the event")
     await site.expect(**checks)
     await site.trial.attached("db", "other")

@@ -15,9 +15,9 @@ from dragoman_kit import netns, schema
 from dragoman_kit.hardware._ethtool import Driver
 from dragoman_kit.managers import StackedParameters
 from dragoman_kit.netlink import Netlink
+from dragoman_policy._nfnetlink import Hook
 from dragoman_policy._nftables import Nftables
 from dragoman_policy._plugin import source_check
-from dragoman_policy._source_check.nfnetlink import Hook
 from dragoman_policy._source_check.rules import loopback_rules
 from dragoman_policy._source_check.table import Table, Wanted
 from dragoman_testkit import netns as namespaces

@@ -6,7 +6,8 @@ import threading
 from collections.abc import Mapping, Sequence, Set
 from typing import Final
 
-from dragoman_hookspecs import Netns
+from dragoman_hookspecs import DeviceError, Netns
+from dragoman_policy._nfnetlink import TableSocket, ask, open_table
 from dragoman_policy._nftables import Nftables
 from dragoman_policy._node.base_chains import LINK_SET
 from dragoman_policy._node.ruleset import Ruleset
@@ -62,35 +63,33 @@ class LinkFilter:
         if not in_use:
             prepare, switch = prepare + switch, []
         unnamed = [key for key in _FAMILIES if new[key].rules and old[key].links != new[key].links]
-        before = self._nftables.generation(namespace) if old == _NO_TABLES else self._generation
+        before = self._read_generation(namespace) if old == _NO_TABLES else self._generation
         # After a failure, the tables have to be read again, and what is found is nobody's damage.
         self._content, self._had_rules = None, False
         if prepare:
             self._nftables.run(namespace, prepare)
-        if unnamed:
-            self._nftables.set_link_name(namespace, unnamed, self._name, LINK_SET, interface)
+        for family in unnamed:
+            self._name_link(namespace, family, interface)
         if switch:
             self._nftables.run(namespace, switch)
         self._content = new
         # If somebody else has committed meanwhile, the namespace is ahead of this, and the tables are read again.
-        self._generation = None if before is None else before + sum(map(bool, (prepare, unnamed, switch)))
+        self._generation = None if before is None else before + bool(prepare) + len(unnamed) + bool(switch)
 
     def remove(self, namespace: Netns) -> None:
-        """Remove the tables. Without any, that needs no ``nft``."""
-        if self._content != _NO_TABLES:
-            found = (each for each in _FAMILIES if self._nftables.has_table(namespace, each, self._name))
-            if commands := [command for each in found for command in Table(each, self._name).removal()]:
-                self._nftables.run(namespace, commands)
+        """Remove the tables. That needs no ``nft``."""
+        for family in _FAMILIES if self._content != _NO_TABLES else ():
+            ask(namespace, family, self._name, TableSocket.delete, None)
         self._content = _NO_TABLES
 
     def dropped(self, namespace: Netns) -> dict[str, int]:
         """Return the dropped packets by direction. This needs no lock."""
-        return self._nftables.counters(namespace, self._name) if self.has_rules else {}
+        return ask(namespace, "inet", self._name, TableSocket.counters, {}) if self.has_rules else {}
 
     def _read_all(self, namespace: Netns) -> Mapping[str, Content]:
         if self._content == _NO_TABLES:
             return _NO_TABLES
-        generation = self._nftables.generation(namespace)
+        generation = self._read_generation(namespace)
         if self._content is None or generation != self._generation:
             found = {each: self._list(namespace, each) for each in _FAMILIES}
             if self.has_rules and not found["inet"].rules:
@@ -100,8 +99,18 @@ class LinkFilter:
             self._content, self._generation = found, generation
         return self._content
 
+    def _read_generation(self, namespace: Netns) -> int:
+        return ask(namespace, "inet", self._name, TableSocket.generation, 0)
+
     def _list(self, namespace: Netns, family: str) -> Content:
-        if not self._nftables.has_table(namespace, family, self._name):
+        if not ask(namespace, family, self._name, TableSocket.is_active, without_nftables=False):
             return ABSENT
-        listing = self._nftables.list(namespace, family, self._name)
-        return Content.listed(listing, self._nftables.link_names(namespace, family, self._name, LINK_SET))
+        links = ask(namespace, family, self._name, lambda table: table.link_names(LINK_SET), frozenset[str]())
+        return Content.listed(self._nftables.list(namespace, family, self._name), links)
+
+    def _name_link(self, namespace: Netns, family: str, interface: str) -> None:
+        with open_table(namespace, family, self._name) as table:
+            try:
+                table.set_link_name(LINK_SET, interface)
+            except OSError as error:
+                raise DeviceError(f"cannot put the link's name into the pod's filter rules: {error}") from error

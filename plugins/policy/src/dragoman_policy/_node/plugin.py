@@ -15,7 +15,6 @@ from dragoman_hookspecs import (
     DetachLink,
     DeviceError,
     JsonObject,
-    Link,
     Record,
     SweepLinks,
     VerifyLinks,
@@ -57,7 +56,7 @@ class PolicyPlugin:
     def admit_device(self, request: AdmitDevice) -> None:
         """Refuse a device whose traffic no rule can filter, if the settings say so."""
         self._enforcer.activate()
-        if self._settings.unenforceable == "refuse" and _bypass_of(request.record):
+        if self._settings.unenforceable == "refuse" and _bypass.of_record(request.record):
             policies, allocation = self._policies(request.record), request.record.allocation
             pods = self._read_pods(allocation.claim_namespace) if policies else ()
             _refuse(request.record, policies, (each for each in pods if allocation.claim_name in each.claims))
@@ -133,19 +132,9 @@ class PolicyPlugin:
         return list(filter(None, map(read_pod, bodies)))
 
 
-def _bypass_of(record: Record) -> str:
-    target = record.prepared.target if record.prepared else None
-    return _bypass.of_device(
-        record.allocation.device.name,
-        has_link=isinstance(target, Link),
-        companions=[each.kind for each in target.companions] if isinstance(target, Link) else (),
-        parent_rdma=getattr(record.allocation.parameters.own, "parent_rdma", False),
-    )
-
-
 def _refuse(record: Record, policies: list[Policy], pods: Iterable[PodInfo]) -> None:
     for pod in pods:
-        if (bypass := _bypass_of(record) or pod.bypass) and (
+        if (bypass := _bypass.of_record(record) or pod.bypass) and (
             found := selecting(policies, pod, networks_of_record(record))
         ):
             raise DeviceError(

@@ -14,10 +14,10 @@ import msgspec
 from dragoman_hookspecs import Attachment, DeviceError
 from dragoman_kit.netlink import Netlink
 from dragoman_kit.pod import announce
+from dragoman_policy._nfnetlink import Hook
 from dragoman_policy._nftables import Nftables
 from dragoman_policy._source_check import links
 from dragoman_policy._source_check.links import Seen
-from dragoman_policy._source_check.nfnetlink import Hook
 from dragoman_policy._source_check.plan import Plan
 from dragoman_policy._source_check.rules import Own, frame_rules, loopback_rules
 from dragoman_policy._source_check.table import EGRESS, INGRESS, POSTROUTING, Table, Wanted
@@ -78,7 +78,7 @@ class LinkCheck:
         """Return what somebody else has done to the rules, or ""."""
         outside = self._outside_name()
         tables = (self._inside, self._outside) if outside else (self._inside,)
-        if (circumstances := (outside, [each.generation(self._nftables) for each in tables])) == self._verified:
+        if (circumstances := (outside, [each.generation() for each in tables])) == self._verified:
             return ""
         for table, wanted in self._wanted(self._written or self._state(self._look()), outside):
             found, place = table.read(), "in the pod" if table.pod else "on the node"

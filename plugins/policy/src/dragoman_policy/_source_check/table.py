@@ -10,8 +10,8 @@ from typing import Final, TypeVar
 from dragoman_hookspecs import DeviceError, JsonObject, Netns
 from dragoman_kit import netns
 from dragoman_policy._expressions import digest
+from dragoman_policy._nfnetlink import Hook, TableSocket, ask, open_table
 from dragoman_policy._nftables import Nftables
-from dragoman_policy._source_check.nfnetlink import Hook, TableSocket, open_table
 from dragoman_policy._source_check.rules import ENTRY, Chains, Reason
 
 T = TypeVar("T")
@@ -19,7 +19,6 @@ T = TypeVar("T")
 INGRESS, EGRESS, POSTROUTING = 0, 1, 4
 
 _BASE_CHAIN: Final = "hook_"
-_NO_NFTABLES: Final = (errno.EPROTONOSUPPORT, errno.EINVAL)  # no nfnetlink, no nf_tables
 
 
 @dataclass(frozen=True, slots=True)
@@ -56,9 +55,9 @@ class Table:
         """Return what is in force."""
         return self._ask(_read, Content())
 
-    def generation(self, nftables: Nftables) -> int:
+    def generation(self) -> int:
         """Return a number that changes with every transaction in the table's namespace."""
-        return nftables.generation(self._namespace)
+        return self._ask(TableSocket.generation, 0)
 
     def counters(self) -> Mapping[str, int]:
         """Return the dropped frames by reason."""
@@ -113,15 +112,7 @@ class Table:
                         raise DeviceError(f"cannot attach the rules to link {hook.device}: {error.strerror}") from error
 
     def _ask(self, request: Callable[[TableSocket], T], without_nftables: T) -> T:
-        try:
-            with open_table(self._namespace, self.family, self.name) as table:
-                return request(table)
-        except FileNotFoundError:
-            raise
-        except OSError as error:
-            if error.errno not in _NO_NFTABLES:
-                raise DeviceError(f"cannot read or remove the rules: {error.strerror}") from error
-            return without_nftables
+        return ask(self._namespace, self.family, self.name, request, without_nftables)
 
 
 def _read(table: TableSocket) -> Content:

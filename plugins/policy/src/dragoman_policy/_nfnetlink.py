@@ -1,25 +1,34 @@
-"""The few nftables requests that do not go through the program (nf_tables.h). They raise ``OSError``.
+"""The nftables requests that do not go through the program (nf_tables.h).
 
-A hook needs the link's name, and some versions of nft read ``x*`` in it as a wildcard. Here the name is only bytes.
+Those are what is read every few seconds, and all that has a link's name: nft reads ``x*`` as a wildcard and ``@x`` as a
+set, and has no way to quote every name. Here a name is only bytes.
 """
 
 from __future__ import annotations
 
 import contextlib
+import errno
 import struct
-from collections.abc import Iterator
-from typing import Final, NamedTuple
+from collections.abc import Callable, Iterator
+from typing import Final, NamedTuple, TypeVar
 
-from dragoman_hookspecs import Netns
+from dragoman_hookspecs import DeviceError, Netns
 from dragoman_kit.netlink import NLM_F_ACK, NLM_F_CREATE, NLM_F_DUMP, Rtnl, nlattr
 from dragoman_policy._netlink import NETFILTER, connected, descend, nested, netfilter_attributes, netfilter_message
 
-_FAMILIES: Final = {"inet": 1, "netdev": 5}
+T = TypeVar("T")
+
+_NO_NFTABLES: Final = (errno.EPROTONOSUPPORT, errno.EINVAL)  # no nfnetlink, no nf_tables
+_FAMILIES: Final = {"inet": 1, "arp": 3, "netdev": 5}
 _SUBSYSTEM, _BATCH_BEGIN, _BATCH_END = 10, 16, 17
 _GET_TABLE, _DELETE_TABLE, _NEW_CHAIN, _GET_CHAIN, _DELETE_CHAIN, _NEW_RULE, _GET_RULE, _GET_OBJECT = (
     _SUBSYSTEM << 8 | each for each in (1, 2, 3, 4, 5, 6, 7, 19)
 )
+_NEW_ELEMENTS, _GET_ELEMENTS, _DELETE_ELEMENTS, _GET_GENERATION = (_SUBSYSTEM << 8 | each for each in (12, 13, 14, 16))
 _TABLE, _TABLE_FLAGS = 1, 2
+_SET, _ELEMENTS = 2, 3
+_GENERATION_ID = _LIST_ITEM = _ELEMENT_KEY = _DATA_VALUE = 1
+_LINK_NAME_BYTES: Final = 16
 _CHAIN_NAME, _CHAIN_HOOK, _CHAIN_TYPE = 3, 4, 7
 _HOOK_NUMBER, _HOOK_PRIORITY, _HOOK_DEVICE = 1, 2, 3
 _RULE_CHAIN, _RULE_EXPRESSIONS, _RULE_COMMENT = 2, 4, 7
@@ -37,12 +46,17 @@ class Hook(NamedTuple):
 
 
 class TableSocket:
-    """Requests about one table. ``FileNotFoundError`` means that the table, the chain or the link does not exist."""
+    """Requests about one table. They raise ``OSError``: ``FileNotFoundError`` if something named does not exist."""
 
     def __init__(self, netlink: Rtnl, family: str, name: str) -> None:
         self._netlink = netlink
         self._family = _FAMILIES[family]
         self._table = _string(_TABLE, name)
+
+    def generation(self) -> int:
+        """Return a number that each transaction in the namespace increases by one."""
+        (reply,) = self._netlink.exchange((_GET_GENERATION, NLM_F_ACK, netfilter_message(self._family)))
+        return int.from_bytes(netfilter_attributes(reply)[_GENERATION_ID])
 
     def is_active(self) -> bool:
         """Return whether the table exists and is not dormant."""
@@ -64,6 +78,23 @@ class TableSocket:
             _text(each[_OBJECT_NAME]): int.from_bytes(descend(each, _OBJECT_DATA).get(_COUNTER_PACKETS, b""))
             for each in self._get(_GET_OBJECT, NLM_F_DUMP)
         }
+
+    def link_names(self, set_: str) -> frozenset[str]:
+        """Return the elements of a set of the type ``ifname``, or none if it does not exist."""
+        try:
+            replies = self._get(_GET_ELEMENTS, NLM_F_DUMP, _string(_SET, set_))
+        except FileNotFoundError:
+            return frozenset()
+        items = (dict(nlattr.split(item)) for each in replies for _, item in nlattr.split(each.get(_ELEMENTS, b"")))
+        return frozenset(_text(descend(each, _ELEMENT_KEY)[_DATA_VALUE]) for each in items)
+
+    def set_link_name(self, set_: str, name: str) -> None:
+        """Make a name the only element of such a set, in one transaction."""
+        key = nested(_ELEMENT_KEY, nlattr.pack(_DATA_VALUE, name.encode().ljust(_LINK_NAME_BYTES, b"\0")))
+        self._commit(
+            (_DELETE_ELEMENTS, 0, _string(_SET, set_)),
+            (_NEW_ELEMENTS, NLM_F_CREATE, _string(_SET, set_) + nested(_ELEMENTS, nested(_LIST_ITEM, key))),
+        )
 
     def hook_of(self, chain: str) -> Hook | None:
         """Return the hook of a base chain."""
@@ -114,6 +145,19 @@ def open_table(namespace: Netns, family: str, name: str) -> Iterator[TableSocket
     """Raises ``FileNotFoundError`` once the namespace is gone."""
     with connected(namespace, NETFILTER) as netlink:
         yield TableSocket(netlink, family, name)
+
+
+def ask(namespace: Netns, family: str, name: str, request: Callable[[TableSocket], T], without_nftables: T) -> T:
+    """Make a request about a table. Raises ``DeviceError``, or ``FileNotFoundError`` once the namespace is gone."""
+    try:
+        with open_table(namespace, family, name) as table:
+            return request(table)
+    except FileNotFoundError:
+        raise
+    except OSError as error:
+        if error.errno not in _NO_NFTABLES:
+            raise DeviceError(f"cannot read or remove the filter rules: {error.strerror}") from error
+        return without_nftables
 
 
 def _number(type_: int, value: int) -> bytes:
