@@ -5,6 +5,7 @@ The spec means what NetworkPolicy's does, for each link. Policies are the JSON o
 
 from dataclasses import dataclass, field
 from ipaddress import ip_address, ip_network
+from itertools import product
 
 POLICY_FOR = "k8s.v1.cni.cncf.io/policy-for"
 
@@ -38,9 +39,22 @@ class Cluster:
 
     def allows(self, flow):
         """A flow needs the sender's egress and the receiver's ingress."""
-        return self._passes(flow, "Egress", flow.source, flow.destination) and self._passes(
-            flow, "Ingress", flow.destination, flow.source
-        )
+        return not self.forbidding(flow)
+
+    def forbidding(self, flow):
+        """Return the addresses of the ends whose policies forbid a flow."""
+        ends = (("Egress", flow.source, flow.destination), ("Ingress", flow.destination, flow.source))
+        return {local for direction, local, remote in ends if not self._passes(flow, direction, local, remote)}
+
+    def filtered(self, flow):
+        """Return the addresses of the ends whose pods are selected by a policy, on any link."""
+        return {
+            address
+            for address in (flow.source, flow.destination)
+            if (pod := self._owner(address, {flow.network}))
+            for policy, network, direction in product(self.policies, pod.addresses, ("Ingress", "Egress"))
+            if _isolates(policy, pod, network, direction)
+        }
 
     def _passes(self, flow, direction, local, remote):
         pod = self._owner(local, {flow.network})

@@ -2,6 +2,7 @@
 
 import asyncio
 import contextlib
+import json
 import re
 import shutil
 import subprocess
@@ -235,6 +236,10 @@ class Site:
         assert list(filter(self.cluster.allows, [*allowed, *forbidden])) == list(allowed)
         wrong = await (self.differences([*allowed, *forbidden], 5) if now else self.settle([*allowed, *forbidden]))
         assert not wrong, "\n".join(self.trial.agent.log_tail())
+
+    def describe(self):
+        """Return the cluster and the end of the agent's log, for a failure's message."""
+        return json.dumps([vars(self.cluster), self.trial.agent.log_tail(10)], default=vars)
 
     async def dropped(self, pod):
         """Return the metric of dropped packets by direction."""
