@@ -83,7 +83,9 @@ class Node:
         await site.expect(allowed=with_db(WEB, OUTSIDE, port=5001) + flows(CORE, RADIO, 80) + flows(RADIO, CORE, 80))
 
         for ends, protocol, busy in itertools.product([(WEB, DB), (DB, OUTSIDE)], ["TCP", "UDP"], [False, True]):
-            self.kept += self.connect(*ends, protocol, busy=busy, first="server")
+            # The kernel forgets an idle UDP exchange after 30 s, and only the client can open it again.
+            first = "server" if busy or protocol == "TCP" else "client"
+            self.kept += self.connect(*ends, protocol, busy=busy, first=first)
         self.kept += self.connect(WEB, LATE, first="server") + self.connect(WEB, LATER, first="server")
         self.left_open += self.connect(STRANGER, LATE, first="server")
         self.cut += self.connect(CORE, RADIO, busy=True)
