@@ -272,3 +272,15 @@ def test_a_policy_is_not_named_if_its_network_may_exist_or_it_selects_neither_po
     result = run(f"{pods} 80 -o json", *objects, policies=[policy(network="wan")])
 
     assert json.loads(result.stdout)[0]["notes"] == []
+
+
+@pytest.mark.parametrize(("second", "code"), [("192.0.2.9/24", 4), ("198.51.100.9/24", 3)])
+def test_a_senders_other_link_counts_if_it_has_the_destinations_subnet(second, code):
+    web = pod("web", "web")
+    web["spec"]["resourceClaims"].append({"name": "second", "resourceClaimName": "second"})
+    other = claim(web, second, network="shop/wan")
+    other["metadata"]["name"] = "second"
+    other["status"]["devices"][0]["networkData"]["interfaceName"] = "net2"
+    no_egress = policy("deny", podSelector={}, policyTypes=["Egress"])
+
+    assert run("web batch 80", web, other, policies=[no_egress]).exit_code == code

@@ -7,6 +7,7 @@ import itertools
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
+from ipaddress import ip_address, ip_interface
 from pathlib import Path
 from typing import NamedTuple, get_args
 
@@ -67,7 +68,7 @@ def answer(question: Question, connect: Connect) -> list[Verdict]:
             objects = from_cluster(cluster, question.driver, sorted({each.namespace or home for each in targets}))
     networks = _networks(question.network, home)
     sources, destinations = (_ends(objects, each, home, networks) for each in targets)
-    flows = [flow for pair in _pairs(sources, destinations, question) for flow in _flows(*pair, port)]
+    flows = [flow for pair in _pairs(objects, sources, destinations, question) for flow in _flows(*pair, port)]
     return [decide(objects, each) for each in flows]
 
 
@@ -137,7 +138,9 @@ def _guess(key: str, objects: Objects) -> str:
     return f"; did you mean {close[0]}?" if close else ""
 
 
-def _pairs(sources: Sequence[End], destinations: Sequence[End], question: Question) -> list[tuple[End, End]]:
+def _pairs(
+    objects: Objects, sources: Sequence[End], destinations: Sequence[End], question: Question
+) -> list[tuple[End, End]]:
     """Return the pairs that share a network. Without one, any two links may share a wire or a router."""
     names = f"{question.source} and {question.destination}"
     if not any(each.endpoint for each in (*sources, *destinations)):
@@ -152,7 +155,18 @@ def _pairs(sources: Sequence[End], destinations: Sequence[End], question: Questi
     pairs = [(one, other) for one, other in pairs if len({one.version, other.version} - {0}) < 2]
     if not pairs:
         raise DragomanError(f"{names} have no IP family in common")
-    return [(one, other) for one, other in pairs if one.shared_networks(other)] or pairs
+    reached = {other.address for one, other in pairs if one.shared_networks(other)}
+    # If two of the sender's links have the destination's subnet, the kernel chooses, whatever their networks are.
+    return [
+        (one, other)
+        for one, other in pairs
+        if one.shared_networks(other) or (other.address in reached and _is_on_link(objects, one, other.address))
+    ] or pairs
+
+
+def _is_on_link(objects: Objects, end: End, address: str) -> bool:
+    link = objects.links.get((end.endpoint.pod.uid, end.endpoint.interface)) if end.endpoint else None
+    return bool(link and address and any(ip_address(address) in ip_interface(each).network for each in link.ips))
 
 
 def _flows(source: End, destination: End, port: _Port) -> Iterator[Flow]:

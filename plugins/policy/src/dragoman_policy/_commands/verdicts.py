@@ -274,7 +274,10 @@ def _notes(objects: Objects, flow: Flow, *, is_allowed: bool) -> Iterator[str]:
     if flow.protocol == ICMP and not is_allowed:
         yield "ICMP passes regardless on nodes that have pluginConfigs.policy.allowIcmp, which this command cannot read"
     if not flow.source.shared_networks(flow.destination):
-        yield "the pods have no network in common, so this holds only if their links share a wire or a router"
+        yield (
+            "the pods have no network in common, so this holds only if their links share a wire or a router; "
+            "the policies of a pod that routes between them were not checked"
+        )
 
 
 def _mistakes(objects: Objects, pod: PodInfo, *, is_allowed: bool) -> Iterator[str]:

@@ -67,7 +67,9 @@ def plan_of(link: Attachment, powers: Powers) -> Plan:
 def obstacle(link: Attachment, plan: Plan, powers: Powers) -> str:
     """Return why the check does not bind the pod, or ""."""
     if bypass := powers.bypass or ("" if plan.outside_only else powers.net_admin):
-        return f"the source check cannot be enforced: {bypass}; recreate the pod without that, or use another class"
+        on_bridge = "" if powers.bypass else "; a bridge port without dhcp also accepts it with hostUsers: false"
+        advice = f"recreate the pod without that, or use another class{on_bridge}"
+        return f"the source check cannot be enforced: {bypass}; {advice}"
     if link.parameters.net_raw == "refuse" and powers.net_raw:
         return (
             f"the source check refuses the pod: {powers.net_raw}; recreate the pod with NET_RAW under "
