@@ -15,6 +15,7 @@ GATE_IS_OFF = pytest.mark.before(38, "the gate is on by default")
 WORDS = pytest.mark.since(36, "a refusal names another field or reason")
 GATES = pytest.mark.since(36, "the gate of these fields is off, and they are dropped")
 POLICY = {"value": "1", "requestPolicy": {"default": "1"}}
+POLICY_PATH = "spec.devices[0].capacity[c].requestPolicy"
 
 
 def many(count: int, **fields: object) -> list[JsonObject]:
@@ -23,6 +24,10 @@ def many(count: int, **fields: object) -> list[JsonObject]:
 
 def with_attributes(**attributes: JsonObject) -> list[JsonObject]:
     return [{"name": "a", "attributes": attributes}]
+
+
+def shared(**policy: object) -> list[JsonObject]:
+    return many(1, allowMultipleAllocations=True, capacity={"c": {"value": "4", "requestPolicy": policy}})
 
 
 def numbers(count: int) -> dict[str, JsonObject]:
@@ -96,6 +101,17 @@ def test_what_is_within_the_limits_is_taken(
             [],
             {"devices": None, "sharedCounters": sets(1, 33)},
             "spec.sharedCounters[0].counters",
+            "TooMany",
+            marks=GATES,
+        ),
+        (many(1, taints=[TAINT | {"effect": "Never"}]), {}, "spec.devices[0].taints[0].effect", "NotSupported"),
+        (many(1, taints=[TAINT | {"key": "a b"}]), {}, "spec.devices[0].taints[0].key", "Invalid"),
+        (shared(default="3", validValues=["1", "2"]), {}, f"{POLICY_PATH}.validValues", "Invalid"),
+        (shared(default="1", validRange={"min": "1", "max": "5"}), {}, f"{POLICY_PATH}.validRange.max", "Invalid"),
+        pytest.param(
+            many(1, bindingConditions=list("abcde"), bindingFailureConditions=["f"]),
+            {},
+            "spec.devices[0].bindingConditions",
             "TooMany",
             marks=GATES,
         ),

@@ -16,6 +16,8 @@ from dragoman_testkit.sandbox.apiserver import ApiServer
 
 Finish = Callable[[Awaitable[Any]], Awaitable[Any]]
 SHARE = "3f0c6a1e-52d4-4c55-9c1f-0c8b7f9c2f10"
+CHOICES = [{"name": "first", "deviceClassName": "vf"}, {"name": "sub", "deviceClassName": "macvlan"}]
+REQUESTS = [{"name": "r", "firstAvailable": CHOICES}, {"name": "g", "exactly": {"deviceClassName": "gpu"}}]
 
 
 @pytest.fixture
@@ -23,16 +25,14 @@ def reader(client: KubeClient, versions: Versions, clock: VirtualClock) -> Claim
     return ClaimReader(client, versions, clock, TransitionTimes())
 
 
-def make_claim(
-    server: ApiServer, status: dict[str, Any] | None = None, *, pod_claim: str = "nic", requests: Any = None
-) -> ClaimRef:
+def make_claim(server: ApiServer, status: dict[str, Any] | None = None, *, pod_claim: str = "nic") -> ClaimRef:
     annotations = {"resource.kubernetes.io/pod-claim-name": pod_claim}
     claim = server.create(
         {
             "apiVersion": "resource.k8s.io/v1",
             "kind": "ResourceClaim",
             "metadata": {"name": "c", "namespace": "ns", "annotations": annotations},
-            "spec": {"devices": {"requests": requests or [{"name": "r", "exactly": {"deviceClassName": "net"}}]}},
+            "spec": {"devices": {"requests": REQUESTS}},
         }
     )
     if status is not None:
@@ -59,11 +59,9 @@ FULL_STATUS: dict[str, Any] = {
                     "source": "FromClass",
                     "opaque": {"driver": "net.dragoman.dev", "parameters": {"mtu": 9000, "x": [None]}},
                 },
-                {"source": "FromClaim", "requests": ["r"]},
                 {"source": "FromClaim", "requests": ["g"], "opaque": {"driver": "gpu.example.com", "parameters": {}}},
             ],
         },
-        "nodeSelector": {"nodeSelectorTerms": []},
     },
     "reservedFor": [
         {"resource": "pods", "name": "p", "uid": "u1"},
@@ -86,8 +84,11 @@ async def test_a_claim_is_the_same_in_every_version_with_the_results_of_all_driv
             device="vf0",
             share_id=SHARE,
             consumed_capacity={"bandwidth": "1G"},
+            device_class="macvlan",
         ),
-        AllocationResult(request="g", driver="gpu.example.com", pool="p", device="gpu0", admin_access=True),
+        AllocationResult(
+            request="g", driver="gpu.example.com", pool="p", device="gpu0", admin_access=True, device_class="gpu"
+        ),
     )
     assert claim.config == (
         OpaqueConfig(source="FromClass", driver="net.dragoman.dev", parameters={"mtu": 9000, "x": [None]}),
@@ -98,6 +99,12 @@ async def test_a_claim_is_the_same_in_every_version_with_the_results_of_all_driv
         Consumer(resource="podgroups", name="g", uid="u2", api_group="scheduling.k8s.io"),
     )
     assert (claim.pod_claim_name, claim.generation) == ("nic", 1)
+
+
+async def test_a_configuration_of_a_later_kind_is_skipped(server, reader):
+    ref = make_claim(server, FULL_STATUS)
+    server.faults.spellings[b'"opaque": {"driver": "gpu'] = b'"typed": {"driver": "gpu'
+    assert [each.driver for each in (await reader.read(ref)).config] == ["net.dragoman.dev"]
 
 
 async def test_an_empty_name_in_the_pod_is_none(server: ApiServer, reader: ClaimReader) -> None:
@@ -168,12 +175,3 @@ async def test_one_read_is_one_request(server: ApiServer, client: KubeClient, re
     before = client.requests
     await reader.read(ref)
     assert client.requests == before + 1
-
-
-@pytest.mark.parametrize("version", ["v1", "v1beta2", "v1beta1"])
-async def test_each_result_has_the_class_of_its_request_or_subrequest(server, reader, version):
-    server.serve_versions((version,))
-    choices = [{"name": "first", "deviceClassName": "vf"}, {"name": "sub", "deviceClassName": "macvlan"}]
-    requests = [{"name": "r", "firstAvailable": choices}, {"name": "g", "exactly": {"deviceClassName": "gpu"}}]
-    claim = await reader.read(make_claim(server, FULL_STATUS, requests=requests))
-    assert [each.device_class for each in claim.results] == ["macvlan", "gpu"]

@@ -108,7 +108,7 @@ async def test_entries_of_all_drivers_come_with_the_claim(server: ApiServer, rea
     share = "3f0c6a1e-52d4-4c55-9c1f-0c8b7f9c2f10"
     results = [
         {"request": "r", "driver": "net.dragoman.dev", "pool": NODE, "device": "vf0", "shareID": share},
-        {"request": "g", "driver": "gpu.example.com", "pool": "p", "device": "gpu0"},
+        {"request": "r", "driver": "gpu.example.com", "pool": "p", "device": "gpu0"},
     ]
     data = {"apiVersion": "status.dragoman.dev/v1", "manager": "sr-iov"}
     entries = [

@@ -14,6 +14,7 @@ from dragoman_testkit.sandbox.apiserver import ApiServer, StatusError
 
 SLICES = "/apis/resource.k8s.io/v1/resourceslices"
 STATUS = "/apis/resource.k8s.io/v1/namespaces/ns/resourceclaims/c/status"
+NOW = "2026-01-01T00:00:00Z"
 TAINT = {"key": "k", "effect": "NoSchedule"}
 
 
@@ -34,73 +35,36 @@ def slice_of(*devices: JsonObject, **spec: object) -> JsonObject:
     }
 
 
-def many(count: int, **fields: object) -> list[JsonObject]:
-    return [{"name": f"d{n}", **fields} for n in range(count)]
+def shared(**policy: object) -> JsonObject:
+    return {"name": "a", "allowMultipleAllocations": True, "capacity": {"c": {"value": "4", "requestPolicy": policy}}}
 
 
-def attributes(count: int, value: JsonObject) -> JsonObject:
-    return {f"a{n}": value for n in range(count)}
+async def test_a_field_of_an_alpha_gate_is_accepted(server: ApiServer) -> None:
+    device = {"name": "a", "attributes": {"x": {"ints": [1, 2]}}}
+    assert server.create(slice_of(device))["spec"]["devices"] == [device]
 
 
-def sets(count: int, counters: int = 1) -> list[JsonObject]:
-    return [{"name": f"s{n}", "counters": {f"c{m}": {"value": "1"} for m in range(counters)}} for n in range(count)]
-
-
-@pytest.mark.parametrize(
-    "good",
-    [
-        slice_of(*many(128)),
-        slice_of(*many(63), {"name": "x", "taints": [TAINT]}),
-        slice_of({"name": "a", "attributes": attributes(31, {"int": 1}), "capacity": {"b": {"value": "-1"}}}),
-        slice_of({"name": "a", "attributes": {"x": {"ints": list(range(47))}, "y": {"int": 1}}}),
-        slice_of({"name": "a", "attributes": {"x": {"string": "x" * 64}, "d.example.com/x": {"version": "1.2.3-a+b"}}}),
-        slice_of({"name": "a", "attributes": {"a/b/c": {"bool": False}}}),
-        slice_of(devices=None, sharedCounters=sets(8, 32)),
-        slice_of(driver="DRA.example.com", pool={"name": "a.b/c", "generation": 0, "resourceSliceCount": 1}),
-    ],
-)
-async def test_what_the_api_takes_is_taken(server: ApiServer, good: JsonObject) -> None:
-    server.create(good)
-
-
-@pytest.mark.parametrize(
-    ("bad", "field"),
-    [
-        (slice_of(*many(129)), "spec.devices"),
-        (slice_of(*many(64), {"name": "x", "taints": [TAINT]}), "spec.devices"),
-        (slice_of(*many(64), {"name": "x", "attributes": {"l": {"bools": [True]}}}), "spec.devices"),
-        (slice_of({"name": "a", "attributes": attributes(33, {"int": 1})}), "spec.devices[0]"),
-        (slice_of({"name": "a", "attributes": {"x": {"ints": list(range(49))}}}), "spec.devices[0].attributes"),
-        (slice_of({"name": "a", "attributes": {"x": {"string": "é" * 33}}}), "spec.devices[0].attributes[x].string"),
-        (slice_of({"name": "a", "attributes": {"x": {"version": "v1.2.3"}}}), "spec.devices[0].attributes[x].version"),
-        (slice_of({"name": "a", "attributes": {"x": {}}}), "spec.devices[0].attributes[x]"),
-        (slice_of({"name": "a", "attributes": {"x": {"int": 1, "bool": True}}}), "spec.devices[0].attributes[x]"),
-        (slice_of({"name": "a", "attributes": {"x": {"ints": []}}}), "spec.devices[0].attributes[x]"),
-        (slice_of({"name": "a", "attributes": {"a-b": {"int": 1}}}), "spec.devices[0].attributes"),
-        (slice_of({"name": "a", "attributes": {"x" * 33: {"int": 1}}}), "spec.devices[0].attributes"),
-        (slice_of({"name": "A"}), "spec.devices[0].name"),
-        (slice_of({"name": "a"}, {"name": "a"}), "spec.devices[1]"),
-        (slice_of({"name": "a", "taints": [TAINT] * 17}), "spec.devices[0].taints"),
-        (slice_of({"name": "a", "bindingConditions": ["x"]}), "spec.devices[0].bindingFailureConditions"),
-        (
-            slice_of({"name": "a", "capacity": {"c": {"value": "1", "requestPolicy": {"default": "1"}}}}),
-            "spec.devices[0].capacity[c].requestPolicy",
-        ),
-        (slice_of({"name": "a"}, sharedCounters=sets(1)), "spec"),
-        (slice_of(devices=None, sharedCounters=sets(9)), "spec.sharedCounters"),
-        (slice_of(devices=None, sharedCounters=sets(1, 33)), "spec.sharedCounters[0].counters"),
-        (slice_of(driver="a_b"), "spec.driver"),
-        (slice_of(nodeName=None), "spec"),
-        (slice_of(allNodes=True), "spec"),
-        (slice_of(pool={"name": "a//c", "resourceSliceCount": 1}), "spec.pool.name"),
-        (slice_of(pool={"name": "a", "resourceSliceCount": 0}), "spec.pool.resourceSliceCount"),
-        (slice_of({"name": "a"}, partitionTypeAttribute="d.example.com/t"), "spec.partitionTypeAttribute"),
-    ],
-)
-async def test_what_the_api_refuses_is_refused_with_its_path(server: ApiServer, bad: JsonObject, field: str) -> None:
+async def test_a_value_of_another_type_is_a_bad_request(server: ApiServer) -> None:
     with pytest.raises(StatusError) as caught:
-        server.create(bad)
-    assert (caught.value.code, [cause.field for cause in caught.value.causes]) == (422, [field])
+        server.create(slice_of({"name": 1}))
+    assert caught.value.code == 400
+
+
+# The allocator library's tests have all rules, and tests/cluster/shared compares this server with a real one.
+@pytest.mark.parametrize(
+    ("device", "field"),
+    [
+        ({"name": "a", "taints": [TAINT | {"effect": "Never"}]}, "taints[0].effect"),
+        ({"name": "a", "taints": [TAINT | {"key": "a b"}]}, "taints[0].key"),
+        (shared(default="3", validValues=["1", "2"]), "capacity[c].requestPolicy.validValues"),
+        (shared(default="1", validRange={"min": "1", "max": "5"}), "capacity[c].requestPolicy.validRange.max"),
+        ({"name": "a", "bindingConditions": list("abcde"), "bindingFailureConditions": ["f"]}, "bindingConditions"),
+    ],
+)
+async def test_what_the_api_refuses_is_refused_with_its_path(server: ApiServer, device: JsonObject, field: str) -> None:
+    with pytest.raises(StatusError) as caught:
+        server.create(slice_of(device))
+    assert (caught.value.code, [cause.field for cause in caught.value.causes]) == (422, [f"spec.devices[0].{field}"])
 
 
 @pytest.mark.parametrize(("key", "value"), [("driver", "e.example.com"), ("nodeName", "n2")])
@@ -132,7 +96,7 @@ def make_claim(server: ApiServer, *devices: str) -> JsonObject:
             "apiVersion": "resource.k8s.io/v1",
             "kind": "ResourceClaim",
             "metadata": {"name": "c", "namespace": "ns"},
-            "spec": {"devices": {}},
+            "spec": {"devices": {"requests": [{"name": "r", "exactly": {"deviceClassName": "net"}}]}},
         }
     )
     results = [{"request": "r", "driver": "d", "pool": "p", "device": device} for device in devices]
@@ -210,7 +174,7 @@ async def test_an_apply_for_another_uid_or_a_foreign_device_is_refused(server: A
     assert (status, [cause["field"] for cause in body["details"]["causes"]]) == (422, ["metadata.uid"])
     status, body = await apply(server, "one", entry("z"))
     assert status == 422
-    assert body["details"]["causes"][0]["message"] == "must be an allocated device in the claim"
+    assert body["details"]["causes"][0]["message"].endswith("must be an allocated device in the claim")
 
 
 @pytest.mark.parametrize(
@@ -223,7 +187,7 @@ async def test_an_apply_for_another_uid_or_a_foreign_device_is_refused(server: A
         ({"networkData": {"interfaceName": "i" * 257}}, "networkData.interfaceName"),
         ({"conditions": [{"type": "R", "status": "True", "reason": "R"}]}, "conditions[0].lastTransitionTime"),
         (
-            {"conditions": [{"type": "R", "status": "True", "reason": "", "lastTransitionTime": "t"}]},
+            {"conditions": [{"type": "R", "status": "True", "reason": "", "lastTransitionTime": NOW}]},
             "conditions[0].reason",
         ),
     ],

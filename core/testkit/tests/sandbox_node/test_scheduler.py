@@ -193,8 +193,8 @@ def test_shares_of_a_device_have_ids_of_their_own_and_end_with_its_capacity(api:
         ({"default": "2", "validValues": ["2", "4", "8"]}, "3", "4"),
         ({"default": "2", "validValues": ["2", "4", "8"]}, "9", None),
         ({"default": "1", "validRange": {"min": "1", "step": "2"}}, "4", "5"),
-        ({"default": "1", "validRange": {"min": "2", "max": "4"}}, "1", "2"),
-        ({"default": "1", "validRange": {"min": "2", "max": "4"}}, "5", None),
+        ({"default": "2", "validRange": {"min": "2", "max": "4"}}, "1", "2"),
+        ({"default": "2", "validRange": {"min": "2", "max": "4"}}, "5", None),
         (None, "11", None),
     ],
 )
@@ -266,7 +266,7 @@ def test_constraints_are_met_by_trying_other_devices(api: ApiServer) -> None:
     ("request_", "message"),
     [
         (exactly(class_name="missing"), "could not retrieve device class missing"),
-        (exactly(selectors=[{"cel": {"expression": "device.isNice()"}}]), "CEL compile error"),
+        (exactly(selectors=[{"cel": {"expression": 'device.attributes["a.b"].nice'}}]), "CEL runtime error"),
         (exactly(count=33), "exceeds the claim limit of 32"),
     ],
 )

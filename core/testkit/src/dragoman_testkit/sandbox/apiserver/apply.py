@@ -11,7 +11,14 @@ from typing import Any
 
 from dragoman_hookspecs import JsonObject
 from dragoman_testkit.sandbox.apiserver.errors import StatusError
-from dragoman_testkit.sandbox.apiserver.validate_claims import DeviceKey, device_key
+
+DeviceKey = tuple[str, str, str, str | None]
+"""Driver, pool, device and share id: the map key of ``status.devices``."""
+
+
+def device_key(entry: JsonObject) -> DeviceKey:
+    """Return the key of an entry of ``status.devices`` or of an allocation result."""
+    return entry.get("driver", ""), entry.get("pool", ""), entry.get("device", ""), entry.get("shareID") or None
 
 
 def merge_patch(target: Any, patch: Any) -> Any:

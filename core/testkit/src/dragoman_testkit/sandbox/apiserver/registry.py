@@ -9,21 +9,14 @@ from collections.abc import Callable, Iterable
 
 from dragoman_hookspecs import JsonObject
 from dragoman_kit.timestamps import format_time
-from dragoman_testkit.sandbox.apiserver import apply
-from dragoman_testkit.sandbox.apiserver._pool_status import POOL_STATUS_REQUESTS, check_request
+from dragoman_testkit.sandbox.apiserver import _validation, apply
 from dragoman_testkit.sandbox.apiserver.errors import Cause, already_exists, conflict, invalid, not_found
 from dragoman_testkit.sandbox.apiserver.gates import drop_gated
 from dragoman_testkit.sandbox.apiserver.resources import CLAIMS, SLICES, Resource
 from dragoman_testkit.sandbox.apiserver.store import Store, key_of
-from dragoman_testkit.sandbox.apiserver.validate_claims import ALLOCATION_CHANGED, allocated, check_claim, device_key
-from dragoman_testkit.sandbox.apiserver.validate_slices import check_slice
 
 _SERVER_METADATA = ("uid", "creationTimestamp", "deletionTimestamp", "deletionGracePeriodSeconds", "generation")
-_CHECKS = {
-    SLICES.full_name: check_slice,
-    CLAIMS.full_name: check_claim,
-    **{kind.full_name: check_request for kind in POOL_STATUS_REQUESTS},
-}
+_ALLOCATION_CHANGED = Cause("status.allocation", "FieldValueInvalid", "field cannot be modified once set")
 _GENERATED = 58
 """``generateName`` is cut to so many characters before five random ones are added."""
 
@@ -75,7 +68,7 @@ class Registry:
     def refuse_allocation(self, resource: Resource, namespace: str, name: str) -> None:
         """Refuse a write of status for changing the allocation of a claim that has one."""
         if (self.get(resource, namespace, name).get("status") or {}).get("allocation"):
-            raise invalid(resource, name, [ALLOCATION_CHANGED])
+            raise invalid(resource, name, [_ALLOCATION_CHANGED])
 
     def merge(self, resource: Resource, namespace: str, name: str, patch: JsonObject, *, status: bool) -> JsonObject:
         """Apply a merge patch."""
@@ -159,9 +152,7 @@ class Registry:
                 taint.setdefault("timeAdded", self.timestamp())
 
     def _check(self, resource: Resource, new: JsonObject, old: JsonObject | None) -> None:
-        check = _CHECKS.get(resource.full_name)
-        causes = list(check(new, old)) if check else []
-        if causes:
+        if causes := _validation.causes(resource, new, old, set(self._off())):
             raise invalid(resource, new["metadata"]["name"], causes)
 
     def _check_patched(self, resource: Resource, old: JsonObject, wanted: JsonObject) -> None:
@@ -180,12 +171,17 @@ class Registry:
             raise conflict(resource, have["name"], "the object has been modified; please apply your changes")
 
 
+def _allocated(claim: JsonObject) -> set[apply.DeviceKey]:
+    allocation = (claim.get("status") or {}).get("allocation") or {}
+    return {apply.device_key(result) for result in (allocation.get("devices") or {}).get("results") or ()}
+
+
 def _forget_deallocated(resource: Resource, new: JsonObject, old: JsonObject) -> None:
     """Drop status entries of devices that the claim had and no longer has."""
     if resource is not CLAIMS or not (new.get("status") or {}).get("devices"):
         return
-    gone = allocated(old) - allocated(new)
-    kept = [entry for entry in new["status"]["devices"] if device_key(entry) not in gone]
+    gone = _allocated(old) - _allocated(new)
+    kept = [entry for entry in new["status"]["devices"] if apply.device_key(entry) not in gone]
     new["status"] = {**new["status"], "devices": copy.deepcopy(kept)}
     if not kept:
         del new["status"]["devices"]

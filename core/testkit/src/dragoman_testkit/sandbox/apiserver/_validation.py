@@ -1,0 +1,29 @@
+"""Validates writes. Slices and claims go to the allocator library, which is tested against Kubernetes' own code."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+
+from dragoman_allocator import validation
+from dragoman_allocator.features import Features
+from dragoman_hookspecs import JsonObject
+from dragoman_testkit.sandbox.apiserver._pool_status import POOL_STATUS_REQUESTS, check_request
+from dragoman_testkit.sandbox.apiserver.errors import Cause, bad_request
+from dragoman_testkit.sandbox.apiserver.gates import GATED_FIELDS
+from dragoman_testkit.sandbox.apiserver.resources import CLAIMS, SLICES, Resource
+
+
+def causes(resource: Resource, new: JsonObject, old: JsonObject | None, gates_off: Collection[str]) -> list[Cause]:
+    """Return the reasons to refuse a write. Raises ``StatusError`` for an object that cannot be decoded."""
+    if resource.full_name in (each.full_name for each in POOL_STATUS_REQUESTS):
+        return list(check_request(new, old))
+    if resource not in (SLICES, CLAIMS):
+        return []
+    features = Features.of({gate: gate not in gates_off for gate in GATED_FIELDS})
+    writes_status = resource.status and old is not None and new.get("status") != old.get("status")
+    try:
+        # Namespaces need not exist here, so each counts as labelled for admin access.
+        report = validation.check(new, old, "status" if writes_status else None, features, admin=True)
+    except validation.DecodeError as error:
+        raise bad_request(str(error)) from error
+    return [Cause(each.field, each.type, each.message) for each in report.errors]
