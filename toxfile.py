@@ -13,7 +13,12 @@ from tox.session.state import State
 from tools import distributions
 
 _PLUGIN_FOLDERS = {f"isolated-{name}": each.folder for name, each in distributions.plugins().items()}
-_EDITABLE = "\n".join(f"-e ./{each.folder}{each.all_extras}" for each in distributions.members())
+_PROJECTS = {
+    "all": [f"{each.folder}{each.all_extras}" for each in distributions.members()],
+    "isolated": ["core/testkit"],
+    **{name: ["core/testkit", str(folder)] for name, folder in _PLUGIN_FOLDERS.items()},
+}
+"""What environments install. uv adds the libraries that these projects declare, from the workspace."""
 
 
 @impl(optionalhook=True)  # an older tox lacks the hook, and must get as far as installing the required version
@@ -33,8 +38,15 @@ def tox_add_core_config(core_conf: ConfigSet, state: State) -> None:
 
 
 @impl
-def tox_add_env_config(env_conf: EnvConfigSet) -> None:
-    """Install all distributions where ``deps`` is not set, and define ``{plugin_folder}``."""
-    env_conf.loaders.append(MemoryLoader(deps=_EDITABLE))
+def tox_add_env_config(env_conf: EnvConfigSet, state: State) -> None:
+    """Install all distributions where ``deps`` is not set, or a plugin's own, and define ``{plugin_folder}``."""
     if folder := _PLUGIN_FOLDERS.get(env_conf.name):
         env_conf.add_constant("plugin_folder", "the folder of the plugin under test", str(folder))
+    name = env_conf.name if env_conf.name in _PROJECTS else "all"
+    # uv builds a project again for each environment if the command line names it, but not if a file does.
+    file = state.conf.core["work_dir"] / ".requirements" / f"{name}.txt"
+    text = "".join(f"-e ./{project}\n" for project in _PROJECTS[name])
+    if not file.exists() or file.read_text() != text:  # another tox may be reading it
+        file.parent.mkdir(parents=True, exist_ok=True)
+        file.write_text(text)
+    env_conf.loaders.append(MemoryLoader(deps=f"-r {os.path.relpath(file, state.conf.core['tox_root'])}"))
