@@ -11,8 +11,6 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from dynaconf import Dynaconf, get_history
-
 from dragoman_hookspecs import JsonObject
 from dragoman_kit.schema import dotted
 
@@ -35,6 +33,8 @@ class Stack:
     """
 
     def __init__(self, layers: Sequence[Layer]) -> None:
+        from dynaconf import Dynaconf  # noqa: PLC0415 - slow, and a check of manifests merges no settings
+
         # The loaders would run Python files that the environment names, and auto_cast tokens such as @read_file.
         self._settings = Dynaconf(dynaconf_skip_loaders=True, load_dotenv=False, auto_cast=False, dynaboxify=False)
         self._paths: dict[str, Path] = {}
@@ -53,6 +53,8 @@ class Stack:
 
     def origins(self) -> dict[str, str]:
         """Return the last layer that mentions each path. A list has one origin, that of the whole."""
+        from dynaconf import get_history  # noqa: PLC0415 - as above
+
         history = get_history(self._settings, filter_callable=lambda source: source.identifier in self._names)
         return {dotted(self._paths[key]): self._names[each["identifier"]] for each in history for key in each["value"]}
 

@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 import enum
+import functools
 import importlib.metadata
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
-from importlib.metadata import EntryPoint
+from importlib.metadata import Distribution, EntryPoint
 
 from packaging.requirements import InvalidRequirement, Requirement
 from packaging.utils import canonicalize_name
@@ -99,7 +100,7 @@ def inspect(entry: EntryPoint) -> PluginStatus:
             PluginState.INCOMPATIBLE, f"{name} does not declare which {API} it requires: add it to its dependencies"
         )
     status = replace(status, api=str(required.specifier) or "any")
-    ours = importlib.metadata.version(API)
+    ours = _api_version()
     if not required.specifier.contains(ours, prereleases=True):
         reason = (
             f"{name} requires {API}{required.specifier}, and {ours} is installed: install a version of it for this API"
@@ -111,13 +112,33 @@ def inspect(entry: EntryPoint) -> PluginStatus:
 def _distribution(entry: EntryPoint) -> tuple[str, str]:
     if entry.dist is None:
         return "", ""
-    metadata = entry.dist.metadata
-    return metadata["Name"] or "", metadata["Version"] or ""
+    metadata = _metadata(entry.dist)
+    return metadata.name, metadata.version
+
+
+@dataclass(frozen=True, slots=True)
+class _Metadata:
+    name: str
+    version: str
+    requires: Sequence[str]
+
+
+@functools.lru_cache
+def _metadata(distribution: Distribution) -> _Metadata:
+    """Each access would parse the file again, with the README in it. A new scan has new objects, and reads anew."""
+    fields = distribution.metadata
+    requires = fields.get_all("Requires-Dist") or distribution.requires or ()
+    return _Metadata(fields["Name"] or "", fields["Version"] or "", requires)
+
+
+@functools.cache
+def _api_version() -> str:
+    return importlib.metadata.version(API)
 
 
 def _api_range(entry: EntryPoint) -> Requirement | None:
     """Find the requirement on the API that holds here, extras aside. Raises ``InvalidRequirement``."""
-    requires = (entry.dist.requires if entry.dist is not None else None) or []
+    requires = _metadata(entry.dist).requires if entry.dist is not None else ()
     for requirement in map(Requirement, requires):
         applies = requirement.marker is None or requirement.marker.evaluate({"extra": ""})
         if applies and canonicalize_name(requirement.name) == API:
