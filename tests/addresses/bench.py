@@ -113,6 +113,7 @@ async def cpu_per_claim(trial, parameters):
 async def bench_cpu(rounds):
     async with workplace() as make:
         trial = await make(logging={"level": "info"})
+        trial.agent.forked = False
         trial.configure(
             deviceManagerConfigs={"macvlan": {"ifaces": [{"parentIfName": UPLINK, "count": PODS, "shared": True}]}}
         )
@@ -142,6 +143,7 @@ async def cost_of_pools(count):
     """Return the CPU seconds from the creation of the pools until all are counted and a pod of the last one runs."""
     async with workplace() as make:
         trial = await make(logging={"level": "info"})
+        trial.agent.forked = False
         arguments = ["controller", "--listen", "off", "--no-leader-elect"]
         controller = await spawn(sys.executable, trial.node.settings_file, arguments, trial.node.folder / "log", {})
 

@@ -55,6 +55,7 @@ async def wait_for_members(api, count):
 @pytest.mark.parametrize("policies", [100, 1000])
 async def test_scale(policies):
     async with make_site() as site:
+        site.trial.agent.forked = False
         api, pods, figures = site.api, policies * 10, []
         populate(site, policies)
         await site.start_controller()

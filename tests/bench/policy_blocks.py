@@ -25,6 +25,7 @@ async def test_scale(policies, distinct):
         figures.append(Figure(key=name, name=f"CPU for {name}", value=used[-1] - used[-2], unit="s"))
 
     async with make_site() as site:
+        site.trial.agent.forked = False
         for each in blocks.zones(policies, distinct=distinct):
             site.put(each)
         await site.trial.start()

@@ -81,6 +81,7 @@ async def measure(site):
 async def main():
     samples = {}
     async with make_site() as site:
+        site.trial.agent.forked = False
         await site.start_controller()
         await site.trial.start()
         async for name, value in measure(site):

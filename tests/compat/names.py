@@ -1,5 +1,6 @@
 """Lists the names that operators write or read. Each ``names.txt`` in ``released/`` is its output."""
 
+import functools
 import json
 import re
 import sys
@@ -66,6 +67,7 @@ def _fields():
             yield from _keys(schema, f"{spec['group']}/{version['name']} {spec['names']['kind']}")
 
 
+@functools.cache
 def listing():
     """Return lines of the form ``KIND NAME``."""
     kinds = {

@@ -5,7 +5,7 @@ import uuid
 import pytest
 import yaml
 
-from tests.compat.test_takeover import FIRST, SECOND, released_python  # noqa: F401 - a fixture
+from tests.compat.releases import FIRST, SECOND
 from tests.e2e.upgrading import NewAgent
 from tests.e2e.workplace import workplace
 

@@ -4,7 +4,7 @@ import contextlib
 
 import pytest
 
-from tests.compat.test_takeover import V0_1_1, released_python  # noqa: F401 - a fixture
+from tests.compat.releases import V0_1_1
 from tests.e2e.test_policy_outages import DB, NEEDS_API, OUTSIDE, prepare
 from tests.e2e.trial import holds
 from tests.policy import packets

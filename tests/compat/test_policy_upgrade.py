@@ -9,7 +9,7 @@ import uuid
 
 import pytest
 
-from tests.compat.test_takeover import V0_1_2, released_python  # noqa: F401 - a fixture
+from tests.compat.releases import V0_1_2
 from tests.e2e.trial import eventually, holds
 from tests.policy import packets
 from tests.policy.connections import Connection, Sockets, exchange, traffic

@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.compat.test_takeover import V0_1_2, released_python  # noqa: F401 - a fixture
+from tests.compat.releases import V0_1_2
 from tests.e2e import objects
 from tests.e2e.workplace import workplace
 
@@ -10,7 +10,7 @@ pytestmark = [pytest.mark.kernel, pytest.mark.nftables, pytest.mark.extended, py
 
 
 @pytest.mark.parametrize("release", [V0_1_2], ids=lambda release: release[:7])
-async def test_the_pod_waits_for_the_upgrade(released_python):  # noqa: F811 - the fixture
+async def test_the_pod_waits_for_the_upgrade(released_python):
     async with workplace() as make:
         trial = await make()
         trial.offer_uplink()

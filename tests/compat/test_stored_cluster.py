@@ -2,7 +2,6 @@
 
 import asyncio
 import json
-import sys
 from contextlib import AsyncExitStack
 from dataclasses import replace
 
@@ -17,6 +16,7 @@ from dragoman_hookspecs import AddressLease, AssignAddresses, Context, RecoverAd
 from dragoman_multus._admission import admit
 from dragoman_testkit.contract.addresses import RunningProvider
 from dragoman_testkit.sandbox.apiserver import ApiServer
+from tests import forks
 from tests.compat.recorders import KINDS
 from tests.compat.stored import POLICIES, SINCE_0_1_1, SINCE_0_1_2, records, restore
 from tests.e2e import objects
@@ -34,11 +34,11 @@ async def start_controller(api, tmp_path):
     multus = {"namespaces": ["default"], "graceSeconds": 0.1}
     settings = {"kubernetes": {"server": api.url}, "pluginConfigs": {"multus": multus}}
     (tmp_path / "settings.yaml").write_text(json.dumps(settings))
-    command = ["-m", "dragoman", "--config", tmp_path / "settings.yaml", "controller", "--listen=off"]
+    command = ["--config", tmp_path / "settings.yaml", "controller", "--listen=off"]
     async with AsyncExitStack() as stack:
 
         async def start():
-            process = await asyncio.create_subprocess_exec(sys.executable, *command)
+            process = await forks.spawn(command, tmp_path / "log", tmp_path / "log", {})
             stack.push_async_callback(process.wait)
             stack.callback(process.kill)
 

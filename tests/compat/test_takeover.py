@@ -3,72 +3,28 @@
 import asyncio
 import json
 import os
-import socket
 import subprocess
-import sys
-import tempfile
 import uuid
-from functools import partial
 from pathlib import Path
 
 import pytest
 import yaml
-from hatchling.builders.wheel import WheelBuilder
 
 from dragoman.kubelet.environment import prepare_environment
 from dragoman_kit import netns
 from dragoman_kit.files import write_atomic
 from dragoman_kit.netlink import Netlink
-from tests.cluster import cache
+from tests.compat.releases import FIRST, LAST, SECOND, V0_1_1, V0_1_2
 from tests.e2e import objects, thirdparty
 from tests.e2e.trial import eventually
 from tests.e2e.workplace import workplace
 
-FIRST, SECOND = "4f65ea9a379985ce8bfae77da5ea26c1cfe21af1", "14ee1fc4c994bae3991938d48b713a6ad16801ea"
-V0_1_1, V0_1_2 = "cd14149860b19ba0fc075188f303b81882ed5c87", "f5d1af59bba879a36abe54d26b01f6e901acb47e"
-LAST = V0_1_2
-DISTRIBUTIONS = [
-    "hookspecs",
-    "core/allocator",
-    "core/kit",
-    "core/agent",
-    "plugins/dummy",
-    "plugins/macvlan",
-    "plugins/metadata",
-]
-"""What is installed of the releases before 0.1.2. Later ones get all their plugins, so their controller runs too."""
 HERE = Path(__file__).parent
 PODS = ("two", "share")
 VIEWS = ("agent status", "devices -o json", "allocations -o json", "plugins -o json", "config show -o json")
 
 pytestmark = [pytest.mark.kernel, pytest.mark.asyncio(loop_scope="session")]
 prepare_environment()
-
-
-def install_release(release, folder, _final):
-    missing = pytest.fail if os.environ.get("CI") else pytest.skip
-    archive = subprocess.run(["git", "archive", release], cwd=HERE.parents[1], capture_output=True, check=False)
-    if archive.returncode:
-        missing(f"release commit {release[:7]} is not in this checkout: clone it with its history")
-    if len(socket.if_nameindex()) == 1:
-        missing("installing the release needs a network, which a session in a user namespace lacks")
-    subprocess.run([sys.executable, "-m", "venv", "--without-pip", folder], check=True)
-    with tempfile.TemporaryDirectory() as source:
-        subprocess.run(["tar", "-x", "-C", source], input=archive.stdout, check=True)
-        folders = {Path(source, name) for name in DISTRIBUTIONS}
-        if release not in (FIRST, SECOND, V0_1_1):
-            folders |= {file.parent for file in Path(source).glob("plugins/*/pyproject.toml")}
-        # pip would create a build environment for each distribution.
-        wheels = [wheel for each in folders for wheel in WheelBuilder(str(each)).build(directory=source)]
-        pip = [sys.executable, "-m", "pip", "--python", folder / "bin" / "python", "install", "-q", "--no-compile"]
-        subprocess.run([*pip, *wheels], check=True)
-
-
-@pytest.fixture
-def released_python(release):
-    """The interpreter of a cached virtual environment with the release."""
-    name = f"release-{release[:7]}-{sys.implementation.cache_tag}"
-    return str(cache.kept(name, partial(install_release, release)) / "bin" / "python")
 
 
 def links(trial):

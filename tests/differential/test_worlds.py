@@ -34,12 +34,17 @@ def test_a_name_of_no_world_is_refused() -> None:
         worlds.again("nothing.small.1.1")
 
 
+@pytest.fixture(scope="module")
+def mixed():
+    return [worlds.make("allocate", "mixed", 1, i) for i in range(60)]
+
+
 @pytest.mark.parametrize("rule", RULES)
-def test_leaving_a_rule_out_changes_worlds_but_not_the_one_given(rule: str) -> None:
-    made = [worlds.make("allocate", "mixed", 1, i) for i in range(60)]
-    changed = [without(rule, one) != one for one in made]
+def test_leaving_a_rule_out_changes_worlds_but_not_the_one_given(rule: str, mixed) -> None:
+    before = repr(mixed)
+    changed = [without(rule, one) != one for one in mixed]
     assert any(changed)
-    assert made == [worlds.make("allocate", "mixed", 1, i) for i in range(60)]
+    assert repr(mixed) == before
 
 
 @pytest.mark.parametrize(

@@ -23,6 +23,7 @@ def own_sockets() -> dict[str, Any]:
 
 async def test_a_rolling_update_fails_no_prepare_and_writes_no_slice(make_trial: MakeTrial) -> None:
     trial = await make_trial(nri=LONG_TIMEOUT, **own_sockets())
+    trial.agent.forked = False  # what it publishes must not depend on its hash seed
     slow = trial.script("slow")
     await trial.start()
     trial.start_pod("before", {"podIfName": "net1", "addresses": ["192.0.2.1/24"]})

@@ -10,7 +10,8 @@ import pytest
 
 from dragoman.control.messages import RemoteError
 from tests.e2e import objects
-from tests.e2e.trial import MakeTrial, Output, Trial, eventually, names
+from tests.e2e.trial import MakeTrial, Trial, eventually, names
+from tests.forks import Output
 
 POOLS = [{"name": "all", "filter": {"deviceManagers": ["dummy"]}}]
 

@@ -23,6 +23,7 @@ def versions(trial: Trial) -> dict[str, str]:
 
 async def test_a_restart_changes_nothing_of_what_pods_have(make_trial: MakeTrial) -> None:
     trial = await make_trial()
+    trial.agent.forked = False  # what it publishes must not depend on its hash seed
     trial.offer_uplink()
     await trial.start()
     trial.start_pod("red", {"podIfName": "net1", "addresses": ["192.0.2.1/24"]})

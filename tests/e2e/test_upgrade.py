@@ -8,11 +8,11 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 import pytest_asyncio
 
-from dragoman_testkit.sandbox.agent_process import AgentProcess
 from tests.e2e import objects, thirdparty
 from tests.e2e.trial import eventually
 from tests.e2e.upgrading import NewAgent, handovers, readiness
 from tests.e2e.workplace import workplace
+from tests.forks import ForkedAgent
 
 
 async def serving(make):
@@ -131,7 +131,7 @@ async def test_an_agent_on_its_last_good_settings_waits_until_the_file_is_correc
     trial = await serving(make_trial)
     file, new = trial.node.settings_file, NewAgent(trial)
     # Both pods read one ConfigMap, so the old agent refuses the file too.
-    new.process = AgentProcess(settings=file, log=new.process.log, control=trial.node.folder / "run" / "control.sock")
+    new.process = ForkedAgent(settings=file, log=new.process.log, control=trial.node.folder / "run" / "control.sock")
     new.process.environ.update(trial.environ, DRAGOMAN_POD_UID=new.uid)
     correct = file.read_text()
     trial.configure(inventroy={})

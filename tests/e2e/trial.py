@@ -5,13 +5,10 @@ from __future__ import annotations
 import asyncio
 import inspect
 import json
-import os
 import signal
-import sys
 import time
 from collections.abc import AsyncIterator, Awaitable, Callable, Mapping, Sequence
 from contextlib import AsyncExitStack, asynccontextmanager
-from dataclasses import dataclass
 from functools import partial
 from pathlib import Path
 from typing import Any
@@ -27,8 +24,10 @@ from dragoman_testkit.sandbox.kubelet import Timings
 from dragoman_testkit.sandbox.node import SandboxNode, make_folder, remove_folder
 from dragoman_testkit.sandbox.pods import Pauses
 from dragoman_testkit.sandbox.runtime import NriOptions
+from tests import forks
 from tests.e2e import objects, thirdparty
 from tests.e2e.thirdparty import Script
+from tests.forks import ForkedAgent, Output
 
 UPLINK = "uplink0"
 _LOOK = 0.02
@@ -46,20 +45,6 @@ LIMITS = dict.fromkeys(_HOOKS, 300)
 Condition = Callable[[], bool | Awaitable[bool]]
 MakeTrial = Callable[..., Awaitable["Trial"]]
 """Makes a node; ``nri`` and ``api`` are its NRI and API server, other keyword arguments are settings of the agent."""
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Output:
-    """What a command wrote, and its exit code."""
-
-    code: int
-    out: str
-    err: str
-
-    @property
-    def lines(self) -> list[str]:
-        """The lines of the error output."""
-        return self.err.splitlines()
 
 
 class Trial:
@@ -118,7 +103,7 @@ class Trial:
         path = self.node.folder / f"{name}.yaml"
         path.write_text(yaml.safe_dump({**self.settings(), **settings}))
         control = self.node.folder / "run" / "control.sock"
-        agent = AgentProcess(settings=path, log=self.node.folder / f"{name}.log", control=control)
+        agent = ForkedAgent(settings=path, log=self.node.folder / f"{name}.log", control=control)
         agent.environ.update(self.environ)
         self._more.append(agent)
         return agent
@@ -152,21 +137,7 @@ class Trial:
 
     async def run(self, *arguments: str, **environ: str) -> Output:
         """Run a command of ``dragoman`` as a user would."""
-        process = await asyncio.create_subprocess_exec(
-            sys.executable,
-            "-m",
-            "dragoman",
-            *arguments,
-            env={**os.environ, "DRAGOMAN_CONFIG": str(self.node.settings_file), **self.environ, **environ},
-            stdout=asyncio.subprocess.PIPE,
-            stderr=asyncio.subprocess.PIPE,
-        )
-        try:
-            out, err = await asyncio.wait_for(process.communicate(), 120)
-        except TimeoutError:
-            process.kill()  # such as an agent that should have refused to start
-            out, err = await process.communicate()
-        return Output(code=process.returncode or 0, out=out.decode(), err=err.decode())
+        return await forks.run(arguments, {"DRAGOMAN_CONFIG": str(self.node.settings_file), **self.environ, **environ})
 
     async def show(self, *arguments: str) -> Any:
         """Run a command with JSON output that has to succeed."""
@@ -351,6 +322,7 @@ def trials(stack: AsyncExitStack, link_kind: str) -> MakeTrial:
         node = await stack.enter_async_context(
             SandboxNode(folder, settings=merged, pauses=_PAUSES, timings=_TIMINGS, nri=nri, api=api)
         )
+        node.agent = ForkedAgent.of(node)
         trial = Trial(node, link_kind)
         stack.push_async_callback(trial.close)
         trial.apply(objects.device_class(), objects.device_class("dummy", objects.manager_is("dummy")))

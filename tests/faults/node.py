@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import signal
 import subprocess
-import tempfile
 from collections.abc import AsyncIterator
 from contextlib import AsyncExitStack, asynccontextmanager
 from pathlib import Path
@@ -21,9 +20,9 @@ from dragoman_testkit.sandbox.node import SandboxNode, make_folder, remove_folde
 from dragoman_testkit.sandbox.runtime import NriOptions
 from plugins.addresses.tests.integration.whereabouts import KINDS
 from tests.e2e import objects
-from tests.e2e.trial import LIMITS, UPLINK, Output, Trial
+from tests.e2e.trial import LIMITS, UPLINK, Trial
 from tests.e2e.workplace import private_host
-from tests.faults.processes import Daemon, ForkServer
+from tests.faults.processes import Daemon
 from tests.faults.signals import CONTROLLER_PORT
 from tests.policy.sites import KINDS as POLICY_KINDS
 
@@ -53,12 +52,11 @@ class Node(Trial):
     ``resources`` are released after the row.
     """
 
-    def __init__(self, node: SandboxNode, link_kind: str, forks: ForkServer) -> None:
-        node.agent = Daemon(forks, node.folder, "agent")
+    def __init__(self, node: SandboxNode, link_kind: str) -> None:
+        node.agent = Daemon(node.folder, "agent")
         super().__init__(node, link_kind)
         self.resources = AsyncExitStack()
         self.daemons = [self.agent]
-        self._forks = forks
         self.configure(deviceManagerConfigs={"dummy": self.dummies(2)})
         self.script("odd")
         self.agent.environ.update(self.environ)
@@ -72,12 +70,6 @@ class Node(Trial):
         self._first_pid = self._first_pid or self.agent.pid
         await self._reported()
         return status
-
-    async def run(self, *arguments: str, **environ: str) -> Output:
-        with tempfile.NamedTemporaryFile("r") as out, tempfile.NamedTemporaryFile("r") as err:
-            environ = {"DRAGOMAN_CONFIG": str(self.node.settings_file), **self.environ, **environ}
-            process = await self._forks.spawn(arguments, Path(out.name), Path(err.name), environ)
-            return Output(code=await process.wait(), out=out.read(), err=err.read())
 
     def configure(self, **changes: Any) -> None:
         """Replace top-level settings; None removes one. The agent has to notice that by itself."""
@@ -188,7 +180,7 @@ class Node(Trial):
         await self.until(is_written, "the agent has written its NodeReport")
 
     def _daemon(self, name: str, arguments: tuple[str, ...], settings: JsonObject) -> Daemon:
-        daemon = Daemon(self._forks, self.node.folder, name, arguments)
+        daemon = Daemon(self.node.folder, name, arguments)
         daemon.environ.update(self.environ)
         daemon.settings_file.parent.mkdir()
         daemon.settings_file.write_text(yaml.safe_dump(settings))
@@ -197,7 +189,7 @@ class Node(Trial):
 
 
 @asynccontextmanager
-async def running_node(forks: ForkServer) -> AsyncIterator[Node]:
+async def running_node() -> AsyncIterator[Node]:
     """Yield a node with a ready agent and without a NodeConfig, in a network namespace of its own."""
     async with private_host() as link_kind, AsyncExitStack() as stack:
         stack.callback(remove_folder, folder := make_folder())
@@ -206,7 +198,7 @@ async def running_node(forks: ForkServer) -> AsyncIterator[Node]:
             NriOptions(request_timeout=10.0),
         )
         sandbox = SandboxNode(folder, settings={"limits": LIMITS}, timings=_TIMINGS, nri=nri, api=api)
-        node = Node(await stack.enter_async_context(sandbox), link_kind, forks)
+        node = Node(await stack.enter_async_context(sandbox), link_kind)
         stack.push_async_callback(node.close)
         kind = {"apiVersion": "discovery.k8s.io/v1", "kind": "EndpointSlice"}
         metadata = {"name": "kubernetes", "namespace": "default"}

@@ -9,7 +9,6 @@ import pytest_asyncio
 from tests.faults.conftest import TARGET
 from tests.faults.fault import check, cleared
 from tests.faults.node import running_node
-from tests.faults.processes import fork_server
 from tests.faults.table import FAULTS
 
 pytestmark = [pytest.mark.kernel, pytest.mark.asyncio(loop_scope="session")]
@@ -19,8 +18,7 @@ ROWS = sorted((row for row in FAULTS if not row.lab), key=lambda row: -row.hold)
 class SharedNode:
     """One node at a time. The next row gets it too, unless this one failed or started other processes."""
 
-    def __init__(self, forks):
-        self._forks = forks
+    def __init__(self):
         self._stack = AsyncExitStack()
         self._node = None
 
@@ -28,7 +26,7 @@ class SharedNode:
         node, self._node = self._node, None
         if node is None:
             await self.close()
-            return await self._stack.enter_async_context(running_node(self._forks))
+            return await self._stack.enter_async_context(running_node())
         await node.reset()
         return node
 
@@ -41,10 +39,9 @@ class SharedNode:
 
 @pytest_asyncio.fixture(loop_scope="session", scope="session")
 async def shared():
-    async with fork_server() as forks:
-        nodes = SharedNode(forks)
-        yield nodes
-        await nodes.close()
+    nodes = SharedNode()
+    yield nodes
+    await nodes.close()
 
 
 @pytest.mark.parametrize("row", ROWS, ids=lambda row: row.name)

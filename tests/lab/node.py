@@ -7,7 +7,6 @@ import inspect
 import json
 import signal
 import sqlite3
-import tempfile
 import time
 from collections.abc import AsyncIterator, Callable, Sequence
 from contextlib import asynccontextmanager, closing
@@ -20,16 +19,17 @@ import yaml
 from dragoman.config.model import Limits
 from dragoman_hookspecs import JsonObject, json_key
 from dragoman_kit.files import write_atomic
-from dragoman_testkit.sandbox.agent_process import AgentProcess
 from dragoman_testkit.sandbox.apiserver import ApiServer
 from dragoman_testkit.sandbox.cdi import Edits, Unresolvable
 from dragoman_testkit.sandbox.kubelet import Timings
 from dragoman_testkit.sandbox.node import DRIVER, SandboxNode
 from dragoman_testkit.sandbox.pods import Pauses
 from dragoman_testkit.sandbox.runtime import NriOptions
+from tests import forks
 from tests.e2e import objects
-from tests.e2e.trial import Condition, Output, Trial
-from tests.lab import forkserver, hardware
+from tests.e2e.trial import Condition, Trial
+from tests.forks import Output
+from tests.lab import hardware
 from tests.policy.sites import KINDS as POLICY_KINDS
 
 TIMEOUT = 120.0
@@ -47,17 +47,8 @@ _SETTINGS = {
 }
 
 
-class ForkedAgent(AgentProcess):
-    """The agent, started by the fork server; see ``forkserver.spawn`` for ``prelude``."""
-
-    prelude = ""
-
-    async def launch(self) -> None:
-        assert self.pid is None, "the agent runs already"
-        arguments = ["--config", str(self._settings), "agent"]
-        self._process = await forkserver.spawn(
-            arguments, stdout=self.log, stderr=self.log, environ=self.environ, prelude=self.prelude
-        )
+class LabAgent(forks.ForkedAgent):
+    """The agent, with time to start under emulation."""
 
     async def start(self, limit: float = TIMEOUT) -> JsonObject:
         return await super().start(limit)
@@ -147,11 +138,7 @@ class Lab(Trial):
         await self.agent.start()
 
     async def run(self, *arguments: str, **environ: str) -> Output:
-        with tempfile.TemporaryDirectory() as folder:
-            out, err = (Path(folder, name) for name in ("out", "err"))
-            environ = {"DRAGOMAN_CONFIG": str(self.node.settings_file), **environ}
-            process = await forkserver.spawn(arguments, stdout=out, stderr=err, environ=environ)
-            return Output(code=await process.wait(), out=out.read_text(), err=err.read_text())
+        return await forks.run(arguments, {"DRAGOMAN_CONFIG": str(self.node.settings_file), **environ}, 2 * TIMEOUT)
 
     async def clean(self) -> None:
         """Delete what a test created, check that the agent freed everything, and reset settings and hardware."""
@@ -199,7 +186,7 @@ async def running_lab() -> AsyncIterator[Lab]:
     nri = NriOptions(request_timeout=TIMEOUT, registration_timeout=TIMEOUT)
     pauses, api = Pauses(prepare=2, container=1), ApiServer(extra=POLICY_KINDS)
     node = SandboxNode(_FOLDER, settings=_SETTINGS, pauses=pauses, timings=timings, nri=nri, api=api)
-    node.agent = ForkedAgent(settings=node.settings_file, log=node.agent.log, control=_FOLDER / "run/control.sock")
+    node.agent = LabAgent.of(node)
     node.runtime.confines = True
     async with node:
         lab = Lab(node)

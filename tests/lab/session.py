@@ -5,12 +5,13 @@ from pathlib import Path
 
 import pytest
 
-from tests.lab import forkserver, hardware
+from tests import forks, forkserver
+from tests.lab import hardware
 
 
 def run():
     forkserver.preload()
     if hardware.in_guest():
         sys.setswitchinterval(0.1)  # the default, scaled to the speed of emulation
-        forkserver.start()
+        forks.SERVER.fork_this_process()
     sys.exit(pytest.main(["-c", str(Path(__file__).with_name("lab.ini")), "--rootdir", ".", *sys.argv[1:]]))

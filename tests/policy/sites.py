@@ -16,6 +16,7 @@ from dragoman_testkit.sandbox.agent_process import spawn
 from dragoman_testkit.sandbox.apiserver import ApiServer, StatusError
 from dragoman_testkit.sandbox.apiserver.resources import Resource
 from dragoman_testkit.sandbox.node import DRIVER
+from tests import forks
 from tests.e2e import objects
 from tests.e2e.trial import UPLINK, eventually
 from tests.e2e.workplace import workplace
@@ -91,7 +92,8 @@ class Site:
 
     async def start_controller(self, python=sys.executable):
         node, arguments = self.trial.node, ["controller", "--listen", "off"]
-        self._controller = await spawn(python, node.settings_file, arguments, node.folder / "control.log", {})
+        start = forks.spawn_daemon if self.trial.agent.forked else spawn
+        self._controller = await start(python, node.settings_file, arguments, node.folder / "control.log", {})
 
     @property
     def controller_pid(self):

@@ -3,8 +3,6 @@
 import asyncio
 import copy
 import json
-import sys
-from subprocess import PIPE
 
 import pytest
 from aiohttp import web
@@ -13,6 +11,7 @@ from click.testing import CliRunner
 
 from dragoman.builtin.node_config import last_applied
 from dragoman.cli.main import main
+from tests import forks
 
 SPEC = {"selector": {"matchLabels": {"a": "b"}}, "template": {"spec": {"containers": [{"name": "agent"}]}}}
 CLEANED = {"initContainerStatuses": [{"name": "uninstall", "state": {"terminated": {"exitCode": 0}}}]}
@@ -28,6 +27,7 @@ class FakeCluster:
     def __init__(self, settings):
         self.settings, self.spec, self.version = settings, copy.deepcopy(SPEC), "v1"
         self.lists = {"pods": [pod("a", {}), pod("b", {})], "resourceclaims": [], "nodeconfigs": []}
+        self.errors = settings.with_name("errors")
         self.patched = asyncio.Event()
         self.deleted, self.processes = [], []
 
@@ -47,12 +47,14 @@ class FakeCluster:
         return web.json_response({"spec": self.spec, "status": {"desiredNumberScheduled": 3}})
 
     async def start(self, seconds):
-        command = ["-m", "dragoman", "--config", self.settings, "uninstall", "cluster", f"--timeout={seconds}"]
-        self.processes.append(await asyncio.create_subprocess_exec(sys.executable, *command, stderr=PIPE))
+        command = ["--config", self.settings, "uninstall", "cluster", f"--timeout={seconds}"]
+        self.errors.write_text("")
+        self.processes.append(await forks.spawn(command, self.errors.with_name("output"), self.errors, {}))
         return self.processes[-1]
 
     async def uninstall(self):
-        return (await (await self.start(0)).communicate())[1].decode()
+        await (await self.start(0)).wait()
+        return self.errors.read_text()
 
 
 @pytest.fixture
@@ -64,7 +66,7 @@ async def cluster(tmp_path):
         for process in fake.processes:
             if process.returncode is None:
                 process.kill()
-            await process.communicate()
+            await process.wait()
 
 
 async def test_sigterm_restores_the_agents(cluster):

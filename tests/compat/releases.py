@@ -1,0 +1,60 @@
+"""Installs the releases from git history."""
+
+import os
+import subprocess
+import sysconfig
+import tempfile
+import venv
+import zipfile
+from functools import partial
+from pathlib import Path
+
+import pytest
+from hatchling.builders.wheel import WheelBuilder
+
+from tests.cluster import cache
+
+FIRST, SECOND = "4f65ea9a379985ce8bfae77da5ea26c1cfe21af1", "14ee1fc4c994bae3991938d48b713a6ad16801ea"
+V0_1_1, V0_1_2 = "cd14149860b19ba0fc075188f303b81882ed5c87", "f5d1af59bba879a36abe54d26b01f6e901acb47e"
+LAST = V0_1_2
+DISTRIBUTIONS = [
+    "hookspecs",
+    "core/allocator",
+    "core/kit",
+    "core/agent",
+    "plugins/dummy",
+    "plugins/macvlan",
+    "plugins/metadata",
+]
+"""What is installed of the releases before 0.1.2. Later ones get all their plugins, so their controller runs too."""
+
+
+def create_environment(release, folder):
+    """Return the interpreter of a new environment with the release, and with this environment's other libraries.
+
+    Links to those share their bytecode, and need no network, which a session in a user namespace lacks.
+    """
+    released = cache.kept(f"release-{release[:7]}", partial(_unpack, release))
+    libraries = [each for each in Path(sysconfig.get_path("purelib")).iterdir() if "dragoman" not in each.name]
+    venv.create(folder, symlinks=True)
+    (packages,) = folder.glob("lib/*/site-packages")
+    for each in (*released.iterdir(), *libraries):
+        (packages / each.name).symlink_to(each)
+    return str(folder / "bin" / "python")
+
+
+def _unpack(release, folder, _final):
+    root = Path(__file__).parents[2]
+    archive = subprocess.run(["git", "archive", release], cwd=root, capture_output=True, check=False)
+    if archive.returncode:
+        missing = pytest.fail if os.environ.get("CI") else pytest.skip
+        missing(f"release commit {release[:7]} is not in this checkout: clone it with its history")
+    with tempfile.TemporaryDirectory() as source:
+        subprocess.run(["tar", "-x", "-C", source], input=archive.stdout, check=True)
+        projects = {Path(source, name) for name in DISTRIBUTIONS}
+        if release not in (FIRST, SECOND, V0_1_1):
+            projects |= {file.parent for file in Path(source).glob("plugins/*/pyproject.toml")}
+        for project in projects:
+            (wheel,) = WheelBuilder(str(project)).build(directory=source)
+            with zipfile.ZipFile(wheel) as files:
+                files.extractall(folder)
