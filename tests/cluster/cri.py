@@ -22,6 +22,7 @@ _MESSAGES: dict[str, Any] = make(
         "LinuxPodSandboxConfig": {
             "cgroup_parent": (1, "string"),
             "security_context": (2, "LinuxSandboxSecurityContext"),
+            "sysctls": (3, "{}"),
         },
         "PodSandboxConfig": {
             "metadata": (1, "PodSandboxMetadata"),

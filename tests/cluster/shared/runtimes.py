@@ -59,7 +59,7 @@ class Runtime(abc.ABC):
         return self.options.runtime_name == CRIO.runtime_name
 
     @abc.abstractmethod
-    def run(self, annotations: Mapping[str, str] | None = None, *, host_network: bool = False) -> Sandbox:
+    def run(self, annotations: Mapping[str, str] | None = None, *, host_network: bool = False, sysctls=None) -> Sandbox:
         """Make a sandbox of a new pod."""
 
     @abc.abstractmethod
@@ -110,7 +110,7 @@ class FakeSide(Runtime):
         except (SandboxError, CreateContainerError) as error:
             raise Refused(str(error)) from error
 
-    def run(self, annotations: Mapping[str, str] | None = None, *, host_network: bool = False) -> Sandbox:
+    def run(self, annotations: Mapping[str, str] | None = None, *, host_network: bool = False, sysctls=None) -> Sandbox:
         name = unique("pod")
         made = self.wait(
             self._runtime.run_sandbox(
@@ -119,6 +119,7 @@ class FakeSide(Runtime):
                 name=name,
                 annotations=annotations or {},
                 host_network=host_network,
+                sysctls=sysctls,
             )
         )
         self._sandboxes[made.id] = made
@@ -160,9 +161,10 @@ class RealSide(Runtime):
         self.host_netns = Path(f"/proc/{node.spaces.pid}/ns/net")
         self._cri = node.runtime.cri
 
-    def run(self, annotations: Mapping[str, str] | None = None, *, host_network: bool = False) -> Sandbox:
+    def run(self, annotations: Mapping[str, str] | None = None, *, host_network: bool = False, sysctls=None) -> Sandbox:
         name = unique("pod")
         config = self._cri.config(f"uid-{name}", NAMESPACE, name, annotations or {}, host=host_network)
+        config["linux"]["sysctls"] = sysctls or {}
         return Sandbox(self._cri.run_sandbox(config), f"uid-{name}", name, config)
 
     def stop(self, sandbox: Sandbox) -> None:

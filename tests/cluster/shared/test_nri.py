@@ -10,6 +10,7 @@ import pytest
 
 from dragoman.nri._proto import nri_pb2 as pb
 from dragoman.nri.ttrpc import CallError, Code
+from dragoman_testkit.sandbox import kernel
 from dragoman_testkit.sandbox.runtime import env_adjustment
 from tests.cluster.cri import Refused
 from tests.cluster.shared.plugin import Plugin, netns
@@ -118,6 +119,26 @@ def test_a_sandbox_is_told_with_its_network_before_it_is_ready(nri: Runtime, plu
     assert plugin.seen == [(RUN, netns(told.pod), True)]
     nri.stop(sandbox)
     nri.remove(sandbox)
+
+
+def test_a_pods_sysctls_are_set_before_plugins_are_called(nri: Runtime, plugin: Plugin) -> None:
+    seen = []
+
+    def read(request):
+        seen.append(kernel.sysctl(nri.place(netns(request.pod)), "ipv4", "lo", "tag"))
+        return b""
+
+    plugin.replies[RUN] = read
+    sandbox = nri.run(sysctls={"net.ipv4.conf.lo.tag": "7"})
+    nri.stop(sandbox)
+    nri.remove(sandbox)
+    assert seen == ["7"]
+
+
+def test_a_sysctl_of_an_extra_link_fails_the_sandbox_before_plugins_are_called(nri: Runtime, plugin: Plugin) -> None:
+    with pytest.raises(Refused, match=r"(?is)net.ipv4.conf.net1.arp_notify.*no such file"):
+        nri.run(sysctls={"net.ipv4.conf.net1.arp_notify": "1"})
+    assert plugin.happened() == []
 
 
 def test_a_sandbox_in_the_network_of_the_host_has_a_path_only_on_crio(nri: Runtime, plugin: Plugin) -> None:

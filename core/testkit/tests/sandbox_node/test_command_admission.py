@@ -60,6 +60,8 @@ def test_what_is_right_is_taken(good: JsonObject) -> None:
         (changed(POD, "spec.containers", []), "spec.containers: Required value"),
         (changed(POD, "spec.containers.0.name", None), "spec.containers[0].name: "),
         (changed(POD, "spec.containers.0.command", "sleep 1"), "spec.containers[0].command: must be a list of strings"),
+        (changed(POD, "spec.securityContext", {"sysctls": [{"name": "net.a", "value": 1}]}), "sysctls: must be a list"),
+        (changed(POD, "spec.securityContext", {"sysctls": {"net.a": "1"}}), "sysctls: must be a list"),
         (changed(POD, "spec.containers.0.args", [1]), "spec.containers[0].args: must be a list of strings"),
         (changed(POD, "spec.containers", POD["spec"]["containers"] * 2), "containers[1].name: Duplicate value"),
         (changed(POD, "spec.resourceClaims", None), 'spec.containers[0].resources.claims[0]: Invalid value: "nic"'),

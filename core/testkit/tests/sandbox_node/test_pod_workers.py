@@ -13,6 +13,7 @@ from dragoman_hookspecs import JsonObject
 from dragoman_testkit.sandbox import kernel, samples
 from dragoman_testkit.sandbox.node import SandboxNode, make_folder, remove_folder
 from dragoman_testkit.sandbox.pods import Pauses
+from tests.forks import ForkedAgent
 
 pytestmark = pytest.mark.kernel
 
@@ -24,6 +25,7 @@ async def node(host: str) -> AsyncIterator[SandboxNode]:
     folder = make_folder()
     try:
         async with SandboxNode(folder, settings=samples.settings(host), pauses=QUICK) as node:
+            node.agent = ForkedAgent.of(node)
             node.api.create(samples.device_class("lab"))
             node.api.create(samples.template("nic", "lab", {"podIfName": "net1"}))
             yield node
@@ -57,6 +59,35 @@ async def test_a_pod_without_claims_needs_no_agent(node: SandboxNode) -> None:
     (container,) = status(node)["containerStatuses"]
     assert (container["ready"], container["restartCount"], container["state"]) == (True, 0, {"running": {}})
     assert [link.name for link in kernel.links(node.pods.netns("web"))] == ["lo", "eth0"]
+    await node.drain()
+    assert list(node.netns_dir.iterdir()) == []
+
+
+def with_sysctl(name, **spec):
+    pod = bare()
+    pod["spec"] |= {"securityContext": {"sysctls": [{"name": name, "value": "7"}]}, **spec}
+    return pod
+
+
+@pytest.mark.parametrize("name", ["net.ipv4.conf.eth0.tag", "net/ipv4/conf/eth0/tag"])
+async def test_a_pod_gets_its_sysctls(node, name):
+    node.api.create(with_sysctl(name))
+    await phase(node, "Running")
+    assert kernel.sysctl(node.pods.netns("web"), "ipv4", "eth0", "tag") == "7"
+
+
+@pytest.mark.parametrize(
+    ("pod", "cause"),
+    [
+        (with_sysctl("net.ipv4.conf.net1.tag"), "net/ipv4/conf/net1/tag: no such file"),
+        (with_sysctl("net/../net/ipv4/conf/lo/tag"), "is not the name of a sysctl"),
+        (with_sysctl("net.ipv4.conf.lo.tag", hostNetwork=True), "not allowed in host network"),
+    ],
+)
+async def test_a_sysctl_that_cannot_be_set_fails_the_sandbox(node, pod, cause):
+    node.api.create(pod)
+    await node.until(lambda: "FailedCreatePodSandBox" in reasons(node), "the sandbox fails")
+    assert any(cause in event["message"] for event in node.api.list("events"))
     await node.drain()
     assert list(node.netns_dir.iterdir()) == []
 

@@ -75,6 +75,14 @@ def _other_errors(obj: JsonObject) -> Iterator[str]:
         for index, container in enumerate(pod["spec"]["containers"]):
             wrong = [key for key in ("command", "args") if not _is_texts(container.get(key))]
             yield from (f"{prefix}spec.containers[{index}].{key}: must be a list of strings" for key in wrong)
+        if not _has_valid_sysctls(pod["spec"].get("securityContext") or {}):
+            yield f"{prefix}spec.securityContext.sysctls: must be a list of objects whose name and value are strings"
+
+
+def _has_valid_sysctls(context: object) -> bool:
+    if not isinstance(context, dict) or not isinstance(sysctls := context.get("sysctls") or [], list):
+        return False
+    return all(isinstance(each, dict) and _is_texts([each.get("name"), each.get("value", "")]) for each in sysctls)
 
 
 def _is_texts(value: object) -> bool:

@@ -149,6 +149,7 @@ class PodWorker:
 
     async def _create_sandbox(self) -> FakeSandbox:
         metadata = self.pod["metadata"]
+        sysctls = (self.pod["spec"].get("securityContext") or {}).get("sysctls") or ()
         return await self._node.runtime.run_sandbox(
             uid=metadata["uid"],
             namespace=metadata["namespace"],
@@ -158,6 +159,7 @@ class PodWorker:
             host_network=bool(self.pod["spec"].get("hostNetwork")),
             # The sandbox has no RuntimeClass objects, so a class stands for the handler of its name.
             runtime_handler=self.pod["spec"].get("runtimeClassName", ""),
+            sysctls={each["name"]: each.get("value", "") for each in sysctls},
         )
 
     async def _run_container(self, spec: PodSpec, sandbox: FakeSandbox, body: JsonObject) -> int:

@@ -22,6 +22,7 @@ from dragoman_testkit.sandbox.runtime._confinement import User
 from dragoman_testkit.sandbox.runtime._container import CreateContainerError, FakeContainer
 from dragoman_testkit.sandbox.runtime._netns import PodNetwork, _HostNetwork
 from dragoman_testkit.sandbox.runtime._nri import NriOptions, NriServer
+from dragoman_testkit.sandbox.runtime._sysctls import SysctlError, write_sysctls
 
 _KUBELET_LABELS = ("name", "namespace", "uid")
 
@@ -135,8 +136,9 @@ class FakeRuntime:
         labels: Mapping[str, str] | None = None,
         host_network: bool = False,
         runtime_handler: str = "",
+        sysctls: Mapping[str, str] | None = None,
     ) -> FakeSandbox:
-        """Create a sandbox's network, then notify plugins. Raises ``SandboxError`` if one of them refuses."""
+        """Create a sandbox's network, set its sysctls, then notify plugins. Raises ``SandboxError``."""
         sandbox = self._new_sandbox(uid, namespace, name, annotations or {}, host_network=host_network)
         sandbox.labels = labels or {}
         sandbox.runtime_handler, sandbox.has_process = runtime_handler, not self.crio_order
@@ -144,7 +146,11 @@ class FakeRuntime:
         try:
             if sandbox.network:
                 await sandbox.network.create()
+            write_sysctls(None if host_network else sandbox.netns_path, sysctls or {})
             await self.nri.happen(pb.RUN_POD_SANDBOX, sandbox.message(with_netns=True))
+        except SysctlError as error:
+            await self._discard(sandbox)
+            raise SandboxError(f"failed to start sandbox: {error}") from error
         except CallError as error:
             with contextlib.suppress(SandboxError):
                 await self.stop_sandbox(sandbox)
