@@ -25,6 +25,11 @@ def steps(section):
     return found
 
 
+def readme_commands():
+    """Return what the README has a reader type into a running sandbox before the tutorial."""
+    return re.findall(r"(?m)^\$ (dragoman sandbox \w.*)", (WORKSPACE / "README.md").read_text("utf-8"))
+
+
 def matches(shown, printed):
     """``…`` stands for any text. A table that is sorted by pooled addresses may have its rows in any order."""
     shown, printed = _stable(shown), _stable(printed)

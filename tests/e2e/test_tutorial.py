@@ -1,4 +1,4 @@
-"""The first half of docs/tutorial.md in a sandbox: each command prints what the page shows."""
+"""The README and then the first half of docs/tutorial.md in one sandbox: each command prints what the page shows."""
 
 import os
 import subprocess
@@ -21,6 +21,11 @@ def test_each_command_prints_what_the_page_shows():
         def run(command):
             options = {"cwd": tutorial.WORKSPACE, "env": variables, "text": True}
             return subprocess.check_output(["sh", "-c", f"exec 2>&1; {command}; true"], **options)
+
+        apply, show_link = tutorial.readme_commands()
+        tutorial.follow(apply, "…pod/reader created", run)
+        node.until(lambda: node.phases() == ["Running"])
+        tutorial.follow(show_link, "…inet 192.0.2.10/24…", run)
 
         for command, shown in tutorial.steps("In the sandbox"):
             tutorial.follow(command, shown, run)
