@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 WORKSPACE = Path(__file__).resolve().parents[2]
-PAGE = (WORKSPACE / "docs" / "development" / "field-failures.md").read_text("utf-8")
+PAGE = (WORKSPACE / "tests" / "field-failures.md").read_text("utf-8")
 LINES = [line for line in PAGE.splitlines() if line.startswith("| [")]
 
 
