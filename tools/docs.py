@@ -22,6 +22,7 @@ from typing import Any
 
 import chart_files
 import config_crds
+import field_tables
 import screenshot
 import settings_schema
 import workspace_files
@@ -30,7 +31,7 @@ import dragoman_hookspecs
 from dragoman.builtin.monitoring import metrics
 from dragoman.model.allocations import states
 from dragoman.reconcile import decide
-from dragoman_hookspecs import allocations, descriptors, devices, hooks, requests, results
+from dragoman_hookspecs import hooks
 
 WORKSPACE = Path(__file__).resolve().parent.parent
 FOLDER = WORKSPACE / "docs"
@@ -98,7 +99,7 @@ def chapter(hook: FunctionType) -> str:
     ]
     lines += [f"{purpose}\n", *(f"- *{question}*: {answer}" for question, answer in answers), ""]
     for each in signature.parameters.values():
-        lines += request(getattr(dragoman_hookspecs, str(each.annotation).removeprefix("req.")))
+        lines.append(field_tables.describe(getattr(dragoman_hookspecs, str(each.annotation).removeprefix("req."))))
     return "\n".join(lines)
 
 
@@ -110,32 +111,17 @@ def answers_of(docstring: str) -> tuple[str, list[tuple[str, str]]]:
     return one_line(purpose), [(question, one_line(answer)) for question, answer in pairs]
 
 
-def request(kind: type) -> list[str]:
-    """Describe the class of a request."""
-    fields = ", ".join(f"`{field.name}: {field.type}{default(field)}`" for field in dataclasses.fields(kind))
-    return [f"`{kind.__name__}` has {fields}. {one_line(inspect.getdoc(kind) or '')}", ""]
-
-
-def default(field: dataclasses.Field[Any]) -> str:
-    """Write the default of a field, if it has one; ``…`` where it is not short."""
-    if field.default is dataclasses.MISSING and field.default_factory is dataclasses.MISSING:
-        return ""
-    value = field.default if field.default_factory is dataclasses.MISSING else field.default_factory()
-    return f" = {value!r}" if value in (None, {}) or isinstance(value, str | int | float | tuple) else " = …"
-
-
 def values() -> str:
-    """Describe what hooks take and return beside their requests."""
-    kinds = [kind for module in (descriptors, devices, allocations, results) for kind in vars(module).values()]
-    others = requests.MetadataClaim, requests.MetadataDevice, dragoman_hookspecs.Attachment, dragoman_hookspecs.Pod
-    own = [kind for kind in [*kinds, *others] if is_value(kind)]
-    return "\n".join(f"- {' '.join(request(kind)).strip()}" for kind in dict.fromkeys(own)) + "\n"
+    """Describe what hooks take and return beside their requests, in alphabetical order."""
+    arguments = (each for hook in specs() for each in inspect.signature(hook).parameters.values())
+    requests = {str(each.annotation).removeprefix("req.") for each in arguments}
+    kinds = (getattr(dragoman_hookspecs, name) for name in sorted(set(dragoman_hookspecs.__all__) - requests))
+    return "\n".join(f"### `{kind.__name__}`\n\n{field_tables.describe(kind)}" for kind in kinds if is_value(kind))
 
 
 def is_value(kind: object) -> bool:
-    """Return whether it is a dataclass that plugins import from the top of the package."""
-    public = isinstance(kind, type) and kind.__name__ in dragoman_hookspecs.__all__
-    return public and dataclasses.is_dataclass(kind) and bool(dataclasses.fields(kind))
+    """Return whether it is a dataclass with fields."""
+    return isinstance(kind, type) and dataclasses.is_dataclass(kind) and bool(dataclasses.fields(kind))
 
 
 def one_line(text: str) -> str:
@@ -201,6 +187,7 @@ FILES: Mapping[str, Callable[[], str]] = {
 PARTS: Mapping[str, Callable[[], str]] = {
     "settings": settings_schema.reference,
     "distributions": workspace_files.table,
+    "plugins": workspace_files.plugin_table,
     "metrics": agent_metrics,
     "hooks": hook_chapters,
     "values": values,

@@ -57,6 +57,17 @@ def table() -> str:
     return "\n".join(["| distribution | folder | what it is |", "|---|---|---|", *rows, ""])
 
 
+def plugin_table() -> str:
+    """List the names of each standard plugin, for a page in docs."""
+    rows = ["| plugin | package | settings key | manager type |", "|---|---|---|---|"]
+    for name, plugin in distributions.plugins().items():
+        found = list(descriptors.installed(list(entry_points(group="dragoman.plugins", name=name))))
+        keys = ", ".join(dict.fromkeys(f"`{each.settings_key}`" for each in found))
+        types = ", ".join(f"`{each.type}`" for each in found if isinstance(each, DeviceManager))
+        rows.append(f"| [`{name}`](../{plugin.folder}/README.md) | `{plugin.name}` | {keys} | {types} |")
+    return "\n".join([*rows, ""])
+
+
 def manager_types() -> dict[str, str]:
     """Return the type of each standard device manager by its settings key."""
     return {each.settings_key: each.type for each, _ in _descriptors() if isinstance(each, DeviceManager)}

@@ -26,9 +26,11 @@ class RecoverAddresses:
 class AssignAddresses:
     """The lease to fill, its allocation, and the first pod that the claim is reserved for (empty if there is none).
 
-    The rest names addresses that are not free, with or without a prefix length. ``in_use``: those that the node's
-    devices have from any source but this provider. ``gateways``: those of these devices' ``routes``.
-    ``host_addresses()`` reads the node's own addresses and default gateways in canonical form, or raises
+    The last three fields name addresses that are not free, with or without a prefix length.
+
+    ``in_use``: the addresses that the node's devices have from any source but this provider.
+    ``gateways``: the gateways in these devices' ``routes``.
+    ``host_addresses``: reads the node's own addresses and default gateways in canonical form, or raises
     ``DeviceError``.
     """
 

@@ -23,11 +23,13 @@ class Pod:
 class Attachment:
     """One link in one pod, or on its way in or out, as one link plugin sees it.
 
-    ``id`` is 32 hexadecimal digits. It is the same in all hooks and after a restart, and differs for each sandbox.
-    ``netns`` is the pod's network namespace, and ``interface`` the link's name there.
-    ``manager`` is the type of the link's device manager, and ``record`` what that manager knows.
-    ``parameters`` is an instance of the descriptor's ``parameters`` class, or None if the claim does not name the
-    plugin. ``plan`` is the result of ``plan_link``.
+    ``id``: 32 hexadecimal digits. It is the same in all hooks and after a restart, and differs for each sandbox.
+    ``netns``: the pod's network namespace.
+    ``interface``: the link's name in the pod.
+    ``manager``: the type of the link's device manager.
+    ``record``: what that manager knows.
+    ``parameters``: an instance of the descriptor's ``parameters`` class, or None if the claim does not name the plugin.
+    ``plan``: the result of ``plan_link``.
     """
 
     id: str

@@ -33,9 +33,11 @@ _MAIN_TABLE, _IPV6_METRIC = 254, 1024
 class Route:
     """A route of the device inside the pod; ``destination`` is a CIDR or ``default``.
 
-    ``gateway`` None means on-link. ``metric`` is the kernel's priority. ``scope`` is ``global``, ``link`` or
-    ``host``; by default ``link`` without a gateway and ``global`` with one. ``mtu`` and ``advmss`` (TCP's maximum
-    segment size) are in bytes.
+    ``gateway``: None means on-link.
+    ``metric``: the kernel's priority.
+    ``scope``: ``global``, ``link`` or ``host``; by default ``link`` without a gateway and ``global`` with one.
+    ``mtu``: in bytes.
+    ``advmss``: TCP's maximum segment size, in bytes.
     """
 
     destination: RouteDestination
@@ -145,10 +147,13 @@ class Parameters:
 class Allocation:
     """One device of one claim, as the scheduler allocated it.
 
-    Use ``share_id`` to recognise a share: the device's sharing flag may have changed since. ``request`` is ``request``
-    or ``request/subrequest``. ``device`` is the device as it was at prepare. ``consumed_capacity`` maps qualified names
-    to quantities. ``device_class`` is the class that the request names; if release 0.1.1 or an earlier one prepared
-    the device, it is empty until the agent has read the claim again, soon after its start.
+    ``request``: ``request`` or ``request/subrequest``.
+    ``device``: the device as it was at prepare.
+    ``share_id``: set for a share. Use it to recognise one, because the device's sharing flag may have changed since.
+    ``consumed_capacity``: qualified names to quantities.
+    ``parameters``: those of the class and the claim, merged.
+    ``device_class``: the class that the request names. If an older agent has not recorded it, it is empty until this
+    agent has read the claim again, soon after its start.
     """
 
     claim_uid: str
@@ -176,15 +181,16 @@ class Companion:
 class Link:
     """The prepared device is a link for the pod, normally a host interface that will be moved there.
 
-    ``name`` is its name on the host now; ``identity`` is compared with the kernel before every move.
-    ``companions`` enter the pod after the link and return before it; for IPoIB the order is the reverse.
+    ``name``: its name on the host now.
+    ``identity``: compared with the kernel before every move.
+    ``companions``: they enter the pod after the link and return before it; for IPoIB the order is the reverse.
+    ``created_in_pod``: the link is never on the host. ``attach_device`` creates it inside the pod with this
+    ``identity``, and ``detach_device`` deletes it.
+    ``redundant_ports``: requests of the claim, of whose devices a link that is created in the pod needs only one. While
+    the link and one of them are in the pod, containers can start without the others.
 
-    With ``created_in_pod`` the link is never on the host: ``attach_device`` creates it inside the pod with this
-    ``identity``, and ``detach_device`` deletes it. It has no snapshot, and is attached after the claim's other devices
-    and detached before them. Whenever one of those is attached again, core verifies this link.
-
-    ``redundant_ports`` names requests of the claim, of whose devices such a link needs only one. While the link and
-    one of them are in the pod, containers can start without the others.
+    A link that is created in the pod has no snapshot, and is attached after the claim's other devices and detached
+    before them. Whenever one of those is attached again, core verifies this link.
     """
 
     name: str
@@ -246,11 +252,12 @@ class Attached:
 class AssignedAddresses:
     """An address provider's answer. It is stored with the allocation and added to the device's parameters.
 
-    ``addresses`` have a prefix length (``192.0.2.17/24``). ``detect_conflicts`` turns the parameter ``detectConflicts``
-    on. ``needs_link``: the addresses can only be obtained over the link in the pod, so core calls ``attach_addresses``.
-    ``state`` is the provider's own JSON; it also appears in the claim's status, so it must hold no secret.
-    ``mac`` is for a link that has a MAC of its own (``DeviceManager.own_mac``) and no parameter ``mac``.
-    ``gateways`` are the routers of the addresses' subnets. They add no route, except in the table of ``sourceRouting``.
+    ``addresses``: each with a prefix length (``192.0.2.17/24``).
+    ``detect_conflicts``: turns the parameter ``detectConflicts`` on.
+    ``needs_link``: the addresses can only be obtained over the link in the pod, so core calls ``attach_addresses``.
+    ``state``: the provider's own JSON; it also appears in the claim's status, so it must hold no secret.
+    ``mac``: for a link that has a MAC of its own (``DeviceManager.own_mac``) and no parameter ``mac``.
+    ``gateways``: the routers of the addresses' subnets. They add no route, except in the table of ``sourceRouting``.
     ``shared``: another link has the addresses on purpose, so this one neither probes nor announces them.
     """
 
@@ -290,15 +297,17 @@ class AddressLease:
 class Record:
     """A device in the ledger, with everything that its manager needs, also after a restart.
 
-    ``plan`` is the result of ``plan_device``. ``prepared`` is None until setup has returned, so free must work from the
-    plan alone. ``state_version`` is the version of the distribution that wrote the state. ``snapshot`` is the link's
-    state on the host before the move, and ``attached`` the result of attach; both are None while the device is
-    detached. A snapshot without ``attached`` means that an attach is unfinished or could not be undone, so the device
-    may be in a pod. ``netns`` is the network namespace of that pod, which may have ended. A link that is
-    ``created_in_pod`` never has a snapshot, and may be in a pod whenever ``netns`` is set.
+    ``plan``: the result of ``plan_device``.
+    ``prepared``: None until setup has returned, so free must work from the plan alone.
+    ``state_version``: the version of the distribution that wrote the state.
+    ``snapshot``: the link's state on the host before the move; None while the device is detached.
+    ``attached``: the result of attach; None while the device is detached.
+    ``netns``: the network namespace of the device's pod, which may have ended.
+    ``siblings``: the claim's other devices as in ``CheckConfig``, each with its own manager's ``parameters.own``. Those
+    in a pod have ``attached`` set. It is filled for ``attach_device``, ``verify_devices`` and ``recover_devices``.
 
-    ``siblings`` is set for ``attach_device``, ``verify_devices`` and ``recover_devices``. It has the claim's other
-    devices as in ``CheckConfig``, each with its own manager's ``parameters.own``. Those in a pod have ``attached`` set.
+    A snapshot without ``attached`` means that an attach is unfinished or could not be undone, so the device may be in a
+    pod. A link that is ``created_in_pod`` never has a snapshot, and may be in a pod whenever ``netns`` is set.
     """
 
     allocation: Allocation

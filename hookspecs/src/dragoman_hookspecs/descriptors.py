@@ -69,19 +69,23 @@ class HostPaths:
 class Context:
     """The agent's information for a plugin.
 
-    ``state_dir`` is the plugin's own folder; it exists before ``create`` and survives reboots. ``cdi_dir`` is the
-    folder of CDI specs. ``driver_name`` is the CDI vendor and attribute domain. ``logger`` writes to the agent's log
-    under the plugin's name.
+    ``driver_name``: the CDI vendor and attribute domain.
+    ``state_dir``: the plugin's own folder; it exists before ``create`` and survives reboots.
+    ``cdi_dir``: the folder of CDI specs.
+    ``host``: where the host's sysfs and procfs are mounted.
+    ``logger``: writes to the agent's log under the plugin's name.
+    ``report_problems``: replaces the list of ``Problem`` that this plugin object adds to ``dragoman status``; an empty
+    list clears it. It never blocks, and any thread may call it.
+    ``cluster``: the API server, with the agent's rights. It works from the hook ``start`` until ``stop`` has returned;
+    then its watches end with an error.
+    ``metrics``: registers a function that returns Prometheus text, and replaces an earlier one. Another thread calls it
+    for each scrape while the plugin runs.
 
-    ``report_problems(problems)`` replaces the list of ``Problem`` that this plugin object adds to ``dragoman status``;
-    an empty list clears it. It never blocks, and any thread may call it. A node plugin's problems show on its node and
-    in the cluster's status. A controller's show in the cluster's status while it holds the Lease. Both also become
-    events and metrics, and neither affects readiness.
+    A node plugin's problems show on its node and in the cluster's status. A controller's show in the cluster's status
+    while it holds the Lease. Both also become events and metrics, and neither affects readiness.
 
-    ``cluster`` is the API server, with the agent's rights. It works from the hook ``start`` until ``stop`` has
-    returned; then its watches end with an error. ``metrics(function)`` registers a function that returns Prometheus
-    text, and replaces an earlier one. Another thread calls it for each scrape while the plugin runs. Both serve node
-    plugins in the agent. Anywhere else ``cluster`` raises ``DragomanError`` and ``metrics`` does nothing.
+    ``cluster`` and ``metrics`` serve node plugins in the agent. Anywhere else ``cluster`` raises ``DragomanError`` and
+    ``metrics`` does nothing.
     """
 
     node_name: str
@@ -123,7 +127,7 @@ class DeviceManager(Descriptor):
     ``concurrent``: how many calls on different devices may overlap; scans have a thread of their own in any case.
     ``in_place``: its devices use an interface that the pod already has, which ``podIfName`` selects.
     ``check_parameters``: a pure function that returns the errors which hold for any device of this manager.
-    ``dragoman config check`` uses these two, because it has no device for ``check_config``.
+    ``dragoman config check`` uses it and ``in_place``, because it has no device for ``check_config``.
     ``own_mac``: whether an allocation's link has a MAC that is neither a NIC's nor its parent's. An address provider
     may then choose it, and the manager gets it as the parameter ``mac``.
     """
@@ -163,7 +167,7 @@ class LinkPlugin(Descriptor):
 class AddressProvider(Descriptor):
     """Descriptor of a plugin that assigns IP addresses. A claim selects it with ``addressFrom: {<type>: <source>}``.
 
-    ``concurrent``: how many calls for different leases may overlap. ``check_source`` returns why no source can have a
+    ``concurrent``: how many calls for different leases may overlap. ``check_source``: returns why no source can have a
     name, or None; ``dragoman config check`` shows that as a warning.
     """
 

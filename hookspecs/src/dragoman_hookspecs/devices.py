@@ -40,7 +40,14 @@ FilterValue = str | frozenset[str] | Match
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RequestPolicy:
-    """How much of a capacity one request may consume (``capacity[].requestPolicy``). Quantities are strings."""
+    """How much of a capacity one request may consume (``capacity[].requestPolicy``). Quantities are strings.
+
+    ``default``: what a request consumes if it names no amount.
+    ``valid_values``: the amounts that a request may consume, as a list.
+    ``minimum``: the smallest amount of a range, in place of that list.
+    ``maximum``: the largest amount of the range.
+    ``step``: the distance between the amounts of the range.
+    """
 
     default: str | None = None
     valid_values: tuple[str, ...] = ()
@@ -135,6 +142,10 @@ class Device:
     ``name``: DNS label, unique on the node; it need not be a kernel name.
     ``identity``: what survives rename and re-index (PCI address, permanent MAC, or the tag of a link that Dragoman
     makes). It is verified before every move and restore.
+    ``attributes``: what CEL selectors see.
+    ``capacity``: named amounts, from which each allocation of a shared device consumes.
+    ``allow_multiple_allocations``: the device is shared, so several claims can have it at once.
+    ``counters``: what it takes from the inventory's counter sets while it is allocated.
     ``link``: the existing host interface that is moved into the pod, if any.
     ``link_source``: defaults to ``HOST`` if ``link`` is set, otherwise to ``CREATED``.
     ``takes_over``: host links besides ``link`` that nobody else can use while the device is in use, such as the parent
@@ -183,9 +194,10 @@ class Device:
 class Inventory:
     """The complete list of what a manager sees now.
 
-    ``counter_sets`` are published in slices of their own. ``partition_type_attribute`` names the string attribute
-    that tells the partition type of this manager's devices (``spec.partitionTypeAttribute``, Kubernetes 1.37).
-    ``warnings`` name what is configured and cannot be offered, such as a missing link; ``dragoman status`` shows them.
+    ``counter_sets``: published in slices of their own.
+    ``partition_type_attribute``: the string attribute that has the partition type of this manager's devices
+    (``spec.partitionTypeAttribute``, Kubernetes 1.37).
+    ``warnings``: what is configured and cannot be offered, such as a missing link; ``dragoman status`` shows them.
     """
 
     devices: tuple[Device, ...]

@@ -33,8 +33,12 @@ class HealthReport:
 class Problem:
     """Something that an operator should fix, for ``Context.report_problems`` or ``Verified.problems``.
 
-    ``reason`` is a CamelCase constant of up to 63 characters: it becomes a metric label and the reason of an event, so
-    it never holds a name. ``message`` says what is wrong and where, ``advice`` what to do. Raises ``ValueError``.
+    ``reason``: a CamelCase constant of up to 63 characters. It becomes a metric label and the reason of an event, so it
+    never holds a name.
+    ``message``: what is wrong and where.
+    ``advice``: what to do.
+
+    Raises ``ValueError``.
     """
 
     reason: str
