@@ -63,21 +63,30 @@ def sources(root: Path) -> dict[str, str]:
     for path, text in texts.items():
         page = _with_graphs(_relinked(root, path, text)) if _has_links(path) else text
         files[_name(root, path)] = page if path in listed or path.suffix == ".svg" else _front_matter(path) + page
-    files["index.md"] += "".join(_toctree(root, caption, pages) for caption, pages in sections.items())
+    with_api = [caption for caption in sections if caption.startswith(_API_SECTION)][-1:]
+    for caption, pages in sections.items():
+        files["index.md"] += _toctree(root, caption, pages, with_api=caption in with_api)
     return files
 
 
 def navigation(readme: Path, text: str) -> dict[str, dict[Path, str]]:
-    """Return the pages of each part that the README lists, with their titles. Contributor pages come last."""
+    """Return the pages of each group that the README lists, with their titles. Contributor pages come last."""
     parts = re.findall(r"^### (.*)\n((?s:.*?))(?=^#|\Z)", text.partition("## Documentation")[2], re.MULTILINE)
+    groups = [group for part in parts for group in _groups(*part)]
     # A link to a section is no entry of its own.
     sections = {
         caption: {_target(readme, link): title for title, link in re.findall(r"\[([^]]*)\]\(([^)#]*)\)", links)}
-        for caption, links in parts
+        for caption, links in groups
     }
     for page in sorted(readme.parent.glob("docs/development/*.md")):
-        sections[parts[-1][0]].setdefault(page, page.read_text("utf-8").partition("\n")[0].removeprefix("# "))
+        sections[groups[-1][0]].setdefault(page, page.read_text("utf-8").partition("\n")[0].removeprefix("# "))
     return sections
+
+
+def _groups(caption: str, text: str) -> list[tuple[str, str]]:
+    """Return each row of a part's table under its label, or the whole part if it has no table."""
+    rows = re.findall(r"^\| (.*?) \| (\[.*) \|$", text, re.MULTILINE)
+    return [(f"{caption} · {label}", links) for label, links in rows] or [(caption, text)]
 
 
 def api_modules() -> list[str]:
@@ -167,9 +176,9 @@ def _with_graphs(text: str) -> str:
     return _STATE_DIAGRAM.sub(replace, text)
 
 
-def _toctree(root: Path, caption: str, pages: Mapping[Path, str]) -> str:
+def _toctree(root: Path, caption: str, pages: Mapping[Path, str], *, with_api: bool) -> str:
     entries = [f"{title} <{_name(root, page)}>" for page, title in pages.items()]
-    entries += ["api/index"] if caption == _API_SECTION else []
+    entries += ["api/index"] if with_api else []
     return "\n".join(["\n```{toctree}", ":hidden:", f":caption: {caption}", "", *entries, "```\n"])
 
 

@@ -1,6 +1,7 @@
 """Sphinx settings for the site that ``tools/website.py`` builds. The site loads nothing from other hosts."""
 
 import importlib.metadata
+import re
 from typing import Any
 
 from docutils import nodes
@@ -37,7 +38,7 @@ html_show_copyright = False
 
 
 class Translator(HTML5Translator):
-    """Puts its column's heading on each table cell, for the layout on phones."""
+    """Puts its column's heading on each table cell, for the layout on phones, and lets long names break."""
 
     def starttag(self, node: nodes.Element, tagname: str, *arguments: Any, **attributes: Any) -> str:
         """Return the start tag of an element."""
@@ -48,6 +49,16 @@ class Translator(HTML5Translator):
             if not node.astext():
                 node["classes"].append("empty")
         return super().starttag(node, tagname, *arguments, **attributes)
+
+    def visit_Text(self, node: nodes.Text) -> None:  # noqa: N802  # the name is docutils'
+        """Write text. A long name in a table cell may break after a dot, slash or underscore."""
+        cell: nodes.Node | None = node
+        while cell is not None and not isinstance(cell, nodes.entry):
+            cell = cell.parent
+        if cell is not None and re.search(r"\S{24}", node.astext()):
+            self.body.append(re.sub(r"(?<=\w[./_])(?=\w)", "<wbr>", self.encode(node.astext())))
+        else:
+            super().visit_Text(node)
 
 
 def setup(app: Sphinx) -> None:

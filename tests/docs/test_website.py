@@ -31,6 +31,16 @@ def test_links_to_folders_and_files_lead_to_pages_and_the_readme_lists_are_the_n
     assert ":caption: start\n\nGuide <docs/guide.md>" in pages["index.md"]
 
 
+def test_each_row_of_a_table_is_a_group_of_the_navigation(root):
+    table = "| subject | pages |\n|---|---|\n| guides | [Guide](docs/guide.md) |\n| code | [Plugin](plugin) |\n"
+    (root / "README.md").write_text(f"# Home\n\n## Documentation\n\n### Reference\n\n{table}")
+
+    index = sources(root)["index.md"]
+
+    assert ":caption: Reference · guides\n\nGuide <docs/guide.md>\n```" in index
+    assert ":caption: Reference · code\n\nPlugin <plugin/index.md>\napi/index\n```" in index
+
+
 def test_a_broken_link_is_named_with_its_page(root):
     (root / "plugin" / "README.md").write_text("# Plugin\n\n[gone](gone.md)\n")
 
