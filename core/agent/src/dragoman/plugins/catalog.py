@@ -36,10 +36,13 @@ class Catalog:
 
     def installed(self) -> Installed:
         """Return what has been found so far."""
-        usable = [(each.status, each.result) for each in self._entries if isinstance(each.result, Descriptor)]
-        names = {name for each in self._entries for name in _names(each.status)}
-        by_name = {name: [found for status, found in usable if name in _names(status)] for name in names}
-        return Installed([found for _, found in usable], by_name)
+        by_name: dict[str, list[Descriptor]] = {}
+        for each in self._entries:
+            for name in _names(each.status):
+                by_name.setdefault(name, [])
+                if isinstance(each.result, Descriptor):
+                    by_name[name].append(each.result)
+        return Installed([each.result for each in self._entries if isinstance(each.result, Descriptor)], by_name)
 
     def scan(self, entry_points: Iterable[EntryPoint] | None = None) -> list[Entry]:
         """Import and return the plugins that earlier scans did not find, in name order; by default all installed."""

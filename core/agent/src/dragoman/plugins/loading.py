@@ -283,12 +283,13 @@ def _create(
     errors = run_with_timeout("reading its hooks", lambda: hook_errors(plugin, status.kind), timeout)
     if errors:
         raise Rejected("; ".join(errors))
+    status = replace(status, hooks=implemented(plugin))
     return LoadedPlugin(
-        status=_serving(replace(status, hooks=implemented(plugin)), descriptor, sections, enabled=enabled),
+        status=_serving(status, descriptor, sections, enabled=enabled),
         descriptor=descriptor,
         settings=settings,
         enabled=enabled,
-        relay=_register(plugin, status.name),
+        relay=_register(plugin, status),
         reported=reported,
         cluster=cluster,
         metrics=metrics,
@@ -301,16 +302,16 @@ def _serving(status: PluginStatus, descriptor: Descriptor, sections: Sections, *
     return status.became(PluginState.DISABLED, sections.why_disabled(descriptor))
 
 
-def _register(plugin: object, name: str) -> pluggy.HookRelay:
+def _register(plugin: object, status: PluginStatus) -> pluggy.HookRelay:
     manager = pluggy.PluginManager(PROJECT)
     manager.add_hookspecs(specs)
     try:
-        manager.register(plugin, name)
+        manager.register(plugin, status.name)
         manager.check_pending()
     except Exception as error:  # pluggy may reject what the earlier checks missed
         raise Rejected(f"pluggy refuses its hooks: {error}") from error
     seen = {caller.name for caller in manager.get_hookcallers(plugin) or ()}
-    if unseen := set(implemented(plugin)) - seen:
+    if unseen := set(status.hooks) - seen:
         raise Rejected(f"{', '.join(sorted(unseen))} is marked @hookimpl but is not a method")
     return manager.hook
 
