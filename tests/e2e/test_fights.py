@@ -46,7 +46,9 @@ def descriptors():
 async def controllers(folder):
     """Yield an API server on which the controllers have written one object of each kind."""
     context = contexts(Context(node_name="", driver_name=DRIVER, state_dir=folder, cdi_dir=folder))
-    plugins = load_descriptors(descriptors(), Sections(others={"multus": {"namespaces": ["shop"]}}), context=context)
+    # No node offers devices here, so each new class would wait out the whole grace period.
+    multus = {"namespaces": ["shop"], "graceSeconds": 0.2}
+    plugins = load_descriptors(descriptors(), Sections(others={"multus": multus}), context=context)
     async with ApiServer(extra=tuple(KINDS.values())) as api:
         populate(api)
         stopped = asyncio.Event()
