@@ -6,7 +6,7 @@ import pytest
 
 from dragoman_addresses.pool._identity import identify
 from dragoman_addresses.pool._reservations import Owner
-from dragoman_hookspecs import DeviceError
+from dragoman_hookspecs import AddressLease, DeviceError
 
 from .world import CLAIMS, DRIVER, OWNER, PODS
 
@@ -70,9 +70,15 @@ def test_the_position_counts_within_the_request_whichever_alternative_was_chosen
     expected, body = identified(world, request).name, world.api.get(f"{CLAIMS}/uplink")
     (result,) = body["status"]["allocation"]["devices"]["results"]
     results = [result | {"request": "gpu", "device": "gpu0"}, result | {"request": "net/fallback"}]
-    body = world.api.update(f"{CLAIMS}/uplink/status", body | {"status": {}})
+    requests = [
+        {"name": "gpu", "exactly": {"deviceClassName": "gpu"}},
+        {"name": "net", "firstAvailable": [{"name": "fallback", "deviceClassName": "lan"}]},
+    ]
+    world.api.delete(f"{CLAIMS}/uplink")
+    body = world.api.create(CLAIMS, {"metadata": {"name": "uplink"}, "spec": {"devices": {"requests": requests}}})
     world.api.update(f"{CLAIMS}/uplink/status", body | {"status": {"allocation": {"devices": {"results": results}}}})
-    chosen = replace(request, allocation=replace(request.allocation, request="net/fallback"))
+    allocation = replace(request.allocation, request="net/fallback", claim_uid=body["metadata"]["uid"])
+    chosen = replace(request, allocation=allocation, lease=AddressLease.of(allocation))
     assert identified(world, chosen).name == expected
 
 
