@@ -27,7 +27,8 @@ from dragoman.cli import descriptors
 from dragoman.cli.main import main
 from dragoman.config import Settings
 from dragoman.kubelet.environment import prepare_environment
-from dragoman_kit.schema import decode
+from dragoman_hookspecs import Inventory
+from dragoman_kit.schema import decode, type_errors
 from dragoman_testkit.sandbox.runtime import enter_network
 
 _LAZY_IMPORTS = ("dynaconf", "kubernetes.client.rest", "kubernetes.client.configuration", "encodings.idna")
@@ -45,7 +46,7 @@ class Request:
 
 
 def preload() -> None:
-    """Import the agent and the plugins, and build the validators of their settings."""
+    """Import the agent and the plugins, and build the validators that each start needs."""
     prepare_environment()
     gc.disable()
     plugins = {entry.module.partition(".")[0] for entry in importlib.metadata.entry_points(group="dragoman.plugins")}
@@ -57,6 +58,7 @@ def preload() -> None:
         importlib.import_module(name)
     descriptors.installed()
     decode(Settings, {})
+    type_errors(Inventory, Inventory())
     gc.freeze()
     gc.set_threshold(20_000)
     gc.enable()
