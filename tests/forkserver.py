@@ -58,7 +58,7 @@ def preload() -> None:
         importlib.import_module(name)
     descriptors.installed()
     decode(Settings, {})
-    type_errors(Inventory, Inventory())
+    type_errors(Inventory, Inventory(devices=()))
     gc.freeze()
     gc.set_threshold(20_000)
     gc.enable()
