@@ -12,12 +12,12 @@ import ast
 import dataclasses
 import enum
 import inspect
+import itertools
 import re
 import sys
 import textwrap
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from pathlib import Path
-from types import FunctionType
 from typing import Any
 
 import chart_files
@@ -72,18 +72,20 @@ def content(name: str) -> str:
 
 
 def hook_chapters() -> str:
-    """Describe each hook in the order of its module."""
-    return "\n".join(chapter(hook) for hook in specs())
+    """Describe the hooks, in one section for each module of specifications."""
+    parts = []
+    for module, group in itertools.groupby(specs(), inspect.getmodule):
+        title, _, introduction = (inspect.getdoc(module) or "").partition(".\n\n")
+        parts += [f"## {title}\n\n{one_line(introduction)}\n", *map(chapter, group)]
+    return "\n".join(parts)
 
 
-def specs() -> Iterator[FunctionType]:
-    """Return the hook specifications in the order of their module."""
-    for member in vars(hooks).values():
-        if inspect.isfunction(member) and hasattr(member, f"{hooks.PROJECT}_spec"):
-            yield member
+def specs() -> list[Callable[..., Any]]:
+    """Return the hook specifications."""
+    return [hook.spec for hook in hooks.HOOKS.values()]
 
 
-def chapter(hook: FunctionType) -> str:
+def chapter(hook: Callable[..., Any]) -> str:
     """Describe one hook: signature, what it does, the five answers, its request."""
     signature = inspect.signature(hook)
     result = str(signature.return_annotation).replace("req.", "")
@@ -92,7 +94,7 @@ def chapter(hook: FunctionType) -> str:
     )
     purpose, answers = answers_of(inspect.getdoc(hook) or "")
     lines = [
-        f"## `{hook.__name__}`\n",
+        f"### `{hook.__name__}`\n",
         "```python",
         f"def {hook.__name__}(self{', ' * bool(arguments)}{arguments}) -> {result}",
         "```\n",

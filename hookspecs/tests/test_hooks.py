@@ -14,9 +14,7 @@ import pytest
 import dragoman_hookspecs as api
 from dragoman_hookspecs import _explainers, _link_plugins, hooks, requests
 
-SPECS: dict[str, Callable[..., Any]] = {
-    name: value for name, value in vars(hooks).items() if hasattr(value, f"{api.PROJECT}_spec")
-}
+SPECS: dict[str, Callable[..., Any]] = {name: hook.spec for name, hook in hooks.HOOKS.items()}
 QUESTIONS = ["When:", "How often:", "May already be true:", "Never:", "Raises:"]
 REQUESTS = {
     **dict.fromkeys(["device_metadata", "container_edits"], "DescribeDevice"),

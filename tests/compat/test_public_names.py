@@ -7,7 +7,6 @@ from pathlib import Path
 
 import pytest
 
-from dragoman_hookspecs import hooks
 from tests.compat.signatures import kit_modules, public_paths, resolve
 from tools import distributions
 from tools.distributions import WORKSPACE
@@ -22,8 +21,7 @@ If plugins need it, put it in the `__all__` of a module that `api_modules` in to
 def reference():
     """Return the names that were put into the API reference on purpose, each with its object."""
     modules = map(importlib.import_module, api_modules())
-    listed = [(name, getattr(module, name)) for module in modules for name in getattr(module, "__all__", ())]
-    return listed + [(name, value) for name, value in vars(hooks).items() if hasattr(value, f"{hooks.PROJECT}_spec")]
+    return [(name, getattr(module, name)) for module in modules for name in getattr(module, "__all__", ())]
 
 
 def undocumented(paths):

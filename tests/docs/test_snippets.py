@@ -14,7 +14,18 @@ from typing import Any
 import pytest
 from click.testing import CliRunner
 
-from dragoman_hookspecs import JsonObject, NoSettings, RegisterChecks, RegisterCommands, RunController
+from dragoman_hookspecs import (
+    Health,
+    JsonObject,
+    NoSettings,
+    RegisterChecks,
+    RegisterCommands,
+    RunController,
+    WatchHealth,
+)
+from dragoman_kit.netlink import Netlink
+from dragoman_testkit import netns
+from dragoman_testkit.bench import context
 
 DOCS = Path(__file__).resolve().parents[2] / "docs"
 PAGE = (DOCS / "writing-a-manager.md").read_text("utf-8")
@@ -53,6 +64,41 @@ def test_a_parameter_of_its_own_reaches_the_link_as_the_page_shows_it(tmp_path: 
 
     assert done.returncode == 0, done.stdout
     assert re.search(r"^1 passed", done.stdout, re.MULTILINE), done.stdout
+
+
+@pytest.mark.kernel
+@pytest.mark.parametrize(
+    ("fault", "words"),
+    [
+        (lambda netlink, index: netlink.set_link(index, up=False), "missing or down"),
+        (lambda netlink, index: netlink.delete_link(index), "missing or down"),
+        (lambda netlink, index: netlink.set_link(index, mtu=1400), "MTU of 1400"),
+    ],
+    ids=["down", "deleted", "small"],
+)
+def test_the_health_watch_of_the_page_reports_every_port_of_a_broken_bridge(fault, words, tmp_path):
+    example, watch, *_ = blocks(2)
+    names, reports, stopped = {"__name__": __name__}, [], threading.Event()
+    exec(compile(example + watch, "writing-a-manager.md", "exec"), names)
+
+    def report(batch):
+        reports.append(batch)
+        if len(reports) == 1:
+            fault(netlink, bridge)
+        else:
+            stopped.set()
+
+    with netns.private_host(), Netlink() as netlink:
+        netlink.add_link("br0", "bridge")
+        bridge = netlink.link("br0").index
+        netlink.set_link(bridge, up=True)
+        manager = names["WatchedPorts"](context(tmp_path), names["PortSettings"](bridge="br0", ports=2))
+        manager.watch_health(WatchHealth(report=report, stopped=stopped))
+
+    before, after = ({each.device: each.health for each in batch} for batch in reports)
+    assert before == {"br0-port0": Health.HEALTHY, "br0-port1": Health.HEALTHY}
+    assert after == dict.fromkeys(before, Health.UNHEALTHY)
+    assert all(words in each.message for each in reports[1])
 
 
 class OneClaim:

@@ -20,26 +20,9 @@ from dragoman_hookspecs import (
     LinkPlugin,
     Writer,
 )
-from dragoman_hookspecs import hooks as specs
+from dragoman_hookspecs.hooks import HOOKS, RESERVED_NAMES
 
 _MARK = f"{PROJECT}_impl"
-SPECS: Mapping[str, Callable[..., Any]] = {
-    name: spec for name, spec in vars(specs).items() if hasattr(spec, f"{PROJECT}_spec")
-}
-"""All hooks of the API, in the order of the module that specifies them."""
-
-_COMMON = frozenset({"start", "stop", "apply_settings", "register_commands"})
-_WRITER = frozenset({"write_metadata", "remove_metadata"})
-_WRITER_OPTIONAL = frozenset({"prune_metadata", "report_pod"})
-_PROVIDER = frozenset({"recover_addresses", "assign_addresses", "release_addresses"})
-_PROVIDER_OPTIONAL = frozenset({"attach_addresses", "detach_addresses"})
-_LINK_STEPS = frozenset({"before_attach", "after_attach"})
-_LINK_OPTIONAL = frozenset(
-    {"check_link", "admit_device", "plan_link", "before_detach", "after_detach", "verify_links", "sweep_links"}
-)
-_CONTROLLER = frozenset({"run_controller"})
-_COMMANDS = frozenset({"register_checks", "register_bundle", "register_explainers"})
-
 KINDS: Mapping[type[Descriptor], str] = {
     DeviceManager: "manager",
     LinkPlugin: "link",
@@ -48,52 +31,45 @@ KINDS: Mapping[type[Descriptor], str] = {
     Controller: "controller",
     Commands: "commands",
 }
-_OTHER_KINDS = {
-    "link": _LINK_STEPS | _LINK_OPTIONAL,
-    "provider": _PROVIDER | _PROVIDER_OPTIONAL,
-    "writer": _WRITER | _WRITER_OPTIONAL,
-    "controller": _CONTROLLER,
-    "commands": _COMMANDS,
-}
-ALLOWED: Mapping[str, frozenset[str]] = {
-    "manager": frozenset(SPECS).difference(*_OTHER_KINDS.values()),
-    **{kind: _COMMON | hooks for kind, hooks in _OTHER_KINDS.items()},
-}
-REQUIRED: Mapping[str, frozenset[str]] = {
-    "manager": frozenset({"discover_devices", "setup_device", "free_device", "recover_devices"}),
-    "link": frozenset(),
-    "provider": _PROVIDER,
-    "writer": _WRITER,
-    "controller": _CONTROLLER,
-    "commands": frozenset({"register_commands"}),
-}
 _TOGETHER = frozenset({"attach_device", "detach_device"})
 
 
 def hook_errors(plugin: object, kind: str) -> Sequence[str]:
     """Return a message for every error in the hooks of a plugin object."""
     marked = dict(_marked(plugin))
-    hooks = {name for name in marked if name in SPECS}
+    hooks = {name for name in marked if name in HOOKS}
     errors = [error for name, method in marked.items() for error in _method_errors(name, method, kind)]
     errors += [
         f"has a method {name} that is not marked @hookimpl: mark it, or give it another name"
-        for name in sorted(specs.RESERVED_NAMES)
+        for name in sorted(RESERVED_NAMES)
         if name not in marked and inspect.isroutine(inspect.getattr_static(plugin, name, None))
     ]
-    suffices = (kind == "commands" and hooks & _COMMANDS) or (kind == "writer" and hooks - _COMMON == {"report_pod"})
-    if not suffices and (missing := sorted(REQUIRED[kind] - hooks)):
-        errors.append(f"lacks {', '.join(missing)}, which a {kind} must have")
-    if kind == "link" and not hooks & _LINK_STEPS:
-        errors.append("lacks before_attach and after_attach, of which a link plugin must have one")
-    if hooks & _TOGETHER and not hooks >= _TOGETHER:
-        errors.append(f"has {', '.join(hooks & _TOGETHER)} without {', '.join(_TOGETHER - hooks)}")
-    return errors
+    return [*errors, *_missing_hooks(hooks, kind)]
 
 
 def implemented(plugin: object) -> tuple[str, ...]:
     """List the hooks of a checked plugin, in the order of the specification."""
     marked = dict(_marked(plugin))
-    return tuple(name for name in SPECS if name in marked)
+    return tuple(name for name in HOOKS if name in marked)
+
+
+def _kinds_of(hook: str) -> set[str]:
+    return {name for descriptor, name in KINDS.items() if issubclass(descriptor, HOOKS[hook].kind)}
+
+
+def _missing_hooks(hooks: set[str], kind: str) -> Iterator[str]:
+    required = {name for name, hook in HOOKS.items() if hook.required and kind in _kinds_of(name)}
+    specific = {name for name in hooks if _kinds_of(name) == {kind}}
+    if kind == "writer" and specific == {"report_pod"}:
+        required = set()
+    if kind == "commands" and not specific:
+        required = {"register_commands"}
+    if missing := sorted(required - hooks):
+        yield f"lacks {', '.join(missing)}, which a {kind} must have"
+    if kind == "link" and not hooks & {"before_attach", "after_attach"}:
+        yield "lacks before_attach and after_attach, of which a link plugin must have one"
+    if hooks & _TOGETHER and not hooks >= _TOGETHER:
+        yield f"has {', '.join(hooks & _TOGETHER)} without {', '.join(_TOGETHER - hooks)}"
 
 
 def _marked(plugin: object) -> Iterator[tuple[str, Callable[..., Any]]]:
@@ -106,11 +82,11 @@ def _marked(plugin: object) -> Iterator[tuple[str, Callable[..., Any]]]:
 
 def _method_errors(name: str, method: Callable[..., Any], kind: str) -> Iterator[str]:
     options = getattr(method, _MARK)
-    if name not in SPECS:
-        close = difflib.get_close_matches(name, SPECS, n=1)
+    if name not in HOOKS:
+        close = difflib.get_close_matches(name, HOOKS, n=1)
         yield f"has a hook {name}, which does not exist" + (f": did you mean {close[0]}?" if close else "")
         return
-    if name not in ALLOWED[kind]:
+    if kind not in _kinds_of(name):
         yield f"has the hook {name}, which is not one of a {kind}"
     if options.get("wrapper") or options.get("hookwrapper"):
         yield f"has a wrapper of {name}: a hook is a plain function"
@@ -118,7 +94,7 @@ def _method_errors(name: str, method: Callable[..., Any], kind: str) -> Iterator
         yield f"gives {name} the name {options['specname']}: name the method after the hook"
     if _is_async_or_generator(method):
         yield f"has {name} as an async function or a generator: hooks are plain functions that may block"
-    wanted, found = list(inspect.signature(SPECS[name]).parameters), _parameters(method)
+    wanted, found = list(inspect.signature(HOOKS[name].spec).parameters), _parameters(method)
     if not set(found) <= set(wanted):
         yield f"has {name}({', '.join(found)}) where the hook is {name}({', '.join(wanted)})"
 

@@ -1,0 +1,127 @@
+"""The hook specifications, in one module for each kind of plugin. ``docs/hooks.md`` is generated from them.
+
+Hooks are ordinary blocking methods that run on the plugin's own threads. An implementation may leave out ``request``.
+Every call has a timeout. While a timed-out call is still running, other calls for its device fail at once, except
+detach and free, which wait for it.
+
+Plans and states must be JSON, because they are stored in the ledger. An exception that is not from
+``dragoman_hookspecs.errors`` is reported as a bug in the plugin.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+from dragoman_hookspecs.hooks import (
+    _address_provider,
+    _commands,
+    _controller,
+    _lifecycle,
+    _link_plugin,
+    _manager,
+    _writer,
+)
+from dragoman_hookspecs.hooks._address_provider import (
+    assign_addresses,
+    attach_addresses,
+    detach_addresses,
+    recover_addresses,
+    release_addresses,
+)
+from dragoman_hookspecs.hooks._commands import register_bundle, register_checks, register_commands, register_explainers
+from dragoman_hookspecs.hooks._controller import run_controller
+from dragoman_hookspecs.hooks._lifecycle import apply_settings, start, stop
+from dragoman_hookspecs.hooks._link_plugin import (
+    admit_device,
+    after_attach,
+    after_detach,
+    before_attach,
+    before_detach,
+    check_link,
+    plan_link,
+    sweep_links,
+    verify_links,
+)
+from dragoman_hookspecs.hooks._manager import (
+    attach_device,
+    check_config,
+    container_edits,
+    detach_device,
+    device_metadata,
+    discover_devices,
+    free_device,
+    plan_device,
+    recover_devices,
+    setup_device,
+    verify_devices,
+    watch_devices,
+    watch_health,
+)
+from dragoman_hookspecs.hooks._markers import PROJECT, Hook, hookimpl, hooks_in, hookspec
+from dragoman_hookspecs.hooks._writer import prune_metadata, remove_metadata, report_pod, write_metadata
+
+__all__ = [
+    "HOOKS",
+    "PROJECT",
+    "RESERVED_NAMES",
+    "Hook",
+    "admit_device",
+    "after_attach",
+    "after_detach",
+    "apply_settings",
+    "assign_addresses",
+    "attach_addresses",
+    "attach_device",
+    "before_attach",
+    "before_detach",
+    "check_config",
+    "check_link",
+    "container_edits",
+    "detach_addresses",
+    "detach_device",
+    "device_metadata",
+    "discover_devices",
+    "free_device",
+    "hookimpl",
+    "hookspec",
+    "plan_device",
+    "plan_link",
+    "prune_metadata",
+    "recover_addresses",
+    "recover_devices",
+    "register_bundle",
+    "register_checks",
+    "register_commands",
+    "register_explainers",
+    "release_addresses",
+    "remove_metadata",
+    "report_pod",
+    "run_controller",
+    "setup_device",
+    "start",
+    "stop",
+    "sweep_links",
+    "verify_devices",
+    "verify_links",
+    "watch_devices",
+    "watch_health",
+    "write_metadata",
+]
+
+HOOKS: Mapping[str, Hook] = hooks_in(
+    _lifecycle, _manager, _link_plugin, _address_provider, _writer, _controller, _commands
+)
+"""All hooks by name, grouped by the kind of plugin."""
+
+RESERVED_NAMES = frozenset(
+    {
+        *("start", "stop", "apply_settings", "register_commands", "run_controller"),
+        *("discover_devices", "watch_devices", "watch_health", "check_config", "plan_device", "setup_device"),
+        *("attach_device", "detach_device", "free_device", "recover_devices", "device_metadata", "container_edits"),
+        *("write_metadata", "remove_metadata"),
+    }
+)
+"""The hooks of API 0.1.0: an unmarked method with one of these names is a forgotten ``@hookimpl``.
+
+Never add to this set. An older plugin may use the name of a later hook for a helper method.
+"""

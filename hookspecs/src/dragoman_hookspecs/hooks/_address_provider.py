@@ -1,0 +1,72 @@
+"""Hooks of an address provider.
+
+An ``AddressProvider`` needs ``recover_addresses``, ``assign_addresses`` and ``release_addresses``.
+"""
+
+from __future__ import annotations
+
+from dragoman_hookspecs import requests as req
+from dragoman_hookspecs.allocations import AssignedAddresses
+from dragoman_hookspecs.descriptors import AddressProvider
+from dragoman_hookspecs.hooks._markers import hook_of
+
+
+@hook_of(AddressProvider, required=True)
+def recover_addresses(request: req.RecoverAddresses) -> None:
+    """Treat the given leases as in use, and release every other address that this node holds.
+
+    When: at start, once the ledger has been compared with the pods, and always before the first
+    ``assign_addresses`` of a plugin object.
+    How often: any number of times.
+    May already be true: the previous run was killed at any point; the API server is unreachable.
+    Never: change or release the addresses of a given lease.
+    Raises: anything fails this provider's assignments until a later call succeeds.
+    """
+
+
+@hook_of(AddressProvider, required=True)
+def assign_addresses(request: req.AssignAddresses) -> AssignedAddresses:  # type: ignore[empty-body]
+    """Choose the addresses and routes of one device.
+
+    When: during prepare, after the ledger row is durable and before ``setup_device``.
+    How often: once per lease; again after ``release_addresses`` if the attempt failed or was interrupted.
+    May already be true: the claim had other addresses in an earlier attempt.
+    Never: return an address that another lease holds, on any node.
+    Raises: anything fails the claim with its message; core then calls ``release_addresses``.
+    """
+
+
+@hook_of(AddressProvider, required=True)
+def release_addresses(request: req.ReleaseAddresses) -> None:
+    """Make the addresses of a lease available again.
+
+    When: after ``free_device``, when no link has the addresses any more.
+    How often: until it succeeds. An unknown lease is a success.
+    May already be true: ``assign_addresses`` never ran or its answer was lost; ``recover_addresses`` has not run yet.
+    Never: release an address that has since gone to another lease.
+    Raises: anything keeps the ledger row, and the call is retried.
+    """
+
+
+@hook_of(AddressProvider)
+def attach_addresses(request: req.AttachAddresses) -> AssignedAddresses:  # type: ignore[empty-body]
+    """Obtain addresses over the link in the pod, configure them there and return them. Optional.
+
+    When: after ``attach_device`` and before containers start, if ``assign_addresses`` set ``needs_link``.
+    How often: once per sandbox; again after ``detach_addresses`` if an attempt failed.
+    May already be true: an earlier sandbox had addresses under this lease.
+    Never: change another interface of the pod.
+    Raises: after ``AttachPending`` the call is repeated. Anything else undoes the attachment, which is retried.
+    """
+
+
+@hook_of(AddressProvider)
+def detach_addresses(request: req.DetachAddresses) -> None:
+    """Return what ``attach_addresses`` obtained. Optional.
+
+    When: before ``detach_device``, if ``assign_addresses`` set ``needs_link``.
+    How often: at least once per attempt to attach.
+    May already be true: ``attach_addresses`` never ran; the link or the namespace is gone.
+    Never: move or delete the link.
+    Raises: anything is logged, and the device is detached regardless.
+    """

@@ -1,0 +1,47 @@
+"""Hooks of every plugin.
+
+All are optional.
+"""
+
+from __future__ import annotations
+
+from dragoman_hookspecs import requests as req
+from dragoman_hookspecs.descriptors import Descriptor
+from dragoman_hookspecs.hooks._markers import hook_of
+
+
+@hook_of(Descriptor)
+def start(request: req.Start) -> None:
+    """Open handles and create what the settings ask for. Optional.
+
+    When: after ``create`` and before any other hook. Plugins start in name order.
+    How often: once; retried with backoff while it raises, and called again if the agent resumes after ``stop``.
+    May already be true: a previous run of the agent created the same things, and pods are using them.
+    Never: disturb a device in ``request.records``.
+    Raises: any error marks the plugin as degraded until a retry succeeds.
+    """
+
+
+@hook_of(Descriptor)
+def stop() -> None:
+    """Close handles. Prepared devices keep working. Optional.
+
+    When: at shutdown, before a handover to another agent, and before the plugin is recreated with new settings.
+    How often: once per successful ``start``.
+    May already be true: a watch hook has not returned yet.
+    Never: free, detach or withdraw a device.
+    Raises: any error is logged.
+    """
+
+
+@hook_of(Descriptor)
+def apply_settings(request: req.ApplySettings) -> None:
+    """Switch to new settings. Optional: without it, core stops, recreates and recovers the plugin.
+
+    When: the plugin's section has changed and passed validation.
+    How often: once per change.
+    May already be true: ``request.records`` has devices that the new settings drop. They must work until they are
+    freed.
+    Never: apply part of a change. Either raise before the first side effect or finish.
+    Raises: any error is reported, and the old settings stay in force.
+    """

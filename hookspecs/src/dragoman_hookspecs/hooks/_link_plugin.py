@@ -1,0 +1,126 @@
+"""Hooks of a link plugin.
+
+A ``LinkPlugin`` needs ``before_attach`` or ``after_attach``.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from dragoman_hookspecs._link_plugins import AdmitDevice, AttachLink, CheckLink, DetachLink, SweepLinks, VerifyLinks
+from dragoman_hookspecs.allocations import JsonObject
+from dragoman_hookspecs.descriptors import LinkPlugin
+from dragoman_hookspecs.errors import InvalidConfig
+from dragoman_hookspecs.hooks._markers import hook_of
+
+
+@hook_of(LinkPlugin)
+def check_link(request: CheckLink) -> InvalidConfig | None:
+    """Validate a link plugin's parameters for a device; return None if they are fine. Optional.
+
+    When: during prepare, for each device that the plugin will act on, before any side effect.
+    How often: any number of times.
+    May already be true: nothing.
+    Never: change anything.
+    Raises: ``InvalidConfig``, raised or returned, fails the claim and is shown to the user.
+    """
+
+
+@hook_of(LinkPlugin)
+def admit_device(request: AdmitDevice) -> None:
+    """Refuse a device that would escape the plugin, such as one under vfio. Optional, for a plugin for all links.
+
+    When: during prepare, after ``setup_device``, for every device with or without a link, except for admin access.
+    How often: once per prepare attempt.
+    May already be true: nothing.
+    Never: change anything.
+    Raises: any error fails the claim, and the kubelet retries.
+    """
+
+
+@hook_of(LinkPlugin)
+def plan_link(request: AttachLink) -> JsonObject:  # type: ignore[empty-body]
+    """Return what is needed to undo the steps, such as the link's present settings. Optional.
+
+    When: before any plugin's ``before_attach``, with the link on the host. The plan is stored before the steps run.
+    How often: once per attempt to attach.
+    May already be true: the link is in its pod, because the plugin was installed or enabled later.
+    Never: change anything, or return a secret or more than a few hundred bytes: the claim's status holds a copy.
+    Raises: after ``AttachPending`` the link stays where it is, and the call is repeated every second. Any other error
+    fails the attempt. The pod's containers wait meanwhile.
+    """
+
+
+@hook_of(LinkPlugin)
+def before_attach(request: AttachLink) -> None:
+    """Prepare the pod or the host for a link that is about to enter. Optional.
+
+    When: before ``attach_device``. Use it for what must hold from the link's first packet, because a restored link
+    returns to running containers.
+    How often: once per attempt to attach, and again for each repair.
+    May already be true: the work is done, or a part of it. In a repair the link is in the pod and in use.
+    Never: move, rename or delete the link.
+    Raises: any error undoes the attachment, which is retried. The pod's containers wait meanwhile.
+    """
+
+
+@hook_of(LinkPlugin)
+def after_attach(request: AttachLink) -> None:
+    """Act on the link in the pod. Optional.
+
+    When: the link is up and has its addresses and routes. The pod's containers start afterwards.
+    How often: once per attempt to attach, and again for each repair.
+    May already be true: the work is done, or a part of it. In a repair the link is in use.
+    Never: move, rename or delete the link.
+    Raises: any error undoes the attachment, which is retried. The pod's containers wait meanwhile.
+    """
+
+
+@hook_of(LinkPlugin)
+def before_detach(request: DetachLink) -> None:
+    """Undo ``after_attach`` in the pod. Optional.
+
+    When: before ``detach_device``, in the reverse order of the plugins.
+    How often: until the whole detach succeeds.
+    May already be true: ``after_attach`` did not run or finish; the link has left; the namespace is gone.
+    Never: raise because something is gone.
+    Raises: the link returns to the host regardless. The detach is retried, and the device is not freed before.
+    """
+
+
+@hook_of(LinkPlugin)
+def after_detach(request: DetachLink) -> None:
+    """Undo ``before_attach``, and every change that the link has taken back to the host. Optional.
+
+    When: after ``detach_device``, in the reverse order of the plugins. A link that still exists is on the host.
+    How often: until the whole detach succeeds.
+    May already be true: no step ran or finished; the link was destroyed; the namespace is gone.
+    Never: raise because something is gone, or remove what another link still needs.
+    Raises: the detach is retried, and the device is not freed before.
+    """
+
+
+@hook_of(LinkPlugin)
+def verify_links(request: VerifyLinks) -> Sequence[str]:  # type: ignore[empty-body]
+    """Return, for each link in order, what differs from the plugin's work, or "" if nothing does. Optional.
+
+    When: every few seconds with all attached links, and with single links before and after a repair. A repair calls
+    ``before_attach`` and ``after_attach`` again, with the link in the pod.
+    How often: any number of times, concurrently with other hooks.
+    May already be true: a link is being detached, or the pod has renamed it. Core asks again before it acts.
+    Never: change anything, or raise because one link or namespace is gone.
+    Raises: any error is logged, and the links stay as they are.
+    """
+
+
+@hook_of(LinkPlugin)
+def sweep_links(request: SweepLinks) -> None:
+    """Remove what the plugin keeps on the host for any link but these. Optional.
+
+    When: soon after ``start``, once the ledger has been compared with the pods, and with each periodic sweep. None of
+    the plugin's steps runs meanwhile.
+    How often: any number of times.
+    May already be true: links ended without their steps, at a reboot or while the plugin was not loaded.
+    Never: change what a given link needs.
+    Raises: any error is logged, and the call is repeated.
+    """

@@ -1,0 +1,181 @@
+"""Hooks of a device manager.
+
+A ``DeviceManager`` needs ``discover_devices``, ``setup_device``, ``free_device`` and ``recover_devices``. It may have
+``attach_device`` and ``detach_device`` only as a pair.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from dragoman_hookspecs import requests as req
+from dragoman_hookspecs.allocations import Attached, ContainerEdits, JsonObject, Metadata, Prepared
+from dragoman_hookspecs.descriptors import DeviceManager
+from dragoman_hookspecs.devices import Inventory
+from dragoman_hookspecs.errors import InvalidConfig
+from dragoman_hookspecs.hooks._markers import hook_of
+from dragoman_hookspecs.results import Recovered, Verified
+
+
+@hook_of(DeviceManager, required=True)
+def discover_devices() -> Inventory:  # type: ignore[empty-body]
+    """Return all devices that this manager has now.
+
+    When: at start, on a timer, after a hint from ``watch_devices``, and after a settings change.
+    How often: any number of times, on a separate thread, concurrently with other hooks.
+    May already be true: some devices are in pods and cannot be seen. Core keeps publishing those.
+    Never: change anything, or return a partial list. Raise instead.
+    Raises: any error marks the manager as degraded. Its last list stays published.
+    """
+
+
+@hook_of(DeviceManager)
+def watch_devices(request: req.WatchDevices) -> None:
+    """Call ``request.changed()`` whenever a new scan is needed. Optional.
+
+    When: after ``start``, on its own thread.
+    How often: once; restarted with backoff if it returns early or raises.
+    May already be true: devices changed before the watch began. Core scans after starting it.
+    Never: keep running for more than a second after ``request.stopped`` is set.
+    Raises: any error is logged.
+    """
+
+
+@hook_of(DeviceManager)
+def check_config(request: req.CheckConfig) -> InvalidConfig | None:
+    """Validate the parameters for a device; return None if they are fine. Optional.
+
+    When: during prepare, for every device of the claim, before any side effect.
+    How often: any number of times. The same request must get the same result.
+    May already be true: nothing.
+    Never: read or change the state of the node.
+    Raises: ``InvalidConfig``, raised or returned, fails the claim and is shown to the user.
+    """
+
+
+@hook_of(DeviceManager)
+def plan_device(request: req.PlanDevice) -> JsonObject:  # type: ignore[empty-body]
+    """Return what setup will do and what is needed to undo it, such as the previous settings. Optional.
+
+    When: after validation. The plan is stored durably before ``setup_device`` runs.
+    How often: once per prepare attempt.
+    May already be true: allocations in ``request.others`` are planned but not set up, so the kernel does not show them.
+    Never: change anything.
+    Raises: any error fails the claim.
+    """
+
+
+@hook_of(DeviceManager, required=True)
+def setup_device(request: req.SetupDevice) -> Prepared:  # type: ignore[empty-body]
+    """Make the device ready for this allocation, and return what to attach.
+
+    When: during prepare, in the order of the allocation results.
+    How often: once; again after ``free_device`` if the attempt was interrupted.
+    May already be true: an interrupted setup did part of the work. Complete it.
+    Never: adopt or delete a link that belongs to someone else, or change another allocation.
+    Raises: any error fails the claim. Core then calls ``free_device`` with the plan.
+    """
+
+
+@hook_of(DeviceManager)
+def attach_device(request: req.AttachDevice) -> Attached:  # type: ignore[empty-body]
+    """Make the prepared device available in the pod's network namespace, and configure it.
+
+    When: the pod's sandbox starts, or is found without its device. A moved link's snapshot is already stored.
+    How often: once per sandbox; again after ``detach_device`` if an attempt failed.
+    May already be true: an interrupted attempt moved or renamed the link.
+    Never: move a link whose identity differs from the record.
+    Raises: after ``LinkMissing``, core recovers the device and retries. After ``AttachPending`` it leaves the device in
+    the pod and repeats the call every second. After any other error it detaches and retries. The pod's containers wait
+    meanwhile.
+    """
+
+
+@hook_of(DeviceManager)
+def detach_device(request: req.DetachDevice) -> JsonObject:  # type: ignore[empty-body]
+    """Return the device to the host as the snapshot describes it, and return its new state.
+
+    When: the sandbox stops, an attach failed or was interrupted, or the claim is unprepared while attached.
+    ``request.netns`` is None if the namespace is gone.
+    How often: until it succeeds.
+    May already be true: the link is back, was never moved, or was destroyed with the namespace.
+    Never: touch a link with another identity, or raise because the link is gone for good.
+    Raises: any error keeps the record and its snapshot for a retry. The device is not freed before.
+    """
+
+
+@hook_of(DeviceManager, required=True)
+def free_device(request: req.FreeDevice) -> None:
+    """Undo ``setup_device``: restore the previous settings and delete created links.
+
+    When: at unprepare, and after a failed or interrupted prepare.
+    How often: until it succeeds.
+    May already be true: setup did not run or finish (``record.prepared`` is None), or the device is free or gone.
+    Never: delete a link without this allocation's tag.
+    Raises: any error keeps the record for a retry.
+    """
+
+
+@hook_of(DeviceManager, required=True)
+def recover_devices(request: req.RecoverDevices) -> Sequence[Recovered]:  # type: ignore[empty-body]
+    """Check each record, recreate its device if needed, and return the outcomes in the same order.
+
+    When: after ``start`` with all prepared records, and with single records when a device is lost or has drifted. Only
+    if ``request.complete`` is set may the manager delete leftovers that no record names.
+    How often: any number of times.
+    May already be true: a reboot removed every link and renumbered the device nodes. A record with ``snapshot`` or
+    ``attached`` may be in a pod, where it cannot be seen; recreating it would duplicate it.
+    Never: switch to another device, share or parameters, or reset a device that a pod may be using. Write only those of
+    its settings again that can change live.
+    Raises: any error is logged, and the records are kept.
+    """
+
+
+@hook_of(DeviceManager)
+def verify_devices(request: req.VerifyDevices) -> Sequence[Verified]:  # type: ignore[empty-body]
+    """Compare each record with the host, and return the results in the same order. Optional.
+
+    When: every few seconds with all prepared records, and with single records before and after a repair. Core itself
+    checks that a link is in its pod.
+    How often: any number of times, concurrently with other hooks. Read what the records share, such as a PF, once.
+    May already be true: a record is being attached, detached or freed. Core asks again before it acts on a result.
+    Never: change anything, or report what a pod did to its own link. A link that is ``created_in_pod`` reports as drift
+    a sibling that has to rejoin it.
+    Raises: any error is logged, and the devices stay as they are.
+    """
+
+
+@hook_of(DeviceManager)
+def watch_health(request: req.WatchHealth) -> None:
+    """Report device health, and repeat each report before its timeout. Optional: the default uses the scan.
+
+    When: after ``start``, on its own thread. Its reports replace core's check of the links in ``depends_on``.
+    How often: once; restarted with backoff if it returns early or raises.
+    May already be true: devices are in pods.
+    Never: repeat old results while a probe hangs, or run for more than a second after ``request.stopped`` is set.
+    Raises: any error makes the health of this manager's devices unknown.
+    """
+
+
+@hook_of(DeviceManager)
+def device_metadata(request: req.DescribeDevice) -> Metadata:  # type: ignore[empty-body]
+    """Return what the workload can read about the device besides its published attributes. Optional.
+
+    When: at prepare, and after attach with ``record.attached`` set.
+    How often: any number of times. The same record must get the same result.
+    May already be true: the settings have changed since the device was prepared.
+    Never: change the node, or read the settings instead of the record.
+    Raises: any error fails the claim.
+    """
+
+
+@hook_of(DeviceManager)
+def container_edits(request: req.DescribeDevice) -> ContainerEdits:  # type: ignore[empty-body]
+    """Return the device nodes, environment variables and mounts for the container. Optional.
+
+    When: whenever the device's CDI spec is written, at prepare and later.
+    How often: any number of times. The same record must get the same result.
+    May already be true: the settings have changed since the device was prepared.
+    Never: change the node, or read the settings instead of the record.
+    Raises: any error fails the claim.
+    """
