@@ -6,6 +6,7 @@ import os
 import shutil
 import subprocess
 import sys
+import tempfile
 from pathlib import Path
 
 import pytest
@@ -76,15 +77,15 @@ def test_a_kernel_test_runs_where_namespaces_can_be_created(tmp_path: Path) -> N
     assert "2 passed" in done.stdout
 
 
-def test_an_ordinary_user_runs_kernel_tests_in_a_user_namespace(tmp_path: Path) -> None:
+def test_an_ordinary_user_runs_kernel_tests_in_a_user_namespace() -> None:
     prefix = NOBODY if os.geteuid() == 0 else ()
     probe = (*prefix, "unshare", "--map-root-user", "--net", "--mount", "--", sys.executable, "-c", "pass")
     if subprocess.run(probe, capture_output=True, check=False).returncode:
         pytest.skip("this interpreter does not run in a user namespace of an ordinary user")
-    for folder in (tmp_path, *tmp_path.parents[:2]):
-        folder.chmod(0o755)
 
-    done = run(tmp_path, "--user-namespace", prefix=prefix, ci="true")
+    with tempfile.TemporaryDirectory() as name:  # only their owner may enter pytest's folders
+        Path(name).chmod(0o755)
+        done = run(Path(name), "--user-namespace", prefix=prefix, ci="true")
 
     assert done.returncode == 0, done.stdout
     assert "2 passed" in done.stdout
