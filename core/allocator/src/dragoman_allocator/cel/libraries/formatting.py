@@ -158,7 +158,8 @@ def _plain_double(value: float) -> str:
 
 def quoted(text: str) -> str:
     """Quote as Go's ``%q`` does."""
-    return f'"{"".join(_ESCAPES.get(char) or _escaped(char) for char in text)}"'
+    escapes = {ord(char): _ESCAPES.get(char) or _escaped(char) for char in set(text)}
+    return f'"{text.translate(escapes)}"'
 
 
 def _escaped(char: str) -> str:
