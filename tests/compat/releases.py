@@ -58,3 +58,9 @@ def _unpack(release, folder, _final):
             (wheel,) = WheelBuilder(str(project)).build(directory=source)
             with zipfile.ZipFile(wheel) as files:
                 files.extractall(folder)
+
+
+def each_release(*releases):
+    """Parametrize a test by ``release``. Plain tox runs it with the last release, and ``soak`` with earlier ones."""
+    cases = [pytest.param(each, id=each[:7], marks=() if each == LAST else pytest.mark.soak) for each in releases]
+    return pytest.mark.parametrize("release", cases)

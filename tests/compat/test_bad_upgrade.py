@@ -5,7 +5,7 @@ import uuid
 import pytest
 import yaml
 
-from tests.compat.releases import FIRST, SECOND
+from tests.compat.releases import FIRST, SECOND, each_release
 from tests.e2e.upgrading import NewAgent
 from tests.e2e.workplace import workplace
 
@@ -13,7 +13,7 @@ pytestmark = [pytest.mark.kernel, pytest.mark.asyncio(loop_scope="session")]
 
 
 @pytest.mark.usefixtures("released_python")
-@pytest.mark.parametrize("release", [FIRST, SECOND], ids=lambda release: release[:7])
+@each_release(FIRST, SECOND)
 async def test_wrong_paths_are_found_without_the_old_agents_help(request, release):
     async with workplace() as make:
         trial = await make(podUid=str(uuid.uuid4()))

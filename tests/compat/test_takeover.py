@@ -14,7 +14,7 @@ from dragoman.kubelet.environment import prepare_environment
 from dragoman_kit import netns
 from dragoman_kit.files import write_atomic
 from dragoman_kit.netlink import Netlink
-from tests.compat.releases import FIRST, LAST, SECOND, V0_1_1, V0_1_2
+from tests.compat.releases import FIRST, LAST, SECOND, V0_1_1, V0_1_2, each_release
 from tests.e2e import objects, thirdparty
 from tests.e2e.trial import eventually
 from tests.e2e.workplace import workplace
@@ -91,7 +91,7 @@ def claim_uid(trial):
 
 
 @pytest.mark.parametrize("how", ["handover", "kill"])
-@pytest.mark.parametrize("release", [FIRST, SECOND, V0_1_1, V0_1_2], ids=lambda release: release[:7])
+@each_release(FIRST, SECOND, V0_1_1, V0_1_2)
 async def test_pods_keep_their_devices_and_everything_is_freed(released_python, release, how):
     async with workplace() as make:
         trial = await make(podUid=str(uuid.uuid4()))
@@ -133,7 +133,7 @@ async def test_pods_keep_their_devices_and_everything_is_freed(released_python, 
         await trial.clean()
 
 
-@pytest.mark.parametrize("release", [V0_1_1], ids=lambda release: release[:7])
+@each_release(V0_1_1)
 async def test_the_empty_slice_of_a_node_without_devices_is_deleted(released_python):
     async with workplace() as make:
         trial = await make(podUid=str(uuid.uuid4()), deviceManagerConfigs={})
@@ -147,7 +147,7 @@ async def test_the_empty_slice_of_a_node_without_devices_is_deleted(released_pyt
         assert trial.slices() == []
 
 
-@pytest.mark.parametrize("release", [V0_1_1], ids=lambda release: release[:7])
+@each_release(V0_1_1)
 async def test_a_rollback_leaves_a_link_plugins_work_in_pods_and_refuses_new_claims_that_name_it(released_python):
     grouped = {"podIfName": "net1", "linkPlugins": {"group": {"id": 7}}}
 

@@ -96,6 +96,7 @@ LONG = 'cel.bind(a, "0123456789"' + '.replace("", "0123456789")' * 4 + ', cel.bi
 """A text of some 150,000 characters: long, but far from what may be made in all."""
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize(
     "repeated",
     [
