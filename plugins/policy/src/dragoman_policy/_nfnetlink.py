@@ -8,19 +8,19 @@ from __future__ import annotations
 
 import contextlib
 import errno
-import struct
 from collections.abc import Callable, Iterator
 from typing import Final, NamedTuple, TypeVar
 
 from dragoman_hookspecs import DeviceError, Netns
-from dragoman_kit.netlink import NLM_F_ACK, NLM_F_CREATE, NLM_F_DUMP, Rtnl, nlattr
-from dragoman_policy._netlink import NETFILTER, connected, descend, nested, netfilter_attributes, netfilter_message
+from dragoman_kit.netlink import NLM_F_ACK, NLM_F_CREATE, NLM_F_DUMP, Rtnl, nfnetlink, nlattr
+from dragoman_kit.netlink.nfnetlink import descend, nested, number, string, text
+from dragoman_policy._netlink import NETFILTER, connected
 
 T = TypeVar("T")
 
 _NO_NFTABLES: Final = (errno.EPROTONOSUPPORT, errno.EINVAL)  # no nfnetlink, no nf_tables
 _FAMILIES: Final = {"inet": 1, "arp": 3, "netdev": 5}
-_SUBSYSTEM, _BATCH_BEGIN, _BATCH_END = 10, 16, 17
+_SUBSYSTEM = 10
 _GET_TABLE, _DELETE_TABLE, _NEW_CHAIN, _GET_CHAIN, _DELETE_CHAIN, _NEW_RULE, _GET_RULE, _GET_OBJECT = (
     _SUBSYSTEM << 8 | each for each in (1, 2, 3, 4, 5, 6, 7, 19)
 )
@@ -51,12 +51,12 @@ class TableSocket:
     def __init__(self, netlink: Rtnl, family: str, name: str) -> None:
         self._netlink = netlink
         self._family = _FAMILIES[family]
-        self._table = _string(_TABLE, name)
+        self._table = string(_TABLE, name)
 
     def generation(self) -> int:
         """Return a number that each transaction in the namespace increases by one."""
-        (reply,) = self._netlink.exchange((_GET_GENERATION, NLM_F_ACK, netfilter_message(self._family)))
-        return int.from_bytes(netfilter_attributes(reply)[_GENERATION_ID])
+        (reply,) = self._netlink.exchange((_GET_GENERATION, NLM_F_ACK, nfnetlink.message(self._family)))
+        return int.from_bytes(nfnetlink.attributes(reply)[_GENERATION_ID])
 
     def is_active(self) -> bool:
         """Return whether the table exists and is not dormant."""
@@ -69,53 +69,53 @@ class TableSocket:
         """Return the comments of the rules, by chain."""
         found: dict[str, list[str]] = {}
         for each in self._get(_GET_RULE, NLM_F_DUMP):
-            found.setdefault(_text(each[_RULE_CHAIN]), []).append(_text(each.get(_RULE_COMMENT, b"")[2:]))
+            found.setdefault(text(each[_RULE_CHAIN]), []).append(text(each.get(_RULE_COMMENT, b"")[2:]))
         return found
 
     def counters(self) -> dict[str, int]:
         """Return the packets of the counters, by name."""
         return {
-            _text(each[_OBJECT_NAME]): int.from_bytes(descend(each, _OBJECT_DATA).get(_COUNTER_PACKETS, b""))
+            text(each[_OBJECT_NAME]): int.from_bytes(descend(each, _OBJECT_DATA).get(_COUNTER_PACKETS, b""))
             for each in self._get(_GET_OBJECT, NLM_F_DUMP)
         }
 
     def link_names(self, set_: str) -> frozenset[str]:
         """Return the elements of a set of the type ``ifname``, or none if it does not exist."""
         try:
-            replies = self._get(_GET_ELEMENTS, NLM_F_DUMP, _string(_SET, set_))
+            replies = self._get(_GET_ELEMENTS, NLM_F_DUMP, string(_SET, set_))
         except FileNotFoundError:
             return frozenset()
         items = (dict(nlattr.split(item)) for each in replies for _, item in nlattr.split(each.get(_ELEMENTS, b"")))
-        return frozenset(_text(descend(each, _ELEMENT_KEY)[_DATA_VALUE]) for each in items)
+        return frozenset(text(descend(each, _ELEMENT_KEY)[_DATA_VALUE]) for each in items)
 
     def set_link_name(self, set_: str, name: str) -> None:
         """Make a name the only element of such a set, in one transaction."""
         key = nested(_ELEMENT_KEY, nlattr.pack(_DATA_VALUE, name.encode().ljust(_LINK_NAME_BYTES, b"\0")))
         self._commit(
-            (_DELETE_ELEMENTS, 0, _string(_SET, set_)),
-            (_NEW_ELEMENTS, NLM_F_CREATE, _string(_SET, set_) + nested(_ELEMENTS, nested(_LIST_ITEM, key))),
+            (_DELETE_ELEMENTS, 0, string(_SET, set_)),
+            (_NEW_ELEMENTS, NLM_F_CREATE, string(_SET, set_) + nested(_ELEMENTS, nested(_LIST_ITEM, key))),
         )
 
     def hook_of(self, chain: str) -> Hook | None:
         """Return the hook of a base chain."""
         try:
-            (reply,) = self._get(_GET_CHAIN, NLM_F_ACK, _string(_CHAIN_NAME, chain))
+            (reply,) = self._get(_GET_CHAIN, NLM_F_ACK, string(_CHAIN_NAME, chain))
         except FileNotFoundError:
             return None
         hook = descend(reply, _CHAIN_HOOK)
-        return Hook(int.from_bytes(hook[_HOOK_NUMBER]), _text(hook.get(_HOOK_DEVICE, b""))) if hook else None
+        return Hook(int.from_bytes(hook[_HOOK_NUMBER]), text(hook.get(_HOOK_DEVICE, b""))) if hook else None
 
     def add_hook(self, chain: str, hook: Hook, target: str) -> None:
         """Create a base chain whose one rule goes to ``target``, in place of any chain of that name."""
-        name, device = _string(_CHAIN_NAME, chain), _string(_HOOK_DEVICE, hook.device) if hook.device else b""
-        place = nested(_CHAIN_HOOK, _number(_HOOK_NUMBER, hook.number), _number(_HOOK_PRIORITY, _PRIORITY), device)
+        name, device = string(_CHAIN_NAME, chain), string(_HOOK_DEVICE, hook.device) if hook.device else b""
+        place = nested(_CHAIN_HOOK, number(_HOOK_NUMBER, hook.number), number(_HOOK_PRIORITY, _PRIORITY), device)
         # The expression "immediate", with a verdict for register 0.
-        verdict = nested(2, nested(2, _number(1, _GOTO), _string(2, target)))
-        goto = nested(1, _string(1, "immediate"), nested(2, _number(1, 0), verdict))
+        verdict = nested(2, nested(2, number(1, _GOTO), string(2, target)))
+        goto = nested(1, string(1, "immediate"), nested(2, number(1, 0), verdict))
         self._commit(
             *([(_DELETE_CHAIN, 0, name)] if self.hook_of(chain) else []),
-            (_NEW_CHAIN, NLM_F_CREATE, name + place + _string(_CHAIN_TYPE, "filter")),
-            (_NEW_RULE, NLM_F_CREATE, _string(_RULE_CHAIN, chain) + nested(_RULE_EXPRESSIONS, goto)),
+            (_NEW_CHAIN, NLM_F_CREATE, name + place + string(_CHAIN_TYPE, "filter")),
+            (_NEW_RULE, NLM_F_CREATE, string(_RULE_CHAIN, chain) + nested(_RULE_EXPRESSIONS, goto)),
         )
 
     def delete(self) -> None:
@@ -126,18 +126,17 @@ class TableSocket:
 
     def table_names(self) -> list[str]:
         """Return the names of all tables of the family."""
-        return [_text(each[_TABLE]) for each in self._get(_GET_TABLE, NLM_F_DUMP)]
+        return [text(each[_TABLE]) for each in self._get(_GET_TABLE, NLM_F_DUMP)]
 
     def _get(self, type_: int, flags: int, attributes: bytes = b"") -> list[dict[int, bytes]]:
-        return list(map(netfilter_attributes, self._netlink.exchange((type_, flags, self._message(attributes)))))
+        return list(map(nfnetlink.attributes, self._netlink.exchange((type_, flags, self._message(attributes)))))
 
     def _commit(self, *requests: tuple[int, int, bytes]) -> None:
-        batch = netfilter_message(0, subsystem=_SUBSYSTEM)
-        messages = ((type_, flags | NLM_F_ACK, self._message(attributes)) for type_, flags, attributes in requests)
-        self._netlink.exchange((_BATCH_BEGIN, 0, batch), *messages, (_BATCH_END, 0, batch))
+        messages = ((type_, flags, self._message(attributes)) for type_, flags, attributes in requests)
+        nfnetlink.commit(self._netlink, *messages)
 
     def _message(self, attributes: bytes) -> bytes:
-        return netfilter_message(self._family, self._table, attributes)
+        return nfnetlink.message(self._family, self._table, attributes)
 
 
 @contextlib.contextmanager
@@ -158,15 +157,3 @@ def ask(namespace: Netns, family: str, name: str, request: Callable[[TableSocket
         if error.errno not in _NO_NFTABLES:
             raise DeviceError(f"cannot read or remove the filter rules: {error.strerror}") from error
         return without_nftables
-
-
-def _number(type_: int, value: int) -> bytes:
-    return nlattr.pack(type_, struct.pack("!i", value))
-
-
-def _string(type_: int, text: str) -> bytes:
-    return nlattr.pack(type_, text.encode(errors="surrogateescape"), b"\0")
-
-
-def _text(value: bytes) -> str:
-    return value.partition(b"\0")[0].decode(errors="surrogateescape")

@@ -1,7 +1,8 @@
 """Links, addresses, routes, rules and neighbours of one network namespace, and the kernel's events about them.
 
 Calls raise the kernel's ``OSError``, which ``step`` turns into a ``DeviceError``. The module ``sysctl`` has the sysctls
-of an interface. ``wire`` and ``nlattr`` build the requests that ``Netlink`` has no method for.
+of an interface. ``wire`` and ``nlattr`` build the requests that ``Netlink`` has no method for, and ``nfnetlink``
+those to netfilter.
 """
 
 from dragoman_kit.netlink._configure import add_address, add_route, address_entry, in_order, route_entry, step

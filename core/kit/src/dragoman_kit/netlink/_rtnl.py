@@ -136,6 +136,21 @@ class Rtnl:
                     replies.append(payload)
         return replies
 
+    def stream(self, type_: int, payload: bytes) -> Iterator[bytes]:
+        """Yield the messages of a dump as they arrive, header included, for a list too long to keep in memory.
+
+        Read it to its end before the next request. It is not repeated if the list changes. Raises ``OSError``.
+        """
+        sequence = next(self._sequence) & 0xFFFFFFFF
+        header = _HEADER.pack(_HEADER.size + len(payload), type_, NLM_F_REQUEST | NLM_F_DUMP, sequence, 0)
+        self._socket.send(header + payload)
+        while True:
+            for reply_type, flags, reply in self._receive(sequence):
+                if reply_type in (NLMSG_ERROR, NLMSG_DONE):
+                    _raise_error(reply, flags, done=reply_type == NLMSG_DONE)
+                    return
+                yield reply
+
     def _dump_once(self, kind: wire.MessageClass, type_: int, entry: wire.Entry) -> list[bytes] | None:
         sequence = next(self._sequence) & 0xFFFFFFFF
         self._socket.send(wire.encode(kind, entry, type_, NLM_F_REQUEST | NLM_F_DUMP, sequence))

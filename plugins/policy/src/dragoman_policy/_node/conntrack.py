@@ -12,9 +12,9 @@ from typing import Final, NamedTuple
 
 from dragoman_hookspecs import Netns
 from dragoman_kit import netns
-from dragoman_kit.netlink import NLM_F_ACK, NLM_F_CREATE, NLM_F_DUMP, NLM_F_EXCL, Rtnl
+from dragoman_kit.netlink import NLM_F_ACK, NLM_F_CREATE, NLM_F_DUMP, NLM_F_EXCL, Rtnl, nfnetlink
+from dragoman_kit.netlink.nfnetlink import descend, nested
 from dragoman_kit.netlink.nlattr import pack
-from dragoman_policy._netlink import descend, nested, netfilter_attributes, netfilter_message
 
 UNKNOWN_DIRECTION: Final = 100
 """The label of a connection that was open before it was tracked. The packet mark belongs to the pod's own programs."""
@@ -70,19 +70,19 @@ class Conntrack:
     def get(self, flow: Flow) -> Entry | None:
         """Return the entry that has this flow in either direction."""
         try:
-            return _entry(netfilter_attributes(self._netlink.exchange(_about(_GET, flow))[0]))
+            return _entry(nfnetlink.attributes(self._netlink.exchange(_about(_GET, flow))[0]))
         except FileNotFoundError:
             return None
 
     def entries(self) -> list[Entry]:
         """Return the entries of TCP, UDP and SCTP."""
-        return self._dump(netfilter_message(socket.AF_UNSPEC), _WITH_PORTS)
+        return self._dump(nfnetlink.message(socket.AF_UNSPEC), _WITH_PORTS)
 
     def udp_entries(self) -> list[Entry]:
         """From Linux 5.8, the kernel leaves out the others, which may be many."""
         udp = nested(_ORIGINAL, nested(_PORTS, pack(_PROTOCOL, bytes([socket.IPPROTO_UDP]))))
         by_protocol = nested(_FILTER, pack(_FILTER_ORIGINAL, struct.pack("=I", _BY_PROTOCOL)))
-        requests = (netfilter_message(family, udp, by_protocol) for family in (socket.AF_INET, socket.AF_INET6))
+        requests = (nfnetlink.message(family, udp, by_protocol) for family in (socket.AF_INET, socket.AF_INET6))
         return [each for request in requests for each in self._dump(request, [socket.IPPROTO_UDP])]
 
     def delete(self, flow: Flow) -> None:
@@ -105,7 +105,7 @@ class Conntrack:
         self._netlink.exchange(*([_about(_DELETE, original)] if replace else []), creation)
 
     def _dump(self, request: bytes, protocols: Container[int]) -> list[Entry]:
-        found = map(netfilter_attributes, self._netlink.exchange((_GET, NLM_F_DUMP, request)))
+        found = map(nfnetlink.attributes, self._netlink.exchange((_GET, NLM_F_DUMP, request)))
         return [_entry(each) for each in found if descend(each, _ORIGINAL, _PORTS)[_PROTOCOL][0] in protocols]
 
 
@@ -118,7 +118,7 @@ def table_use(namespace: Netns) -> tuple[int, int]:
 
 def _about(type_: int, flow: Flow, *attributes: bytes, flags: int = 0) -> tuple[int, int, bytes]:
     family = socket.AF_INET if flow.source.version == 4 else socket.AF_INET6
-    return type_, NLM_F_ACK | flags, netfilter_message(family, _tuple(_ORIGINAL, flow), *attributes)
+    return type_, NLM_F_ACK | flags, nfnetlink.message(family, _tuple(_ORIGINAL, flow), *attributes)
 
 
 def _tuple(type_: int, flow: Flow) -> bytes:
