@@ -1,11 +1,11 @@
 """The table: every fault of ``docs/troubleshooting.md``."""
 
 from tests.faults.fault import Fault
-from tests.faults.rows import agent, configuration, devices, lost, pods, policy
+from tests.faults.rows import agent, bridges, configuration, devices, lost, pods, policy
 
 FAULTS = [
     row
-    for module in (agent, configuration, devices, pods, lost, policy)
+    for module in (agent, bridges, configuration, devices, pods, lost, policy)
     for row in vars(module).values()
     if type(row) is Fault
 ]

@@ -13,6 +13,7 @@ from pathlib import Path
 
 from dragoman_bridge import _gateways, _kernel, _ports
 from dragoman_bridge._kernel import PROMISCUOUS, Filtering, Port
+from dragoman_bridge._nat_exemptions import NatExemptions
 from dragoman_bridge._node_bridges import NodeBridges
 from dragoman_bridge._ports import PortSpec
 from dragoman_hookspecs import DeviceError, rules
@@ -39,10 +40,11 @@ class Connection:
 class Reading:
     """One reading of the host, for any number of connections. Each part is read when it is first needed."""
 
-    def __init__(self, netlink: Netlink) -> None:
+    def __init__(self, netlink: Netlink, exemptions: NatExemptions) -> None:
         self.netlink = netlink
         self.link = functools.cache(netlink.link)
         self.filtering = functools.cache(functools.partial(_kernel.filtering, netlink))
+        self.lacks_exemption = functools.cache(exemptions.needs_repair)
 
     @functools.cached_property
     def ports(self) -> dict[str, Port]:
@@ -53,10 +55,11 @@ class Reading:
 class Bridges:
     """The bridges of one manager. Thread-safe; methods raise ``DeviceError``."""
 
-    def __init__(self, owner: str, proc: Path, of_the_node: NodeBridges) -> None:
+    def __init__(self, owner: str, proc: Path, of_the_node: NodeBridges, exemptions: NatExemptions) -> None:
         self._owner = f"{owner}-bridges"
         self._proc = proc
         self._of_the_node = of_the_node
+        self._exemptions = exemptions
         self._lock = threading.Lock()
 
     def is_ours(self, link: LinkInfo) -> bool:
@@ -91,6 +94,8 @@ class Bridges:
         filtering = host.filtering(bridge.index) if wanted.port.has_vlans else Filtering(False, 0)
         if self.is_ours(bridge) and not bridge.up:
             yield f"bridge {bridge.name} is down"
+        if self.is_ours(bridge) and host.lacks_exemption(bridge.name):
+            yield f"bridge {bridge.name} lacks the nftables rules that exempt it from the node's masquerade"
         if wanted.port.has_vlans and not filtering.enabled:
             yield f"bridge {bridge.name} does not filter VLANs"
         if wanted.promiscuous and not bridge.flags & PROMISCUOUS:
@@ -116,7 +121,10 @@ class Bridges:
             if self.is_ours(bridge):
                 if wanted.port.has_vlans:
                     _kernel.enable_filtering(netlink, bridge.index)
+                self._exemptions.ensure(bridge.name)
                 self._bring_up(netlink, bridge)
+            elif self._exemptions.is_exempt(bridge.name):  # The node's bridge has replaced ours.
+                self._remove_unused_exemptions(netlink)
             if wanted.promiscuous and not bridge.flags & PROMISCUOUS:
                 netlink.set_link(bridge.index, flags=PROMISCUOUS, change=PROMISCUOUS)
             gateway = self._vlan_gateway(netlink, wanted, bridge) if wanted.gateway_vlan else bridge
@@ -131,12 +139,14 @@ class Bridges:
                 if link := netlink.link(tags.staging_name(tag)):
                     netlink.delete_link(link.index)
             self._remove_unused(netlink, wanted.bridge)
+            self._remove_unused_exemptions(netlink)
 
     def remove_unused(self, names: Iterable[str]) -> None:
         """Delete what no port needs, on these bridges and on all that have something of ours."""
         with self._lock, step("clean up bridges"), Netlink() as netlink:
             for name in {*names, *(bridge for bridge, _, _ in self._created(netlink))}:
                 self._remove_unused(netlink, name)
+            self._remove_unused_exemptions(netlink)
 
     def _tag(self, bridge: str, vlan: int = 0) -> str:
         return f"{self._owner}/{bridge}/{vlan}"
@@ -173,6 +183,9 @@ class Bridges:
             _ports.write_sysctls(self._proc, "ipv4", link.name, {"arp_ignore": "1"})
             _ports.write_sysctls(self._proc, "ipv6", link.name, {"accept_ra": "0"})
             netlink.set_link(link.index, up=True)
+
+    def _remove_unused_exemptions(self, netlink: Netlink) -> None:
+        self._exemptions.keep_only(link.name for _, vlan, link in self._created(netlink) if not vlan)
 
     def _remove_unused(self, netlink: Netlink, name: str) -> None:
         bridge = netlink.link(name)

@@ -6,10 +6,13 @@ import contextlib
 import os
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
+from ipaddress import ip_interface
 
 from dragoman_bridge import _kernel, _ports, _uplinks
 from dragoman_bridge._bridges import Bridges, Connection, Reading
+from dragoman_bridge._nat_exemptions import NatExemptions
 from dragoman_bridge._node_bridges import NodeBridges
+from dragoman_bridge._node_firewall import NodeFirewall, PodLink
 from dragoman_bridge._parameters import check_parameters, own
 from dragoman_bridge._settings import BridgeEntry, BridgeSettings
 from dragoman_hookspecs import (
@@ -54,7 +57,9 @@ class Bridge(NetdevManager[BridgeSettings]):
     def __init__(self, context: Context, settings: BridgeSettings) -> None:
         super().__init__(context, settings)
         self._of_the_node = NodeBridges(context)
-        self._bridges = Bridges(self._owner, context.host.proc, self._of_the_node)
+        self._exemptions = NatExemptions(self._owner, context.host.proc, context.logger)
+        self._bridges = Bridges(self._owner, context.host.proc, self._of_the_node, self._exemptions)
+        self._firewall = NodeFirewall(context.host.proc, self._exemptions)
         self._in_use: dict[str, str] = {}
         """The bridge of each allocation, by its tag."""
         self._kernel_has_bridges = self._kernel_can_filter = False
@@ -197,13 +202,21 @@ class Bridge(NetdevManager[BridgeSettings]):
 
     @hookimpl
     def verify_devices(self, request: VerifyDevices) -> Sequence[Verified]:
-        """Also compare each port, its bridge and its gateway with the parameters."""
-        pairs = zip(super().verify_devices(request), self._drift(request.records), strict=True)
-        return [replace(result, drift=(*result.drift, *drift)) for result, drift in pairs]
+        """Also compare each port, its bridge and its gateway with the parameters, and check the node's firewall."""
+        results, drifts = super().verify_devices(request), self._drift(request.records)
+        of_firewall = self._firewall.problems([self._pod_link(record) for record in request.records])
+        return [
+            replace(result, drift=(*result.drift, *drift), problems=(*result.problems, *problems))
+            for result, drift, problems in zip(results, drifts, of_firewall, strict=True)
+        ]
+
+    def _pod_link(self, record: Record) -> PodLink:
+        ips = record.attached.ips if record.attached else ()
+        return PodLink(self._connection(record).bridge, tuple(map(ip_interface, ips)))
 
     def _drift(self, records: Sequence[Record]) -> list[tuple[str, ...]]:
         with step("read the ports of bridges"), Netlink() as netlink:
-            host = Reading(netlink)
+            host = Reading(netlink, self._exemptions)
             return [tuple(self._bridges.differences(host, self._connection(record))) for record in records]
 
     def _connection(self, record: Record) -> Connection:

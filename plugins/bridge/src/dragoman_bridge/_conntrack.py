@@ -1,0 +1,41 @@
+"""Reads which connections the node masquerades (nfnetlink_conntrack.h)."""
+
+from __future__ import annotations
+
+import socket
+from collections.abc import Iterable, Iterator
+from ipaddress import IPv4Address, IPv6Address, ip_address
+from typing import NamedTuple
+
+from dragoman_kit.netlink import Rtnl, nfnetlink
+
+Address = IPv4Address | IPv6Address
+
+_GET = 0x101
+_ORIGINAL, _REPLY, _STATUS, _STATUS_MASK = 1, 2, 3, 26
+_ADDRESSES = 1
+_SNAT, _DNAT = 0x10, 0x20
+
+
+class Flow(NamedTuple):
+    """One direction of a connection."""
+
+    source: Address
+    destination: Address
+
+
+def masqueraded(netlink: Rtnl, addresses: Iterable[Address]) -> Iterator[Flow]:
+    """Yield the connections of these addresses of which only the source address is rewritten. Raises ``OSError``."""
+    wanted = [address.packed for address in addresses]
+    # Before Linux 5.15 the kernel ignores this filter.
+    only_snat = nfnetlink.number(_STATUS, _SNAT), nfnetlink.number(_STATUS_MASK, _SNAT | _DNAT)
+    for entry in netlink.stream(_GET, nfnetlink.message(socket.AF_UNSPEC, *only_snat)):
+        if any(address in entry for address in wanted):  # Decoding is slow, and most entries are of other pods.
+            original, reply = _flow(entry, _ORIGINAL), _flow(entry, _REPLY)
+            if reply.source == original.destination and reply.destination != original.source:
+                yield original
+
+
+def _flow(entry: bytes, direction: int) -> Flow:
+    addresses = nfnetlink.descend(nfnetlink.attributes(entry), direction, _ADDRESSES)
+    return Flow(*(ip_address(addresses[type_]) for type_ in sorted(addresses)))

@@ -1,0 +1,118 @@
+"""Reports what the node's netfilter does to the packets between the ports of a bridge. It changes nothing."""
+
+from __future__ import annotations
+
+import contextlib
+import functools
+import time
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from ipaddress import IPv4Interface, IPv6Interface
+from pathlib import Path
+from typing import NamedTuple
+
+from dragoman_bridge import _conntrack, _gateways, _nftables
+from dragoman_bridge._nat_exemptions import NatExemptions, filtered_versions
+from dragoman_hookspecs import Problem
+from dragoman_kit.netlink import Netlink, Rtnl, nfnetlink
+
+_CPU_SHARE = 0.005
+"""A busy node has many connections and rules, so it is read less often."""
+_FORGET_SECONDS = 60
+_FAMILIES = {4: ("inet", "ip"), 6: ("inet", "ip6")}
+
+
+class PodLink(NamedTuple):
+    """A pod's link to a bridge."""
+
+    bridge: str
+    addresses: tuple[IPv4Interface | IPv6Interface, ...]
+
+
+class NodeFirewall:
+    """Remembers its last findings. A kernel without nftables or connection tracking has none."""
+
+    def __init__(self, proc: Path, exemptions: NatExemptions) -> None:
+        self._proc = proc
+        self._exemptions = exemptions
+        self._found: Mapping[PodLink, tuple[Problem, ...]] = {}
+        self._asked: Mapping[PodLink, float] = {}
+        self._next_reading = 0.0
+
+    def problems(self, links: Sequence[PodLink]) -> list[tuple[Problem, ...]]:
+        """Return the problems of each link."""
+        now = time.monotonic()
+        # A call may be about one link, and its reading must also serve the next call about all.
+        recent = {link: asked for link, asked in self._asked.items() if now - asked < _FORGET_SECONDS}
+        self._asked = recent | dict.fromkeys(links, now)
+        if now >= self._next_reading:
+            started = time.thread_time()
+            self._found = self._read(self._asked)
+            self._next_reading = now + (time.thread_time() - started) / _CPU_SHARE
+        return [self._found.get(link, ()) for link in links]
+
+    def _read(self, links: Collection[PodLink]) -> dict[PodLink, tuple[Problem, ...]]:
+        found: dict[PodLink, tuple[Problem, ...]] = dict.fromkeys(links, ())
+        if versions := filtered_versions(self._proc):
+            for check in (self._masqueraded, _filtered):
+                with contextlib.suppress(OSError), nfnetlink.connect() as netfilter:
+                    for link, problem in check(netfilter, links, versions):
+                        found[link] += (problem,)
+        return found
+
+    def _masqueraded(
+        self, netfilter: Rtnl, links: Collection[PodLink], versions: Collection[int]
+    ) -> Iterator[tuple[PodLink, Problem]]:
+        """Every node has masquerade rules, so only its connections show whether one applies to a bridge."""
+        with Netlink() as netlink:
+            bridges = filter(None, map(netlink.link, {link.bridge for link in links}))
+            exposed = {bridge.name: bridge for bridge in bridges if not self._exemptions.is_exempt(bridge.name)}
+            of_node = {each.ip for bridge in exposed.values() for each in _gateways.of_the_node(netlink, bridge)}
+        links = [link for link in links if link.bridge in exposed]
+        watched = [each.ip for link in links for each in link.addresses if each.version in versions]
+        if not watched:
+            return
+        flows = {flow for flow in _conntrack.masqueraded(netfilter, watched) if flow.source not in of_node}
+        for link in links:
+            for address in link.addresses:
+                if any(_is_with_neighbour(flow, address) for flow in flows):
+                    yield link, _masquerade_problem(link.bridge, str(address.network))
+
+
+def _is_with_neighbour(flow: _conntrack.Flow, address: IPv4Interface | IPv6Interface) -> bool:
+    return address.ip in flow and all(end in address.network for end in flow)
+
+
+def _filtered(
+    netfilter: Rtnl, links: Collection[PodLink], versions: Collection[int]
+) -> Iterator[tuple[PodLink, Problem]]:
+    """A dropped packet leaves no trace, so this goes by the rules."""
+
+    @functools.cache
+    def closed_chains(family: str, bridge: str) -> list[_nftables.Chain]:
+        chains = list(_nftables.dropping_chains(netfilter, family))
+        return [chain for chain in chains if not _nftables.may_accept_bridge(netfilter, chain, bridge)]
+
+    for link in links:
+        used = {each.version for each in link.addresses} or {4}  # A virtual machine sets its addresses itself.
+        families = {family for version in used.intersection(versions) for family in _FAMILIES[version]}
+        for family in sorted(families):
+            for chain in closed_chains(family, link.bridge):
+                yield link, _filter_problem(link.bridge, chain)
+
+
+def _masquerade_problem(bridge: str, subnet: str) -> Problem:
+    return Problem(
+        reason="BridgeMasqueraded",
+        message=f"the node masquerades connections within {subnet} on bridge {bridge}, because br_netfilter passes "
+        "bridged packets to its NAT rules; they fail, or network policies see the node as their source",
+        advice=f"exempt the packets that {bridge} bridges from the node's masquerade rule",
+    )
+
+
+def _filter_problem(bridge: str, chain: _nftables.Chain) -> Problem:
+    return Problem(
+        reason="BridgeFiltered",
+        message=f"the node probably drops the traffic on bridge {bridge}: br_netfilter passes it to the chain "
+        f"{' '.join(chain)!r}, whose policy is drop, and no rule of that table names the bridge",
+        advice=f"in that chain, accept the packets that both enter and leave by {bridge}",
+    )

@@ -1,0 +1,52 @@
+"""The node's firewall acts on a bridge."""
+
+from pathlib import Path
+
+import pytest
+
+from tests.e2e import objects
+from tests.e2e.test_bridge_netfilter import SYSCTLS, filter_bridges, nft, source_seen
+from tests.faults.fault import fault
+from tests.faults.node import ip
+
+
+def add_bridge():
+    if not SYSCTLS.exists():
+        pytest.skip("br_netfilter is not loaded")
+    filter_bridges(on=True)
+    ip("link add fw0 up type bridge", "address add 198.51.100.1/24 dev fw0")
+    Path("/proc/sys/net/ipv4/conf/fw0/forwarding").write_text("1")
+
+
+async def start_pods(node, device_class, *numbers):
+    add_bridge()
+    node.managers(bridge={"bridges": [{"name": "fw0"}]})
+    node.apply(objects.device_class(device_class, objects.manager_is("bridge")))
+    for number in numbers:
+        await node.running_pod(f"app{number}", device_class, addresses=[f"198.51.100.{number}/24"])
+
+
+def connect(node):
+    client, server = (str(node.node.pods.netns(name)) for name in ("app2", "app3"))
+    return source_seen(client, server, "198.51.100.3")
+
+
+@fault("BridgeMasqueraded", naming=["fw0", "198.51.100.0/24"])
+async def node_masquerades_bridged_packets(node):
+    await start_pods(node, "masqueraded", 2, 3)
+    nft("add table ip cluster; add chain ip cluster out { type nat hook postrouting priority 100; }")
+    nft("add rule ip cluster out oifname fw0 masquerade")
+    assert connect(node) == "198.51.100.1"
+    yield
+    nft("insert rule ip cluster out ip saddr 198.51.100.0/24 oifname fw0 accept")
+    assert connect(node) == "198.51.100.2"
+    ip("address flush dev fw0")  # The kernel then forgets the masqueraded connections at once.
+
+
+@fault("BridgeFiltered", naming=["fw0", "ip filter FORWARD"])
+async def forward_chain_drops_bridged_packets(node):
+    await start_pods(node, "filtered", 2)
+    nft("add table ip filter; add chain ip filter FORWARD { type filter hook forward priority 0; policy drop; }")
+    nft('add rule ip filter FORWARD iifname != "fw*" accept')  # Later rows use this node too.
+    yield
+    nft("add rule ip filter FORWARD iifname fw0 oifname fw0 accept")
