@@ -19,7 +19,10 @@ def start(node, **keys):
 
 def test_a_claim_gets_its_group_s_driver_and_nodes_unless_it_sets_its_own(node):
     start(node, driver="vfio-pci", needVhostNet=True)
-    records = node.prepare(0, routes=ROUTES), node.prepare(1, driver="kernel", need_vhost_net=False)
+    records = (
+        node.prepare(0, routes=ROUTES, keep_cluster_routes=True),
+        node.prepare(1, driver="kernel", need_vhost_net=False),
+    )
     nodes = [{each.path for each in node.bench.describe("container_edits", record).device_nodes} for record in records]
     assert (node.driver(0), node.driver(1)) == ("vfio-pci", "igbvf")
     assert ["/dev/vhost-net" in each for each in nodes] == [True, False]
