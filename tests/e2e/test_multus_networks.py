@@ -1,6 +1,7 @@
 """Converted Multus networks with the whole agent and real links."""
 
 import json
+import re
 import subprocess
 
 from dragoman_kit.commands.manifests import Manifest
@@ -44,8 +45,8 @@ def apply_converted(trial, *bodies):
     }
 
 
-def link_to(trial, name, address):
-    command = ["nsenter", f"--net={trial.node.pods.netns(name)}", "ip", "-json", "route", "get", address]
+def link_to(trial, name, *query):
+    command = ["nsenter", f"--net={trial.node.pods.netns(name)}", "ip", "-json", "route", "get", *query]
     return json.loads(subprocess.run(command, capture_output=True, check=True).stdout)[0]["dev"]
 
 
@@ -116,6 +117,24 @@ async def test_a_pod_is_warned_exactly_if_its_dns_queries_leave_by_an_extra_link
     assert links == {name: case[3] for name, case in cases.items()}
     warned = {name for name in cases if any(isinstance(each, DefaultRouteMoved) for each in notes[name])}
     assert warned == {name for name in cases if links[name][0] != "eth0"}
+
+
+async def test_the_annotation_that_explain_advises_keeps_the_replies_to_nodes_on_eth0(shared):
+    async def start(name, annotations):
+        apply_converted(shared, definition(name, routed(), annotations=annotations), pod(name))
+        await shared.running(name)
+        await shared.attached(name)
+        own = shared.api.get("pods", name, "default")["status"]["podIP"]
+        return link_to(shared, name, "192.0.2.77", "from", own), (await shared.run("explain", f"pod/{name}")).out
+
+    other = shared.api.create({"apiVersion": "v1", "kind": "Node", "metadata": {"name": "other"}})
+    shared.api.update_status(other | {"status": {"addresses": [{"type": "InternalIP", "address": "192.0.2.77"}]}})
+    link, explained = await start("among-nodes", None)
+    assert (link, "192.0.2.77, leave by net1" in explained) == ("net1", True)
+
+    link, explained = await start("advised", dict(re.findall(r'annotate .* with (\S+): "(\w+)"', explained)))
+    assert (link, "leave by net1" in explained) == ("eth0", False)
+    shared.api.delete("nodes", "other")
 
 
 async def test_a_pod_with_the_limit_of_kubevirt_s_marker_waits_until_the_node_has_the_bridge(shared):

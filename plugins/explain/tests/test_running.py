@@ -109,6 +109,37 @@ def test_the_headline_names_a_routing_slip(explain, links, words):
     assert bool(slip) == bool(words)
 
 
+TO_NODES = VIA | {"destination": "172.16.0.0/12"}
+
+
+@pytest.mark.parametrize("known_from", ["node", "pod"])
+@pytest.mark.parametrize(
+    ("links", "advice"),
+    [
+        ([link("172.18.9.7/16", data=POOLED)], "set keepClusterRoutes: true"),
+        ([link("172.18.9.7/16", sourceRouting=True)], "set keepClusterRoutes: true"),
+        ([link("192.0.2.7/24", routes=[TO_NODES])], "set keepClusterRoutes: true"),
+        ([link("172.18.9.7/16", sourceRouting=True, routes=[VIA])], "keep the nodes out of"),
+        ([link("172.18.9.7/24")], ""),
+        ([link("172.18.9.7/16"), link("192.0.2.7/24", keepClusterRoutes=True)], ""),
+        ([link("172.18.9.7/16", vrf={"name": "red"})], ""),
+        ([link("192.0.2.7/24", routes=[TO_NODES | {"table": 7}])], ""),
+        ([link("fc00::7/64")], ""),  # eth0 has no IPv6 address to reply from
+    ],
+)
+def test_the_headline_names_a_link_that_takes_the_replies_to_nodes(explain, links, advice, known_from):
+    web, *others = world(*links)
+    addresses = ["172.18.0.3", "fc00::3"]
+    if known_from == "pod":
+        web["status"]["hostIPs"] = [{"ip": each} for each in addresses]
+    else:
+        status = {"addresses": [{"type": "InternalIP", "address": each} for each in addresses]}
+        others.append(node("node-b") | {"status": status})
+    lines = explain([web, *others])
+    assert ("leave by net1" in lines[0]) == bool(advice)
+    assert advice in " ".join(lines)
+
+
 def test_the_plugin_that_generated_a_class_is_left_to_advise_on_it(explain):
     origin = Origin(kind="DeviceClass", name="nic", text="network lan")
     assert "but" not in explain(world(link("192.0.2.7/24", routes=[VIA])), explainers=[lambda _: [origin]])[0]

@@ -262,6 +262,21 @@ def test_the_cluster_stays_on_eth0_when_the_default_route_leaves(site):
     assert site.state() == before
 
 
+@pytest.mark.parametrize("site", CLUSTER_DEFAULTS, indirect=True)
+def test_a_node_in_the_subnet_of_a_link_gets_its_replies_over_eth0(site):
+    nodes = ("192.0.2.77", "2001:db8::77")
+    ip(site.node, *add_addresses("lo", nodes))
+    site.attach(1)
+    assert {site.way(node, address)[0] for node, address in zip(nodes, ETH0, strict=True)} == {"net1"}
+    site.detach(1)
+
+    site.attach(2, keep_cluster_routes=True)
+    for node, address in zip(nodes, ETH0, strict=True):
+        assert exchange(udp(site.node, node), udp(site.pod, address)) == node
+    assert [site.seen_as(site.lan, each) for each in NEIGHBOURS] == list(own(2))
+    assert {site.way(each)[0] for each in REMOTE} == {"eth0"}
+
+
 def test_source_routing_follows_a_dhcp_lease(site, tmp_path):
     before, leases = site.state(), Leases(tmp_path, logging.getLogger("leases"), wait=60)
     with contextlib.ExitStack() as stack:

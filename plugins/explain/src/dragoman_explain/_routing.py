@@ -20,7 +20,7 @@ def default_routes(links: Sequence[Link], pod_ips: Sequence[str]) -> list[Defaul
     """Return the default route of each IP version that has one. Return none if another driver may have moved it."""
     if any(link.routes is None and link.addresses and link.interface != CLUSTER_LINK for link in links):
         return []
-    of_cluster = {each.version for each in _parsed(pod_ips)} or {4}
+    of_cluster = {each.version for each in parsed(pod_ips)} or {4}
     found = []
     for version, limit in _CLUSTER_METRICS.items():
         offers = [(link, route) for link in links for route in _defaults(link) if route.network.version == version]
@@ -64,7 +64,7 @@ def slips(links: Sequence[Link], pod_ips: Sequence[str], generated: Collection[s
 
 def _lone_addresses(link: Link) -> Iterator[Cause]:
     versions = {route.network.version for route in link.routes or ()}
-    for address in _parsed(link.addresses):
+    for address in parsed(link.addresses):
         if address.network.num_addresses == 1 and address.version not in versions and not link.learns_routes:
             usual = 24 if address.version == 4 else 64
             yield Cause(
@@ -88,7 +88,7 @@ def _isolation(link: Link) -> Iterator[Cause]:
 
 
 def _cluster_overlap(link: Link, pod_ips: Sequence[str]) -> Iterator[Cause]:
-    for address, own in itertools.product(_parsed(link.addresses), _parsed(pod_ips)):
+    for address, own in itertools.product(parsed(link.addresses), parsed(pod_ips)):
         if own.ip in address.network and not link.vrf and link.interface != CLUSTER_LINK:
             yield Cause(
                 text=f"the subnet {address.network} of {link.interface} overlaps the cluster's pod network, in which "
@@ -99,7 +99,7 @@ def _cluster_overlap(link: Link, pod_ips: Sequence[str]) -> Iterator[Cause]:
 
 def _idle_gateways(link: Link) -> Iterator[Cause]:
     used = {route.gateway for route in link.routes or ()}
-    for gateway in () if link.source_routing or link.learns_routes else _parsed(link.gateways):
+    for gateway in () if link.source_routing or link.learns_routes else parsed(link.gateways):
         if not any(each and ip_address(each).version == gateway.version for each in used):
             yield Cause(
                 text=f"no route uses the gateway {gateway.ip} of {link.interface}, so the link reaches only its subnet",
@@ -111,13 +111,13 @@ def takes_first_address(link: Link) -> bool:
     """Return whether a link has the address that routers usually have, and knows of no other gateway."""
     if link.gateways or link.learns_routes or any(route.gateway for route in link.routes or ()):
         return False
-    return any(each.network.num_addresses > 4 and each.ip == each.network[1] for each in _parsed(link.addresses))
+    return any(each.network.num_addresses > 4 and each.ip == each.network[1] for each in parsed(link.addresses))
 
 
 def _shared_subnets(links: Sequence[Link]) -> Iterator[Cause]:
     users: dict[tuple[str, str], dict[str, None]] = {}
     for link in links:
-        for address in _parsed(link.addresses):
+        for address in parsed(link.addresses):
             if address.network.num_addresses > 1 and not address.is_link_local:
                 users.setdefault((link.vrf, str(address.network)), {})[link.interface] = None
     for (_, subnet), (*others, last) in users.items():
@@ -129,7 +129,8 @@ def _shared_subnets(links: Sequence[Link]) -> Iterator[Cause]:
             )
 
 
-def _parsed(addresses: Sequence[str]) -> Iterator[IPv4Interface | IPv6Interface]:
+def parsed(addresses: Sequence[str]) -> Iterator[IPv4Interface | IPv6Interface]:
+    """Yield the addresses that are valid."""
     for each in addresses:
         with contextlib.suppress(ValueError):
             yield ip_interface(each)

@@ -7,6 +7,7 @@ from dataclasses import replace
 
 from dragoman_explain import _routing
 from dragoman_explain._links import UNHEALTHY, links_of
+from dragoman_explain._node_routes import diverted_replies
 from dragoman_explain._pod_network import Link, Running
 from dragoman_explain.report import Report, State
 from dragoman_explain.world import World
@@ -28,6 +29,7 @@ def extend(world: World, report: Report, driver: str) -> Report:
     causes = [
         *_unhealthy(links, node, driver),
         *_outdated(links),
+        *diverted_replies(world, pod, links),
         *_routing.slips(links, pod_ips, generated),
         *report.causes,
         *(() if pod.is_virtual_machine else _without_address(links, generated)),

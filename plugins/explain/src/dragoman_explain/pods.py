@@ -78,6 +78,7 @@ class ContainerStatus(Struct):
 class _Status(Detail):
     phase: str = ""
     pod_ips: list[_Address] = field(name="podIPs", default_factory=list)
+    host_ips: list[_Address] = field(name="hostIPs", default_factory=list)
     conditions: list[Condition] = field(default_factory=list)
     init_container_statuses: list[ContainerStatus] = field(default_factory=list)
     container_statuses: list[ContainerStatus] = field(default_factory=list)

@@ -28,8 +28,9 @@ def decide(network: Network, path: str, *, annotated: bool | None, default: bool
     parameters = _addressing.parameters(network)
     keeps = (default if annotated is None else annotated) and "vrf" not in network.parameters
     network = replace(network, keeps_cluster_routes=keeps)
-    # A route such as 10.0.0.0/8 may take Services too, which only the definition's author can know.
-    is_asked = annotated and "sourceRouting" not in parameters and any(_preferred(network, parameters))
+    is_routed = network.ipam.plugin and network.parameters.get("driver") != "vfio-pci"
+    # A route such as 10.0.0.0/8 may take Services too, and a subnet may contain nodes. Only the author can know that.
+    is_asked = annotated and keeps and is_routed and not _has_source_routed_default(network, parameters)
     if not (takes_default(network, parameters) or is_asked):
         return network
     if keeps:
@@ -51,6 +52,12 @@ def note(path: str, link: str, definition: str) -> DefaultRouteMoved:
         f"the default route over {link} also takes the pod's traffic to Services and cluster DNS; to keep that on "
         f'eth0, annotate {definition} with {KEEP_ROUTES_ANNOTATION}: "true"',
     )
+
+
+def _has_source_routed_default(network: Network, parameters: JsonObject) -> bool:
+    """The parameter would make such a route the default of the whole pod."""
+    routes = (*parameters.get("routes", ()), *_addressing.pool_routes(network))
+    return "sourceRouting" in parameters and any(not ip_network(each["destination"]).prefixlen for each in routes)
 
 
 def _preferred(network: Network, parameters: JsonObject) -> Iterator[Subnet]:

@@ -82,6 +82,12 @@ def test_a_route_that_leaves_services_alone_gets_neither_a_note_nor_the_paramete
         ([routed({"dst": "10.0.0.0/8"})], "true", False, True),
         ([routed({"dst": "10.0.0.0/8", "gw": "192.0.2.9"}), SBR], "true", False, False),
         ([routed(DEFAULT), VRF], "true", False, False),
+        ([routed()], "true", False, True),
+        ([routed()], "", True, False),
+        ([ipam("dhcp")], "true", False, True),
+        ([ipam("static")], "true", False, True),
+        ([ipam("whereabouts", range=SUBNET), SBR], "true", False, True),
+        ([routed() | {"ipam": {}}], "true", False, False),
     ],
 )
 def test_the_controller_lets_a_definition_override_the_cluster(plugins, annotation, cluster, expected):
@@ -104,7 +110,7 @@ def test_a_default_route_in_the_pod_s_annotation_is_treated_alike(main):
         True,
         True,
     )
-    kept = network(main, annotations={ANNOTATION: "true"})
+    kept = translate(definition(main), keep_cluster_routes=True)
     assert (own_parameters(claim([VIA], kept))[0]["keepClusterRoutes"], moved(claim([VIA], kept))) == (True, [])
     assert "keepClusterRoutes" in class_config(kept)["allowed"]
 
