@@ -70,24 +70,47 @@ def rejoin(netlink: Netlink, index: int, former_index: int, recorded: Entry) -> 
     own = [hop for hop in known if hop["oif"] == index]
     with _lock:
         present = _find(netlink, recorded, known)
-        hops = _hops(with_weights(present)) if present else []
-        if all(_among(hop, hops) for hop in own):
-            _delete_leftovers(netlink, recorded, hops)
+        current = _hops(with_weights(present)) if present else []
+        if all(_among(hop, current) for hop in own):
+            _delete_leftovers(netlink, recorded, current)
             return
-        if present and "multipath" not in with_weights(present):
-            hops = [hop | {"hops": each["hops"]} for hop in hops for each in known if _among(hop, [each])] or hops
-        hops = [hop for hop in hops if hop["oif"] != index and not hop["flags"] & _DEAD] + own
-        # Hops that nobody else will restore: the kernel deleted the whole route, or ``withdraw`` had to drop them.
-        lost = [hop for hop in known if not _among(hop, hops) and (not present or hop["flags"] & _DEAD)]
-        if lost := [hop for hop in lost if (link := netlink.link_at(hop["oif"])) and link.up]:
+        merged = _hops_of_other_links(present, index, known) + own
+        if orphans := _orphaned_hops(netlink, known, merged, route_exists=present is not None):
             try:
-                _merge(netlink, present, recorded, _in_order(hops + lost, known), own)
+                _merge(netlink, present, recorded, _in_order(merged + orphans, known), own)
             except OSError as error:
                 if error.errno not in _UNREACHABLE:
                     raise
             else:
                 return
-        _merge(netlink, present, recorded, _in_order(hops, known), own)
+        _merge(netlink, present, recorded, _in_order(merged, known), own)
+
+
+def _hops_of_other_links(present: Entry | None, index: int, known: Sequence[Entry]) -> list[Entry]:
+    """Return the live hops that the host's route has over other links than ``index``."""
+    if present is None:
+        return []
+    route = with_weights(present)
+    hops = _hops(route)
+    if "multipath" not in route:
+        # A plain route without a mark has lost its weight, which only the snapshot knows.
+        (only,) = hops
+        hops = [only | {"hops": each["hops"]} for each in known if _among(only, [each])] or [only]
+    return [hop for hop in hops if hop["oif"] != index and not hop["flags"] & _DEAD]
+
+
+def _orphaned_hops(
+    netlink: Netlink, known: Sequence[Entry], merged: Sequence[Entry], *, route_exists: bool
+) -> list[Entry]:
+    """Return the hops that nobody else will restore: the kernel deleted their route, or ``withdraw`` dropped them."""
+    orphans = []
+    for hop in known:
+        was_dropped = not route_exists or hop["flags"] & _DEAD
+        if was_dropped and not _among(hop, merged):
+            link = netlink.link_at(hop["oif"])
+            if link and link.up:
+                orphans.append(hop)
+    return orphans
 
 
 def _delete_leftovers(netlink: Netlink, recorded: Entry, hops: Sequence[Entry]) -> None:
