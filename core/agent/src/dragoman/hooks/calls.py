@@ -128,11 +128,11 @@ class PluginCalls:
     def problem(self) -> str:
         """Return why the plugin is degraded, or ""."""
         hanging = [call for runner in (self._worker, *self._readers.values()) for call in runner.abandoned_calls()]
-        return "; ".join(filter(None, [self.down, *(f"{call} has not returned yet" for call in hanging)]))
+        return "; ".join(filter(None, [self.down, *(f"{call.name} has not returned yet" for call in hanging)]))
 
     def unfinished(self) -> list[str]:
         """Return the abandoned calls that may still change something."""
-        return [call for call in self._worker.abandoned_calls() if call.partition(" ")[0] not in _HARMLESS]
+        return [call.name for call in self._worker.abandoned_calls() if call.hook not in _HARMLESS]
 
     def close(self) -> None:
         """Let idle threads exit, without joining them."""
@@ -175,6 +175,7 @@ class PluginCalls:
         queue = timeout if hook == "stop" else self._limits.queue
         call = Call(
             lambda: plugin.call(hook, request),
+            hook=hook,
             name=f"{hook}{about}",
             timeout=timeout,
             queue=queue,

@@ -26,8 +26,8 @@ class Runner(Protocol):
     def close(self) -> None:
         """Stop idle threads."""
 
-    def abandoned_calls(self) -> list[str]:
-        """Return the names of abandoned calls that are still running."""
+    def abandoned_calls(self) -> list[Call]:
+        """Return the abandoned calls that are still running."""
 
 
 class TimedOut(Exception):
@@ -43,7 +43,7 @@ class StillRunning(Exception):
 
 
 class Call:
-    """One hook call.
+    """One hook call. ``name`` stands for it in messages.
 
     ``timeout`` is for running and ``queue`` for starting, in seconds. Calls with the same ``key`` never overlap.
     ``wait_for_abandoned``: wait for an abandoned call with that key instead of failing at once.
@@ -53,12 +53,14 @@ class Call:
         self,
         function: Callable[[], Any],
         *,
+        hook: str,
         name: str,
         timeout: float,
         queue: float,
         key: Hashable = None,
         wait_for_abandoned: bool = False,
     ) -> None:
+        self.hook = hook
         self.name = name
         self.timeout = timeout
         self.queue = queue
@@ -131,9 +133,9 @@ class Worker:
             self._queue.put(None)
         self._threads, self._queue = [], SimpleQueue()
 
-    def abandoned_calls(self) -> list[str]:
-        """Return the names of abandoned calls that are still running."""
-        return sorted(call.name for call in self._by_key.values() if call.abandoned)
+    def abandoned_calls(self) -> list[Call]:
+        """Return the abandoned calls that are still running."""
+        return sorted((call for call in self._by_key.values() if call.abandoned), key=lambda call: call.name)
 
     def _busy_with(self) -> str:
         return ", ".join(sorted(call.name for call in list(self._executing))) or "nothing"
@@ -225,7 +227,7 @@ class Inline:
     def close(self) -> None:
         """Do nothing."""
 
-    def abandoned_calls(self) -> list[str]:
+    def abandoned_calls(self) -> list[Call]:
         """Return nothing: inline calls have no timeout."""
         return []
 
