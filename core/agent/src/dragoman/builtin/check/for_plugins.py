@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import functools
 from collections.abc import Collection, Iterator, Mapping, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 
 from dragoman.builtin.check import requests
 from dragoman.builtin.check.objects import opaque_configs
@@ -18,6 +18,9 @@ from dragoman_allocator.decode import decode
 from dragoman_allocator.objects import DeviceClass, DeviceSelector, ResourceClaim
 from dragoman_allocator.objects.claims import ClaimConfig
 from dragoman_hookspecs import Fault, InvalidConfig, JsonObject, ParameterFindings
+
+_FaultKeys = Mapping[Fault, str]
+"""Faults, each with the top-level parameter that it is about."""
 
 
 def check(
@@ -34,35 +37,80 @@ def check(
     entries = {path: each for path, each in own.items() if each.driver == driver}
     warnings = list(_misspelt(decoded, own, given, driver))
     try:
-        found = list(_requests(decoded, given, list(entries.values()), driver, plugins))
+        resolved = list(_requests(decoded, given, list(entries.values()), driver, plugins))
     except InvalidConfig as error:
         return ParameterFindings(errors=error.faults, warnings=warnings)
-    installed = {kind.type for kind in plugins.kinds}
-    known = {name: types for name, types in managers.items() if types and installed.issuperset(types)}
-    narrowed = [_narrowed(each, known.get(each.name, ()), plugins) for each in found]
-    namespace = decoded.metadata.namespace
-    likely = dict(requests.errors_by_key(narrowed, entries, plugins, namespace))
-    unknown = [each.name for each in found if each.name not in known]
-    if decoded.status.allocation is None and any("/" in each.name for each in found):
-        certain = {}  # only the chosen alternative counts
-    elif unknown:
-        # Whichever manager it is, the rules of the common parameters hold.
-        common = requests.errors_by_key(
-            [replace(each, kinds=[ANY_DEVICE]) for each in found], entries, plugins, namespace
-        )
-        certain = {fault: key for fault, key in common if key in ANY_DEVICE.keys or not key}
-    else:
-        # A class's policy may name the parameters of managers that only the nodes have.
-        certain = {fault: key for fault, key in likely.items() if key not in policy.KEYS}
-    if _link_plugins_only_on_nodes(found, plugins):
-        certain = {fault: key for fault, key in certain.items() if key != link_plugins.KEY}
-    doubts = [fault for fault, key in likely.items() if key not in certain.values()]
-    if not likely:
-        doubts += (fault for each in entries.values() if found for fault in entry_errors(each, plugins))
-    warnings += [Fault(each.path, f"{each.message} (by the plugins installed here)") for each in doubts]
-    if missing := sorted({each for name in unknown for each in managers.get(name, ())} - installed):
-        warnings.append(Fault("", f"only common parameters are checked: {', '.join(missing)} is not installed here"))
-    return ParameterFindings(errors=list(certain), warnings=warnings)
+    checker = _Checker(claim=decoded, resolved=resolved, entries=entries, managers=managers, plugins=plugins)
+    return ParameterFindings(errors=list(checker.errors), warnings=[*warnings, *checker.warnings()])
+
+
+@dataclass(frozen=True, kw_only=True)
+class _Checker:
+    """Separates what a node is sure to refuse from what only the plugins installed here refuse.
+
+    ``managers``: the types of the managers that could serve each request.
+    """
+
+    claim: ResourceClaim
+    resolved: Sequence[requests.Request]
+    entries: Mapping[str, OpaqueConfig]
+    managers: Mapping[str, Collection[str]]
+    plugins: Plugins
+
+    @functools.cached_property
+    def errors(self) -> _FaultKeys:
+        """The faults for which a node will refuse the claim."""
+        if self._has_open_alternatives():
+            return {}  # only the chosen one counts
+        if all(map(self._known_managers, self.resolved)):
+            # A class's policy may name the parameters of managers that only the nodes have.
+            faults = _without(self._local_faults, policy.KEYS)
+        else:
+            faults = self._common_faults()
+        if _link_plugins_only_on_nodes(self.resolved, self.plugins):
+            return _without(faults, [link_plugins.KEY])
+        return faults
+
+    def warnings(self) -> Iterator[Fault]:
+        """Yield the faults that may not hold on a node, and what could not be checked."""
+        uncertain = list(_without(self._local_faults, self.errors.values()))
+        if self.resolved and not self._local_faults:
+            for entry in self.entries.values():
+                uncertain += entry_errors(entry, self.plugins)
+        for fault in uncertain:
+            yield Fault(fault.path, f"{fault.message} (by the plugins installed here)")
+        needed = {type_ for each in self.resolved for type_ in self.managers.get(each.name, ())}
+        if missing := sorted(needed - self._installed):
+            yield Fault("", f"only common parameters are checked: {', '.join(missing)} is not installed here")
+
+    @functools.cached_property
+    def _local_faults(self) -> _FaultKeys:
+        """The faults that a node with the plugins installed here would find."""
+        return self._faults([_narrowed(each, self._known_managers(each), self.plugins) for each in self.resolved])
+
+    def _common_faults(self) -> _FaultKeys:
+        """Return the faults in the common parameters, whose rules hold for every manager."""
+        faults = self._faults([replace(each, kinds=[ANY_DEVICE]) for each in self.resolved])
+        return {fault: key for fault, key in faults.items() if key in ANY_DEVICE.keys or not key}
+
+    def _faults(self, resolved: Sequence[requests.Request]) -> _FaultKeys:
+        return dict(requests.errors_by_key(resolved, self.entries, self.plugins, self.claim.metadata.namespace))
+
+    def _known_managers(self, request: requests.Request) -> Collection[str]:
+        """Return the request's managers, or none if one of them is not installed here."""
+        types = self.managers.get(request.name, ())
+        return types if self._installed.issuperset(types) else ()
+
+    @property
+    def _installed(self) -> set[str]:
+        return {kind.type for kind in self.plugins.kinds}
+
+    def _has_open_alternatives(self) -> bool:
+        return self.claim.status.allocation is None and any("/" in each.name for each in self.resolved)
+
+
+def _without(faults: _FaultKeys, keys: Collection[str]) -> _FaultKeys:
+    return {fault: key for fault, key in faults.items() if key not in keys}
 
 
 @functools.cache
