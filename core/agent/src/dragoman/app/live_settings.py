@@ -84,28 +84,27 @@ class LiveSettings:
         """
         essentials = [_essentials(each) for each in candidates]
         self.wanted = self.observed = essentials[0]
-        before, local = self._previous_run(essentials[-1]), self.local
+        earlier, local = (self._previous_run(essentials[-1]), self.without_node_config), self.local
 
-        def start(node_configs: Sequence[JsonObject | None]) -> list[DragomanError]:
-            errors: list[DragomanError] = []
-            for each in node_configs:
-                try:
-                    loaded = evaluate(local.source, local.files, each, installed, (before, self.without_node_config))
-                    accept(loaded.accepted().settings)
-                except DragomanError as error:
-                    errors.append(error)
-                else:
-                    self.loaded, self.node_config = loaded.accepted(), each
-                    return errors
-            raise errors[-1]
+        def apply(node_config: JsonObject | None) -> None:
+            loaded = evaluate(local.source, local.files, node_config, installed, earlier).accepted()
+            accept(loaded.settings)
+            self.loaded, self.node_config = loaded, node_config
 
-        try:
-            errors = local.retry(lambda: start(essentials if self.wanted else [None]))
-        except DragomanError as error:
-            local.retry(lambda: start([None]))
-            errors = [error]
+        def apply_files_alone() -> None:
+            local.retry(lambda: apply(None))
+
+        rejection = None
+        if self.wanted is None:
+            apply_files_alone()
+        else:
+            try:
+                rejection = local.retry(lambda: _apply_first(essentials, apply))
+            except DragomanError as error:
+                rejection = error
+                apply_files_alone()
         self._started_with, self.without_node_config = local.files, local.load().raw
-        self.report(installed, None, errors[0] if errors else None)
+        self.report(installed, None, rejection)
 
     def is_removal(self, path: str, section: object) -> bool:
         """Return whether a plugin's new section only takes back settings, which must always be possible."""
@@ -159,6 +158,21 @@ class LiveSettings:
             return merged(source.stack(files, node_config))
         except SettingsError:
             return self.loaded.raw
+
+
+def _apply_first(
+    node_configs: Sequence[JsonObject | None], apply: Callable[[JsonObject | None], None]
+) -> DragomanError | None:
+    """Apply the first that works, and return why the first was rejected, if it was. Raises the last one's error."""
+    errors: list[DragomanError] = []
+    for node_config in node_configs:
+        try:
+            apply(node_config)
+        except DragomanError as error:
+            errors.append(error)
+        else:
+            return errors[0] if errors else None
+    raise errors[-1]
 
 
 def _essentials(node_config: JsonObject | None) -> JsonObject | None:
