@@ -1,1 +1,1 @@
-"""The two processes, agent and controller: wiring, start-up and shutdown."""
+"""The agent's process: wiring, start-up and shutdown."""

@@ -1,1 +1,1 @@
-"""Device discovery, health, and the ResourceSlices built from them."""
+"""Device discovery, and the ResourceSlices built from it."""

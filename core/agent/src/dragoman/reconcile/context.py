@@ -101,7 +101,7 @@ class EngineContext:
         """Return the sandboxes that have a device: the one it is attached to, or all that can open its nodes."""
         if attachment := self.ledger.attachment(row.key):
             return [attachment.sandbox]
-        return [each.sandbox for each in self.sandboxes.users([row])] if row.nodes_only else []
+        return [each.sandbox for each in self.sandboxes.users([row])] if row.device_nodes_only else []
 
     async def topology_for(self, devices: Sequence[Device], *, other_namespaces: bool = True) -> Topology | None:
         """Read the host's links if the host-link rule needs them for these devices. Raises ``DeviceError``."""

@@ -201,7 +201,7 @@ class Observer:
             suspect=cached.suspect,
             drifted=bool(cached.drift or cached.link_drift),
             unprotected=link_steps.is_unprotected(self._context, cached.link_drift),
-            opened=row.nodes_only and used,
+            opened=row.device_nodes_only and used,
             covered=self._context.ledger.attached(row.key) is None and self._context.cover(row) is not None,
             guard_open=cached.guard_open,
         )

@@ -104,7 +104,9 @@ class LedgerRebuild:
         devices = [each for claim in found for each in claim.devices if ledger.allocation(each.row.key) is None]
         attachments = [attachment for each in devices if (attachment := await self._locate(each))]
         # Only an attachment's status names its boot, so stored device nodes may be those of an earlier one.
-        rows = [replace(each.row, failure=NOT_RECOVERED) if each.row.nodes_only else each.row for each in devices]
+        rows = [
+            replace(each.row, failure=NOT_RECOVERED) if each.row.device_nodes_only else each.row for each in devices
+        ]
         ledger.restore(rows, attachments)
         context.on_rows_changed()
         self._progress.notify()

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 
 from loguru import logger
@@ -54,7 +54,7 @@ class Reporter:
     def lost(self, row: AllocationRow, reason: str) -> None:
         """Report a lost device at once, since restoring it may take long."""
         self._lost[row.key] = self.problems[row.key] = reason
-        advice = "; containers that had it open get it again when they restart" if row.nodes_only else ""
+        advice = "; containers that had it open get it again when they restart" if row.device_nodes_only else ""
         self._warn(row, "DeviceLost", f"{reason}; restoring it{advice}")
         self._publish(self._context.ledger.of_claim(self._uid))
 
@@ -84,21 +84,29 @@ class Reporter:
         absent = {row.key for row in rows if sandbox is not None and not is_available(row, ledger.attached(row.key))}
         self._drifted = drifted
         self._lost = {key: reason for key, reason in self._lost.items() if key in absent}
-        self.problems = {}
-        for row in rows:
-            reasons = [each.reason for step, each in failed.items() if step.device in (row.key, None)]
-            if problem := "; ".join(filter(None, [self._lost.get(row.key), *reasons])):
-                self.problems[row.key] = problem
+        self.problems = {row.key: problem for row in rows if (problem := self._problem(row, failed))}
         self.warnings = {row.key: self.warnings.get(row.key, ()) for row in rows if row.serves_pods}
-        covered = {row.key for row in rows if row.key in absent and self._context.cover(row)}
-        titles = {row.key: _title(row) for row in rows}
-        blocking = (
-            replace(each, device=titles[step.device]) if each.device and step.device in titles else each
-            for step, each in failed.items()
-            if step.action not in (Action.CHECK, Action.REPAIR) and step.device not in covered
-        )
-        self._report_waiting(rows, sandbox, summarize(blocking))
+        self._report_waiting(rows, sandbox, summarize(self._blocking_failures(rows, absent, failed)))
         self._publish(rows)
+
+    def _problem(self, row: AllocationRow, failed: Mapping[Step, Failure]) -> str:
+        """Return why a device is not where it should be, or "". A step without a device concerns all."""
+        reasons = [failure.reason for step, failure in failed.items() if step.device in (row.key, None)]
+        return "; ".join(filter(None, [self._lost.get(row.key), *reasons]))
+
+    def _blocking_failures(
+        self, rows: Sequence[AllocationRow], absent: Collection[AllocationKey], failed: Mapping[Step, Failure]
+    ) -> Iterator[Failure]:
+        """Yield the failures that hold containers back, with their devices named as the user knows them."""
+        redundant = {row.key for row in rows if row.key in absent and self._context.cover(row)}
+        titles = {row.key: _title(row) for row in rows}
+        for step, failure in failed.items():
+            if step.action in (Action.CHECK, Action.REPAIR) or step.device in redundant:
+                continue
+            if failure.device and step.device in titles:
+                yield replace(failure, device=titles[step.device])
+            else:
+                yield failure
 
     def _log(self, rows: Sequence[AllocationRow], failed: Mapping[Step, Failure]) -> None:
         messages = {

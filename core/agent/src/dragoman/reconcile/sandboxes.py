@@ -142,7 +142,7 @@ class SandboxService:
 
         A driver reload gives their nodes to other devices, possibly before the periodic verification notices.
         """
-        rows = [row for row in self.rows(sandbox) if row.nodes_only]
+        rows = [row for row in self.rows(sandbox) if row.device_nodes_only]
         if not self._workers.draining:
             for row in rows:
                 self._workers[row.claim.uid].observer.mark_suspect(row.key)

@@ -258,7 +258,7 @@ class Worker:
         await allocation_steps.restore(self._context, row)
         self.observer.record_missing(row.key, missing=False)
         self.observer.invalidate_files()
-        if row.nodes_only:
+        if row.device_nodes_only:
             self.observer.invalidate_guards(row.key)  # writing the files opens it
 
     async def _repair(self, row: AllocationRow) -> None:

@@ -32,7 +32,7 @@ class _Attachment(Record, frozen=True, kw_only=True):
 
 
 class _Data(Record, frozen=True, kw_only=True):
-    """The part of an entry's data (``model.envelope``) that is shown."""
+    """The part of an entry's data (``model.allocations.envelope``) that is shown."""
 
     manager: str = ""
     pool: str | None = None

@@ -203,5 +203,5 @@ class _Fragments:
 
 
 def _why(fragment: Fragment, faults: Sequence[Fault]) -> str:
-    """Nobody wrote the paths of a generated fragment."""
+    """Join the faults. Leave out their paths if the fragment is generated, since its user has never seen it."""
     return "; ".join(each.message if fragment.origin else str(each) for each in faults)

@@ -147,7 +147,7 @@ def _kernel_state(each: _Evidence) -> str | None:
         return "absent"
     if each.link:
         return each.link.interface
-    return "present" if each.verified and each.row and (each.row.nodes_only or each.attachment) else None
+    return "present" if each.verified and each.row and (each.row.device_nodes_only or each.attachment) else None
 
 
 def _loss(each: _Evidence) -> str:

@@ -53,7 +53,7 @@ def metadata_device(row: AllocationRow, attachment: AttachmentRow | None, metada
 
 def is_available(row: AllocationRow, attachment: AttachmentRow | None) -> bool:
     """Return whether a pod can use the device now. ``attachment`` is the finished one, if any."""
-    return attachment is not None or (row.nodes_only and not row.failure)
+    return attachment is not None or (row.device_nodes_only and not row.failure)
 
 
 def device_status(
@@ -86,9 +86,9 @@ def _ready(row: AllocationRow, findings: Findings) -> Condition:
 
 def _network_ready(row: AllocationRow, attachment: AttachmentRow | None, findings: Findings) -> Condition:
     problem = findings.problem
-    if row.nodes_only and row.failure:
+    if row.device_nodes_only and row.failure:
         return Condition(type="NetworkReady", status="False", reason="DeviceLost", message=row.failure)
-    if row.nodes_only:
+    if row.device_nodes_only:
         return Condition(type="NetworkReady", status="True", reason="Available", message="containers can open it")
     if attachment is not None:
         message = f"attached to {attachment.sandbox}"

@@ -84,7 +84,7 @@ class AllocationRow:
         return isinstance(self.target, Link) and self.target.created_in_pod
 
     @property
-    def nodes_only(self) -> bool:
+    def device_nodes_only(self) -> bool:
         """Whether containers get the device through its CDI spec alone, as under vfio. That spec is then its guard."""
         return self.prepared is not None and self.prepared.target is None and not self.admin_access
 
