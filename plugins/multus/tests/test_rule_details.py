@@ -34,12 +34,6 @@ def conflicts_of_the_newest(*configs):
     return [each.message for each in conflicts(footprints[-1], footprints)]
 
 
-@pytest.mark.parametrize(("config", "value"), [(MACVLAN, 'parents: ["eth1"]'), ({"type": "ipvlan"}, 'parents: ["*"]')])
-def test_a_namespace_without_a_rule_gets_the_value_to_set(config, value):
-    (message,) = refusals(config)
-    assert message.endswith(f"multus.rules.team.{value}")
-
-
 @pytest.mark.parametrize(
     ("config", "refused"),
     [
@@ -54,9 +48,8 @@ def test_a_namespace_without_a_rule_gets_the_value_to_set(config, value):
 )
 def test_a_refusal_names_exactly_the_vlans_outside_the_rule(config, refused):
     rule = {"parents": ["*"], "bridges": ["*"], "privileged": ["*"], "vlans": [100]}
-    assert refusals(config, team=rule) == [
-        f"namespace team may not use {refused} (chart value multus.rules.team.vlans)"
-    ]
+    (message,) = refusals(config, team=rule)
+    assert message.startswith(f"namespace team may not use {refused};")
 
 
 @pytest.mark.parametrize(

@@ -1,12 +1,14 @@
 """The administrator's rules for definitions."""
 
 import json
+import shlex
 
 import pytest
 
 from dragoman_hookspecs import InvalidConfig
 from dragoman_kit.schema import decode
 from dragoman_multus._controller.definitions import evaluate
+from dragoman_multus._controller.rule_advice import how_to_share
 from dragoman_multus._controller.settings import MultusSettings
 
 VF = "example.com/vf"
@@ -14,13 +16,20 @@ MACVLAN, BRIDGE, SRIOV = {"type": "macvlan", "master": "eth1"}, {"type": "bridge
 RULE = {"parents": ["eth1"], "bridges": ["br?"], "resources": [VF], "vlans": [0, "100-199"], "subnets": ["10.1.0.0/16"]}
 
 
-def refusal(config, namespace="team", rule=RULE, resources=(VF,)):
+def refusal(config, namespace="team", rule=RULE, resources=(VF,), rule_for="team"):
     annotations = {"k8s.v1.cni.cncf.io/resourceName": VF} if config.get("type") == "sriov" else {}
     metadata = {"name": "net", "namespace": namespace, "annotations": annotations}
-    settings = decode(MultusSettings, {"namespaces": ["*"], "resources": list(resources), "rules": {"team": rule}})
+    settings = decode(MultusSettings, {"namespaces": ["*"], "resources": list(resources), "rules": {rule_for: rule}})
     found = evaluate({"metadata": metadata, "spec": {"config": json.dumps(config)}}, settings, "net.dragoman.dev")
     assert bool(found.objects) is not bool(found.refusal)
     return found.refusal
+
+
+def advised(message, namespace="team"):
+    """Return the rule that Helm would get from a shell."""
+    key, _, rule = shlex.split(message.partition("--set-json")[2].partition("; ")[0])[0].partition("=")
+    assert key == f"multus.rules.{namespace}"
+    return json.loads(rule)
 
 
 def static(*addresses):
@@ -65,7 +74,10 @@ def tuned(**keys):
 )
 def test_a_refusal_names_the_value_that_allows_the_definition(config, words, change):
     assert words in refusal(config)
-    assert f"multus.rules.team.{next(iter(change))}" in refusal(config)
+    rule = advised(refusal(config))
+    assert {key for key in rule if rule[key] != RULE.get(key)} == set(change)
+    assert refusal(config, rule=rule) == refusal(MACVLAN, rule=rule) == ""
+    assert refusal(config, rule=advised(refusal(config, "other"), "other")) == ""
     assert refusal(config, rule=RULE | change) == ""
     assert refusal(config, "kube-system") == ""
     assert bool(refusal(config, "default")) is ("privileged" in change)
@@ -170,7 +182,7 @@ def host_local(subnet, first=None, last=None, **keys):
 )
 def test_a_rule_for_part_of_a_subnet_covers_the_addresses_of_pods_and_the_node(ipam, outside):
     found = refusal(BRIDGE | ipam, rule=PART)
-    assert (outside in found and "multus.rules.team.subnets" in found) if outside else found == ""
+    assert (outside in found and not refusal(BRIDGE | ipam, rule=advised(found))) if outside else found == ""
 
 
 @pytest.mark.parametrize(
@@ -182,9 +194,38 @@ def test_a_rule_for_part_of_a_subnet_covers_the_addresses_of_pods_and_the_node(i
     ],
 )
 def test_addresses_that_cannot_be_checked_need_a_privilege_where_subnets_are_limited(config, privilege):
-    assert f"may not use {privilege} (chart value multus.rules.team.privileged)" in refusal(config)
+    assert f"may not use {privilege};" in refusal(config)
     assert refusal(config, rule=RULE | {"privileged": [privilege]}) == ""
     assert refusal(config, rule=RULE | {"subnets": ["0.0.0.0/1", "128.0.0.0/1"]}) == refusal(config, "default") == ""
+
+
+def test_the_advised_rule_keeps_what_the_built_in_rule_allows():
+    gateway = BRIDGE | host_local("10.4.5.0/24") | {"isGateway": True}
+    rule = advised(refusal(gateway, "default"), "default")
+    for config in (gateway, MACVLAN, SRIOV | {"vlan": 7}, {"type": "host-device", "device": "eth2"}):
+        assert refusal(config, "default", rule, rule_for="default") == ""
+    assert (rule["usableBy"], rule["privileged"]) == (["*"], ["bond", "guid", "gatewayAddresses"])
+
+
+def test_the_advised_rule_keeps_the_limits_of_the_rule_for_all_namespaces():
+    shared = RULE | {"sourceCheck": {}}
+    message = refusal(MACVLAN | {"master": "eth2"}, rule=shared, rule_for="*")
+    assert advised(message) == shared | {"parents": ["eth1", "eth2"]}
+    settings = decode(MultusSettings, {"rules": {"*": shared, "private": RULE}})
+    assert advised(how_to_share(settings, "team", "guest")) == shared | {"usableBy": ["guest"]}
+    assert "eth1" not in how_to_share(settings, "private", "guest")
+
+
+@pytest.mark.parametrize("name", ["*", "eth[0-9]", "a'b"])
+def test_a_tenants_name_stays_text_in_the_advised_rule(name):
+    rule = advised(refusal(MACVLAN | {"master": name}))
+    assert refusal(MACVLAN | {"master": name}, rule=rule) == ""
+    assert "may not use parent eth0" in refusal(MACVLAN | {"master": "eth0"}, rule=rule)
+
+
+def test_a_rule_that_an_event_would_cut_is_not_printed():
+    message = refusal(MACVLAN, rule={"parents": [f"uplink{number}" for number in range(100)]})
+    assert message.endswith("the whole rule that applies now, and extend its parents")
 
 
 def test_a_refusal_mentions_a_misspelt_key():

@@ -44,8 +44,8 @@ def test_node_access_stays():
 )
 def test_choosing_a_mac_becomes_a_privilege(rule, may_choose):
     assert ("mac" in of_class(MACVLAN, **rule)["allowed"]) is may_choose
-    refusal = "" if may_choose else "namespace team may not use mac (chart value multus.rules.team.privileged)"
-    assert evaluated(MACVLAN | {"mac": MAC}, **rule).refusal == refusal
+    refusal = "" if may_choose else "namespace team may not use mac"
+    assert evaluated(MACVLAN | {"mac": MAC}, **rule).refusal.partition(";")[0] == refusal
 
 
 @pytest.mark.parametrize(

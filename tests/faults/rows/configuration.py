@@ -228,7 +228,7 @@ async def the_agent_may_not_write_the_objects_of_whereabouts(node):
 
 @fault(
     "NetworkRefused",
-    naming=["NetworkAttachmentDefinition team/lan", "multus.rules.team.parents"],
+    naming=["NetworkAttachmentDefinition team/lan", "multus.rules.team="],
     metric='dragoman_controller_problems{reason="NetworkRefused"}',
     instead=CLUSTER_WIDE,
 )

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from ipaddress import IPv4Address, IPv6Address
+from ipaddress import IPv4Address, IPv4Network, IPv6Address, IPv6Network
 from typing import NamedTuple
 
 from dragoman_multus import _addressing
@@ -28,6 +28,12 @@ def span(addresses: Ip | Subnet) -> Span:
     if isinstance(addresses, IPv4Address | IPv6Address):
         return Span(addresses.version, int(addresses), int(addresses))
     return Span(addresses.version, int(addresses[0]), int(addresses[-1]))
+
+
+def enclosing(addresses: Span) -> Subnet:
+    """Return the smallest subnet that has all of a span."""
+    first = IPv4Network(addresses.first) if addresses.version == 4 else IPv6Network(addresses.first)
+    return first.supernet((addresses.first ^ addresses.last).bit_length())
 
 
 def without(spans: Iterable[Span], removed: Iterable[Span]) -> Iterator[Span]:

@@ -105,7 +105,7 @@ async def test_only_permitted_namespaces_define_and_use_networks(world):
         "overlay": "multus.leftToMultus lists blue",
         "broken": "k8s.v1.cni.cncf.io/networks is refused",
         "twice": "already has an interface",
-        "other": 'multus.rules.b.parents: ["eth1"]',
+        "other": 'multus.rules.b={"parents":["eth1"]}',
     }
     async with world.controller(rules={"a": NamespaceRule(parents=("eth*",))}):
         await world.until(lambda: all(text in world.events(name) for name, text in expected.items()))

@@ -116,9 +116,9 @@ def test_a_tenants_bond_needs_the_privilege_and_keeps_to_its_subnets():
         return list(violations(network(BOND | RANGE), MultusSettings(rules={"apps": NamespaceRule(**rule)})))
 
     assert refusals(privileged=("bond",), vlans=(7,)) == []
-    assert refusals(parents=("*",)) == ["namespace apps may not use bond (chart value multus.rules.apps.privileged)"]
+    assert refusals(parents=("*",))[0].startswith("namespace apps may not use bond;")
     assert "192.0.2." in str(refusals(privileged=("bond",), subnets=("10.0.0.0/8",)))
-    assert 'multus.rules.apps.privileged: ["bond"]' in next(violations(network(BOND), MultusSettings()))
+    assert 'multus.rules.apps={"privileged":["bond"]}' in next(violations(network(BOND), MultusSettings()))
     assert list(violations(network(BOND, namespace="default"), MultusSettings())) == []
 
 

@@ -43,6 +43,6 @@ def test_it_is_a_privilege():
         settings = decode(MultusSettings, {"namespaces": ["*"], "rules": rules})
         return evaluate(definition(DHCP, namespace=namespace, annotations={KEY: "true"}), settings, DRIVER).refusal
 
-    assert "may not use nodeAccess (chart value multus.rules.apps.privileged)" in refusal("apps")
+    assert "may not use nodeAccess" in refusal("apps")
     assert "may not use nodeAccess" in refusal("default")
     assert refusal("apps", "nodeAccess") == refusal("kube-system") == ""

@@ -122,7 +122,7 @@ def test_the_report_follows_the_controller_s_rules():
     errors = [["Refused: no rule"], [], [], [], ["apps/refused is refused"], ["apps/gone does not exist"]]
     assert [row["errors"] for row in rows] == errors
     assert [len(row["notes"]) for row in rows] == [0, 0, 0, 1, 0, 0]
-    assert 'multus.rules.apps.parents: ["eth1"]' in rows[3]["notes"][0]
+    assert 'multus.rules.apps={"parents":["eth1"]}' in rows[3]["notes"][0]
 
 
 @pytest.mark.parametrize(

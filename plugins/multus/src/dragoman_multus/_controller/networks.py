@@ -14,6 +14,7 @@ from dragoman_multus._controller import events
 from dragoman_multus._controller.conflicts import Footprint, ParentTaken, conflicts
 from dragoman_multus._controller.definitions import DEFINITION_ANNOTATION, DRIVER_LABEL, Definition
 from dragoman_multus._controller.rollout import Rollout
+from dragoman_multus._controller.rule_advice import how_to_share
 from dragoman_multus._controller.settings import ALL, MultusSettings
 from dragoman_multus._controller.status import Outcome, StatusWriter, is_transient
 from dragoman_multus._controller.watches import COLLECTIONS, Watches, annotated, annotation
@@ -66,8 +67,8 @@ class Networks:
     def find(self, name: NetworkName, namespace: str) -> Outcome:
         """Return a network for pods of a namespace, which is None until its first pass. Raises ``Unavailable``."""
         if {ALL, namespace}.isdisjoint(self._settings.users(name.namespace)):
-            value = f"multus.rules.{name.namespace}.usableBy"
-            raise Unavailable(f"namespace {namespace} may not use network {name} (chart value {value})")
+            advice = how_to_share(self._settings, name.namespace, namespace)
+            raise Unavailable(f"namespace {namespace} may not use network {name}; {advice}")
         if self._watches.definitions.first(name) is None and name not in self._outcomes:
             raise Unavailable(f"NetworkAttachmentDefinition {name} does not exist")
         outcome = self._outcomes.get(name, Outcome())

@@ -2,14 +2,17 @@
 
 from __future__ import annotations
 
+import glob
 import re
+from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from fnmatch import fnmatchcase
 from ipaddress import ip_network
-from typing import Final, get_args
+from typing import Final, NamedTuple, get_args
 
 from dragoman_hookspecs import values
 from dragoman_multus import _node_access, _spans
+from dragoman_multus._controller.rule_advice import how_to_allow
 from dragoman_multus._controller.settings import ALL, MultusSettings, NamespaceRule, Privilege
 from dragoman_multus._links import UNTAGGED
 from dragoman_multus._network import Link, Network
@@ -24,46 +27,55 @@ _MAC_WITH_DASHES: Final = re.compile(r"([0-9a-f]{2}-){3}[0-9a-f?*-]+")
 _PCI_WITHOUT_DOMAIN: Final = re.compile(r"[0-9a-f?]{2}:[0-9a-f?*]{1,2}\.[0-7?*]")
 
 
+class _Violation(NamedTuple):
+    """``what`` is allowed once the rule's list ``key`` has ``entries``."""
+
+    what: str
+    key: str
+    entries: Sequence[int | str]
+
+
 def violations(network: Network, settings: MultusSettings) -> Iterator[str]:
-    """Yield what the network uses without permission, each with the chart value that would allow it."""
+    """Yield what the network uses without permission, with the chart values that would allow it."""
     namespace = network.name.namespace
-    if (rule := settings.rule(namespace)) is None:
-        key, name = _device(network.link)
-        yield (
-            f"namespace {namespace} may not define networks: move the definition to default, or allow it with "
-            f'the chart value multus.rules.{namespace}.{key}: ["{name or ALL}"]'
-        )
-        return
-    for what, key in _forbidden(network, rule):
-        yield f"namespace {namespace} may not use {what} (chart value multus.rules.{namespace}.{key})"
-    if (resource := network.link.resource_name) and resource not in settings.resources:
+    rule = settings.rule(namespace)
+    if found := list(_forbidden(network, rule or NamespaceRule())):
+        additions: defaultdict[str, list[int | str]] = defaultdict(list)
+        for each in found:
+            additions[each.key] += each.entries
+        if rule is None:
+            cause = "may not define networks, unlike namespace default"
+        else:
+            cause = "may not use " + ", nor ".join(dict.fromkeys(each.what for each in found))
+        yield f"namespace {namespace} {cause}; {how_to_allow(settings, namespace, additions)}"
+    if rule and (resource := network.link.resource_name) and resource not in settings.resources:
         yield f"a pod's limit for {resource} would take a second device: add it to the chart value multus.resources"
 
 
 def _device(link: Link) -> tuple[str, str]:
     """Return the rule's list that covers the link, and the name that must be in it."""
-    if link.members:
-        return "privileged", "bond"
     if link.resource_name:
         return "resources", link.resource_name
     return _LISTS.get(link.plugin, "devices"), link.parent
 
 
-def _forbidden(network: Network, rule: NamespaceRule) -> Iterator[tuple[str, str]]:
+def _forbidden(network: Network, rule: NamespaceRule) -> Iterator[_Violation]:
     if not network.link.members:  # A bond is on the wires of its members, whose own definitions are checked.
         key, name = _device(network.link)
         if not any(_matches(name, each) for each in getattr(rule, key)):
-            yield f"{key.removesuffix('s')} {name}" if name else "the link of the default route", key
-        yield from ((each, "vlans") for each in _vlans_outside(network, rule))
+            what = f"{key.removesuffix('s')} {name}" if name else "the link of the default route"
+            # The tenant chose the name, so it must not become a wildcard.
+            yield _Violation(what, key, [glob.escape(name) or ALL])
+        yield from _vlans_outside(network, rule)
     subnets = [span(ip_network(each)) for each in rule.subnets]
-    yield from ((each, "subnets") for each in dict.fromkeys(_addresses_outside(network, subnets)))
+    yield from _addresses_outside(network, subnets)
     if ALL not in rule.privileged:
         limits_ipv4 = any(without([_ALL_IPV4], subnets))
         needed = _privileges(network, limits_ipv4=limits_ipv4, checks_sources=rule.source_check is not None)
-        yield from ((each, "privileged") for each in needed if each not in rule.privileged)
+        yield from (_Violation(each, "privileged", [each]) for each in needed if each not in rule.privileged)
 
 
-def _vlans_outside(network: Network, rule: NamespaceRule) -> Iterator[str]:
+def _vlans_outside(network: Network, rule: NamespaceRule) -> Iterator[_Violation]:
     refused = set[int]().union(*network.link.vlans or (UNTAGGED,)).difference(*rule.vlan_ranges())
     if 0 in refused:
         cause = ""
@@ -71,22 +83,34 @@ def _vlans_outside(network: Network, rule: NamespaceRule) -> Iterator[str]:
             cause = " and which a trunk is in unless it also has a vlan"
         elif network.parameters.get("preserveDefaultVlan"):
             cause = " and which preserveDefaultVlan keeps the pod in"
-        yield f"the untagged network, which is VLAN 0{cause}"
+        yield _Violation(f"the untagged network, which is VLAN 0{cause}", "vlans", [0])
     if tagged := sorted(refused - {0}):
-        yield f"VLAN {tagged[0]}" + (f" and {len(tagged) - 1} more" if tagged[1:] else "")
+        more = f" and {len(tagged) - 1} more" if tagged[1:] else ""
+        yield _Violation(f"VLAN {tagged[0]}{more}", "vlans", _as_ranges(set(tagged)))
 
 
-def _addresses_outside(network: Network, subnets: Sequence[Span]) -> Iterator[str]:
+def _as_ranges(vlans: set[int]) -> list[int | str]:
+    firsts = sorted(each for each in vlans if each - 1 not in vlans)
+    lasts = sorted(each for each in vlans if each + 1 not in vlans)
+    return [first if first == last else f"{first}-{last}" for first, last in zip(firsts, lasts, strict=True)]
+
+
+def _addresses_outside(network: Network, subnets: Sequence[Span]) -> Iterator[_Violation]:
     """A pod's prefix length and routers describe the wire, which other teams may share, so they do not count."""
     for source in network.ipam.ranges:
         if outside := list(without(_spans.pooled(network, source), subnets)):
-            yield f"the addresses {outside[0]}{' and more' if outside[1:] else ''} of {source.subnet}"
-    yield from (f"the address {each}" for each in without(_spans.static(network), subnets))
+            what = f"the addresses {outside[0]}{' and more' if outside[1:] else ''} of {source.subnet}"
+            yield _Violation(what, "subnets", [str(_spans.enclosing(each)) for each in outside])
+    for address in without(_spans.static(network), subnets):
+        yield _Violation(f"the address {address}", "subnets", [str(_spans.enclosing(address))])
     for gateway in _spans.on_node(network):
         if any(without([span(gateway.ip)], subnets)):
-            yield f"the gateway address {gateway.ip} for the node's bridge"
+            what = f"the gateway address {gateway.ip} for the node's bridge"
         elif any(without([span(gateway.network)], subnets)):
-            yield f"the gateway {gateway}, for which the node would route all of {gateway.network} to its bridge"
+            what = f"the gateway {gateway}, for which the node would route all of {gateway.network} to its bridge"
+        else:
+            continue
+        yield _Violation(what, "subnets", [str(gateway.network)])
 
 
 def _matches(name: str, entry: str) -> bool:

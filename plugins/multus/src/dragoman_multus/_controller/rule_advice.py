@@ -1,0 +1,38 @@
+"""Words the change of ``multus.rules`` that lifts a refusal."""
+
+from __future__ import annotations
+
+import json
+import shlex
+from collections.abc import Mapping, Sequence
+from typing import Final
+
+from dragoman_hookspecs import json_key
+from dragoman_kit import schema
+from dragoman_multus._controller.settings import MultusSettings, NamespaceRule
+
+_MAX_OPTION: Final = 600
+"""Characters. A status or an event is cut at 1,000, and starts with the cause."""
+
+
+def how_to_allow(settings: MultusSettings, namespace: str, additions: Mapping[str, Sequence[int | str]]) -> str:
+    """Return advice to extend the namespace's rule by ``additions``, whose keys are fields of ``NamespaceRule``.
+
+    It has the whole rule, because an entry with one key would replace the built-in rule, or that for ``*``.
+    """
+    rule, value = settings.rule(namespace) or NamespaceRule(), f"multus.rules.{namespace}"
+    extended = {}
+    for field, entries in additions.items():
+        extended[json_key(field)] = list(dict.fromkeys([*getattr(rule, field), *entries]))
+    option = shlex.quote(f"{value}={json.dumps(schema.encode(rule) | extended, separators=(',', ':'))}")
+    if len(option) <= _MAX_OPTION:
+        return f"to allow that, set the whole rule as a chart value: --set-json {option}"
+    keys = " and ".join(extended)
+    return f"to allow that, set the chart value {value} to the whole rule that applies now, and extend its {keys}"
+
+
+def how_to_share(settings: MultusSettings, owner: str, user: str) -> str:
+    """Return advice to let namespace ``user`` use the networks of ``owner``, whose own rule it may not see."""
+    if owner in settings.rules:
+        return f"to allow that, add {user} to the list in the chart value multus.rules.{owner}.usableBy"
+    return how_to_allow(settings, owner, {"usable_by": [user]})
