@@ -101,9 +101,9 @@ class Cluster:
         self.helm("upgrade", "--install", "--create-namespace", helm.NAME, str(chart), *sets, *options)
 
 
-def run_helm(node: Node, *words: str) -> str:
+def run_helm(node: Node, *words: str, version: str = helm.VERSION) -> str:
     access = [f"--kubeconfig={node.disk / 'admin.kubeconfig'}", f"--namespace={helm.NAME}"]
-    return node.run(helm.program(), *access, *words, limit=600)
+    return node.run(helm.program(version), *access, *words, limit=600)
 
 
 def pod_logs(node: Node, lines: int) -> list[str]:

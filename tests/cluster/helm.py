@@ -14,7 +14,7 @@ import yaml
 from tests.cluster import cache, toolchain
 from tests.cluster.tools import again, run
 
-VERSION = "4.2.0"
+VERSION, VERSION_3 = "4.2.0", "3.19.0"
 DEPLOY = Path(__file__).parents[2] / "deploy"
 CHART = DEPLOY / "chart"
 NAME = "dragoman"
@@ -39,19 +39,20 @@ _AGENT_PATHS = re.compile(r'^ *- \{name: DRAGOMAN_PATHS__\w+, value: ".*"\}\n', 
 """Users of the plain manifests change the paths in the ConfigMap, which these variables would override."""
 
 
-def program() -> Path:
+def program(version: str = VERSION) -> Path:
     """Return the path of ``helm``: conda-forge's package if micromamba is installed, or else built with Go."""
 
     def install(folder: Path, _: Path) -> None:
         if shutil.which("micromamba"):
-            package = f"kubernetes-helm={VERSION}"
+            package = f"kubernetes-helm={version}"
             again(lambda: run(["micromamba", "create", "-y", "-p", folder / "env", "-c", "conda-forge", package]))
             (folder / "helm").symlink_to("env/bin/helm")
         else:
             env = toolchain.environment() | {"GOBIN": str(folder)}
-            again(lambda: run([toolchain.go(), "install", f"helm.sh/helm/v4/cmd/helm@v{VERSION}"], env=env))
+            package = f"helm.sh/helm/v{version.partition('.')[0]}/cmd/helm@v{version}"
+            again(lambda: run([toolchain.go(), "install", package], env=env))
 
-    return cache.kept(f"helm-{VERSION}", install) / "helm"
+    return cache.kept(f"helm-{version}", install) / "helm"
 
 
 def options(values: Mapping[str, Any]) -> list[str]:

@@ -1,13 +1,8 @@
-{{- /* Rendered only while the cluster lacks the kind, and then kept, so that OVN-Kubernetes' copy is never touched. */}}
-{{- if and .Values.crds.ipamClaims (not (.Capabilities.APIVersions.Has "k8s.cni.cncf.io/v1alpha1/IPAMClaim")) }}
+{{- define "dragoman.ipamClaimCrd" -}}
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   name: ipamclaims.k8s.cni.cncf.io
-  annotations:
-    helm.sh/resource-policy: keep
-    argocd.argoproj.io/compare-options: IgnoreExtraneous
-    {{- include "dragoman.keptByArgo" . | nindent 4 }}
 spec:
   group: k8s.cni.cncf.io
   scope: Namespaced
@@ -48,3 +43,5 @@ spec:
                   type: array
                   items: {type: object, x-kubernetes-preserve-unknown-fields: true}
 {{- end }}
+
+{{- include "dragoman.sharedCrd" (list . .Values.crds.ipamClaims "dragoman.ipamClaimCrd") }}

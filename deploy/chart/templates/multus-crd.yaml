@@ -1,13 +1,8 @@
-{{- /* Rendered only while the cluster lacks the kind, and then kept, so that Multus's own CRD is never touched. */}}
-{{- if and (include "dragoman.multusEnabled" .) .Values.crds.install (not (.Capabilities.APIVersions.Has "k8s.cni.cncf.io/v1/NetworkAttachmentDefinition")) }}
+{{- define "dragoman.multusCrd" -}}
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   name: network-attachment-definitions.k8s.cni.cncf.io
-  annotations:
-    helm.sh/resource-policy: keep
-    argocd.argoproj.io/compare-options: IgnoreExtraneous
-    {{- include "dragoman.keptByArgo" . | nindent 4 }}
 spec:
   group: k8s.cni.cncf.io
   scope: Namespaced
@@ -33,3 +28,5 @@ spec:
               properties:
                 config: {type: string, description: "A CNI configuration, or a list of them, as JSON."}
 {{- end }}
+
+{{- include "dragoman.sharedCrd" (list . (and (include "dragoman.multusEnabled" .) .Values.crds.install) "dragoman.multusCrd") }}

@@ -58,16 +58,11 @@ items:
           endPort: {type: integer, minimum: 1, maximum: 65535, description: The last port of a range that begins at port.}
 {{- end }}
 
-{{- /* Rendered only while the cluster lacks the kind, and then kept, so that another enforcer's CRD is never touched. */}}
-{{- if and (include "dragoman.policyEnforced" .) .Values.crds.install (not (.Capabilities.APIVersions.Has "k8s.cni.cncf.io/v1beta1/MultiNetworkPolicy")) }}
+{{- define "dragoman.policyCrd" -}}
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   name: multi-networkpolicies.k8s.cni.cncf.io
-  annotations:
-    helm.sh/resource-policy: keep
-    argocd.argoproj.io/compare-options: IgnoreExtraneous
-    {{- include "dragoman.keptByArgo" . | nindent 4 }}
 spec:
   group: k8s.cni.cncf.io
   scope: Namespaced
@@ -107,3 +102,5 @@ spec:
                 egress:
                   {{- include "dragoman.policyRules" "to" | nindent 18 }}
 {{- end }}
+
+{{- include "dragoman.sharedCrd" (list . (and (include "dragoman.policyEnforced" .) .Values.crds.install) "dragoman.policyCrd") }}

@@ -1,0 +1,128 @@
+"""Install, upgrade and rollback with both major versions of Helm, on an API server without nodes."""
+
+import json
+from functools import partial
+
+import pytest
+
+from tests.cluster import helm, multus
+from tests.cluster.cluster import run_helm
+from tests.cluster.conftest import require_root
+from tests.cluster.flows import POLICY_CRD
+from tests.cluster.node import fresh
+from tests.cluster.tools import Failed, run
+from tests.compat.releases import V0_1_2
+
+pytestmark = multus.NEEDS_MUTATING_POLICIES
+BOTH = pytest.mark.parametrize("version", [helm.VERSION_3, pytest.param(helm.VERSION, marks=pytest.mark.extended)])
+CRD = "CustomResourceDefinition"
+SHARED = (multus.CRD, POLICY_CRD, "ipamclaims.k8s.cni.cncf.io")
+FEATURES = ("--set=multus.namespaces={default}", "--set=crds.ipamClaims=true")
+
+
+class Release:
+    def __init__(self, server, version):
+        self.api = server.api
+        self.helm = partial(run_helm, server, version=version)
+
+    def apply(self, tag, *options, chart=helm.CHART):
+        words = ("--install", "--create-namespace", "--reuse-values", f"--set=image.tag={tag}")
+        self.helm("upgrade", helm.NAME, chart, *words, *options)
+
+    def roll_back(self, *revision):
+        self.helm("rollback", helm.NAME, *revision)
+        return self.tag()
+
+    def fail_atomically(self, *options):
+        """No pod ever becomes ready here, so the wait after the rollback times out too."""
+        with pytest.raises(Failed):
+            self.apply("broken", "--atomic", "--cleanup-on-fail", "--timeout=5s", *options)
+        assert "broken" in self.helm("get", "values", helm.NAME, f"--revision={self._revision() - 1}")
+        return self.tag()
+
+    def tag(self):
+        pod = self.api.within(helm.NAME).get("DaemonSet", "dragoman-agent")["spec"]["template"]["spec"]
+        return pod["containers"][0]["image"].rpartition(":")[2]
+
+    def shared_crds(self):
+        """Return what a deletion or a change of the spec would alter."""
+        found = [self.api.get(CRD, name)["metadata"] for name in SHARED]
+        return [(each["uid"], each["generation"], each.get("deletionTimestamp")) for each in found]
+
+    def _revision(self):
+        return json.loads(self.helm("history", helm.NAME, "--output=json"))[-1]["revision"]
+
+
+@pytest.fixture
+def server():
+    require_root()
+    with fresh(("etcd", "kube-apiserver")) as node:
+        yield node
+
+
+@pytest.fixture
+def released_chart(server):
+    run(["git", "-C", helm.DEPLOY.parent, "archive", f"--output={server.disk / 'old.tar'}", V0_1_2, "deploy/chart"])
+    run(["tar", "--extract", "--file=old.tar"], cwd=server.disk)
+    return server.disk / "deploy" / "chart"
+
+
+@pytest.fixture
+def release(server, version):
+    return Release(server, version)
+
+
+def install_another_copy(server, verb, name):
+    spec = server.api.get(CRD, name)["spec"]
+    spec["versions"][0]["schema"]["openAPIV3Schema"]["description"] = "The copy of another program."
+    body = {"apiVersion": "apiextensions.k8s.io/v1", "kind": CRD, "metadata": {"name": name}, "spec": spec}
+    server.kubectl(verb, "--filename=-", stdin=json.dumps(body))
+
+
+@BOTH
+def test_a_rollback_reaches_the_first_revision_and_touches_no_shared_crd(server, release):
+    release.apply("first", *FEATURES)
+    install_another_copy(server, "replace", multus.CRD)
+    before = release.shared_crds()
+    release.apply("second")
+    assert release.roll_back() == "first"
+    release.helm("uninstall", helm.NAME, "--no-hooks")
+    assert release.shared_crds() == before
+
+
+@BOTH
+@pytest.mark.extended
+def test_the_revision_that_creates_the_crds_can_fail_and_be_returned_to(release):
+    release.apply("first")
+    assert release.fail_atomically(*FEATURES) == "first"
+    before = release.shared_crds()
+    assert release.roll_back("2") == "broken"
+    assert release.shared_crds() == before
+
+
+@BOTH
+@pytest.mark.extended
+def test_a_rollback_reaches_the_revision_in_which_0_1_2_created_the_crds(release, released_chart):
+    release.apply("first", *FEATURES, chart=released_chart)
+    before = release.shared_crds()
+    assert release.fail_atomically() == "first"
+    release.apply("second", chart=released_chart)
+    release.apply("third", "--set=crds.ipamClaims=false")
+    assert release.roll_back("1") == "first"
+    release.helm("uninstall", helm.NAME, "--no-hooks")
+    assert release.shared_crds() == before
+
+
+@pytest.mark.parametrize("version", [helm.VERSION_3])
+@pytest.mark.extended
+def test_a_copy_that_takes_the_place_of_the_crd_of_0_1_2_stays(server, release, released_chart):
+    release.apply("first", *FEATURES, chart=released_chart)
+    release.apply("second")
+    install_another_copy(server, "apply", POLICY_CRD)
+    install_another_copy(server, "replace", multus.CRD)
+    before = release.shared_crds()
+    with pytest.raises(Failed, match="another program has replaced") as refusal:
+        release.apply("third")
+    server.kubectl(*str(refusal.value).partition("first run: kubectl")[2].split())
+    release.apply("third")
+    assert release.shared_crds() == before
