@@ -46,6 +46,11 @@ class Device:
     wire: Wire | None = None
     subnets: frozenset[IPv4Network | IPv6Network] = frozenset()
 
+    @property
+    def has_earlier_agent(self) -> bool:
+        """Whether an agent before 0.1.3 reports it."""
+        return self.autoconfigured is None
+
 
 def read_devices(claim: JsonObject, driver: str) -> tuple[Device, ...] | None:
     """Return the driver's devices that a pod has now, or None."""

@@ -34,11 +34,20 @@ ADVICE: Final = {
 
 @dataclass(frozen=True, slots=True)
 class Finding:
-    """``message`` is about ``pod`` if that is set, and otherwise about the policy."""
+    """``message`` is about ``pod`` if that is set, and otherwise about the policy.
+
+    ``own_advice`` replaces the usual advice for its reason.
+    """
 
     reason: str
     message: str
     pod: PodInfo | None = None
+    own_advice: str = ""
+
+    @property
+    def advice(self) -> str:
+        """What to do about it."""
+        return self.own_advice or ADVICE[self.reason]
 
 
 OUTDATED_CRD: Final = Finding(
@@ -125,8 +134,15 @@ def of_pods(selected: Iterable[Endpoint]) -> Iterator[Finding]:
         if finding := not_loaded(each):
             yield finding
         elif not (each.device.filtered or each.device.bypass):
-            message = f"its link {each.interface} is open, because the link plugin policy is off on {each.pod.node}"
-            yield Finding(OFF, message, each.pod)
+            yield _not_enforced(each)
+
+
+def _not_enforced(link: Endpoint) -> Finding:
+    start, node = f"its link {link.interface} is open", link.pod.node
+    if link.device and link.device.has_earlier_agent:
+        message = f"{start} or keeps old rules, because the agent on {node} is an older release that does not filter it"
+        return Finding(OFF, message, link.pod, "let the upgrade of the agents finish, or start it")
+    return Finding(OFF, f"{start}, because the link plugin policy is off on {node}", link.pod)
 
 
 def not_loaded(link: Endpoint) -> Finding | None:

@@ -27,7 +27,7 @@ def explain_policies(request: ExplainSubject) -> Iterator[Cause | Fact]:
     """Yield the rules of each link, and why a policy may not do what its author expects."""
     endpoints = _endpoints(request)
     for finding in filter(None, map(_findings.not_loaded, endpoints)):
-        yield Cause(text=finding.message, advice=_findings.ADVICE[finding.reason])
+        yield Cause(text=finding.message, advice=finding.advice)
     # Otherwise a policy is never why a running pod has lost a device.
     if endpoints:
         yield from (each for each in _explain(request, endpoints) if isinstance(each, Fact) or not request.stuck)
@@ -43,7 +43,7 @@ def _explain(request: ExplainSubject, endpoints: Sequence[Endpoint]) -> Iterator
     policies = sorted(map(read_policy, bodies), key=lambda each: each.name)
     selected = [each for each in endpoints if selecting(policies, each.pod, each.networks)]
     for finding in (each for each in _findings.of_pods(selected) if each.reason != _findings.NOT_LOADED):
-        yield Cause(text=f"its policies are not enforced: {finding.message}", advice=_findings.ADVICE[finding.reason])
+        yield Cause(text=f"its policies are not enforced: {finding.message}", advice=finding.advice)
     for policy in policies:
         if policy.selector.matches(endpoints[0].pod.labels):
             yield from _mistakes(request, policy, endpoints)

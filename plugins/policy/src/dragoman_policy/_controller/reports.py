@@ -23,17 +23,17 @@ class Reports:
     def __init__(self, cluster: Cluster, context: Context) -> None:
         self._context = context
         self._notices = Notices[str](cluster, settle_seconds=_SETTLE_SECONDS)
-        self._summaries: dict[str, dict[str, str]] = {}
+        self._summaries: dict[str, dict[str, Finding]] = {}
         self._lock = threading.Lock()
 
     def report(self, key: str, policy: Policy | None, findings: Sequence[Finding]) -> float | None:
         """Replace a policy's findings. Return the seconds after which to call again. Raises ``DragomanError``."""
         summaries = _summaries(findings)
         # While Multus runs, its networks' policies are not our operator's problem.
-        self._update_problems(key, {reason: text for reason, text in summaries.items() if reason != NOT_SERVED})
+        self._update_problems(key, {reason: each for reason, each in summaries.items() if reason != NOT_SERVED})
         return self._notices.report(key, _notices(policy, summaries, findings) if policy else ())
 
-    def _update_problems(self, key: str, summaries: dict[str, str]) -> None:
+    def _update_problems(self, key: str, summaries: dict[str, Finding]) -> None:
         with self._lock:
             previous = self._summaries.pop(key, {})
             if summaries:
@@ -42,30 +42,34 @@ class Reports:
                 self._context.report_problems(list(self._problems()))
 
     def _problems(self) -> Iterator[Problem]:
-        for reason, advice in ADVICE.items():
+        for reason in ADVICE:
             if keys := [key for key, summaries in self._summaries.items() if reason in summaries]:
                 first, more = min(keys), f" (and {len(keys) - 1} more)" if len(keys) > 1 else ""
-                message = f"{KIND} {first}{more}: {self._summaries[first][reason]}"
-                yield Problem(reason=reason, message=message.encode(errors="replace").decode(), advice=advice)
+                summary = self._summaries[first][reason]
+                message = f"{KIND} {first}{more}: {summary.message}"
+                yield Problem(reason=reason, message=message.encode(errors="replace").decode(), advice=summary.advice)
 
 
-def _summaries(findings: Sequence[Finding]) -> dict[str, str]:
-    """Return one text for each reason. It names one pod and no count, or a Deployment would flood the events."""
+def _summaries(findings: Sequence[Finding]) -> dict[str, Finding]:
+    """Return one finding for each reason. It names one pod and no count, or a Deployment would flood the events."""
     grouped: defaultdict[str, list[Finding]] = defaultdict(list)
     for each in findings:
         grouped[each.reason].append(each)
     found = {}
     for reason, group in grouped.items():
-        if pods := {each.pod.name: each.message for each in group if each.pod}:
-            found[reason] = f"pod {min(pods)}{', among others' if len(pods) > 1 else ''}: {pods[min(pods)]}"
+        if pods := {each.pod.name: each for each in group if each.pod}:
+            first = pods[min(pods)]
+            message = f"pod {min(pods)}{', among others' if len(pods) > 1 else ''}: {first.message}"
+            found[reason] = Finding(reason, message, own_advice=first.own_advice)
         else:
-            found[reason] = "; ".join(each.message for each in group[:5])
+            found[reason] = Finding(reason, "; ".join(each.message for each in group[:5]))
     return found
 
 
-def _notices(policy: Policy, summaries: dict[str, str], findings: Sequence[Finding]) -> Iterator[Notice]:
-    for reason, text in summaries.items():
-        yield Notice(API_VERSION, KIND, policy.namespace, policy.name, policy.uid, reason, f"{text}; {ADVICE[reason]}")
+def _notices(policy: Policy, summaries: dict[str, Finding], findings: Sequence[Finding]) -> Iterator[Notice]:
+    for reason, summary in summaries.items():
+        text = f"{summary.message}; {summary.advice}"
+        yield Notice(API_VERSION, KIND, policy.namespace, policy.name, policy.uid, reason, text)
     for each in findings:
         if pod := each.pod:
             message = f"{KIND} {policy.name} selects this pod, but {each.message}"
