@@ -74,6 +74,22 @@ def test_a_failure_that_shows_in_three_places_is_told_once(tmp_path):
     assert (detailed.count("no lease"), "guard" in detailed) == (2, True)
 
 
+@pytest.mark.parametrize(
+    ("devices", "objects", "passes"),
+    [
+        (f"{DRIVER}/guard=1", [HELD], True),
+        (f"{DRIVER}/guard=1, {DRIVER}/guard=2", [HELD], True),
+        (f"{DRIVER}/guard=1, gpu.example.com/gpu=0", [HELD], False),
+        (f"{DRIVER}/guard=1", [HELD, event("DeviceNotAttached", "no lease")], False),
+        (f"{DRIVER}/guard=1", [failing("NetworkReady", "AttachFailed", "no lease")], False),
+    ],
+)
+def test_the_guard_is_said_to_pass_unless_something_has_failed(devices, objects, passes, tmp_path):
+    guarded = waiting("CreateContainerError", f"CDI device injection failed: unresolvable CDI devices {devices}")
+    shown = run("pod/web", "--driver", DRIVER, "-f", save(tmp_path / "dump.yaml", *CLUSTER, guarded, *objects)).stdout
+    assert ("passes by itself" in shown) is passes
+
+
 @pytest.mark.parametrize("case", FINE)
 def test_past_and_unrelated_failures_do_not_count(case, tmp_path):
     report, code = explained(tmp_path, "pod/web", *CLUSTER, *FINE[case])

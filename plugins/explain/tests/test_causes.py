@@ -88,3 +88,15 @@ def test_a_failure_on_the_node_is_told_without_the_kubelets_words_and_generated_
         "pod default/web: stuck on node node-a because its devices cannot be prepared: "
         "the device of network lan broke\n"
     )
+
+
+@pytest.mark.parametrize(("stopped", "wanted"), [(DRIVER, DRIVER), ("other", DRIVER), (DRIVER, "other")])
+def test_stopped_agents_are_the_cause_only_for_their_own_devices(explain, stopped, wanted):
+    template = {
+        "metadata": {"annotations": {"dragoman.dev/spec-before-uninstall": "{}"}},
+        "spec": {"containers": [{"name": "agent", "env": [{"name": "DRAGOMAN_DRIVER_NAME", "value": stopped}]}]},
+    }
+    agents = {"apiVersion": "apps/v1", "kind": "DaemonSet", "metadata": {"name": "a"}, "spec": {"template": template}}
+    world = node(), device_class("nic", f'device.driver == "{wanted}"'), claim(), agents
+    shown = explain(*world, records=[Cause(text="the node has no wire")])
+    assert ("stopped for an uninstall" in shown, "no wire" in shown) == (stopped == wanted, stopped != wanted)

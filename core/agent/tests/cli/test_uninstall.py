@@ -26,7 +26,7 @@ class FakeCluster:
 
     def __init__(self, settings):
         self.settings, self.spec, self.version = settings, copy.deepcopy(SPEC), "v1"
-        self.lists = {"pods": [pod("a", {}), pod("b", {})], "resourceclaims": [], "nodeconfigs": []}
+        self.lists = {"pods": [pod("a", {}), pod("b", {})], "resourceclaims": [], "nodeconfigs": [], "nodereports": []}
         self.errors = settings.with_name("errors")
         self.patched = asyncio.Event()
         self.deleted, self.processes = [], []
@@ -39,15 +39,17 @@ class FakeCluster:
             return web.json_response({"versions": [{"version": self.version}]})
         if name in self.lists:
             return web.json_response({"metadata": {}, "items": self.lists[name]})
-        if request.method == "DELETE":
+        if parent.endswith("nodereports"):
+            self.deleted.append(f"report {name}")
+        elif request.method == "DELETE":
             self.deleted.append(request.query["fieldSelector"].removeprefix("spec.driver="))
         if request.method == "PATCH":
             self.spec, self.lists["pods"] = (await request.json())[0]["value"], [pod("a", CLEANED)]
             self.patched.set()
         return web.json_response({"spec": self.spec, "status": {"desiredNumberScheduled": 3}})
 
-    async def start(self, seconds):
-        command = ["--config", self.settings, "uninstall", "cluster", f"--timeout={seconds}"]
+    async def start(self, seconds, *options):
+        command = ["--config", self.settings, "uninstall", "cluster", f"--timeout={seconds}", *options]
         self.errors.write_text("")
         self.processes.append(await forks.spawn(command, self.errors.with_name("output"), self.errors, {}))
         return self.processes[-1]
@@ -84,6 +86,16 @@ async def test_a_refusal_restores_the_agents_that_a_killed_run_stopped(cluster):
     cluster.lists["resourceclaims"] = [{"metadata": {"namespace": "ns", "name": "late"}, "status": status}]
     assert "ns/late" in await cluster.uninstall()
     assert cluster.spec == SPEC
+
+
+async def test_the_drivers_reports_are_deleted_and_undo_restores_the_agents(cluster):
+    for name, driver in (("own", "net.dragoman.dev"), ("other", "a.example")):
+        cluster.lists["nodereports"].append({"metadata": {"name": name}, "spec": {"driver": driver}})
+    await cluster.uninstall()
+    assert cluster.deleted == ["net.dragoman.dev", "report own"]
+    assert cluster.spec != SPEC
+    undo = await cluster.start(0, "--undo")
+    assert (await undo.wait(), cluster.spec) == (0, SPEC)
 
 
 async def test_slices_of_an_older_api_are_deleted_and_nodes_without_a_pod_are_reported(cluster):

@@ -151,3 +151,12 @@ def test_a_status_is_believed_only_while_its_writer_lives(objects, reasons):
 def test_a_node_that_reports_nothing_is_named():
     lines = screen(overview(ClusterObjects(slices=[slice_of(1, {"name": "x"})]), "d"))
     assert "No report from node n" in "".join(lines)
+
+
+def test_an_agent_that_an_uninstall_has_stopped_is_one_problem_with_the_way_back():
+    idle = pod("b", ready=False)
+    idle["metadata"]["annotations"] = {"dragoman.dev/spec-before-uninstall": "{}"}
+    idle["metadata"]["ownerReferences"] = [{"kind": "DaemonSet", "name": "agents"}]
+    (problem,) = overview(ClusterObjects(reports=[report(said(pod="a"))], pods=[idle], read_at=NOW), "d").problems
+    assert "stopped for an uninstall" in problem.message
+    assert problem.advice.endswith("--undo --namespace own --daemonset agents")

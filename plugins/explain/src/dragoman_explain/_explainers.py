@@ -8,6 +8,7 @@ from dataclasses import dataclass, replace
 
 from dragoman_allocator.decode import to_json
 from dragoman_allocator.objects import ResourceClaim
+from dragoman_explain._agents import with_agents
 from dragoman_explain._health import with_health
 from dragoman_explain._wording import with_cause_first
 from dragoman_explain.report import Report, State
@@ -56,7 +57,8 @@ class Explainers:
             origins=[each for each in found if isinstance(each, Origin)],
             facts=[each for each in found if isinstance(each, Fact)],
         )
-        return with_cause_first(with_health(report, self.objects, self.driver))
+        report = with_health(report, self.objects, self.driver)
+        return with_cause_first(with_agents(report, request))
 
 
 def _claim(world: World, claim: ResourceClaim) -> JsonObject:

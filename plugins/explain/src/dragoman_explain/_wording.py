@@ -54,8 +54,9 @@ def simplified(report: Report, devices: int) -> Report:
     explained = {name for each in report.causes for name in each.nodes}
     hidden = cause is not None and not cause.nodes
     nodes = [_node(report, each, devices) for each in report.nodes if not hidden and each.node not in explained]
-    # What is said about a generated object repeats the cause.
-    also = [f"also, {each}" for each in report.blocked if cause and rename(str(each)) == str(each)]
+    # What is said about a generated object or the guard repeats the cause.
+    others = [str(each) for each in report.blocked if not _OF_THE_GUARD.search(each.text)]
+    also = [f"also, {each}" for each in others if cause and rename(each) == each]
     claims = _origins(report, "ResourceClaim")
     held = [each for each in report.held if each.claim.partition("/")[2] not in claims or each.waits or each.causes]
     text = _without_echoes(report)

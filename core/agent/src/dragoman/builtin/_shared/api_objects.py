@@ -162,10 +162,25 @@ class _PodStatus(Record, frozen=True, kw_only=True):
     container_statuses: tuple[_ContainerStatus, ...] = ()
 
 
+SPEC_BEFORE_UNINSTALL: Final = "dragoman.dev/spec-before-uninstall"
+"""On the pods that replace the agents in an uninstall, and on their template: the DaemonSet's spec to restore."""
+
+
+class _Owner(Record, frozen=True, kw_only=True):
+    kind: str
+    name: str
+
+
+class _PodMetadata(Metadata, frozen=True, kw_only=True):
+    annotations: dict[str, str] = msgspec.field(default_factory=dict)
+    creation_timestamp: str = ""
+    owner_references: tuple[_Owner, ...] = ()
+
+
 class Pod(Record, frozen=True, kw_only=True):
     """A pod of the agent or the controller."""
 
-    metadata: Metadata
+    metadata: _PodMetadata
     spec: _PodSpec = _PodSpec()
     status: _PodStatus = _PodStatus()
 
@@ -184,6 +199,16 @@ class Pod(Record, frozen=True, kw_only=True):
         """Whether all of its containers have stopped, or wait to be restarted."""
         states = [each.state for each in self.status.container_statuses]
         return bool(states) and not any("running" in state for state in states)
+
+    @property
+    def daemon_set_name(self) -> str:
+        """The name of its DaemonSet, or ""."""
+        return next((each.name for each in self.metadata.owner_references if each.kind == "DaemonSet"), "")
+
+    @property
+    def uninstalls(self) -> bool:
+        """Whether it has replaced an agent for an uninstall."""
+        return SPEC_BEFORE_UNINSTALL in self.metadata.annotations
 
     def serves(self, driver: str) -> bool:
         """Return False if its environment names another driver, as that of a second Helm release does."""
@@ -320,6 +345,20 @@ class Entry(Record, frozen=True, kw_only=True):
         """Why the device is not where it should be, or "". One that no pod needs at the moment has not failed."""
         failed = (each for each in self.conditions or () if each.status == "False" and each.reason != "NotAttached")
         return next((each.message or each.reason for each in failed), "")
+
+    @property
+    def is_unfiltered_by_earlier_agent(self) -> bool:
+        """Whether it is a link in a pod, and an agent before 0.1.3 reports it without the link plugin ``policy``."""
+        match self.data:
+            case {"attachment": {"linkPlugins": list(plugins)}} if any(map(_is_policy, plugins)):
+                return False
+            case {"target": {"link": _}, "attachment": {"attached": dict(attached)}}:
+                return "autoconfigured" not in attached
+        return False
+
+
+def _is_policy(plugin: object) -> bool:
+    return isinstance(plugin, dict) and plugin.get("type") == "policy"
 
 
 class _ClaimStatus(Record, frozen=True, kw_only=True):

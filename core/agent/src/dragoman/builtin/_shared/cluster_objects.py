@@ -25,7 +25,7 @@ _OWN_PODS: Final = "app.kubernetes.io/name=dragoman,app.kubernetes.io/component 
 class ClusterObjects:
     """The objects that concern one driver, whole, as a support bundle needs them.
 
-    ``unreadable``: what the caller may not list.
+    ``unreadable``: what the caller may not list. ``policies`` are read only if an earlier agent filters no links.
     """
 
     slices: Sequence[JsonObject] = ()
@@ -35,6 +35,7 @@ class ClusterObjects:
     reports: Sequence[JsonObject] = ()
     pods: Sequence[JsonObject] = ()
     leases: Sequence[JsonObject] = ()
+    policies: Sequence[JsonObject] = ()
     unreadable: list[str] = field(default_factory=list)
     read_at: dt.datetime = field(default_factory=lambda: dt.datetime.now(dt.UTC))
     """When reports and leases were requested. Listing the rest may take longer than they are valid."""
@@ -54,6 +55,9 @@ def read(cluster: Cluster, driver: str, node: str | None = None) -> ClusterObjec
     found.reports = listed(f"/apis/{API_VERSION}/nodereports")
     # After the reports, so that the pod of each is known.
     found.pods = listed("/api/v1/pods", labelSelector=_OWN_PODS)
+    entries = (entry for claim in decode(found.claims, Claim) for entry in claim.entries(driver))
+    if any(entry.is_unfiltered_by_earlier_agent for entry in entries):
+        found.policies = listed("/apis/k8s.cni.cncf.io/v1beta1/multi-networkpolicies")
     return found
 
 

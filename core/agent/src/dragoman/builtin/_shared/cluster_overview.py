@@ -36,6 +36,7 @@ _CONFIG_ADVICE: Final = {
     "Progressing": "if this lasts, check that the agent runs there",
     "Rejected": "kubectl get nodeconfigs shows the answer of each node",
 }
+_NOT_ENFORCED: Final = "PolicyNotEnforced"
 _RENEW_DEADLINE: Final = dt.timedelta(seconds=10)
 """A leader that could not renew its Lease for this long has stopped its controllers."""
 _TAKEOVER: Final = dt.timedelta(seconds=25)
@@ -57,6 +58,8 @@ def overview(found: ClusterObjects, driver: str) -> ClusterOverview:
         *of_nodes,
         *_claim_problems(claims, driver, of_nodes),
     ]
+    if not any(each.reason == _NOT_ENFORCED for each in problems):
+        problems += _policy_problems(found, claims, driver)
     if found.unreadable:
         problems.insert(0, _forbidden(found))
     elif not devices and not any(node.active or node.pods for node in nodes.values()):
@@ -95,6 +98,7 @@ def node_overview(found: ClusterObjects, driver: str, name: str) -> OneNodeOverv
             *_pod_problems(list(node.pods.values())),
             *own,
             *_claim_problems(claims, driver, own),
+            *_policy_problems(found, claims, driver),
         ),
     )
 
@@ -148,12 +152,28 @@ def _node_problems(nodes: Mapping[str, _Node], found: ClusterObjects, pods: Sequ
     names: dict[ProblemView, set[str]] = defaultdict(set)
     runs_in_pods = any(pod.component == "agent" and pod.spec.node_name for pod in pods)
     for name, node in sorted(nodes.items()):
+        if stopped := _stopped_for_uninstall(node):
+            names[stopped].add(name)
+            continue
         down = _why_down(node, found, runs_in_pods=runs_in_pods)
         for problem in (*_candidate_problems(node, found, alone=bool(down) or not node.active), *_of_node(node, down)):
             names[problem].add(name)
     for problem, affected in sorted(names.items(), key=lambda each: each[0].reason != "AgentDown"):
         message = f"node {some(sorted(affected))}: {problem.message}"
         yield ProblemView(reason=problem.reason, message=message, advice=problem.advice)
+
+
+def _stopped_for_uninstall(node: _Node) -> ProblemView | None:
+    pods = list(node.pods.values())
+    if not pods or not all(pod.uninstalls for pod in pods):
+        return None
+    options = f"--namespace {pods[0].metadata.namespace} --daemonset {pods[0].daemon_set_name}"
+    return ProblemView(
+        reason="AgentDown",
+        message="the agent was stopped for an uninstall",
+        advice="finish it with helm uninstall or by deleting the manifests, or undo it with: "
+        f"dragoman uninstall cluster --undo {options}",
+    )
 
 
 def _why_down(node: _Node, found: ClusterObjects, *, runs_in_pods: bool) -> str:
@@ -211,7 +231,7 @@ def _pod_problems(pods: Sequence[Pod]) -> Iterator[ProblemView]:
     unready = [
         f"{pod.metadata.path} on {pod.spec.node_name or 'no node'}"
         for pod in pods
-        if not pod.ready and not pod.metadata.deletion_timestamp
+        if not (pod.ready or pod.metadata.deletion_timestamp or pod.uninstalls)
     ]
     if unready:
         advice = "kubectl describe pod shows the answer of the readiness probe"
@@ -262,3 +282,21 @@ def _claim_problems(claims: Sequence[Claim], driver: str, of_nodes: Sequence[Pro
         failure = next((entry.failure for entry in claim.entries(driver) if entry.failure), "")
         if failure and title not in named:
             yield ProblemView(reason="ClaimFailing", message=f"{title}: {failure}", advice="see the events of its pod")
+
+
+def _policy_problems(found: ClusterObjects, claims: Sequence[Claim], driver: str) -> Iterator[ProblemView]:
+    """The controller reports unfiltered pods, but after a rollback it knows as little of policies as the agents."""
+    with_policies = {each["metadata"]["namespace"] for each in found.policies}
+    nodes, namespaces = set(), set()
+    for claim in claims:
+        for entry in claim.entries(driver):
+            if entry.is_unfiltered_by_earlier_agent and claim.metadata.namespace in with_policies:
+                nodes.add(entry.pool)
+                namespaces.add(claim.metadata.namespace)
+    if nodes:
+        yield ProblemView(
+            reason=_NOT_ENFORCED,
+            message=f"node {some(sorted(nodes))}: the agent is an older release, and does not apply or update the "
+            f"MultiNetworkPolicies of namespace {some(sorted(namespaces))}; a selected pod is open, or keeps old rules",
+            advice="upgrade the agents; to do without the policies, delete them and then replace the selected pods",
+        )

@@ -1,4 +1,4 @@
-"""Stops the agents of a DaemonSet, has each node cleaned, and deletes the driver's slices."""
+"""Stops the agents of a DaemonSet, has each node cleaned, and deletes the driver's slices and reports."""
 
 from __future__ import annotations
 
@@ -10,14 +10,15 @@ from dataclasses import dataclass
 from http import HTTPStatus
 
 from dragoman.aio.clock import Clock
+from dragoman.builtin._shared.api_objects import SPEC_BEFORE_UNINSTALL
 from dragoman.builtin.node_config import client as node_config
+from dragoman.config.kinds import API_VERSION
 from dragoman.kube.client.errors import ApiError
 from dragoman.kube.client.rest import KubeClient
 from dragoman.kube.client.versions import Versions
 from dragoman_hookspecs import DragomanError, JsonObject, api_path, field_selector, label_selector
 
-_ORIGINAL = "dragoman.dev/spec-before-uninstall"
-"""Annotation on the cleanup pod template, from which a later run can restore the agents if this one is killed."""
+_REPORTS = f"/apis/{API_VERSION}/nodereports"
 _CLEANER = "uninstall"
 _POLL = 2.0
 _SHOWN = 10
@@ -40,8 +41,8 @@ class Uninstaller:
         """
         dra = (await Versions(self.client).api()).root
         spec = json.loads(await self.client.get(self._path))["spec"]
-        saved = spec["template"].get("metadata", {}).get("annotations", {}).get(_ORIGINAL)
-        original, replaced = json.loads(saved) if saved else spec, bool(saved)
+        saved = _saved_spec(spec)
+        original, replaced = saved or spec, bool(saved)
         try:
             drivers = await self._drivers(original)
             await self._require_no_claims(dra, drivers)
@@ -53,6 +54,7 @@ class Uninstaller:
             for driver in drivers:
                 query = {"fieldSelector": field_selector({"spec.driver": driver})}
                 await self.client.request("DELETE", f"{dra}/resourceslices", query=query)
+            await self._delete_reports(drivers)
             # The scheduler could allocate devices for as long as there were slices.
             await self._require_no_claims(dra, drivers)
         except BaseException:
@@ -60,6 +62,23 @@ class Uninstaller:
                 await self._replace_spec(original)
             raise
         return left
+
+    async def undo(self) -> bool:
+        """Start the agents that an earlier run has stopped. Return False if they are not stopped."""
+        saved = _saved_spec(json.loads(await self.client.get(self._path))["spec"])
+        if saved:
+            await self._replace_spec(saved)
+        return bool(saved)
+
+    async def _delete_reports(self, drivers: list[str]) -> None:
+        """They would still say Healthy. The hook of an earlier chart lacks the right, and its CRD goes next anyway."""
+        try:
+            async for report in self._list(_REPORTS):
+                if report["spec"]["driver"] in drivers:
+                    await self.client.request("DELETE", api_path(_REPORTS, report["metadata"]["name"]))
+        except ApiError as error:
+            if error.status not in (HTTPStatus.NOT_FOUND, HTTPStatus.FORBIDDEN):
+                raise
 
     async def _drivers(self, spec: JsonObject) -> list[str]:
         """Return the agents' driver names. The chart sets one in their environment, which overrides NodeConfigs."""
@@ -131,13 +150,20 @@ def cleanup_spec(original: JsonObject) -> JsonObject:
     """Return a DaemonSet spec that replaces all agents at once with pods that clean their nodes and then idle."""
     spec = copy.deepcopy(original)
     spec["updateStrategy"] = {"type": "RollingUpdate", "rollingUpdate": {"maxSurge": 0, "maxUnavailable": "100%"}}
-    spec["template"].setdefault("metadata", {}).setdefault("annotations", {})[_ORIGINAL] = json.dumps(original)
+    annotations = spec["template"].setdefault("metadata", {}).setdefault("annotations", {})
+    annotations[SPEC_BEFORE_UNINSTALL] = json.dumps(original)
     pod = spec["template"]["spec"]
     agent = {key: value for key, value in pod["containers"][0].items() if not key.endswith("Probe")}
     pod["initContainers"] = [agent | {"name": _CLEANER, "command": ["dragoman"], "args": ["uninstall", "node"]}]
-    pod["containers"] = [agent | {"command": ["sleep"], "args": ["infinity"]}]
+    never_ready = {"exec": {"command": ["sh", "-c", "echo the agent was stopped for an uninstall; exit 1"]}}
+    pod["containers"] = [agent | {"command": ["sleep"], "args": ["infinity"], "readinessProbe": never_ready}]
     pod["terminationGracePeriodSeconds"] = 1
     return spec
+
+
+def _saved_spec(spec: JsonObject) -> JsonObject | None:
+    saved = spec["template"].get("metadata", {}).get("annotations", {}).get(SPEC_BEFORE_UNINSTALL)
+    return json.loads(saved) if saved else None
 
 
 def _raise_if_stopped(stopped: asyncio.Event) -> None:

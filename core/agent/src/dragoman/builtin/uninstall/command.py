@@ -45,20 +45,31 @@ def node(options: Options, timeout: float) -> None:
 @click.option("--namespace", "-n", default="dragoman", show_default=True, help="Namespace of the agents' DaemonSet.")
 @click.option("--daemonset", default="dragoman-agent", show_default=True, help="Name of the DaemonSet.")
 @click.option("--timeout", type=_Duration(), default=180.0, show_default=True, help="Time to wait for the nodes.")
+@click.option("--undo", is_flag=True, help="Start the agents again that this command has stopped.")
 @click.pass_obj
-def cluster(options: Options, namespace: str, daemonset: str, timeout: float) -> None:
+def cluster(options: Options, namespace: str, daemonset: str, timeout: float, undo: bool) -> None:
     """Stop all agents, clean their nodes and delete the slices. `helm uninstall` runs this first."""
     settings = cluster_settings(options)
     access = Access(server=settings.kubernetes.server, kubeconfig=settings.kubernetes.kubeconfig)
 
-    async def run() -> list[str]:
+    async def run() -> None:
         async with KubeClient(access, timeout=60) as client:
-            stopped = asyncio.Event()
-            asyncio.get_running_loop().add_signal_handler(signal.SIGTERM, stopped.set)
-            return await Uninstaller(
+            uninstaller = Uninstaller(
                 client=client, clock=SystemClock(), driver=settings.driver_name, namespace=namespace, name=daemonset
-            ).run(timeout, stopped)
+            )
+            if not undo:
+                await _stop_agents(uninstaller, timeout)
+            elif await uninstaller.undo():
+                click.echo("the agents are starting again")
+            else:
+                click.echo("nothing to undo: the agents were not stopped for an uninstall")
 
-    for nodes in asyncio.run(run()):
-        click.echo(f"not cleaned within {timeout:g} s, so the state folder stays: {nodes}", err=True)
+    asyncio.run(run())
+
+
+async def _stop_agents(uninstaller: Uninstaller, seconds: float) -> None:
+    stopped = asyncio.Event()
+    asyncio.get_running_loop().add_signal_handler(signal.SIGTERM, stopped.set)
+    for nodes in await uninstaller.run(seconds, stopped):
+        click.echo(f"not cleaned within {seconds:g} s, so the state folder stays: {nodes}", err=True)
     click.echo("the agents are stopped and their slices are deleted")

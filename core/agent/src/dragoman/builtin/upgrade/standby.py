@@ -16,7 +16,7 @@ from loguru import logger
 
 from dragoman.aio.clock import Clock
 from dragoman.aio.wakeup import LogOnce, Wakeup
-from dragoman.builtin._shared.api_objects import Metadata, Pod, condition
+from dragoman.builtin._shared.api_objects import Pod, condition
 from dragoman.builtin._shared.views import Record
 from dragoman.handover.state import State
 from dragoman.kube.client.collection import Page
@@ -30,23 +30,11 @@ _GRACE: Final = 3.0
 _POLL: Final = 10.0
 
 
-class _Owner(Record, frozen=True, kw_only=True):
-    kind: str
-    name: str
-
-
-class _Metadata(Metadata, frozen=True, kw_only=True):
-    creation_timestamp: str = ""
-    owner_references: tuple[_Owner, ...] = ()
-
-
 class _Pod(Pod, frozen=True, kw_only=True):
-    metadata: _Metadata
-
     @property
     def daemon_set(self) -> str:
         """The API path of its DaemonSet, or ""."""
-        name = next((each.name for each in self.metadata.owner_references if each.kind == "DaemonSet"), "")
+        name = self.daemon_set_name
         return name and api_path("/apis/apps/v1/namespaces", self.metadata.namespace, "daemonsets", name)
 
 

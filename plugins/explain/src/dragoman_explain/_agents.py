@@ -1,0 +1,78 @@
+"""Causes that lie with Dragoman's agents: they are stopped for an uninstall, or still attach a pod's devices."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterator
+from dataclasses import replace
+from typing import Final
+
+from dragoman_explain.report import Report
+from dragoman_explain.store import GROUP
+from dragoman_hookspecs import Cause, DragomanError, ExplainSubject, JsonObject, ObjectKind
+
+_DAEMON_SETS: Final = ObjectKind("apps/v1", "DaemonSet", "daemonsets", namespaced=True)
+_CLASSES: Final = ObjectKind(f"{GROUP}/v1", "DeviceClass", "deviceclasses")
+
+
+def with_agents(report: Report, request: ExplainSubject) -> Report:
+    """Add such a cause. Stopped agents replace the other causes, which would blame the nodes for lacking devices."""
+    if not request.stuck:
+        return report
+    if stopped := next(_stopped_agents(report, request), None):
+        return replace(report, causes=[stopped])
+    if report.causes or not _only_guarded(report, request.driver):
+        return report
+    guard = Cause(
+        text="containers are held back until the agent has attached the pod's devices; the kubelet calls that "
+        '"unresolvable CDI devices"',
+        advice="wait: on a busy node this passes by itself. If it lasts for more than a minute, see the pod's "
+        "DeviceNotAttached event and dragoman status --cluster",
+    )
+    return replace(report, causes=[guard])
+
+
+def _only_guarded(report: Report, driver: str) -> bool:
+    """Return whether the runtime lacks only the driver's guards, and nothing else has failed."""
+    for reason in report.blocked:
+        devices = reason.text.partition("unresolvable CDI devices ")[2].split(", ")
+        if not all(each.startswith(f"{driver}/guard=") for each in devices):
+            return False
+    return bool(report.blocked)
+
+
+def _stopped_agents(report: Report, request: ExplainSubject) -> Iterator[Cause]:
+    try:
+        daemon_sets = request.objects.list(_DAEMON_SETS) if _needs_agents(report, request) else ()
+    except DragomanError:
+        return  # the answer is useful without this
+    for body in daemon_sets or ():
+        if _is_stopped(body, request.driver):
+            namespace, name = body["metadata"]["namespace"], body["metadata"]["name"]
+            yield Cause(
+                text=f"the agents of DaemonSet {namespace}/{name} were stopped for an uninstall",
+                advice="finish it with helm uninstall or by deleting the manifests, or undo it with: "
+                f"dragoman uninstall cluster --undo --namespace {namespace} --daemonset {name}",
+            )
+
+
+def _needs_agents(report: Report, request: ExplainSubject) -> bool:
+    """Return whether the subject has a device of the driver, or finds none of a class that names the driver."""
+    for held in report.held:
+        if any(each.driver == request.driver for each in held.allocation.devices.results or ()):
+            return True
+    classes = request.objects.list(_CLASSES) if request.unmatched else ()
+    unmatched = [each for each in classes or () if each["metadata"]["name"] in request.unmatched]
+    return any(request.driver in json.dumps(each.get("spec"), default=str) for each in unmatched)
+
+
+def _is_stopped(daemon_set: JsonObject, driver: str) -> bool:
+    match daemon_set.get("spec"):
+        case {
+            "template": {
+                "metadata": {"annotations": {"dragoman.dev/spec-before-uninstall": _}},
+                "spec": {"containers": [{"env": list(variables)}]},
+            }
+        }:
+            return {"name": "DRAGOMAN_DRIVER_NAME", "value": driver} in variables
+    return False
