@@ -1,4 +1,4 @@
-"""The options of ``dragoman multus convert``."""
+"""The options of ``dragoman multus``."""
 
 from __future__ import annotations
 
@@ -10,15 +10,23 @@ import click
 from dragoman_hookspecs import Connect
 from dragoman_kit.commands import options
 
+_driver = click.option(
+    "--driver",
+    default="net.dragoman.dev",
+    show_default=True,
+    envvar="DRAGOMAN_DRIVER_NAME",
+    help="Dragoman's driver name.",
+)
+
 
 def command(connect: Connect) -> click.Command:
     """Build the group of commands; ``connect`` connects to a cluster."""
+    commands = [_convert_command(connect), _clean_command(connect)]
+    return click.Group("multus", commands, help="Move from Multus to Dragoman.")
 
-    @click.group("multus")
-    def multus() -> None:
-        """Move from Multus to Dragoman."""
 
-    @multus.command("convert")
+def _convert_command(connect: Connect) -> click.Command:
+    @click.command("convert")
     @options.files
     @click.option(
         "-n",
@@ -26,13 +34,7 @@ def command(connect: Connect) -> click.Command:
         callback=options.namespace,
         help="With -f, the namespace of objects that name none [default: default]. Else report only this one.",
     )
-    @click.option(
-        "--driver",
-        default="net.dragoman.dev",
-        show_default=True,
-        envvar="DRAGOMAN_DRIVER_NAME",
-        help="Dragoman's driver name.",
-    )
+    @_driver
     @click.option("--resource-prefix", metavar="DOMAIN", help="The prefix of the SR-IOV operator's resources.")
     @click.option(
         "--keep-cluster-routes",
@@ -86,4 +88,23 @@ def command(connect: Connect) -> click.Command:
         if not printed.complete:
             raise click.exceptions.Exit(1)
 
-    return multus
+    return convert
+
+
+def _clean_command(connect: Connect) -> click.Command:
+    @click.command("clean")
+    @_driver
+    @options.kubeconfig
+    @options.context
+    def clean(driver: str, kubeconfig: Path | None, context: str | None) -> None:
+        """Delete the generated classes, templates and fragments, and the status of definitions.
+
+        `helm uninstall` runs this last. Refuses while claims are in use. A controller that still runs recreates them.
+        """
+        from dragoman_multus import _cleanup  # noqa: PLC0415 - not for every start of dragoman
+
+        with connect(kubeconfig, context) as cluster:
+            for change in _cleanup.clean(cluster, driver):
+                click.echo(change)
+
+    return clean

@@ -26,8 +26,7 @@ class World:
     @contextlib.asynccontextmanager
     async def controller(self, namespaces=("a", "b"), **more):
         settings = MultusSettings(namespaces=namespaces, **{"grace_seconds": 0.1} | more)
-        cluster = KubeCluster(self._client, SystemClock(), asyncio.get_running_loop(), manager="tests")
-        request = RunController(cluster=cluster, stopped=threading.Event())
+        request = RunController(cluster=self.cluster(), stopped=threading.Event())
         context = Context(node_name="", driver_name=DRIVER, state_dir=Path(), cdi_dir=Path(), report_problems=self._set)
         running = asyncio.create_task(asyncio.to_thread(loop.run, request, context, settings))
         try:
@@ -35,6 +34,9 @@ class World:
         finally:
             request.stopped.set()
             await running
+
+    def cluster(self):
+        return KubeCluster(self._client, SystemClock(), asyncio.get_running_loop(), manager="tests")
 
     def _set(self, problems):
         self.problems = [each.message for each in problems]
