@@ -40,6 +40,7 @@ class TestMacvlan(ManagerContract):
             "ifName": "eth1-mv1",
             "kernelIfName": "eth1-mv1",
             "parentIfName": "eth1",
+            "parentMtu": 1500,
             "mode": "bridge",
         }
         assert device.filter_values == {

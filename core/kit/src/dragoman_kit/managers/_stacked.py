@@ -160,7 +160,7 @@ class StackedManager(NetdevManager[Settings[P]]):
         for device in self.devices(_for_one_parent(iface, chosen), parent, links):
             placed = replace(
                 device,
-                attributes={**inherited, **entry, **device.attributes},
+                attributes={**inherited, **entry, "parentMtu": parent.mtu, **device.attributes},
                 depends_on=(parent.name,),
                 unhealthy=problem or device.unhealthy,
                 selected_by_name=chosen.by_name,
