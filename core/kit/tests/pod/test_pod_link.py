@@ -1,6 +1,7 @@
 """The common parameters on a real link in a pod, inspected with iproute2."""
 
 import contextlib
+import itertools
 import json
 import subprocess
 import time
@@ -9,7 +10,7 @@ from pathlib import Path
 import pytest
 
 from dragoman_hookspecs import DeviceError, Ethtool, Link, Neighbour, Parameters, RateLimit, Rings, Route, Rule
-from dragoman_kit.pod import move_back, move_in, snapshot
+from dragoman_kit.pod import address_holders, move_back, move_in, snapshot
 
 pytestmark = [pytest.mark.kernel, pytest.mark.usefixtures("nic")]
 
@@ -110,6 +111,23 @@ def test_a_conflict_names_the_address_and_the_other_mac(host, pod, taken):
     with pytest.raises(DeviceError, match=message):
         move_in(snapshot(NIC), Parameters(addresses=ADDRESSES, detect_conflicts=True), pod.netns)
     assert host.link("eth1")
+
+
+def test_every_holder_of_the_pods_and_the_gateways_addresses_is_found(host, pod):
+    gateways, other = ["192.0.2.254", "2001:db8::fe"], "02:00:00:00:00:99"
+    Path("/proc/sys/net/ipv4/conf/all/arp_ignore").write_text("1")
+    ip(f"link add other link switch address {other} up type macvlan")
+    with attached(pod, addresses=ADDRESSES):
+        own = [each.partition("/")[0] for each in ADDRESSES]
+        assert address_holders(pod.netns, "net1", ADDRESSES) == {each: [] for each in own}
+        for address, link in itertools.product(gateways, ("switch", "other")):
+            ip(f"address add {address}{'/64 nodad' if ':' in address else '/24'} dev {link}")
+        found = address_holders(pod.netns, "net1", ADDRESSES, gateways)
+        assert [set(found[each]) for each in gateways] == [{host.link("switch").mac, other}] * 2
+        for address in ADDRESSES:
+            ip(f"address add {address} dev switch" + " nodad" * (":" in address))
+        found = address_holders(pod.netns, "net1", ADDRESSES)
+        assert [host.link("switch").mac in found[each] for each in own] == [True] * 2
 
 
 def test_flags_and_rate_limits_do_not_return_to_the_host(pod):

@@ -11,11 +11,11 @@ import ipaddress
 import struct
 import threading
 import time
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 
 from dragoman_hookspecs import DeviceError, Netns
 from dragoman_kit import netns
-from dragoman_kit.netlink import LinkInfo, Netlink
+from dragoman_kit.netlink import LinkInfo, Netlink, gateway_of
 from dragoman_kit.pod._packets import ARP, BROADCAST, IPV6, PacketSocket, checksum, receive
 
 # RFC 5227 takes up to nine seconds. Hosts in a data centre answer within milliseconds, and a pod is waiting.
@@ -23,9 +23,10 @@ _PROBES, _PROBE_SECONDS = 3, 0.1
 _CARRIER_SECONDS, _POLL_SECONDS = 8.0, 0.1
 
 _ARP_REQUEST = struct.pack("!HHBBH", 1, 0x0800, 6, 4, 1)
+_MAX_ADDRESSES, _MAX_ANSWERS = 16, 64
 _ICMPV6, _SOLICITATION, _ADVERTISEMENT = 58, 135, 136
 _ROUTER, _OVERRIDE = 0x80, 0x20
-_TARGET_MAC_OPTION = b"\x02\x01"
+_SOURCE_MAC_OPTION, _TARGET_MAC_OPTION = b"\x01\x01", b"\x02\x01"
 _ALL_NODES = ipaddress.ip_address("ff02::1").packed
 _SOLICITED_NODES = ipaddress.ip_address("ff02::1:ff00:0").packed[:13]
 
@@ -47,25 +48,72 @@ def probe(target: Netns, index: int, addresses: Sequence[str], *, host_link: int
     """
     if host_link:
         target, index = netns.own(), host_link
+    link = _ethernet_link(target, index)
+    for address, mac in _answers(target, link, addresses, {}):
+        raise AddressConflict(
+            f"address {address} is already used by {mac} on the network of "
+            f"link {link.name}; choose another address, or exclude this one from its pool"
+        )
+
+
+def address_holders(
+    target: Netns, name: str, addresses: Sequence[str], gateways: Sequence[str] = ()
+) -> dict[str, list[str]]:
+    """Return the MACs of the other hosts that answer for a link's ``addresses``, for ``gateways`` and for its routers.
+
+    It waits for carrier, and then takes 0.6 s. Raises ``DeviceError`` or ``OSError``.
+    """
+    with netns.opened(target) as handle, Netlink.inside(handle) as netlink:
+        if (found := netlink.link(name)) is None:
+            raise DeviceError(f"the pod has no link {name}")
+        routers = {*gateways, *filter(None, map(gateway_of, netlink.routes(found.index)))}
+    link = _ethernet_link(target, found.index)
+    ips = [ipaddress.ip_interface(each).ip for each in addresses[:_MAX_ADDRESSES]]
+    own, sources = list(map(str, ips)), {len(each.packed): each.packed for each in ips}
+    others = sorted(each for each in routers if len(ipaddress.ip_address(each).packed) in sources)[:_MAX_ADDRESSES]
+    prober = target, link
+    # The answer to an ARP probe has no destination address, so only an ipvlan link's parent receives it.
+    if link.kind == "ipvlan" and link.lower_elsewhere:
+        prober = netns.own(), _ethernet_link(netns.own(), link.lower_elsewhere[1])
+    holders: dict[str, list[str]] = {each: [] for each in (*own, *others)}
+    for address, mac in _answers(*prober, own, {}) + _answers(target, link, others, sources):
+        if mac != link.mac:
+            holders.setdefault(address, []).append(mac)
+    return holders
+
+
+def _ethernet_link(target: Netns, index: int) -> LinkInfo:
     link = _wait_for_carrier(target, index)
     if link is None:
         raise OSError(errno.ENOLINK, "it has no carrier; check the cable")
     if not is_ethernet(link):
         raise DeviceError(f"link {link.name} is not Ethernet, so address conflicts cannot be detected on it")
+    return link
+
+
+def _answers(
+    target: Netns, link: LinkInfo, addresses: Sequence[str], sources: Mapping[int, bytes]
+) -> list[tuple[str, str]]:
+    """Return each address with each MAC that claims it. ``sources`` are the sender's, by length; a probe has none."""
+    found: set[tuple[str, str]] = set()
     with _sockets(target, link, addresses) as sockets:
         for _ in range(_PROBES):
             for ip, socket in sockets.items():
+                source = sources.get(len(ip), bytes(len(ip)))
                 if socket.protocol == ARP:
-                    socket.send(_ARP_REQUEST + socket.mac + bytes(10) + ip, BROADCAST)
+                    socket.send(_ARP_REQUEST + socket.mac + source + bytes(6) + ip, BROADCAST)
                 else:
-                    _send_icmp(socket, bytes(16), _SOLICITED_NODES + ip[13:], _SOLICITATION, bytes(4) + ip)
-            for protocol, payload, mac in receive(list(sockets.values()), _PROBE_SECONDS):
-                claimed = payload[14:18] if protocol == ARP else payload[48:64]
-                if claimed in sockets:
-                    raise AddressConflict(
-                        f"address {ipaddress.ip_address(claimed)} is already used by {mac.hex(':')} on the network of "
-                        f"link {link.name}; choose another address, or exclude this one from its pool"
-                    )
+                    option = _SOURCE_MAC_OPTION + socket.mac if any(source) else b""
+                    _send_icmp(socket, source, _SOLICITED_NODES + ip[13:], _SOLICITATION, bytes(4) + ip + option)
+            for protocol, payload, sender in receive(list(sockets.values()), _PROBE_SECONDS):
+                # Redundant routers name one virtual MAC, in frames from their own.
+                if protocol == ARP:
+                    claimed, mac = payload[14:18], payload[8:14]
+                else:
+                    claimed, mac = payload[48:64], payload[66:72] if payload[64:66] == _TARGET_MAC_OPTION else sender
+                if claimed in sockets and len(found) < _MAX_ANSWERS:
+                    found.add((str(ipaddress.ip_address(claimed)), mac.hex(":")))
+    return sorted(found)
 
 
 def announce(target: Netns, link: LinkInfo, addresses: Sequence[str], *, router: bool = False) -> None:
