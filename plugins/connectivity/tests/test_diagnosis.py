@@ -6,7 +6,7 @@ from dataclasses import replace
 
 import pytest
 
-from dragoman_connectivity._messages import Route
+from dragoman_connectivity._messages import Count, Route
 from dragoman_hookspecs import DragomanError
 from plugins.connectivity.tests import wire
 from plugins.connectivity.tests.wire import GATEWAY, across, fault, node, nodes, report, silent, small, touching
@@ -99,10 +99,10 @@ def test_any_rack_behind_a_bad_trunk_is_found_as_one_group(seed, result, cause):
     [
         (touching("node-3"), "between node-3 and the other nodes"),
         (across({"node-1", "node-2"}), "between 2 groups of nodes: (node-1 and node-2) and (node-3 and node-4)"),
-        (lambda _: True, "between any two of node-1, node-2, node-3 and node-4"),
+        (lambda _: True, "between all nodes"),
         (
             lambda path: set(path.ends) == {"node-1", "node-4"},
-            "on 2 of 12 paths: node-1 to node-4 and node-4 to node-1",
+            "between node-1 and node-4",
         ),
         (touching(GATEWAY), f"between the gateway {GATEWAY} and node-1, node-2, node-3 and node-4"),
     ],
@@ -144,7 +144,59 @@ def test_a_filter_is_located(where, words):
 
 def test_a_node_without_ipv6_neighbours_is_not_cut_off():
     finding = only(report(nodes(3), fault(silent, lambda path: path.family == "IPv6" and "node-3" in path.ends)))
-    assert finding.message.startswith("neighbour discovery gets no answer to and from node-3")
+    assert finding.message == "IPv6 does not pass to and from node-3, although IPv4 does"
+
+
+@pytest.mark.parametrize(("lost", "code"), [(9, 0), (10, 3)])
+def test_loss_is_a_fault_from_one_percent(lost, code):
+    found = report(nodes(3), fault(lambda path: wire.works(path, lost), across({"node-3"})))
+    assert found.exit_code == code
+
+
+@pytest.mark.parametrize(("fast", "slow", "causes"), [(50, 20, ["PacketLoss"]), (50, 40, []), (15, 30, []), (3, 2, [])])
+def test_a_gateway_that_limits_pings_is_told_apart_from_one_that_loses_them(fast, slow, causes):
+    counts = {"count": Count(sent=100, answered=fast), "slow_count": Count(sent=40, answered=slow)}
+    found = report(nodes(3), fault(lambda path: wire.works(path, **counts), touching(GATEWAY)))
+    assert [each.cause for each in found.findings] == causes
+    assert all(each.loss == pytest.approx(0.5) for each in found.findings)
+
+
+def test_scattered_failures_are_unexplained():
+    pairs = [{"node-1", "node-2"}, {"node-3", "node-4"}, {"node-5", "node-6"}]
+    assert only(report(nodes(7), fault(small, lambda path: set(path.ends) in pairs))).cause == "Unexplained"
+
+
+def test_loss_that_was_not_measured_is_not_ruled_out():
+    old = report([replace(each, can_count=False) for each in nodes(3)])
+    assert (old.exit_code, "loss, which was not measured" in old.gaps[0]) == (4, True)
+    assert report(nodes(3), lambda path: wire.works(path, count=Count(sent=25, answered=25))).exit_code == 4
+
+
+@pytest.mark.parametrize(
+    ("prefix", "is_gateway", "causes"),
+    [("02:aa:00:00:01", False, ["AddressConflict"]), ("00:07:b4:00:01", False, []), ("02:aa:00:00:01", True, [])],
+    ids=["two hosts", "GLBP", "each node's bridge"],
+)
+def test_a_gateway_with_several_macs(prefix, is_gateway, causes):
+    network = fault(lambda path: wire.works(path, macs=(f"{prefix}:0{path.source[-1]}",)), touching(GATEWAY))
+    found = report([replace(each, is_gateway=is_gateway) for each in nodes(3)], network)
+    assert [each.cause for each in found.findings] == causes
+
+
+@pytest.mark.parametrize(("address", "groups"), [("fd00::3", (("node-3",),)), (GATEWAY, ())])
+def test_a_second_holder_that_only_the_agent_saw_is_a_conflict(address, groups):
+    members = [*nodes(2), replace(node(3), holders={address: ("02:aa:00:00:00:01", "02:aa:00:00:00:02")})]
+    finding = only(report(members))
+    assert (finding.cause, finding.groups, list(finding.macs)) == ("AddressConflict", groups, [address])
+
+
+def test_proxy_arp_that_forwards_is_no_conflict():
+    assert report(nodes(3), lambda path: wire.works(path, macs=("02:aa:00:00:00:01",))).exit_code == 0
+
+
+def test_a_sidecar_is_the_first_suspect_for_tcp():
+    members = [replace(each, sidecars=("envoy",)) for each in nodes(3)]
+    assert "Look for a redirect by envoy" in only(report(members, fault(wire.without("TCP"), between_nodes))).advice
 
 
 def unreadable(*_):
@@ -195,6 +247,12 @@ def test_silence_behind_a_router_may_be_a_missing_route():
     finding = only(report(members, fault(lambda path: silent(path, neighbour=True), between_nodes)))
     assert finding.message.startswith("nothing answers ICMP, UDP port 7471 and TCP port 7471")
     assert "a missing route" in finding.advice
+
+
+def test_a_router_explains_the_silence_behind_it_only_if_it_is_dead():
+    members = [subnet(n, n, Route(destination="10.1.0.0/16", gateway=f"10.1.{n}.254")) for n in (1, 2)]
+    assert only(report(members, silent)).cause == "GatewayDead"
+    assert only(report(members, fault(silent, between_nodes))).cause != "GatewayDead"
 
 
 def test_an_address_that_two_probes_have_is_reported_and_not_tested():

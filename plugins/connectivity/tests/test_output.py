@@ -14,7 +14,7 @@ import pytest
 
 from dragoman_connectivity import _html, _output
 from dragoman_connectivity._model import Node
-from plugins.connectivity.tests.wire import GATEWAY, across, fault, node, nodes, report, silent, small, touching
+from plugins.connectivity.tests.wire import GATEWAY, across, fault, node, nodes, report, silent, small, touching, works
 
 HOSTILE = '</title></style><img src=x id="injected">"\'&amp;\x1b[2J ü'
 
@@ -32,7 +32,7 @@ def test_a_healthy_network_is_one_sentence_and_a_row_for_each_node():
         f"default/storage works: 3 nodes reach each other and the gateway {GATEWAY} over IPv4 and IPv6, "
         "with packets of 9000 bytes."
     )
-    assert [row.split()[0] for row in rows.splitlines() if row.endswith("2/2 ok")] == ["node-1", "node-2", "node-3"]
+    assert [row.split()[0] for row in rows.splitlines() if "2/2 ok" in row] == ["node-1", "node-2", "node-3"]
 
 
 def test_a_large_cluster_fits_a_screen_with_the_worst_node_first():
@@ -60,7 +60,14 @@ def test_names_cannot_drive_the_terminal_or_add_markup():
     parser.handle_data = texts.append
     parser.feed(page)
     assert not {"img", "src", "id"} & set(tags)
-    assert HOSTILE.replace("\x1b", "") in [each.replace("\x1b", "") for each in texts]
+    assert "\x1b" not in page
+    assert HOSTILE.replace("\x1b", r"\x1b") in texts
+
+
+def test_a_cell_shows_two_faults_with_loss_and_round_trip_time():
+    found = report(nodes(3), fault(lambda path: works(path, lost=300, largest=1500), across({"node-3"})))
+    cell = re.search(r'<td title="node-1 to node-3.*?</td>', _html.page(found), re.DOTALL)[0]
+    assert re.findall(r">([^<]+)<", cell) == ["L", "M", "30 %", "0.25 ms"]
 
 
 MEASURE = """<iframe src="page.html" width="1300" height="800" onload="

@@ -2,18 +2,19 @@
 
 import asyncio
 import contextlib
-import socket
+import signal
 import subprocess
 import sys
-from dataclasses import replace
+import threading
 
 import msgspec
 import pytest
 
 from dragoman_connectivity import _diagnosis, _plan
-from dragoman_connectivity._messages import ICMP, PORT, UDP, Link, Order, Reply, Target
+from dragoman_connectivity._messages import ICMP, Link, Order, Reply, Target
 from dragoman_connectivity._model import Node
 from dragoman_connectivity._probe import checks
+from dragoman_connectivity._rounds import Rounds
 from dragoman_kit.netlink import Netlink
 from dragoman_testkit import netns
 
@@ -30,14 +31,14 @@ def shell(namespace, script):
 
 class Lan:
     def __init__(self, stack, folder):
-        self.switch, self.pods, self._probes, self._round = stack.enter_context(netns.pod()), {}, {}, 0
+        self.switch, self.pods, self.probes, self._round = stack.enter_context(netns.pod()), {}, {}, 0
         self._folder = folder
         shell(self.switch, "ip link add name lan up address 02:00:00:00:00:fe type bridge mcast_snooping 0")
         # Otherwise a port that has left the bridge still answers for the gateway.
         shell(self.switch, "echo 1 >/proc/sys/net/ipv4/conf/all/arp_ignore")
         for number in (1, 2, 3):
             self._plug(stack, number)
-        replies = self._ask(dict.fromkeys(self.pods, ()))
+        replies = self.ask(dict.fromkeys(self.pods, ()))
         self.nodes = {name: Node(name=name, link=each.link, parent="eth1") for name, each in replies.items()}
 
     def _plug(self, stack, number):
@@ -58,8 +59,8 @@ class Lan:
         command = [*WITHOUT_CAPABILITIES, sys.executable, "-m", "dragoman_connectivity._probe", self._folder / name]
         self.repair(name)
         with pod.entered():
-            self._probes[name] = stack.enter_context(subprocess.Popen(command, stdout=subprocess.PIPE))
-        stack.callback(self._probes[name].terminate)
+            self.probes[name] = stack.enter_context(subprocess.Popen(command, stdout=subprocess.PIPE))
+        stack.callback(self.probes[name].terminate)
 
     def repair(self, name):
         shell(
@@ -70,26 +71,21 @@ class Lan:
         )
         shell(self.pods[name], "ip neighbour flush dev net1; echo 0 >/proc/sys/net/ipv4/icmp_echo_ignore_all")
 
-    def _ask(self, targets):
+    def ask(self, targets, **more):
         self._round += 1
         for name, own in targets.items():
-            order = Order(round=self._round, interface="net1", targets=tuple(own), seconds=6)
+            order = Order(round=self._round, interface="net1", targets=tuple(own), seconds=6, **more)
             (self._folder / "new").write_bytes(msgspec.json.encode(order))
             (self._folder / "new").replace(self._folder / name)
         replies = {
-            name: (msgspec.json.decode(line, type=Reply) for line in self._probes[name].stdout) for name in targets
+            name: (msgspec.json.decode(line, type=Reply) for line in self.probes[name].stdout) for name in targets
         }
         return {name: next(each for each in own if each.round == self._round) for name, own in replies.items()}
 
     def test(self):
-        planned = _plan.first_round(self.nodes, GATEWAYS[1:])
-        by_source = {name: [each for each in planned if each.source == name] for name in self.nodes}
-        replies = self._ask({name: [each.target for each in own] for name, own in by_source.items()})
-        self.paths = [
-            replace(path, result=result)
-            for name, own in by_source.items()
-            for path, result in zip(own, replies[name].results, strict=True)
-        ]
+        rounds = Rounds(self.nodes, self.ask)
+        rounds.measure(_plan.first_round(self.nodes, GATEWAYS[1:]))
+        self.paths = rounds.paths
         return _diagnosis.diagnose(self.nodes, self.paths, lambda *_: [])
 
 
@@ -125,27 +121,51 @@ def test_link_local_addresses_can_be_tested(lan):
     assert (result.passed, result.largest) == ((ICMP,), 9000)
 
 
-# The full size gets 2 s, and each step of the search 0.75 s. The pauses end in the first and in the second step.
-@pytest.mark.parametrize(("limit", "pause"), [(9000, 2.3), (1500, 3)], ids=["sound path", "small path"])
-async def test_a_peer_that_pauses_does_not_lower_the_largest_packet(lan, limit, pause):
-    async def echo(server):
-        loop, pauses = asyncio.get_running_loop(), [pause]
-        while True:
-            data, sender = await loop.sock_recvfrom(server, 9000)
-            if len(data) > 1000 and pauses:
-                await asyncio.sleep(pauses.pop())
-            if 20 + 8 + len(data) <= limit:  # with the IP and UDP headers
-                server.sendto(data, sender)
+def test_a_probe_that_keeps_pausing_causes_no_loss_and_no_small_mtu(lan):
+    def stutter():
+        while not done.wait(0.3):
+            lan.probes["node-2"].send_signal(signal.SIGSTOP)
+            done.wait(0.7)
+            lan.probes["node-2"].send_signal(signal.SIGCONT)
 
-    pod = lan.pods["node-1"]
-    link = Link(name="lo", mtu=9000, addresses=("127.0.0.1/8",))
-    target = Target(address="127.0.0.2", mtu=9000, protocols=(UDP,))
-    with pod.entered(), Netlink() as netlink, socket.socket(type=socket.SOCK_DGRAM | socket.SOCK_NONBLOCK) as server:
-        server.bind((target.address, PORT))
-        peer = asyncio.create_task(echo(server))
-        result = await checks.check(netlink, link, target, 6)
-        peer.cancel()
-    assert result.largest == limit
+    done, thread = threading.Event(), threading.Thread(target=stutter)
+    thread.start()
+    try:
+        assert lan.test() == []
+    finally:
+        done.set()
+        thread.join()
+    assert {each.count.lost for each in lan.paths if each.count} == {0}
+
+
+@contextlib.contextmanager
+def dropping(lan, hook, *matches):
+    rules = "".join(f"{each} drop; " for each in matches)
+    shell(lan.switch, f"nft 'table bridge acl {{ chain acl {{ type filter hook {hook} priority 0; {rules}}}; }}'")
+    try:
+        yield
+    finally:
+        shell(lan.switch, "nft delete table bridge acl")
+
+
+@pytest.mark.nftables
+@pytest.mark.parametrize(("sides", "percent", "direction"), [("i", 10, "from"), ("io", 50, "both")])
+def test_loss_is_named_with_its_port_direction_and_rate_and_as_nothing_else(lan, sides, percent, direction):
+    with dropping(lan, "forward", *(f"{each}ifname node-3 numgen random mod 100 < {percent}" for each in sides)):
+        (finding,) = lan.test()
+    assert (finding.cause, finding.groups, finding.direction) == ("PacketLoss", (("node-3",),), direction)
+    assert finding.loss == pytest.approx(percent / 100, abs=0.05)
+
+
+@pytest.mark.nftables
+def test_a_gateway_that_limits_pings_is_no_fault(lan):
+    with dropping(lan, "input", "icmp type echo-request limit rate over 30/second"):
+        assert lan.test() == []
+
+
+def test_a_lookup_returns_the_mac_of_a_host_and_none_for_a_free_address(lan):
+    reply = lan.ask({"node-1": ()}, look_up=(GATEWAYS[0], "192.0.2.77"), linger=2)["node-1"]
+    assert {address: macs for address, macs in reply.macs.items() if macs} == {GATEWAYS[0]: ("02:00:00:00:00:fe",)}
 
 
 def test_a_small_port_a_dead_gateway_and_a_filter_are_told_apart_at_once(lan):

@@ -1,10 +1,11 @@
 """Reports for a network whose behaviour is a function, at sizes that no test cluster has."""
 
-from dataclasses import replace
+from msgspec.structs import replace
 
 from dragoman_connectivity import _diagnosis, _plan
-from dragoman_connectivity._messages import Link, Result, Route
-from dragoman_connectivity._model import Node, Report
+from dragoman_connectivity._messages import Count, Link, Reply, Result, Route
+from dragoman_connectivity._model import Node, Path, Report
+from dragoman_connectivity._rounds import FOLLOW_UPS, Rounds
 
 GATEWAY = "10.0.255.254"
 
@@ -12,16 +13,29 @@ GATEWAY = "10.0.255.254"
 def node(number, *, name=None, mtu=9000, kind="macvlan", carrier=True, vlan=100, addresses=None, routes=None):
     addresses = addresses or (f"10.0.{number // 250}.{number % 250 + 1}/16", f"fd00::{number:x}/64")
     routes = routes or (Route(destination="10.0.0.0/16"), Route(destination="fd00::/64"))
-    link = Link(name="net1", kind=kind, mtu=mtu, carrier=carrier, addresses=addresses, routes=routes)
-    return Node(name=name or f"node-{number}", link=link, parent="eth1", vlan=vlan)
+    link = Link(
+        name="net1",
+        kind=kind,
+        mac=f"02:00:00:00:00:{number:02x}",
+        mtu=mtu,
+        carrier=carrier,
+        addresses=addresses,
+        routes=routes,
+    )
+    return Node(name=name or f"node-{number}", link=link, parent="eth1", vlan=vlan, holders={})
 
 
 def nodes(count, **options):
     return [node(number, **options) for number in range(1, count + 1)]
 
 
-def works(path):
-    return Result(passed=path.target.protocols, neighbour=True, largest=path.target.mtu)
+def works(path, lost=0, **changes):
+    sent = path.target.packets
+    count = Count(sent=sent, received=sent - lost if path.destination else None, answered=sent - lost) if sent else None
+    sound = Result(
+        passed=path.target.protocols, neighbour=True, largest=path.target.mtu, count=count, round_trip_ms=0.25
+    )
+    return replace(sound, **changes)
 
 
 def silent(path, neighbour=False):
@@ -29,13 +43,13 @@ def silent(path, neighbour=False):
 
 
 def small(path, largest=1500):
-    return Result(passed=path.target.protocols, neighbour=True, largest=largest)
+    return works(path, largest=largest)
 
 
 def without(*protocols):
     def result(path):
         passed = tuple(each for each in path.target.protocols if each not in protocols)
-        return Result(passed=passed, failed=protocols, neighbour=True, largest=path.target.mtu)
+        return works(path, passed=passed, failed=protocols)
 
     return result
 
@@ -53,11 +67,27 @@ def across(names):
     return lambda path: path.destination and (path.source in names) != (path.destination in names)
 
 
+def measured(members, answer):
+    """Run all rounds. ``answer`` gets the paths of each node, and returns the replies."""
+    owners = {address.partition("/")[0]: each.name for each in members for address in each.link.addresses}
+
+    def paths(name, targets):
+        return [Path(source=name, destination=owners.get(each.address), target=each) for each in targets]
+
+    def ask(targets):
+        return answer({name: paths(name, own) for name, own in targets.items()})
+
+    rounds = Rounds({each.name: each for each in members}, ask)
+    rounds.measure(_plan.first_round(rounds.nodes, [GATEWAY]))
+    for _ in range(FOLLOW_UPS):
+        rounds.measure(rounds.follow_up())
+    return rounds.paths
+
+
 def report(members, network=works, denied_by=lambda *_: [], name="default/storage"):
-    by_name, paths = {each.name: each for each in members}, []
-    planned = _plan.first_round(by_name, [GATEWAY])
-    for _ in range(4):
-        paths += [replace(each, result=network(each)) for each in planned]
-        planned = _plan.next_round(by_name, paths)
+    def answer(paths):
+        return {name: Reply(round=1, results=tuple(map(network, own))) for name, own in paths.items()}
+
+    by_name, paths = {each.name: each for each in members}, measured(members, answer)
     findings, gaps = _diagnosis.diagnose(by_name, paths, denied_by), list(_diagnosis.gaps(by_name, paths))
     return Report(network=name, namespace="default", nodes=members, paths=paths, findings=findings, gaps=gaps)

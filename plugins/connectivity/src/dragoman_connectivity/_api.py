@@ -17,6 +17,7 @@ _GROUPS: Final = {
     "events": "/api/v1",
     "jobs": "/apis/batch/v1",
     "network-attachment-definitions": "/apis/k8s.cni.cncf.io/v1",
+    "nodereports": "/apis/dragoman.dev/v1alpha1",
     "nodes": "/api/v1",
     "pods": "/api/v1",
     "resourceclaims": "/apis/resource.k8s.io/v1",

@@ -51,6 +51,12 @@ def command(connect: Connect) -> click.Command:
         metavar="TIME",
         help="When the probe pods expire. They have half of it to start. [default: 4m, more on large clusters]",
     )
+    @click.option(
+        "--scan",
+        type=click.IntRange(1, 1024),
+        metavar="COUNT",
+        help="Also look for other hosts on up to COUNT free addresses of the network, 20 a second.",
+    )
     @click.option("--dry-run", is_flag=True, help="Show what the test would take, and create nothing.")
     @click.option(
         "--driver", default="net.dragoman.dev", show_default=True, envvar="DRAGOMAN_DRIVER_NAME", help="Driver name."
@@ -71,7 +77,7 @@ def command(connect: Connect) -> click.Command:
         """Test a network between the nodes, and name what is wrong with it.
 
         NETWORK is a NetworkAttachmentDefinition (NAME or NAMESPACE/NAME) or a DeviceClass (NAME or deviceclass/NAME).
-        An unprivileged pod on each node that offers it tests the gateway, other nodes and the full MTU.
+        An unprivileged pod on each node that offers it tests the gateway, other nodes, packet loss and the full MTU.
 
         Exits with 0 if the network works and 3 if it has a fault. 4 means that no fault was found, but a node or
         gateway could not be tested.

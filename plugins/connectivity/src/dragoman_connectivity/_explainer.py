@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from dragoman_connectivity._definition import class_name
 from dragoman_hookspecs import ExplainSubject, Fact
 from dragoman_kit.claims import reported_devices
 
@@ -14,6 +15,6 @@ def suggest_test(request: ExplainSubject) -> Iterator[Fact]:
         return
     devices = (each for claim in request.claims for each in reported_devices(claim, request.driver))
     if device := next((each for each in devices if each.interface and each.ips), None):
-        is_definition = device.device_class == f"multus.{device.report_as.replace('/', '.')}"
+        is_definition = device.device_class == class_name(device.report_as)
         network = device.report_as if is_definition else f"deviceclass/{device.device_class}"
         yield Fact(text=f"no packet was sent; 'dragoman connectivity {network}' tests switches, gateway and MTU")

@@ -11,9 +11,11 @@ from xml.etree.ElementTree import Element, tostring
 from dragoman_connectivity import _output
 from dragoman_connectivity._model import Path, Report
 from dragoman_connectivity._words import counted, listed
+from dragoman_kit.commands.terminal import printable
 
 _STATES: Final = {
     "unreachable": ("✕", "no answer, not even to ARP"),
+    "lossy": ("L", "packet loss"),
     "filtered": ("F", "filtered"),
     "small": ("M", "large packets are lost"),
     "unknown": ("?", "not known"),
@@ -30,6 +32,8 @@ _Cells = Mapping[tuple[str, str], Sequence[Path]]
 
 def page(report: Report) -> str:
     """Return the page, in ASCII so that no shell or locale can damage it."""
+    style = Element("style")
+    style.text = resources.files(__package__).joinpath("_page.css").read_text("utf-8")
     head = _tag(
         "head",
         _tag("meta", charset="utf-8"),
@@ -38,7 +42,7 @@ def page(report: Report) -> str:
             "meta", content="default-src 'none'; style-src 'unsafe-inline'", **{"http-equiv": "Content-Security-Policy"}
         ),
         _tag("title", f"Connectivity of {report.network}"),
-        _tag("style", resources.files(__package__).joinpath("_page.css").read_text("utf-8")),
+        style,
     )
     root = _tag("html", head, _tag("body", *_conclusion(report), *_details(report)), lang="en")
     return "<!DOCTYPE html>\n" + tostring(root, method="html").decode("ascii")
@@ -46,11 +50,12 @@ def page(report: Report) -> str:
 
 def _conclusion(report: Report) -> Iterator[Element]:
     yield _tag("p", f"dragoman connectivity, in namespace {report.namespace}", class_="muted")
-    yield _tag("h1", _output.conclusion(report))
+    yield _tag("h1", f"{_output.fault_count(report)}." if report.findings else _output.conclusion(report))
     for each in report.findings:
         yield _tag("section", _tag("h2", f"{each.cause}: {each.message}."), _tag("p", each.advice))
     if gaps := [_tag("li", f"{each}.") for each in _output.untested(report)]:
         yield _tag("section", _tag("h2", "Not tested"), _tag("ul", *gaps), class_="gaps")
+    yield from (_tag("p", each) for each in _output.notes(report))
 
 
 def _details(report: Report) -> Iterator[Element]:
@@ -68,6 +73,7 @@ def _details(report: Report) -> Iterator[Element]:
         yield _summary(groups, report.paths)
         yield _tag("h2", "Each node")
     yield _tag("p", "Rows send and columns answer. An empty cell was not tested. Point at a cell for its details.")
+    yield _tag("p", "Loss and time are those of a round trip, on the worst path of a cell or node.")
     yield _matrix(names, report.paths)
     header = _tag("tr", *(_tag("th", each.upper(), scope="col") for each in _output.COLUMNS))
     rows = (_tag("tr", *(_tag("td", cell) for cell in row)) for row in _output.rows(report))
@@ -98,7 +104,7 @@ def _summary(groups: Sequence[Sequence[str]], paths: Sequence[Path]) -> Element:
         members = _tag("details", _tag("summary", f"{title}: {listed(group, 3)}"), ", ".join(group))
         row = _tag("tr", _tag("th", members, scope="row"))
         for column in columns:
-            states = collections.Counter(map(_output.state, cells.get((title, column), ())))
+            states = _states(cells.get((title, column), ()))
             counts = (_tag("b", f"{_STATES[each][0]} {states[each]}", class_=each) for each in _STATES if states[each])
             row.append(_tag("td", *counts))
         rows.append(row)
@@ -118,7 +124,7 @@ def _matrix(names: Sequence[str], paths: Sequence[Path]) -> Element:
     for name in names:
         row, done = _tag("tr", _tag("th", name, scope="row")), 0
         for index in sorted(tested[name]):
-            row.extend([*_gap(index - done), _cell(cells[name, columns[index]])])
+            row.extend([*_gap(index - done), _cell(cells[name, columns[index]], is_dense=len(names) > _FEW)])
             done = index + 1
         row.extend(list(_gap(len(columns) - done)))
         rows.append(row)
@@ -143,18 +149,27 @@ def _gap(columns: int) -> Iterator[Element]:
         yield _tag("td", colspan=str(min(_MAX_SPAN, columns - start)), class_="gap")
 
 
-def _cell(paths: Sequence[Path]) -> Element:
-    state = min(map(_output.state, paths), key=list(_STATES).index)
+def _states(paths: Iterable[Path]) -> collections.Counter[str]:
+    return collections.Counter(str(state) for each in paths for state in each.states)
+
+
+def _cell(paths: Sequence[Path], *, is_dense: bool) -> Element:
+    present = _states(paths)
+    states = [each for each in _STATES if present[each] and each != "ok"] or ["ok"]
     lines = [" to ".join(paths[0].ends), *(f"{each.target.address}: {_describe(each)}" for each in paths)]
-    return _tag("td", _STATES[state][0], class_=state, title="\n".join(lines))
+    marks = _tag("div", *(_tag("b", _STATES[each][0], class_=each) for each in states))
+    figures = () if is_dense else (_output.worst_loss(paths), _output.worst_round_trip(paths))
+    return _tag("td", marks, *(_tag("small", each) for each in figures), title="\n".join(map(printable, lines)))
 
 
 def _describe(path: Path) -> str:
     result = path.result
     facts = [
-        _STATES[_output.state(path)][1],
+        *(_STATES[each][1] for each in path.states),
         f"no answer to {listed(result.failed)}" if result.failed and result.neighbour is not False else "",
         f"{result.largest} bytes pass" if result.largest else "",
+        f"{path.count.lost} of {path.count.sent} packets lost" if path.count else "",
+        _output.worst_round_trip([path]),
     ]
     return "; ".join(filter(None, facts))
 
@@ -170,7 +185,7 @@ def _tag(tag: str, /, *children: Element | str, **attributes: str) -> Element:
         if isinstance(child, Element):
             element.append(child)
         elif len(element):
-            element[-1].tail = child
+            element[-1].tail = printable(child)
         else:
-            element.text = child
+            element.text = printable(child)
     return element

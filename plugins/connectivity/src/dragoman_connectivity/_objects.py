@@ -13,9 +13,13 @@ from dragoman_connectivity._network import Network
 from dragoman_hookspecs import Cluster, DragomanError, JsonObject
 
 ORDER: Final = "connectivity.dragoman.dev/order"
+HOLDERS: Final = "dragoman.dev/address-holders"
+"""With this label, the agent asks who else has a pod's addresses. Its event has the answers in this annotation."""
 CONTAINER: Final = "probe"
 MODULE: Final = "dragoman_connectivity"
 _NOBODY: Final = 65532
+_NO_MESH_LABELS: Final = {"sidecar.istio.io/inject": "false", "istio.io/dataplane-mode": "none"}
+_NO_MESH_ANNOTATIONS: Final = {"sidecar.istio.io/inject": "false", "linkerd.io/inject": "disabled"}
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -53,12 +57,16 @@ def find_image(cluster: Cluster, driver: str, override: str | None) -> Image:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Objects:
-    """Builds the manifests. ``run`` is the name of the Job, and ``seconds`` its lifetime."""
+    """Builds the manifests. ``run`` is the name of the Job, and ``seconds`` its lifetime.
+
+    Without a ``user``, admission must assign one.
+    """
 
     run: str
     network: Network
     image: Image
     seconds: float
+    user: int | None = _NOBODY
 
     @property
     def labels(self) -> dict[str, str]:
@@ -94,8 +102,13 @@ class Objects:
     def pod(self, number: int, node: str, job: JsonObject | None) -> JsonObject:
         """Return a node's probe. It asks for the network as a workload does, so the same rules and policies apply."""
         metadata = self._metadata(f"{self.run}-{number}", job)
+        # A mesh would redirect the probe's TCP to its proxy.
+        metadata |= {
+            "labels": self.labels | _NO_MESH_LABELS | {HOLDERS: "true"},
+            "annotations": dict(_NO_MESH_ANNOTATIONS),
+        }
         if self.network.is_definition:
-            metadata["annotations"] = {"k8s.v1.cni.cncf.io/networks": self.network.name}
+            metadata["annotations"] |= {"k8s.v1.cni.cncf.io/networks": self.network.name}
             spec = self._pod_spec({})
         else:
             spec = self._pod_spec({"claims": [{"name": "net"}]})
@@ -142,7 +155,7 @@ class Objects:
             "tolerations": list(self.image.tolerations),
             "securityContext": {
                 "runAsNonRoot": True,
-                "runAsUser": _NOBODY,
+                **({"runAsUser": self.user} if self.user else {}),
                 "runAsGroup": _NOBODY,
                 "seccompProfile": {"type": "RuntimeDefault"},
                 "sysctls": [{"name": "net.ipv4.ping_group_range", "value": f"{_NOBODY} {_NOBODY}"}],

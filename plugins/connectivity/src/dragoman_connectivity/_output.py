@@ -9,12 +9,12 @@ from collections.abc import Iterator, Sequence
 from typing import Final
 
 from dragoman_connectivity._model import Finding, Node, Path, Report
-from dragoman_connectivity._words import counted, listed
+from dragoman_connectivity._words import counted, listed, percent
 from dragoman_hookspecs import JsonObject
 from dragoman_kit.commands.terminal import printable, table
 from dragoman_kit.documents import to_yaml
 
-COLUMNS: Final = ("node", "parent", "addresses", "mtu", "gateway", "peers")
+COLUMNS: Final = ("node", "parent", "addresses", "mtu", "gateway", "peers", "loss", "rtt")
 _MAX_ROWS: Final = 20
 _WIDTH: Final = 120
 
@@ -26,6 +26,7 @@ def text(report: Report, output: str) -> str:
     paragraphs = [] if report.findings else [_wrapped(conclusion(report))]
     paragraphs += (_wrapped(f"{each.cause}: {each.message}.") + _wrapped(each.advice, "  ") for each in report.findings)
     paragraphs.append([line for each in untested(report) for line in _wrapped(f"Not tested: {each}.")])
+    paragraphs += map(_wrapped, notes(report))
     if all_rows := rows(report):
         paragraphs.append(table(COLUMNS, all_rows[:_MAX_ROWS], omit_empty=True))
     if len(all_rows) > _MAX_ROWS:
@@ -33,10 +34,16 @@ def text(report: Report, output: str) -> str:
     return "\n\n".join("\n".join(lines) for lines in paragraphs if lines)
 
 
+def fault_count(report: Report) -> str:
+    """Return the start of the conclusion for a network with faults."""
+    return f"{report.network} has {counted(len(report.findings), 'fault')}"
+
+
 def conclusion(report: Report) -> str:
     """Return the outcome in one sentence."""
     if report.findings:
-        return f"{report.network} has {counted(len(report.findings), 'fault')}."
+        messages = [each.message for each in report.findings[:2]] + ["and more"] * (len(report.findings) > 2)
+        return f"{fault_count(report)}: {'; '.join(messages)}."
     tested = [each.link for each in report.nodes if each.link]
     if not report.paths:
         return f"{report.network} could not be tested."
@@ -61,15 +68,27 @@ def untested(report: Report) -> Iterator[str]:
     yield from report.gaps
 
 
-def state(path: Path) -> str:
-    """Return ``ok``, ``small``, ``filtered``, ``unreachable``, or ``unknown`` for a gateway that was not asked."""
-    if path.works:
-        return "ok"
-    if path.result.neighbour is False:
-        return "unreachable"
-    if path.is_small:
-        return "small"
-    return "filtered" if path.destination else "unknown"
+def notes(report: Report) -> Iterator[str]:
+    """Yield how far the search for address conflicts went."""
+    if unchecked := [each.name for each in report.nodes if each.link and each.holders is None]:
+        yield (
+            f"Address conflicts on {listed(unchecked)} are not ruled out. That takes an Ethernet link, "
+            "an agent of release 0.1.3 or later, and the right to list events."
+        )
+    if report.scanned:
+        yield f"Looked for other hosts on {counted(report.scanned, 'free address')}."
+
+
+def worst_loss(paths: Sequence[Path]) -> str:
+    """Return the highest loss, or "" if none was measured."""
+    losses = [each.count.loss for each in paths if each.count]
+    return percent(max(losses)) if losses else ""
+
+
+def worst_round_trip(paths: Sequence[Path]) -> str:
+    """Return the longest round-trip time, or "" if none was measured."""
+    times = [each.result.round_trip_ms for each in paths if each.result.round_trip_ms is not None]
+    return f"{max(times):.2f} ms" if times else ""
 
 
 def rows(report: Report) -> list[tuple[str, ...]]:
@@ -91,8 +110,10 @@ def _row(node: Node, paths: Sequence[Path]) -> tuple[str, ...]:
         node.parent,
         ", ".join(each.partition("/")[0] for each in node.link.addresses),
         str(node.link.mtu),
-        ", ".join(dict.fromkeys(state(each) for each in paths if not each.destination)),
+        ", ".join(dict.fromkeys(each.states[0] for each in paths if not each.destination)),
         f"{len(peers - failing)}/{len(peers)} ok" if peers else "",
+        worst_loss(paths),
+        worst_round_trip(paths),
     )
 
 
@@ -115,6 +136,7 @@ def _data(report: Report) -> JsonObject:
         "conclusion": conclusion(report),
         "findings": list(map(_finding, report.findings)),
         "notTested": list(untested(report)),
+        "scannedAddresses": report.scanned,
         "nodes": list(map(_node, report.nodes)),
         "paths": list(map(_path, report.paths)),
     }
@@ -129,6 +151,10 @@ def _finding(finding: Finding) -> JsonObject:
         "families": list(finding.families),
         "largestPacket": finding.largest,
         "policies": list(finding.policies),
+        "place": finding.place,
+        "direction": finding.direction,
+        "loss": finding.loss and round(finding.loss, 4),
+        "macs": {address: list(macs) for address, macs in finding.macs.items()},
     }
 
 
@@ -140,20 +166,30 @@ def _node(node: Node) -> JsonObject:
         "vlan": node.vlan or None,
         "addresses": list(node.link.addresses) if node.link else [],
         "mtu": node.link.mtu if node.link else None,
+        "mac": node.link.mac or None if node.link else None,
+        "conflictsChecked": node.holders is not None,
         "carrier": node.link.carrier if node.link else None,
     }
 
 
 def _path(path: Path) -> JsonObject:
+    count = path.result.count
     return {
         "from": path.source,
         "to": path.destination,
         "address": path.target.address,
         "family": path.family,
-        "state": state(path),
+        "state": str(path.states[0]),
+        "states": list(map(str, path.states)),
         "neighbour": path.result.neighbour,
         "passed": list(path.result.passed),
         "failed": list(path.result.failed),
         "mtu": path.target.mtu,
         "largestPacket": path.result.largest,
+        "sent": count.sent if count else None,
+        "received": count.received if count else None,
+        "answered": count.answered if count else None,
+        "loss": round(path.count.loss, 4) if path.count else None,
+        "roundTripMs": path.result.round_trip_ms,
+        "macs": list(path.result.macs),
     }

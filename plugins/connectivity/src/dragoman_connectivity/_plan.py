@@ -7,21 +7,31 @@ import functools
 import ipaddress
 import itertools
 import math
-from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from typing import Final
 
 from dragoman_connectivity._messages import ICMP, Route, Target
-from dragoman_connectivity._model import Node, Path, natural
+from dragoman_connectivity._model import Node, Path, grouped, natural
 
 PEERS: Final = 6
 """How many others a node tests at first."""
+PACKETS, PINGS = 1000, 100
+"""How many are counted to a peer, and to a gateway."""
 
 
 def first_round(nodes: Mapping[str, Node], gateways: Collection[str]) -> list[Path]:
     """Return the paths to a few peers, to the routers of each node's routes, and to these ``gateways``."""
     # Nodes of one subnet are neighbours in the ring, so they test each other even if nothing routes between subnets.
     order = sorted(nodes, key=lambda name: (_subnets(nodes[name]), natural(name)))
-    to_gateways = [path for node in nodes.values() for path in _to_gateways(node, gateways)]
+    to_gateways: list[Path] = []
+    counting = collections.Counter[str]()
+    for node in nodes.values():
+        for gateway, mtu in _gateway_mtus(node, gateways).items():
+            # A router's CPU answers pings, so only a few nodes count them.
+            counting[gateway] += 1
+            packets = PINGS if node.can_count and counting[gateway] <= PEERS else 0
+            target = Target(address=gateway, mtu=mtu, protocols=(ICMP,), packets=packets)
+            to_gateways.append(Path(source=node.name, destination=None, target=target))
     return [*_between(nodes, _ring(order)), *to_gateways]
 
 
@@ -31,10 +41,11 @@ def next_round(nodes: Mapping[str, Node], paths: Sequence[Path]) -> list[Path]:
     Without them, a sound node whose few peers are all faulty would look faulty too.
     """
     pairs: list[tuple[str, str]] = []
-    for joined in ([each for each in paths if each.result.passed], [each for each in paths if each.works]):
-        largest, *others = groups(nodes, (each.ends for each in joined if each.destination)) or [()]
-        leaders = [each[0] for each in others]
-        pairs += [*zip(leaders, largest * 2, strict=False), *_ring(leaders)]
+    for same in grouped((each for each in paths if each.destination), lambda each: each.family).values():
+        for joined in ([each for each in same if each.result.passed], [each for each in same if each.works]):
+            largest, *others = groups(nodes, (each.ends for each in joined))
+            leaders = [each[0] for each in others]
+            pairs += [*zip(leaders, largest * 2, strict=False), *_ring(leaders)]
     known = {each.key for each in paths}
     return [each for each in _between(nodes, pairs) if each.key not in known]
 
@@ -102,7 +113,8 @@ def _path(source: Node, destination: Node, version: int) -> Path | None:
     if (route := _route(source.link.routes, address)) is None:
         return None
     mtu = min(source.link.mtu, destination.link.mtu, route.mtu or source.link.mtu)
-    target = Target(address=address, via=route.gateway, mtu=mtu)
+    packets = PACKETS if source.can_count and destination.can_count else 0
+    target = Target(address=address, via=route.gateway, mtu=mtu, packets=packets)
     return Path(source=source.name, destination=destination.name, target=target)
 
 
@@ -111,11 +123,10 @@ def _route(routes: Iterable[Route], address: str) -> Route | None:
     return max(matching, key=lambda each: _network(each.destination).prefixlen, default=None)
 
 
-def _to_gateways(node: Node, declared: Collection[str]) -> Iterator[Path]:
+def _gateway_mtus(node: Node, declared: Collection[str]) -> dict[str, int]:
     assert node.link
     subnets = list(map(_network, node.link.addresses))
     mtus = {each: node.link.mtu for each in declared if any(ipaddress.ip_address(each) in net for net in subnets)}
     for route in (each for each in node.link.routes if each.gateway):
         mtus[route.gateway] = min(mtus.get(route.gateway, node.link.mtu), route.mtu or node.link.mtu)
-    for gateway, mtu in mtus.items():
-        yield Path(source=node.name, destination=None, target=Target(address=gateway, mtu=mtu, protocols=(ICMP,)))
+    return mtus

@@ -1,4 +1,4 @@
-"""Why a probe pod does not run. Pure."""
+"""What a probe pod shows, such as why it does not run. Pure."""
 
 from __future__ import annotations
 
@@ -13,6 +13,23 @@ _HOPELESS: Final = frozenset(
     {"ErrImageNeverPull", "ImagePullBackOff", "InvalidImageName", "CreateContainerConfigError"}
 )
 _OTHER_NODES: Final = re.compile(r"^0/\d+ nodes are available: 1 |, \d+ node\(s\) didn't satisfy .*NodeAffinity\]")
+
+
+def has_user(pod: JsonObject) -> bool:
+    """Whether the probe has a user ID other than root's."""
+    holders = [pod["spec"], *(each for each in pod["spec"]["containers"] if each["name"] == CONTAINER)]
+    return any((each.get("securityContext") or {}).get("runAsUser") for each in holders)
+
+
+def sidecars(pod: JsonObject) -> tuple[str, ...]:
+    """Return the containers that admission has added."""
+    containers = [*pod["spec"]["containers"], *(pod["spec"].get("initContainers") or ())]
+    return tuple(each["name"] for each in containers if each["name"] != CONTAINER)
+
+
+def events_of(pod: JsonObject, events: Iterable[JsonObject]) -> list[JsonObject]:
+    """Return the events about a pod."""
+    return [each for each in events if each["involvedObject"].get("uid") == pod["metadata"]["uid"]]
 
 
 def is_running(pod: JsonObject) -> bool:
@@ -44,7 +61,7 @@ def failure(pod: JsonObject | None) -> str:
 
 def delay(pod: JsonObject, events: Iterable[JsonObject]) -> str:
     """Return what the pod waits for. Dragoman's events say more than the kubelet's, and those more than the status."""
-    own = [each for each in events if each["involvedObject"].get("uid") == pod["metadata"]["uid"]]
+    own = events_of(pod, events)
     own.sort(key=lambda each: (not each.get("reason", "").startswith("Failed"), each.get("lastTimestamp") or ""))
     waiting = _state(pod).get("waiting") or {}
     messages = [
@@ -58,7 +75,7 @@ def delay(pod: JsonObject, events: Iterable[JsonObject]) -> str:
         return "no device of the network is free; 'dragoman pools --holders' shows who has them"
     # The scheduler also counts the other nodes, which the probe's affinity excludes.
     reason = _OTHER_NODES.sub("", reason)
-    return f"the probe pod did not start: {' '.join(reason.split()).rstrip('.,')}"
+    return " ".join(reason.split()).rstrip(".,")
 
 
 def _state(pod: JsonObject) -> JsonObject:

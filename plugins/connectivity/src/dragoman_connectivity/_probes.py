@@ -4,24 +4,27 @@ from __future__ import annotations
 
 import contextlib
 import time
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Final, TypeVar
 
 import msgspec
 
 from dragoman_connectivity import _pod_status
 from dragoman_connectivity._api import MissingRight, Resource
-from dragoman_connectivity._messages import Order, Reply, Target
-from dragoman_connectivity._objects import CONTAINER, ORDER, Objects
-from dragoman_hookspecs import Cluster, DragomanError, JsonObject
+from dragoman_connectivity._messages import Order, Reply
+from dragoman_connectivity._model import grouped
+from dragoman_connectivity._objects import CONTAINER, HOLDERS, ORDER, Objects
+from dragoman_connectivity._words import listed
+from dragoman_hookspecs import ApiRefused, Cluster, DragomanError, JsonObject
 from dragoman_kit.commands.terminal import status_line
 
 _T = TypeVar("_T")
 _REQUESTS_AT_ONCE: Final = 8
 _UNSCHEDULABLE_SECONDS: Final = 30
 """Long enough for the pods of an earlier test to release their devices."""
+_EVENT_SECONDS: Final = 4
 _REPLY_SECONDS: Final = 120
 """The kubelet usually updates a downward API volume at once, but at worst only after 90 s."""
 
@@ -48,9 +51,15 @@ class Probes:
         self._pods = self._resource("pods")
         self._objects = objects
         self._round = 0
+        self._delays: set[str] = set()
 
     def check(self, node: str) -> None:
         """Have the API server admit the objects without storing them."""
+        # OpenShift assigns a user ID from the namespace's range, and refuses any other.
+        without_user = replace(self._objects, user=None)
+        with contextlib.suppress(ApiRefused):
+            if _pod_status.has_user(self._pods.create(without_user.pod(0, node, None), dry_run=True)):
+                self._objects = without_user
         self._resource("jobs").create(self._objects.job(), dry_run=True)
         pod = self._pods.create(self._objects.pod(0, node, None), dry_run=True)
         if not pod["spec"].get("resourceClaims"):
@@ -59,19 +68,24 @@ class Probes:
                 "choose one of the chart's multus.namespaces with -n"
             )
 
-    def start(self, nodes: Sequence[str], driver: str, deadline: float) -> None:
+    def start(self, nodes: Sequence[str], driver: str, deadline: float, say: Callable[[str], None]) -> None:
         """Create the objects, and wait until each probe runs with its link or has a problem."""
         job = self._resource("jobs").create(self._objects.job())
         if not self._objects.network.is_definition:
             self._resource("resourceclaimtemplates").create(self._objects.template(job))
         numbers = {node: number for number, node in enumerate(nodes, start=1)}
         self.pods = self._on_each(nodes, lambda node: self._pods.create(self._objects.pod(numbers[node], node, job)))
-        began = time.monotonic()
+        began = events_read = time.monotonic()
         with status_line() as show:
             while True:
                 self._refresh()
                 self._read_claims(driver)
                 waiting = [node for node in self.pods if node not in self.attachments]
+                if waiting and time.monotonic() > events_read + _EVENT_SECONDS:
+                    events_read = time.monotonic()
+                    show("")
+                    for line in self._new_delays(waiting):
+                        say(line)
                 show(f"{len(self.pods) - len(waiting)} of {len(nodes)} probes run")
                 is_late = time.monotonic() > began + _UNSCHEDULABLE_SECONDS + len(nodes) / 10
                 if time.monotonic() > deadline or all(
@@ -81,10 +95,11 @@ class Probes:
                 self._pause()
         self._give_up(waiting)
 
-    def ask(self, targets: Mapping[str, Sequence[Target]], deadline: float) -> dict[str, Reply]:
-        """Have these nodes test their targets, and return the replies of those that did."""
+    def ask(self, orders: Mapping[str, Order], deadline: float) -> dict[str, Reply]:
+        """Have these nodes carry out their orders, and return the replies of those that did."""
         self._round += 1
-        waiting = list(self._on_each(targets, lambda node: self._order(node, targets[node])))
+        alive = [node for node in orders if node in self.pods]
+        waiting = list(self._on_each(alive, lambda node: self._order(node, orders[node])))
         deadline = min(deadline, time.monotonic() + _REPLY_SECONDS)
         replies: dict[str, Reply] = {}
         errors: dict[str, str] = {}
@@ -99,17 +114,27 @@ class Probes:
                 # After the replies, so that a probe that ended meanwhile does not look like a fault of the network.
                 self._refresh()
                 waiting = [node for node in waiting if node in self.pods and node not in replies]
-                show(f"round {self._round}: {len(replies)} of {len(targets)} probes have reported")
+                show(f"round {self._round}: {len(replies)} of {len(orders)} probes have reported")
         for node in waiting:
             self._drop(node, f"the probe did not report in time{errors.get(node, '')}")
         return {node: reply for node, reply in replies.items() if node in self.pods}
+
+    def address_holders(self) -> dict[str, dict[str, tuple[str, ...]]]:
+        """Return the MACs by address that each node's agent has found, if it has reported any result."""
+        events, found = self._events(reason="AddressesProbed"), {}
+        for node, pod in self.pods.items():
+            for event in _pod_status.events_of(pod, events):
+                with contextlib.suppress(KeyError, msgspec.DecodeError):
+                    text = event["metadata"]["annotations"][HOLDERS]
+                    found[node] = msgspec.json.decode(text, type=dict[str, tuple[str, ...]])
+        return found
 
     def delete(self) -> None:
         """Delete the Job, and with it everything else."""
         self._resource("jobs").delete(self._objects.run)
 
-    def _order(self, node: str, targets: Sequence[Target]) -> None:
-        order = Order(round=self._round, interface=self.attachments[node].interface, targets=tuple(targets))
+    def _order(self, node: str, order: Order) -> None:
+        order = msgspec.structs.replace(order, round=self._round, interface=self.attachments[node].interface)
         self._pods.annotate(self.pods[node], {ORDER: msgspec.json.encode(order).decode()})
 
     def _reply(self, node: str) -> Reply | str:
@@ -143,15 +168,27 @@ class Probes:
         found = self._on_each([node for node in running if node not in self.attachments], read)
         self.attachments |= {node: each for node, each in found.items() if each}
 
+    def _events(self, **fields: str) -> Sequence[JsonObject]:
+        try:
+            return self._resource("events").list(fields=fields)
+        except MissingRight:
+            return ()
+
+    def _new_delays(self, nodes: Sequence[str]) -> Iterator[str]:
+        events = self._events(type="Warning")
+        warned = [node for node in nodes if _pod_status.events_of(self.pods[node], events)]
+        for cause, same in grouped(warned, lambda node: _pod_status.delay(self.pods[node], events)).items():
+            if cause not in self._delays:
+                self._delays.add(cause)
+                yield f"Still waiting for the probe on {listed(same)}: {cause}."
+
     def _give_up(self, nodes: Sequence[str]) -> None:
-        events: Sequence[JsonObject] = ()
-        with contextlib.suppress(MissingRight):
-            events = self._resource("events").list(fields={"type": "Warning"}) if nodes else ()
+        events = self._events(type="Warning") if nodes else ()
         for node in nodes:
-            is_running = _pod_status.is_running(pod := self.pods[node])
-            self._drop(
-                node, "the probe's claim reports no link in the pod" if is_running else _pod_status.delay(pod, events)
-            )
+            if _pod_status.is_running(pod := self.pods[node]):
+                self._drop(node, "the probe's claim reports no link in the pod")
+            else:
+                self._drop(node, f"the probe pod did not start: {_pod_status.delay(pod, events)}")
 
     def _drop(self, node: str, problem: str) -> None:
         self.pods.pop(node, None)

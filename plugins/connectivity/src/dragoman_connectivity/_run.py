@@ -11,19 +11,21 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Final
 
-from dragoman_connectivity import _diagnosis, _network, _plan, _reference
+from dragoman_connectivity import _diagnosis, _network, _offers, _plan, _pod_status, _reference
 from dragoman_connectivity._api import Resource
-from dragoman_connectivity._messages import Link
-from dragoman_connectivity._model import Node, Path, Report
-from dragoman_connectivity._network import Network, Offer
+from dragoman_connectivity._messages import LOOKUPS_PER_SECOND, Order, Reply, Target
+from dragoman_connectivity._model import Node, Report
+from dragoman_connectivity._network import Network
 from dragoman_connectivity._objects import Objects, find_image
+from dragoman_connectivity._offers import Offer
 from dragoman_connectivity._policy import PolicyCheck
 from dragoman_connectivity._probes import Probes
+from dragoman_connectivity._rounds import FOLLOW_UPS, Rounds
+from dragoman_connectivity._scan import Scan
 from dragoman_connectivity._words import counted
 from dragoman_hookspecs import Cluster, Connect, DragomanError
 from dragoman_kit.commands.terminal import printable
 
-_FOLLOW_UPS: Final = 3
 _ROUND_SECONDS: Final = 45
 """A further round starts only if this much time is left."""
 _STATUS_SECONDS: Final = 20
@@ -40,6 +42,7 @@ class Options:
     nodes: Sequence[str] = ()
     image: str | None = None
     timeout: float | None = None
+    scan: int | None = None
     dry_run: bool = False
     config: pathlib.Path | None = None
     kubeconfig: pathlib.Path | None = None
@@ -57,30 +60,44 @@ def run(options: Options, connect: Connect) -> Report | None:
             )
         namespace = options.namespace or _reference.parse(options.network).namespace or cluster.namespace
         network = _find(cluster, options, namespace)
-        offers = _network.offers(cluster, network, options.driver, options.nodes)
-        ready = [name for name, offer in offers.items() if not offer.problem]
-        if not ready:
+        offers = _offers.offers(cluster, network, options.driver, options.nodes)
+        if all(each.problem for each in offers.values()):
             nodes = [Node(name=name, problem=offer.problem) for name, offer in offers.items()]
-            return Report(network=network.name, namespace=namespace, nodes=nodes, paths=(), findings=())
-        objects = Objects(
-            run=f"connectivity-{secrets.token_hex(3)}",
-            network=network,
-            image=find_image(cluster, options.driver, options.image),
-            seconds=options.timeout or 240 + len(ready) // 2,
-        )
-        _say(_announcement(objects, namespace, len(ready)))
-        probes = Probes(cluster, namespace, objects)
-        probes.check(ready[0])
-        if options.dry_run:
-            _say("This was a dry run: nothing was created.")
+            report = Report(network=network.name, namespace=namespace, nodes=nodes, paths=(), findings=())
+        elif probed := _probe(cluster, network, offers, replace(options, namespace=namespace)):
+            report = probed
+        else:
             return None
-        deadline = time.monotonic() + objects.seconds
-        try:
-            probes.start(ready, options.driver, deadline - objects.seconds / 2)
-            _say(f"{len(probes.pods)} of {counted(len(ready), 'probe')} started.")
-            return _test(probes, network, offers, replace(options, namespace=namespace), deadline)
-        finally:
-            _clean_up(probes, objects)
+        untested = {each.name: offers[each.name] for each in report.nodes if each.problem}
+        return replace(report, findings=[*_offers.faults(cluster, network, options.driver, untested), *report.findings])
+
+
+def _probe(cluster: Cluster, network: Network, offers: Mapping[str, Offer], options: Options) -> Report | None:
+    assert options.namespace
+    ready = [name for name, offer in offers.items() if not offer.problem]
+    scan = Scan(cluster, network, options.scan) if options.scan else None
+    objects = Objects(
+        run=f"connectivity-{secrets.token_hex(3)}",
+        network=network,
+        image=find_image(cluster, options.driver, options.image),
+        seconds=options.timeout or 240 + len(ready) // 2 + (scan.seconds if scan else 0),
+    )
+    _say(_announcement(objects, options.namespace, len(ready)))
+    if options.scan:
+        _say(f"It also asks for up to {counted(options.scan, 'free address')}, {LOOKUPS_PER_SECOND} a second.")
+    probes = Probes(cluster, options.namespace, objects)
+    probes.check(ready[0])
+    if options.dry_run:
+        _say("This was a dry run: nothing was created.")
+        return None
+    deadline = time.monotonic() + objects.seconds
+    try:
+        probes.start(ready, options.driver, deadline - objects.seconds / 2, _say)
+        _say(f"{len(probes.pods)} of {counted(len(ready), 'probe')} started.")
+        report = _test(probes, network, offers, options, deadline)
+        return scan.add_to(report, probes, deadline) if scan and probes.pods else report
+    finally:
+        _clean_up(probes, objects)
 
 
 def _find(cluster: Cluster, options: Options, namespace: str) -> Network:
@@ -114,23 +131,24 @@ def _announcement(objects: Objects, namespace: str, count: int) -> str:
 
 
 def _test(probes: Probes, network: Network, offers: Mapping[str, Offer], options: Options, deadline: float) -> Report:
-    replies = probes.ask(dict.fromkeys(probes.pods, ()), deadline)
-    nodes = {name: _node(name, each.link, probes, network, offers[name]) for name, each in replies.items()}
-    paths = _measure(probes, _plan.first_round(nodes, network.pool.gateways if network.pool else ()), [], deadline)
-    # Each failure must happen twice: a switch port or a policy's list of peers may only have been late.
-    again = [each for each in paths if not each.works]
+    def ask(targets: Mapping[str, Sequence[Target]]) -> dict[str, Reply]:
+        return probes.ask({name: Order(targets=tuple(own)) for name, own in targets.items()}, deadline)
+
+    replies = ask(dict.fromkeys(probes.pods, ()))
+    nodes = {name: _node(name, replies[name], probes, network, offers[name]) for name in offers if name in replies}
+    rounds = Rounds(nodes, ask)
+    rounds.measure(_plan.first_round(nodes, network.gateways))
     skipped = []
-    for _ in range(_FOLLOW_UPS):
-        alive = {name: node for name, node in nodes.items() if name in probes.pods}
-        planned, again = [*again, *_plan.next_round(alive, paths)], []
-        if not planned:
+    for _ in range(FOLLOW_UPS):
+        if not (planned := rounds.follow_up()):
             break
         if deadline - time.monotonic() < _ROUND_SECONDS:
             skipped = [f"{counted(len(planned), 'path')} that would confirm the cause; raise --timeout"]
             break
         _say(f"Some paths fail. Testing {counted(len(planned), 'path')} to find the cause.")
-        paths = _measure(probes, planned, paths, deadline)
-    nodes = {name: node for name, node in nodes.items() if name in probes.pods}
+        rounds.measure(planned)
+    paths, holders = rounds.paths, probes.address_holders()
+    nodes = {name: replace(node, holders=holders.get(name)) for name, node in rounds.nodes.items()}
     problems = {name: offer.problem for name, offer in offers.items()} | probes.problems
     return Report(
         network=network.name,
@@ -142,30 +160,20 @@ def _test(probes: Probes, network: Network, offers: Mapping[str, Offer], options
     )
 
 
-def _node(name: str, link: Link | None, probes: Probes, network: Network, offer: Offer) -> Node:
+def _node(name: str, reply: Reply, probes: Probes, network: Network, offer: Offer) -> Node:
     device = offer.devices.get(probes.attachments[name].device)
     return Node(
         name=name,
         pod=probes.pods[name]["metadata"]["name"],
-        link=link,
-        parent=_network.parent(device) if device else "",
-        is_bridge=device is not None and _network.manager(device) == "bridge",
-        lacks_uplink=device is not None and _network.lacks_uplink(device),
-        vlan=_network.vlan(network, device),
+        link=reply.link,
+        can_count=reply.can_count,
+        sidecars=_pod_status.sidecars(probes.pods[name]),
+        is_gateway=bool(network.parameters.get("gatewayAddresses")),
+        parent=_offers.parent(device) if device else "",
+        is_bridge=device is not None and _offers.manager(device) == "bridge",
+        lacks_uplink=device is not None and _offers.lacks_uplink(device),
+        vlan=_offers.vlan(network, device),
     )
-
-
-def _measure(probes: Probes, planned: Sequence[Path], known: Sequence[Path], deadline: float) -> list[Path]:
-    """Return all paths with their latest results, without those of probes that have failed."""
-    by_source: dict[str, list[Path]] = {}
-    for path in planned:
-        by_source.setdefault(path.source, []).append(path)
-    paths = {each.key: each for each in known}
-    replies = probes.ask({name: [each.target for each in own] for name, own in by_source.items()}, deadline)
-    for name, reply in replies.items():
-        for path, result in zip(by_source[name], reply.results, strict=True):
-            paths[path.key] = replace(path, result=result)
-    return [each for each in paths.values() if {each.source, each.destination or each.source} <= probes.pods.keys()]
 
 
 def _policy_words(options: Options) -> list[str]:

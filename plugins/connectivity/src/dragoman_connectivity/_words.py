@@ -13,6 +13,11 @@ def listed(names: Iterable[object], limit: int = 4) -> str:
     return " and ".join(filter(None, [", ".join(words[:-1]), *words[-1:]]))
 
 
+def percent(share: float) -> str:
+    """Return ``30 %``, or ``1.5 %`` for a small share."""
+    return f"{round(100 * share, 1 if share < 0.1 else 0):g} %"
+
+
 def counted(number: int, noun: str) -> str:
     """Return ``1 node`` or ``2 nodes``."""
     return f"{number} {noun}" + ("" if number == 1 else "es" if noun.endswith("s") else "s")

@@ -14,6 +14,7 @@ from dragoman_testkit.sandbox.apiserver.resources import Resource
 
 DRIVER = "net.dragoman.dev"
 KINDS = [
+    Resource(group="dragoman.dev", version="v1alpha1", kind="NodeReport", plural="nodereports"),
     Resource(group="batch", version="v1", kind="Job", plural="jobs", namespaced=True),
     Resource(group="apps", version="v1", kind="DaemonSet", plural="daemonsets", namespaced=True),
     Resource(group="dragoman.dev", version="v1alpha1", kind="AddressPool", plural="addresspools"),
@@ -94,7 +95,7 @@ async def test_a_dry_run_says_what_the_test_takes_and_creates_nothing(server):
         (["storge"], "no NetworkAttachmentDefinition default/storge and no DeviceClass storge; did you mean storage?"),
         (["other/storage"], "there is no NetworkAttachmentDefinition other/storage"),
         (["zoned", "-n", "other"], "no DeviceClass zoned; did you mean default/zoned?"),
-        (["typo"], "no node offers default/typo: no node has the link eht1"),
+        (["typo"], "no node offers default/typo: its status is 'Ready; no node has the link eht1"),
         (["nowhere"], "no node with its devices has the label name=node-3"),
         (["storage", "--node=node-3"], "storage is not offered by node-3, but by node-1 and node-2"),
         (["storage", "--driver=other.example.com"], "no node offers storage"),
@@ -178,9 +179,29 @@ async def test_a_new_definition_is_waited_for(server):
     assert "Testing default/new on 2 nodes" in (await running).stderr
 
 
+@pytest.mark.parametrize(("may_read", "cause"), [(True, "eth1 has no carrier"), (False, "on eth1 are unhealthy")])
+async def test_unhealthy_devices_are_a_fault_with_the_cause_that_the_node_reports(server, may_read, cause):
+    add_node(server, "node-4", taints=[{"key": f"{DRIVER}/unhealthy", "effect": "NoSchedule"}])
+    spec = {"driver": DRIVER, "nodeName": "node-4"}
+    causes = [{"cause": "eth1 has no carrier", "devices": ["mv"]}, {"cause": "eth7 is down", "devices": ["other"]}]
+    made = server.create(manifest("dragoman.dev/v1alpha1", "NodeReport", "node-4", spec=spec))
+    server.update_status(made | {"status": {"unhealthy": causes}})
+    if not may_read:
+        server.faults.forbid("nodereports")
+    result = await run(server, "storage", "--node=node-4")
+    assert (result.exit_code, cause in result.stdout.splitlines()[0]) == (3, True)
+
+
+async def test_a_parent_below_the_networks_mtu_is_a_fault(server):
+    add_node(server, "node-4", attributes={"parentIfName": {"string": "eth4"}, "parentMtu": {"int": 1400}})
+    server.create(device_class("pinned", "eth4", mtu=1500))
+    result = await run(server, "pinned")
+    assert result.exit_code == 3
+    assert result.stdout.startswith("MtuTooSmall: the MTU of eth4 on node-4 is 1400, below the network's 1500.")
+
+
 async def test_nodes_whose_probes_do_not_run_are_reported_with_the_reasons_and_the_job_is_deleted(server):
     add_node(server, "node-4", ready="Unknown")
-    add_node(server, "node-5", taints=[{"key": f"{DRIVER}/unhealthy", "effect": "NoSchedule"}])
     running = asyncio.create_task(run(server, "storage", "-o", "json"))
     await server.until(lambda: len(server.list("pods")) == 2 or running.done(), 20)
     (job,), pods = server.list("jobs"), sorted(server.list("pods"), key=lambda each: each["metadata"]["name"])
@@ -190,12 +211,15 @@ async def test_nodes_whose_probes_do_not_run_are_reported_with_the_reasons_and_t
     ]
     for pod, state in zip(pods, states, strict=True):
         assert pod["spec"]["containers"][0]["image"] == "example.com/dragoman:7"
+        assert pod["spec"]["securityContext"]["runAsUser"] > 0
+        assert pod["metadata"]["labels"]["sidecar.istio.io/inject"] == "false"
+        assert pod["metadata"]["annotations"]["linkerd.io/inject"] == "disabled"
         assert pod["spec"]["tolerations"] == [{"key": "storage", "operator": "Exists"}]
         assert pod["metadata"]["ownerReferences"][0]["uid"] == job["metadata"]["uid"]
         server.update_status(pod | {"status": {"containerStatuses": [{"name": "probe", "state": state}]}})
     result = await running
     report = json.loads(result.stdout)
     assert (result.exit_code, report["findings"]) == (4, [])
-    reasons = ["no such image", "lacks the plugin", "not ready", "on eth1 are unhealthy"]
-    assert [reason in node["problem"] for reason, node in zip(reasons, report["nodes"], strict=True)] == [True] * 4
+    reasons = ["no such image", "lacks the plugin", "not ready"]
+    assert [reason in node["problem"] for reason, node in zip(reasons, report["nodes"], strict=True)] == [True] * 3
     assert all(each["metadata"].get("deletionTimestamp") for each in server.list("jobs"))

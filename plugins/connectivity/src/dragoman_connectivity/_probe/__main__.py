@@ -5,27 +5,53 @@ from __future__ import annotations
 import asyncio
 import signal
 import sys
+import time
 from pathlib import Path
 
 import msgspec
 
-from dragoman_connectivity._messages import Order, Reply
-from dragoman_connectivity._probe import checks, links, sockets
+from dragoman_connectivity._messages import Link, Order, Reply
+from dragoman_connectivity._probe import checks, echo, links, neighbours
 from dragoman_kit.netlink import Netlink
 
 
+class _PauseMeter:
+    """Adds up the times for which the process did not run for over a second."""
+
+    def __init__(self) -> None:
+        self.seconds = 0.0
+        self._tick(time.monotonic())
+
+    def _tick(self, previous: float) -> None:
+        now = time.monotonic()
+        if now - previous > 1:
+            self.seconds += now - previous
+        asyncio.get_running_loop().call_later(0.1, self._tick, now)
+
+
 async def _serve(orders: Path) -> None:
-    _send(reply := Reply(round=0))
+    _send(Reply(round=0))
     with Netlink() as netlink:
+        order = await _next_order(orders, 0)
+        link = await links.describe(netlink, order.interface)
+        history, pauses = neighbours.MacHistory(netlink, link), _PauseMeter()
+        await echo.serve(link)
         while True:
-            order = await _next_order(orders, reply.round)
-            link = await links.describe(netlink, order.interface)
-            if reply.link is None:
-                await sockets.answer(link)
-            results = await asyncio.gather(
-                *(checks.check(netlink, link, each, order.seconds) for each in order.targets)
-            )
-            _send(reply := Reply(round=order.round, link=link, results=tuple(results)))
+            reply = await _carry_out(order, netlink, link, history)
+            _send(msgspec.structs.replace(reply, paused_seconds=pauses.seconds))
+            order = await _next_order(orders, order.round)
+
+
+async def _carry_out(order: Order, netlink: Netlink, link: Link, history: neighbours.MacHistory) -> Reply:
+    await neighbours.look_up(link, order.look_up)
+    await asyncio.sleep(order.linger)
+    measured = await asyncio.gather(*(checks.check(netlink, link, each, order.seconds) for each in order.targets))
+    results = tuple(
+        msgspec.structs.replace(result, macs=history.of(target.via or target.address))
+        for target, result in zip(order.targets, measured, strict=True)
+    )
+    macs = {each: history.of(each) for each in order.look_up if each in history.macs}
+    return Reply(round=order.round, link=link, results=results, macs=macs, can_count=True)
 
 
 async def _next_order(path: Path, done: int) -> Order:

@@ -1,108 +1,150 @@
-"""Tests one target: its neighbour entry, each protocol, and the largest packet."""
+"""Measures one target: its neighbour entry, each protocol, the largest packet, round-trip time and loss.
+
+Failures are counted in tries and not in seconds, so a pause of this process causes none.
+"""
 
 from __future__ import annotations
 
 import asyncio
 import contextlib
-import math
-import socket
-from collections.abc import Collection
+import statistics
+from collections.abc import Mapping
 from typing import Final
 
-from dragoman_connectivity._messages import ICMP, PORT, TCP, UDP, Link, Result, Target
-from dragoman_connectivity._probe import links
-from dragoman_connectivity._probe.sockets import MAX_PACKET, open_socket
+from msgspec.structs import replace
+
+from dragoman_connectivity._messages import ICMP, PORT, TCP, UDP, Count, Link, Result, Target
+from dragoman_connectivity._probe import neighbours
+from dragoman_connectivity._probe.echo import SMALL, WRAP, Client
+from dragoman_connectivity._probe.sockets import MAX_PACKET, open_socket, overflows
 from dragoman_kit.netlink import Netlink
 
-_SMALL: Final = 68
-"""The smallest MTU of IPv4."""
-_TRIES: Final = 24
-"""How often a packet is sent within an order's time."""
-_SIZES_AT_ONCE: Final = 12
-_UDP_HEADER: Final = 8
-_ECHO_REQUEST: Final = {socket.AF_INET: b"\x08", socket.AF_INET6: b"\x80"}
-_IP_HEADER: Final = {socket.AF_INET: 20, socket.AF_INET6: 40}
+_TRIES: Final = 120
+"""How often a protocol is tried within an order's time."""
+_CONTROLS: Final = 24
+"""A size does not pass once this many small packets have overtaken it. Random loss does that once in 2**24 times."""
+_PEER_INTERVAL, _GATEWAY_INTERVAL = 0.01, 0.1
+_BATCH, _BATCH_SECONDS = 25, 0.02
+_SLOW_PINGS, _SLOW_SECONDS = 40, 8
+_TIMED_PACKETS: Final = 5
 
 
 async def check(netlink: Netlink, link: Link, target: Target, seconds: float) -> Result:
-    """Test a target. What does not answer is tried for ``seconds``."""
-    tests = asyncio.gather(*(_answers(link, target, each, seconds) for each in target.protocols))
+    """Measure a target. What does not answer is tried for ``seconds``."""
+    with contextlib.ExitStack() as stack:
+        clients = {}
+        for protocol in (each for each in target.protocols if each != TCP):
+            with contextlib.suppress(PermissionError):
+                clients[protocol] = stack.enter_context(Client(link, target.address, protocol))
+        result = await _reach(netlink, link, target, clients, seconds)
+        answering = [clients[each] for each in (UDP, ICMP) if each in result.passed]
+        if not answering:
+            return result
+        # The peer's kernel answers ICMP, so that time does not depend on its probe.
+        client, timed = answering[0], answering[-1]
+        interval = _PEER_INTERVAL if UDP in target.protocols else _GATEWAY_INTERVAL
+        result = replace(result, round_trip_ms=await _round_trip_ms(timed, interval))
+        with contextlib.suppress(TimeoutError):
+            async with asyncio.timeout(seconds * 1.5):
+                result = replace(result, largest=await _largest(client, min(target.mtu, MAX_PACKET), interval))
+        if not target.packets:
+            return result
+        if UDP in result.passed:
+            return replace(result, count=await _count_echoes(client, target.packets, seconds))
+        count = await _count_pings(client, target.packets, 1)
+        if count.lost and UDP not in target.protocols:
+            result = replace(result, slow_count=await _count_pings(client, _SLOW_PINGS, _SLOW_SECONDS))
+        return replace(result, count=count)
+
+
+async def _reach(netlink: Netlink, link: Link, target: Target, clients: Mapping[str, Client], seconds: float) -> Result:
+    interval = seconds / _TRIES
+    tests = {protocol: client.exchange(interval, _TRIES) for protocol, client in clients.items()}
+    if TCP in target.protocols:
+        tests[TCP] = _connects(link, target, interval)
+    running = asyncio.gather(*tests.values())
     seen = set()
-    while True:
-        await asyncio.wait([tests], timeout=seconds / _TRIES)
-        seen.add(links.has_answered(netlink, link, target.via or target.address))
-        if tests.done():
-            break
-    answers = dict(zip(target.protocols, tests.result(), strict=True))
-    datagram = next((each for each in (UDP, ICMP) if answers.get(each)), None)
+    while not running.done():
+        await asyncio.wait([running], timeout=5 * interval)
+        seen.add(neighbours.has_answered(netlink, link, target.via or target.address))
+    passed = tuple(protocol for protocol, answer in zip(tests, running.result(), strict=True) if answer)
     return Result(
-        passed=tuple(each for each, answer in answers.items() if answer),
-        failed=tuple(each for each, answer in answers.items() if answer is False),
-        neighbour=True if True in seen or any(answers.values()) else False if False in seen else None,
-        largest=await _largest(link, target, datagram, seconds) if datagram else None,
+        passed=passed,
+        failed=tuple(each for each in tests if each not in passed),
+        neighbour=True if passed or True in seen else False if False in seen else None,
     )
 
 
-async def _answers(link: Link, target: Target, protocol: str, seconds: float) -> bool | None:
-    """Return None if the pod may not use the protocol."""
-    if protocol == TCP:
-        return await _connects(link, target, seconds)
-    try:
-        return bool(await _largest_echo(link, target, protocol, [_SMALL], seconds, _TRIES))
-    except PermissionError:
-        return None
-
-
-async def _connects(link: Link, target: Target, seconds: float) -> bool:
-    loop = asyncio.get_running_loop()
-    deadline = loop.time() + seconds
-    while (left := deadline - loop.time()) > 0:
-        with open_socket(link, target.address, TCP) as client, contextlib.suppress(OSError):
-            await asyncio.wait_for(loop.sock_connect(client, (target.address, PORT)), min(left, 2))
-            return True
-        await asyncio.sleep(seconds / _TRIES)
+async def _connects(link: Link, target: Target, interval: float) -> bool:
+    """Each try is a new connection, since the kernel repeats a SYN too rarely for a lossy path."""
+    with contextlib.ExitStack() as stack:
+        pending = []
+        for _ in range(_TRIES):
+            pending.append(stack.enter_context(open_socket(link, target.address, TCP)))
+            pending[-1].connect_ex((target.address, PORT))
+            await asyncio.sleep(interval)
+            for client in pending:
+                with contextlib.suppress(OSError):
+                    return bool(client.getpeername())
+            if len(pending) > 10:
+                pending.pop(0).close()
     return False
 
 
-async def _largest(link: Link, target: Target, protocol: str, seconds: float) -> int:
+async def _round_trip_ms(client: Client, interval: float) -> float:
+    """Return the median, without the first packets if possible: they waited for ARP."""
+    before = len(client.round_trips)
+    for _ in range(_TIMED_PACKETS):
+        await client.exchange(interval, tries=5)
+    times = list(client.round_trips.values())
+    return round(1000 * statistics.median(times[before:] or [min(times)]), 3)
+
+
+async def _largest(client: Client, mtu: int, interval: float) -> int:
     """Return the size of the largest packet that comes back."""
-    mtu = min(target.mtu, MAX_PACKET)
-
-    async def echo(sizes: Collection[int], tries: int = _TRIES // 3) -> int:
-        return await _largest_echo(link, target, protocol, sizes, seconds * tries / _TRIES, tries)
-
-    async def search(passes: int, lost: int) -> int:
-        # Several sizes at once, because each lost packet costs a timeout.
-        while lost - passes > 1:
-            step = math.ceil((lost - passes) / _SIZES_AT_ONCE)
-            passes = max(passes, await echo(range(passes + step, lost, step), tries=3))
-            lost = min(lost, passes + step)
-        return passes
-
-    found = await echo([mtu]) or await search(_SMALL, mtu)
-    # A short pause of either pod looks like packet loss, so confirm the result with a longer wait.
-    if found < mtu and (larger := await echo({found + 1, mtu})):
-        return await search(larger, mtu)
-    return found
+    size, too_large = mtu, mtu + 1
+    while too_large - client.largest > 1:
+        overtaken = 0
+        while client.largest < size and overtaken < _CONTROLS:
+            overtaken += await client.exchange(interval, _TRIES, behind=size)
+        if client.largest < size:
+            too_large = size
+        size = (client.largest + too_large) // 2
+    return client.largest
 
 
-async def _largest_echo(
-    link: Link, target: Target, protocol: str, sizes: Collection[int], seconds: float, tries: int
-) -> int:
-    """Return the largest of these sizes of IP packets that comes back, or 0."""
-    loop, largest = asyncio.get_running_loop(), 0
-    with open_socket(link, target.address, protocol) as client:
-        overhead = _IP_HEADER[client.family] + (_UDP_HEADER if protocol == UDP else 0)
-        for _ in range(tries):
-            for size in (each for each in sizes if each > largest):
-                # A policy in the pod, or a missing route, makes sending fail. That is a lost packet too.
-                with contextlib.suppress(OSError):
-                    client.sendto(_ECHO_REQUEST[client.family].ljust(size - overhead, b"\0"), (target.address, PORT))
-            with contextlib.suppress(TimeoutError):
-                async with asyncio.timeout(seconds / tries):
-                    while largest < max(sizes):
-                        data, sender = await loop.sock_recvfrom(client, MAX_PACKET)
-                        if sender[0] == target.address:
-                            largest = max(largest, len(data) + overhead)
-                    break
-    return largest
+async def _count_echoes(client: Client, packets: int, seconds: float) -> Count:
+    """Count in batches, and leave out each batch during which a probe was too slow to empty its socket."""
+
+    async def synchronise() -> tuple[int, tuple[int, int]]:
+        while not await client.exchange(_PEER_INTERVAL, _TRIES):
+            pass
+        return client.latest.received, (client.latest.overflows, overflows(client.socket))
+
+    # A bad cable loses large frames first.
+    sizes = [client.largest] * 2 + [SMALL] * (_BATCH - 2)
+    sent: list[int] = []
+    received = 0
+    with contextlib.suppress(TimeoutError):
+        async with asyncio.timeout(seconds):
+            total, dropped = await synchronise()
+            while len(sent) < packets:
+                total_before, dropped_before = total, dropped
+                batch = [client.send(size, is_counted=True) for size in sizes]
+                await asyncio.sleep(_BATCH_SECONDS)
+                total, dropped = await synchronise()
+                if dropped == dropped_before:
+                    sent += batch
+                    received += (total - total_before) % WRAP
+    answered = len(client.round_trips.keys() & sent)
+    # A network may duplicate or reorder packets.
+    return Count(sent=len(sent), received=min(max(received, answered), len(sent)), answered=answered)
+
+
+async def _count_pings(client: Client, packets: int, seconds: float) -> Count:
+    sent = []
+    for _ in range(packets):
+        sent.append(client.send(is_counted=True))
+        await asyncio.sleep(seconds / packets)
+    await client.exchange(_GATEWAY_INTERVAL, tries=10)
+    return Count(sent=packets, answered=len(client.round_trips.keys() & sent))

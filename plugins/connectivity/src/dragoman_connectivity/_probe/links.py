@@ -1,4 +1,4 @@
-"""Reads the pod's link and its neighbours from the kernel."""
+"""Reads the pod's link from the kernel."""
 
 from __future__ import annotations
 
@@ -12,7 +12,6 @@ from dragoman_connectivity._messages import Link, Route
 from dragoman_kit.netlink import Entry, Netlink, gateway_of
 
 _DAD_FAILED, _TENTATIVE = 0x08, 0x40
-_INCOMPLETE, _REACHABLE, _DELAY, _PROBE, _FAILED = 0x01, 0x02, 0x08, 0x10, 0x20
 _UNICAST: Final = 1
 _LINK_LOCAL: Final = ipaddress.ip_network("fe80::/10")
 _DAD_POLLS: Final = 50
@@ -32,6 +31,7 @@ async def describe(netlink: Netlink, name: str) -> Link:
     return Link(
         name=name,
         kind=link.kind or "",
+        mac=link.mac or "",
         mtu=link.mtu,
         carrier=bool(link.carrier),
         addresses=tuple(f"{each.get('local', each['address'])}/{each['prefixlen']}" for each in usable),
@@ -53,15 +53,3 @@ def _route(entry: Entry) -> Route:
         gateway=gateway_of(entry) or "",
         mtu=dict(entry.get("metrics", {}).get("attrs", ())).get("RTAX_MTU", 0),
     )
-
-
-def has_answered(netlink: Netlink, link: Link, address: str) -> bool | None:
-    """Return whether a neighbour has answered the kernel's ARP or neighbour discovery; None if it is not being asked.
-
-    An entry with a MAC is not enough: the kernel also learns one from a request, which proves only one direction.
-    """
-    entries = netlink.neighbours(socket.if_nametoindex(link.name))
-    state = next((each["state"] for each in entries if each.get("dst") == address), 0)
-    if state & _REACHABLE:
-        return True
-    return False if state & (_INCOMPLETE | _DELAY | _PROBE | _FAILED) else None

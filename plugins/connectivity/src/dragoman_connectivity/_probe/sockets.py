@@ -1,16 +1,17 @@
-"""Sockets on the link under test, and the servers that answer other probes."""
+"""Sockets on the link under test."""
 
 from __future__ import annotations
 
-import asyncio
-import contextlib
 import socket
+import struct
 from typing import Final
 
-from dragoman_connectivity._messages import ICMP, PORT, TCP, UDP, Link
+from dragoman_connectivity._messages import ICMP, TCP, Link
 
 MAX_PACKET: Final = 65535
 _IP_MTU_DISCOVER, _IPV6_MTU_DISCOVER = 10, 23
+_SO_MEMINFO, _MEMINFO_DROPS = 55, struct.Struct("=32xI")
+_BUFFER_BYTES: Final = 1 << 20
 _PMTUDISC_PROBE: Final = 3
 """Never fragment, and ignore what the kernel has learnt about the path."""
 
@@ -29,24 +30,14 @@ def open_socket(link: Link, address: str, protocol: str, port: int = 0) -> socke
     if protocol != TCP:
         option = (socket.IPPROTO_IPV6, _IPV6_MTU_DISCOVER) if is_v6 else (socket.IPPROTO_IP, _IP_MTU_DISCOVER)
         made.setsockopt(*option, _PMTUDISC_PROBE)
+        for buffer in (socket.SO_RCVBUF, socket.SO_SNDBUF):
+            made.setsockopt(socket.SOL_SOCKET, buffer, _BUFFER_BYTES)
     own = next((each.partition("/")[0] for each in link.addresses if (":" in each) == is_v6), "")
     # A ping socket needs the scope of a link-local address, although it is bound to the link.
     made.bind((own, port, 0, socket.if_nametoindex(link.name)) if is_v6 else (own, port))
     return made
 
 
-async def answer(link: Link) -> None:
-    """Echo UDP and accept TCP on the link's addresses, for as long as the event loop runs."""
-    loop = asyncio.get_running_loop()
-    for address in link.addresses:
-        datagrams = open_socket(link, address, UDP, PORT)
-        loop.add_reader(datagrams, _echo, datagrams)
-        await asyncio.start_server(lambda _, writer: writer.close(), sock=open_socket(link, address, TCP, PORT))
-
-
-def _echo(server: socket.socket) -> None:
-    with contextlib.suppress(OSError):
-        data, sender = server.recvfrom(MAX_PACKET)
-        # Otherwise one forged packet would bounce between two probes.
-        if sender[1] != PORT:
-            server.sendto(data, sender)
+def overflows(receiver: socket.socket) -> int:
+    """Return how many packets the kernel has dropped at a socket because its buffer was full."""
+    return int(_MEMINFO_DROPS.unpack(receiver.getsockopt(socket.SOL_SOCKET, _SO_MEMINFO, _MEMINFO_DROPS.size))[0])

@@ -1,0 +1,61 @@
+"""What the test needs of a NetworkAttachmentDefinition. The class's name and the status are as in docs/multus.md."""
+
+from __future__ import annotations
+
+import contextlib
+import json
+from dataclasses import dataclass
+from typing import Any, Final
+
+from dragoman_hookspecs import JsonObject
+
+_STATUS: Final = "multus.dragoman.dev/status"
+_NODE_SELECTOR: Final = "k8s.v1.cni.cncf.io/nodeSelector"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Definition:
+    """``name`` is ``namespace/name``. ``status`` is the controller's, or empty if it has written none."""
+
+    name: str
+    status: str
+    node_label: tuple[str, str] | None
+    is_static: bool
+    names_gateway: bool
+
+    @property
+    def is_refused(self) -> bool:
+        """Whether new pods cannot use it. Its class stays as long as old pods do."""
+        return bool(self.status) and not self.status.startswith("Ready")
+
+
+def class_name(name: str) -> str:
+    """Return the DeviceClass of the definition ``namespace/name``."""
+    return f"multus.{name.replace('/', '.')}"
+
+
+def read(body: JsonObject) -> Definition:
+    """Read the object."""
+    metadata = body["metadata"]
+    annotations = metadata.get("annotations") or {}
+    key, _, value = annotations.get(_NODE_SELECTOR, "").partition("=")
+    sections = _sections(str((body.get("spec") or {}).get("config", "")))
+    return Definition(
+        name=f"{metadata['namespace']}/{metadata['name']}",
+        status=annotations.get(_STATUS, ""),
+        node_label=(key.strip(), value.strip()) if key else None,
+        is_static=any(each.get("type") == "static" for each in sections),
+        names_gateway=any(each.get("gateway") for each in sections),
+    )
+
+
+def _sections(config: str) -> list[JsonObject]:
+    """Return the objects of a CNI configuration at any depth. CNI plugins ignore the case of keys."""
+    found: list[JsonObject] = []
+
+    def collect(pairs: list[tuple[str, Any]]) -> None:
+        found.append({key.lower(): value for key, value in pairs})
+
+    with contextlib.suppress(ValueError, RecursionError):  # the controller refuses such a definition
+        json.loads(config, object_pairs_hook=collect)
+    return found

@@ -1,0 +1,255 @@
+"""Puts the inferred faults into words, with advice. Pure."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
+from typing import Final
+
+from dragoman_connectivity._inference import Fault
+from dragoman_connectivity._messages import ICMP, PORT, TCP
+from dragoman_connectivity._model import (
+    PROBE_LABEL,
+    Cause,
+    Finding,
+    Node,
+    Path,
+    State,
+    families,
+    grouped,
+    in_order,
+    nodes_of,
+)
+from dragoman_connectivity._places import Direction, Site
+from dragoman_connectivity._words import listed, percent
+from dragoman_hookspecs import DragomanError
+
+DeniedBy = Callable[[Path, str], Sequence[str]]
+"""Returns the policies that deny a protocol on a path. Raises ``DragomanError`` if that cannot be found out."""
+
+_PARENTS_MAC: Final = frozenset({"ipvlan", "vlan"})
+_UNKNOWN_MACS: Final = "a hypervisor or port security that drops unknown MAC addresses"
+_AT_GATEWAY: Final = (Site.GATEWAY, Site.WAY_TO_GATEWAY)
+
+
+def describe(
+    faults: Sequence[Fault], nodes: Mapping[str, Node], paths: Sequence[Path], denied_by: DeniedBy
+) -> Iterator[Finding]:
+    """Yield the findings. Ports with the same fault share one."""
+    for first, *others in grouped(faults, _likeness).values():
+        near, explains = set(first.place.near or ()), dict(first.explains)
+        for each in others:
+            near.update(each.place.near or ())
+            explains.update(each.explains)
+        fault = replace(first, place=replace(first.place, near=frozenset(near)), explains=explains)
+        yield from _Description(fault, nodes, paths).findings(denied_by)
+
+
+def _likeness(fault: Fault) -> object:
+    if fault.place.site is not Site.PORT:
+        return fault
+    return fault.symptom, replace(fault.place, near=None), fault.largest, percent(fault.loss), *fault.protocols
+
+
+class _Description:
+    def __init__(self, fault: Fault, nodes: Mapping[str, Node], tested: Sequence[Path]) -> None:
+        self._fault, self._nodes, self._tested = fault, nodes, tested
+        self._site, self._direction, self._paths = fault.place.site, fault.place.direction, fault.paths
+        self._near = in_order(fault.place.near or nodes_of(self._paths))
+        self._far = in_order(fault.place.far or nodes.keys() - self._near)
+        self._over = f" over {fault.place.family}" if fault.place.family else ""
+        if fault.symptom is State.UNREACHABLE and self._site is Site.PORT:
+            self._direction = self._direction_of_silence()
+
+    def findings(self, denied_by: DeniedBy) -> Iterable[Finding]:
+        match self._fault.symptom:
+            case State.LOSSY:
+                return [self._loss()]
+            case State.SMALL:
+                return [self._small_mtu()]
+            case State.FILTERED:
+                return self._filter_or_policy(denied_by)
+            case _:
+                return self._silence()
+
+    def _finding(self, cause: Cause, message: str, advice: str) -> Finding:
+        groups = [self._near, self._far] if self._site is Site.GROUP else [self._near]
+        if self._site in (Site.PAIR, *_AT_GATEWAY):
+            groups = [nodes_of(self._paths)]
+        return Finding(
+            cause=cause,
+            message=message,
+            advice=advice,
+            groups=tuple(sorted(groups, key=len, reverse=True)),
+            families=families(self._paths),
+            place="gateway" if self._site in _AT_GATEWAY else self._site.name.lower(),
+            direction=str(self._direction) if self._site is Site.PORT else None,
+        )
+
+    def _where(self) -> str:
+        near, far = listed(self._near), listed(self._far)
+        if self._site in _AT_GATEWAY:
+            return f"between the gateway {near} and {listed(nodes_of(self._paths))}"
+        if self._site is Site.EVERYWHERE:
+            return "between all nodes" if len(self._near) > 2 and not self._far else f"between {near}"
+        if self._site is Site.PORT:
+            return f"{'to and from' if self._direction is Direction.BOTH else self._direction} {near}"
+        if self._site is Site.GROUP:
+            near, far = f"({near})", f"({far})"
+        if self._direction is Direction.BOTH:
+            return f"between {'2 groups of nodes: ' if self._site is Site.GROUP else ''}{near} and {far}"
+        return f"from {near} to {far}" if self._direction is Direction.FROM else f"from {far} to {near}"
+
+    def _equipment(self) -> str:
+        return {
+            Site.GATEWAY: "the router and its switch port",
+            Site.WAY_TO_GATEWAY: "the links between their switch and the router",
+            Site.EVERYWHERE: "the switches and the nodes' ports",
+            Site.PORT: f"the switch port of {listed(self._near)}",
+            Site.GROUP: "the links between their switches",
+            Site.PAIR: "the links between these nodes",
+        }[self._site]
+
+    def _loss(self) -> Finding:
+        loss = self._fault.loss
+        if self._site in _AT_GATEWAY:  # pings show only the round trip
+            loss = 1 - (1 - loss) ** 2
+        message = f"packet loss of {percent(loss)}{self._over} {self._where()}"
+        advice = f"Read the error and drop counters of {self._equipment()}. "
+        advice += "The usual causes are a bad cable or transceiver, congestion, and a rate limit."
+        return replace(self._finding(Cause.LOSS, message, advice), loss=loss)
+
+    def _small_mtu(self) -> Finding:
+        largest, mtu = self._fault.largest, max(each.target.mtu for each in self._paths)
+        where = f"between {listed(self._near)} and the other nodes" if self._site is Site.PORT else self._where()
+        message = f"packets above {largest} bytes are lost{self._over} {where}, although the pods' MTU is {mtu}"
+        found = self._finding(Cause.MTU, message, f"Raise the MTU of {self._equipment()}, or lower the network's mtu.")
+        groups = (self._near, self._far) if self._site is Site.PORT else found.groups
+        return replace(found, largest=largest, groups=groups)
+
+    def _direction_of_silence(self) -> Direction:
+        """A probe learns the MAC of a peer whose request arrives, even if the answer does not."""
+        hearing = {each.source in self._near for each in self._paths if each.destination and each.result.macs}
+        if len(hearing) != 1:
+            return Direction.BOTH
+        return Direction.FROM if True in hearing else Direction.TO
+
+    def _silence(self) -> Iterator[Finding]:
+        network = _network(self._nodes[self._paths[0].source])
+        if self._site in _AT_GATEWAY:
+            yield self._dead_gateway()
+        elif family := self._fault.place.family:
+            other, suspect = ("IPv4", "MLD snooping") if family == "IPv6" else ("IPv6", "ARP inspection")
+            advice = f"Check {self._equipment()} for a filter of {family}, or {suspect}."
+            yield self._finding(Cause.FILTER, f"{family} does not pass {self._where()}, although {other} does", advice)
+        elif self._site is Site.GROUP:
+            advice = f"Check that {self._equipment()} carry {network}."
+            yield self._finding(Cause.SPLIT, f"nothing passes on {network} {self._where()}", advice)
+        elif self._site is Site.PAIR:
+            advice = "Look for port isolation, a filter of MAC addresses, or a bad member of a bond."
+            yield self._finding(Cause.FILTER, f"nothing passes {self._where()}, although other paths work", advice)
+        elif self._fault.place.spares_gateways:
+            advice = "Look for port isolation or a private VLAN, or a bridge that has no port to the other nodes."
+            yield self._finding(Cause.FILTER, f"{_reach(self._near)} the gateway, but no other node", advice)
+        else:
+            heard = {each.destination for each in self._paths if each.result.neighbour}
+            alike = grouped(self._near, lambda name: _cut_off(self._nodes[name], is_heard=name in heard))
+            for (circumstance, advice), names in alike.items():
+                found = self._finding(Cause.CUT_OFF, f"{_reach(names)} nobody on {circumstance}", advice)
+                yield replace(found, groups=(tuple(names),))
+
+    def _dead_gateway(self) -> Finding:
+        message = f"the gateway {listed(self._near)} does not answer {_discovery(self._paths)}"
+        advice = "Check the gateway's address in the network, the router, and the node's switch port."
+        working = families(each for each in self._tested if each.destination and each.result.neighbour)
+        if self._site is Site.WAY_TO_GATEWAY:
+            message += f" from {listed(self._far)}, although it answers other nodes"
+            advice = f"Check the VLAN on {self._equipment()}."
+        elif self._paths[0].family in working:
+            message += ", although the nodes reach each other"
+            advice = "Check the gateway's address in the network, and that the router is up and in this VLAN."
+        return self._finding(Cause.GATEWAY, message, advice)
+
+    def _filter_or_policy(self, denied_by: DeniedBy) -> Iterator[Finding]:
+        """All probes have the same labels, so the first and the last path of each family stand for the others."""
+        flows = grouped(self._fault.explains, lambda each: (each.path.family, each.protocol))
+        denied: dict[tuple[str, str], set[str]] = {}
+        verdict = "No network policy denies it. Look"
+        try:
+            for flow, same in flows.items():
+                first, last = (denied_by(each.path, each.protocol) for each in (same[0], same[-1]))
+                if first and last:
+                    denied[flow] = {*first, *last}
+                elif first or last:
+                    verdict = f"The policy {listed(first or last)} denies only some of these paths. Look"
+        except DragomanError as error:
+            verdict = f"Network policies could not be checked ({error}). Look at them, and"
+        if denied:
+            policies = tuple(sorted({name for each in denied.values() for name in each}))
+            subject = (
+                f"the policy {policies[0]} denies" if len(policies) == 1 else f"the policies {listed(policies)} deny"
+            )
+            advice = f"To test the wire, allow traffic between the pods with the label {'='.join(PROBE_LABEL)}."
+            found = self._finding(Cause.POLICY, f"{subject} {self._flows(denied)} {self._where()}", advice)
+            yield replace(found, policies=policies, families=in_order(family for family, _ in denied))
+        if rest := [each for each in flows if each not in denied]:
+            yield replace(self._filter(rest, verdict), families=in_order(family for family, _ in rest))
+
+    def _filter(self, flows: Sequence[tuple[str, str]], verdict: str) -> Finding:
+        paths, what = self._paths, f"{self._flows(flows)} {self._where()}"
+        suspects = "an ACL on the switch, a security group, or a firewall on the nodes"
+        sidecars = listed(each for name in nodes_of(paths) for each in self._nodes[name].sidecars)
+        if sidecars and self._fault.protocols == [TCP]:
+            suspects = f"a redirect by {sidecars}, which was injected into the probe pods, and then for {suspects}"
+        passing = [each for each in paths[0].result.passed if all(each in path.result.passed for path in paths)]
+        if not passing and all(each.result.neighbour and not each.target.via for each in paths):
+            passing = [_discovery(paths)]
+        message = f"a filter drops {what}, although {listed(passing)} can pass"
+        if not passing:
+            # The peer is behind a router, or the link has no ARP, so nothing shows that there is a way to it.
+            message, suspects = f"nothing answers {what}", f"a missing route to the pods' addresses, {suspects}"
+        return self._finding(Cause.FILTER, message, f"{verdict} for {suspects}.")
+
+    def _flows(self, flows: Collection[tuple[str, str]]) -> str:
+        """Name protocols, and their family if the other one is not affected."""
+        affected = in_order(family for family, _ in flows)
+        protocols = listed(protocol if protocol == ICMP else f"{protocol} port {PORT}" for _, protocol in flows)
+        return protocols if affected == families(self._tested) else f"{protocols} over {listed(affected)}"
+
+
+def _cut_off(node: Node, *, is_heard: bool) -> tuple[str, str]:
+    """Return the end of the message for a node that reaches nobody, and the advice."""
+    assert node.link
+    network, parent = _network(node), node.parent or "the link"
+    if node.lacks_uplink:
+        advice = f"It connects only the pods of one node. To join the nodes, make a NIC a port of {parent}."
+        return f"{network}, because the bridge {parent} has no port out of the node", advice
+    if not node.link.carrier:
+        return f"{network}, because {parent} has no carrier", "Check the cable and the switch port."
+    port = f"a switch port without {network}" if node.vlan else "a switch port in another VLAN"
+    if is_heard:
+        advice = (
+            "ARP broadcasts arrive there and are answered, so the VLAN is right, but frames to the pod's own MAC "
+            f"are lost. Look for {_UNKNOWN_MACS}."
+        )
+    elif node.link.kind in _PARENTS_MAC:
+        advice = f"The pod uses the MAC of {parent}, which a hypervisor knows. Look for {port}."
+    else:
+        advice = f"The usual causes are {port}, and {_UNKNOWN_MACS}."
+    # A bridge port has carrier whatever becomes of the bridge's uplink.
+    if node.is_bridge:
+        advice = advice if is_heard else f"Check that {parent} has a port to the other nodes. {advice}"
+        return f"{network}, behind the bridge {parent}", advice
+    return f"{network}, although {parent} has carrier", advice
+
+
+def _discovery(paths: Iterable[Path]) -> str:
+    return listed("ARP" if each == "IPv4" else "neighbour discovery" for each in families(paths))
+
+
+def _network(node: Node) -> str:
+    return f"VLAN {node.vlan}" if node.vlan else "this network"
+
+
+def _reach(names: Sequence[str]) -> str:
+    return f"{listed(names)} {'reaches' if len(names) == 1 else 'reach'}"

@@ -1,0 +1,151 @@
+"""The nodes that offer a network, and what their devices show before a packet is sent."""
+
+from __future__ import annotations
+
+import contextlib
+from collections.abc import Collection, Iterator, Mapping
+from dataclasses import dataclass
+from typing import Final
+
+from dragoman_allocator.cel import Environment
+from dragoman_allocator.decode import decode_list
+from dragoman_allocator.errors import AllocatorError
+from dragoman_allocator.objects import Device, ResourceSlice
+from dragoman_connectivity._api import MissingRight, Resource
+from dragoman_connectivity._model import Cause, Finding, grouped, natural
+from dragoman_connectivity._network import Network
+from dragoman_connectivity._words import listed
+from dragoman_hookspecs import Cluster, DragomanError, JsonObject
+
+_SEE_STATUS: Final = "'dragoman status --cluster' shows why"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Offer:
+    """A node's devices of the network by name, and why it cannot run a probe, if that is known beforehand.
+
+    ``small_parent`` is the name and the MTU of a parent that is too small for the network.
+    """
+
+    devices: Mapping[str, Device]
+    problem: str = ""
+    is_unhealthy: bool = False
+    small_parent: tuple[str, int] | None = None
+
+
+def offers(cluster: Cluster, network: Network, driver: str, only: Collection[str]) -> dict[str, Offer]:
+    """Return the nodes that offer the network, or those in ``only``. Raises ``DragomanError`` if there is none."""
+    devices: dict[str, dict[str, Device]] = {}
+    for node, device in _matching(cluster, network, driver):
+        devices.setdefault(node, {})[device.name] = device
+    found = {}
+    for body in Resource(cluster, "nodes").list():
+        name, labels = body["metadata"]["name"], body["metadata"].get("labels") or {}
+        if name in devices and (network.node_label is None or network.node_label in labels.items()):
+            found[name] = _offer(body, devices[name], network, driver)
+    if not found:
+        why = f"{_SEE_STATUS} devices are missing"
+        if network.status:
+            why = f"its status is '{network.status}'; {why}"
+        if devices and network.node_label:
+            why = f"no node with its devices has the label {'='.join(network.node_label)}"
+        raise DragomanError(f"no node offers {network.name}: {why}")
+    names = sorted(found, key=natural)
+    if others := [each for each in only if each not in found]:
+        raise DragomanError(f"{network.name} is not offered by {listed(others)}, but by {listed(names)}")
+    return {name: found[name] for name in names if not only or name in only}
+
+
+def _matching(cluster: Cluster, network: Network, driver: str) -> Iterator[tuple[str, Device]]:
+    slices = Resource(cluster, "resourceslices").list(fields={"spec.driver": driver})
+    try:
+        programs = list(map(Environment().compile, network.selectors))
+        for spec in (each.spec for each in decode_list(ResourceSlice, list(slices))):
+            for device in spec.devices or ():
+                if spec.node_name and all(each.evaluate(driver, device) for each in programs):
+                    yield spec.node_name, device
+    except AllocatorError as error:
+        raise DragomanError(f"a selector of {network.name} fails, so no pod can use it: {error}") from error
+
+
+def _offer(node: JsonObject, devices: Mapping[str, Device], network: Network, driver: str) -> Offer:
+    conditions = (node.get("status") or {}).get("conditions") or ()
+    if any(each["type"] == "Ready" and each["status"] != "True" for each in conditions):
+        return Offer(devices=devices, problem="the node is not ready")
+    if all(any(taint.key == f"{driver}/unhealthy" for taint in each.taints or ()) for each in devices.values()):
+        parents = listed(filter(None, map(parent, devices.values())))
+        return Offer(
+            devices=devices, problem=f"its devices{parents and ' on '}{parents} are unhealthy", is_unhealthy=True
+        )
+    parents_mtus = [(parent(each), _parent_mtu(each)) for each in devices.values()]
+    small = [(name, mtu) for name, mtu in parents_mtus if 0 < mtu < network.mtu]
+    # A device in use keeps its old attributes. If the devices disagree, the probe finds out.
+    problem = "the MTU of its parent is too small" if small == parents_mtus else ""
+    return Offer(devices=devices, problem=problem, small_parent=min(small, default=None))
+
+
+def faults(cluster: Cluster, network: Network, driver: str, untested: Mapping[str, Offer]) -> Iterator[Finding]:
+    """Yield the faults among the reasons for which these nodes ran no probe."""
+    unhealthy = {name: offer for name, offer in untested.items() if offer.is_unhealthy}
+    causes = dict(_reported_causes(cluster, driver, unhealthy)) if unhealthy else {}
+    for cause, names in grouped(unhealthy, lambda name: causes.get(name, unhealthy[name].problem)).items():
+        yield Finding(
+            cause=Cause.UNHEALTHY,
+            message=f"{listed(names)} cannot use the network: {cause}",
+            advice=f"Check the link on the node, its cable and its switch port; {_SEE_STATUS} a device is unhealthy.",
+            groups=(tuple(names),),
+            families=(),
+            place="port",
+        )
+    for small_parent, names in grouped(untested, lambda name: untested[name].small_parent).items():
+        if small_parent:
+            link, mtu = small_parent
+            yield Finding(
+                cause=Cause.MTU,
+                message=f"the MTU of {link} on {listed(names)} is {mtu}, below the network's {network.mtu}",
+                advice=f"No pod of the network starts there. Raise the MTU of {link}, or lower the network's mtu.",
+                groups=(tuple(names),),
+                families=(),
+                largest=mtu,
+                place="port",
+            )
+
+
+def _reported_causes(cluster: Cluster, driver: str, unhealthy: Mapping[str, Offer]) -> Iterator[tuple[str, str]]:
+    with contextlib.suppress(MissingRight):
+        for report in Resource(cluster, "nodereports").list():
+            name = report["spec"]["nodeName"]
+            if report["spec"]["driver"] == driver and name in unhealthy:
+                for group in (report.get("status") or {}).get("unhealthy") or ():
+                    if unhealthy[name].devices.keys() & group["devices"]:
+                        yield name, group["cause"]
+
+
+def _parent_mtu(device: Device) -> int:
+    attribute = (device.attributes or {}).get("parentMtu")
+    return attribute.int_ or 0 if attribute else 0
+
+
+def parent(device: Device) -> str:
+    """Return the node's link that carries a device's traffic, or ""."""
+    attributes = device.attributes or {}
+    return next((attributes[key].string or "" for key in ("parentIfName", "pfName", "ifName") if key in attributes), "")
+
+
+def manager(device: Device) -> str:
+    """Return the type of the manager that offers a device."""
+    attribute = (device.attributes or {}).get("deviceManager")
+    return attribute.string or "" if attribute else ""
+
+
+def lacks_uplink(device: Device) -> bool:
+    """Whether the device is of a bridge that has no port out of its node."""
+    attribute = (device.attributes or {}).get("hasUplink")
+    return attribute is not None and attribute.bool_ is False
+
+
+def vlan(network: Network, device: Device | None) -> int:
+    """Return the VLAN of a device of the network, or 0."""
+    attribute = (device.attributes or {}).get("vlan") if device else None
+    text = str(network.parameters.get("vlan") or (attribute and attribute.int_))
+    return int(text) if text.isdecimal() else 0

@@ -1,0 +1,119 @@
+"""The places at which a fault can be. Pure."""
+
+from __future__ import annotations
+
+import enum
+import itertools
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
+from typing import Final
+
+from dragoman_connectivity import _plan
+from dragoman_connectivity._evidence import Observation
+from dragoman_connectivity._model import grouped
+
+_LEVELS: Final = 3
+"""Two faults make up to four degrees of severity."""
+_FEW_PARTS: Final = 6
+
+
+class Site(enum.IntEnum):
+    """Of two explanations of the same size, that with the lower sites wins."""
+
+    GATEWAY = 0
+    EVERYWHERE = 1
+    PORT = 2
+    GROUP = 4
+    WAY_TO_GATEWAY = 5
+    PAIR = 6
+
+
+class Direction(enum.StrEnum):
+    """As seen from the nodes of a place."""
+
+    BOTH = "both"
+    FROM = "from"
+    TO = "to"
+
+
+@dataclass(frozen=True, slots=True)
+class Place:
+    """The paths between the ends ``near`` and the ends ``far``. An end is a node or a gateway, and None means any.
+
+    A place that ``spares_gateways`` lies only between nodes. Without a ``family`` it is in both.
+    """
+
+    site: Site
+    near: frozenset[str] | None = None
+    far: frozenset[str] | None = None
+    direction: Direction = Direction.BOTH
+    family: str | None = None
+    spares_gateways: bool = False
+
+    @property
+    def cost(self) -> int:
+        """How special the place is."""
+        return 2 * self.site + (self.direction is not Direction.BOTH) + bool(self.family) + 3 * self.spares_gateways
+
+    def crossings(self, seen: Observation) -> int:
+        """Return how many of an observation's legs lead through here."""
+        if self.family not in (None, seen.path.family) or (self.spares_gateways and not seen.path.destination):
+            return 0
+        return sum(self._is_on(*leg) for leg in seen.legs)
+
+    def _is_on(self, sender: str, receiver: str) -> bool:
+        if self.direction is not Direction.TO and self._leaves(sender, receiver):
+            return True
+        return self.direction is not Direction.FROM and self._leaves(receiver, sender)
+
+    def _leaves(self, start: str, end: str) -> bool:
+        if self.near is None:
+            return True
+        return start in self.near and end not in self.near and (self.far is None or end in self.far)
+
+
+def suspects(observations: Sequence[Observation], *, is_directed: bool) -> list[Place]:
+    """Return the places that may explain a bad observation, the plainest first."""
+    bad = [each.path for each in observations if each.is_bad]
+    between = [each for each in bad if each.destination]
+    nodes = sorted({each.source for each in bad} | {each.ends[1] for each in between})
+    places = [Place(Site.EVERYWHERE), *(Place(Site.PORT, frozenset([each])) for each in nodes)]
+    places += (Place(Site.GROUP, each) for each in dict.fromkeys(_sides(observations)))
+    places += [replace(each, spares_gateways=True) for each in places]
+    for one, other in dict.fromkeys(tuple(sorted(each.ends)) for each in between):
+        places.append(Place(Site.PAIR, frozenset([one]), frozenset([other])))
+    if is_directed:
+        places += [
+            replace(each, direction=way) for each in places if each.near for way in (Direction.FROM, Direction.TO)
+        ]
+    places += [replace(each, family=family) for each in places for family in ("IPv4", "IPv6")]
+    if to_gateways := [each for each in bad if not each.destination]:
+        for same in (to_gateways, *grouped(to_gateways, lambda each: each.target.address).values()):
+            addresses = frozenset(each.target.address for each in same)
+            places.append(Place(Site.GATEWAY, addresses))
+            places.append(Place(Site.WAY_TO_GATEWAY, addresses, frozenset(each.source for each in same)))
+    return sorted(places, key=lambda each: each.cost)
+
+
+def _sides(observations: Sequence[Observation]) -> Iterator[frozenset[str]]:
+    """Yield sets of nodes that reach each other better than they reach the rest, as those of one switch may."""
+    between = [each for each in observations if each.path.destination]
+    nodes = frozenset(name for each in between for name in each.path.ends)
+    for same in grouped(between, lambda each: (each.path.family, each.protocol)).values():
+        pairs = grouped(same, lambda each: (min(each.path.ends), max(each.path.ends)))
+        worst = {pair: max(each.severity for each in own) for pair, own in pairs.items()}
+        steps = sorted(itertools.pairwise(sorted(set(worst.values()))), key=lambda step: step[0] - step[1])
+        for level, _ in steps[:_LEVELS]:
+            parts = _plan.groups(nodes, (pair for pair, severity in worst.items() if severity <= level))
+            joined = {name for part in parts if len(part) > 1 for name in part}
+            for side in _unions(parts):
+                # A side on which no two nodes reach each other is only a set of bad ports.
+                if joined & side and joined - side:
+                    yield from sorted((side, nodes - side), key=len)
+
+
+def _unions(parts: Sequence[Sequence[str]]) -> Iterator[frozenset[str]]:
+    most = len(parts) // 2 if len(parts) <= _FEW_PARTS else 1
+    for size in range(1, most + 1):
+        for chosen in itertools.combinations(parts, size):
+            yield frozenset(itertools.chain(*chosen))

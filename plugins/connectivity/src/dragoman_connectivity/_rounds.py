@@ -1,0 +1,84 @@
+"""Measures the paths in rounds: first a sample, then what confirms and locates a fault."""
+
+from __future__ import annotations
+
+import collections
+from collections.abc import Callable, Collection, Mapping, Sequence
+from dataclasses import replace
+from typing import Final
+
+from msgspec import structs
+
+from dragoman_connectivity import _plan
+from dragoman_connectivity._messages import UDP, Count, Reply, Result, Target
+from dragoman_connectivity._model import Node, Path, grouped
+
+Ask = Callable[[Mapping[str, Sequence[Target]]], Mapping[str, Reply]]
+"""Has nodes measure their targets. A node whose probe has failed is missing from the answer."""
+
+FOLLOW_UPS: Final = 3
+_LONG_PAUSE: Final = 3
+"""Seconds of pause in one round from which a probe's silence proves nothing."""
+
+
+class Rounds:
+    """The ``nodes`` whose probes still run, and the latest result of each path between them."""
+
+    def __init__(self, nodes: Mapping[str, Node], ask: Ask) -> None:
+        self.nodes = dict(nodes)
+        self._ask = ask
+        self._paths: dict[tuple[str, str], Path] = {}
+        self._times_measured = collections.Counter[tuple[str, str]]()
+        self._paused = dict.fromkeys(nodes, 0.0)
+
+    @property
+    def paths(self) -> list[Path]:
+        """In the order in which they were planned."""
+        alive = {None, *self.nodes}
+        return [each for each in self._paths.values() if each.source in alive and each.destination in alive]
+
+    def follow_up(self) -> list[Path]:
+        """Each failure must happen twice: a switch port or a policy's list of peers may only have been late."""
+        doubtful = [each for each in self.paths if not each.works or each.lacks_count or each.lacks_size]
+        again = [each for each in doubtful if self._times_measured[each.key] < 2]
+        return [*again, *_plan.next_round(self.nodes, self.paths)]
+
+    def measure(self, planned: Sequence[Path]) -> None:
+        """Run one round."""
+        by_source = grouped(planned, lambda each: each.source)
+        paused_before = dict(self._paused)
+        replies = self._ask_all({name: [each.target for each in own] for name, own in by_source.items()})
+        results: list[tuple[Path, Result]] = []
+        for name, reply in replies.items():
+            results += zip(by_source.get(name, ()), reply.results, strict=True)
+        # Only UDP needs the peer's process, which may have paused after its own reply.
+        if any(UDP in result.failed for _, result in results):
+            self._ask_all({})
+        paused = {name for name in self.nodes if self._paused[name] - paused_before[name] > _LONG_PAUSE}
+        self._paths |= {each.key: each for each in planned}
+        for path, result in results:
+            if not _is_void(path, result, paused):
+                self._times_measured[path.key] += 1
+                self._paths[path.key] = replace(path, result=_combined(path.result, result))
+
+    def _ask_all(self, targets: Mapping[str, Sequence[Target]]) -> Mapping[str, Reply]:
+        replies = self._ask({name: targets.get(name, ()) for name in self.nodes})
+        self.nodes = {name: node for name, node in self.nodes.items() if name in replies}
+        self._paused |= {name: each.paused_seconds for name, each in replies.items()}
+        return replies
+
+
+def _is_void(path: Path, result: Result, paused: Collection[str]) -> bool:
+    return path.destination in paused and UDP in result.failed and result.neighbour is not False
+
+
+def _combined(old: Result, new: Result) -> Result:
+    """Counts add up, so that a good second round does not hide loss that comes and goes."""
+    return structs.replace(new, count=_sum(old.count, new.count), slow_count=_sum(old.slow_count, new.slow_count))
+
+
+def _sum(old: Count | None, new: Count | None) -> Count | None:
+    if old is None or new is None:
+        return old or new
+    received = None if old.received is None or new.received is None else old.received + new.received
+    return Count(sent=old.sent + new.sent, received=received, answered=old.answered + new.answered)

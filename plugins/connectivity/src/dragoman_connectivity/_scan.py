@@ -1,0 +1,106 @@
+"""Looks for outside hosts on the free addresses of a pool."""
+
+from __future__ import annotations
+
+import ipaddress
+import itertools
+import time
+from collections.abc import Collection, Iterable, Iterator, Mapping
+from dataclasses import replace
+from typing import Final
+
+from dragoman_connectivity._api import Resource
+from dragoman_connectivity._messages import LOOKUPS_PER_SECOND, Order
+from dragoman_connectivity._model import Cause, Finding, Node, Report, family_of, in_order
+from dragoman_connectivity._network import Network, Pool, Range
+from dragoman_connectivity._probes import Probes
+from dragoman_connectivity._words import counted, listed
+from dragoman_hookspecs import Cluster, DragomanError
+
+_LOOKUP_SECONDS: Final = 4
+"""The kernel gives up on a neighbour after 3 s."""
+
+
+class Scan:
+    """A scan of up to ``limit`` addresses. Raises ``DragomanError`` if the free addresses cannot be known."""
+
+    def __init__(self, cluster: Cluster, network: Network, limit: int) -> None:
+        if network.pool is None:
+            raise DragomanError(f"--scan needs a range of addresses, and {network.name} has none")
+        self._cluster, self._pool, self._limit = cluster, network.pool, limit
+        self._held_before = self._held()
+        self.seconds = limit // LOOKUPS_PER_SECOND + _LOOKUP_SECONDS
+
+    def add_to(self, report: Report, probes: Probes, deadline: float) -> Report:
+        """Scan, and return the report with the outcome."""
+        if deadline - time.monotonic() < self.seconds:
+            return replace(report, gaps=[*report.gaps, "the free addresses; raise --timeout"])
+        addresses = free_addresses(self._pool, self._held_before | self._held(), self._limit)
+        working = {each.source for each in report.paths if each.works}
+        nodes = sorted(report.nodes, key=lambda each: each.name not in working)
+        macs: dict[str, tuple[str, ...]] = {}
+        # One probe at a time, which keeps to the rate.
+        for name, own in _shares(nodes, addresses):
+            for reply in probes.ask({name: Order(look_up=own, linger=_LOOKUP_SECONDS)}, deadline).values():
+                macs |= reply.macs
+        held = self._held()
+        outside = {address: each for address, each in macs.items() if each and address not in held}
+        gaps = list(report.gaps)
+        if missed := len(addresses) - len(macs):
+            gaps.append(f"{counted(missed, 'free address')}, for which no probe could ask")
+        findings = [*report.findings, _finding(outside)] if outside else report.findings
+        return replace(report, findings=findings, gaps=gaps, scanned=len(macs))
+
+    def _held(self) -> set[str]:
+        held: set[str] = set()
+        for claim in Resource(self._cluster, "resourceclaims").list():
+            for device in (claim.get("status") or {}).get("devices") or ():
+                held.update(each.partition("/")[0] for each in (device.get("networkData") or {}).get("ips") or ())
+        return held
+
+
+def free_addresses(pool: Pool, held: Collection[str], limit: int) -> list[str]:
+    """Return the lowest free addresses, from each range in turn."""
+    taken = {*held, *pool.reserved, *(each.gateway for each in pool.ranges)}
+    in_turn = itertools.chain.from_iterable(itertools.zip_longest(*map(_addresses, pool.ranges)))
+    return list(itertools.islice((each for each in in_turn if each and each not in taken), limit))
+
+
+def _addresses(span: Range) -> Iterator[str]:
+    subnet = ipaddress.ip_network(span.cidr.strip(), strict=False)
+    first, last = int(subnet[0]) + 1, int(subnet[-1]) - (subnet.version == 4)
+    first = max(first, _bounds(span.start or span.cidr)[0])
+    last = min(last, _bounds(span.end or span.cidr)[1])
+    for low, high in [*sorted(map(_bounds, span.exclude)), (last + 1, last + 1)]:
+        for number in range(first, min(low, last + 1)):
+            yield str(subnet[number - int(subnet[0])])
+        first = max(first, high + 1)
+
+
+def _bounds(text: str) -> tuple[int, int]:
+    """Read an address, a network or ``FIRST-LAST``."""
+    ends = [ipaddress.ip_network(each.strip(), strict=False) for each in text.split("-")]
+    return int(ends[0][0]), int(ends[-1][-1])
+
+
+def _shares(nodes: Iterable[Node], addresses: Iterable[str]) -> Iterator[tuple[str, tuple[str, ...]]]:
+    """Give each address to the first node that is in its subnet."""
+    left = list(map(ipaddress.ip_address, addresses))
+    for node in nodes:
+        subnets = [ipaddress.ip_interface(each).network for each in node.link.addresses] if node.link else []
+        if own := [each for each in left if any(each in subnet for subnet in subnets)]:
+            yield node.name, tuple(map(str, own))
+            left = [each for each in left if each not in own]
+
+
+def _finding(outside: Mapping[str, tuple[str, ...]]) -> Finding:
+    hosts = listed((f"{address} ({listed(macs)})" for address, macs in outside.items()), limit=10)
+    return Finding(
+        cause=Cause.CONFLICT,
+        message=f"other hosts answer for {counted(len(outside), 'free address')} of the network: {hosts}",
+        advice="Exclude them from the network's range, unless they are pods that whereabouts serves. "
+        "If one MAC answers for all, it may be a router with proxy ARP.",
+        groups=(),
+        families=in_order(map(family_of, outside)),
+        macs=outside,
+    )
