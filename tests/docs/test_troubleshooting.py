@@ -13,7 +13,7 @@ REPORTS_NOTHING = re.compile(r"dragoman_(testkit|allocator|explain|connectivity)
 NO_WARNINGS = {
     "shown as UpgradeBlocked": "CapabilityMissing CdiDirChanged DriverChanged GaveBack MountMissing NamespaceMismatch "
     "NoHandover PluginFailing PluginLost SettingsRefused StateDirChanged",
-    "events of the type Normal": "NetworkReady ProblemResolved",
+    "events of the type Normal": "AddressesProbed NetworkReady ProblemResolved",
     "only in conditions": "Applied AttachFailed FewUnclaimed Healthy Low NotAttached Ready",
     "not reasons": "AreYouThere NoExecute NoSchedule Pod",
 }

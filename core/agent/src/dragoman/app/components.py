@@ -127,7 +127,7 @@ class Components:
             on_freed=devices.inventory.returned,
             on_late_attach=lambda names: builtins.notify(hookspecs.devices_attached_late, devices=names),
             on_lost=lambda lost: builtins.notify(hookspecs.devices_lost, lost=lost),
-            on_reconciled=self.pod_reports.claim_reconciled,
+            on_reconciled=self._claim_reconciled,
             holds=self.pod_reports.holds,
             resync_runtime=self.nri.resync,
             complete_parameters=builtins.first(hookspecs.parameter_completer),
@@ -159,6 +159,10 @@ class Components:
         with contextlib.suppress(Unavailable):  # a passive agent recovers everything when it becomes active
             async with self.gate.operation(f"recover the devices of {type_}"):
                 await self.current.engine.recovery.recover_manager(type_)
+
+    def _claim_reconciled(self, uid: str) -> None:
+        self.pod_reports.claim_reconciled(uid)
+        self.builtins.notify(hookspecs.claim_reconciled, uid=uid)
 
     def _retry_status(self) -> None:
         with contextlib.suppress(Unavailable):

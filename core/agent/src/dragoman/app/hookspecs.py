@@ -158,6 +158,11 @@ def prepare_ended(ref: ClaimRef, claim: Claim | None, failure: Failure | None) -
 
 
 @hookspec
+def claim_reconciled(uid: str) -> None:
+    """A pass over the claim has ended."""
+
+
+@hookspec
 def unprepare_started(ref: ClaimRef) -> None:
     """The kubelet has asked to unprepare the claim."""
 

@@ -132,10 +132,11 @@ class EventWriter:
 
     def _body(self, event: Event, waiting: _Waiting, name: str) -> JsonObject:
         subject = event.subject
+        annotations = {"annotations": dict(event.annotations)} if event.annotations else {}
         return {
             "apiVersion": "v1",
             "kind": "Event",
-            "metadata": {"name": name, "namespace": subject.namespace or "default"},
+            "metadata": {"name": name, "namespace": subject.namespace or "default", **annotations},
             "involvedObject": {
                 "apiVersion": _API_VERSIONS.get(subject.kind, "v1"),
                 "kind": subject.kind,

@@ -58,6 +58,7 @@ class Event:
     reason: str
     message: str
     warning: bool = True
+    annotations: tuple[tuple[str, str], ...] = ()
 
     @classmethod
     def on_pod(cls, sandbox: Sandbox, reason: str, message: str) -> Event:

@@ -1,0 +1,73 @@
+"""Asks the network once for each link of a labelled pod, and writes the answers into an event."""
+
+from __future__ import annotations
+
+import asyncio
+import json
+from dataclasses import replace
+from typing import Final
+
+from loguru import logger
+
+from dragoman.app.components import Components
+from dragoman.builtin_registry import hookimpl
+from dragoman.model.claims.sandboxes import Sandbox
+from dragoman.model.claims.status import Event
+from dragoman_hookspecs import DeviceError, Record
+
+_KEY: Final = "dragoman.dev/address-holders"
+"""The pod's label, and the event's annotation with the MACs by address."""
+
+
+@hookimpl
+def extend_agent(agent: Components) -> object:
+    return _AddressHolders(agent)
+
+
+class _AddressHolders:
+    def __init__(self, agent: Components) -> None:
+        self._agent = agent
+        self._tasks: dict[tuple[str, str], asyncio.Task[None]] = {}
+        """By sandbox id and link."""
+        self._one_at_a_time = asyncio.Lock()
+
+    @hookimpl
+    def claim_reconciled(self, uid: str) -> None:
+        context = self._agent.current.engine.context
+        running = context.sandboxes.running
+        for key in [key for key in self._tasks if key[0] not in running]:
+            self._tasks.pop(key).cancel()
+        for row in context.ledger.of_claim(uid):
+            attachment = context.ledger.attached(row.key)
+            if not (attachment and attachment.attached and (pod := running.get(attachment.key.sandbox_id))):
+                continue
+            key = pod.sandbox.id, attachment.attached.interface
+            if _KEY in pod.sandbox.labels and key not in self._tasks:
+                self._tasks[key] = asyncio.create_task(self._report(pod.sandbox, context.record(row, attachment)))
+
+    @hookimpl
+    def deactivating(self) -> None:
+        for task in self._tasks.values():
+            task.cancel()
+
+    async def _report(self, sandbox: Sandbox, record: Record) -> None:
+        try:
+            async with self._one_at_a_time:
+                holders = await asyncio.to_thread(_ask, record)
+        except (DeviceError, OSError) as error:
+            logger.info("cannot ask who else has the addresses of {}: {}", sandbox, error)
+            return
+        answers = "; ".join(f"{address}: {', '.join(macs) or 'none'}" for address, macs in holders.items())
+        message = f"other hosts with the addresses of the pod and its gateways: {answers or 'none'}"
+        event = Event.on_pod(sandbox, "AddressesProbed", message)
+        event = replace(event, warning=False, annotations=((_KEY, json.dumps(holders)),))
+        self._agent.current.engine.context.events.enqueue(event)
+
+
+def _ask(record: Record) -> dict[str, list[str]]:
+    from dragoman_kit.pod import address_holders  # noqa: PLC0415 - slow to import, and seldom needed
+
+    assert record.netns
+    assert record.attached
+    gateways = record.addresses.gateways if record.addresses else ()
+    return address_holders(record.netns, record.attached.interface, record.attached.ips, gateways)
