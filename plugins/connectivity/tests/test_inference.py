@@ -101,6 +101,8 @@ def as_defect(fault, names):
 def explains(defects, paths):
     for path in paths:
         expected, seen = simulate(defects, path, lambda packets, share: packets * share), path.result
+        if not seen.passed and expected.count and expected.count.sent and expected.count.loss > 0.75:
+            continue  # such loss can defeat every ARP request
         if (expected.neighbour, expected.passed, expected.largest) != (seen.neighbour, seen.passed, seen.largest):
             return False
         if path.count:
@@ -122,6 +124,19 @@ def test_no_more_faults_than_were_planted_explain_all_counts(seed):
     assert unexplained == []
     assert len(faults) <= len(planted)
     assert explains([as_defect(each, names) for each in faults], paths)
+
+
+@pytest.mark.parametrize(("loss", "silent_rounds"), [(0.65, {1, 2}), (0.4, {2})])
+def test_neighbour_discovery_that_fails_by_chance_on_a_lossy_port_is_no_second_fault(loss, silent_rounds):
+    planted, rounds = [Defect("lossy", hops(["node-1"], ["node-2", "node-3"]), loss)], collections.Counter()
+
+    def network(path):
+        rounds[path.key] += 1
+        if {*path.ends, path.family} == {"node-1", "node-2", "IPv6"} and rounds[path.key] in silent_rounds:
+            return wire.silent(path)
+        return simulate(planted, path, lambda packets, share: round(packets * share))
+
+    assert [each.cause for each in wire.report(wire.nodes(3), network).findings] == ["PacketLoss"]
 
 
 @pytest.mark.parametrize("count", [3, 60])

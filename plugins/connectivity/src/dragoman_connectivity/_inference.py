@@ -21,8 +21,8 @@ _VLAN_TAG: Final = 4
 """Bytes by which the limits of one port may differ from path to path."""
 _DEVIATIONS, _RATE_TOLERANCE = 4.5, 0.1
 """A count fits a loss rate within this many standard deviations, or within this share of the rate."""
-_HOPELESS: Final = 0.1
-"""Where fewer round trips succeed, loss alone can make ARP or a protocol fail."""
+_DROWNS_ARP, _DROWNS_PROTOCOL = 0.25, 0.1
+"""Where a smaller share of round trips succeeds, loss alone can make that fail. ARP is tried only once a second."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False)
@@ -69,7 +69,8 @@ def infer(paths: Sequence[Path]) -> tuple[list[Fault], list[Path]]:
 def _is_drowned(seen: Observation, faults: Sequence[Fault]) -> bool:
     source, destination = seen.path.ends
     round_trip = replace(seen, legs=((source, destination), (destination, source)))
-    return math.prod((1 - each.loss) ** each.place.crossings(round_trip) for each in faults if each.loss) < _HOPELESS
+    survival = math.prod((1 - each.loss) ** each.place.crossings(round_trip) for each in faults if each.loss)
+    return survival < (_DROWNS_PROTOCOL if seen.path.result.passed else _DROWNS_ARP)
 
 
 def _candidates(symptom: State, observations: Sequence[Observation]) -> Iterator[Fault]:

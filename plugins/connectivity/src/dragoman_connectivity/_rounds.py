@@ -59,7 +59,7 @@ class Rounds:
         for path, result in results:
             if not _is_void(path, result, paused):
                 self._times_measured[path.key] += 1
-                self._paths[path.key] = replace(path, result=_combined(path.result, result))
+                self._paths[path.key] = replace(path, result=_combined(path, result))
 
     def _ask_all(self, targets: Mapping[str, Sequence[Target]]) -> Mapping[str, Reply]:
         replies = self._ask({name: targets.get(name, ()) for name in self.nodes})
@@ -72,9 +72,12 @@ def _is_void(path: Path, result: Result, paused: Collection[str]) -> bool:
     return path.destination in paused and UDP in result.failed and result.neighbour is not False
 
 
-def _combined(old: Result, new: Result) -> Result:
+def _combined(path: Path, new: Result) -> Result:
     """Counts add up, so that a good second round does not hide loss that comes and goes."""
-    return structs.replace(new, count=_sum(old.count, new.count), slow_count=_sum(old.slow_count, new.slow_count))
+    old = path.result
+    # On a lossy path, what has passed once can fail by chance.
+    best = old if path.is_lossy and len(old.passed) > len(new.passed) else new
+    return structs.replace(best, count=_sum(old.count, new.count), slow_count=_sum(old.slow_count, new.slow_count))
 
 
 def _sum(old: Count | None, new: Count | None) -> Count | None:
