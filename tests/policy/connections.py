@@ -120,6 +120,12 @@ class Sockets:
         with contextlib.suppress(PermissionError, BlockingIOError, ConnectionError):  # dropped, stalled or reset
             self._ends[side].sendto(bytes([message]), self._peers[side])
 
+    def keep_streaming(self, last_turn):
+        """UDP between equal ports loses datagrams from the load of the rules until the agent has deleted its entry."""
+        if self.connection.flow.port == self.connection.client_port:
+            for turn, side in enumerate(self.connection.turns[: last_turn + 1]):
+                self.send(side, turn)
+
     def receive(self):
         """Return all messages that have arrived at either end."""
         for each in self._ends.values():
@@ -167,6 +173,8 @@ def exchange(expected, timeout=10):
         awaited = [sockets for sockets, each in expected.items() if each[turn]]
         while (awaited := [each for each in awaited if turn not in each.receive()]) and time.monotonic() < deadline:
             time.sleep(0.005)
+            for sockets in awaited:
+                sockets.keep_streaming(turn)
         timeout = 0 if awaited else timeout
     time.sleep(0.25)  # TCP sends a dropped segment again after 0.2 s, and that can pass
     arrived = {sockets: [turn in sockets.receive() for turn in range(3)] for sockets in expected}
