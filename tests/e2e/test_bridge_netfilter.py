@@ -1,24 +1,21 @@
 """Bridges on a node with br_netfilter, whose cluster network masquerades whatever is not for the node or its pods."""
 
 import contextlib
-import socket
-import subprocess
 from pathlib import Path
 
 import pytest
 
 from dragoman_bridge import BridgeEntry, BridgeParameters, BridgeSettings, plugin
 from dragoman_hookspecs import Parameters, Route
-from dragoman_kit import netns
 from dragoman_testkit import netns as namespaces
 from dragoman_testkit.bench import Bench, allocate
 from dragoman_testkit.sandbox.apiserver import ApiServer
 from dragoman_testkit.sandbox.command._kinds import EXTRA_KINDS
 from tests.e2e import objects
+from tests.e2e.netfilter import SYSCTLS, filter_bridges, nft, source_seen
 from tests.e2e.test_node_facts import ip
 from tests.e2e.trial import eventually
 
-SYSCTLS = Path("/proc/sys/net/bridge")
 pytestmark = [pytest.mark.nftables, pytest.mark.skipif(not SYSCTLS.exists(), reason="br_netfilter is not loaded")]
 
 GATEWAY, CLIENT, SERVER = ((f"198.51.100.{n}", f"2001:db8:1::{n}") for n in (1, 2, 3))
@@ -39,30 +36,8 @@ NODE_RULES = f"""
 """
 
 
-def nft(commands):
-    return subprocess.check_output(["nft", "--file", "-"], input=commands + "\n", text=True)
-
-
-def filter_bridges(*, on):
-    for name in ("iptables", "ip6tables"):
-        (SYSCTLS / f"bridge-nf-call-{name}").write_text(str(int(on)))
-
-
 def with_prefix(addresses):
     return f"{addresses[0]}/24", f"{addresses[1]}/64"
-
-
-def source_seen(client, server, address, *, port=0, timeout=30, source=None):
-    """Connect between two network namespaces, and return the client's address as the server sees it."""
-    with netns.opened(server) as handle, netns.entered(handle):
-        listener = socket.create_server(("", port), family=socket.AF_INET6 if ":" in address else socket.AF_INET)
-    listener.settimeout(30)
-    target = address, listener.getsockname()[1]
-    with listener, netns.opened(client) as handle, netns.entered(handle):
-        with socket.create_connection(target, timeout, source and (source, 0)):
-            accepted, peer = listener.accept()
-        accepted.close()
-        return peer[0]
 
 
 def sources_seen(client, server, addresses):

@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 
 from tests.e2e import objects
-from tests.e2e.test_bridge_netfilter import SYSCTLS, filter_bridges, nft, source_seen
+from tests.e2e.netfilter import SYSCTLS, filter_bridges, nft, source_seen
 from tests.faults.fault import fault
 from tests.faults.node import ip
 
