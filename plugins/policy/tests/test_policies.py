@@ -4,6 +4,9 @@ import json
 import threading
 from dataclasses import replace
 
+import pytest
+
+from dragoman_hookspecs import ApiRefused
 from dragoman_policy._grants import peer_grants
 from dragoman_policy._node.policies import Policies
 from dragoman_testkit.bench import context
@@ -50,3 +53,27 @@ def test_only_a_new_version_is_compiled_again(tmp_path):
     live = sets(policies.of("shop"))
     assert live[0] is stored[0]
     assert json.loads(live[1].elements) == [{"range": ["192.0.2.0", "192.0.2.127"]}]
+
+
+class Starting:
+    """An API server that denies the policies, and whose discovery lacks their group."""
+
+    def watch(self, path, on_event, stopped):
+        raise ApiRefused("forbidden", status=403)
+
+    def get(self, path):
+        raise ApiRefused("not found", status=404)
+
+
+@pytest.mark.parametrize("names", [[], ["db"]])
+def test_a_denied_watch_discards_no_policy_whatever_discovery_says(tmp_path, names):
+    own, refused = replace(context(tmp_path), cluster=Starting()), threading.Event()
+    (own.state_dir / "policies.json").write_text(json.dumps([body(each, "10.0.0.0/8") for each in names]))
+    policies = Policies(own, lambda _: refused.set(), required=True)
+
+    policies.start()
+    refused.wait()
+    policies.stop()
+
+    assert [each.name for each in policies.of("shop")] == names
+    assert bool(policies.problem()) == bool(names)

@@ -146,7 +146,9 @@ class Policies:
 
     def _refused(self, refusal: ApiRefused) -> None:
         self._is_served = refusal.status != HTTPStatus.NOT_FOUND
-        if refusal.status == HTTPStatus.FORBIDDEN:  # also the answer for a kind that does not exist
+        # A 403 is also the answer for a kind that does not exist. But the discovery of an API server that has just
+        # started may lack a CRD, so it is never a reason to discard known policies.
+        if refusal.status == HTTPStatus.FORBIDDEN and not self._entries():
             try:
                 self._context.cluster.get(f"/apis/{API_VERSION}")
             except DragomanError as error:
