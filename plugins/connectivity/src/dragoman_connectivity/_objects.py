@@ -151,6 +151,7 @@ class Objects:
             "terminationGracePeriodSeconds": 2,
             "automountServiceAccountToken": False,
             "enableServiceLinks": False,
+            "dnsPolicy": "Default",  # A warning of missing cluster DNS would be shown as why the probe waits.
             "imagePullSecrets": list(self.image.pull_secrets),
             "tolerations": list(self.image.tolerations),
             "securityContext": {
