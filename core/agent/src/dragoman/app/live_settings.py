@@ -163,7 +163,7 @@ class LiveSettings:
 def _apply_first(
     node_configs: Sequence[JsonObject | None], apply: Callable[[JsonObject | None], None]
 ) -> DragomanError | None:
-    """Apply the first that works, and return why the first was rejected, if it was. Raises the last one's error."""
+    """Try each NodeConfig until one applies. Return the first error, if any. If all fail, raise the last."""
     errors: list[DragomanError] = []
     for node_config in node_configs:
         try:

@@ -1,4 +1,4 @@
-"""Words the change of ``multus.rules`` that lifts a refusal."""
+"""Advice on the change of ``multus.rules`` that lifts a refusal."""
 
 from __future__ import annotations
 
