@@ -79,9 +79,10 @@ def test_a_kernel_test_runs_where_namespaces_can_be_created(tmp_path: Path) -> N
 
 def test_an_ordinary_user_runs_kernel_tests_in_a_user_namespace() -> None:
     prefix = NOBODY if os.geteuid() == 0 else ()
-    probe = (*prefix, "unshare", "--map-root-user", "--net", "--mount", "--", sys.executable, "-c", "pass")
+    # setpriv finds its command with root's rights, so `env` searches PATH as the user.
+    probe = (*prefix, "env", "unshare", "--map-root-user", "--net", "--mount", "--", sys.executable, "-c", "pass")
     if subprocess.run(probe, capture_output=True, check=False).returncode:
-        pytest.skip("this interpreter does not run in a user namespace of an ordinary user")
+        pytest.skip("an ordinary user cannot run unshare, or this interpreter in a user namespace")
 
     with tempfile.TemporaryDirectory() as name:  # only their owner may enter pytest's folders
         Path(name).chmod(0o755)
