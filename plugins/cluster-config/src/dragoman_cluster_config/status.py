@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Iterable, Mapping
 from typing import Final
 
 from dragoman_cluster_config.objects import ClusterConfig, NodeConfig
 from dragoman_cluster_config.planning import Plan
 from dragoman_hookspecs import JsonObject
+from dragoman_kit.wording import some
 
 CONFLICT: Final = "dragoman.dev/ConflictingClusterConfiguration"
 STATES: Final = ("Applied", "Progressing", "Conflicting", "Invalid", "Rejected")
@@ -66,12 +67,13 @@ def _state(config: ClusterConfig, plan: Plan, rejections: Mapping[str, str], wai
     if config.faults:
         return "Invalid", "; ".join(map(str, config.faults))
     if contested := plan.contested[config.name]:
-        winners = _some({plan.owners[node].name for node in contested})
-        return "Conflicting", f"not applied to any node: the older ClusterConfig {winners} governs {_some(contested)}"
+        winners = some(sorted({plan.owners[node].name for node in contested}))
+        nodes = some(sorted(contested))
+        return "Conflicting", f"not applied to any node: the older ClusterConfig {winners} governs {nodes}"
     if rejections:
         return "Rejected", _summary(rejections)
     if waiting:
-        return "Progressing", f"waiting for the agent on {_some(waiting)}"
+        return "Progressing", f"waiting for the agent on {some(sorted(waiting))}"
     return "Applied", "" if plan.nodes[config.name] else "nodeSelector matches no node"
 
 
@@ -82,8 +84,4 @@ def _summary(by_node: Mapping[str, str]) -> str:
     message = by_node[min(by_node)]
     same = [node for node, text in by_node.items() if text == message]
     others = len(by_node) - len(same)
-    return f"{_some(same)}: {message}" + (f" (other messages on {others} more)" if others else "")
-
-
-def _some(names: Collection[str]) -> str:
-    return ", ".join(sorted(names)[:3]) + (f" and {len(names) - 3} more" if len(names) > 3 else "")
+    return f"{some(sorted(same))}: {message}" + (f" (other messages on {others} more)" if others else "")

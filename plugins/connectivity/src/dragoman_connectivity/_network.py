@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import contextlib
-import difflib
 import ipaddress
 from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
@@ -16,6 +15,7 @@ from dragoman_connectivity._api import MissingRight, Resource
 from dragoman_connectivity._reference import Kind, parse
 from dragoman_connectivity._words import listed
 from dragoman_hookspecs import Cluster, DragomanError, JsonObject, merge_parameters
+from dragoman_kit.wording import similar_names
 
 _DEFINITIONS: Final = "network-attachment-definitions"
 _USE_A_RANGE: Final = "test a copy of it that takes addresses from a range"
@@ -125,7 +125,7 @@ def _unknown(name: str, resources: Sequence[Resource]) -> DragomanError:
         f"NetworkAttachmentDefinition {each.namespace}/{name}" if each.namespace else f"DeviceClass {name}"
         for each in resources
     )
-    close = difflib.get_close_matches(name, [each for each in names if not each.startswith("multus.")], n=1)
+    close = similar_names(name, [each for each in names if not each.startswith("multus.")], cutoff=0.6)
     if resources[0].namespace:
         with contextlib.suppress(MissingRight):
             namesakes = Resource(resources[0].cluster, _DEFINITIONS).list(fields={"metadata.name": name})

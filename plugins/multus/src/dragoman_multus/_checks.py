@@ -6,12 +6,12 @@ What fails under Multus too is an error. What only Dragoman refuses is a warning
 from __future__ import annotations
 
 import contextlib
-import difflib
 from collections.abc import Iterator, Mapping, Sequence
 from functools import partial
 from typing import Final
 
 from dragoman_hookspecs import ConfigWarning, Fault, InvalidConfig, JsonObject, RegisterChecks
+from dragoman_kit.wording import similar_names
 from dragoman_multus import _annotation, _translate
 from dragoman_multus._claims import claim_spec
 from dragoman_multus._go_json import Unsupported, shown
@@ -113,7 +113,7 @@ class _Checker:
     def _advice(self, name: NetworkName) -> str:
         self._suggestions += 1
         names = {each.name: each for each in self._networks} if self._suggestions <= _SUGGESTIONS else {}
-        close = difflib.get_close_matches(name.name, names, n=1, cutoff=0.75)
+        close = similar_names(name.name, names)
         return f"did you mean {names[close[0]]}?" if close else "the pod waits unless the cluster has it"
 
 

@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-import difflib
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import Final
 
 from dragoman_hookspecs import Fault, InvalidConfig
+from dragoman_kit.wording import similar_names
 from dragoman_multus import _chained, _ipam, _links
 from dragoman_multus._go_json import Fields, shown
 from dragoman_multus._network import StaysWithMultus
@@ -78,7 +78,7 @@ def _advice(kind: str, role: str) -> str:
         return "it is translated only as the first plugin, so give it a definition of its own"
     # Plugins that are not listed here have similar names too, so only a slip of one letter counts.
     similar = [name for name in _TRANSLATED[role] if abs(len(name) - len(kind)) <= 1]
-    close = difflib.get_close_matches(kind.lower(), similar, n=1, cutoff=0.8)
+    close = similar_names(kind, similar, cutoff=0.8)
     if close and kind.lower() not in _OTHER_PLUGINS:
         return f"did you mean {close[0]}?"
     return f"translated are {', '.join(_TRANSLATED[role])}"

@@ -8,6 +8,7 @@ from typing import Final
 
 from dragoman_hookspecs import Fault, JsonObject
 from dragoman_kit.commands.manifests import Manifest
+from dragoman_kit.wording import some
 from dragoman_multus import _advice, _old_enforcer
 from dragoman_multus._cluster import CRD, Absent, Reader
 from dragoman_multus._convert import NETWORK_POLICY
@@ -112,8 +113,7 @@ def _content(file: RuleFile, config_maps: _ConfigMaps) -> str:
 
 def _rules(text: str) -> str:
     rules = [f"`{line}`" for line in map(str.strip, text.splitlines()) if line and not line.startswith("#")]
-    more = f" and {len(rules) - _RULES_SHOWN} more" if rules[_RULES_SHOWN:] else ""
-    return f"these rules: {', '.join(rules[:_RULES_SHOWN])}{more}" if rules else "no rules"
+    return f"these rules: {some(rules, _RULES_SHOWN)}" if rules else "no rules"
 
 
 def _config_map_notes(body: JsonObject) -> list[str]:

@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-import difflib
 import json
 import re
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Any
 
 from dragoman_hookspecs import Fault, InvalidConfig, JsonObject
+from dragoman_kit.wording import similar_names
 from dragoman_multus._annotation import located, parse_annotation
 from dragoman_multus._claims import claim_spec
 from dragoman_multus._go_json import Findings, shown
@@ -62,7 +62,7 @@ def is_misspelt(key: str) -> bool:
     if key in (NETWORKS_ANNOTATION, *_STATUS):
         return False
     near = key[:64].lower()
-    return bool(_OTHER_DOMAIN.fullmatch(near) or difflib.get_close_matches(near, [NETWORKS_ANNOTATION], cutoff=0.9))
+    return bool(_OTHER_DOMAIN.fullmatch(near) or similar_names(near, [NETWORKS_ANNOTATION], cutoff=0.9))
 
 
 def objects(value: Any, path: str = "") -> Iterator[tuple[str, JsonObject]]:

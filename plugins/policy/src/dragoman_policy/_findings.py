@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-import difflib
 from collections.abc import Callable, Collection, Iterable, Iterator
 from dataclasses import dataclass, replace
 from typing import Final
 
 from dragoman_hookspecs import Fault
+from dragoman_kit.wording import similar_names
 from dragoman_policy._names import FOR_CLASSES, FOR_DEFINITIONS, describe, is_class
 from dragoman_policy._pods import PodInfo
 from dragoman_policy._policy import Direction, Policy
@@ -112,7 +112,7 @@ def _guess(network: str, served: Collection[str]) -> str:
 
     # A definition comes after its generated class, so it wins among equal names.
     by_name = {name(each): each for each in sorted(served, key=lambda each: (not is_class(each), each))}
-    if not (close := difflib.get_close_matches(name(network), by_name, n=1, cutoff=0.8)):
+    if not (close := similar_names(name(network), by_name, cutoff=0.8)):
         return ""
     found = by_name[close[0]]
     other_kind = "" if is_class(found) == is_class(network) else FOR_CLASSES if is_class(found) else FOR_DEFINITIONS

@@ -5,7 +5,6 @@ pluggy finds only some of these errors, and some only when the hook is called.
 
 from __future__ import annotations
 
-import difflib
 import inspect
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Any
@@ -21,6 +20,7 @@ from dragoman_hookspecs import (
     Writer,
 )
 from dragoman_hookspecs.hooks import HOOKS, RESERVED_NAMES
+from dragoman_kit.wording import similar_names
 
 _MARK = f"{PROJECT}_impl"
 KINDS: Mapping[type[Descriptor], str] = {
@@ -83,7 +83,7 @@ def _marked(plugin: object) -> Iterator[tuple[str, Callable[..., Any]]]:
 def _method_errors(name: str, method: Callable[..., Any], kind: str) -> Iterator[str]:
     options = getattr(method, _MARK)
     if name not in HOOKS:
-        close = difflib.get_close_matches(name, HOOKS, n=1)
+        close = similar_names(name, HOOKS, cutoff=0.6)
         yield f"has a hook {name}, which does not exist" + (f": did you mean {close[0]}?" if close else "")
         return
     if kind not in _kinds_of(name):

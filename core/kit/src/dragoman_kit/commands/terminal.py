@@ -11,12 +11,13 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import contextmanager
 from typing import Final
 
+from dragoman_kit.wording import some
+
 __all__ = ["node_names", "printable", "status_line", "table"]
 
 _EMPTY: Final = "-"
 _MAX_WIDTH: Final = 120
 """A longer cell overflows its column, so that it does not push the other rows off the screen."""
-_NAMES_SHOWN: Final = 3
 _INTERVAL: Final = 0.1
 _ERASE_LINE: Final = "\r\x1b[K"
 
@@ -53,8 +54,7 @@ def printable(text: str) -> str:
 
 def node_names(names: Sequence[str]) -> str:
     """Name a few nodes, and count the others: ``node a``, or ``nodes a, b, c and 2 more``."""
-    more = f" and {len(names) - _NAMES_SHOWN} more" if names[_NAMES_SHOWN:] else ""
-    return f"{'nodes' if names[1:] else 'node'} {', '.join(names[:_NAMES_SHOWN])}{more}"
+    return f"{'nodes' if names[1:] else 'node'} {some(names)}"
 
 
 def table(columns: Sequence[str], rows: Iterable[Sequence[object]], *, omit_empty: bool = False) -> list[str]:

@@ -8,7 +8,6 @@ from __future__ import annotations
 import array
 import contextlib
 import dataclasses
-import difflib
 import fnmatch
 import struct
 from collections.abc import Mapping, Sequence
@@ -16,6 +15,7 @@ from collections.abc import Mapping, Sequence
 from dragoman_hookspecs import Channels, DeviceError, Ethtool, JsonObject, Rings, json_key
 from dragoman_kit.hardware._ethtool_ioctl import Ioctl
 from dragoman_kit.netlink import Rtnl, step
+from dragoman_kit.wording import similar_names
 
 _GSTRINGS, _GSSET_INFO = 0x1B, 0x37
 # The command that sets a group is one more than the command that gets it. Private flags can change the other limits,
@@ -133,7 +133,7 @@ class Driver:
         matching = fnmatch.filter(names, _ALIASES[name]) if name in _ALIASES else [name]
         if mask := sum(1 << bit for bit, each in enumerate(names) if each in matching):
             return mask
-        close = difflib.get_close_matches(name.lower(), [*names, *_ALIASES], n=1)
+        close = similar_names(name, [*names, *_ALIASES], cutoff=0.6)
         advice = f"did you mean {close[0]}?" if close else "ethtool -k lists them"
         raise DeviceError(f"link {self._name} has no feature {name!r}; {advice}")
 

@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-import difflib
 from collections.abc import Iterable
+
+from dragoman_kit.wording import similar_names
 
 Segment = str | int
 """One step of a path: the key of an object, or the index in a list."""
@@ -11,8 +12,7 @@ Segment = str | int
 
 def close_keys(key: str, known: Iterable[str]) -> list[str]:
     """Return up to three keys that a misspelt one may stand for, the closest first."""
-    lower = {name.lower(): name for name in known}
-    return [lower[name] for name in difflib.get_close_matches(key.lower().replace("_", ""), lower, n=3)]
+    return similar_names(key.replace("_", ""), known, cutoff=0.6)
 
 
 def unknown_key(key: str, known: Iterable[str]) -> str:

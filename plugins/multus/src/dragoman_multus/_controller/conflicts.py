@@ -11,6 +11,7 @@ from dataclasses import dataclass
 from typing import ClassVar, Final, NamedTuple
 
 from dragoman_hookspecs import Fault, JsonObject
+from dragoman_kit.wording import some
 from dragoman_multus import _addressing, _spans
 from dragoman_multus._links import parent_use
 from dragoman_multus._network import Network, NetworkName
@@ -20,7 +21,6 @@ _PRECEDENCE_ANNOTATION: Final = "dragoman.dev/precedence"
 _NOT_CREATED: Final = "~"
 """Sorts after every timestamp."""
 _VLAN_LINK: Final = re.compile(r"(.+)\.([1-9][0-9]{0,3})")
-_NAMES_SHOWN: Final = 3
 _VLAN, _HOST_DEVICE, _PASSTHRU = "vlan", "host-device", "macvlan in mode passthru"
 
 
@@ -146,10 +146,9 @@ def _share_nodes(one: Footprint, other: Footprint) -> bool:
 def _address_conflicts(own: Footprint, others: Sequence[Footprint]) -> Iterator[Fault]:
     neighbours = (each for each in others if each.wire == own.wire and _share_nodes(each, own))
     if names := [str(each.name) for each in neighbours if _takes_from(own, each) or _takes_from(each, own)]:
-        more = f" and {len(names) - _NAMES_SHOWN} more" if names[_NAMES_SHOWN:] else ""
         yield Conflict(
             "ipam",
-            f"an address can be in use twice on this wire, here and through {', '.join(names[:_NAMES_SHOWN])}{more}; "
+            f"an address can be in use twice on this wire, here and through {some(names)}; "
             "give them separate addresses, or exclude static and gateway addresses from the ranges",
         )
 

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import difflib
 import itertools
 import re
 from collections.abc import Iterator, Sequence
@@ -15,6 +14,7 @@ import click
 
 from dragoman_hookspecs import Connect, DragomanError, InvalidConfig, rules
 from dragoman_kit.commands import manifests
+from dragoman_kit.wording import similar_names
 from dragoman_policy import _spec
 from dragoman_policy._commands.objects import Objects, from_cluster, from_files
 from dragoman_policy._commands.verdicts import ICMP, End, Flow, Verdict, decide
@@ -134,7 +134,7 @@ def _order(endpoint: Endpoint) -> tuple[str, str]:
 
 def _guess(key: str, objects: Objects) -> str:
     namesakes = [each for each in sorted(objects.pods) if each.partition("/")[2] == key.partition("/")[2]]
-    close = namesakes or difflib.get_close_matches(key, objects.pods, n=1, cutoff=0.8)
+    close = namesakes or similar_names(key, objects.pods, cutoff=0.8)
     return f"; did you mean {close[0]}?" if close else ""
 
 

@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-import difflib
 from collections.abc import Iterator, Sequence
 
 from dragoman_hookspecs import ConfigWarning, Fault, JsonObject, rules
 from dragoman_kit.schema import dotted, unknown_key
+from dragoman_kit.wording import similar_names
 from dragoman_policy._names import FOR_CLASSES, FOR_DEFINITIONS
 from dragoman_policy._policy import Direction, Policy, read_policy, trimmed
 
@@ -44,7 +44,7 @@ def _annotation_warnings(metadata: JsonObject, policy: Policy) -> Iterator[Confi
     found = []
     for section in ("annotations", "labels"):
         for key in metadata[section] if isinstance(metadata.get(section), dict) else ():
-            close = difflib.get_close_matches(key, _ANNOTATIONS, n=1, cutoff=0.8)
+            close = similar_names(key, _ANNOTATIONS, cutoff=0.8)
             if (close or "policy-for" in key) and not (section == "annotations" and key in _ANNOTATIONS):
                 meant = close[0] if close else " or ".join(_ANNOTATIONS)
                 message = f"has no effect; did you mean the annotation {meant}?"

@@ -8,6 +8,7 @@ from collections.abc import Iterator, Sequence
 from typing import Final
 
 from dragoman_hookspecs import Problem
+from dragoman_kit.wording import some
 from dragoman_policy._node.conntrack import table_use
 from dragoman_policy._node.decide import LinkState
 from dragoman_policy._node.link import Link
@@ -64,4 +65,4 @@ def _pod(link: Link) -> str:
 
 def _pods(links: Sequence[Link]) -> str:
     names = sorted(set(map(_pod, links)))
-    return f"pod {names[0]}" + (f" and {len(names) - 1} more" if len(names) > 1 else "")
+    return f"pod {some(names, 1)}"

@@ -1,0 +1,24 @@
+"""Parts of messages: a shortened list, and the names for "did you mean"."""
+
+from __future__ import annotations
+
+import difflib
+from collections.abc import Iterable, Sequence
+
+__all__ = ["similar_names", "some"]
+
+
+def some(names: Sequence[str], limit: int = 3) -> str:
+    """List the first names and count the rest, so that a message stays one line: ``a, b, c and 2 more``."""
+    shown = ", ".join(names[:limit])
+    return f"{shown} and {len(names) - limit} more" if len(names) > limit else shown
+
+
+def similar_names(name: str, known: Iterable[str], *, cutoff: float = 0.75) -> list[str]:
+    """Return up to three known names that look like ``name``, the most similar first. Case is ignored.
+
+    ``cutoff`` is the least similarity, from 0 to 1. Raise it where a match causes a warning, and does not only add a
+    hint to an error.
+    """
+    by_lower = {each.lower(): each for each in known}
+    return [by_lower[each] for each in difflib.get_close_matches(name.lower(), by_lower, n=3, cutoff=cutoff)]
