@@ -1,17 +1,70 @@
-"""The custom resources that the explainers of several plugins read."""
+"""The kinds of objects that several plugins read, and their API paths."""
 
 from __future__ import annotations
 
 from typing import Final
 
-from dragoman_hookspecs import ObjectKind
+from dragoman_hookspecs import ObjectKind, api_path
 
-__all__ = ["NETWORK_DEFINITIONS", "NODE_REPORTS"]
+__all__ = [
+    "ADDRESS_POOLS",
+    "CLAIM_TEMPLATES",
+    "CONFIG_FRAGMENTS",
+    "DAEMON_SETS",
+    "DEVICE_CLASSES",
+    "DRA_VERSIONS",
+    "EVENTS",
+    "NETWORK_DEFINITIONS",
+    "NETWORK_POLICIES",
+    "NODES",
+    "NODE_REPORTS",
+    "PODS",
+    "RESOURCE_CLAIMS",
+    "RESOURCE_SLICES",
+    "TAINT_RULES",
+    "collection_paths",
+]
+
+DRA_VERSIONS: Final = ("v1", "v1beta2", "v1beta1")
+"""The versions of ``resource.k8s.io`` that Dragoman reads, newest first."""
+_RULE_VERSIONS: Final = ("v1", "v1beta2", "v1alpha3")
+_DRA: Final = "resource.k8s.io/v1"
+_OWN: Final = "dragoman.dev/v1alpha1"
+
+PODS: Final = ObjectKind("v1", "Pod", "pods", namespaced=True)
+NODES: Final = ObjectKind("v1", "Node", "nodes")
+EVENTS: Final = ObjectKind("v1", "Event", "events", namespaced=True)
+DAEMON_SETS: Final = ObjectKind("apps/v1", "DaemonSet", "daemonsets", namespaced=True)
+
+RESOURCE_CLAIMS: Final = ObjectKind(_DRA, "ResourceClaim", "resourceclaims", namespaced=True)
+CLAIM_TEMPLATES: Final = ObjectKind(_DRA, "ResourceClaimTemplate", "resourceclaimtemplates", namespaced=True)
+RESOURCE_SLICES: Final = ObjectKind(_DRA, "ResourceSlice", "resourceslices")
+DEVICE_CLASSES: Final = ObjectKind(_DRA, "DeviceClass", "deviceclasses")
+TAINT_RULES: Final = ObjectKind(_DRA, "DeviceTaintRule", "devicetaintrules")
+"""In v1 since 1.37, v1beta2 since 1.36 and v1alpha3 before. A cluster may serve none of them."""
 
 NETWORK_DEFINITIONS: Final = ObjectKind(
     "k8s.cni.cncf.io/v1", "NetworkAttachmentDefinition", "network-attachment-definitions", namespaced=True
 )
 """The networks of Multus."""
+NETWORK_POLICIES: Final = ObjectKind(
+    "k8s.cni.cncf.io/v1beta1", "MultiNetworkPolicy", "multi-networkpolicies", namespaced=True
+)
 
-NODE_REPORTS: Final = ObjectKind("dragoman.dev/v1alpha1", "NodeReport", "nodereports")
+ADDRESS_POOLS: Final = ObjectKind(_OWN, "AddressPool", "addresspools")
+CONFIG_FRAGMENTS: Final = ObjectKind(_OWN, "ConfigFragment", "configfragments")
+NODE_REPORTS: Final = ObjectKind(_OWN, "NodeReport", "nodereports")
 """What each agent reports about its node."""
+
+
+def collection_paths(kind: ObjectKind, namespace: str = "") -> dict[str, str]:
+    """Return the path of a kind's objects by ``apiVersion``, newest first. Only DRA's kinds have several.
+
+    Raises ``ApiRefused`` for a name that no namespace can have.
+    """
+    versions = [kind.api_version]
+    if kind.api_version == _DRA:
+        versions = [f"resource.k8s.io/{each}" for each in (_RULE_VERSIONS if kind == TAINT_RULES else DRA_VERSIONS)]
+    scope = ("namespaces", namespace) if namespace and kind.namespaced else ()
+    root = "/apis" if "/" in kind.api_version else "/api"
+    return {version: api_path(f"{root}/{version}", *scope, kind.plural) for version in versions}

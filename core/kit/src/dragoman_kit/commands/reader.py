@@ -1,0 +1,141 @@
+"""Reads a cluster for a command, with the rights of its user."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+from http import HTTPStatus
+from typing import Final, TypeVar
+from urllib.parse import urlencode
+
+from dragoman_hookspecs import ApiRefused, Cluster, JsonObject, ObjectKind, api_path
+from dragoman_kit.commands.kinds import TAINT_RULES, collection_paths
+
+__all__ = ["ClusterReader", "Forbidden"]
+
+_T = TypeVar("_T")
+_Selector = Mapping[str, str] | None
+_PAGE: Final = 500
+
+
+class Forbidden(ApiRefused):
+    """The user may not read objects that may exist. The message is the API server's."""
+
+
+class ClusterReader:
+    """An ``ObjectReader`` for a cluster. All methods raise ``DragomanError`` if the API server fails.
+
+    A kind of ``resource.k8s.io/v1`` is read in the newest version that is served, and is not converted. Each object has
+    its ``apiVersion`` and ``kind``. An empty ``namespace`` means all. A CRD that is not installed has no objects.
+    ``denied`` has the kinds for which ``list`` has returned None.
+    """
+
+    def __init__(self, cluster: Cluster) -> None:
+        self.denied: list[ObjectKind] = []
+        self._cluster = cluster
+        self._lists: dict[str, Sequence[JsonObject] | None] = {}
+
+    def list(
+        self, kind: ObjectKind, namespace: str = "", *, fields: _Selector = None, labels: _Selector = None
+    ) -> Sequence[JsonObject] | None:
+        """Return the objects, or None if the user may not list them. Each selection is read once."""
+        key = api_path(collection_paths(kind, namespace)[kind.api_version], fields=fields, labels=labels)
+        if key not in self._lists:
+            try:
+                self._lists[key] = self.require(kind, namespace, fields=fields, labels=labels)
+            except Forbidden:
+                self._lists[key] = None
+                if kind not in self.denied:
+                    self.denied.append(kind)
+            except ApiRefused as error:
+                if error.status != HTTPStatus.NOT_FOUND:
+                    raise
+                self._lists[key] = ()
+        return self._lists[key]
+
+    def require(
+        self, kind: ObjectKind, namespace: str = "", *, fields: _Selector = None, labels: _Selector = None
+    ) -> Sequence[JsonObject]:
+        """Read the objects now. Raises ``Forbidden``, or ``ApiRefused`` if a built-in kind is not served."""
+
+        def read(path: str, header: JsonObject) -> Sequence[JsonObject]:
+            return [each | header for each in self._cluster.list(api_path(path, fields=fields, labels=labels))]
+
+        return self._in_served_version(kind, namespace, read) or ()
+
+    def decoded(self, kind: ObjectKind, decode: Callable[[JsonObject], _T], namespace: str = "") -> Sequence[_T]:
+        """Like ``require``, but keep only what ``decode`` returns, so that one page of objects is in memory at most."""
+
+        def read(path: str, header: JsonObject) -> Sequence[_T]:
+            return _read_pages(self._cluster, path, lambda each: decode(each | header))
+
+        return self._in_served_version(kind, namespace, read) or ()
+
+    def get(self, kind: ObjectKind, name: str, namespace: str = "") -> JsonObject | None:
+        """Read an object now. Return None if there is none. Raises ``Forbidden``."""
+
+        def read(path: str, header: JsonObject) -> JsonObject:
+            return self._cluster.get(api_path(path, name)) | header
+
+        try:
+            return self._in_served_version(kind, namespace, read)
+        except ApiRefused as error:
+            # No object can have a name that does not fit into a path.
+            if error.status not in (HTTPStatus.NOT_FOUND, HTTPStatus.BAD_REQUEST):
+                raise
+            return None
+
+    def serves(self, kind: ObjectKind) -> bool:
+        """Return False only if API discovery, which every user may read, shows that the cluster lacks the kind."""
+        for path in collection_paths(kind).values():
+            try:
+                resources = self._cluster.get(path.rpartition("/")[0]).get("resources") or ()
+            except ApiRefused as error:
+                if error.status != HTTPStatus.NOT_FOUND:
+                    return True
+            else:
+                if any(each["name"] == kind.plural for each in resources):
+                    return True
+        return False
+
+    def _in_served_version(self, kind: ObjectKind, namespace: str, read: Callable[[str, JsonObject], _T]) -> _T | None:
+        """Call ``read`` with each version's path until one is found. Return None for a missing optional kind."""
+        not_found = []
+        for version, path in collection_paths(kind, namespace).items():
+            try:
+                return read(path, {"apiVersion": version, "kind": kind.kind})
+            except ApiRefused as error:
+                if error.status == HTTPStatus.FORBIDDEN:
+                    # The server checks rights first, so it also forbids what it does not serve.
+                    if _is_optional(kind) and not self.serves(kind):
+                        return None
+                    raise Forbidden(str(error), status=error.status) from error
+                if error.status != HTTPStatus.NOT_FOUND:
+                    raise
+                not_found.append(error)
+        if _is_optional(kind):
+            return None
+        raise not_found[0]
+
+
+def _is_optional(kind: ObjectKind) -> bool:
+    group = kind.api_version.rpartition("/")[0]
+    is_custom = "." in group and not group.endswith(".k8s.io")
+    return is_custom or kind == TAINT_RULES
+
+
+def _read_pages(cluster: Cluster, path: str, decode: Callable[[JsonObject], _T]) -> list[_T]:
+    found: list[_T] = []
+    query: JsonObject = {"limit": _PAGE}
+    while True:
+        try:
+            page = cluster.get(f"{path}?{urlencode(query)}")
+        except ApiRefused as error:
+            if error.status != HTTPStatus.GONE or "continue" not in query:
+                raise
+            # The continue token expired. An unpaginated list cannot expire.
+            found, query = [], {"limit": 0}
+            continue
+        found += map(decode, page.get("items") or ())
+        if not (token := (page.get("metadata") or {}).get("continue")):
+            return found
+        query = {"limit": _PAGE, "continue": token}
